@@ -20,11 +20,17 @@ class Build(build_py):
 
     def run(self) -> None:
         """Called by setuptools."""
-        version = subprocess.run([PYTHON, "-c", "import sys; print(*sys.version_info[:2])"],
-                                 capture_output=True, text=True, check=True).stdout.split()
+        version = subprocess.run(
+            [PYTHON, "-c", "import sys; print(*sys.version_info[:2])"],
+            capture_output=True,
+            text=True,
+            check=True,
+        ).stdout.split()
         if version != [str(part) for part in sys.version_info[:2]]:
-            raise SystemExit(f"iot-ledger is compiled for {PYTHON}, which is Python {'.'.join(version)}; "
-                             "use its pip, or that of a virtual environment made with it")
+            raise SystemExit(
+                f"iot-ledger is compiled for {PYTHON}, which is Python {'.'.join(version)}; "
+                "use its pip, or that of a virtual environment made with it"
+            )
         if self.editable_mode:
             subprocess.run([ROOT / "iot-ledger", "build"], check=True)
             super().run()
@@ -42,7 +48,9 @@ class Compiled(Distribution):
 
 
 setup(
-    version=re.findall("^version: (.+)$", (ROOT / "CITATION.cff").read_text(encoding="utf-8"), re.MULTILINE)[0],
+    version=re.findall(
+        "^version: (.+)$", (ROOT / "CITATION.cff").read_text(encoding="utf-8"), re.MULTILINE
+    )[0],
     packages=["iotledger"],
     package_dir={"": "analysis"},
     cmdclass={"build_py": Build},

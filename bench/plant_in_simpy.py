@@ -18,7 +18,11 @@ from typing import Any, Iterator
 import numpy as np
 import simpy
 
-UPLINK, SERVICE, DOWNLINK = 5e-3, 40e-6, 10e-6  # [s], roughly the three stages of plant.yaml's telemetry.csv
+UPLINK, SERVICE, DOWNLINK = (
+    5e-3,
+    40e-6,
+    10e-6,
+)  # [s], roughly the three stages of plant.yaml's telemetry.csv
 INTERVAL = 1.0  # [s]
 
 

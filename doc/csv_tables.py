@@ -13,9 +13,12 @@ Tables = Sequence[Callable[[], Iterable[str]]]  # for each table of a page, what
 def filled(page: Path, tables: Tables) -> str:
     """The text of a page, with its tables made anew."""
     made = (table() for table in tables)
-    return re.sub(r"(^\.\. csv-table::\n   :header-rows: 1\n\n)(?:   .+\n)+",
-                  lambda found: found[1] + "".join(f"   {line}\n" for line in next(made)),
-                  page.read_text(encoding="utf-8"), flags=re.MULTILINE)
+    return re.sub(
+        r"(^\.\. csv-table::\n   :header-rows: 1\n\n)(?:   .+\n)+",
+        lambda found: found[1] + "".join(f"   {line}\n" for line in next(made)),
+        page.read_text(encoding="utf-8"),
+        flags=re.MULTILINE,
+    )
 
 
 def write(page: Path, tables: Tables) -> None:

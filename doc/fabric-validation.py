@@ -13,8 +13,14 @@ from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
 PICTURE = Path(__file__).with_suffix(".png")
-NETWORKS = (("fabric-validation.csv", "first network", "o"), ("fabric-validation-again.csv", "second network", "x"))
-QUANTITIES = {"throughput": "throughput [1/s]", "latency, mean": "mean latency [s]"}  # by the column `item`
+NETWORKS = (
+    ("fabric-validation.csv", "first network", "o"),
+    ("fabric-validation-again.csv", "second network", "x"),
+)
+QUANTITIES = {
+    "throughput": "throughput [1/s]",
+    "latency, mean": "mean latency [s]",
+}  # by the column `item`
 TOLERANCE = 0.15
 MARGIN = 1.5  # factor by which the band extends beyond the measured values
 
@@ -28,8 +34,13 @@ def draw(panel: Axes, item: str) -> None:
         panel.loglog(rows["published"], rows["simulated"], marker, markersize=5, label=network)
         measured.extend(rows["published"])
     ends = pd.Series([min(measured) / MARGIN, max(measured) * MARGIN])
-    panel.fill_between(ends, ends * (1 - TOLERANCE), ends * (1 + TOLERANCE), color="0.85",
-                       label=f"within {100 * TOLERANCE:g} %")
+    panel.fill_between(
+        ends,
+        ends * (1 - TOLERANCE),
+        ends * (1 + TOLERANCE),
+        color="0.85",
+        label=f"within {100 * TOLERANCE:g} %",
+    )
     panel.set(xlabel=f"measured {QUANTITIES[item]}", ylabel=f"simulated {QUANTITIES[item]}")
     for axis in (panel.xaxis, panel.yaxis):
         axis.set_major_formatter("{x:g}")

@@ -26,18 +26,24 @@ def run(program: Path, folder: str) -> str:
     if program.suffix == ".py":
         return subprocess.check_output([sys.executable, program], cwd=folder, text=True)
     notebook = execute(nbformat.read(program, as_version=4), cwd=folder)  # type: ignore[no-untyped-call]
-    shown = "".join(output.get("text", "") for cell in notebook.cells for output in cell.get("outputs", []))
+    shown = "".join(
+        output.get("text", "") for cell in notebook.cells for output in cell.get("outputs", [])
+    )
     return re.sub(r"(?m)^.*\r.*\n", "", shown)  # without the progress bar
 
 
 def main() -> None:
     os.environ["PYTHONPATH"] = str(ROOT / "analysis")
     with tempfile.TemporaryDirectory() as folder:
-        subprocess.check_output([sys.executable, "-m", "iotledger", "run", "quickstart"], cwd=folder)
+        subprocess.check_output(
+            [sys.executable, "-m", "iotledger", "run", "quickstart"], cwd=folder
+        )
         for program in sorted((ROOT / "examples" / "gallery").glob("[a-z]*.*")):
             print(program.name, run(program, folder), sep="\n")
             picture = Image.open(Path(folder, program.stem + ".png"))
-            picture.convert("RGB").quantize(128).save(ROOT / "doc" / "gallery" / f"{program.stem}.png", optimize=True)
+            picture.convert("RGB").quantize(128).save(
+                ROOT / "doc" / "gallery" / f"{program.stem}.png", optimize=True
+            )
 
 
 if __name__ == "__main__":

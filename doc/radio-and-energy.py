@@ -12,9 +12,10 @@ from functools import cache
 from pathlib import Path
 from typing import Any, NamedTuple
 
+import yaml
+
 import csv_tables
 import iotledger as il
-import yaml
 from iotledger._base.text import human
 
 PAGE = Path(__file__).with_name("radio-and-energy.rst")
@@ -22,8 +23,13 @@ SCENARIO = Path(__file__).parents[1] / "scenarios" / "radio-and-energy.yaml"
 ESP32 = Path(__file__).parents[1] / "profiles" / "esp32.yaml"
 PROFILES = ("wifi", "802.15.4", "lte-m", "nb-iot", "lorawan-backhaul")
 KEYS = ("rate", "downRate", "delay", "jitter", "loss", "duty", "wakeTime", "sleepAfter")
-LISTENERS = ("{ profile: wifi }", "{ profile: 802.15.4 }", "{ profile: lte-m }", "{ profile: nb-iot }",
-             "{ profile: wifi-power-save }")
+LISTENERS = (
+    "{ profile: wifi }",
+    "{ profile: 802.15.4 }",
+    "{ profile: lte-m }",
+    "{ profile: nb-iot }",
+    "{ profile: wifi-power-save }",
+)
 RUNS = 4  # whose mean is taken
 ESP32_VOLTS, NRF9160_VOLTS = 3.3, 5.0  # at which the profiles have their figures
 
@@ -66,11 +72,23 @@ def link_of(profile: str) -> dict[str, Any]:
 
 
 @cache
-def visit(profile: str, tls: str = "", readings: int = 1, payload: int = 100, certificate: str = "ecdsa-p256",
-          checks_chain: bool = True) -> Visit:
+def visit(
+    profile: str,
+    tls: str = "",
+    readings: int = 1,
+    payload: int = 100,
+    certificate: str = "ecdsa-p256",
+    checks_chain: bool = True,
+) -> Visit:
     """Boards connect and publish at once, and again every 40 s. @param tls its version; none: plain TCP"""
-    secured = {"transport": "tls", "tls": {"version": tls, "group": "p-256" if tls == "1.2" else "x25519",
-                                           "certificate": certificate}}
+    secured = {
+        "transport": "tls",
+        "tls": {
+            "version": tls,
+            "group": "p-256" if tls == "1.2" else "x25519",
+            "certificate": certificate,
+        },
+    }
     duration = "80s" if "sleepAfter" in link_of(profile) else "1ms"
     with tempfile.TemporaryDirectory() as folder:
         board = yaml.safe_load(ESP32.read_text(encoding="utf-8"))
@@ -79,16 +97,34 @@ def visit(profile: str, tls: str = "", readings: int = 1, payload: int = 100, ce
         (Path(folder) / "board.yaml").write_text(yaml.safe_dump(board))
         times = Path(folder) / "times.txt"
         times.write_text("".join(f"{40 * number}\n" for number in range(readings)))
-        runs = [il.run({"network": {"link": {"profile": profile}, **(secured if tls else {})},
-                        "hosts": {"publisher": {"profile": f"{folder}/board.yaml"}}, "mqtt": {"keepAlive": "0s"},
-                        "traffic": {"duration": duration, "startSpread": "0s",
-                                    "publishers": {"arrivals": "recorded", "times": str(times), "qos": 1,
-                                                   "payload": f"{payload}B"}}}, run=run)
-                for run in range(1, RUNS + 1)]
+        runs = [
+            il.run(
+                {
+                    "network": {"link": {"profile": profile}, **(secured if tls else {})},
+                    "hosts": {"publisher": {"profile": f"{folder}/board.yaml"}},
+                    "mqtt": {"keepAlive": "0s"},
+                    "traffic": {
+                        "duration": duration,
+                        "startSpread": "0s",
+                        "publishers": {
+                            "arrivals": "recorded",
+                            "times": str(times),
+                            "qos": 1,
+                            "payload": f"{payload}B",
+                        },
+                    },
+                },
+                run=run,
+            )
+            for run in range(1, RUNS + 1)
+        ]
     boards = [result.resources.query("role == 'publisher'").iloc[0] for result in runs]
-    return Visit(sum(result.telemetry["received_s"].min() for result in runs) / RUNS,
-                 sum(board["busy_j"] for board in boards) / RUNS, sum(board["radio_j"] for board in boards) / RUNS,
-                 boards[0]["idle_j"] / boards[0]["measured_s"])
+    return Visit(
+        sum(result.telemetry["received_s"].min() for result in runs) / RUNS,
+        sum(board["busy_j"] for board in boards) / RUNS,
+        sum(board["radio_j"] for board in boards) / RUNS,
+        boards[0]["idle_j"] / boards[0]["measured_s"],
+    )
 
 
 def comparisons() -> list[Comparison]:
@@ -98,40 +134,80 @@ def comparisons() -> list[Comparison]:
     with_rsa = visit("wifi", "1.2", certificate="rsa-2048")  # its chain takes only 3 ms
 
     def message(profile: str) -> float:
-        return (visit(profile, readings=2, payload=400).radio - visit(profile, payload=400).radio) / NRF9160_VOLTS
+        return (
+            visit(profile, readings=2, payload=400).radio - visit(profile, payload=400).radio
+        ) / NRF9160_VOLTS
 
     return [
         Comparison("ESP32 on Wi-Fi: MQTT connect and publish", "1", "C", 8.4, 1e3 * plain.charge()),
         Comparison("ESP32 on Wi-Fi: time added by TLS (ECDSA)", "2", "s", 710, 1e3 * added),
-        Comparison("ESP32 on Wi-Fi: time added by TLS (RSA)", "2", "s", 710, 1e3 * (with_rsa.seconds - plain.seconds)),
-        Comparison("ESP32 on Wi-Fi: current during the handshake", "3", "A", 120,
-                   1e3 * (secured.charge() - plain.charge()) / added),
+        Comparison(
+            "ESP32 on Wi-Fi: time added by TLS (RSA)",
+            "2",
+            "s",
+            710,
+            1e3 * (with_rsa.seconds - plain.seconds),
+        ),
+        Comparison(
+            "ESP32 on Wi-Fi: current during the handshake",
+            "3",
+            "A",
+            120,
+            1e3 * (secured.charge() - plain.charge()) / added,
+        ),
         Comparison("nRF9160 on LTE-M: request and response", "4", "C", 108, 1e3 * message("lte-m")),
-        Comparison("nRF9160 on NB-IoT: request and response", "4", "C", 102, 1e3 * message("nb-iot")),
-        Comparison("nRF9160 on LTE-M: TLS 1.2 handshake and request", "5", "C", 205,
-                   1e3 * visit("lte-m", "1.2").radio / NRF9160_VOLTS),
-        Comparison("nRF9160 on NB-IoT: TLS 1.2 handshake and request", "5", "C", 368,
-                   1e3 * visit("nb-iot", "1.2").radio / NRF9160_VOLTS)]
+        Comparison(
+            "nRF9160 on NB-IoT: request and response", "4", "C", 102, 1e3 * message("nb-iot")
+        ),
+        Comparison(
+            "nRF9160 on LTE-M: TLS 1.2 handshake and request",
+            "5",
+            "C",
+            205,
+            1e3 * visit("lte-m", "1.2").radio / NRF9160_VOLTS,
+        ),
+        Comparison(
+            "nRF9160 on NB-IoT: TLS 1.2 handshake and request",
+            "5",
+            "C",
+            368,
+            1e3 * visit("nb-iot", "1.2").radio / NRF9160_VOLTS,
+        ),
+    ]
 
 
 @cache
 def reading(profile: str, transport: str = "tcp") -> Reading:
     """The shipped scenario at one point."""
-    point = il.Scenario.load(SCENARIO).at_point({"network.link.profile": profile, "network.transport": transport})
+    point = il.Scenario.load(SCENARIO).at_point(
+        {"network.link.profile": profile, "network.transport": transport}
+    )
     rows = il.run(point).summary.set_index("quantity")
-    return Reading(rows.at["telemetry.latency", "mean"], rows.at["telemetry.latency", "p99"],
-                   rows["mean"].get("energy.publisher.reading.radio"))
+    return Reading(
+        rows.at["telemetry.latency", "mean"],
+        rows.at["telemetry.latency", "p99"],
+        rows["mean"].get("energy.publisher.reading.radio"),
+    )
 
 
 @cache
 def listener(link: str) -> Reading:
     """A node waits an hour for one command. @param link keys of its link, in YAML"""
-    rows = il.run({"network": {"fidelity": "message", "links": [{"nodes": "subscriber1", **yaml.safe_load(link)}]},
-                   "mqtt": {"keepAlive": "0s"},
-                   "traffic": {"duration": "1h", "publishers": {"payload": "20B", "interval": "1h"}}}
-                  ).summary.set_index("quantity")
-    return Reading(rows.at["telemetry.latency", "mean"], rows.at["telemetry.latency", "p99"],
-                   rows.at["energy.subscriber.radio", "mean"])
+    rows = il.run(
+        {
+            "network": {
+                "fidelity": "message",
+                "links": [{"nodes": "subscriber1", **yaml.safe_load(link)}],
+            },
+            "mqtt": {"keepAlive": "0s"},
+            "traffic": {"duration": "1h", "publishers": {"payload": "20B", "interval": "1h"}},
+        }
+    ).summary.set_index("quantity")
+    return Reading(
+        rows.at["telemetry.latency", "mean"],
+        rows.at["telemetry.latency", "p99"],
+        rows.at["energy.subscriber.radio", "mean"],
+    )
 
 
 def joules(value: float | None) -> str:
@@ -144,16 +220,29 @@ def readings() -> list[str]:
     lines = ["link,mean latency,p99,radio energy per reading,energy with TLS"]
     for profile in PROFILES:
         plain = reading(profile)
-        lines.append(",".join([profile, human(plain.latency, "s"), human(plain.p99, "s"), joules(plain.radio),
-                               joules(reading(profile, "tls").radio)]))
+        lines.append(
+            ",".join(
+                [
+                    profile,
+                    human(plain.latency, "s"),
+                    human(plain.p99, "s"),
+                    joules(plain.radio),
+                    joules(reading(profile, "tls").radio),
+                ]
+            )
+        )
     return lines
 
 
 def listeners() -> list[str]:
     """What it costs to be reachable."""
-    return ["link,command latency,radio energy in one hour",
-            *(f'"``{link}``",{human(listener(link).latency, "s")},{joules(listener(link).radio)}'
-              for link in LISTENERS)]
+    return [
+        "link,command latency,radio energy in one hour",
+        *(
+            f'"``{link}``",{human(listener(link).latency, "s")},{joules(listener(link).radio)}'
+            for link in LISTENERS
+        ),
+    ]
 
 
 def handshakes() -> list[str]:
@@ -161,9 +250,17 @@ def handshakes() -> list[str]:
     lines = ["link,first reading over TCP,over TLS,extra CPU energy,extra radio energy"]
     for profile in PROFILES:
         plain, secured = visit(profile), visit(profile, "1.3")
-        lines.append(",".join([profile, human(plain.seconds, "s"), human(secured.seconds, "s"),
-                               human(secured.busy - plain.busy, "J"),
-                               joules(None if math.isnan(plain.radio) else secured.radio - plain.radio)]))
+        lines.append(
+            ",".join(
+                [
+                    profile,
+                    human(plain.seconds, "s"),
+                    human(secured.seconds, "s"),
+                    human(secured.busy - plain.busy, "J"),
+                    joules(None if math.isnan(plain.radio) else secured.radio - plain.radio),
+                ]
+            )
+        )
     return lines
 
 
@@ -178,9 +275,14 @@ def links() -> list[str]:
 
 def published() -> list[str]:
     """The comparisons as a table."""
-    return ["measurement,source,published,simulated,ratio",
-            *(f"{row.what},{row.source},{row.published:g} m{row.unit},{human(row.simulated, 'm' + row.unit)},"
-              f"{row.simulated / row.published:.2f}" for row in comparisons())]
+    return [
+        "measurement,source,published,simulated,ratio",
+        *(
+            f"{row.what},{row.source},{row.published:g} m{row.unit},{human(row.simulated, 'm' + row.unit)},"
+            f"{row.simulated / row.published:.2f}"
+            for row in comparisons()
+        ),
+    ]
 
 
 TABLES = (readings, listeners, handshakes, links, published)

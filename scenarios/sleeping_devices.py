@@ -6,7 +6,9 @@
 import iotledger as il
 
 
-async def sensor(node: il.Node, threshold: float, interval: str = "5min", heartbeat: float = 3600) -> None:
+async def sensor(
+    node: il.Node, threshold: float, interval: str = "5min", heartbeat: float = 3600
+) -> None:
     """Measures after each deep sleep. It reports a change of `threshold` [K], and at least once per `heartbeat` [s]."""
     temperature = reported = 20.0
     reported_at = node.now
@@ -15,5 +17,7 @@ async def sensor(node: il.Node, threshold: float, interval: str = "5min", heartb
         temperature += node.random.normal(0, 0.1)
         is_due = abs(temperature - reported) >= threshold or node.now - reported_at >= heartbeat
         if is_due and await node.connect(timeout="10s"):
-            if await node.publish(f"temperature/{node.name}", round(temperature, 2), qos=1, timeout="10s"):
+            if await node.publish(
+                f"temperature/{node.name}", round(temperature, 2), qos=1, timeout="10s"
+            ):
                 reported, reported_at = temperature, node.now

@@ -40,7 +40,12 @@ from iotledger._calibrate.broker_load import TIMEOUT, BrokerLoadError, Gate, pac
 from iotledger._calibrate.mosquitto import ADDRESS, Mosquitto
 from iotledger.reproduce.storm import CLIENTS, CROWD
 
-CONFIG = ("allow_anonymous true", "sys_interval 0", "connection_messages false", "set_tcp_nodelay true")
+CONFIG = (
+    "allow_anonymous true",
+    "sys_interval 0",
+    "connection_messages false",
+    "set_tcp_nodelay true",
+)
 KEYS = {"ecdsa-p256": ("ec", "-pkeyopt", "ec_paramgen_curve:P-256"), "rsa-2048": ("rsa:2048",)}
 ROUNDS = 7
 STORMS = 3
@@ -54,13 +59,19 @@ class Client:
     @param tls None: TCP alone @param session to resume
     """
 
-    def __init__(self, number: int, tls: ssl.SSLContext | None, session: ssl.SSLSession | None = None):
+    def __init__(
+        self, number: int, tls: ssl.SSLContext | None, session: ssl.SSLSession | None = None
+    ):
         self.socket = socket.socket()
         self.socket.setblocking(False)
         self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-        self._connect = packet(0x10, text("MQTT") + bytes([4, 2, 0, 60]) + text(f"publisher{number}"))
+        self._connect = packet(
+            0x10, text("MQTT") + bytes([4, 2, 0, 60]) + text(f"publisher{number}")
+        )
         self._incoming, self._outgoing = ssl.MemoryBIO(), ssl.MemoryBIO()
-        self.tls = tls.wrap_bio(self._incoming, self._outgoing, False, "broker", session) if tls else None
+        self.tls = (
+            tls.wrap_bio(self._incoming, self._outgoing, False, "broker", session) if tls else None
+        )
         self._advance()
 
     def open(self, port: int) -> None:
@@ -137,11 +148,30 @@ def certify(folder: Path, kind: str) -> list[str]:
     issuer: list[str] = []
     for name in ("root", "intermediate", "broker"):
         key, certificate = (str(folder / f"{name}.{ending}") for ending in ("key", "pem"))
-        subprocess.run(["openssl", "req", "-x509", "-noenc", "-newkey", *KEYS[kind], "-subj", f"/CN={name}",
-                        "-keyout", key, "-out", certificate, *issuer], check=True, capture_output=True)
+        subprocess.run(
+            [
+                "openssl",
+                "req",
+                "-x509",
+                "-noenc",
+                "-newkey",
+                *KEYS[kind],
+                "-subj",
+                f"/CN={name}",
+                "-keyout",
+                key,
+                "-out",
+                certificate,
+                *issuer,
+            ],
+            check=True,
+            capture_output=True,
+        )
         issuer = ["-CA", certificate, "-CAkey", key]
     chain = folder / "chain.pem"
-    chain.write_bytes((folder / "broker.pem").read_bytes() + (folder / "intermediate.pem").read_bytes())
+    chain.write_bytes(
+        (folder / "broker.pem").read_bytes() + (folder / "intermediate.pem").read_bytes()
+    )
     return [f"certfile {chain}", f"keyfile {folder / 'broker.key'}"]
 
 
@@ -152,7 +182,9 @@ class Bench:
         self._broker = broker
         self._meter = CpuMeter(broker.pid)
         self._tls = ssl.create_default_context(cafile=root) if root else None
-        if self._tls:  # Else the machine's settings choose the curve, and P-384 costs several times as much.
+        if (
+            self._tls
+        ):  # Else the machine's settings choose the curve, and P-384 costs several times as much.
             self._tls.set_ecdh_curve("prime256v1")
 
     def make(self, count: int) -> list[Client]:
@@ -161,13 +193,18 @@ class Bench:
 
     def come_back(self, clients: Sequence[Client]) -> list[Client]:
         """The same clients with their tickets."""
-        return [Client(number, self._tls, client.tls.session) for number, client in enumerate(clients) if client.tls]
+        return [
+            Client(number, self._tls, client.tls.session)
+            for number, client in enumerate(clients)
+            if client.tls
+        ]
 
     def cpu(self, clients: Sequence[Client]) -> float:
         """@return the broker's CPU time for each [s].
 
         mosquitto 2.0.11 does not sleep while a handshake waits for its client. So it runs only while all wait for it.
         """
+
         def work() -> None:
             waiting = list(clients)
             os.kill(self._broker.pid, signal.SIGSTOP)
@@ -239,9 +276,15 @@ def _resumed(clients: Sequence[Client]) -> float:
 
 def time_signature(kind: str) -> float:
     """@return the CPU time [s] that this machine takes to sign."""
-    said = subprocess.run(["openssl", "speed", "-mr", "-seconds", "1", kind.replace("-", "")],
-                          check=True, capture_output=True, text=True).stdout
-    return 1 / float(next(line for line in said.splitlines() if line.startswith("+F")).split(":")[3])
+    said = subprocess.run(
+        ["openssl", "speed", "-mr", "-seconds", "1", kind.replace("-", "")],
+        check=True,
+        capture_output=True,
+        text=True,
+    ).stdout
+    return 1 / float(
+        next(line for line in said.splitlines() if line.startswith("+F")).split(":")[3]
+    )
 
 
 def measure(kind: str, folder: Path) -> Iterator[tuple[str, str, float]]:
@@ -272,7 +315,9 @@ def measure(kind: str, folder: Path) -> Iterator[tuple[str, str, float]]:
 
 def main() -> None:
     """Measures, and writes the file."""
-    parser = argparse.ArgumentParser(description="Measures how mosquitto takes back clients that come at once.")
+    parser = argparse.ArgumentParser(
+        description="Measures how mosquitto takes back clients that come at once."
+    )
     parser.add_argument("file", type=Path, help="the CSV file to write")
     out = parser.parse_args().file
     samples = defaultdict(list)
@@ -281,13 +326,21 @@ def main() -> None:
             for connection, quantity, value in measure(kind, Path(folder)):
                 samples[connection, quantity].append(value)
     machine = describe_machine()
-    out.write_text("".join([
-        f"# {machine['broker']}, {ssl.OPENSSL_VERSION}, TLS 1.3 with P-256, {CLIENTS} clients on loopback;\n",
-        f"# {machine['machine']}, {machine['kernel']}, load average {os.getloadavg()[0]:.1f};\n",
-        "# measured by record_storm.py, which says how.\n",
-        "connection,quantity,samples,least,median,most\n",
-        *(f"{connection},{quantity},{len(values)},{min(values):.4g},{statistics.median(values):.4g},{max(values):.4g}\n"
-          for (connection, quantity), values in samples.items())]), encoding="utf-8")
+    out.write_text(
+        "".join(
+            [
+                f"# {machine['broker']}, {ssl.OPENSSL_VERSION}, TLS 1.3 with P-256, {CLIENTS} clients on loopback;\n",
+                f"# {machine['machine']}, {machine['kernel']}, load average {os.getloadavg()[0]:.1f};\n",
+                "# measured by record_storm.py, which says how.\n",
+                "connection,quantity,samples,least,median,most\n",
+                *(
+                    f"{connection},{quantity},{len(values)},{min(values):.4g},{statistics.median(values):.4g},{max(values):.4g}\n"
+                    for (connection, quantity), values in samples.items()
+                ),
+            ]
+        ),
+        encoding="utf-8",
+    )
 
 
 if __name__ == "__main__":

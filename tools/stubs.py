@@ -19,24 +19,44 @@ HEAD = """# The types of the compiled part. tools/stubs.py writes this file.
 from typing import Any, Callable, Dict, List, Optional, Set, Tuple
 """
 # What stubgen takes from pybind11's signatures, and a type checker cannot use.
-VAGUE = {"def take(self) -> list": "def take(self) -> List[Tuple[int, int, bytes]]",
-         "-> dict": "-> Dict[str, Any]", "-> list": "-> List[Dict[str, Any]]", ": function": ": Callable[..., Any]",
-         "*args, **kwargs": "*args: Any, **kwargs: Any", "Scenario = ...": "Optional[Scenario] = ...",
-         ": tuple)": ": Tuple[Any, ...])", "-> tuple": "-> Tuple[Any, ...]"}
+VAGUE = {
+    "def take(self) -> list": "def take(self) -> List[Tuple[int, int, bytes]]",
+    "-> dict": "-> Dict[str, Any]",
+    "-> list": "-> List[Dict[str, Any]]",
+    ": function": ": Callable[..., Any]",
+    "*args, **kwargs": "*args: Any, **kwargs: Any",
+    "Scenario = ...": "Optional[Scenario] = ...",
+    ": tuple)": ": Tuple[Any, ...])",
+    "-> tuple": "-> Tuple[Any, ...]",
+}
 
 
 def make() -> str:
     """Returns the text of the file."""
     with tempfile.TemporaryDirectory() as folder:
         program = "from iotledger import _core; _core.load_component('python'); from mypy.stubgen import main; main()"
-        subprocess.run([sys.executable, "-c", program, "--quiet",
-                        "--include-private", "--module", _core.__name__, "--output", folder], check=True)
+        subprocess.run(
+            [
+                sys.executable,
+                "-c",
+                program,
+                "--quiet",
+                "--include-private",
+                "--module",
+                _core.__name__,
+                "--output",
+                folder,
+            ],
+            check=True,
+        )
         text = Path(folder, "iotledger", "_core.pyi").read_text(encoding="utf-8").partition("\n")[2]
     for name, member in vars(_core.Scenario).items():
         if isinstance(member, staticmethod):  # stubgen takes it for a method without types
             signature = str(member.__func__.__doc__).strip().replace(f"{_core.__name__}.", "")
             signature = re.sub(r" = '.*?'", " = ...", signature)
-            text = re.sub(rf"def {name}\(self, \*args.*", f"@staticmethod\n    def {signature}: ...", text)
+            text = re.sub(
+                rf"def {name}\(self, \*args.*", f"@staticmethod\n    def {signature}: ...", text
+            )
     for vague, exact in VAGUE.items():
         text = text.replace(vague, exact)
     return HEAD + re.sub(r"(arg\d+: [^:]*)\) ->", r"\1, /) ->", text)

@@ -13,25 +13,30 @@ from types import ModuleType
 _MODULES = {  # by the package that they are in now
     "_base": "blame described interrupts places points progress quantities text traces",
     "_store": "columns folders idle_samples inputs manifest measures mentions modules parquet records relocation "
-              "stored whole",
+    "stored whole",
     "_figures": "chart chart_drawing figures plots report_figures report_page",
     "_subjects": "attacks balance blocks conflicts course deliveries devices energy events failover failures guests "
-                 "handshakes load operations outages outcomes publishes reconnects requests resources rounds sequence "
-                 "slowest streams tables telemetry transactions",
+    "handshakes load operations outages outcomes publishes reconnects requests resources rounds sequence "
+    "slowest streams tables telemetry transactions",
     "_results": "merge report result summary",
     "_parts": "answers chaincode listeners mistakes node own_code parts script_objects tasks values verifier world",
     "_runs": "block_export executors key_places ledger_library partition_processes partition_ranks partition_tables "
-             "partitions scenario session single sweeps worker worker_parts workers",
+    "partitions scenario session single sweeps worker worker_parts workers",
     "_find": "limit_cause limit_cost limit_key limit_length limit_probe limit_scenario limit_search limit_trial limits",
     "_compare": "comparison comparison_plot comparison_text pairing ratios",
     "_serve": "serve serve_address serve_files serve_sockets serving",
     "_bench": "bench bench_answer bench_goals bench_ledger bench_peers bench_python bench_scale",
     "_calibrate": "broker_calibration broker_fit broker_load broker_profile mosquitto",
 }
-PATHS = {f"iotledger.{name}": f"iotledger.{package}.{name}" for package, names in _MODULES.items()
-         for name in names.split()}
-PATHS |= {f"iotledger.limit_{old}": f"iotledger._results.{new}"
-          for old, new in (("backlog", "backlog"), ("condition", "conditions"), ("outcome", "outcome"))}
+PATHS = {
+    f"iotledger.{name}": f"iotledger.{package}.{name}"
+    for package, names in _MODULES.items()
+    for name in names.split()
+}
+PATHS |= {
+    f"iotledger.limit_{old}": f"iotledger._results.{new}"
+    for old, new in (("backlog", "backlog"), ("condition", "conditions"), ("outcome", "outcome"))
+}
 PATHS["iotledger.reproduce.saved_table"] = "iotledger._base.saved_table"
 
 

@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """How long does a reading take from a sensor to its subscriber, over a slow link?"""
 
-import iotledger as il
 import matplotlib.pyplot as plt
+
+import iotledger as il
 
 plant = {
     "network": {"link": {"rate": "64kbps", "delay": "20ms"}},
@@ -14,8 +15,10 @@ plant = {
     },
 }
 latency = 1000 * il.run(plant).telemetry["latency_s"]  # a row for each reading
-print(f"{len(latency)} readings: fastest {latency.min():.0f} ms, mean {latency.mean():.0f} ms, "
-      f"slowest {latency.max():.0f} ms")
+print(
+    f"{len(latency)} readings: fastest {latency.min():.0f} ms, mean {latency.mean():.0f} ms, "
+    f"slowest {latency.max():.0f} ms"
+)
 
 figure, axes = plt.subplots(figsize=(5, 2.8), layout="constrained")
 axes.hist(latency, bins=40, log=True)

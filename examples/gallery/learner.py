@@ -5,9 +5,10 @@
 
 from typing import Any
 
-import iotledger as il
 import matplotlib.pyplot as plt
 import numpy as np
+
+import iotledger as il
 
 SIZES = [1, 3, 6]  # the actions: KB of a picture. The link carries less than 8 KB a second
 
@@ -27,12 +28,21 @@ class Camera:
             await node.sleep(node.random.integers(1, 4))
             node.spawn(self.upload(node, node.random.integers(2, 7)))
 
-    def reset(self, *, seed: int | None = None, options: dict[str, Any] | None = None) -> tuple[int, dict[str, Any]]:
+    def reset(
+        self, *, seed: int | None = None, options: dict[str, Any] | None = None
+    ) -> tuple[int, dict[str, Any]]:
         self.waiting, self.run = 0, 1 + (self.run if seed is None else seed)
-        self.simulation = il.Simulation({
-            "network": {"fidelity": "message", "link": {"rate": "64kbps"}},
-            "devices": {"duration": "200s", "startSpread": "0s", "camera": {"program": self.logs}},
-        }, run=self.run)
+        self.simulation = il.Simulation(
+            {
+                "network": {"fidelity": "message", "link": {"rate": "64kbps"}},
+                "devices": {
+                    "duration": "200s",
+                    "startSpread": "0s",
+                    "camera": {"program": self.logs},
+                },
+            },
+            run=self.run,
+        )
         self.simulation.run_until("100ms")  # the camera connects
         return self.waiting, {}
 
@@ -40,7 +50,13 @@ class Camera:
         node = self.simulation.devices["camera1"]
         picture = node.spawn(self.upload(node, SIZES[action]))
         running = self.simulation.run_for("1s")
-        return min(self.waiting, 8), SIZES[action] * (running and picture.done), False, not running, {}
+        return (
+            min(self.waiting, 8),
+            SIZES[action] * (running and picture.done),
+            False,
+            not running,
+            {},
+        )
 
 
 def episode(values: Any, seed: int, explore: float = 0) -> float:
@@ -48,22 +64,32 @@ def episode(values: Any, seed: int, explore: float = 0) -> float:
     camera, random, rewards, truncated = Camera(), np.random.default_rng(seed), [], False
     state, _ = camera.reset(seed=seed)
     while not truncated:
-        action = int(random.integers(len(SIZES)) if random.random() < explore else values[state].argmax())
+        action = int(
+            random.integers(len(SIZES)) if random.random() < explore else values[state].argmax()
+        )
         after, reward, _, truncated, _ = camera.step(action)
         if explore:
-            values[state, action] += 0.1 * (reward + 0.5 * values[after].max() - values[state, action])
+            values[state, action] += 0.1 * (
+                reward + 0.5 * values[after].max() - values[state, action]
+            )
         state = after
         rewards.append(reward)
     return sum(rewards) / len(rewards)
 
 
-values, scores, unseen = np.zeros((9, len(SIZES))), [], 100  # it is judged in a run that it does not learn from
+values, scores, unseen = (
+    np.zeros((9, len(SIZES))),
+    [],
+    100,
+)  # it is judged in a run that it does not learn from
 for seed in range(12):
     scores.append(episode(values, unseen))
     episode(values, seed, explore=0.3)
 scores.append(episode(values, unseen))
-print(f"learner: {scores[-1]:.2f} KB/s in time; it sends {SIZES[values[0].argmax()]} KB on a free link, "
-      f"{SIZES[values[3].argmax()]} KB behind 3 KB, and {SIZES[values[6].argmax()]} KB behind 6 KB")
+print(
+    f"learner: {scores[-1]:.2f} KB/s in time; it sends {SIZES[values[0].argmax()]} KB on a free link, "
+    f"{SIZES[values[3].argmax()]} KB behind 3 KB, and {SIZES[values[6].argmax()]} KB behind 6 KB"
+)
 
 figure, axes = plt.subplots(figsize=(5, 2.8), layout="constrained")
 axes.plot(scores, "ko-", label="learner")

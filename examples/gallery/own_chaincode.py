@@ -22,10 +22,14 @@ ledger = {
     "fabric": {"chaincode": Counters, "BatchTimeout": "2s"},
     "devices": {"meter": {"program": meter}},
 }
-study = il.sweep(ledger, {"devices.meter.count": [1, 2, 4, 8],
-                          "devices.meter.parameters.key": ["shared", "own"]})
+study = il.sweep(
+    ledger, {"devices.meter.count": [1, 2, 4, 8], "devices.meter.parameters.key": ["shared", "own"]}
+)
 
 for key, rows in study.devices.groupby("devices.meter.parameters.key"):
     valid = rows.groupby("devices.meter.count")["valid"].mean()
-    print(f"{key} key:", ", ".join(f"{share:.1%} valid with {meters}" for meters, share in valid.items()))
+    print(
+        f"{key} key:",
+        ", ".join(f"{share:.1%} valid with {meters}" for meters, share in valid.items()),
+    )
 study.plot("devices.success", by="key").savefig("own_chaincode.png", dpi=150)

@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Do a camera's pictures stay fresh if it backs off when its link is slow?"""
 
-import iotledger as il
 import matplotlib.pyplot as plt
+
+import iotledger as il
 
 
 async def steady(node: il.Node) -> None:
@@ -21,14 +22,22 @@ async def polite(node: il.Node) -> None:
         pause = max(1, pause - 0.1) if ack.done else 2 * pause
 
 
-result = il.run({
-    "network": {"link": {"rate": "64kbps"}},  # too slow for 10 KB a second
-    "devices": {"duration": "2min", "steady": {"program": steady}, "polite": {"program": polite}},
-})
+result = il.run(
+    {
+        "network": {"link": {"rate": "64kbps"}},  # too slow for 10 KB a second
+        "devices": {
+            "duration": "2min",
+            "steady": {"program": steady},
+            "polite": {"program": polite},
+        },
+    }
+)
 
 figure, axes = plt.subplots(figsize=(5, 2.8), layout="constrained")
 for group, sent in result.publishes.query("outcome == 'ok'").groupby("group"):
-    print(f"{group}: {len(sent)} pictures arrive, the slowest after {sent['latency_s'].max():.1f} s")
+    print(
+        f"{group}: {len(sent)} pictures arrive, the slowest after {sent['latency_s'].max():.1f} s"
+    )
     axes.plot(sent["start_s"], sent["latency_s"], ".", label=group)
 axes.set(xlabel="picture taken at [s]", ylabel="latency [s]")
 axes.legend()

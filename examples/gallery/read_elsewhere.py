@@ -20,13 +20,23 @@ database.execute(f"create table operations {tuple(header)}")
 database.executemany(f"insert into operations values ({', '.join('?' * len(header))})", rows)
 
 figure, axes = plt.subplots(figsize=(5, 2.8), layout="constrained")
-for operation, keys, network, mean in database.execute("""
+for operation, keys, network, mean in database.execute(
+    """
         select operation, 100 * sum(keygen_s + crypto_s) / sum(latency_s), 100 * sum(network_s) / sum(latency_s),
                1000 * avg(latency_s)
-        from operations where outcome = 'ok' group by operation"""):
-    print(f"{operation}: {mean:.0f} ms, of which {keys:.0f}% cryptography and {network:.0f}% network")
-    bars = axes.barh(operation, [keys, network, 100 - keys - network], left=[0, keys, keys + network],
-                     color=["C0", "C1", "C2"])
+        from operations where outcome = 'ok' group by operation"""
+):
+    print(
+        f"{operation}: {mean:.0f} ms, of which {keys:.0f}% cryptography and {network:.0f}% network"
+    )
+    bars = axes.barh(
+        operation,
+        [keys, network, 100 - keys - network],
+        left=[0, keys, keys + network],
+        color=["C0", "C1", "C2"],
+    )
 axes.set(xlabel="share of the latency [%]", xlim=(0, 100))
-axes.legend(bars, ["cryptography", "network", "programs"], loc="lower right", bbox_to_anchor=(1, 1), ncols=3)
+axes.legend(
+    bars, ["cryptography", "network", "programs"], loc="lower right", bbox_to_anchor=(1, 1), ncols=3
+)
 figure.savefig("read_elsewhere.png")

@@ -22,7 +22,9 @@ def say(text: str) -> None:
 
 
 def acknowledged(_client: Any, _data: Any, number: int) -> None:
-    say(f"reading {number} acknowledged after {time.monotonic() - published.pop(number, time.monotonic()):.2f} s")
+    say(
+        f"reading {number} acknowledged after {time.monotonic() - published.pop(number, time.monotonic()):.2f} s"
+    )
 
 
 client = mqtt.Client(client_id="sensor", clean_session=False)

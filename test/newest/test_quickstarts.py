@@ -8,9 +8,10 @@ import subprocess
 import sys
 from pathlib import Path
 
-import iotledger as il
 import pandas as pd
 import pytest
+
+import iotledger as il
 
 ROOT = Path(__file__).resolve().parents[2]
 
@@ -20,20 +21,33 @@ def test_the_simulator_has_loaded_the_libraries_of_this_environment():
     loaded = {line.split()[-1] for line in Path("/proc/self/maps").read_text().splitlines()}
 
     for name in ("libnghttp2", "libcrypto", "libstdc++"):
-        assert {Path(path).parent for path in loaded if f"/{name}.so" in path} == {Path(sys.prefix, "lib").resolve()}
+        assert {Path(path).parent for path in loaded if f"/{name}.so" in path} == {
+            Path(sys.prefix, "lib").resolve()
+        }
 
 
 @pytest.mark.parametrize("name", ["quickstart", "fabric-quickstart"])
 def test_a_quickstart_gives_the_summary_that_debians_libraries_give(name, tmp_path):
     debian = {key: value for key, value in os.environ.items() if key != "LD_LIBRARY_PATH"}
-    for out, python, environment in (("newest", [sys.executable, "-W", "default"], None),
-                                     ("debian", ["/usr/bin/python3"], debian)):
-        done = subprocess.run([*python, "-m", "iotledger", "run", name, "--out", out], cwd=tmp_path, env=environment,
-                              capture_output=True, text=True, check=False)
+    for out, python, environment in (
+        ("newest", [sys.executable, "-W", "default"], None),
+        ("debian", ["/usr/bin/python3"], debian),
+    ):
+        done = subprocess.run(
+            [*python, "-m", "iotledger", "run", name, "--out", out],
+            cwd=tmp_path,
+            env=environment,
+            capture_output=True,
+            text=True,
+            check=False,
+        )
         assert done.returncode == 0, done.stderr
         assert "deprecated" not in done.stderr.lower() and "future version" not in done.stderr
         assert (tmp_path / out / "report.html").is_file()
 
     # With real cryptography, another OpenSSL leads to other signatures, which may be a byte longer or shorter.
-    newest, debian = (il.Result(tmp_path / out).summary[["quantity", "count", "mean"]] for out in ("newest", "debian"))
+    newest, debian = (
+        il.Result(tmp_path / out).summary[["quantity", "count", "mean"]]
+        for out in ("newest", "debian")
+    )
     pd.testing.assert_frame_equal(newest, debian, rtol=1e-3)

@@ -29,8 +29,12 @@ class Phy(NamedTuple):
     has_qos: bool = False
 
 
-PHYS = {"802.11a": Phy(9, 16, 16), "802.11b": Phy(20, 10, 32), "802.11g": Phy(9, 10, 16, 6),
-        "802.11n": Phy(9, 10, 16, 6, True)}
+PHYS = {
+    "802.11a": Phy(9, 16, 16),
+    "802.11b": Phy(20, 10, 32),
+    "802.11g": Phy(9, 10, 16, 6),
+    "802.11n": Phy(9, 10, 16, 6, True),
+}
 
 
 def duration(standard, rate, size, is_data=False):
@@ -48,16 +52,26 @@ def model(standard, rate, stations, rts_cts=False, attempts=ATTEMPTS):
     for _ in range(50):  # the fixed point, by bisection
         collides = (low + high) / 2
         if attempts:
-            sends = sum(collides ** stage for stage in range(attempts)) / sum(
-                collides ** stage * (min(phy.window << stage, LARGEST_WINDOW) + 1) / 2 for stage in range(attempts))
+            sends = sum(collides**stage for stage in range(attempts)) / sum(
+                collides**stage * (min(phy.window << stage, LARGEST_WINDOW) + 1) / 2
+                for stage in range(attempts)
+            )
         else:
             stages = range(round(math.log2(LARGEST_WINDOW / phy.window)))
-            sends = 2 / (1 + phy.window + collides * phy.window * sum((2 * collides) ** stage for stage in stages))
-        low, high = (collides, high) if 1 - (1 - sends) ** (stations - 1) > collides else (low, collides)
+            sends = 2 / (
+                1
+                + phy.window
+                + collides * phy.window * sum((2 * collides) ** stage for stage in stages)
+            )
+        low, high = (
+            (collides, high) if 1 - (1 - sends) ** (stations - 1) > collides else (low, collides)
+        )
     idle = (1 - sends) ** stations
     success = stations * sends * (1 - sends) ** (stations - 1)
     difs = phy.sifs + (3 if phy.has_qos else 2) * phy.slot
-    data = duration(standard, rate, PACKET + 8 + (30 if phy.has_qos else 28), is_data=True)  # LLC, MAC header, FCS
+    data = duration(
+        standard, rate, PACKET + 8 + (30 if phy.has_qos else 28), is_data=True
+    )  # LLC, MAC header, FCS
     ack_rate = max(own for own in ((1, 2) if standard == "802.11b" else (6, 12, 24)) if own <= rate)
     exchange, first = data + phy.sifs + duration(standard, ack_rate, ACK), data
     if rts_cts:
@@ -70,27 +84,61 @@ def model(standard, rate, stations, rts_cts=False, attempts=ATTEMPTS):
 def simulate(standard, rate, stations, rts_cts=False, packets=1500):
     """The same from a run of about so many packets. All stations are at one place, so that no frame is stronger."""
     step = 0.005 if standard == "802.11n" else 0.003  # [s] between associations
-    start = FIRST_SCAN + (stations + 1) * step  # of background traffic; the cell's one node sends next to nothing
+    start = (
+        FIRST_SCAN + (stations + 1) * step
+    )  # of background traffic; the cell's one node sends next to nothing
     seconds = start + packets * 8 * PACKET / model(standard, rate, stations, rts_cts)[0] / 1e6
-    rows = il.run({
-        "wifi": {"hall": {"nodes": "publisher1", "standard": standard, "rate": f"{rate}Mbps", "rtsCts": rts_cts,
-                          "radius": 0, "background": {"stations": stations, "packet": f"{PACKET}B"}}},
-        "traffic": {"duration": f"{seconds:.3f}s", "startSpread": "0s", "publishers": {"count": 1, "interval": "1s"}},
-    }).wifi
+    rows = il.run(
+        {
+            "wifi": {
+                "hall": {
+                    "nodes": "publisher1",
+                    "standard": standard,
+                    "rate": f"{rate}Mbps",
+                    "rtsCts": rts_cts,
+                    "radius": 0,
+                    "background": {"stations": stations, "packet": f"{PACKET}B"},
+                }
+            },
+            "traffic": {
+                "duration": f"{seconds:.3f}s",
+                "startSpread": "0s",
+                "publishers": {"count": 1, "interval": "1s"},
+            },
+        }
+    ).wifi
     rows = rows[rows["kind"] == "background"]
-    assert (rows["associated_s"] < start + step).all(), "a station was late, so the cell was not saturated"
+    assert (
+        rows["associated_s"] < start + step
+    ).all(), "a station was late, so the cell was not saturated"
     saturated = rows["time_s"].max() - start
     failed = rows["retries"].sum() + rows["retry_drops"].sum()
-    return 8 * rows["packet_bytes"].sum() / saturated / 1e6, failed / (failed + rows["packets"].sum())
+    return 8 * rows["packet_bytes"].sum() / saturated / 1e6, failed / (
+        failed + rows["packets"].sum()
+    )
 
 
 if __name__ == "__main__":
-    print("standard,rate,stations,RTS/CTS,simulated,model with retry limit,difference,plain model,difference")
-    for case in (("802.11a", 54, 1, False), ("802.11a", 54, 5, False), ("802.11a", 54, 20, False),
-                 ("802.11a", 54, 50, False), ("802.11a", 54, 10, True), ("802.11b", 11, 10, False),
-                 ("802.11g", 6, 10, False), ("802.11g", 54, 10, False), ("802.11g", 54, 50, False),
-                 ("802.11n", 65, 10, False)):
+    print(
+        "standard,rate,stations,RTS/CTS,simulated,model with retry limit,difference,plain model,difference"
+    )
+    for case in (
+        ("802.11a", 54, 1, False),
+        ("802.11a", 54, 5, False),
+        ("802.11a", 54, 20, False),
+        ("802.11a", 54, 50, False),
+        ("802.11a", 54, 10, True),
+        ("802.11b", 11, 10, False),
+        ("802.11g", 6, 10, False),
+        ("802.11g", 54, 10, False),
+        ("802.11g", 54, 50, False),
+        ("802.11n", 65, 10, False),
+    ):
         found = simulate(*case, packets=10000)[0]
         expected = (model(*case, attempts=attempts)[0] for attempts in (ATTEMPTS, None))
-        print(f"{case[0]},{case[1]}Mbps,{case[2]},{'yes' if case[3] else 'no'},{found:.2f}",
-              *(f"{value:.2f},{100 * (found / value - 1):+.1f} %" for value in expected), sep=",", flush=True)
+        print(
+            f"{case[0]},{case[1]}Mbps,{case[2]},{'yes' if case[3] else 'no'},{found:.2f}",
+            *(f"{value:.2f},{100 * (found / value - 1):+.1f} %" for value in expected),
+            sep=",",
+            flush=True,
+        )

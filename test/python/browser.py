@@ -10,9 +10,20 @@ from selenium import webdriver
 from selenium.webdriver.chrome.service import Service
 
 DESKTOP, PHONE = (1366, 768), (390, 844)
-FLAGS = ("--headless=new", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--no-first-run",
-         "--disable-background-networking", "--disable-component-update", "--disable-sync", "--disable-extensions",
-         "--no-proxy-server", "--host-resolver-rules=MAP * ~NOTFOUND", "--remote-debugging-pipe")
+FLAGS = (
+    "--headless=new",
+    "--no-sandbox",
+    "--disable-gpu",
+    "--disable-dev-shm-usage",
+    "--no-first-run",
+    "--disable-background-networking",
+    "--disable-component-update",
+    "--disable-sync",
+    "--disable-extensions",
+    "--no-proxy-server",
+    "--host-resolver-rules=MAP * ~NOTFOUND",
+    "--remote-debugging-pipe",
+)
 FIRST_SCREEN = ("#question", "#answer", "#answer-1 .main-svg", ".network svg")
 BOXES = """return [...document.querySelectorAll(arguments[0])].map((element) => {
     const box = element.getBoundingClientRect();
@@ -31,15 +42,19 @@ class Browser:
 
     def show(self, path, size):
         """Opens a file on a screen of this width and height."""
-        self.driver.execute_cdp_cmd("Emulation.setDeviceMetricsOverride", {
-            "width": size[0], "height": size[1], "deviceScaleFactor": 1, "mobile": size == PHONE})
+        self.driver.execute_cdp_cmd(
+            "Emulation.setDeviceMetricsOverride",
+            {"width": size[0], "height": size[1], "deviceScaleFactor": 1, "mobile": size == PHONE},
+        )
         self.driver.get(path.resolve().as_uri())
         self.driver.execute_async_script(SETTLED)
 
     def draw_all(self):
         """Draws the plots below the first screen, as printing does. @return how many of the page's have no drawing"""
-        return self.driver.execute_script("""dispatchEvent(new Event("beforeprint"));
-            return plots.filter((plot) => !document.getElementById(plot.id).querySelector(".main-svg")).length""")
+        return self.driver.execute_script(
+            """dispatchEvent(new Event("beforeprint"));
+            return plots.filter((plot) => !document.getElementById(plot.id).querySelector(".main-svg")).length"""
+        )
 
     def boxes(self, selector):
         """Left, top, right and bottom of each element [px]."""
@@ -47,16 +62,24 @@ class Browser:
 
     def problems(self, size):
         """What is wrong with the page that is shown on a screen of this size."""
-        found = [entry["message"] for entry in self.driver.get_log("browser") if entry["level"] == "SEVERE"]
+        found = [
+            entry["message"]
+            for entry in self.driver.get_log("browser")
+            if entry["level"] == "SEVERE"
+        ]
         if self.driver.execute_script("return document.documentElement.scrollWidth") > size[0]:
             found.append("the page scrolls sideways")
         for selector in FIRST_SCREEN if size == DESKTOP else FIRST_SCREEN[:2]:
             boxes = self.boxes(selector)
-            if not boxes or not all(0 <= left < right <= size[0] and 0 <= top < bottom <= size[1]
-                                    for left, top, right, bottom in boxes):
+            if not boxes or not all(
+                0 <= left < right <= size[0] and 0 <= top < bottom <= size[1]
+                for left, top, right, bottom in boxes
+            ):
                 found.append(f"{selector} is not on the first screen: {boxes}")
         if size == DESKTOP:
-            found += [f"a table is cut off: {head}" for head in self.driver.execute_script(CUT_TABLES)]
+            found += [
+                f"a table is cut off: {head}" for head in self.driver.execute_script(CUT_TABLES)
+            ]
         return found
 
 

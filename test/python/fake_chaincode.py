@@ -15,7 +15,17 @@ import subprocess
 import sys
 import time
 
-REGISTER, COMPLETED, ERROR, GET, PUT, DEL, KEEPALIVE, BATCH, MULTIPLE = 1, 6, 7, 8, 9, 10, 18, 24, 25
+REGISTER, COMPLETED, ERROR, GET, PUT, DEL, KEEPALIVE, BATCH, MULTIPLE = (
+    1,
+    6,
+    7,
+    8,
+    9,
+    10,
+    18,
+    24,
+    25,
+)
 DATA, HEADERS, SETTINGS, PING, WINDOW_UPDATE = 0, 1, 4, 6, 8
 
 
@@ -24,8 +34,12 @@ def varint(number):
 
 
 def encode(*fields):
-    return b"".join(varint(tag << 3) + varint(value) if isinstance(value, int)
-                    else varint(tag << 3 | 2) + varint(len(value)) + value for tag, value in fields)
+    return b"".join(
+        varint(tag << 3) + varint(value)
+        if isinstance(value, int)
+        else varint(tag << 3 | 2) + varint(len(value)) + value
+        for tag, value in fields
+    )
 
 
 def decode(data):
@@ -41,7 +55,7 @@ def decode(data):
     while place < len(data):
         tag, value = number(), number()
         if tag & 7 == 2:
-            value, place = data[place:place + value], place + value
+            value, place = data[place : place + value], place + value
         fields.setdefault(tag >> 3, []).append(value)
     return fields
 
@@ -55,15 +69,29 @@ class Peer:
         self.socket.sendall(b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n")
         self.frame(SETTINGS, 0, 0, struct.pack(">HI", 4, 1 << 30))
         self.frame(WINDOW_UPDATE, 0, 0, struct.pack(">I", 1 << 30))
-        self.frame(HEADERS, 4, 1, b"".join(b"\0%c%s%c%s" % (len(name), name, len(value), value) for name, value in (
-            (b":method", b"POST"), (b":scheme", b"http"), (b":path", b"/protos.ChaincodeSupport/Register"),
-            (b":authority", b"peer"), (b"content-type", b"application/grpc"))))
+        self.frame(
+            HEADERS,
+            4,
+            1,
+            b"".join(
+                b"\0%c%s%c%s" % (len(name), name, len(value), value)
+                for name, value in (
+                    (b":method", b"POST"),
+                    (b":scheme", b"http"),
+                    (b":path", b"/protos.ChaincodeSupport/Register"),
+                    (b":authority", b"peer"),
+                    (b"content-type", b"application/grpc"),
+                )
+            ),
+        )
         self.send(REGISTER, encode((2, os.environ["CORE_CHAINCODE_ID_NAME"].encode())))
         self.receive()
         self.abilities = decode(self.receive().get(3, [b""])[0])
 
     def frame(self, kind, flags, stream, body):
-        self.socket.sendall(struct.pack(">I", len(body))[1:] + struct.pack(">BBI", kind, flags, stream) + body)
+        self.socket.sendall(
+            struct.pack(">I", len(body))[1:] + struct.pack(">BBI", kind, flags, stream) + body
+        )
 
     def read_frame(self):
         head = self.file.read(9) or sys.exit()
@@ -121,8 +149,11 @@ class Peer:
                 return file.read()
         if function == "batch":
             self.send(KEEPALIVE)
-            return self.ask(BATCH, *((1, encode((1, key), (2, key.upper()), (5, PUT))) for key in arguments),
-                            (1, encode((1, arguments[0]), (5, DEL))))
+            return self.ask(
+                BATCH,
+                *((1, encode((1, key), (2, key.upper()), (5, PUT))) for key in arguments),
+                (1, encode((1, arguments[0]), (5, DEL))),
+            )
         if function == "multiple":
             return b",".join(decode(self.ask(MULTIPLE, *((1, key) for key in arguments)))[1])
         if function == "abilities":
@@ -145,11 +176,13 @@ class Peer:
         if function == "crash":
             print("out of \x1b[31mluck\x1b[0m", flush=True)
             os._exit(7)
-        mistakes = {"error": lambda: self.send(ERROR, b"no way"),
-                    "garbage": lambda: self.socket.sendall(b"\xff" * 100),
-                    "no-message": lambda: self.send_bytes(b"\xff"),
-                    "register": lambda: self.send(REGISTER),
-                    "bad-response": lambda: self.send(COMPLETED, b"\xff")}
+        mistakes = {
+            "error": lambda: self.send(ERROR, b"no way"),
+            "garbage": lambda: self.socket.sendall(b"\xff" * 100),
+            "no-message": lambda: self.send_bytes(b"\xff"),
+            "register": lambda: self.send(REGISTER),
+            "bad-response": lambda: self.send(COMPLETED, b"\xff"),
+        }
         if function in mistakes:
             return mistakes[function]()
         return self.ask(PUT, (1, arguments[0]), (2, b"1")) if arguments and arguments[0] else b""

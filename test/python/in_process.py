@@ -12,7 +12,9 @@ from iotledger import cli
 def call(*arguments, cwd):
     """Runs a command in a folder. @return what it has written to standard output and error, and its exit code"""
     printed, said = io.StringIO(), io.StringIO()
-    with contextlib.chdir(cwd), contextlib.redirect_stdout(printed), contextlib.redirect_stderr(said):
+    with contextlib.chdir(cwd), contextlib.redirect_stdout(printed), contextlib.redirect_stderr(
+        said
+    ):
         try:
             code = cli.main([str(argument) for argument in arguments])
         except SystemExit as stop:

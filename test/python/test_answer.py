@@ -12,10 +12,11 @@ import sys
 import tempfile
 from pathlib import Path
 
-import iotledger as il
 import numpy as np
 import pytest
 import yaml
+
+import iotledger as il
 from fake_results import published, write_sweep
 from iotledger import cli
 from iotledger._base import text
@@ -23,7 +24,9 @@ from iotledger._results import answer, conditions, report, summary
 from iotledger._subjects import load
 
 SHIPPED = sorted((Path(__file__).resolve().parents[2] / "scenarios").glob("*.yaml"))
-LEDGERS = [path for path in SHIPPED if path.stem.startswith(("fabric-", "bft-"))]  # test_pcap.py checks the others
+LEDGERS = [
+    path for path in SHIPPED if path.stem.startswith(("fabric-", "bft-"))
+]  # test_pcap.py checks the others
 PLANT = """name: plant
 network: { fidelity: message }
 traffic: { duration: 10s, publishers: { count: 4, interval: 1s } }
@@ -59,8 +62,12 @@ def without_report(monkeypatch, tmp_path):
 
 def answer_of(axes, latencies, repetitions=1, **keys):
     """@param latencies gives those of a run's messages [s], for its swept values and its number"""
-    _, tables = write_sweep(Path(tempfile.mkdtemp(dir=".")), axes, repetitions,
-                            lambda *point: {"publishes": published(latencies(*point))})
+    _, tables = write_sweep(
+        Path(tempfile.mkdtemp(dir=".")),
+        axes,
+        repetitions,
+        lambda *point: {"publishes": published(latencies(*point))},
+    )
     return answer.of(tables, summary.summarise(tables), {"answer": ["latency"], **keys})
 
 
@@ -72,8 +79,10 @@ def of_tables(rows, **keys):
 
 def operations(name, outcomes, begin=0, size=100):
     """Rows of operations.csv, one each second, each of which takes a second."""
-    return [f"{name},device1,device2,{outcome},{start},{start + 1},1,{size}"
-            for start, outcome in enumerate(outcomes, begin)]
+    return [
+        f"{name},device1,device2,{outcome},{start},{start + 1},1,{size}"
+        for start, outcome in enumerate(outcomes, begin)
+    ]
 
 
 def run(scenario, *options):
@@ -85,13 +94,29 @@ def strict(printed):
     return json.loads(printed, parse_constant=lambda word: pytest.fail(word))
 
 
-@pytest.mark.parametrize("values, said", [
-    ({"10": 1, "2": 0.5, "30": 4}, "rises from 500 ms with 2 devices to 4.00 s with 30 devices"),
-    ({"1": 3, "2": 2, "3": 2}, "falls from 3.00 s with 1 device to 2.00 s with 3 devices"),
-    ({"1": 2, "2": 1, "3": 3}, "is lowest with 2 devices (1.00 s), and highest with 3 devices (3.00 s)"),
-    ({"a": 2, "b": 1, "c": 1.0001}, "is lowest with devices b or c (1.00 s each), and highest with devices a (2.00 s)"),
-    ({"a": 2, "b": 2.001}, "is 2.00 s in every configuration"),
-    ({"a": 2, "b": "lost"}, "of delivered messages is 2.00 s with devices a; 1 of 2 points has no value")])
+@pytest.mark.parametrize(
+    "values, said",
+    [
+        (
+            {"10": 1, "2": 0.5, "30": 4},
+            "rises from 500 ms with 2 devices to 4.00 s with 30 devices",
+        ),
+        ({"1": 3, "2": 2, "3": 2}, "falls from 3.00 s with 1 device to 2.00 s with 3 devices"),
+        (
+            {"1": 2, "2": 1, "3": 3},
+            "is lowest with 2 devices (1.00 s), and highest with 3 devices (3.00 s)",
+        ),
+        (
+            {"a": 2, "b": 1, "c": 1.0001},
+            "is lowest with devices b or c (1.00 s each), and highest with devices a (2.00 s)",
+        ),
+        ({"a": 2, "b": 2.001}, "is 2.00 s in every configuration"),
+        (
+            {"a": 2, "b": "lost"},
+            "of delivered messages is 2.00 s with devices a; 1 of 2 points has no value",
+        ),
+    ],
+)
 def test_the_sentence_of_a_sweep_says_what_its_values_show(values, said):
     found = answer_of({"devices": list(values)}, lambda value, run: [values[value]])
 
@@ -100,37 +125,61 @@ def test_the_sentence_of_a_sweep_says_what_its_values_show(values, said):
 
 @pytest.mark.parametrize("entry", ["mean latency", "p95 latency"])
 def test_what_lies_within_the_confidence_intervals_is_no_difference(entry):
-    means = {"a": 5.0, "b": 5.5, "c": 50.0}  # three runs, one apart, have an interval of 4.30 / sqrt(3) = 2.48
+    means = {
+        "a": 5.0,
+        "b": 5.5,
+        "c": 50.0,
+    }  # three runs, one apart, have an interval of 4.30 / sqrt(3) = 2.48
 
-    close, far = (answer_of({"design": designs}, lambda design, run: [means[design] + run - 2], 3, answer=[entry])
-                  for designs in (["a", "b"], ["a", "b", "c"]))
+    close, far = (
+        answer_of(
+            {"design": designs}, lambda design, run: [means[design] + run - 2], 3, answer=[entry]
+        )
+        for designs in (["a", "b"], ["a", "b", "c"])
+    )
 
     assert close.figures[0].ci95 == pytest.approx({1: 2.484, 2: 2.484}, abs=0.001)
     assert close.sentences[0].endswith("the differences are within the 95 % confidence intervals.")
-    assert "lowest with design a or b (" in far.sentences[0] and "a tie), and highest with design c" in far.sentences[0]
+    assert (
+        "lowest with design a or b (" in far.sentences[0]
+        and "a tie), and highest with design c" in far.sentences[0]
+    )
 
 
 def test_designs_are_named_by_what_they_share_and_never_added_up():
     lost = {("0", "false"): 3, ("0", "true"): 3, ("1", "false"): 2, ("1", "true"): 0}
 
-    found = answer_of({"qos": ["0", "1"], "disk": ["false", "true"]},
-                      lambda qos, disk, run: ["lost"] * lost[qos, disk] + [1] * (10 - lost[qos, disk]), answer=["loss"])
+    found = answer_of(
+        {"qos": ["0", "1"], "disk": ["false", "true"]},
+        lambda qos, disk, run: ["lost"] * lost[qos, disk] + [1] * (10 - lost[qos, disk]),
+        answer=["loss"],
+    )
 
     assert found.sentences == [
-        "The loss is lowest with qos 1 and disk true (0 %), and highest with qos 0 (30.0 % each)."]
+        "The loss is lowest with qos 1 and disk true (0 %), and highest with qos 0 (30.0 % each)."
+    ]
     assert [line.split()[0] for line in found.failures] == ["3"]
 
 
 def test_where_nothing_succeeded_the_answer_says_so():
-    found = answer_of({"design": ["a", "b"]}, lambda design, run: ["lost"] * 2, require="p95 latency < 1s")
+    found = answer_of(
+        {"design": ["a", "b"]}, lambda design, run: ["lost"] * 2, require="p95 latency < 1s"
+    )
 
-    assert found.sentences[0].startswith("Nothing succeeded at any point") and found.passed == {1: False, 2: False}
+    assert found.sentences[0].startswith("Nothing succeeded at any point") and found.passed == {
+        1: False,
+        2: False,
+    }
     assert strict(json.dumps(found.to_dict()))["points"][0]["checks"][0]["value"] is None
 
 
 def test_a_point_passes_only_if_each_of_its_runs_does():
-    found = answer_of({"design": ["a", "b"]}, lambda design, run: [1.0001 if (design, run) == ("b", 2) else 0.1], 3,
-                      require="mean latency < 1s")
+    found = answer_of(
+        {"design": ["a", "b"]},
+        lambda design, run: [1.0001 if (design, run) == ("b", 2) else 0.1],
+        3,
+        require="mean latency < 1s",
+    )
 
     assert found.figures[0].values[2] < 1 and found.passed == {1: True, 2: False}
     assert (found.checks[2][0].value, found.checks[2][0].run) == (1.0001, 2)
@@ -140,79 +189,146 @@ def test_a_point_passes_only_if_each_of_its_runs_does():
 def test_a_requirement_on_what_the_result_lacks_fails():
     found = answer_of({"design": ["a"]}, lambda design, run: [1], require="create latency < 5s")
 
-    assert found.passed == {1: False} and "not measured" in str(found) and "got 'create'" in found.warnings[0]
+    assert (
+        found.passed == {1: False}
+        and "not measured" in str(found)
+        and "got 'create'" in found.warnings[0]
+    )
 
 
 def test_the_maximum_of_a_sampled_table_is_that_of_all_rows(monkeypatch):
     monkeypatch.setattr("iotledger._subjects.tables.MOST_ROWS", 20)
 
-    found = answer_of({"design": ["a"]}, lambda design, run: [0.1] * 300 + [2] + [0.1] * 99, require="max latency < 1s")
+    found = answer_of(
+        {"design": ["a"]},
+        lambda design, run: [0.1] * 300 + [2] + [0.1] * 99,
+        require="max latency < 1s",
+    )
 
     assert found.checks[1][0].value == 2 and "of publishes.csv" in " ".join(str(found).split())
 
 
-@pytest.mark.parametrize("axes, shown", [
-    ({"devices": list(map(str, range(1, 25)))}, "more rows in the report"),
-    ({"design": list("abcdef"), "devices": list("12345")}, "a column for each value of design")])
+@pytest.mark.parametrize(
+    "axes, shown",
+    [
+        ({"devices": list(map(str, range(1, 25)))}, "more rows in the report"),
+        ({"design": list("abcdef"), "devices": list("12345")}, "a column for each value of design"),
+    ],
+)
 def test_a_large_sweep_is_capped_and_says_where_the_rest_is(axes, shown):
     lines = str(answer_of(axes, lambda *point: [int(point[-2])])).splitlines()
 
     assert len(lines) <= 22 and max(map(len, lines)) <= 100 and shown in "\n".join(lines)
 
 
-@pytest.mark.parametrize("arguments, written", [
-    ((25.05364, 0.00006), "25.1"), ((1.17, 1.19), "1.2 ± 1.2"), ((268.4, 14.2), "268 ± 14"), ((9.996,), "10.0"),
-    ((12345.6,), "12,346"), ((99.9991, 0, 3, 100), "99.999"), ((100, 0, 3, 100), "100")])
+@pytest.mark.parametrize(
+    "arguments, written",
+    [
+        ((25.05364, 0.00006), "25.1"),
+        ((1.17, 1.19), "1.2 ± 1.2"),
+        ((268.4, 14.2), "268 ± 14"),
+        ((9.996,), "10.0"),
+        ((12345.6,), "12,346"),
+        ((99.9991, 0, 3, 100), "99.999"),
+        ((100, 0, 3, 100), "100"),
+    ],
+)
 def test_numbers_have_the_digits_that_mean_something(arguments, written):
     assert text.digits(*arguments) == written
 
 
 def test_answer_gate_and_report_take_the_utilization_of_the_busiest_flow():
     """The CPU is busy 10 % of the first flow's time, idle in a pause, and busy 95 % of the second flow's."""
-    found, tables = of_tables({
-        "publishes": [*published([0.1] * 11), *(f"valve1,valve,t,1,10,{start},0.1,ok" for start in range(30, 41))],
-        "load": [f"{second},{second + 1},cpu,broker,broker,{0.1 if second < 10 else 0.95},broker,0"
-                 for second in (*range(10), *range(30, 40))]}, answer=["cpu"], require="cpu < 40%")
+    found, tables = of_tables(
+        {
+            "publishes": [
+                *published([0.1] * 11),
+                *(f"valve1,valve,t,1,10,{start},0.1,ok" for start in range(30, 41)),
+            ],
+            "load": [
+                f"{second},{second + 1},cpu,broker,broker,{0.1 if second < 10 else 0.95},broker,0"
+                for second in (*range(10), *range(30, 40))
+            ],
+        },
+        answer=["cpu"],
+        require="cpu < 40%",
+    )
 
     assert [found.figures[0].values[1], found.checks[1][0].value] == pytest.approx([0.95, 0.95])
     assert found.bottleneck.startswith("the CPU of broker is busy 95")
     assert next(load.Load().show(tables, None)).tables[0].rows[0][1] == "the CPU of broker"
 
 
-@pytest.mark.parametrize("events, said, unjudged", [
-    ([], "Sybil is stopped.", ""),
-    (["tamper-key", "tampered-send-caught"], "Sybil and tampered-send are stopped.", ""),
-    (["tamper-key", "tampered-send-caught", "tampered-send-missed"], "Tampered-send succeeds.", ""),
-    (["compromise", "alter-data", "crash"], "Sybil is stopped.", "alter-data and compromise")])
+@pytest.mark.parametrize(
+    "events, said, unjudged",
+    [
+        ([], "Sybil is stopped.", ""),
+        (["tamper-key", "tampered-send-caught"], "Sybil and tampered-send are stopped.", ""),
+        (
+            ["tamper-key", "tampered-send-caught", "tampered-send-missed"],
+            "Tampered-send succeeds.",
+            "",
+        ),
+        (["compromise", "alter-data", "crash"], "Sybil is stopped.", "alter-data and compromise"),
+    ],
+)
 def test_attacks_are_judged_by_name(events, said, unjudged):
-    found, _ = of_tables({"operations": [*operations("sybil", ["refused"]), *operations("datasend", ["ok"])],
-                          "events": [f"0,device1,{event}," for event in events]}, answer=["successful attacks"])
+    found, _ = of_tables(
+        {
+            "operations": [*operations("sybil", ["refused"]), *operations("datasend", ["ok"])],
+            "events": [f"0,device1,{event}," for event in events],
+        },
+        answer=["successful attacks"],
+    )
 
     assert found.sentences == [said]
     assert [unjudged in line for line in found.warnings] == [True] * bool(unjudged)
 
 
-@pytest.mark.parametrize("clause", ["balance.delivered > 99%", "balance.lost.broker-down < 1%", "crash events < 1%",
-                                    "stream.stalls < 1%"])
+@pytest.mark.parametrize(
+    "clause",
+    [
+        "balance.delivered > 99%",
+        "balance.lost.broker-down < 1%",
+        "crash events < 1%",
+        "stream.stalls < 1%",
+    ],
+)
 def test_only_a_share_is_compared_with_a_percentage(clause):
-    (error,) = answer.check(il.Scenario.parse(f"{PLANT}require: {clause} and pubcheck.caught > 99%\n"))
+    (error,) = answer.check(
+        il.Scenario.parse(f"{PLANT}require: {clause} and pubcheck.caught > 99%\n")
+    )
 
     assert "not a share" in error
 
 
 def test_what_devices_record_is_a_share_only_from_0_to_1():
-    found, _ = of_tables({"columns": "charge,open", "devices": ["1,meter1,meter,5,1", "2,meter1,meter,7,0"]},
-                         require="meter.charge > 20% and meter.open > 20%")
+    found, _ = of_tables(
+        {"columns": "charge,open", "devices": ["1,meter1,meter,5,1", "2,meter1,meter,7,0"]},
+        require="meter.charge > 20% and meter.open > 20%",
+    )
 
-    assert [own.passed for own in found.checks[1]] == [False, True] and "not a share" in found.warnings[0]
+    assert [own.passed for own in found.checks[1]] == [
+        False,
+        True,
+    ] and "not a share" in found.warnings[0]
 
 
-@pytest.mark.parametrize("other, is_excused", [
-    ("valve loss < 1%", False), ("sensor loss > 1%", False), ("sensor success < 99%", False),
-    ("sensor loss < 60%", True), ("success > 40%", True)])
+@pytest.mark.parametrize(
+    "other, is_excused",
+    [
+        ("valve loss < 1%", False),
+        ("sensor loss > 1%", False),
+        ("sensor success < 99%", False),
+        ("sensor loss < 60%", True),
+        ("success > 40%", True),
+    ],
+)
 def test_only_a_limit_on_its_own_loss_excuses_what_a_flow_lost(other, is_excused):
-    found, _ = of_tables({"publishes": [*published([0.1, "lost"] * 5), *published([0.1] * 5, "valve")]},
-                         require=f"sensor p95 latency < 1s and {other}")
+    found, _ = of_tables(
+        {"publishes": [*published([0.1, "lost"] * 5), *published([0.1] * 5, "valve")]},
+        require=f"sensor p95 latency < 1s and {other}",
+    )
 
     assert found.checks[1][0].value == (0.1 if is_excused else math.inf)
 
@@ -220,30 +336,55 @@ def test_only_a_limit_on_its_own_loss_excuses_what_a_flow_lost(other, is_excused
 def test_the_loss_in_a_sampled_table_is_that_of_all_rows_of_the_run(monkeypatch):
     monkeypatch.setattr("iotledger._subjects.tables.MOST_ROWS", 20)
 
-    found = answer_of({"design": ["a", "b"]}, lambda design, run: [0.1] * 399 + [
-        "lost" if (design, run) == ("b", 2) else 0.1], 2, require="loss = 0")
-    rare, _ = of_tables({"operations": [*operations("pubcheck", ["ok"] * 400), *operations("datasend", ["timeout"])]},
-                        require="loss < 1%")
+    found = answer_of(
+        {"design": ["a", "b"]},
+        lambda design, run: [0.1] * 399 + ["lost" if (design, run) == ("b", 2) else 0.1],
+        2,
+        require="loss = 0",
+    )
+    rare, _ = of_tables(
+        {
+            "operations": [
+                *operations("pubcheck", ["ok"] * 400),
+                *operations("datasend", ["timeout"]),
+            ]
+        },
+        require="loss < 1%",
+    )
     entries, _ = of_tables(
-        {"telemetry": [f"publisher1,subscriber1,t,0,1,{start},{start + 1},1,ok" for start in range(400)]
-         + ["publisher2,subscriber1,t,0,1,0,1,1,ok", "publisher2,subscriber1,t,0,1,1,,,lost"]},
-        require="loss < 1%", traffic={"publishers": [{"count": 1}, {"count": 1}]})
+        {
+            "telemetry": [
+                f"publisher1,subscriber1,t,0,1,{start},{start + 1},1,ok" for start in range(400)
+            ]
+            + ["publisher2,subscriber1,t,0,1,0,1,1,ok", "publisher2,subscriber1,t,0,1,1,,,lost"]
+        },
+        require="loss < 1%",
+        traffic={"publishers": [{"count": 1}, {"count": 1}]},
+    )
 
     assert [own[0].value for own in found.checks.values()] == [0, 1 / 400]
     assert (rare.checks[1][0].value, entries.checks[1][0].value) == (1, 0.5)
 
 
 def test_a_mean_is_infinite_only_if_over_5_percent_are_lost():
-    found = answer_of({"lost": ["4", "6"]}, lambda lost, run: ["lost"] * int(lost) + [0.5] * (100 - int(lost)),
-                      require="mean latency < 1s")
+    found = answer_of(
+        {"lost": ["4", "6"]},
+        lambda lost, run: ["lost"] * int(lost) + [0.5] * (100 - int(lost)),
+        require="mean latency < 1s",
+    )
 
     assert [own[0].value for own in found.checks.values()] == [0.5, math.inf]
     assert found.sentences[0].startswith("The mean latency of delivered messages is 500 ms")
     assert "count as infinite latency)" in str(found)
 
 
-@pytest.mark.parametrize("entries", [["loss", "cause of loss", "p95 latency"],
-                                     ["loss", "cause of loss", "mean latency", "max latency", "p95 latency"]])
+@pytest.mark.parametrize(
+    "entries",
+    [
+        ["loss", "cause of loss", "p95 latency"],
+        ["loss", "cause of loss", "mean latency", "max latency", "p95 latency"],
+    ],
+)
 def test_a_table_of_causes_displaces_no_figure(entries):
     found, _ = of_tables({"publishes": published([0.25, 0.25, "lost", "refused"])}, answer=entries)
 
@@ -251,17 +392,27 @@ def test_a_table_of_causes_displaces_no_figure(entries):
 
 
 def test_a_quantity_has_one_column_and_a_flow_one_row():
-    found, _ = of_tables({"operations": [*operations("pubcheck", ["ok"]), *operations("datasend", ["ok"], 1, 900)]},
-                         answer=["bytes", "min latency"])
+    found, _ = of_tables(
+        {"operations": [*operations("pubcheck", ["ok"]), *operations("datasend", ["ok"], 1, 900)]},
+        answer=["bytes", "min latency"],
+    )
 
     assert found.table.head == ["", "mean bytes [B]", "min latency [s]"]
-    assert [row[:2] for row in found.table.rows] == [["key verification", "100"], ["sending data", "900"]]
+    assert [row[:2] for row in found.table.rows] == [
+        ["key verification", "100"],
+        ["sending data", "900"],
+    ]
 
 
 def test_the_round_of_devices_is_called_their_transactions():
-    found, _ = of_tables({"publishes": published([0.1]), "blocks": [],
-                          "transactions": ["devices,1,meter1,Put,write,0,1,1,2,2,2,1,VALID,1,1,1"]},
-                         answer=["devices latency"])
+    found, _ = of_tables(
+        {
+            "publishes": published([0.1]),
+            "blocks": [],
+            "transactions": ["devices,1,meter1,Put,write,0,1,1,2,2,2,1,VALID,1,1,1"],
+        },
+        answer=["devices latency"],
+    )
 
     assert found.sentences == ["The mean latency of the devices' transactions is 2.00 s."]
 
@@ -269,7 +420,10 @@ def test_the_round_of_devices_is_called_their_transactions():
 @pytest.mark.long
 def test_an_unfinished_sweep_has_not_passed(capfd):
     assert run(SWEPT + "require: loss = 0\n") == 0
-    for path in (Path("results/plant/manifest.json"), *Path("results/plant").glob("0002*/run1/manifest.json")):
+    for path in (
+        Path("results/plant/manifest.json"),
+        *Path("results/plant").glob("0002*/run1/manifest.json"),
+    ):
         path.unlink()
     capfd.readouterr()
 
@@ -277,9 +431,13 @@ def test_an_unfinished_sweep_has_not_passed(capfd):
 
     printed, result = capfd.readouterr().out, il.Result("results/plant/unfinished")
     found, tables = result.answer, result._tables()
-    assert "only 1 of 2 runs" in printed and "pass" not in printed and printed.startswith(str(found))
+    assert (
+        "only 1 of 2 runs" in printed and "pass" not in printed and printed.startswith(str(found))
+    )
     assert not all(found.passed.values()) and found.to_dict()["passed"] is None
-    verdict = report._opening(found, tables, summary.summarise(tables), result.manifest["scenario"]).verdict
+    verdict = report._opening(
+        found, tables, summary.summarise(tables), result.manifest["scenario"]
+    ).verdict
     assert verdict.is_good is None and "only 1 of 2 runs" in verdict.text
 
 
@@ -287,10 +445,17 @@ def test_an_unfinished_sweep_has_not_passed(capfd):
 @pytest.mark.newest
 def test_the_gate_and_its_json_agree_with_the_rows_and_rerun_nothing(capfd):
     assert run(SWEPT) == 0
-    assert capfd.readouterr().out.startswith("How do the mean latency and throughput depend on delay?")
-    runs = {path: path.stat().st_mtime_ns for path in Path("results/plant").glob("*/run1/manifest.json")}
+    assert capfd.readouterr().out.startswith(
+        "How do the mean latency and throughput depend on delay?"
+    )
+    runs = {
+        path: path.stat().st_mtime_ns for path in Path("results/plant").glob("*/run1/manifest.json")
+    }
 
-    asked = SWEPT + "question: Is it fast?\nanswer: [p95 latency, create throughput]\nrequire: loss = 0\n"
+    asked = (
+        SWEPT
+        + "question: Is it fast?\nanswer: [p95 latency, create throughput]\nrequire: loss = 0\n"
+    )
     assert run(asked, "--require", "max latency < 50ms", "--require", "loss < 1%", "--json") == 1
 
     said, result = strict(capfd.readouterr().out), il.Result("results/plant")
@@ -302,7 +467,9 @@ def test_the_gate_and_its_json_agree_with_the_rows_and_rerun_nothing(capfd):
         assert point["checks"][0]["value"] == rows["latency_s"].max()
     assert [point["passed"] for point in said["points"]] == [True, False]
     assert result.answer.to_dict().items() <= said.items()
-    assert cli.main(["report", "results/plant"]) == 0 and capfd.readouterr().out.startswith(str(result.answer))
+    assert cli.main(["report", "results/plant"]) == 0 and capfd.readouterr().out.startswith(
+        str(result.answer)
+    )
     assert run(asked) == 0 and "passed at all 2 points: loss = 0" in capfd.readouterr().out
 
 
@@ -313,20 +480,28 @@ def test_a_stored_result_in_which_devices_only_register_is_no_failure():
 
 
 def test_what_is_in_flight_at_the_end_is_not_kept_back():
-    found = il.run(il.Scenario.parse(PLANT).set("timeLimit", "8s").set("network.link.delay", "500ms")).answer
+    found = il.run(
+        il.Scenario.parse(PLANT).set("timeLimit", "8s").set("network.link.delay", "500ms")
+    ).answer
 
     assert "still in flight" in " ".join(str(found).split())
 
 
 @pytest.mark.long
 def test_json_is_alone_on_standard_output_whatever_plug_ins_print():
-    Path("noisy.py").write_text("import os\nprint('loaded')\nos.system('echo child')\n"
-                                "async def meter(node):\n    print('ran')\n    node.record(level=3)\n")
+    Path("noisy.py").write_text(
+        "import os\nprint('loaded')\nos.system('echo child')\n"
+        "async def meter(node):\n    print('ran')\n    node.record(level=3)\n"
+    )
     Path("plant.yaml").write_text("devices: { duration: 1s, meter: { program: 'noisy:meter' } }")
 
-    done = subprocess.run([sys.executable, "-m", "iotledger", "run", "plant.yaml", "--json"], capture_output=True,
-                          text=True, check=True,
-                          env={**os.environ, "PYTHONPATH": str(Path(il.__file__).parents[1])})
+    done = subprocess.run(
+        [sys.executable, "-m", "iotledger", "run", "plant.yaml", "--json"],
+        capture_output=True,
+        text=True,
+        check=True,
+        env={**os.environ, "PYTHONPATH": str(Path(il.__file__).parents[1])},
+    )
 
     assert strict(done.stdout)["answer"] == ["The mean meter.level is 3."]
     assert all(word in done.stderr for word in ("loaded", "child", "ran"))
@@ -337,26 +512,62 @@ def test_find_and_compare_print_json(capfd):
         il.run(il.Scenario.parse(PLANT).set("network.link.delay", delay), out=delay)
     Path("plant.yaml").write_text(PLANT)
 
-    assert cli.main(["compare", "1ms", "100ms", "--json", "--statistic", "max", "--quantity", "latency"]) == 0
+    assert (
+        cli.main(
+            ["compare", "1ms", "100ms", "--json", "--statistic", "max", "--quantity", "latency"]
+        )
+        == 0
+    )
     printed = capfd.readouterr()
     said = strict(printed.out)
     (row,) = said["rows"]
-    assert said["verdict"] == "untested" and "difference is in telemetry.latency max" in said["answer"][1]
+    assert (
+        said["verdict"] == "untested"
+        and "difference is in telemetry.latency max" in said["answer"][1]
+    )
     assert " ".join(printed.err.split()).startswith(" ".join([said["question"], *said["answer"]]))
-    assert cli.main(["find", "plant.yaml", "link.delay", "--while", "p95 latency < 1us", "--tries", "1", "--json",
-                     "--as-written"]) == 1
+    assert (
+        cli.main(
+            [
+                "find",
+                "plant.yaml",
+                "link.delay",
+                "--while",
+                "p95 latency < 1us",
+                "--tries",
+                "1",
+                "--json",
+                "--as-written",
+            ]
+        )
+        == 1
+    )
     limit = strict(capfd.readouterr().out)
 
-    assert row["b"] == pytest.approx(il.Result("100ms").telemetry["latency_s"].max()) and row["low"] is None
-    assert (limit["value"], limit["unit"], [trial["holds"] for trial in limit["trials"]]) == (None, "s", [0])
+    assert (
+        row["b"] == pytest.approx(il.Result("100ms").telemetry["latency_s"].max())
+        and row["low"] is None
+    )
+    assert (limit["value"], limit["unit"], [trial["holds"] for trial in limit["trials"]]) == (
+        None,
+        "s",
+        [0],
+    )
 
 
-@pytest.mark.parametrize("line, said", [
-    ("require: p95 latency < fast", "plant.yaml:4: require: p95 latency: expected a value such as 250ms, got 'fast'"),
-    ("require: p95 latncy < 1s", "did you mean 'latency'?"),
-    ("answer: [loss, p95 latency < 1s]", "plant.yaml:4: answer: expected one quantity"),
-    ("answer: crsh events", "did you mean 'crash'?"),
-    ("sweep: { require: [loss = 0, cpu < 1%] }", "expected a key with a value of its own")])
+@pytest.mark.parametrize(
+    "line, said",
+    [
+        (
+            "require: p95 latency < fast",
+            "plant.yaml:4: require: p95 latency: expected a value such as 250ms, got 'fast'",
+        ),
+        ("require: p95 latncy < 1s", "did you mean 'latency'?"),
+        ("answer: [loss, p95 latency < 1s]", "plant.yaml:4: answer: expected one quantity"),
+        ("answer: crsh events", "did you mean 'crash'?"),
+        ("sweep: { require: [loss = 0, cpu < 1%] }", "expected a key with a value of its own"),
+    ],
+)
 def test_a_malformed_key_is_refused_before_anything_runs(line, said, capfd):
     assert run(f"{PLANT}{line}\n") == 2
 
@@ -365,14 +576,25 @@ def test_a_malformed_key_is_refused_before_anything_runs(line, said, capfd):
 
 
 def test_check_names_all_errors():
-    errors = answer.check(il.Scenario.parse(PLANT + "answer: [p95 loss, cpu]\nrequire: loss\n", "a.yaml"))
+    errors = answer.check(
+        il.Scenario.parse(PLANT + "answer: [p95 loss, cpu]\nrequire: loss\n", "a.yaml")
+    )
 
-    assert [error.partition(": expected")[0] for error in errors] == ["a.yaml:4: answer", "a.yaml:5: require"]
+    assert [error.partition(": expected")[0] for error in errors] == [
+        "a.yaml:4: answer",
+        "a.yaml:5: require",
+    ]
 
 
-@pytest.mark.parametrize("clause, meant", [
-    ("failover.lost < 5", ("failover", "lost")), ("latency of register device < 1s", ("register device", "latency")),
-    ("forked events = 0", ("forked", "events")), ("sensor.lost < 1%", ("sensor", "loss"))])
+@pytest.mark.parametrize(
+    "clause, meant",
+    [
+        ("failover.lost < 5", ("failover", "lost")),
+        ("latency of register device < 1s", ("register device", "latency")),
+        ("forked events = 0", ("forked", "events")),
+        ("sensor.lost < 1%", ("sensor", "loss")),
+    ],
+)
 def test_counts_and_labels_with_spaces_can_be_named(clause, meant):
     assert [(own.subject, own.quantity) for own in conditions.parse(clause)] == [meant]
 
@@ -400,62 +622,96 @@ def test_every_shipped_scenario_states_a_short_question_and_its_answer(path):
 def test_a_shipped_ledger_has_the_quantities_that_it_names(path):
     scenario = il.Scenario.load(path)
     scenario = scenario.at_point({key: values[0] for key, values in scenario.axes.items()})
-    for key, value in {"network.fidelity": "message", "crypto.execution": "modelled", "workload.maxTxNumber": 10,
-                       "workload.maxTxDuration": "3s"}.items():
+    for key, value in {
+        "network.fidelity": "message",
+        "crypto.execution": "modelled",
+        "workload.maxTxNumber": 10,
+        "workload.maxTxDuration": "3s",
+    }.items():
         scenario.set(key, value)
     if path.stem == "fabric-raft-failover":
-        scenario.set("workload.maxTxNumber", 1000).set("workload.maxTxDuration", "35s")  # until blocks resume
+        scenario.set("workload.maxTxNumber", 1000).set(
+            "workload.maxTxDuration", "35s"
+        )  # until blocks resume
     if path.stem == "fabric-couchdb":
         scenario.set("fabric.stateDatabase", "CouchDB")  # LevelDB refuses rich queries
 
     check_shipped([il.run(scenario)])
 
 
-def test_a_flow_that_the_scenario_cannot_have_is_an_error_in_require_and_a_warning_in_answer(capsys):
+def test_a_flow_that_the_scenario_cannot_have_is_an_error_in_require_and_a_warning_in_answer(
+    capsys,
+):
     Path("a.yaml").write_text(PLANT + "answer: [p95 commit latency]")
     expected = "p95 commit latency: expected the latency of telemetry, got 'commit'"
 
-    assert cli.main(["check", "a.yaml"]) == 0 and f"a.yaml:4: answer: {expected}" in capsys.readouterr().err
+    assert (
+        cli.main(["check", "a.yaml"]) == 0
+        and f"a.yaml:4: answer: {expected}" in capsys.readouterr().err
+    )
     assert cli.main(["run", "a.yaml", "--require", "p95 commit latency < 1s"]) == 2
     assert expected in capsys.readouterr().err and not Path("results").exists()
 
 
 def test_a_failed_clause_names_the_publishers_that_lose_most():
-    result = il.run(il.Scenario.parse("""
+    result = il.run(
+        il.Scenario.parse(
+            """
 network: { fidelity: message }
 traffic: { duration: 20s, publishers: [{ count: 6, interval: 1s }, { count: 1, interval: 1s }] }
 faults: [{ type: link-down, node: publisher7, at: 12s }]
 answer: [loss, p95 message latency]
 require: loss < 10%
-"""))
+"""
+        )
+    )
     rows, found = result.telemetry, result.answer
     [check] = found.checks[1]
 
-    assert check.value == pytest.approx((rows.loc[rows["publisher"] == "publisher7", "outcome"] != "ok").mean())
-    assert check.flow == "traffic.publishers[1]" and check.flow in str(found) and len(found.figures) == 2
+    assert check.value == pytest.approx(
+        (rows.loc[rows["publisher"] == "publisher7", "outcome"] != "ok").mean()
+    )
+    assert (
+        check.flow == "traffic.publishers[1]"
+        and check.flow in str(found)
+        and len(found.figures) == 2
+    )
 
 
 def test_a_trivial_difference_between_single_runs_is_no_trend():
-    found = answer_of({"network.link.delay": ["1ms", "2ms"]}, lambda values, _: [0.5 + 0.002 * ("2ms" in str(values))])
+    found = answer_of(
+        {"network.link.delay": ["1ms", "2ms"]},
+        lambda values, _: [0.5 + 0.002 * ("2ms" in str(values))],
+    )
 
     assert "about the same in every configuration (500 ms to 502 ms)" in found.sentences[0]
 
 
 def test_no_node_is_given_the_utilization_of_many_that_take_turns():
-    found = il.run(il.Scenario.parse("""
+    found = il.run(
+        il.Scenario.parse(
+            """
 network: { fidelity: message, link: { rate: 10kbps } }
 results: { interval: 1s }
 traffic: { duration: 60s, publishers: { count: 20, interval: 20s, payload: 500B } }
-""")).answer
+"""
+        )
+    ).answer
 
     assert "the link from the momentarily busiest publisher node" in found.bottleneck
 
 
 def test_failures_say_that_they_count_once_for_each_subscriber():
-    result = il.run(il.Scenario.parse("""
+    result = il.run(
+        il.Scenario.parse(
+            """
 network: { fidelity: message }
 traffic: { duration: 10s, publishers: { count: 2, interval: 1s }, subscribers: { count: 3 } }
 faults: [{ type: crash, node: broker, at: 5s }]
-"""))
+"""
+        )
+    )
 
-    assert "once for each of its subscribers (in this result, up to 3 times)" in " ".join(result.answer.warnings)
+    assert "once for each of its subscribers (in this result, up to 3 times)" in " ".join(
+        result.answer.warnings
+    )

@@ -45,12 +45,20 @@ options = dict(argument.lstrip("-").split("=", 1) for argument in sys.argv[1:] i
 @pytest.fixture
 def bench(tmp_path, monkeypatch):
     """Runs the command. Two cores claim `two` seconds, and a table holds `table`, a formula of `cores`."""
+
     def call(two=5, table="cores > 0", repetitions=1, what=("peers",)):
         (tmp_path / "older").mkdir(exist_ok=True)
-        for name, text in (("verification-round", ROUND), ("simgrid-round", ROUND), ("bare-tcp-round", ROUND),
-                           ("scenario-cost", SCENARIO), ("iot-ledger", DRIVER), ("older/iot-ledger", DRIVER)):
-            (tmp_path / name).write_text((START + text).format(python=sys.executable, two=two, table=table),
-                                         encoding="utf-8")
+        for name, text in (
+            ("verification-round", ROUND),
+            ("simgrid-round", ROUND),
+            ("bare-tcp-round", ROUND),
+            ("scenario-cost", SCENARIO),
+            ("iot-ledger", DRIVER),
+            ("older/iot-ledger", DRIVER),
+        ):
+            (tmp_path / name).write_text(
+                (START + text).format(python=sys.executable, two=two, table=table), encoding="utf-8"
+            )
             (tmp_path / name).chmod(0o755)
         return cli.main(["bench", *what, "--out", str(tmp_path), "--repetitions", str(repetitions)])
 
@@ -67,14 +75,21 @@ def test_peers_are_compared_and_every_goal_is_judged(bench, tmp_path, capfd):
 
     found = json.loads((tmp_path / "peers.json").read_text(encoding="utf-8"))
     *own, simpy, cores = found["goals"]
-    assert [goal["value"] for goal in own] == pytest.approx([1.51 / 3, 2.5 / 1.51, 0.2, 0.4, 1.8, 90, 7])
+    assert [goal["value"] for goal in own] == pytest.approx(
+        [1.51 / 3, 2.5 / 1.51, 0.2, 0.4, 1.8, 90, 7]
+    )
     assert [goal["holds"] for goal in own] == [True, False, True, True, True, True, False]
     assert "SimPy" in simpy["goal"] and "--cores 2" in cores["goal"]
     cases = [said["case"] for said in found["measurements"]]
     assert (cases.count(bench_peers.TWO_CORES), cases.count(bench_peers.MILLION)) == (2, 1)
     page = (tmp_path / "peers.md").read_text(encoding="utf-8")
-    assert "| a message, 10,000 devices, compared with SimGrid | 2.50 µs | 102.00 µs | 0.025 |" in page
-    assert "| the same, compared with a run without --cores | 5.00 s | 8.00 s | 1.60 times as fast |" in page
+    assert (
+        "| a message, 10,000 devices, compared with SimGrid | 2.50 µs | 102.00 µs | 0.025 |" in page
+    )
+    assert (
+        "| the same, compared with a run without --cores | 5.00 s | 8.00 s | 1.60 times as fast |"
+        in page
+    )
     for text in (page, capfd.readouterr().out):
         assert "the median of 2" in text and "SimGrid version 3.4, GCC 1.2" in text
 
@@ -94,14 +109,23 @@ def test_whole_commands_are_compared_with_a_baseline(bench, tmp_path):
 
     found = json.loads((tmp_path / "commands.json").read_text(encoding="utf-8"))
     assert len(found["goals"]) == len(bench_commands.ROWS)
-    disk, outside = (found["rows"][[row.cost for row in bench_commands.ROWS].index(cost)]
-                     for cost in ("disk_mb", "outside_s"))
-    assert (disk["here"], disk["ratio"]) == pytest.approx((1.05, 0.5), rel=0.03)  # a file with two names counts once
+    disk, outside = (
+        found["rows"][[row.cost for row in bench_commands.ROWS].index(cost)]
+        for cost in ("disk_mb", "outside_s")
+    )
+    assert (disk["here"], disk["ratio"]) == pytest.approx(
+        (1.05, 0.5), rel=0.03
+    )  # a file with two names counts once
     assert outside["here"] > 1  # the manifest claims -1 s
 
 
-@pytest.mark.parametrize("what, folder, said", [("commands", "nowhere", "expected a folder with the script"),
-                                                ("scale", "older", "expected with the benchmark commands")])
+@pytest.mark.parametrize(
+    "what, folder, said",
+    [
+        ("commands", "nowhere", "expected a folder with the script"),
+        ("scale", "older", "expected with the benchmark commands"),
+    ],
+)
 def test_a_baseline_that_cannot_be_used_is_refused(bench, tmp_path, capfd, what, folder, said):
     assert bench(what=(what, "--baseline", str(tmp_path / folder))) == 2
     assert said in capfd.readouterr().err
@@ -109,26 +133,41 @@ def test_a_baseline_that_cannot_be_used_is_refused(bench, tmp_path, capfd, what,
 
 def test_the_cpu_time_of_a_command_includes_its_children():
     spin = "import time\nwhile time.process_time() < 0.1: pass"
-    assert stopwatch.time_command(["sh", "-c", '"$0" -S -c "$1"; true', sys.executable, spin])["cpu_s"] >= 0.09
+    assert (
+        stopwatch.time_command(["sh", "-c", '"$0" -S -c "$1"; true', sys.executable, spin])["cpu_s"]
+        >= 0.09
+    )
 
 
 def test_the_first_build_is_measured_in_a_clone_with_an_empty_cache(tmp_path):
-    (tmp_path / "iot-ledger").write_text(f"""#!{sys.executable} -S
+    (tmp_path / "iot-ledger").write_text(
+        f"""#!{sys.executable} -S
 import os, time
 if not os.path.exists(os.environ["CCACHE_DIR"]):
     os.mkdir(os.environ["CCACHE_DIR"])
     while time.process_time() < 0.3: pass
-""", encoding="utf-8")
+""",
+        encoding="utf-8",
+    )
     (tmp_path / "iot-ledger").chmod(0o755)
     for command in ("init", "add .", "-c user.name=a -c user.email=a@example.org commit -m first"):
-        subprocess.run(["git", *command.split()], cwd=tmp_path, check=True, capture_output=True,
-                       env={"PATH": os.environ["PATH"]})
+        subprocess.run(
+            ["git", *command.split()],
+            cwd=tmp_path,
+            check=True,
+            capture_output=True,
+            env={"PATH": os.environ["PATH"]},
+        )
 
     assert bench_build.measure(tmp_path)["cpu_s"] > 0.1
 
 
 def test_the_simpy_model_delivers_every_reading_after_its_three_stages():
     pytest.importorskip("simpy")
-    count, p95 = subprocess.run([sys.executable, bench_commands.SIMPY_MODEL[0], "10", "7"], check=True,
-                                capture_output=True, text=True).stdout.split()
+    count, p95 = subprocess.run(
+        [sys.executable, bench_commands.SIMPY_MODEL[0], "10", "7"],
+        check=True,
+        capture_output=True,
+        text=True,
+    ).stdout.split()
     assert (int(count), float(p95)) == (70, pytest.approx(5e-3 + 40e-6 + 10e-6))

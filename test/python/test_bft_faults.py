@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """BFT orderers that fail or lie, checked against SmartBFT's timeouts and the arithmetic of quorums."""
 
-import iotledger as il
 import pytest
+
+import iotledger as il
 from random_scenarios import consensus, scenarios, trial
 from random_scenarios.draw import to_yaml
 
@@ -13,11 +14,23 @@ FORWARD, COMPLAIN = 2, 20  # [s] SmartBFT's defaults
 
 
 def simulate(folder, faults, seconds=30, orderers=4):
-    rounds = [{"label": "create", "operation": "CreateAsset", "txDuration": seconds,
-               "rateControl": {"type": "fixed-rate", "opts": {"tps": 2}}}]
-    return il.run({"network": {"fidelity": "message"}, "fabric": {"OrdererType": "BFT", "orderers": orderers},
-                   "workload": {"rounds": rounds}, "faults": [{"at": f"{BEGIN}s", **fault} for fault in faults]},
-                  out=folder)
+    rounds = [
+        {
+            "label": "create",
+            "operation": "CreateAsset",
+            "txDuration": seconds,
+            "rateControl": {"type": "fixed-rate", "opts": {"tps": 2}},
+        }
+    ]
+    return il.run(
+        {
+            "network": {"fidelity": "message"},
+            "fabric": {"OrdererType": "BFT", "orderers": orderers},
+            "workload": {"rounds": rounds},
+            "faults": [{"at": f"{BEGIN}s", **fault} for fault in faults],
+        },
+        out=folder,
+    )
 
 
 def lie(folder, kind, liars, **settings):
@@ -41,13 +54,21 @@ def test_f_liars_cost_no_transaction(tmp_path, kind, orderers, liars):
 
 @pytest.mark.parametrize("orderers, liars", [(4, 2), (7, 3)])
 def test_one_more_liar_forks_the_ledger(tmp_path, orderers, liars):
-    assert not events(lie(tmp_path, "equivocate", liars, orderers=orderers, seconds=4), "fork").empty
+    assert not events(
+        lie(tmp_path, "equivocate", liars, orderers=orderers, seconds=4), "fork"
+    ).empty
 
 
 def test_the_answer_tells_of_a_fork_that_only_peers_see(tmp_path):
-    result = simulate(tmp_path, [{"type": "compromise", "node": "orderer*", "lie": "sign", "until": "5s"}], seconds=6)
+    result = simulate(
+        tmp_path,
+        [{"type": "compromise", "node": "orderer*", "lie": "sign", "until": "5s"}],
+        seconds=6,
+    )
 
-    assert events(result, "fork").empty and any("has forked" in warning for warning in result.answer.warnings)
+    assert events(result, "fork").empty and any(
+        "has forked" in warning for warning in result.answer.warnings
+    )
 
 
 def test_one_more_liar_keeps_the_leader_that_omits(tmp_path):
@@ -59,7 +80,9 @@ def test_one_more_liar_keeps_the_leader_that_omits(tmp_path):
     assert set(result.transactions.query(f"endorsed_s > {began}")["code"]) == {"DEADLINE_EXCEEDED"}
 
 
-@pytest.mark.parametrize("fault", [{"type": "crash"}, {"type": "partition"}, {"type": "compromise", "lie": "omit"}])
+@pytest.mark.parametrize(
+    "fault", [{"type": "crash"}, {"type": "partition"}, {"type": "compromise", "lie": "omit"}]
+)
 def test_the_next_orderer_leads_when_the_first_request_has_timed_out(tmp_path, fault):
     result = simulate(tmp_path, [{"node": "leader", **fault}], seconds=4)
 
@@ -71,11 +94,18 @@ def test_the_next_orderer_leads_when_the_first_request_has_timed_out(tmp_path, f
 
 
 def test_a_restarted_follower_fetches_what_it_missed_and_completes_a_quorum(tmp_path):
-    result = simulate(tmp_path, [{"type": "crash", "node": "orderer4", "until": "8s"},
-                                 {"type": "crash", "node": "orderer3", "at": "25s"}])
+    result = simulate(
+        tmp_path,
+        [
+            {"type": "crash", "node": "orderer4", "until": "8s"},
+            {"type": "crash", "node": "orderer3", "at": "25s"},
+        ],
+    )
 
     assert events(result, "caught-up").query("node == 'orderer4'")["count"].sum() >= 2 * (8 - BEGIN)
-    assert set(result.transactions["code"]) == {"VALID"} and len(events(result, "leader-elected")) == 1
+    assert (
+        set(result.transactions["code"]) == {"VALID"} and len(events(result, "leader-elected")) == 1
+    )
 
 
 @pytest.mark.long
@@ -85,6 +115,8 @@ def test_a_random_scenario_holds():
 
 def test_the_checker_of_random_scenarios_sees_a_fork_and_a_halt():
     scenario = il.Scenario.parse(to_yaml(scenarios.draw(23).settings))
-    found = consensus.find_faults(scenario, [{"event": "fork"}], [{"round": "after", "code": "DEADLINE_EXCEEDED"}])
+    found = consensus.find_faults(
+        scenario, [{"event": "fork"}], [{"round": "after", "code": "DEADLINE_EXCEEDED"}]
+    )
 
     assert [fault.split(":")[0] for fault in found] == ["events.csv", "transactions.csv"]

@@ -7,9 +7,10 @@ import math
 import re
 from pathlib import Path
 
-import iotledger as il
 import pandas as pd
 import pytest
+
+import iotledger as il
 from iotledger._results import summary
 from iotledger._subjects import lies, ordering, pauses
 from iotledger._subjects.tables import Tables
@@ -19,12 +20,23 @@ BEGIN, END = 3, 33  # [s] of every fault
 
 
 def simulate(folder, faults, seconds=40, fabric=(), **workload):
-    rounds = [{"label": "create", "operation": "CreateAsset", "txDuration": seconds,
-               "rateControl": {"type": "fixed-rate", "opts": {"tps": 2}}}]
-    return il.run({"network": {"fidelity": "message"},
-                   "fabric": {"version": "3.1", "orderers": 4, **(fabric or {"BatchTimeout": "200ms"})},
-                   "workload": {"rounds": rounds, **workload},
-                   "faults": [{"at": f"{BEGIN}s", "until": f"{END}s", **fault} for fault in faults]}, out=folder)
+    rounds = [
+        {
+            "label": "create",
+            "operation": "CreateAsset",
+            "txDuration": seconds,
+            "rateControl": {"type": "fixed-rate", "opts": {"tps": 2}},
+        }
+    ]
+    return il.run(
+        {
+            "network": {"fidelity": "message"},
+            "fabric": {"version": "3.1", "orderers": 4, **(fabric or {"BatchTimeout": "200ms"})},
+            "workload": {"rounds": rounds, **workload},
+            "faults": [{"at": f"{BEGIN}s", "until": f"{END}s", **fault} for fault in faults],
+        },
+        out=folder,
+    )
 
 
 def means(result):
@@ -44,8 +56,10 @@ def count_ordered(result):
 
 def longest(blocks, failed=()):
     """@param blocks when each was agreed on, and when its first transaction was endorsed"""
-    return pauses.longest(pd.DataFrame(blocks, columns=["agreed_s", "begin"]),
-                          pd.DataFrame(failed, columns=["endorsed_s", "end_s", "outcome"]))
+    return pauses.longest(
+        pd.DataFrame(blocks, columns=["agreed_s", "begin"]),
+        pd.DataFrame(failed, columns=["endorsed_s", "end_s", "outcome"]),
+    )
 
 
 def test_idle_time_is_no_pause():
@@ -88,18 +102,27 @@ def test_raft_loses_what_a_lying_leader_acknowledges(tmp_path):
     result = simulate(tmp_path, [{"type": "compromise", "node": "leader", "lie": "omit"}])
 
     rows, found = result.transactions, means(result)
-    assert found["lost"] == rows["ordered_s"].count() - count_ordered(result) == pytest.approx(2 * (END - BEGIN), abs=1)
+    assert (
+        found["lost"]
+        == rows["ordered_s"].count() - count_ordered(result)
+        == pytest.approx(2 * (END - BEGIN), abs=1)
+    )
     assert set(result.unconfirmed["id"]) == set(rows.loc[rows["code"] != "VALID", "id"])
     first = result.unconfirmed["endorsed_s"].min()
-    assert found["pause"] == pytest.approx(result.blocks.query(f"agreed_s > {first}")["agreed_s"].min() - first)
+    assert found["pause"] == pytest.approx(
+        result.blocks.query(f"agreed_s > {first}")["agreed_s"].min() - first
+    )
     assert (found["halted"], found["misreported"], found["forked"]) == (0, 0, 0)
     assert lie_of(result).verdict == f"{found['lost']:.0f} transactions lost"
     assert set(result.unconfirmed["cause"]) == {"omitted"} and found["undelivered"] == 0
 
 
 def test_a_timeout_is_no_loss_if_the_block_arrives_later(tmp_path):
-    result = simulate(tmp_path, [{"type": "compromise", "node": "orderer*", "lie": "withhold"}],
-                      timeouts={"commitStatus": "10s"})
+    result = simulate(
+        tmp_path,
+        [{"type": "compromise", "node": "orderer*", "lie": "withhold"}],
+        timeouts={"commitStatus": "10s"},
+    )
 
     assert len(result.unconfirmed) > 30 and set(result.unconfirmed["validation"]) == {"VALID"}
     assert count_ordered(result) == len(result.transactions)
@@ -109,7 +132,9 @@ def test_a_timeout_is_no_loss_if_the_block_arrives_later(tmp_path):
 
 
 def test_a_ledger_without_a_quorum_is_said_to_have_halted(tmp_path, capsys):
-    result = simulate(tmp_path, [{"type": "partition", "node": ["orderer1", "orderer2"], "until": "1h"}], 20)
+    result = simulate(
+        tmp_path, [{"type": "partition", "node": ["orderer1", "orderer2"], "until": "1h"}], 20
+    )
 
     rows = result.unconfirmed
     assert means(result)["halted"] == 1
@@ -121,33 +146,65 @@ def test_a_ledger_without_a_quorum_is_said_to_have_halted(tmp_path, capsys):
 
 @pytest.mark.long
 def test_a_pause_that_never_ended_is_no_number_in_the_answer(tmp_path):
-    rounds = [{"label": "a", "operation": "CreateAsset", "txNumber": 6,
-               "rateControl": {"type": "fixed-rate", "opts": {"tps": 1}}}]
+    rounds = [
+        {
+            "label": "a",
+            "operation": "CreateAsset",
+            "txNumber": 6,
+            "rateControl": {"type": "fixed-rate", "opts": {"tps": 1}},
+        }
+    ]
     crash = {"type": "crash", "node": "orderer1", "at": "2s"}
-    scenario = {"network": {"fidelity": "message"}, "fabric": {"orderers": 1}, "workload": {"rounds": rounds},
-                "answer": "ordering.pause", "require": "ordering.pause < 1h"}
+    scenario = {
+        "network": {"fidelity": "message"},
+        "fabric": {"orderers": 1},
+        "workload": {"rounds": rounds},
+        "answer": "ordering.pause",
+        "require": "ordering.pause < 1h",
+    }
     faults = [[{**crash, "type": "freeze", "until": "3s"}], [crash], [{**crash, "type": "freeze"}]]
 
-    answer = il.sweep({**scenario, "sweep": {"faults": faults}}, out=tmp_path / "some", jobs=1).answer
-    assert list(answer.figures[0].values) == [1] and [row[1] for row in answer.table.rows[1:]] == ["never ended"] * 2
-    assert answer.sentences[0].startswith("The longest pause in ordering never ended with faults crash or freeze; ")
+    answer = il.sweep(
+        {**scenario, "sweep": {"faults": faults}}, out=tmp_path / "some", jobs=1
+    ).answer
+    assert (
+        list(answer.figures[0].values) == [1]
+        and [row[1] for row in answer.table.rows[1:]] == ["never ended"] * 2
+    )
+    assert answer.sentences[0].startswith(
+        "The longest pause in ordering never ended with faults crash or freeze; "
+    )
     assert answer.passed == {1: True, 2: False, 3: False}
-    assert [own["figures"][0]["name"] for own in answer.to_dict()["points"]] == [None, "never ended", "never ended"]
+    assert [own["figures"][0]["name"] for own in answer.to_dict()["points"]] == [
+        None,
+        "never ended",
+        "never ended",
+    ]
 
-    answer = il.sweep({**scenario, "sweep": {"faults": faults[1:]}}, out=tmp_path / "all", jobs=1).answer
+    answer = il.sweep(
+        {**scenario, "sweep": {"faults": faults[1:]}}, out=tmp_path / "all", jobs=1
+    ).answer
     assert answer.sentences[-1] == "The longest pause in ordering never ended in any configuration."
 
     answer = il.run({**scenario, "faults": [crash]}, out=tmp_path / "one").answer
-    assert answer.sentences[-1] == "The longest pause in ordering never ended." and "never ended" in str(answer)
+    assert answer.sentences[
+        -1
+    ] == "The longest pause in ordering never ended." and "never ended" in str(answer)
 
 
 @pytest.mark.long
 @pytest.mark.parametrize("fabric", [(), {"OrdererType": "BFT"}], ids=["etcdraft", "BFT"])
 def test_withheld_transactions_are_said_to_be_ordered(tmp_path, fabric):
-    result = simulate(tmp_path, [{"type": "compromise", "node": "orderer*", "lie": "withhold", "until": "1h"}],
-                      8, fabric)
+    result = simulate(
+        tmp_path,
+        [{"type": "compromise", "node": "orderer*", "lie": "withhold", "until": "1h"}],
+        8,
+        fabric,
+    )
 
-    rows, withheld = result.unconfirmed, result.blocks.query("agreed_s > 0 and first_commit_s != first_commit_s")
+    rows, withheld = result.unconfirmed, result.blocks.query(
+        "agreed_s > 0 and first_commit_s != first_commit_s"
+    )
     assert set(rows["outcome"]) == {"lost"} and set(rows["cause"]) == {"ordered but not delivered"}
     assert set(rows["ordered_block"]) == set(withheld["number"]) and rows["block"].isna().all()
     assert means(result)["undelivered"] == means(result)["lost"] == len(rows) > 5
@@ -155,11 +212,16 @@ def test_withheld_transactions_are_said_to_be_ordered(tmp_path, fabric):
     assert any("ordered but not delivered" in warning for warning in result.answer.warnings)
 
 
-@pytest.mark.parametrize("fault, causes", [
-    ({"type": "freeze", "node": ["orderer3", "orderer4"]}, {"forwarded to a former leader"}),
-    ({"type": "partition", "node": "leader", "from": "orderer*"}, {"leader stepped down"}),
-    ({"type": "crash", "node": "leader"}, {"leader crashed"}),
-    ({"type": "link-down", "node": "leader", "until": "1h"}, {"lost in forwarding"})], ids=lambda own: str(own)[:20])
+@pytest.mark.parametrize(
+    "fault, causes",
+    [
+        ({"type": "freeze", "node": ["orderer3", "orderer4"]}, {"forwarded to a former leader"}),
+        ({"type": "partition", "node": "leader", "from": "orderer*"}, {"leader stepped down"}),
+        ({"type": "crash", "node": "leader"}, {"leader crashed"}),
+        ({"type": "link-down", "node": "leader", "until": "1h"}, {"lost in forwarding"}),
+    ],
+    ids=lambda own: str(own)[:20],
+)
 def test_what_raft_loses_with_its_leader_has_a_cause(tmp_path, fault, causes):
     result = simulate(tmp_path, [{"until": "18s", **fault}], 30, {"BatchTimeout": "2s"})
 
@@ -167,11 +229,15 @@ def test_what_raft_loses_with_its_leader_has_a_cause(tmp_path, fault, causes):
     leader = events.loc[events["event"] == "leader-elected", "node"].iloc[0]
     assert causes <= set(lost["cause"]) and "not ordered" not in set(lost["cause"])
     assert set(lost.loc[lost["cause"] != "lost in forwarding", "orderer"]) <= {leader}
-    assert (leader in set(events.loc[events["event"] == "leader-stepped-down", "node"])) == (fault["type"] != "crash")
+    assert (leader in set(events.loc[events["event"] == "leader-stepped-down", "node"])) == (
+        fault["type"] != "crash"
+    )
 
 
 def test_commits_resume_with_the_blocks_that_the_new_leader_inherits(tmp_path):
-    result = simulate(tmp_path, [{"type": "freeze", "node": ["orderer3", "orderer4"], "until": "18s"}], 30)
+    result = simulate(
+        tmp_path, [{"type": "freeze", "node": ["orderer3", "orderer4"], "until": "18s"}], 30
+    )
 
     (resumed,) = result.events.query("event == 'commits-resumed'").itertuples()
     commits = result.blocks["first_commit_s"]
@@ -198,10 +264,15 @@ def test_a_partition_survives_the_resolved_scenario():
 @pytest.mark.long
 def test_the_table_of_the_manual_is_what_the_scenario_gives(tmp_path):
     page = (ROOT / "doc" / "bft.rst").read_text(encoding="utf-8")
-    rows = re.findall(r"^(?:the leader|a site)\D+?  (\d+)\D+(\d+) +([\d.]+) +([\d.]+)$", page, re.MULTILINE)
+    rows = re.findall(
+        r"^(?:the leader|a site)\D+?  (\d+)\D+(\d+) +([\d.]+) +([\d.]+)$", page, re.MULTILINE
+    )
 
     found = il.sweep(ROOT / "scenarios" / "bft-faults.yaml", out=tmp_path).summary
-    lost, pause = (list(found.loc[found["quantity"] == f"ordering.{name}", "mean"]) for name in ("lost", "pause"))
+    lost, pause = (
+        list(found.loc[found["quantity"] == f"ordering.{name}", "mean"])
+        for name in ("lost", "pause")
+    )
 
     assert len(rows) == 4
     for fault, (raft_lost, bft_lost, *pauses_shown) in enumerate(rows):

@@ -7,11 +7,12 @@ import shutil
 from pathlib import Path
 from unittest.mock import ANY
 
-import iotledger as il
 import numpy as np
 import pandas as pd
 import pytest
 import yaml
+
+import iotledger as il
 from iotledger import cli
 from iotledger._base.places import PROFILES
 from iotledger._calibrate import fabric_trials
@@ -58,34 +59,60 @@ def quick_fixture(monkeypatch):
 
 
 @pytest.mark.parametrize("costs", ["none", "epyc-2-core"])
-@pytest.mark.parametrize("host, factors", [("peer", OF_PEER), ("orderer", ["ordering"]), ("client", ["client"])])
+@pytest.mark.parametrize(
+    "host, factors", [("peer", OF_PEER), ("orderer", ["ordering"]), ("client", ["client"])]
+)
 def test_doubled_factors_equal_cores_of_half_the_speed(host, factors, costs):
-    slow, scaled = (run({"fabric.costs": costs, "create.txNumber": 20, "network.transport": "tcp",
-                         **own}).transactions["latency_s"].tolist()
-                    for own in ({f"hosts.{host}.speed": 0.5}, {f"fabric.costFactors.{name}": 2 for name in factors}))
+    slow, scaled = (
+        run({"fabric.costs": costs, "create.txNumber": 20, "network.transport": "tcp", **own})
+        .transactions["latency_s"]
+        .tolist()
+        for own in (
+            {f"hosts.{host}.speed": 0.5},
+            {f"fabric.costFactors.{name}": 2 for name in factors},
+        )
+    )
 
     assert scaled == pytest.approx(slow, rel=1e-4)
 
 
 def test_a_profile_scales_the_disk_and_lengthens_the_links(folder):
-    Path("costs.yaml").write_text("name: a\ndescription: b\nlibrary: c\nfactors: { Disk: 5 }\n"
-                                  "network: { AddedDelay: -600us }\n")
+    Path("costs.yaml").write_text(
+        "name: a\ndescription: b\nlibrary: c\nfactors: { Disk: 5 }\n"
+        "network: { AddedDelay: -600us }\n"
+    )
 
-    found = run({"fabric.costs": str(folder / "costs.yaml"), "fabric.costFactors.disk": 2,
-                 "hosts.orderer.disk.syncLatency": "3ms"}).transactions  # the profile leaves this disk alone
-    wanted = run({"network.link.delay": "400us", "hosts.peer.disk.syncLatency": "4400us",  # ten times the default
-                  "hosts.orderer.disk.syncLatency": "6ms"}).transactions
+    found = run(
+        {
+            "fabric.costs": str(folder / "costs.yaml"),
+            "fabric.costFactors.disk": 2,
+            "hosts.orderer.disk.syncLatency": "3ms",
+        }
+    ).transactions  # the profile leaves this disk alone
+    wanted = run(
+        {
+            "network.link.delay": "400us",
+            "hosts.peer.disk.syncLatency": "4400us",  # ten times the default
+            "hosts.orderer.disk.syncLatency": "6ms",
+        }
+    ).transactions
 
     pd.testing.assert_frame_equal(found, wanted)
 
 
 @pytest.mark.parametrize("has_couchdb, ratio", [(False, 1), (True, 3)])
-def test_a_fitted_commit_scales_couchdb_only_if_the_measured_network_had_it(has_couchdb, ratio, folder):
+def test_a_fitted_commit_scales_couchdb_only_if_the_measured_network_had_it(
+    has_couchdb, ratio, folder
+):
     changes = np.log([3 if cost.name == "commit" else 1 for cost in COSTS])
     Path("costs.yaml").write_text(Profile(None, has_couchdb).to_text(changes))
 
-    plain, fitted = (run({"fabric.stateDatabase": "CouchDB", "fabric.costs": costs, "create.txNumber": 20}).resources
-                     .query("role == 'couchdb'")["process_cpu_s"].sum() for costs in ("none", "./costs.yaml"))
+    plain, fitted = (
+        run({"fabric.stateDatabase": "CouchDB", "fabric.costs": costs, "create.txNumber": 20})
+        .resources.query("role == 'couchdb'")["process_cpu_s"]
+        .sum()
+        for costs in ("none", "./costs.yaml")
+    )
 
     assert fitted / plain == pytest.approx(ratio, rel=0.15)
 
@@ -97,12 +124,25 @@ def test_a_simulated_log_has_the_durations_of_the_tables_rounded_down():
     log = read_peer_log(result.folder / "peer-logs" / "peer1.org1.log").application()
 
     logged = log.blocks.set_index("number")
-    assert logged["transactions"].sum() == len(log.chaincode) == sum(log.calls["method"] == "Endorse") == 150
+    assert (
+        logged["transactions"].sum()
+        == len(log.chaincode)
+        == sum(log.calls["method"] == "Endorse")
+        == 150
+    )
     for column in ("validation_s", "commit_s"):
-        assert (blocks.loc[logged.index, column] - logged[column]).between(0, 0.001, inclusive="left").all()
+        assert (
+            (blocks.loc[logged.index, column] - logged[column])
+            .between(0, 0.001, inclusive="left")
+            .all()
+        )
     # The client's Endorse also takes a round trip of 4 ms, and its own signature.
     endorse = (result.transactions["endorsed_s"] - result.transactions["submit_s"]).median()
-    assert 0.004 < endorse - log.calls.loc[log.calls["method"] == "Endorse", "duration_s"].median() < 0.0055
+    assert (
+        0.004
+        < endorse - log.calls.loc[log.calls["method"] == "Endorse", "duration_s"].median()
+        < 0.0055
+    )
 
 
 @pytest.mark.long
@@ -110,20 +150,40 @@ def test_a_simulated_log_has_the_durations_of_the_tables_rounded_down():
 def test_the_costs_of_peers_with_half_the_speed_are_recovered_from_their_log(folder, capsys):
     real = run({"hosts.peer.speed": 0.5, "results.peerLogs": True, "seed": 7}, folder / "real")
 
-    assert cli.main(["calibrate", "--fabric", "mine.yaml", "real/peer-logs/peer1.org1.log", "real/caliper.csv"]) == 0
+    assert (
+        cli.main(
+            [
+                "calibrate",
+                "--fabric",
+                "mine.yaml",
+                "real/peer-logs/peer1.org1.log",
+                "real/caliper.csv",
+            ]
+        )
+        == 0
+    )
 
     profile = yaml.safe_load(Path("mine-costs.yaml").read_text())
     assert profile["factors"] == pytest.approx(
-        {**{name.title(): 2 for name in OF_PEER}, "Disk": 1, "Ordering": 1, "Client": 1}, rel=0.1)
+        {**{name.title(): 2 for name in OF_PEER}, "Disk": 1, "Ordering": 1, "Client": 1}, rel=0.1
+    )
     errors = pd.read_csv("results/calibrate-mine-costs/errors.csv").query("use == 'held out'")
-    assert errors["error_before"].abs().median() > 0.3 and errors["error_after"].abs().median() < 0.1
-    assert profile["measured"]["error"]["median"] == pytest.approx(errors["error_after"].abs().median(), abs=0.001)
-    assert "client" in profile["measured"]["note"] and "validation" not in profile["measured"]["note"]
+    assert (
+        errors["error_before"].abs().median() > 0.3 and errors["error_after"].abs().median() < 0.1
+    )
+    assert profile["measured"]["error"]["median"] == pytest.approx(
+        errors["error_after"].abs().median(), abs=0.001
+    )
+    assert (
+        "client" in profile["measured"]["note"] and "validation" not in profile["measured"]["note"]
+    )
     assert profile["measured"]["range"]["tps"] == pytest.approx(30, rel=0.15)
     assert Path("results/calibrate-mine-costs/errors.png").stat().st_size > 10_000
     assert "To determine client, add a Caliper round" in capsys.readouterr().out
     fitted = run({"fabric.costs": str(folder / "mine-costs.yaml"), "seed": 7})
-    assert fitted.transactions["latency_s"].mean() == pytest.approx(real.transactions["latency_s"].mean(), rel=0.02)
+    assert fitted.transactions["latency_s"].mean() == pytest.approx(
+        real.transactions["latency_s"].mean(), rel=0.02
+    )
     assert "the network of peer1.org1.log" in " ".join(str(fitted.answer.trust).split())
 
 
@@ -135,33 +195,59 @@ def test_a_log_is_compared_with_the_peer_of_its_name_if_peers_differ(name, error
     shutil.copy("real/peer-logs/peer1.org1.log", name)
     notes = []
 
-    load, _ = read_load("mine", il.Scenario.parse(NETWORK).set("hosts.slow", settings["hosts.slow"]), [Path(name)],
-                        None, notes)
+    load, _ = read_load(
+        "mine",
+        il.Scenario.parse(NETWORK).set("hosts.slow", settings["hosts.slow"]),
+        [Path(name)],
+        None,
+        notes,
+    )
 
     figure = next(own for own in load.figures if own.name == "validation per block, mean")
-    assert load.measure(result.folder, False)[figure.key] / figure.value - 1 == pytest.approx(error, abs=0.05)
+    assert load.measure(result.folder, False)[figure.key] / figure.value - 1 == pytest.approx(
+        error, abs=0.05
+    )
     assert ["different hosts" in note for note in notes] == [True] * bool(error)
     assert "different hosts" in il.compare(result, name).warnings[-1]
 
 
 @pytest.mark.long
 def test_a_fit_to_one_real_load_predicts_another(folder):
-    assert cli.main(["calibrate", "--fabric", *(str(EXAMPLE / name) for name in (
-        "network.yaml", "peer-10tps.log.gz", "report-10tps.csv"))]) == 0
+    assert (
+        cli.main(
+            [
+                "calibrate",
+                "--fabric",
+                *(
+                    str(EXAMPLE / name)
+                    for name in ("network.yaml", "peer-10tps.log.gz", "report-10tps.csv")
+                ),
+            ]
+        )
+        == 0
+    )
 
-    result = il.sweep(il.Scenario.load(EXAMPLE / "higher-load.yaml").set("fabric.costs",
-                                                                         str(folder / "network-costs.yaml")))
+    result = il.sweep(
+        il.Scenario.load(EXAMPLE / "higher-load.yaml").set(
+            "fabric.costs", str(folder / "network-costs.yaml")
+        )
+    )
 
-    errors = pd.concat(il.compare(result, EXAMPLE / name).table for name in (
-        "peer-80tps.log.gz", "report-80tps.csv")).set_index("quantity")["error"]
+    errors = pd.concat(
+        il.compare(result, EXAMPLE / name).table
+        for name in ("peer-80tps.log.gz", "report-80tps.csv")
+    ).set_index("quantity")["error"]
     assert errors[["avg_latency", "validation", "commit"]].abs().max() < 0.1
 
 
 @pytest.mark.long
 @pytest.mark.usefixtures("quick", "folder")
 def test_a_report_of_another_load_is_warned_of_and_its_labels_stay_text(capsys):
-    Path("mine.yaml").write_text(NETWORK.replace("label: create", "label: 'a$b$'").replace("mine", "'1'")
-                                 .replace("txNumber: 150", "txNumber: 30"))
+    Path("mine.yaml").write_text(
+        NETWORK.replace("label: create", "label: 'a$b$'")
+        .replace("mine", "'1'")
+        .replace("txNumber: 150", "txNumber: 30")
+    )
     Path("report.csv").write_text(f"{HEAD}a$b$,1500,0,0.17,29.5\n")
 
     assert cli.main(["calibrate", "--fabric", "mine.yaml", "report.csv"]) == 0
@@ -172,88 +258,174 @@ def test_a_report_of_another_load_is_warned_of_and_its_labels_stay_text(capsys):
     assert "error" not in yaml.safe_load(Path("mine-costs.yaml").read_text())["measured"]
 
 
-@pytest.mark.parametrize("error, deviation, wanted", [
-    (0.02, 0.1, {"error": {"of": ANY, "values": 1, "median": 0.03, "within15": 1, "largest": 0.03}}),
-    (0.02, 1.0, {"estimated": True}),
-    (-0.97, 0.1, {"error": {"of": ANY, "values": 1, "fitted": True, "largest": 0.97}})])
-def test_a_profile_claims_a_small_error_only_if_the_fit_has_matched_and_determined_something(error, deviation, wanted):
-    figures = pd.DataFrame({"use": ["fitted", "held out"], "uncertainty": 0.05, "before": 1, "after": 1,
-                            "error_after": [error, 0.03]})
+@pytest.mark.parametrize(
+    "error, deviation, wanted",
+    [
+        (
+            0.02,
+            0.1,
+            {"error": {"of": ANY, "values": 1, "median": 0.03, "within15": 1, "largest": 0.03}},
+        ),
+        (0.02, 1.0, {"estimated": True}),
+        (-0.97, 0.1, {"error": {"of": ANY, "values": 1, "fitted": True, "largest": 0.97}}),
+    ],
+)
+def test_a_profile_claims_a_small_error_only_if_the_fit_has_matched_and_determined_something(
+    error, deviation, wanted
+):
+    figures = pd.DataFrame(
+        {
+            "use": ["fitted", "held out"],
+            "uncertainty": 0.05,
+            "before": 1,
+            "after": 1,
+            "error_after": [error, 0.03],
+        }
+    )
     fit = Fit(np.zeros(len(COSTS) + 1), np.zeros(len(COSTS)), np.full(len(COSTS), deviation))
 
     text = Calibration(Profile(None), fit, figures, {}, []).to_profile(Path("a.yaml"), "a network")
 
-    assert yaml.safe_load(text)["measured"] == {"setup": "a network", "note": ANY, "range": {}, **wanted}
+    assert yaml.safe_load(text)["measured"] == {
+        "setup": "a network",
+        "note": ANY,
+        "range": {},
+        **wanted,
+    }
 
 
 @pytest.mark.usefixtures("folder")
-@pytest.mark.parametrize("arguments, message", [
-    ("--fabric mine.yaml", "expected a scenario, followed by a peer's log or a Caliper report"),
-    ("--fabric quickstart report.csv", "expected a scenario with the section fabric"),
-    ("--fabric report.csv mine.yaml", "expected the scenario first"),
-    ("--fabric mine.yaml missing.log", "missing.log"),
-    ("--fabric mine.yaml mine.yaml", "mine.yaml: expected"),
-    ("--fabric mine.yaml failed.csv", "failed.csv: expected a round with successful transactions"),
-    ("--fabric mine.yaml report.csv failed.csv", "expected one Caliper report for each --fabric"),
-    ("--fabric mine.yaml report.csv -o mine.yaml", "expected a new file or a cost profile to replace"),
-    ("--fabric mine.yaml report.csv -o costs.txt", "expected a name that ends in .yaml"),
-    ("--fabric mine.yaml report.csv --hold-out read", "--hold-out: expected none or a round"),
-    ("--fabric mine.yaml report.csv --hold-out create", "got only held-out ones"),
-    ("--fabric mine.yaml report.csv --fabric fabric-validation report.csv", "expected the same profile"),
-    ("--fabric mine.yaml report.csv --broker mosquitto", "--broker: expected no --fabric with it"),
-    ("--hold-out create", "--hold-out: expected --fabric with it"),
-    ("--fabric .", "summary.csv")])
+@pytest.mark.parametrize(
+    "arguments, message",
+    [
+        ("--fabric mine.yaml", "expected a scenario, followed by a peer's log or a Caliper report"),
+        ("--fabric quickstart report.csv", "expected a scenario with the section fabric"),
+        ("--fabric report.csv mine.yaml", "expected the scenario first"),
+        ("--fabric mine.yaml missing.log", "missing.log"),
+        ("--fabric mine.yaml mine.yaml", "mine.yaml: expected"),
+        (
+            "--fabric mine.yaml failed.csv",
+            "failed.csv: expected a round with successful transactions",
+        ),
+        (
+            "--fabric mine.yaml report.csv failed.csv",
+            "expected one Caliper report for each --fabric",
+        ),
+        (
+            "--fabric mine.yaml report.csv -o mine.yaml",
+            "expected a new file or a cost profile to replace",
+        ),
+        ("--fabric mine.yaml report.csv -o costs.txt", "expected a name that ends in .yaml"),
+        ("--fabric mine.yaml report.csv --hold-out read", "--hold-out: expected none or a round"),
+        ("--fabric mine.yaml report.csv --hold-out create", "got only held-out ones"),
+        (
+            "--fabric mine.yaml report.csv --fabric fabric-validation report.csv",
+            "expected the same profile",
+        ),
+        (
+            "--fabric mine.yaml report.csv --broker mosquitto",
+            "--broker: expected no --fabric with it",
+        ),
+        ("--hold-out create", "--hold-out: expected --fabric with it"),
+        ("--fabric .", "summary.csv"),
+    ],
+)
 def test_bad_input_is_refused_in_one_line(arguments, message, capsys):
     Path("report.csv").write_text(f"{HEAD}create,150,0,0.2,30\n")
     Path("failed.csv").write_text(f"{HEAD}create,0,150,-,30\n")
 
     assert cli.main(["calibrate", *arguments.split()]) == 2
 
-    line, = (own for own in capsys.readouterr().err.splitlines() if not own.startswith("warning:"))
+    (line,) = (
+        own for own in capsys.readouterr().err.splitlines() if not own.startswith("warning:")
+    )
     assert message in line and Path("mine.yaml").read_text() == NETWORK
 
 
 @pytest.mark.usefixtures("folder")
-@pytest.mark.parametrize("costs, is_warned", [("none", True), ("epyc-2-core", True), ("epyc-2-core-3.1", False)])
-def test_a_start_that_was_not_measured_on_the_scenarios_release_is_warned_of(costs, is_warned, capsys):
+@pytest.mark.parametrize(
+    "costs, is_warned", [("none", True), ("epyc-2-core", True), ("epyc-2-core-3.1", False)]
+)
+def test_a_start_that_was_not_measured_on_the_scenarios_release_is_warned_of(
+    costs, is_warned, capsys
+):
     Path("report.csv").write_text(f"{HEAD}create,150,0,0.2,30\n")
 
-    cli.main(["calibrate", "--fabric", "mine.yaml", "report.csv", "--hold-out", "create", "--set", "fabric.version=3.1",
-              "--set", f"fabric.costs={costs}"])
+    cli.main(
+        [
+            "calibrate",
+            "--fabric",
+            "mine.yaml",
+            "report.csv",
+            "--hold-out",
+            "create",
+            "--set",
+            "fabric.version=3.1",
+            "--set",
+            f"fabric.costs={costs}",
+        ]
+    )
 
     assert ("start from fabric.costs: epyc-2-core-3.1" in capsys.readouterr().err) == is_warned
 
 
 def test_a_shipped_profile_states_the_error_that_reproduce_validation_finds():
-    rows = pd.concat(pd.read_csv(path) for path in EXAMPLE.parents[1].glob("doc/fabric-validation*.csv"))
-    rows = rows[(rows["condition"] == "check") & rows["item"].isin(["throughput", "latency, mean", "latency, p95"])]
+    rows = pd.concat(
+        pd.read_csv(path) for path in EXAMPLE.parents[1].glob("doc/fabric-validation*.csv")
+    )
+    rows = rows[
+        (rows["condition"] == "check")
+        & rows["item"].isin(["throughput", "latency, mean", "latency, p95"])
+    ]
     errors = rows["error_percent"].abs() / 100
 
-    error = yaml.safe_load((PROFILES / "fabric" / "epyc-2-core.yaml").read_text(encoding="utf-8"))["measured"]["error"]
+    error = yaml.safe_load((PROFILES / "fabric" / "epyc-2-core.yaml").read_text(encoding="utf-8"))[
+        "measured"
+    ]["error"]
 
     assert [error[key] for key in ("values", "median", "within15", "largest")] == pytest.approx(
-        [len(errors), errors.median(), (errors <= 0.15).mean(), errors.max()], abs=0.001)
+        [len(errors), errors.median(), (errors <= 0.15).mean(), errors.max()], abs=0.001
+    )
 
 
 @pytest.mark.long
 @pytest.mark.usefixtures("quick", "folder")
 def test_a_folder_of_runs_is_fitted_on_the_runs_marked_fit():
     rows = pd.read_csv(validation.MEASURED / "summary.csv", comment="#").set_index("config")
-    rows.loc[["e-get-k1", "e-getall10-k1"]].assign(use=["fit", "check"], n=100, cpu_client=None, **{
-        column: None for column in rows if column.startswith(("cpu_peer", "cpu_cc"))}, tps=lambda own: own["tps"] / 2,
-        lat_mean=lambda own: own["lat_mean"] * 2, lat_p95=lambda own: own["lat_p95"] * 2).to_csv("summary.csv")
+    rows.loc[["e-get-k1", "e-getall10-k1"]].assign(
+        use=["fit", "check"],
+        n=100,
+        cpu_client=None,
+        **{column: None for column in rows if column.startswith(("cpu_peer", "cpu_cc"))},
+        tps=lambda own: own["tps"] / 2,
+        lat_mean=lambda own: own["lat_mean"] * 2,
+        lat_p95=lambda own: own["lat_p95"] * 2,
+    ).to_csv("summary.csv")
 
     assert cli.main(["calibrate", "--fabric", ".", "-o", "slow.yaml"]) == 0
 
     errors = pd.read_csv("results/calibrate-slow/errors.csv")
-    assert set(errors.loc[errors["use"] == "held out", "load"].str.rpartition("/")[2]) == {"e-getall10-k1"}
-    assert errors.query("use == 'fitted'")["error_after"].abs().max() < 0.15 < errors["error_before"].abs().min()
+    assert set(errors.loc[errors["use"] == "held out", "load"].str.rpartition("/")[2]) == {
+        "e-getall10-k1"
+    }
+    assert (
+        errors.query("use == 'fitted'")["error_after"].abs().max()
+        < 0.15
+        < errors["error_before"].abs().min()
+    )
 
 
 def test_the_papers_testbed_starts_from_the_measured_costs_but_for_one_multiple_of_the_client():
-    measured, paper = (yaml.safe_load((PROFILES / "fabric" / f"{name}.yaml").read_text(encoding="utf-8"))
-                       for name in ("epyc-2-core", "paper-fabric-testbed"))
+    measured, paper = (
+        yaml.safe_load((PROFILES / "fabric" / f"{name}.yaml").read_text(encoding="utf-8"))
+        for name in ("epyc-2-core", "paper-fabric-testbed")
+    )
 
-    assert all(paper[key] == measured[key] for key in ("host", "disk", "peer", "orderer", "chaincode"))
-    assert [float(paper["client"][call].removesuffix("us")) / float(cost.removesuffix("us"))
-            for call, cost in measured["client"].items() if call != "Byte"] == [pytest.approx(12.75, abs=0.01)] * 5
+    assert all(
+        paper[key] == measured[key] for key in ("host", "disk", "peer", "orderer", "chaincode")
+    )
+    assert [
+        float(paper["client"][call].removesuffix("us")) / float(cost.removesuffix("us"))
+        for call, cost in measured["client"].items()
+        if call != "Byte"
+    ] == [pytest.approx(12.75, abs=0.01)] * 5

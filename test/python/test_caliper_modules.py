@@ -10,14 +10,18 @@ import shutil
 import subprocess
 from pathlib import Path
 
-import iotledger as il
 import pandas as pd
 import pytest
 import yaml
+
+import iotledger as il
 from in_process import call
 from test_real_chaincode import examples, needs_node  # noqa: F401
 
-pytestmark = [pytest.mark.long, pytest.mark.skipif(not shutil.which("node"), reason="needs Node.js")]
+pytestmark = [
+    pytest.mark.long,
+    pytest.mark.skipif(not shutil.which("node"), reason="needs Node.js"),
+]
 
 EXAMPLE = Path(__file__).parents[2] / "examples" / "caliper"
 LEDGER = {"organizations": [{"name": "Org1", "peers": 1}], "orderers": 1, "BatchTimeout": "200ms"}
@@ -41,12 +45,25 @@ def rate(tps):
     return {"type": "fixed-rate", "opts": {"tps": tps}}
 
 
-def scenario(folder, submit=CREATE, initialize="", clean_up="", rounds=({},), fabric=LEDGER, **workload):
+def scenario(
+    folder, submit=CREATE, initialize="", clean_up="", rounds=({},), fabric=LEDGER, **workload
+):
     (folder / "load.js").write_text(MODULE % (initialize, submit, clean_up))
-    rounds = [{"label": f"r{number}", "module": "load.js", "rateControl": rate(10),
-               **({} if "txDuration" in own else {"txNumber": 4}), **own} for number, own in enumerate(rounds)]
-    return {"network": {"fidelity": "message"}, "fabric": fabric,
-            "workload": {"workspace": str(folder), "rounds": rounds, **workload}}
+    rounds = [
+        {
+            "label": f"r{number}",
+            "module": "load.js",
+            "rateControl": rate(10),
+            **({} if "txDuration" in own else {"txNumber": 4}),
+            **own,
+        }
+        for number, own in enumerate(rounds)
+    ]
+    return {
+        "network": {"fidelity": "message"},
+        "fabric": fabric,
+        "workload": {"workspace": str(folder), "rounds": rounds, **workload},
+    }
 
 
 def run(folder, written, **options):
@@ -65,6 +82,7 @@ def command(folder, *arguments):
 
 def workers_in(folder):
     """The processes whose current folder this is, or a copy of it."""
+
     def is_in(process):
         try:
             return str(folder) in os.readlink(process / "cwd")
@@ -74,19 +92,33 @@ def workers_in(folder):
     return [own.name for own in Path("/proc").glob("[0-9]*") if is_in(own)]
 
 
-@pytest.mark.parametrize("fidelity, control", [
-    ("message", {"type": "fixed-load", "opts": {"transactionLoad": 4}}), ("packet", rate(20))])
+@pytest.mark.parametrize(
+    "fidelity, control",
+    [("message", {"type": "fixed-load", "opts": {"transactionLoad": 4}}), ("packet", rate(20))],
+)
 def test_a_module_gives_the_times_of_the_operation_that_describes_it(tmp_path, fidelity, control):
     submit = "await this.send(create(`asset${count++ * this.totalWorkers + this.workerIndex}`));"
-    written = scenario(tmp_path, submit, rounds=[{"txNumber": 12, "rateControl": control}], workers=2, clients=2,
-                       identities=1, gateways=["peer1.org1"], connections="caliper")
+    written = scenario(
+        tmp_path,
+        submit,
+        rounds=[{"txNumber": 12, "rateControl": control}],
+        workers=2,
+        clients=2,
+        identities=1,
+        gateways=["peer1.org1"],
+        connections="caliper",
+    )
     written["network"]["fidelity"] = fidelity
     real, _ = run(tmp_path, written)
     workload = written["workload"]
     del workload["workspace"], workload["rounds"][0]["module"]
     workload["rounds"][0]["operation"] = "CreateAsset"
     workload["operations"] = {
-        "CreateAsset": {"function": "CreateAsset", "arguments": ["asset${index}", "blue", "5", "Ada", "300"]}}
+        "CreateAsset": {
+            "function": "CreateAsset",
+            "arguments": ["asset${index}", "blue", "5", "Ada", "300"],
+        }
+    }
     described, _ = run(tmp_path, written)
 
     assert real.caliper["Succ"].tolist() == [12]
@@ -95,24 +127,36 @@ def test_a_module_gives_the_times_of_the_operation_that_describes_it(tmp_path, f
 
 
 def test_only_the_requests_of_the_round_itself_count_and_the_module_gets_their_results(tmp_path):
-    result, said = run(tmp_path, scenario(
-        tmp_path, initialize="await this.send([create('a'), create('b')]);", rounds=[{"txNumber": 3}],
-        submit="""const all = await this.send(['a', 'b', 'absent'].map(
+    result, said = run(
+        tmp_path,
+        scenario(
+            tmp_path,
+            initialize="await this.send([create('a'), create('b')]);",
+            rounds=[{"txNumber": 3}],
+            submit="""const all = await this.send(['a', 'b', 'absent'].map(
                       (id) => ({ ...call('ReadAsset', id), readOnly: true })));
                   say(all.map((own) => [own.GetStatus(), own.GetResult().length && JSON.parse(own.GetResult()).ID]));
                   const last = await this.send(create('c'));
                   say([last.GetID().length, last.GetTimeFinal() - last.GetTimeCreate()]);""",
-        clean_up="this.send(call('DeleteAsset', 'a'));"))
+            clean_up="this.send(call('DeleteAsset', 'a'));",
+        ),
+    )
 
     rows = result.transactions
     assert rows.groupby("round", sort=False, observed=True).size().to_dict() == {
-        "r0-prepare": 2, "r0": 4, "r0-cleanup": 1}  # the call that reaches txNumber goes on
+        "r0-prepare": 2,
+        "r0": 4,
+        "r0-cleanup": 1,
+    }  # the call that reaches txNumber goes on
     assert result.caliper[["Name", "Succ", "Fail"]].values.tolist() == [["r0", 3, 1]]
     assert said[0][2] == [["success", "a"], ["success", "b"], ["failed", 0]]
     written = rows.query("round == 'r0' and kind == 'write'").iloc[0]
     assert said[1][2] == [64, pytest.approx(written["latency_s"] * 1e3, abs=1)]
     assert rows.iloc[-1]["code"] == "VALID"
-    assert rows.query("round == 'r0-prepare'")["end_s"].max() <= rows.query("round == 'r0'")["submit_s"].min()
+    assert (
+        rows.query("round == 'r0-prepare'")["end_s"].max()
+        <= rows.query("round == 'r0'")["submit_s"].min()
+    )
 
 
 def test_clocks_and_timers_are_simulated_and_each_worker_keeps_its_own_globals(tmp_path):
@@ -136,16 +180,24 @@ def test_clocks_and_timers_are_simulated_and_each_worker_keeps_its_own_globals(t
 
 def test_a_module_sees_the_start_date_and_the_fields_of_calipers_connector(tmp_path):
     initialize = "say([this.sutAdapter.bcType, this.sutAdapter.workerIndex, new Date().toISOString().slice(0, 10)]);"
-    _, said = run(tmp_path, scenario(tmp_path, initialize=initialize, workers=2,
-                                     fabric={**LEDGER, "startDate": "2040-05-06"}))
+    _, said = run(
+        tmp_path,
+        scenario(
+            tmp_path, initialize=initialize, workers=2, fabric={**LEDGER, "startDate": "2040-05-06"}
+        ),
+    )
 
     assert [own[2] for own in said] == [["fabric", worker, "2040-05-06"] for worker in (0, 1)]
 
 
 def test_random_numbers_follow_from_seed_run_and_worker(tmp_path):
-    written = scenario(tmp_path, workers=2, initialize="""const crypto = require('crypto');
+    written = scenario(
+        tmp_path,
+        workers=2,
+        initialize="""const crypto = require('crypto');
         say([Math.random(), crypto.randomUUID(), crypto.randomBytes(8).toString('hex'), crypto.randomInt(1e9),
-             crypto.webcrypto.getRandomValues(new Uint32Array(2)).join()]);""")
+             crypto.webcrypto.getRandomValues(new Uint32Array(2)).join()]);""",
+    )
     first, again, other = (run(tmp_path, written, run=number)[1] for number in (1, 1, 2))
 
     assert first == again
@@ -156,14 +208,24 @@ def test_arguments_keep_their_types_and_order_in_the_resolved_scenario(tmp_path)
     scenario(tmp_path, initialize="say(this.roundArguments);")
     arguments = """{ <<: *shared, text: "100", flag: True, word: 'false', hex: 0x10, big: 1_000, none: null, empty: '',
         zip: '007', json: '{"a": 1}', quote: "it's", inner: { z: [1, "2", 1.5], a: é } }"""
-    (tmp_path / "bench.yaml").write_text(f"""shared: &shared {{ number: 100, text: 5 }}
+    (tmp_path / "bench.yaml").write_text(
+        f"""shared: &shared {{ number: 100, text: 5 }}
 test:
   rounds:
     - {{ label: a, txNumber: 1, rateControl: {{ type: fixed-rate }},
         workload: {{ module: load.js, arguments: {arguments} }} }}
-""", encoding="utf-8")
-    (tmp_path / "s.yaml").write_text(json.dumps(
-        {"network": {"fidelity": "message"}, "fabric": LEDGER, "workload": {"caliper": "bench.yaml"}}))
+""",
+        encoding="utf-8",
+    )
+    (tmp_path / "s.yaml").write_text(
+        json.dumps(
+            {
+                "network": {"fidelity": "message"},
+                "fabric": LEDGER,
+                "workload": {"caliper": "bench.yaml"},
+            }
+        )
+    )
     _, said = run(tmp_path, yaml.safe_load(il.Scenario.load(tmp_path / "s.yaml").to_yaml()))
 
     assert said[0][2] == yaml.safe_load(f"- &shared {{ number: 100, text: 5 }}\n- {arguments}")[1]
@@ -172,71 +234,134 @@ test:
 
 def test_the_network_file_names_channels_contracts_and_identities_that_all_workers_share(tmp_path):
     def organization(msp, *names):
-        return {"mspid": msp, "identities": {"certificates": [
-            {"name": name, "clientPrivateKey": {"pem": "SECRET"}} for name in names]}}
+        return {
+            "mspid": msp,
+            "identities": {
+                "certificates": [
+                    {"name": name, "clientPrivateKey": {"pem": "SECRET"}} for name in names
+                ]
+            },
+        }
 
-    (tmp_path / "network.json").write_text(json.dumps({
-        "channels": [{"channelName": "north", "contracts": [{"id": "basic"}]},
-                     {"channelName": "south", "contracts": [{"id": "basic", "contractID": "other"}]}],
-        "organizations": [organization("FarmMSP", "ada", "max"), organization("MillMSP", "eve")]}))
-    written = scenario(tmp_path, workers=2, network=str(tmp_path / "network.json"), rounds=[{"txNumber": 2}], submit="""
+    (tmp_path / "network.json").write_text(
+        json.dumps(
+            {
+                "channels": [
+                    {"channelName": "north", "contracts": [{"id": "basic"}]},
+                    {"channelName": "south", "contracts": [{"id": "basic", "contractID": "other"}]},
+                ],
+                "organizations": [
+                    organization("FarmMSP", "ada", "max"),
+                    organization("MillMSP", "eve"),
+                ],
+            }
+        )
+    )
+    written = scenario(
+        tmp_path,
+        workers=2,
+        network=str(tmp_path / "network.json"),
+        rounds=[{"txNumber": 2}],
+        submit="""
         for (const more of [{}, { invokerIdentity: 'max', contractId: 'other' },
                             { invokerMspId: 'MillMSP', channel: 'south' }, { invokerIdentity: 'eve' },
                             { contractId: 'absent' }]) {
             await this.send({ ...call('Who'), transientMap: { note: 'é' }, readOnly: true, ...more })
                 .then((own) => say(own.GetResult().toString()), (error) => say(error.message));
         }
-        await this.send({ ...call('Who'), transientMap: { note: '' }, targetPeers: ['peer0.mill.example.com'] });""")
+        await this.send({ ...call('Who'), transientMap: { note: '' }, targetPeers: ['peer0.mill.example.com'] });""",
+    )
 
     class Who:
         def Who(self, state):
             return f"{state.channel} {state.transient['note'].decode()} {state.client.msp} {state.client.name}"
 
-    written["fabric"] = {"orderers": 1, "BatchTimeout": "200ms", "chaincode": Who, "policy": "OR('FarmMSP.peer')"}
+    written["fabric"] = {
+        "orderers": 1,
+        "BatchTimeout": "200ms",
+        "chaincode": Who,
+        "policy": "OR('FarmMSP.peer')",
+    }
     result, said = run(tmp_path, written)
 
     first, second = ([own[2] for own in said if own[1] == worker] for worker in (0, 1))
     assert first == second
     assert [own.split()[:3] for own in first[:3]] == [
-        ["mychannel1", "é", "FarmMSP"], ["mychannel2", "é", "FarmMSP"], ["mychannel2", "é", "MillMSP"]]
+        ["mychannel1", "é", "FarmMSP"],
+        ["mychannel2", "é", "FarmMSP"],
+        ["mychannel2", "é", "MillMSP"],
+    ]
     assert first[0].split()[3:] != first[1].split()[3:]
-    assert first[3:] == ["the network file has no identity eve in FarmMSP", "the network file has no contract absent"]
-    assert set(result.transactions.query("kind == 'write'")["code"]) == {"ENDORSEMENT_POLICY_FAILURE"}
+    assert first[3:] == [
+        "the network file has no identity eve in FarmMSP",
+        "the network file has no contract absent",
+    ]
+    assert set(result.transactions.query("kind == 'write'")["code"]) == {
+        "ENDORSEMENT_POLICY_FAILURE"
+    }
     assert not any(b"SECRET" in own.read_bytes() for own in (tmp_path / "out0").glob("*.*"))
 
 
 def test_a_module_sees_a_crash_and_the_time_limit_ends_its_round(tmp_path):
-    written = scenario(tmp_path, rounds=[{"txDuration": 1000, "rateControl": rate(2)}], clients=1,
-                       submit="say((await this.send(create(`a${count++}`))).IsCommitted());")
+    written = scenario(
+        tmp_path,
+        rounds=[{"txDuration": 1000, "rateControl": rate(2)}],
+        clients=1,
+        submit="say((await this.send(create(`a${count++}`))).IsCommitted());",
+    )
     faults = [{"type": "crash", "node": "client1", "at": "3s"}]
     result, said = run(tmp_path, {**written, "timeLimit": "20s", "faults": faults})
 
     crash = result.events.query("event == 'crash'")["time_s"].iloc[0]
-    assert {(time < crash, is_committed) for time, _, is_committed in said} == {(True, True), (False, False)}
+    assert {(time < crash, is_committed) for time, _, is_committed in said} == {
+        (True, True),
+        (False, False),
+    }
     assert result.caliper[["Succ", "Fail"]].sum(axis=1).tolist() == [len(result.transactions)]
     assert not workers_in(tmp_path)
 
 
-@pytest.mark.parametrize("parts, expected", [
-    ({"submit": "null.x;"}, r"load.js, round r0, worker 0: TypeError: .* at .*submitTransaction \(.*load.js:9:"),
-    ({"initialize": "setTimeout(() => { throw new RangeError('late'); }, 50);"},
-     r"RangeError: late \| at .*load.js:8:"),
-    ({"initialize": "await new Promise(() => {});"}, "waits for a promise that nothing can resolve"),
-    ({"submit": "for (;;) {}", "moduleTimeout": "2s"},
-     r"workload.moduleTimeout, 2s \| at submitTransaction \(.*load.js:9:"),
-    ({"submit": "process.exit(3);"}, r"process.exit\(3\).*load.js:9:"),
-    ({"submit": "process.reallyExit(4);"}, "Node.js has ended with exit code 4"),
-    ({"submit": "say('asking'); JSON.parse((await this.send(call('ReadAsset', 'none'))).GetResult());"},
-     r'(?s)end of JSON input.*\n.*worker 0: "asking".*ReadAsset failed: .*none does not exist'),
-])
-def test_a_module_that_fails_ends_the_run_with_its_stack_and_leaves_no_process(tmp_path, parts, expected):
+@pytest.mark.parametrize(
+    "parts, expected",
+    [
+        (
+            {"submit": "null.x;"},
+            r"load.js, round r0, worker 0: TypeError: .* at .*submitTransaction \(.*load.js:9:",
+        ),
+        (
+            {"initialize": "setTimeout(() => { throw new RangeError('late'); }, 50);"},
+            r"RangeError: late \| at .*load.js:8:",
+        ),
+        (
+            {"initialize": "await new Promise(() => {});"},
+            "waits for a promise that nothing can resolve",
+        ),
+        (
+            {"submit": "for (;;) {}", "moduleTimeout": "2s"},
+            r"workload.moduleTimeout, 2s \| at submitTransaction \(.*load.js:9:",
+        ),
+        ({"submit": "process.exit(3);"}, r"process.exit\(3\).*load.js:9:"),
+        ({"submit": "process.reallyExit(4);"}, "Node.js has ended with exit code 4"),
+        (
+            {
+                "submit": "say('asking'); JSON.parse((await this.send(call('ReadAsset', 'none'))).GetResult());"
+            },
+            r'(?s)end of JSON input.*\n.*worker 0: "asking".*ReadAsset failed: .*none does not exist',
+        ),
+    ],
+)
+def test_a_module_that_fails_ends_the_run_with_its_stack_and_leaves_no_process(
+    tmp_path, parts, expected
+):
     with pytest.raises(il.RunError, match=expected):
         il.run(scenario(tmp_path, workers=2, **parts))
     assert not workers_in(tmp_path)
 
 
 def test_a_missing_module_is_refused_before_the_run(tmp_path):
-    with pytest.raises(il.ScenarioError, match=r"module: expected a module in the workspace .*, got 'lod.js'"):
+    with pytest.raises(
+        il.ScenarioError, match=r"module: expected a module in the workspace .*, got 'lod.js'"
+    ):
         il.Scenario.of(scenario(tmp_path, rounds=[{"module": "lod.js"}]))
 
 
@@ -244,22 +369,37 @@ def test_a_missing_module_is_refused_before_the_run(tmp_path):
 def test_closed_loop_is_refused_because_a_module_need_not_send_at_once(tmp_path, is_nested):
     control = {"type": "closed-loop", "opts": {"slots": 2}}
     if is_nested:
-        control = {"type": "composite-rate", "opts": {"weights": [1, 1], "rateControllers": [rate(5), control]}}
-    with pytest.raises(il.ScenarioError, match="rateControl.*such as fixed-load.*got 'closed-loop'"):
+        control = {
+            "type": "composite-rate",
+            "opts": {"weights": [1, 1], "rateControllers": [rate(5), control]},
+        }
+    with pytest.raises(
+        il.ScenarioError, match="rateControl.*such as fixed-load.*got 'closed-loop'"
+    ):
         il.Scenario.of(scenario(tmp_path, rounds=[{"rateControl": control}]))
 
 
 def test_qscc_is_the_system_chaincode_and_workers_agree_on_the_main_contract(tmp_path):
     info = "{ ...call('GetChainInfo', 'mychannel'), contractId: 'qscc', readOnly: true }"
-    result, said = run(tmp_path, scenario(tmp_path, workers=2, rounds=[{"txNumber": 2}], initialize=f"""
+    result, said = run(
+        tmp_path,
+        scenario(
+            tmp_path,
+            workers=2,
+            rounds=[{"txNumber": 2}],
+            initialize=f"""
         say((await this.send({info})).GetStatus());
         await this.send({{ ...create('x'), contractId: ['basic', 'other'][this.workerIndex] }})
-            .then((own) => say(own.GetStatus()), (error) => say(error.message));"""))
+            .then((own) => say(own.GetStatus()), (error) => say(error.message));""",
+        ),
+    )
 
     assert [own[2] for own in said if own[1] == 0] == ["success", "success"]
     assert [own[2] for own in said if own[1] == 1] == [
-        "success", "the contract other has no chaincode, because fabric.chaincode already stands for basic: "
-        "add it to fabric.chaincodes"]
+        "success",
+        "the contract other has no chaincode, because fabric.chaincode already stands for basic: "
+        "add it to fabric.chaincodes",
+    ]
     assert result.caliper["Succ"].tolist() == [2]
 
 
@@ -274,26 +414,48 @@ def test_without_a_network_file_all_workers_have_the_same_identities(tmp_path):
             const answer = await this.send({ ...call('Who'), readOnly: true, invokerIdentity });
             say([invokerIdentity, answer.GetResult().toString()]);
         }"""
-    options = {"initialize": ask, "submit": "await this.send({ ...call('Who'), readOnly: true });", "workers": 2,
-               "fabric": {**LEDGER, "chaincode": Owner}}
+    options = {
+        "initialize": ask,
+        "submit": "await this.send({ ...call('Who'), readOnly: true });",
+        "workers": 2,
+        "fabric": {**LEDGER, "chaincode": Owner},
+    }
     _, unnamed = run(tmp_path, scenario(tmp_path, **options))
-    _, named = run(tmp_path, scenario(tmp_path, rounds=[{"arguments": {"names": '["ada", "max"]'}}], clients=4,
-                                      identities=2, **options))
+    _, named = run(
+        tmp_path,
+        scenario(
+            tmp_path,
+            rounds=[{"arguments": {"names": '["ada", "max"]'}}],
+            clients=4,
+            identities=2,
+            **options,
+        ),
+    )
 
     assert len(unnamed) == 6 and len({own[2][1] for own in unnamed}) == 1
-    assert len(named) == 4 and len({tuple(own[2]) for own in named}) == len({own[2][1] for own in named}) == 2
+    assert (
+        len(named) == 4
+        and len({tuple(own[2]) for own in named}) == len({own[2][1] for own in named}) == 2
+    )
 
 
 def test_settings_come_from_memory_the_environment_and_caliper_yaml(tmp_path, monkeypatch):
     monkeypatch.setenv("CALIPER_OWN_SIZE", "5")
     (tmp_path / "caliper.yaml").write_text("caliper: { own: { color: blue } }\n")
-    written = scenario(tmp_path, initialize="""const { ConfigUtil } = require('@hyperledger/caliper-core');
+    written = scenario(
+        tmp_path,
+        initialize="""const { ConfigUtil } = require('@hyperledger/caliper-core');
         ConfigUtil.set('caliper-own-set', [1]);
         for (const name of ['set', 'size', 'absent', 'color']) {
             try { say(ConfigUtil.get(`caliper-own-${name}`, 'none')); } catch (error) { say(error.message); }
-        }""")
+        }""",
+    )
     assert [own[2] for own in run(tmp_path, written)[1]] == [
-        [1], 5, "none", "reading caliper-own-color from caliper.yaml needs @hyperledger/caliper-core in the workspace"]
+        [1],
+        5,
+        "none",
+        "reading caliper-own-color from caliper.yaml needs @hyperledger/caliper-core in the workspace",
+    ]
     packages = EXAMPLE.parents[1] / "build" / "npm" / "node_modules"
     if packages.is_dir():
         (tmp_path / "node_modules").symlink_to(packages)
@@ -306,16 +468,22 @@ def test_each_run_writes_into_a_workspace_of_its_own(quick, tmp_path):
         (study / name).mkdir(parents=True)
     (study / "data" / "7.txt").write_text("seven")
     (study / "count.txt").write_text("")
-    written = scenario(study, workers=2, initialize="""const fs = require('fs');
+    written = scenario(
+        study,
+        workers=2,
+        initialize="""const fs = require('fs');
         fs.appendFileSync('count.txt', 'x');
-        fs.appendFileSync(__dirname + '/logs/seen.csv', fs.readFileSync(`data/${3 + 4}.txt`));""")
+        fs.appendFileSync(__dirname + '/logs/seen.csv', fs.readFileSync(`data/${3 + 4}.txt`));""",
+    )
     (study / "s.yaml").write_text(json.dumps({**written, "sweep": {"repetitions": 2}}))
 
     def written_files():
         done = command(study, "run", "s.yaml", "--out", tmp_path / "out")
         assert done.returncode == 0, done.stderr
-        return [(own.name, own.read_text(), own.stat().st_mtime_ns)
-                for own in sorted(tmp_path.glob("out/*/run*/workspace/**/*.*"))]
+        return [
+            (own.name, own.read_text(), own.stat().st_mtime_ns)
+            for own in sorted(tmp_path.glob("out/*/run*/workspace/**/*.*"))
+        ]
 
     first = written_files()
     assert [own[:2] for own in first] == [("count.txt", "xx"), ("seen.csv", "sevenseven")] * 2
@@ -326,37 +494,95 @@ def test_each_run_writes_into_a_workspace_of_its_own(quick, tmp_path):
 
 def test_check_takes_a_benchmark_and_names_the_settings_that_have_no_effect(tmp_path):
     workspace = shutil.copytree(EXAMPLE, tmp_path / "workspace")
-    (workspace / "caliper.yaml").write_text("caliper: { fabric: { timeout: { invokeorquery: 5 } } }\n")
-    done = command(workspace, "check", "--caliper-bind-sut", "fabric:2.4", "--caliper-worker-remote",
-                   "--caliper-report-path=r.html", "--caliper-benchconfig", "benchmarks/assets.yaml")
+    (workspace / "caliper.yaml").write_text(
+        "caliper: { fabric: { timeout: { invokeorquery: 5 } } }\n"
+    )
+    done = command(
+        workspace,
+        "check",
+        "--caliper-bind-sut",
+        "fabric:2.4",
+        "--caliper-worker-remote",
+        "--caliper-report-path=r.html",
+        "--caliper-benchconfig",
+        "benchmarks/assets.yaml",
+    )
 
     assert done.returncode == 0, done.stderr
     assert "benchmarks/assets.yaml: no errors" in done.stdout and "peer1.org1" in done.stdout
-    for name in ("--caliper-bind-sut", "--caliper-worker-remote", "--caliper-report-path", "timeout.invokeorquery"):
+    for name in (
+        "--caliper-bind-sut",
+        "--caliper-worker-remote",
+        "--caliper-report-path",
+        "timeout.invokeorquery",
+    ):
         assert name in done.stderr
     (workspace / "workloads" / "transfer.js").unlink()
     done = command(tmp_path, "check", workspace / "benchmarks" / "assets.yaml")
-    assert done.returncode == 2 and "assets.yaml:13: " in done.stderr and "transfer.js" in done.stderr
+    assert (
+        done.returncode == 2 and "assets.yaml:13: " in done.stderr and "transfer.js" in done.stderr
+    )
 
 
 @needs_node
 def test_a_workspace_calls_real_chaincode_with_one_command(quick, examples):  # noqa: F811
-    scenario(examples, submit="await this.send(call('Record', 'meter', '230'));", clean_up="""
-        say(JSON.parse((await this.send({ ...call('Readings', 'meter'), readOnly: true })).GetResult()).length);""")
-    (examples / "bench.yaml").write_text(json.dumps({"test": {"workers": {"number": 2}, "rounds": [
-        {"label": "record", "txNumber": 6, "rateControl": rate(10), "workload": {"module": "load.js"}}]}}))
-    done = command(examples, "run", "bench.yaml", "--chaincode", "meters", "--set", "fabric.stateDatabase=CouchDB",
-                   "--set", "fabric.chaincodeProcess=shared")
+    scenario(
+        examples,
+        submit="await this.send(call('Record', 'meter', '230'));",
+        clean_up="""
+        say(JSON.parse((await this.send({ ...call('Readings', 'meter'), readOnly: true })).GetResult()).length);""",
+    )
+    (examples / "bench.yaml").write_text(
+        json.dumps(
+            {
+                "test": {
+                    "workers": {"number": 2},
+                    "rounds": [
+                        {
+                            "label": "record",
+                            "txNumber": 6,
+                            "rateControl": rate(10),
+                            "workload": {"module": "load.js"},
+                        }
+                    ],
+                }
+            }
+        )
+    )
+    done = command(
+        examples,
+        "run",
+        "bench.yaml",
+        "--chaincode",
+        "meters",
+        "--set",
+        "fabric.stateDatabase=CouchDB",
+        "--set",
+        "fabric.chaincodeProcess=shared",
+    )
 
     assert done.returncode == 0, done.stderr
     results = examples / "results" / "bench"
     assert il.Result(results).caliper[["Succ", "Fail"]].values.tolist() == [[6, 0]]
-    assert [line.split(": ")[1] for line in (results / "0001/run1/caliper.log").read_text().splitlines()] == ["6"] * 2
+    assert [
+        line.split(": ")[1] for line in (results / "0001/run1/caliper.log").read_text().splitlines()
+    ] == ["6"] * 2
 
 
 def test_a_workspace_runs_with_one_command(tmp_path):
-    done = command(tmp_path, "run", "--caliper-workspace", EXAMPLE, "--caliper-benchconfig", "benchmarks/assets.yaml",
-                   "--caliper-flow-only-test", "--set", "workload.maxTxNumber=10", "--set", "workload.maxTxDuration=1s")
+    done = command(
+        tmp_path,
+        "run",
+        "--caliper-workspace",
+        EXAMPLE,
+        "--caliper-benchconfig",
+        "benchmarks/assets.yaml",
+        "--caliper-flow-only-test",
+        "--set",
+        "workload.maxTxNumber=10",
+        "--set",
+        "workload.maxTxDuration=1s",
+    )
 
     assert done.returncode == 0, done.stderr
     assert "in Caliper's format" in done.stdout
@@ -374,8 +600,11 @@ def test_the_files_of_a_module_are_part_of_the_scenario(quick, tmp_path):
     (study / "node_modules" / "greeting.js").write_text("module.exports = 'hello';")
     (study / "data").mkdir()
     (study / "data" / "word.json").write_text('"one"')
-    written = scenario(study, initialize="say(require('./data/word'));"
-                       "try { say(require('greeting')); } catch { say('no package'); }")
+    written = scenario(
+        study,
+        initialize="say(require('./data/word'));"
+        "try { say(require('greeting')); } catch { say('no package'); }",
+    )
     del written["workload"]["workspace"]
     (study / "s.yaml").write_text(json.dumps(written))
 
@@ -383,7 +612,9 @@ def test_the_files_of_a_module_are_part_of_the_scenario(quick, tmp_path):
         done = command(folder, "run", *arguments, "--out", "out")
         assert done.returncode == 0, done.stderr
         log = next(folder.glob("out/*/run*/caliper.log"))
-        return [line.split(": ")[1] for line in log.read_text().splitlines()], log.stat().st_mtime_ns
+        return [
+            line.split(": ")[1] for line in log.read_text().splitlines()
+        ], log.stat().st_mtime_ns
 
     first = log_after(study, "s.yaml")
     assert first[0] == ['"one"', '"hello"']

@@ -10,9 +10,10 @@ import math
 from dataclasses import astuple
 from pathlib import Path
 
-import iotledger as il
 import pandas as pd
 import pytest
+
+import iotledger as il
 from fake_results import HEADS, write_run, write_sweep
 from iotledger import cli
 from iotledger._measured.files import MeasurementError, read_measurement
@@ -20,13 +21,26 @@ from iotledger._results import report
 from iotledger._subjects.tables import Tables
 from test_peer_log import block, chaincode, docker, each
 
-HEAD = ["Name", "Succ", "Fail", "Send Rate (TPS)", "Max Latency (s)", "Min Latency (s)", "Avg Latency (s)",
-        "Throughput (TPS)"]
-ROWS = [["open #1 <a|b>", "1000", "2", "50.1", "2.05", "0.10", "0.30", "49.5"],
-        ["get", "500", "0", "100.2", "0.02", "0.00", "0.01", "100.0"],
-        ["get", "500", "0", "100.2", "0.02", "0.00", "0.01", "100.0"],
-        ["#lost", "0", "10", "5.0", "-", "-", "-", "4.9"]]
-RESOURCES = [["Name", "CPU%(max)", "CPU%(avg)", "Memory(max) [MB]"], ["/peer0", "12.5", "8.1", "120"]]
+HEAD = [
+    "Name",
+    "Succ",
+    "Fail",
+    "Send Rate (TPS)",
+    "Max Latency (s)",
+    "Min Latency (s)",
+    "Avg Latency (s)",
+    "Throughput (TPS)",
+]
+ROWS = [
+    ["open #1 <a|b>", "1000", "2", "50.1", "2.05", "0.10", "0.30", "49.5"],
+    ["get", "500", "0", "100.2", "0.02", "0.00", "0.01", "100.0"],
+    ["get", "500", "0", "100.2", "0.02", "0.00", "0.01", "100.0"],
+    ["#lost", "0", "10", "5.0", "-", "-", "-", "4.9"],
+]
+RESOURCES = [
+    ["Name", "CPU%(max)", "CPU%(avg)", "Memory(max) [MB]"],
+    ["/peer0", "12.5", "8.1", "120"],
+]
 STAMP = "2026.01.01-10:00:00.000 \x1b[32minfo \x1b[39m [caliper] [report-builder] \t"
 
 
@@ -36,23 +50,39 @@ def framed(rows):
 
 
 def console(rows=ROWS, has_summary=True):
-    text = "".join(f"{STAMP}[{row[0]} Round 0 Transaction Info] - Submitted: 9 Succ: 9 Fail:0 Unfinished:0\n"
-                   f"{STAMP}### Test result ###\n{STAMP}\n{framed([HEAD, row])}\n"
-                   f"{STAMP}### docker resource stats ###'\n{STAMP}\n{framed(RESOURCES)}\n" for row in rows)
-    return text + f"{STAMP}### All test results ###\n{STAMP}\n{framed([HEAD, *rows])}\n" * has_summary
+    text = "".join(
+        f"{STAMP}[{row[0]} Round 0 Transaction Info] - Submitted: 9 Succ: 9 Fail:0 Unfinished:0\n"
+        f"{STAMP}### Test result ###\n{STAMP}\n{framed([HEAD, row])}\n"
+        f"{STAMP}### docker resource stats ###'\n{STAMP}\n{framed(RESOURCES)}\n"
+        for row in rows
+    )
+    return (
+        text + f"{STAMP}### All test results ###\n{STAMP}\n{framed([HEAD, *rows])}\n" * has_summary
+    )
 
 
 def table(rows):
-    return "<table>\n" + "".join("<tr>\n" + "".join(f" <{tag}>{html.escape(cell)}</{tag}>" for cell in row)
-                                 + "\n</tr>\n" for tag, row in zip(["th", *["td"] * len(rows)], rows)) + "</table>\n"
+    return (
+        "<table>\n"
+        + "".join(
+            "<tr>\n" + "".join(f" <{tag}>{html.escape(cell)}</{tag}>" for cell in row) + "\n</tr>\n"
+            for tag, row in zip(["th", *["td"] * len(rows)], rows)
+        )
+        + "</table>\n"
+    )
 
 
 def page(rows=ROWS):
     """Has the structure of Caliper's template, with the title inside the summary and nested tables of resources."""
-    return ("<!doctype html>\n<script>let a = '<td>1</td>';</script><html><title>Hyperledger Caliper Report</title>"
-            + table([HEAD, *rows]).replace("<table>", "<table><h3>Summary of performance metrics</h3>")
-            + "".join(f"<h2>Benchmark round</h2><pre>tps: 5</pre><h3>Performance metrics for x</h3>{table([HEAD, row])}"
-                      f"<h3>Resource utilization</h3><table><tr>{table(RESOURCES)}</tr></table>" for row in rows))
+    return (
+        "<!doctype html>\n<script>let a = '<td>1</td>';</script><html><title>Hyperledger Caliper Report</title>"
+        + table([HEAD, *rows]).replace("<table>", "<table><h3>Summary of performance metrics</h3>")
+        + "".join(
+            f"<h2>Benchmark round</h2><pre>tps: 5</pre><h3>Performance metrics for x</h3>{table([HEAD, row])}"
+            f"<h3>Resource utilization</h3><table><tr>{table(RESOURCES)}</tr></table>"
+            for row in rows
+        )
+    )
 
 
 def separated(separator, rows=(HEAD, *ROWS)):
@@ -62,29 +92,66 @@ def separated(separator, rows=(HEAD, *ROWS)):
 @pytest.fixture
 def read(tmp_path):
     def of(content):
-        (tmp_path / "report").write_bytes(content if isinstance(content, bytes) else content.encode())
+        (tmp_path / "report").write_bytes(
+            content if isinstance(content, bytes) else content.encode()
+        )
         return read_measurement(tmp_path / "report")
+
     return of
 
 
 FORMS = {
-    "report.html": page(), "on one line": page().replace("\n", ""), "gzip": gzip.compress(page().encode()),
+    "report.html": page(),
+    "on one line": page().replace("\n", ""),
+    "gzip": gzip.compress(page().encode()),
     "a page without titles": page().replace("erformance metrics", ""),
-    "console": console(), "interrupted": console(has_summary=False), "PowerShell": console().encode("utf-16"),
-    "compose": each("caliper  | 2026-01-01T10:00:00Z {}".format, console()), "json-file": each(docker, console()),
+    "console": console(),
+    "interrupted": console(has_summary=False),
+    "PowerShell": console().encode("utf-16"),
+    "compose": each("caliper  | 2026-01-01T10:00:00Z {}".format, console()),
+    "json-file": each(docker, console()),
     "JSON log": json.dumps({"label": "caliper", "message": "\t\n" + framed([HEAD, *ROWS])}) + "\n",
     "the frame alone": framed([HEAD, *ROWS]),
     "Markdown": separated(" | ", [HEAD, [":--"] * 8, *ROWS]).replace("a|b", r"a\|b"),
-    "pasted": separated("\t"), "pasted with spaces": separated(" "),
-    "the whole page pasted": "Caliper report\nSummary of performance metrics\n" + separated("\t") + "".join(
+    "pasted": separated("\t"),
+    "pasted with spaces": separated(" "),
+    "the whole page pasted": "Caliper report\nSummary of performance metrics\n"
+    + separated("\t")
+    + "".join(
         f"Benchmark round\ntps: 5\nPerformance metrics for x\n{separated(chr(9), [HEAD, row, *RESOURCES])}"
-        for row in ROWS),
-    "spreadsheet": ("Mai 2026;;;\r\n" + separated(";").replace(".", ",").replace(",30;", ",3;")
-                    + "Total;2000;12;;;;;\n").encode("utf-8-sig"),
-    "Caliper 0.1": framed([["Test", "Name", "Succ", "Fail", "Send Rate", "Max Latency", "Min Latency", "Avg Latency",
-                            "75%ile Latency", "Throughput"], *(
-        ["1", *row[:3], f"{row[3]} tps", *(own if own == "-" else f"{own} s" for own in (*row[4:7], row[4])),
-         f"{row[7]} tps"] for row in ROWS)]),
+        for row in ROWS
+    ),
+    "spreadsheet": (
+        "Mai 2026;;;\r\n"
+        + separated(";").replace(".", ",").replace(",30;", ",3;")
+        + "Total;2000;12;;;;;\n"
+    ).encode("utf-8-sig"),
+    "Caliper 0.1": framed(
+        [
+            [
+                "Test",
+                "Name",
+                "Succ",
+                "Fail",
+                "Send Rate",
+                "Max Latency",
+                "Min Latency",
+                "Avg Latency",
+                "75%ile Latency",
+                "Throughput",
+            ],
+            *(
+                [
+                    "1",
+                    *row[:3],
+                    f"{row[3]} tps",
+                    *(own if own == "-" else f"{own} s" for own in (*row[4:7], row[4])),
+                    f"{row[7]} tps",
+                ]
+                for row in ROWS
+            ),
+        ]
+    ),
     "Caliper 0.4": page([*ROWS[:3], [*ROWS[3][:4], "0.00", "9007199254740.99", *ROWS[3][6:]]]),
 }
 
@@ -95,8 +162,9 @@ def test_each_form_has_each_round_once(read, form):
 
     assert [own.name for own in rounds] == [row[0] for row in ROWS]
     for own, row in zip(rounds, ROWS):
-        assert astuple(own)[1:] == pytest.approx([*(float(cell.replace("-", "nan")) for cell in row[1:]), 0.01],
-                                                 nan_ok=True)
+        assert astuple(own)[1:] == pytest.approx(
+            [*(float(cell.replace("-", "nan")) for cell in row[1:]), 0.01], nan_ok=True
+        )
 
 
 def test_one_round_is_not_counted_twice_and_the_last_benchmark_of_a_log_counts(read):
@@ -106,7 +174,9 @@ def test_one_round_is_not_counted_twice_and_the_last_benchmark_of_a_log_counts(r
 
 
 def test_units_resolution_and_missing_columns(read):
-    found = read("Name,Succ,Send Rate,AVG LATENCY (MS),Max Latency,Min Latency\nget,1,Infinity,6.5\n")
+    found = read(
+        "Name,Succ,Send Rate,AVG LATENCY (MS),Max Latency,Min Latency\nget,1,Infinity,6.5\n"
+    )
 
     [own] = found.rounds
     assert found.notes == ["The table has no column Fail or Throughput."]
@@ -123,16 +193,28 @@ def test_a_cut_row_is_ignored_with_a_note(read):
 def test_the_simulators_table_is_averaged_over_runs_but_not_over_points(read):
     text = "point,run,Name,Succ,Fail,Avg Latency (s)\n1,1,a,10,0,0.25\n1,1,b,5,0,1\n1,2,a,20,0,0.75\n1,2,b,0,5,\n"
 
-    assert [(own.name, own.succ, own.avg_latency) for own in read(text).rounds] == [("a", 15, 0.5), ("b", 2.5, 1)]
+    assert [(own.name, own.succ, own.avg_latency) for own in read(text).rounds] == [
+        ("a", 15, 0.5),
+        ("b", 2.5, 1),
+    ]
     with pytest.raises(MeasurementError, match="a sweep of 2 points"):
         read(text.replace("\n1,2", "\n2,1"))
 
 
-@pytest.mark.parametrize("content, cause", [
-    (page([]), "no finished round"), (f"{STAMP}Started round 1\n", "when a round has finished"),
-    (page().replace("0.30", "slow"), "row 7: avg_latency: expected a time"),
-    (separated(",").replace("50.1", "-50.1"), "row 2: send_rate: expected a value of 0 or more"),
-    (separated(";").replace("1000", "1,000").replace(".", ",", 1), "it may mean")], ids=lambda own: own[:20])
+@pytest.mark.parametrize(
+    "content, cause",
+    [
+        (page([]), "no finished round"),
+        (f"{STAMP}Started round 1\n", "when a round has finished"),
+        (page().replace("0.30", "slow"), "row 7: avg_latency: expected a time"),
+        (
+            separated(",").replace("50.1", "-50.1"),
+            "row 2: send_rate: expected a value of 0 or more",
+        ),
+        (separated(";").replace("1000", "1,000").replace(".", ",", 1), "it may mean"),
+    ],
+    ids=lambda own: own[:20],
+)
 def test_a_wrong_table_is_refused_with_its_cause(read, content, cause):
     with pytest.raises(MeasurementError, match=cause):
         read(content)
@@ -143,13 +225,20 @@ def simulated(monkeypatch, tmp_path):
     """Makes a sweep over `delay`, by a function of the delay and the run that gives the rows of caliper.csv."""
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(report, "build", lambda out, points, *_: Tables(out, points))
-    monkeypatch.setitem(HEADS, "caliper", ",".join(["run", *HEAD[:3], "Asked Rate (TPS)", *HEAD[3:]]))
+    monkeypatch.setitem(
+        HEADS, "caliper", ",".join(["run", *HEAD[:3], "Asked Rate (TPS)", *HEAD[3:]])
+    )
 
     def make(rounds, delays=(), repetitions=1):
         if not delays:
             return write_run(Path("mine"), caliper=rounds)
-        return write_sweep(Path("mine"), {"delay": list(delays)}, repetitions,
-                           lambda *place: {"caliper": rounds(*place)})[0]
+        return write_sweep(
+            Path("mine"),
+            {"delay": list(delays)},
+            repetitions,
+            lambda *place: {"caliper": rounds(*place)},
+        )[0]
+
     return make
 
 
@@ -158,41 +247,84 @@ def measure(*rows):
     return "report.html"
 
 
-@pytest.mark.parametrize("written, latency, verdict, error", [
-    ("0.30", 0.315, "close", "+5.0 %"), ("0.30", 0.36, "higher", "+20.0 %"), ("0.30", 0.24, "lower", "-20.0 %"),
-    ("0.01", 0.006, "unclear", "within rounding"), ("0.01", 0.03, "higher", "+100 % or more"),
-    ("0.00", 0.004, "unclear", "within rounding"), ("0.0060", 0.0061, "close", "+1.7 %")])
+@pytest.mark.parametrize(
+    "written, latency, verdict, error",
+    [
+        ("0.30", 0.315, "close", "+5.0 %"),
+        ("0.30", 0.36, "higher", "+20.0 %"),
+        ("0.30", 0.24, "lower", "-20.0 %"),
+        ("0.01", 0.006, "unclear", "within rounding"),
+        ("0.01", 0.03, "higher", "+100 % or more"),
+        ("0.00", 0.004, "unclear", "within rounding"),
+        ("0.0060", 0.0061, "close", "+1.7 %"),
+    ],
+)
 def test_an_error_respects_the_rounding(simulated, capsys, written, latency, verdict, error):
     result = simulated([f"a,100,0,50,50,1,0,{latency},49"])
     found = il.compare(result, measure(f"a,100,0,50.0,1.00,0.00,{written},49.0"))
 
     found.print("avg_latency")
 
-    assert list(found.select("avg_latency")["verdict"]) == [verdict] and error in capsys.readouterr().out
-    assert found.answer().verdict == {"close": "agrees", "unclear": "unclear"}.get(verdict, "differs")
+    assert (
+        list(found.select("avg_latency")["verdict"]) == [verdict]
+        and error in capsys.readouterr().out
+    )
+    assert found.answer().verdict == {"close": "agrees", "unclear": "unclear"}.get(
+        verdict, "differs"
+    )
 
 
 def test_rounds_are_matched_by_label_or_else_by_position(simulated):
-    result = simulated([f"{name},100,0,50,50,1,0.1,{latency},49" for name, latency in (("get", 1), ("put", 2),
-                                                                                       ("get-2", 3))])
+    result = simulated(
+        [
+            f"{name},100,0,50,50,1,0.1,{latency},49"
+            for name, latency in (("get", 1), ("put", 2), ("get-2", 3))
+        ]
+    )
 
     def matched(*names):
-        found = il.compare(result, measure(*(f"{name},100,0,50.0,1.00,0.10,{place}.50,49.0"
-                                             for place, name in enumerate(names))))
-        return found.select("avg_latency")[["round", "measured", "simulated"]].to_numpy().tolist(), found.notes
+        found = il.compare(
+            result,
+            measure(
+                *(
+                    f"{name},100,0,50.0,1.00,0.10,{place}.50,49.0"
+                    for place, name in enumerate(names)
+                )
+            ),
+        )
+        return (
+            found.select("avg_latency")[["round", "measured", "simulated"]].to_numpy().tolist(),
+            found.notes,
+        )
 
-    assert matched("scan", "get", "get") == ([["get", 1.5, 1], ["get-2", 2.5, 3]], [
-        "Only the report has the round scan.", "Only the simulation has the round put."])
+    assert matched("scan", "get", "get") == (
+        [["get", 1.5, 1], ["get-2", 2.5, 3]],
+        ["Only the report has the round scan.", "Only the simulation has the round put."],
+    )
     rows, notes = matched("x", "y")
-    assert rows == [["get", 0.5, 1], ["put", 1.5, 2]] and "by position: x (measured) with get and y" in notes[0]
+    assert (
+        rows == [["get", 0.5, 1], ["put", 1.5, 2]]
+        and "by position: x (measured) with get and y" in notes[0]
+    )
 
 
-@pytest.mark.parametrize("own, verdict, warning", [
-    ("100,0,25,25", "different load", "send rate of a is 25.0 per second in the simulation and 50.0"),
-    ("100,0,,25", "agrees", "send rate"), ("200,0,50,50", "agrees", "200 transactions in the simulation and 100"),
-    ("80,20,50,50", "differs", "")])
+@pytest.mark.parametrize(
+    "own, verdict, warning",
+    [
+        (
+            "100,0,25,25",
+            "different load",
+            "send rate of a is 25.0 per second in the simulation and 50.0",
+        ),
+        ("100,0,,25", "agrees", "send rate"),
+        ("200,0,50,50", "agrees", "200 transactions in the simulation and 100"),
+        ("80,20,50,50", "differs", ""),
+    ],
+)
 def test_other_loads_and_failures_are_named(simulated, own, verdict, warning):
-    found = il.compare(simulated([f"a,{own},1,0.1,0.5,49"]), measure("a,100,0,50.0,1.00,0.10,0.50,49.0"))
+    found = il.compare(
+        simulated([f"a,{own},1,0.1,0.5,49"]), measure("a,100,0,50.0,1.00,0.10,0.50,49.0")
+    )
 
     assert found.answer().verdict == verdict
     assert [warning in own for own in found.warnings] == [True] * bool(warning)
@@ -201,26 +333,45 @@ def test_other_loads_and_failures_are_named(simulated, own, verdict, warning):
 
 def test_the_command_names_the_closest_point_and_keeps_text_as_text(simulated, capsys):
     name = "=$a^$ [b]<i>"
-    simulated(lambda delay, run: [f"{name},100,0,50,50,1,0.1,{int(delay) / 10 + run / 100},49"], ("1", "5", "9"), 2)
+    simulated(
+        lambda delay, run: [f"{name},100,0,50,50,1,0.1,{int(delay) / 10 + run / 100},49"],
+        ("1", "5", "9"),
+        2,
+    )
 
-    assert cli.main(["compare", measure(f"{name},100,0,50.0,1.00,0.10,0.50,49.0"), "mine", "--json"]) == 0
+    assert (
+        cli.main(["compare", measure(f"{name},100,0,50.0,1.00,0.10,0.50,49.0"), "mine", "--json"])
+        == 0
+    )
 
     printed = capsys.readouterr()
     fields, out = json.loads(printed.out), Path("results", "mine-vs-report")
     assert (fields["verdict"], fields["point"], fields["answer"][1]) == (
-        "agrees", 2, "Of 3 points, the closest has delay 5.")
+        "agrees",
+        2,
+        "Of 3 points, the closest has delay 5.",
+    )
     rows = pd.read_csv(out / "comparison.csv").query("quantity == 'avg_latency'")
-    assert list(rows["error"]) == pytest.approx([-0.77, 0.03, 0.83]) and set(rows["round"]) == {f"round {name}"}
-    assert list(rows["ci95"]) == pytest.approx([12.706 * 0.005] * 3, rel=1e-3)  # Student's t for two runs
+    assert list(rows["error"]) == pytest.approx([-0.77, 0.03, 0.83]) and set(rows["round"]) == {
+        f"round {name}"
+    }
+    assert list(rows["ci95"]) == pytest.approx(
+        [12.706 * 0.005] * 3, rel=1e-3
+    )  # Student's t for two runs
     assert name in printed.err and (out / "comparison.png").stat().st_size > 0
     assert f">{html.escape(name)}<" in (out / "comparison.html").read_text(encoding="utf-8")
 
 
-@pytest.mark.parametrize("arguments, cause", [
-    (["mine", "none.html"], "none.html: No such file"), (["report.html", "report.html"], "got two files"),
-    (["other", "report.html"], "other has no Fabric network"),
-    (["mine", "report.html", "--statistic", "p95"], "expected mean"),
-    (["mine", "report.html", "--quantity", "cpu"], "expected one of succ, fail")])
+@pytest.mark.parametrize(
+    "arguments, cause",
+    [
+        (["mine", "none.html"], "none.html: No such file"),
+        (["report.html", "report.html"], "got two files"),
+        (["other", "report.html"], "other has no Fabric network"),
+        (["mine", "report.html", "--statistic", "p95"], "expected mean"),
+        (["mine", "report.html", "--quantity", "cpu"], "expected one of succ, fail"),
+    ],
+)
 def test_the_command_refuses_in_one_line(simulated, capsys, arguments, cause):
     simulated(["a,100,0,50,50,1,0.1,0.5,49"])
     write_run(Path("other"))
@@ -235,28 +386,55 @@ def test_the_command_refuses_in_one_line(simulated, capsys, arguments, cause):
 @pytest.mark.parametrize("has_columns", [True, False])
 def test_a_log_is_compared_with_the_blocks(simulated, monkeypatch, has_columns):
     monkeypatch.setitem(HEADS, "blocks", HEADS["blocks"] + ",validation_s,commit_s" * has_columns)
-    result = write_run(Path("mine"), transactions=["r,1,c,op,write,10,10,10,14,14,4,1,VALID,1,1,1"], blocks=[
-        f"a,{n},timeout,1,1,{time},{time},{time},{time}" + f",{validation},0.007" * has_columns
-        for n, time, validation in ((1, 5, 0.9), (2, 11, 0.003), (3, 12, 0.004), (4, 13, 0.005))])
-    Path("peer.log").write_text(block(1, 1, validation=900) + chaincode(2, "basic") + "".join(
-        block(n + 1, n, validation=time) for n, time in ((2, 3), (3, 4), (4, 3), (5, 4))), encoding="utf-8")
+    result = write_run(
+        Path("mine"),
+        transactions=["r,1,c,op,write,10,10,10,14,14,4,1,VALID,1,1,1"],
+        blocks=[
+            f"a,{n},timeout,1,1,{time},{time},{time},{time}" + f",{validation},0.007" * has_columns
+            for n, time, validation in ((1, 5, 0.9), (2, 11, 0.003), (3, 12, 0.004), (4, 13, 0.005))
+        ],
+    )
+    Path("peer.log").write_text(
+        block(1, 1, validation=900)
+        + chaincode(2, "basic")
+        + "".join(block(n + 1, n, validation=time) for n, time in ((2, 3), (3, 4), (4, 3), (5, 4))),
+        encoding="utf-8",
+    )
 
     found = il.compare(result, "peer.log")
 
     rows = found.table.set_index("quantity")
     assert list(rows["measured"]) == pytest.approx([0.004, 0.0035, 1, 1]) and not found.warnings
-    assert list(rows["error"]) == pytest.approx([0, 1, 0, 0] if has_columns else [math.nan] * 2 + [0, 0], nan_ok=True)
+    assert list(rows["error"]) == pytest.approx(
+        [0, 1, 0, 0] if has_columns else [math.nan] * 2 + [0, 0], nan_ok=True
+    )
     assert any("earlier release" in note for note in found.notes) != has_columns
     assert found.answer().verdict == ("differs" if has_columns else "unclear")
 
 
 def test_a_simulation_agrees_with_its_own_log_and_table(tmp_path):
-    rounds = [{"label": "put", "operation": "CreateAsset", "txNumber": 60,
-               "rateControl": {"type": "fixed-rate", "opts": {"tps": 50}}}]
-    result = il.run({"fabric": {"BatchTimeout": "100ms"}, "crypto": {"execution": "modelled"},
-                     "results": {"peerLogs": True}, "workload": {"rounds": rounds}}, out=tmp_path / "mine")
+    rounds = [
+        {
+            "label": "put",
+            "operation": "CreateAsset",
+            "txNumber": 60,
+            "rateControl": {"type": "fixed-rate", "opts": {"tps": 50}},
+        }
+    ]
+    result = il.run(
+        {
+            "fabric": {"BatchTimeout": "100ms"},
+            "crypto": {"execution": "modelled"},
+            "results": {"peerLogs": True},
+            "workload": {"rounds": rounds},
+        },
+        out=tmp_path / "mine",
+    )
 
-    log, own = (il.compare(result, next(result.folder.glob(name))) for name in ("peer-logs/*.log", "caliper.csv"))
+    log, own = (
+        il.compare(result, next(result.folder.glob(name)))
+        for name in ("peer-logs/*.log", "caliper.csv")
+    )
 
     assert len(log.notes) == 1 and not log.warnings + own.warnings + own.notes
     times = log.select(["validation", "commit"])

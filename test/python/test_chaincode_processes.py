@@ -13,8 +13,9 @@ import sys
 import time
 from pathlib import Path
 
-import iotledger as il
 import pytest
+
+import iotledger as il
 from in_process import call
 from iotledger._find import limit_cost
 from iotledger._results import report
@@ -31,16 +32,33 @@ def cache(tmp_path, monkeypatch):
 
 
 def ledger(chaincode=FAKE, **fabric):
-    return {"network": {"fidelity": "message"},
-            "fabric": {"chaincode": str(chaincode), "organizations": 2, "orderers": 1, "BatchTimeout": "100ms",
-                       **fabric}}
+    return {
+        "network": {"fidelity": "message"},
+        "fabric": {
+            "chaincode": str(chaincode),
+            "organizations": 2,
+            "orderers": 1,
+            "BatchTimeout": "100ms",
+            **fabric,
+        },
+    }
 
 
 def load(function, *arguments, chaincode=FAKE, **fabric):
-    return {**ledger(chaincode, **fabric), "workload": {
-        "operations": {"call": {"function": function, "arguments": [*map(str, arguments)]}},
-        "rounds": [{"label": "calls", "operation": "call", "txNumber": 2,
-                    "rateControl": {"type": "fixed-rate", "opts": {"tps": 5}}}]}}
+    return {
+        **ledger(chaincode, **fabric),
+        "workload": {
+            "operations": {"call": {"function": function, "arguments": [*map(str, arguments)]}},
+            "rounds": [
+                {
+                    "label": "calls",
+                    "operation": "call",
+                    "txNumber": 2,
+                    "rateControl": {"type": "fixed-rate", "opts": {"tps": 5}},
+                }
+            ],
+        },
+    }
 
 
 def answers(scenario, *calls):
@@ -53,7 +71,9 @@ def answers(scenario, *calls):
                 await node.sleep(step)
                 continue
             function, *arguments = step.split()
-            done = await (node.submit if function[0] == "!" else node.evaluate)(function.lstrip("!"), *arguments)
+            done = await (node.submit if function[0] == "!" else node.evaluate)(
+                function.lstrip("!"), *arguments
+            )
             found.append(done.value if done else done.error)
 
     il.run(scenario, devices={"device": device})
@@ -96,15 +116,22 @@ def is_gone(process):
 
 def test_write_batches_and_multiple_keys_are_offered_from_fabric_3_1():
     assert answers(ledger(version="3.1"), "abilities", "!batch a b c", 1, "multiple c a b") == [
-        "{1: [1], 2: [1000], 3: [1], 4: [1000]}", "", "C,,B"]
+        "{1: [1], 2: [1000], 3: [1], 4: [1000]}",
+        "",
+        "C,,B",
+    ]
     assert answers(ledger(version="2.5"), "abilities") == ["{}"]
 
 
 def test_errors_are_worded_as_in_the_handler_of_a_peer():
     late, purge, error = answers(ledger(), "ask 16", "ask 23", "error")
 
-    assert late.startswith("QUERY_STATE_NEXT failed: transaction ID: ") and late.endswith(": query iterator not found")
-    assert purge.startswith("PURGE_PRIVATE_DATA failed: ") and purge.endswith(": only applicable for private data")
+    assert late.startswith("QUERY_STATE_NEXT failed: transaction ID: ") and late.endswith(
+        ": query iterator not found"
+    )
+    assert purge.startswith("PURGE_PRIVATE_DATA failed: ") and purge.endswith(
+        ": only applicable for private data"
+    )
     assert error.endswith("error in simulation: transaction returned with failure: no way")
 
 
@@ -115,16 +142,33 @@ def test_a_request_after_the_end_of_its_call_is_refused_and_warned_of(calls, sha
     result = il.run(scenario)
 
     assert set(result.transactions["code"]) == {"VALID"}
-    assert sum('PUT_STATE for the key "key" after its function late had returned' in line
-               for line in result.manifest["warnings"]) == 1
+    assert (
+        sum(
+            'PUT_STATE for the key "key" after its function late had returned' in line
+            for line in result.manifest["warnings"]
+        )
+        == 1
+    )
     assert "no ledger context" in min((result.folder / "logs").glob("*.log")).read_text()
 
 
-@pytest.mark.parametrize("sharing, processes, msps", [("per-peer", 4, 2), ("per-organization", 2, 2), ("shared", 1, 1)])
-def test_peers_have_a_process_for_all_their_channels_or_share_one(tmp_path, sharing, processes, msps):
-    started = script(tmp_path / "cc", f'echo $CORE_PEER_LOCALMSPID >> started.txt; exec "{FAKE}" "$@"')
-    scenario = load("put", "key${number}", chaincode=started, chaincodeProcess=sharing, channels=2,
-                    organizations=[{"name": "Org1", "peers": 2}, {"name": "Org2", "peers": 2}])
+@pytest.mark.parametrize(
+    "sharing, processes, msps", [("per-peer", 4, 2), ("per-organization", 2, 2), ("shared", 1, 1)]
+)
+def test_peers_have_a_process_for_all_their_channels_or_share_one(
+    tmp_path, sharing, processes, msps
+):
+    started = script(
+        tmp_path / "cc", f'echo $CORE_PEER_LOCALMSPID >> started.txt; exec "{FAKE}" "$@"'
+    )
+    scenario = load(
+        "put",
+        "key${number}",
+        chaincode=started,
+        chaincodeProcess=sharing,
+        channels=2,
+        organizations=[{"name": "Org1", "peers": 2}, {"name": "Org2", "peers": 2}],
+    )
     scenario["workload"]["clients"] = 4
     scenario["workload"]["rounds"][0]["txNumber"] = 16
 
@@ -135,8 +179,10 @@ def test_peers_have_a_process_for_all_their_channels_or_share_one(tmp_path, shar
 
 def test_a_peers_crash_resets_the_global_variables_of_its_chaincode():
     faults = [{"type": "crash", "node": "peer1.org1", "at": "2s", "until": "3s"}]
-    first, second, third = (own.split() for own in answers(
-        {**ledger(organizations=1), "faults": faults}, "who", "who", 20, "who"))
+    first, second, third = (
+        own.split()
+        for own in answers({**ledger(organizations=1), "faults": faults}, "who", "who", 20, "who")
+    )
 
     assert first[:2] == second[:2] and (first[2], second[2]) == ("1", "2")
     assert third[1] != first[1] and third[2] == "1"
@@ -156,24 +202,40 @@ def test_pings_are_answered_while_the_simulation_is_paused(tmp_path):
 
 def test_the_real_cpu_time_of_a_function_does_not_change_the_simulated_one():
     slow, fast = (il.run(load("spin", seconds)) for seconds in ("0.05", "0.00"))
-    times, = json.loads((slow.folder / "logs" / "functions.json").read_text())
+    (times,) = json.loads((slow.folder / "logs" / "functions.json").read_text())
 
     assert (times["function"], times["calls"]) == ("spin", 4)
     assert times["cpuSeconds"] > 0.04 and 0 < times["simulatedCpuSeconds"] < 0.002
-    assert list(slow.transactions["latency_s"]) == pytest.approx(list(fast.transactions["latency_s"]), rel=0.01)
+    assert list(slow.transactions["latency_s"]) == pytest.approx(
+        list(fast.transactions["latency_s"]), rel=0.01
+    )
 
 
-@pytest.mark.parametrize("function, reason", [
-    ("crash", "has ended with exit code 7\nout of luck$"), ("garbage", "not gRPC"),
-    ("no-message", "no ChaincodeMessage"), ("register", "type REGISTER"),
-    ("bad-response", "malformed response"), ("chatter", "not answered within 2 s")])
+@pytest.mark.parametrize(
+    "function, reason",
+    [
+        ("crash", "has ended with exit code 7\nout of luck$"),
+        ("garbage", "not gRPC"),
+        ("no-message", "no ChaincodeMessage"),
+        ("register", "type REGISTER"),
+        ("bad-response", "malformed response"),
+        ("chatter", "not answered within 2 s"),
+    ],
+)
 def test_a_chaincode_that_misbehaves_ends_the_run(function, reason):
-    with pytest.raises(il.RunError, match=f"^chaincode fake-chaincode of peer1.org., in {function}: it .*{reason}"):
+    with pytest.raises(
+        il.RunError, match=f"^chaincode fake-chaincode of peer1.org., in {function}: it .*{reason}"
+    ):
         il.run(load(function, chaincodeTimeout="2s"))
 
 
-@pytest.mark.parametrize("text, reason", [("echo no luck; exit 3", "has ended with exit code 3\nno luck"),
-                                          ("sleep 600", "has not registered with its peer within 1 s")])
+@pytest.mark.parametrize(
+    "text, reason",
+    [
+        ("echo no luck; exit 3", "has ended with exit code 3\nno luck"),
+        ("sleep 600", "has not registered with its peer within 1 s"),
+    ],
+)
 def test_a_chaincode_that_does_not_start_ends_the_run(tmp_path, text, reason):
     with pytest.raises(il.RunError, match=f"at its start: it {reason}"):
         il.run(load("any", chaincode=script(tmp_path / "cc", text), chaincodeTimeout="1s"))
@@ -198,23 +260,38 @@ def test_the_command_prints_the_log_of_a_crashed_chaincode_and_keeps_it(tmp_path
 def test_no_process_outlives_a_run_that_is_interrupted_or_killed(tmp_path, number):
     scenario = load("hang", tmp_path / "pids", chaincodeTimeout="600s")
     code = f"import signal, iotledger; signal.signal(2, signal.default_int_handler); iotledger.run({scenario!r})"
-    with subprocess.Popen([sys.executable, "-c", code], stderr=subprocess.PIPE, text=True,
-                          env={**os.environ, "TMPDIR": str(tmp_path)}) as run:
+    with subprocess.Popen(
+        [sys.executable, "-c", code],
+        stderr=subprocess.PIPE,
+        text=True,
+        env={**os.environ, "TMPDIR": str(tmp_path)},
+    ) as run:
         try:
             wait_for((tmp_path / "pids").exists)
             run.send_signal(number)
-            assert ("KeyboardInterrupt" in run.communicate(timeout=60)[1]) == (number == signal.SIGINT)
+            assert ("KeyboardInterrupt" in run.communicate(timeout=60)[1]) == (
+                number == signal.SIGINT
+            )
         finally:
             run.kill()
     wait_for(lambda: all(map(is_gone, (tmp_path / "pids").read_text().split())))
 
 
-@pytest.mark.parametrize("value, hint", [
-    ("./absent", "no such file"), ("./empty", "neither package.json nor go.mod"), ("broken", "not a JSON object"),
-    ("./below", "run `go build` in it"),
-    ("./broken/package.json", "not executable"), ("./large", "at most 5,000 files and 100 MB"),
-    ("192.0.2.1:9999", "host must be localhost"), ("chaincode.invalid:9999", "host must be"),
-    ("0.0.0.0:9999", "host must be"), ("127.0.0.1:99999", "port from 1")])
+@pytest.mark.parametrize(
+    "value, hint",
+    [
+        ("./absent", "no such file"),
+        ("./empty", "neither package.json nor go.mod"),
+        ("broken", "not a JSON object"),
+        ("./below", "run `go build` in it"),
+        ("./broken/package.json", "not executable"),
+        ("./large", "at most 5,000 files and 100 MB"),
+        ("192.0.2.1:9999", "host must be localhost"),
+        ("chaincode.invalid:9999", "host must be"),
+        ("0.0.0.0:9999", "host must be"),
+        ("127.0.0.1:99999", "port from 1"),
+    ],
+)
 def test_what_is_no_chaincode_is_refused_when_the_scenario_is_read(tmp_path, value, hint):
     (tmp_path / "empty").mkdir()
     script(tmp_path / "below" / "main.go", "")
@@ -223,12 +300,16 @@ def test_what_is_no_chaincode_is_refused_when_the_scenario_is_read(tmp_path, val
         file.truncate(101 << 20)
     (tmp_path / "s.yaml").write_text(json.dumps(load("any", chaincode=value)))
 
-    with pytest.raises(il.ScenarioError, match=f"s.yaml:1: fabric.chaincode: expected a chaincode's folder.*{hint}"):
+    with pytest.raises(
+        il.ScenarioError, match=f"s.yaml:1: fabric.chaincode: expected a chaincode's folder.*{hint}"
+    ):
         il.Scenario.load(tmp_path / "s.yaml")
 
 
 def test_too_many_processes_are_refused():
-    with pytest.raises(il.ScenarioError, match="at most 100 chaincode processes.*fabric.chaincodeProcess"):
+    with pytest.raises(
+        il.ScenarioError, match="at most 100 chaincode processes.*fabric.chaincodeProcess"
+    ):
         il.Scenario.of(load("any", organizations=101))
 
 
@@ -236,37 +317,70 @@ def test_parameters_are_environment_variables():
     assert answers(ledger(chaincodeParameters={"LIMIT": 5}), "variable LIMIT") == ["5"]
 
 
-def test_packages_are_installed_once_outside_the_folder_and_typescript_is_built_after_each_edit(tmp_path, monkeypatch):
-    calls = tool(tmp_path, monkeypatch, "npm", 'if [ $1 = run ]; then cp a.ts a.js; else mkdir node_modules; fi')
-    folder = package(tmp_path / "cc", dependencies={"fabric-contract-api": "2.5"}, main="a.js",
-                     scripts={"start": "./start.sh", "build": "tsc"})
+def test_packages_are_installed_once_outside_the_folder_and_typescript_is_built_after_each_edit(
+    tmp_path, monkeypatch
+):
+    calls = tool(
+        tmp_path,
+        monkeypatch,
+        "npm",
+        "if [ $1 = run ]; then cp a.ts a.js; else mkdir node_modules; fi",
+    )
+    folder = package(
+        tmp_path / "cc",
+        dependencies={"fabric-contract-api": "2.5"},
+        main="a.js",
+        scripts={"start": "./start.sh", "build": "tsc"},
+    )
     for text in ("first", "first", "second"):
         (folder / "a.ts").write_text(text)
         assert answers(ledger(folder), "file a.js") == [text]
 
     assert [line.split()[:2] for line in calls.read_text().splitlines()] == [
-        ["install", "--include=dev"], ["run", "build"], ["run", "build"]]
+        ["install", "--include=dev"],
+        ["run", "build"],
+        ["run", "build"],
+    ]
     assert sorted(path.name for path in folder.iterdir()) == ["a.ts", "package.json", "start.sh"]
-    installed, = (tmp_path / "cache" / "chaincode").glob("npm-*/package.json")
+    (installed,) = (tmp_path / "cache" / "chaincode").glob("npm-*/package.json")
     assert list(json.loads(installed.read_text())["overrides"].values()) == ["0.4.0"]
 
 
-@pytest.mark.parametrize("wanted, locked, fits", [
-    ("2.5.8", None, True), ("2.5.4", None, False), ("^2.2.0", None, True), ("^2.6.0", None, False),
-    ("^1.4.0", None, False), ("~2.5.1", None, True), ("~2.2.0", None, False), ("2.x", None, True), ("2.4", None, False),
-    (">=2", None, True), ("^2.2.0", "2.5.8", True), ("^2.2.0", "2.2.3", False)])
-def test_installed_packages_are_used_only_if_their_versions_fit(tmp_path, monkeypatch, wanted, locked, fits):
+@pytest.mark.parametrize(
+    "wanted, locked, fits",
+    [
+        ("2.5.8", None, True),
+        ("2.5.4", None, False),
+        ("^2.2.0", None, True),
+        ("^2.6.0", None, False),
+        ("^1.4.0", None, False),
+        ("~2.5.1", None, True),
+        ("~2.2.0", None, False),
+        ("2.x", None, True),
+        ("2.4", None, False),
+        (">=2", None, True),
+        ("^2.2.0", "2.5.8", True),
+        ("^2.2.0", "2.2.3", False),
+    ],
+)
+def test_installed_packages_are_used_only_if_their_versions_fit(
+    tmp_path, monkeypatch, wanted, locked, fits
+):
     calls = tool(tmp_path, monkeypatch, "npm", "mkdir node_modules")
     package(tmp_path / "node_modules" / "a", version="2.5.8")
     folder = package(tmp_path / "cc", dependencies={"a": wanted})
     if locked:
-        (folder / "package-lock.json").write_text(json.dumps({"packages": {"node_modules/a": {"version": locked}}}))
+        (folder / "package-lock.json").write_text(
+            json.dumps({"packages": {"node_modules/a": {"version": locked}}})
+        )
     answers(ledger(folder, organizations=1), "who")
 
     assert calls.exists() != fits
 
 
-def test_a_build_that_fails_after_writing_the_main_file_is_used_with_a_warning(tmp_path, monkeypatch):
+def test_a_build_that_fails_after_writing_the_main_file_is_used_with_a_warning(
+    tmp_path, monkeypatch
+):
     tool(tmp_path, monkeypatch, "npm", "cp a.ts a.js; exit 2")
     folder = package(tmp_path / "cc", main="a.js", scripts={"start": "./start.sh", "build": "tsc"})
     with pytest.raises(il.RunError, match="`npm run build` has ended with exit code 2"):
@@ -274,21 +388,34 @@ def test_a_build_that_fails_after_writing_the_main_file_is_used_with_a_warning(t
     (folder / "a.ts").write_text("")
 
     for _ in range(2):  # the second run builds nothing
-        assert "`npm run build` has failed" in str(il.run(load("any", chaincode=folder)).manifest["warnings"])
+        assert "`npm run build` has failed" in str(
+            il.run(load("any", chaincode=folder)).manifest["warnings"]
+        )
 
 
 def test_an_error_at_the_start_is_named_with_the_file_in_the_folder_of_the_user(tmp_path):
     folder = package(tmp_path / "cc")
     script(folder / "start.sh", 'echo "$PWD/start.sh:2"; echo "SyntaxError: no luck"; exit 1')
 
-    with pytest.raises(il.RunError, match=f"exit code 1 .SyntaxError: no luck.\n{folder}/start.sh:2"):
+    with pytest.raises(
+        il.RunError, match=f"exit code 1 .SyntaxError: no luck.\n{folder}/start.sh:2"
+    ):
         il.run(load("any", chaincode=folder))
 
 
 def test_a_build_that_installs_leaves_the_packages_of_the_user_alone(tmp_path, monkeypatch):
-    tool(tmp_path, monkeypatch, "npm", "test -e node_modules/@s/a/start.sh && rm -r node_modules/@s/* node_modules/*")
-    folder = package(tmp_path / "cc", scripts={"start": "./start.sh", "prestart": "npm ci"}, version="1.2.3",
-                     dependencies={"@s/a": "1", "b": "1"})
+    tool(
+        tmp_path,
+        monkeypatch,
+        "npm",
+        "test -e node_modules/@s/a/start.sh && rm -r node_modules/@s/* node_modules/*",
+    )
+    folder = package(
+        tmp_path / "cc",
+        scripts={"start": "./start.sh", "prestart": "npm ci"},
+        version="1.2.3",
+        dependencies={"@s/a": "1", "b": "1"},
+    )
     packages = [package(folder / "node_modules" / name) for name in ("@s/a", "b")]
 
     assert answers(ledger(folder), "variable npm_package_version") == ["1.2.3"]
@@ -305,7 +432,9 @@ def test_a_package_without_a_start_script_runs_with_a_warning(tmp_path, monkeypa
 
 def test_prestart_runs_once_for_all_peers_and_runs(tmp_path, monkeypatch):
     calls = tool(tmp_path, monkeypatch, "npm", "printf x >> made")
-    folder = package(tmp_path / "cc", scripts={"start": "./start.sh", "prestart": "printf x >> made"})
+    folder = package(
+        tmp_path / "cc", scripts={"start": "./start.sh", "prestart": "printf x >> made"}
+    )
 
     assert [answers(ledger(folder), "!file made") for _ in range(2)] == [["x"], ["x"]]
     assert calls.read_text() == "run prestart\n"
@@ -314,18 +443,30 @@ def test_prestart_runs_once_for_all_peers_and_runs(tmp_path, monkeypatch):
 def test_the_build_and_the_copy_have_the_same_sources_and_no_results(tmp_path):
     folder = package(tmp_path / "cc")
     sources = ["lib/a.js", "lib/scenario.yaml", "web/manifest.json", "vendor/a.js"]
-    others = ["results/a", ".git/a", "lib/node_modules/a", "done/scenario.yaml", "done/manifest.json",
-              "begun/scenario.yaml", "begun/0001-a/scenario.yaml", "found/0002/scenario.yaml", "one/manifest.json",
-              "one/inputs/a"]
+    others = [
+        "results/a",
+        ".git/a",
+        "lib/node_modules/a",
+        "done/scenario.yaml",
+        "done/manifest.json",
+        "begun/scenario.yaml",
+        "begun/0001-a/scenario.yaml",
+        "found/0002/scenario.yaml",
+        "one/manifest.json",
+        "one/inputs/a",
+    ]
     for name in sources + others:
         script(folder / name, "")
     result = il.run(load("any", chaincode=folder))
 
-    copy, = result.folder.glob("inputs/*/cc")
-    built, = tmp_path.glob("cache/chaincode/node-*/package.json")
+    (copy,) = result.folder.glob("inputs/*/cc")
+    (built,) = tmp_path.glob("cache/chaincode/node-*/package.json")
     for top in (copy, built.parent):
         assert {str(own.relative_to(top)) for own in top.rglob("[!.]*") if own.is_file()} == {
-            "package.json", "start.sh", *sources}
+            "package.json",
+            "start.sh",
+            *sources,
+        }
 
 
 def test_runs_warn_when_an_edit_makes_them_use_the_copy(quick, tmp_path):
@@ -333,8 +474,10 @@ def test_runs_warn_when_an_edit_makes_them_use_the_copy(quick, tmp_path):
     script(folder / "start.sh", f'echo edited > "{folder}/notes.txt"; exec "{FAKE}" "$@"')
     out = tmp_path / "out"
     il.sweep({**load("any", chaincode=folder), "sweep": {"repetitions": 2}}, out=out, jobs=1)
-    warned = [any("cc has changed" in line for line in json.loads(path.read_text())["warnings"])
-              for path in out.glob("0001/run*/manifest.json")]
+    warned = [
+        any("cc has changed" in line for line in json.loads(path.read_text())["warnings"])
+        for path in out.glob("0001/run*/manifest.json")
+    ]
 
     assert sorted(warned) == [False, True]
     with pytest.warns(UserWarning, match="cc has changed"):
@@ -354,8 +497,10 @@ def test_find_expects_the_calls_of_a_real_chaincode_to_take_time():
     scenario = il.Scenario.of(load("any"))
     result = il.run(scenario)
     calls = limit_cost.count_calls(result.folder)
-    with_calls, without = (limit_cost.expect(scenario, 5, [limit_cost.Measured(scenario, 5, 0, 0, own)]).seconds
-                           for own in (calls, 0))
+    with_calls, without = (
+        limit_cost.expect(scenario, 5, [limit_cost.Measured(scenario, 5, 0, 0, own)]).seconds
+        for own in (calls, 0)
+    )
 
     assert calls == 4 and with_calls - without == pytest.approx(4 * limit_cost.CALL_SECONDS)
 
@@ -365,8 +510,15 @@ def test_find_warns_of_an_edit_between_its_trials(quick, tmp_path):
     script(folder / "start.sh", f'echo edited > "{folder}/notes.txt"; exec "{FAKE}" "$@"')
 
     with pytest.warns(UserWarning, match="cc has changed during the search"):
-        il.find(load("any", chaincode=folder, organizations=1), "tps", "p95 latency < 10s", tries=2, as_written=True,
-                jobs=1, out=tmp_path / "out")
+        il.find(
+            load("any", chaincode=folder, organizations=1),
+            "tps",
+            "p95 latency < 10s",
+            tries=2,
+            as_written=True,
+            jobs=1,
+            out=tmp_path / "out",
+        )
 
 
 def test_a_build_that_fails_shows_its_output_and_is_tried_again(tmp_path, monkeypatch):
@@ -402,7 +554,9 @@ def test_a_sweep_builds_once_repeats_its_runs_after_an_edit_and_keeps_a_copy(tmp
     calls = tool(tmp_path, monkeypatch, "npm", "sleep 0.5; mkdir node_modules")
     folder = package(tmp_path / "cc", dependencies={"a": "1"})
     (folder / ".env").write_text("SECRET=1")
-    (folder / "s.yaml").write_text(json.dumps({**load("put", "key", chaincode="."), "sweep": {"repetitions": 2}}))
+    (folder / "s.yaml").write_text(
+        json.dumps({**load("put", "key", chaincode="."), "sweep": {"repetitions": 2}})
+    )
     out = folder / "out"  # within the chaincode's own folder
 
     def sweep():
@@ -417,7 +571,7 @@ def test_a_sweep_builds_once_repeats_its_runs_after_an_edit_and_keeps_a_copy(tmp
     (folder / "node_modules" / "a").mkdir(parents=True)  # which only the original has
     (folder / "package.json").write_text((folder / "package.json").read_text() + "\n")
     assert sweep() != first and len(calls.read_text().splitlines()) == 1
-    copy, = out.glob("inputs/*/cc")
+    (copy,) = out.glob("inputs/*/cc")
     assert sorted(path.name for path in copy.iterdir()) == ["package.json", "s.yaml", "start.sh"]
 
     moved = shutil.move(out, tmp_path / "moved")
@@ -429,17 +583,36 @@ def test_a_sweep_builds_once_repeats_its_runs_after_an_edit_and_keeps_a_copy(tmp
         assert (tmp_path / "again" / table).read_bytes() == (moved / table).read_bytes()
 
 
-def test_the_table_of_cpu_times_begins_with_the_slowest_function_however_seldom_it_is_called(tmp_path):
+def test_the_table_of_cpu_times_begins_with_the_slowest_function_however_seldom_it_is_called(
+    tmp_path,
+):
     (tmp_path / "logs").mkdir()
-    (tmp_path / "logs" / "functions.json").write_text(json.dumps([
-        {"chaincode": "cc", "function": f"f{number}", "calls": 100 - number, "simulatedCpuSeconds": 1e-3,
-         "cpuSeconds": number * 1e-3, "medianCpuSeconds": 1e-3, "wallSeconds": 1} for number in range(1, 13)]))
+    (tmp_path / "logs" / "functions.json").write_text(
+        json.dumps(
+            [
+                {
+                    "chaincode": "cc",
+                    "function": f"f{number}",
+                    "calls": 100 - number,
+                    "simulatedCpuSeconds": 1e-3,
+                    "cpuSeconds": number * 1e-3,
+                    "medianCpuSeconds": 1e-3,
+                    "wallSeconds": 1,
+                }
+                for number in range(1, 13)
+            ]
+        )
+    )
 
-    assert [row[1] for row in chaincode_times.table_of(tmp_path).rows] == [f"f{own}" for own in range(12, 0, -1)]
+    assert [row[1] for row in chaincode_times.table_of(tmp_path).rows] == [
+        f"f{own}" for own in range(12, 0, -1)
+    ]
 
 
 def test_a_service_without_a_name_is_not_called_chaincode_twice():
     with socket.socket() as reserved:  # which does not listen
         reserved.bind(("127.0.0.1", 0))
-        with pytest.raises(Exception, match=r"(?<!chaincode )chaincode at 127.0.0.1:\d+, at its start"):
+        with pytest.raises(
+            Exception, match=r"(?<!chaincode )chaincode at 127.0.0.1:\d+, at its start"
+        ):
             il.run(load("who", chaincode=f"127.0.0.1:{reserved.getsockname()[1]}"))

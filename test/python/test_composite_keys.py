@@ -5,8 +5,9 @@
 
 import json
 
-import iotledger as il
 import pytest
+
+import iotledger as il
 
 
 class Index:
@@ -31,7 +32,10 @@ class Index:
 
 
 def run(program):
-    return il.run({"network": {"fidelity": "message"}, "fabric": {"chaincode": Index}}, devices={"caller": program})
+    return il.run(
+        {"network": {"fidelity": "message"}, "fabric": {"chaincode": Index}},
+        devices={"caller": program},
+    )
 
 
 def test_a_prefix_finds_composite_keys_and_a_plain_range_does_not():
@@ -41,8 +45,16 @@ def test_a_prefix_finds_composite_keys_and_a_plain_range_does_not():
         for colour, name in (("red", "a"), ("red", "b"), ("reddish", "c"), ("blue", "d")):
             await node.submit("add", colour, name)
         await node.sleep(5)
-        for prefix in ("\0colour\0red\0", "\0colour\0red", "\0colour\0", "\0colour\0red\0b\0", "\0size\0"):
-            found[prefix] = "".join(name for _, _, name in json.loads((await node.evaluate("find", prefix)).value))
+        for prefix in (
+            "\0colour\0red\0",
+            "\0colour\0red",
+            "\0colour\0",
+            "\0colour\0red\0b\0",
+            "\0size\0",
+        ):
+            found[prefix] = "".join(
+                name for _, _, name in json.loads((await node.evaluate("find", prefix)).value)
+            )
         found[""] = "".join(json.loads((await node.evaluate("plain")).value))
 
     run(caller)
@@ -65,14 +77,23 @@ def test_a_refusal_has_its_whole_reason():
     errors = []
 
     async def caller(node):
-        for call in (("between", "\0colour\0red\0"), ("find", "\0col"), ("add", "r\0d", "a"), ("split", "plain")):
+        for call in (
+            ("between", "\0colour\0red\0"),
+            ("find", "\0col"),
+            ("add", "r\0d", "a"),
+            ("split", "plain"),
+        ):
             errors.append((await node.evaluate(*call)).error)
 
     result = run(caller)
 
-    assert errors[0].endswith("key [\0colour\0red\0] contains a null character which is not allowed")
+    assert errors[0].endswith(
+        "key [\0colour\0red\0] contains a null character which is not allowed"
+    )
     assert errors[1].endswith("key [\0col] contains a null character which is not allowed")
-    assert errors[2].endswith("U+0000 and U+10FFFF are not allowed in the input attribute of a composite key")
+    assert errors[2].endswith(
+        "U+0000 and U+10FFFF are not allowed in the input attribute of a composite key"
+    )
     assert errors[3].endswith("not a composite key: 'plain'")
     failed = result.events.loc[result.events["event"] == "failed", "detail"]
     assert failed.str.endswith("contains a null character which is not allowed").sum() == 2

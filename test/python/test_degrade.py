@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """A degraded link is slower or lossier for a while, by packets and by messages."""
 
-import iotledger as il
 import pytest
+
+import iotledger as il
 
 pytestmark = pytest.mark.filterwarnings("ignore")
 both = pytest.mark.parametrize("fidelity", ["packet", "message"])
@@ -43,18 +44,23 @@ def latencies(result, begin=12, end=28):
 
 def sent_bytes(result, begin, end):
     rows = result.resources
-    return rows.loc[(rows["node"] == "publisher1") & rows["time_s"].between(begin, end), "tx_bytes"].sum()
+    return rows.loc[
+        (rows["node"] == "publisher1") & rows["time_s"].between(begin, end), "tx_bytes"
+    ].sum()
 
 
 @both
-@pytest.mark.parametrize("faults, added", [
-    ([degrade("publisher3", delay="500ms")], [0, 0, 0.5]),
-    ([degrade("field", delay="50ms")], [0.05, 0, 0]),
-    ([degrade("office", delay="50ms")], [0.05, 0.05, 0]),
-    ([degrade("office", delay="50ms", **{"from": "barn"})], [0, 0.05, 0]),
-    ([degrade(["office", "field"], delay="50ms")], [0.05, 0.05, 0]),
-    ([degrade("office", delay="50ms"), degrade("field", 5, 29, delay="20ms")], [0.07, 0.05, 0]),
-])
+@pytest.mark.parametrize(
+    "faults, added",
+    [
+        ([degrade("publisher3", delay="500ms")], [0, 0, 0.5]),
+        ([degrade("field", delay="50ms")], [0.05, 0, 0]),
+        ([degrade("office", delay="50ms")], [0.05, 0.05, 0]),
+        ([degrade("office", delay="50ms", **{"from": "barn"})], [0, 0.05, 0]),
+        ([degrade(["office", "field"], delay="50ms")], [0.05, 0.05, 0]),
+        ([degrade("office", delay="50ms"), degrade("field", 5, 29, delay="20ms")], [0.07, 0.05, 0]),
+    ],
+)
 def test_the_delay_is_added_to_the_links_that_the_fault_names(fidelity, faults, added):
     result, calm = run(fidelity, *faults), [0.010, 0.010, 0.005]
 
@@ -65,7 +71,9 @@ def test_the_delay_is_added_to_the_links_that_the_fault_names(fidelity, faults, 
 @both
 def test_tcp_adapts_its_timeout_to_a_step_in_the_delay(fidelity):
     # RFC 6298, section 2.3: after one sample of 1 s, 4 RTTVAR alone is 1 s, so that nothing is sent twice any more.
-    assert sent_bytes(run(fidelity, degrade("publisher1", delay="500ms")), 15, 28) == sent_bytes(run(fidelity), 15, 28)
+    assert sent_bytes(run(fidelity, degrade("publisher1", delay="500ms")), 15, 28) == sent_bytes(
+        run(fidelity), 15, 28
+    )
 
 
 @both
@@ -74,22 +82,34 @@ def test_nothing_overtakes_when_the_delay_falls(fidelity):
     rows = rows[rows["sent_s"].between(5.5, 7)].sort_values("sent_s")
 
     assert set(rows["outcome"]) == {"ok"}
-    assert (rows["received_s"].cummax() - rows["received_s"]).max() < 1e-4  # also between the two connections
+    assert (
+        rows["received_s"].cummax() - rows["received_s"]
+    ).max() < 1e-4  # also between the two connections
 
 
 @both
 def test_the_rate_is_limited(fidelity):
-    result = run(fidelity, degrade("publisher1", maxRate="100kbps"), degrade("publisher2", maxRate="10Gbps"),
-                 payload="1000B")
+    result = run(
+        fidelity,
+        degrade("publisher1", maxRate="100kbps"),
+        degrade("publisher2", maxRate="10Gbps"),
+        payload="1000B",
+    )
 
-    assert latencies(result) == pytest.approx([0.010 + 8 * (1000 + 54 + 25) / 100e3, 0.010, 0.005], rel=0.02)
+    assert latencies(result) == pytest.approx(
+        [0.010 + 8 * (1000 + 54 + 25) / 100e3, 0.010, 0.005], rel=0.02
+    )
 
 
 @both
-@pytest.mark.parametrize("nodes", ["publisher1", "broker", "field", ["publisher1", "field", "broker"]], ids=str)
+@pytest.mark.parametrize(
+    "nodes", ["publisher1", "broker", "field", ["publisher1", "field", "broker"]], ids=str
+)
 @pytest.mark.parametrize("rate", ["10bps", "1kbps"])
 def test_what_is_queued_goes_on_at_the_normal_rate_when_the_limit_ends(fidelity, nodes, rate):
-    result = run(fidelity, degrade(nodes, 10, 14, maxRate=rate), payload="1000B", interval="1s")  # 8.6 s at 1 kbps
+    result = run(
+        fidelity, degrade(nodes, 10, 14, maxRate=rate), payload="1000B", interval="1s"
+    )  # 8.6 s at 1 kbps
     rows = result.telemetry[result.telemetry["publisher"] == "publisher1"]
     held = rows.loc[rows["sent_s"].between(10, 14), "received_s"]
 
@@ -99,9 +119,18 @@ def test_what_is_queued_goes_on_at_the_normal_rate_when_the_limit_ends(fidelity,
 
 @both
 def test_a_message_passes_through_the_rates_of_overlapping_faults(fidelity):
-    rows = run(fidelity, degrade("publisher1", 10, 30, maxRate="8kbps"),
-               degrade("publisher1", 10, 20, maxRate="80bps"), payload="1000B", interval="1s").telemetry
-    first = rows[(rows["publisher"] == "publisher1") & (rows["sent_s"] > 10)].sort_values("sent_s").iloc[0]
+    rows = run(
+        fidelity,
+        degrade("publisher1", 10, 30, maxRate="8kbps"),
+        degrade("publisher1", 10, 20, maxRate="80bps"),
+        payload="1000B",
+        interval="1s",
+    ).telemetry
+    first = (
+        rows[(rows["publisher"] == "publisher1") & (rows["sent_s"] > 10)]
+        .sort_values("sent_s")
+        .iloc[0]
+    )
     rest = 1000 + 54 + 25 - 10 * (20 - first["sent_s"])  # [B] after 10 B/s until 20 s
 
     assert first["received_s"] == pytest.approx(20 + rest / 1000 + 0.010, abs=0.02)
@@ -118,18 +147,33 @@ def test_a_limited_link_is_busy_only_while_the_limit_lasts(fidelity):
 
 @both
 def test_a_ledger_recovers_from_slow_links_when_they_end(fidelity):
-    rounds = [{"label": "a", "operation": "CreateAsset", "txNumber": 6,
-               "rateControl": {"type": "fixed-rate", "opts": {"tps": 1}}}]
-    rows = il.run({"network": {"fidelity": fidelity}, "fabric": {"OrdererType": "BFT"}, "workload": {"rounds": rounds},
-                   "faults": [degrade("orderer", 1, 3, maxRate="1kbps")]}).transactions
+    rounds = [
+        {
+            "label": "a",
+            "operation": "CreateAsset",
+            "txNumber": 6,
+            "rateControl": {"type": "fixed-rate", "opts": {"tps": 1}},
+        }
+    ]
+    rows = il.run(
+        {
+            "network": {"fidelity": fidelity},
+            "fabric": {"OrdererType": "BFT"},
+            "workload": {"rounds": rounds},
+            "faults": [degrade("orderer", 1, 3, maxRate="1kbps")],
+        }
+    ).transactions
 
     assert set(rows["code"]) == {"VALID"} and rows["latency_s"].max() < 2 + 1
 
 
 @both
 def test_the_share_of_messages_that_need_a_retransmission_is_the_loss(fidelity):
-    result = il.run(scenario(fidelity, interval="1s").set("traffic.duration", "1000s")
-                    .set("faults", [degrade("publisher1", 0, 900, loss="10%")]))
+    result = il.run(
+        scenario(fidelity, interval="1s")
+        .set("traffic.duration", "1000s")
+        .set("faults", [degrade("publisher1", 0, 900, loss="10%")])
+    )
     rows = result.telemetry.assign(late=lambda own: own["latency_s"] > 0.1)
     hit = (rows["publisher"] == "publisher1") & (rows["sent_s"] < 910)
 
@@ -143,7 +187,9 @@ def test_a_connection_recovers_when_a_total_loss_ends(fidelity):
     held = rows[(rows["publisher"] == "publisher1") & rows["sent_s"].between(10, 15)]
 
     assert set(rows["outcome"]) == {"ok"}
-    assert held["received_s"].between(15, 15 + 5.5).all()  # the timeout doubles, so it is at most the time so far
+    assert (
+        held["received_s"].between(15, 15 + 5.5).all()
+    )  # the timeout doubles, so it is at most the time so far
 
 
 @pytest.mark.long
@@ -175,31 +221,41 @@ def test_a_script_degrades_as_the_scenario_does():
             simulation.degrade("broker", loss=2)
         result = simulation.finish()
 
-    expected = run("packet", degrade("office", delay="50ms", loss=0.05, maxRate="1Mbps", **{"from": "barn"}))
+    expected = run(
+        "packet", degrade("office", delay="50ms", loss=0.05, maxRate="1Mbps", **{"from": "barn"})
+    )
     assert result.telemetry.equals(expected.telemetry) and result.events.equals(expected.events)
 
 
 def test_the_delay_can_be_swept(quick):
-    swept = scenario("message").set("sweep", {"faults": [[degrade("field", delay=d)] for d in ("100ms", "200ms")]})
+    swept = scenario("message").set(
+        "sweep", {"faults": [[degrade("field", delay=d)] for d in ("100ms", "200ms")]}
+    )
 
-    assert list(il.sweep(swept, jobs=1).telemetry.groupby("point")["latency_s"].max()) == pytest.approx(
-        [0.11, 0.21], abs=1e-3)
+    assert list(
+        il.sweep(swept, jobs=1).telemetry.groupby("point")["latency_s"].max()
+    ) == pytest.approx([0.11, 0.21], abs=1e-3)
 
 
-@pytest.mark.parametrize("fault, words", [
-    (degrade("broker"), "expected delay, loss or maxRate with degrade"),
-    (degrade("broker", rate="1Mbps"), "rate: expected maxRate with degrade"),
-    (degrade("broker", loss=1.5), "loss: expected a number from 0 to 1"),
-    (degrade("broker", delay="2h"), "delay: expected a time from 0s to 1h"),
-    (degrade("broker", loss=0.1, **{"from": "field"}), "node: expected a site"),
-    (degrade("barn", loss=0.1, **{"from": "broker"}), "from: expected another site"),
-])
+@pytest.mark.parametrize(
+    "fault, words",
+    [
+        (degrade("broker"), "expected delay, loss or maxRate with degrade"),
+        (degrade("broker", rate="1Mbps"), "rate: expected maxRate with degrade"),
+        (degrade("broker", loss=1.5), "loss: expected a number from 0 to 1"),
+        (degrade("broker", delay="2h"), "delay: expected a time from 0s to 1h"),
+        (degrade("broker", loss=0.1, **{"from": "field"}), "node: expected a site"),
+        (degrade("barn", loss=0.1, **{"from": "broker"}), "from: expected another site"),
+    ],
+)
 def test_a_wrong_degradation_is_refused(fault, words):
     with pytest.raises(il.ScenarioError, match=words):
         run("message", fault)
 
 
-@pytest.mark.parametrize("fields", [{"type": "degrade", "loss": 0.1}, {"type": "freeze"}, {"type": "partition"}])
+@pytest.mark.parametrize(
+    "fields", [{"type": "degrade", "loss": 0.1}, {"type": "freeze"}, {"type": "partition"}]
+)
 def test_several_cores_refuse_the_faults_of_the_network(fields):
     with pytest.raises(il.ScenarioError, match="expected no faults"):
         il.sweep(scenario("message").set("faults", [{"node": "field", **fields}]), cores=2)

@@ -7,8 +7,9 @@ import re
 import shutil
 from pathlib import Path
 
-import iotledger as il
 import pytest
+
+import iotledger as il
 from iotledger import _core
 from iotledger._base.described import EVENTS, TABLES, TEXTS
 from random_scenarios import descriptions
@@ -57,16 +58,24 @@ KEY_ATTACKS = ("replay", "sybil", "flood", "revoked-certificate")
 MISSED = [f"{fault['type']}-missed" for fault in _core.faults()]
 COMPUTED = {
     "ledger-attacks.cc: fault.type": ["replay"],
-    'ledger-attacks.cc: fault.type + "-ended"': ["compromise-ended", "forge-endorsement-ended", "replay-ended"],
+    'ledger-attacks.cc: fault.type + "-ended"': [
+        "compromise-ended",
+        "forge-endorsement-ended",
+        "replay-ended",
+    ],
     "ledger-part.cc: type": ["add-consenter", "remove-consenter"],
     'ledger-part.cc: type + "-refused"': ["add-consenter-refused", "remove-consenter-refused"],
-    'key-operation-tracker.cc: type + (isAccepted ? "-accepted" : "-refused")':
-        [f"{attack}-{outcome}" for attack in KEY_ATTACKS for outcome in ("accepted", "refused")],
+    'key-operation-tracker.cc: type + (isAccepted ? "-accepted" : "-refused")': [
+        f"{attack}-{outcome}" for attack in KEY_ATTACKS for outcome in ("accepted", "refused")
+    ],
     'fault-schedule.cc: fault.type + "-missed"': MISSED,
     'missed-events.cc: type + "-missed"': MISSED,
     "stream-part.cc: fault.type": ["replay-token"],
-    "serve-part.cc: event": [name for path in (ROOT / "analysis").rglob("*.py")
-                             for name in re.findall(r'(?:self|sockets)\.warn\("([a-z-]+)"', path.read_text("utf-8"))],
+    "serve-part.cc: event": [
+        name
+        for path in (ROOT / "analysis").rglob("*.py")
+        for name in re.findall(r'(?:self|sockets)\.warn\("([a-z-]+)"', path.read_text("utf-8"))
+    ],
 }
 
 
@@ -81,14 +90,16 @@ async def meter(node):
 def results(tmp_path_factory):
     scenarios = {name: il.Scenario.parse(text) for name, text in SCENARIOS.items()}
     scenarios["devices"] = {"devices": {"duration": "3s", "meter": {"program": meter, "count": 2}}}
-    return {name: il.run(scenario, out=tmp_path_factory.mktemp(name), messages=name == "messages")
-            for name, scenario in scenarios.items()}
+    return {
+        name: il.run(scenario, out=tmp_path_factory.mktemp(name), messages=name == "messages")
+        for name, scenario in scenarios.items()
+    }
 
 
 def arguments_at(text, start):
     """The arguments of the C++ call whose parenthesis opens before `start`."""
     arguments, depth = [""], 0
-    for token in re.findall(r'(?s)"(?:\\.|[^"\\])*"|.', text[start:start + 2000]):
+    for token in re.findall(r'(?s)"(?:\\.|[^"\\])*"|.', text[start : start + 2000]):
         depth += (token in "([{") - (token in ")]}")
         if depth < 0:
             break
@@ -101,17 +112,26 @@ def arguments_at(text, start):
 
 def events_in_sources():
     """For each call that adds an event: where it is, the names that it can have, and the fields that it sets."""
-    for path in (path for top in ("model", "helper", "bindings") for path in (ROOT / top).rglob("*.cc")):
+    for path in (
+        path for top in ("model", "helper", "bindings") for path in (ROOT / top).rglob("*.cc")
+    ):
         text = path.read_text(encoding="utf-8")
         for call in re.finditer(r"(?i)(?:events|log)(?:\(\))?(?:\.|->)Add\(", text):
             arguments = arguments_at(text, call.end())
-            if len(arguments) >= 3 and path.parent.name != "trace":  # the others are the simulator's own events
+            if (
+                len(arguments) >= 3 and path.parent.name != "trace"
+            ):  # the others are the simulator's own events
                 place = f"{path.name}: {arguments[1]}"
-                literals = re.fullmatch(r'"([\w-]+)"|[^"?]+ \? "([\w-]+)" : "([\w-]+)"', arguments[1])
+                literals = re.fullmatch(
+                    r'"([\w-]+)"|[^"?]+ \? "([\w-]+)" : "([\w-]+)"', arguments[1]
+                )
                 setters = re.findall(r"\) ?\.(\w+)\(", "".join(arguments[3:]))
                 fields = {"seconds" if name == "Duration" else name.lower() for name in setters}
-                yield (place, list(filter(None, literals.groups())) if literals else COMPUTED.get(place),
-                       fields & set(descriptions.FIELDS))
+                yield (
+                    place,
+                    list(filter(None, literals.groups())) if literals else COMPUTED.get(place),
+                    fields & set(descriptions.FIELDS),
+                )
 
 
 def test_the_sections_list_exactly_the_events_of_the_sources():
@@ -119,29 +139,42 @@ def test_the_sections_list_exactly_the_events_of_the_sources():
 
     assert [place for place, names, _ in calls if not names] == [], "add these to COMPUTED"
     assert {name for _, names, _ in calls for name in names} == set(EVENTS)
-    assert [(name, fields) for _, names, fields in calls for name in names
-            if not fields <= set(EVENTS[name]["fields"])] == []
+    assert [
+        (name, fields)
+        for _, names, fields in calls
+        for name in names
+        if not fields <= set(EVENTS[name]["fields"])
+    ] == []
 
 
 def test_every_field_is_a_column_that_some_event_fills():
-    assert {field for event in EVENTS.values() for field in event["fields"]} == set(descriptions.FIELDS)
+    assert {field for event in EVENTS.values() for field in event["fields"]} == set(
+        descriptions.FIELDS
+    )
 
 
 def test_units_are_those_that_the_names_say():
     for table in TABLES.values():
         for name, (kind, unit, meaning) in table["columns"].items():
             suffix = {"s": "s", "bytes": "B", "j": "J"}.get(name.rpartition("_")[2])
-            assert meaning.endswith(".") and unit == (suffix or unit) and not (unit and kind == "text"), name
+            assert (
+                meaning.endswith(".") and unit == (suffix or unit) and not (unit and kind == "text")
+            ), name
 
 
 def test_a_name_is_read_as_text_only_if_no_table_has_numbers_under_it():
     assert {"topic", "peer", "round", "cause"} <= set(TEXTS)
-    assert not {"id", "code", "count"} & set(TEXTS)  # the code of a request may be a device's status
+    assert not {"id", "code", "count"} & set(
+        TEXTS
+    )  # the code of a request may be a device's status
 
 
 def test_only_programs_of_devices_add_cells_past_the_description():
-    assert [path.name for path in (ROOT / "helper").rglob("*.cc")
-            if ".Cell(" in path.read_text(encoding="utf-8")] == ["device-recorder.cc"]
+    assert [
+        path.name
+        for path in (ROOT / "helper").rglob("*.cc")
+        if ".Cell(" in path.read_text(encoding="utf-8")
+    ] == ["device-recorder.cc"]
 
 
 @pytest.mark.parametrize("name", [*SCENARIOS, "devices"])
@@ -150,17 +183,30 @@ def test_headers_cells_and_events_are_as_described(results, name):
 
 
 def test_these_runs_have_rows_in_nearly_every_table(results):
-    filled = {path.stem for result in results.values() for path in result.folder.glob("*.csv")
-              if path.read_text(encoding="utf-8").count("\n") > 1}
+    filled = {
+        path.stem
+        for result in results.values()
+        for path in result.folder.glob("*.csv")
+        if path.read_text(encoding="utf-8").count("\n") > 1
+    }
 
     # Random scenarios, test_disagreements.py, test_couchdb.py, test_fabric_3.py and the tests of serve have these.
-    assert set(TABLES) - filled - {"decisions", "disagreements", "queries"} == {"conflicts", "guests"}
+    assert set(TABLES) - filled - {"decisions", "disagreements", "queries"} == {
+        "conflicts",
+        "guests",
+    }
 
 
-@pytest.mark.parametrize("old, new, fault", [
-    ("time_s", "when_s", "not the described columns"), ("\n1,", "\none,", "not of the described type"),
-    (",crash,", ",smash,", "no section lists"), (",crash,,", ",crash,,broker", "no section lists"),
-    ("restored,broker,broker", "restored,broker,", "no section lists")])
+@pytest.mark.parametrize(
+    "old, new, fault",
+    [
+        ("time_s", "when_s", "not the described columns"),
+        ("\n1,", "\none,", "not of the described type"),
+        (",crash,", ",smash,", "no section lists"),
+        (",crash,,", ",crash,,broker", "no section lists"),
+        ("restored,broker,broker", "restored,broker,", "no section lists"),
+    ],
+)
 def test_the_check_finds_what_differs(results, tmp_path, old, new, fault):
     path = Path(shutil.copy(results["messages"].folder / "events.csv", tmp_path))
     path.write_text(path.read_text(encoding="utf-8").replace(old, new), encoding="utf-8")
@@ -171,27 +217,41 @@ def test_the_check_finds_what_differs(results, tmp_path, old, new, fault):
 def test_the_fields_of_an_outage_agree_with_the_messages(results):
     events, messages = results["messages"].events, results["messages"].telemetry
     lost = events[events["event"] == "telemetry-lost"]
-    heard, = events[events["event"] == "telemetry-heard"].itertuples()
+    (heard,) = events[events["event"] == "telemetry-heard"].itertuples()
     causes = messages.loc[messages["outcome"] == "lost", "cause"].value_counts().to_dict()
     again = messages[messages["received_s"] >= 8].groupby("publisher")["received_s"].min().max()
 
     assert causes and lost.groupby("cause")["count"].sum().to_dict() == causes
-    assert heard.seconds == pytest.approx(again - 8, abs=0.0005) and heard.detail.startswith(f"{heard.seconds:.3f} s")
-    assert set(events.query("event == 'connection-lost' and node != 'broker'")["peer"]) == {"broker"}
+    assert heard.seconds == pytest.approx(again - 8, abs=0.0005) and heard.detail.startswith(
+        f"{heard.seconds:.3f} s"
+    )
+    assert set(events.query("event == 'connection-lost' and node != 'broker'")["peer"]) == {
+        "broker"
+    }
 
 
 def test_the_fields_of_failures_and_elections_agree_with_the_transactions(results):
     events, rows = results["ledger"].events, results["ledger"].transactions
     failed = rows[~rows["code"].isin(("VALID", "OK"))].groupby(["round", "code"]).size().to_dict()
 
-    assert failed and events[events["event"] == "failed"].groupby(["round", "code"])["count"].sum().to_dict() == failed
+    assert (
+        failed
+        and events[events["event"] == "failed"].groupby(["round", "code"])["count"].sum().to_dict()
+        == failed
+    )
     assert set(events.loc[events["event"] == "leader-elected", "channel"]) == set(rows["channel"])
 
 
 def test_with_two_channels_a_transaction_names_its_block_by_channel_and_number(results):
     rows, blocks = results["ledger"].transactions.dropna(subset="block"), results["ledger"].blocks
-    joined = rows.astype({"block": int}).merge(blocks, left_on=["channel", "block"], right_on=["channel", "number"])
+    joined = rows.astype({"block": int}).merge(
+        blocks, left_on=["channel", "block"], right_on=["channel", "number"]
+    )
 
     assert rows["channel"].nunique() == 2 and len(joined) == len(rows)
-    assert rows.groupby("block")["channel"].nunique().max() == 2  # the number alone does not say which block
-    assert (joined["endorsed_s"] < joined["cut_s"]).all() and (joined["first_commit_s"] < joined["committed_s"]).all()
+    assert (
+        rows.groupby("block")["channel"].nunique().max() == 2
+    )  # the number alone does not say which block
+    assert (joined["endorsed_s"] < joined["cut_s"]).all() and (
+        joined["first_commit_s"] < joined["committed_s"]
+    ).all()

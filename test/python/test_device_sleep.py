@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Programmed devices connect, disconnect and sleep, at the times and with the energy that their figures give."""
 
-import iotledger as il
 import pytest
+
+import iotledger as il
 
 pytestmark = pytest.mark.filterwarnings("ignore")
 fidelities = pytest.mark.parametrize("fidelity", ["packet", "message"])
@@ -14,11 +15,21 @@ POWER = {"idle": "100mW", "busy": "100mW", "sleep": "1mW"}
 
 
 def run(sensor, duration=100, fidelity="message", office=None, group=(), host=(), **sections):
-    devices = {"duration": f"{duration}s", "startSpread": "0s", "sensor": {"program": sensor, **dict(group)}}
+    devices = {
+        "duration": f"{duration}s",
+        "startSpread": "0s",
+        "sensor": {"program": sensor, **dict(group)},
+    }
     if office:
         devices["office"] = {"program": office}
-    return il.run({"network": {"fidelity": fidelity, "link": {"delay": f"{DELAY}s"}}, "devices": devices,
-                   "hosts": {"sensor": {"power": POWER, "wakeTime": f"{BOOT}s", **dict(host)}}, **sections})
+    return il.run(
+        {
+            "network": {"fidelity": fidelity, "link": {"delay": f"{DELAY}s"}},
+            "devices": devices,
+            "hosts": {"sensor": {"power": POWER, "wakeTime": f"{BOOT}s", **dict(host)}},
+            **sections,
+        }
+    )
 
 
 def used(result, node="sensor1"):
@@ -28,7 +39,11 @@ def used(result, node="sensor1"):
 
 def fates(result):
     rows = result.balance
-    return rows.groupby(rows["cause"].astype(object).fillna("").replace("", "ok"))["count"].sum().to_dict()
+    return (
+        rows.groupby(rows["cause"].astype(object).fillna("").replace("", "ok"))["count"]
+        .sum()
+        .to_dict()
+    )
 
 
 async def reporter(node):
@@ -44,8 +59,10 @@ async def reader(node):
         pass
 
 
-@pytest.mark.parametrize("fidelity, link, transport", [("packet", "wifi", "tcp"), ("message", "wifi", "tls"),
-                                                       ("message", "lte-m", "tcp")])
+@pytest.mark.parametrize(
+    "fidelity, link, transport",
+    [("packet", "wifi", "tcp"), ("message", "wifi", "tls"), ("message", "lte-m", "tcp")],
+)
 def test_a_device_uses_the_energy_of_a_sleeping_publisher(fidelity, link, transport):
     async def sensor(node):
         await node.disconnect()
@@ -55,16 +72,39 @@ def test_a_device_uses_the_energy_of_a_sleeping_publisher(fidelity, link, transp
             await node.connect()
             await node.disconnect()
 
-    result = il.run({
-        "network": {"fidelity": fidelity, "transport": transport, "link": {"profile": link, "jitter": "0s", "loss": 0}},
-        "crypto": {"execution": "modelled"},
-        "hosts": {name: {"profile": "esp32", "battery": "100mAh"} for name in ("publisher", "programme")},
-        "traffic": {"duration": "1000s", "publishers": {
-            "count": 1, "interval": "100s", "payload": "100B", "qos": 1, "topic": "readings", "sleep": True}},
-        "devices": {"duration": "1000s", "startSpread": "0s", "programme": {"program": sensor}}})
+    result = il.run(
+        {
+            "network": {
+                "fidelity": fidelity,
+                "transport": transport,
+                "link": {"profile": link, "jitter": "0s", "loss": 0},
+            },
+            "crypto": {"execution": "modelled"},
+            "hosts": {
+                name: {"profile": "esp32", "battery": "100mAh"}
+                for name in ("publisher", "programme")
+            },
+            "traffic": {
+                "duration": "1000s",
+                "publishers": {
+                    "count": 1,
+                    "interval": "100s",
+                    "payload": "100B",
+                    "qos": 1,
+                    "topic": "readings",
+                    "sleep": True,
+                },
+            },
+            "devices": {"duration": "1000s", "startSpread": "0s", "programme": {"program": sensor}},
+        }
+    )
 
-    first, second = result.battery["life_d"]  # of the last eight cycles; the client ids have the same length
-    assert first == pytest.approx(second, rel=0.02 if transport == "tls" else 1e-5)  # the times of TLS are random
+    first, second = result.battery[
+        "life_d"
+    ]  # of the last eight cycles; the client ids have the same length
+    assert first == pytest.approx(
+        second, rel=0.02 if transport == "tls" else 1e-5
+    )  # the times of TLS are random
 
 
 @fidelities
@@ -79,9 +119,13 @@ def test_times_and_energy_follow_from_the_figures(fidelity):
 
     result = run(sensor, fidelity=fidelity)
 
-    assert [time for time, _ in times] == pytest.approx([2 * DELAY, 50 + BOOT, 4 * DELAY], abs=0.005)
+    assert [time for time, _ in times] == pytest.approx(
+        [2 * DELAY, 50 + BOOT, 4 * DELAY], abs=0.005
+    )
     assert [is_connected for _, is_connected in times] == [False, False, True]
-    assert (used(result)["sleep_j"], used(result)["wake_j"]) == pytest.approx((50 * 0.001, BOOT * 0.1))
+    assert (used(result)["sleep_j"], used(result)["wake_j"]) == pytest.approx(
+        (50 * 0.001, BOOT * 0.1)
+    )
     assert result.events.empty  # no connection was lost
 
 
@@ -92,7 +136,7 @@ def test_the_battery_life_is_that_of_the_cycle():
             await node.deep_sleep(100 - BOOT - node.now % 100)
             await node.sleep(1)
 
-    life, = run(sensor, 1000, host={"battery": "8640J"}).battery["life_d"]
+    (life,) = run(sensor, 1000, host={"battery": "8640J"}).battery["life_d"]
 
     assert life == pytest.approx(8640 / ((97 * 0.001 + (BOOT + 1) * 0.1) / 100) / 86400, rel=1e-3)
 
@@ -165,15 +209,24 @@ def test_a_device_that_ends_in_its_sleep_boots_at_the_restart(fidelity, fault):
         except il.Crashed:
             seen.append((node.now, "crashed"))
 
-    result = run(sensor, 50, fidelity, faults=[{"type": fault, "node": "sensor1", "at": "10s", "until": "30s"}])
+    result = run(
+        sensor,
+        50,
+        fidelity,
+        faults=[{"type": fault, "node": "sensor1", "at": "10s", "until": "30s"}],
+    )
 
     assert [what for _, what in seen] == [True, "crashed", True]
-    assert [time for time, _ in seen] == pytest.approx([4 * DELAY, 10, 30 + BOOT + 4 * DELAY], abs=0.005)
+    assert [time for time, _ in seen] == pytest.approx(
+        [4 * DELAY, 10, 30 + BOOT + 4 * DELAY], abs=0.005
+    )
     assert used(result)["wake_j"] == pytest.approx(BOOT * 0.1)
 
 
 @fidelities
-@pytest.mark.parametrize("fault", [{"type": "crash", "node": "broker"}, {"type": "link-down", "node": "sensor1"}])
+@pytest.mark.parametrize(
+    "fault", [{"type": "crash", "node": "broker"}, {"type": "link-down", "node": "sensor1"}]
+)
 def test_a_device_gives_up_in_an_outage_and_sends_its_message_later(fidelity, fault):
     answers = []
 
@@ -209,20 +262,30 @@ def test_a_program_can_do_its_own_reconnecting():
         await node.sleep(20)
         node.record(connected=await node.connect())
 
-    result = run(sensor, mqtt={"reconnectDelay": "0s"},
-                 faults=[{"type": "crash", "node": "broker", "at": "10s", "until": "15s"}])
+    result = run(
+        sensor,
+        mqtt={"reconnectDelay": "0s"},
+        faults=[{"type": "crash", "node": "broker", "at": "10s", "until": "15s"}],
+    )
 
     assert list(result.devices["connected"]) == [1]
 
 
 def test_a_nat_has_nothing_to_drop_and_websocket_reconnects():
-    result = run(reporter, 100, office=reader, mqtt={"webSocket": True}, network={
-        "fidelity": "message", "links": [{"nodes": "sensor", "natTimeout": "5s"}]})
+    result = run(
+        reporter,
+        100,
+        office=reader,
+        mqtt={"webSocket": True},
+        network={"fidelity": "message", "links": [{"nodes": "sensor", "natTimeout": "5s"}]},
+    )
 
     assert result.events.empty
     assert fates(result) == {"ok": 4}
 
 
 def test_a_device_with_keys_cannot_sleep():
-    with pytest.raises(ValueError, match="expected a group of devices with ledger: false and keys: false"):
+    with pytest.raises(
+        ValueError, match="expected a group of devices with ledger: false and keys: false"
+    ):
         run(reporter, keyVerification={"devices": 2}, crypto={"execution": "modelled"})

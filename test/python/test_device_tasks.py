@@ -6,8 +6,9 @@
 import asyncio
 import gc
 
-import iotledger as il
 import pytest
+
+import iotledger as il
 
 pytestmark = pytest.mark.filterwarnings("ignore")
 
@@ -19,7 +20,13 @@ def run(program, **sections):
     async def main(node):
         returned.append(await program(node))
 
-    il.run({"network": {"fidelity": "message"}, "devices": {"duration": "100s", "box": {"program": main}}, **sections})
+    il.run(
+        {
+            "network": {"fidelity": "message"},
+            "devices": {"duration": "100s", "box": {"program": main}},
+            **sections,
+        }
+    )
     return returned[-1]
 
 
@@ -98,7 +105,9 @@ def test_first_returns_the_position_and_the_result_and_cancels_only_coroutines()
         answer = await node.first(task, wait(3), wait(2), node.sleep(5), node.receive())
         time = node.now - start
         await node.sleep(10)
-        await node.first(task, node.sleep(5), wait(1))  # the task is done; the dropped sleep lacks no await
+        await node.first(
+            task, node.sleep(5), wait(1)
+        )  # the task is done; the dropped sleep lacks no await
         await node.sleep(10)
         return answer, round(time, 6), ended
 
@@ -113,7 +122,9 @@ def test_first_loses_nothing_when_several_are_ready():
             node.publish("own", f"message {number}")
             queue.put(f"item {number}")
         await node.sleep(1)
-        while (answer := await node.first(queue.get(), node.receive(), queue.get(), node.sleep(1)))[0] != 3:
+        while (answer := await node.first(queue.get(), node.receive(), queue.get(), node.sleep(1)))[
+            0
+        ] != 3:
             got.append(answer[1] if answer[0] == 0 else answer[1].text)
         return got
 
@@ -139,16 +150,31 @@ def test_a_crash_ends_the_waits_and_a_queue_on_disk_keeps_its_items():
         queue.put("item")
         return node.restarts, await queue.get(1)
 
-    assert run(program, faults=[{"type": "crash", "node": "box1", "at": "5s", "until": "6s"}]) == (1, "item")
+    assert run(program, faults=[{"type": "crash", "node": "box1", "at": "5s", "until": "6s"}]) == (
+        1,
+        "item",
+    )
 
 
-@pytest.mark.parametrize("mistake, error, text", [
-    (lambda node: node.first(), ValueError, "at least one thing"),
-    (lambda node: node.first(node.receive, 5), TypeError, "expected calls without 'await'"),
-    (lambda node: [node.first(node.connected(), kept) for kept in [node.receive()] * 2], ValueError, "a new call"),
-    (lambda node: node.queue(-1), ValueError, "maxsize: expected a whole number"),
-    (lambda node: node.deep_sleep(-1), ValueError, "expected a time"),
-    (lambda node: (node.deep_sleep(1), node.deep_sleep(1)), ValueError, "one deep sleep at a time")])
+@pytest.mark.parametrize(
+    "mistake, error, text",
+    [
+        (lambda node: node.first(), ValueError, "at least one thing"),
+        (lambda node: node.first(node.receive, 5), TypeError, "expected calls without 'await'"),
+        (
+            lambda node: [node.first(node.connected(), kept) for kept in [node.receive()] * 2],
+            ValueError,
+            "a new call",
+        ),
+        (lambda node: node.queue(-1), ValueError, "maxsize: expected a whole number"),
+        (lambda node: node.deep_sleep(-1), ValueError, "expected a time"),
+        (
+            lambda node: (node.deep_sleep(1), node.deep_sleep(1)),
+            ValueError,
+            "one deep sleep at a time",
+        ),
+    ],
+)
 def test_a_mistake_is_explained(mistake, error, text):
     async def program(node):
         mistake(node)

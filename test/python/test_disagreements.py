@@ -9,8 +9,9 @@ import runpy
 import textwrap
 from pathlib import Path
 
-import iotledger as il
 import pytest
+
+import iotledger as il
 from iotledger import cli
 from iotledger._figures import report_page
 from iotledger._subjects.disagreements import Disagreements
@@ -68,22 +69,43 @@ class Faulty:
 
 
 FOUND = {  # difference, key, value and the other value
-    "value": ("written-value", "b", "0", "1"), "several": ("written-value", "x", "0", "1"),
-    "keys": ("written-keys", "id0", "id0", "id1"), "reads": ("read-keys", "id0", "id0", "id1"),
+    "value": ("written-value", "b", "0", "1"),
+    "several": ("written-value", "x", "0", "1"),
+    "keys": ("written-keys", "id0", "id0", "id1"),
+    "reads": ("read-keys", "id0", "id0", "id1"),
     "bounds": ("range-bounds", "a", "keys read: 0, from a to b0", "keys read: 0, from a to b1"),
-    "event": ("event", "done", "0", "1"), "response": ("response", "", "0", "1"),
+    "event": ("event", "done", "0", "1"),
+    "response": ("response", "", "0", "1"),
     "status": ("status", "", "200", "500 too late"),
     "policy": ("key-policy", "p", "OR('Org1MSP.peer')", "OR('Org2MSP.peer')"),
-    "long": ("written-value", "k" * 200 + "…", *(f"…{'é' * 10}{digit}{'z' * 59}…" for digit in (0, 1))),
-    "odd": ("written-value", r"\x3d<b>[red]\x5c\x0a\x00é", r"\x2d1+\xff0", r"\x2d1+\xff1")}
+    "long": (
+        "written-value",
+        "k" * 200 + "…",
+        *(f"…{'é' * 10}{digit}{'z' * 59}…" for digit in (0, 1)),
+    ),
+    "odd": ("written-value", r"\x3d<b>[red]\x5c\x0a\x00é", r"\x2d1+\xff0", r"\x2d1+\xff1"),
+}
 
 
 def calling(functions, **workload):
-    return {"network": {"fidelity": "message"},
-            "fabric": {"organizations": 2, "orderers": 1, "BatchTimeout": "100ms", "chaincode": Faulty},
-            "workload": {"clients": 1, **workload, "operations": {name: {"function": name} for name in functions},
-                         "rounds": [{"label": name, "operation": name, "txNumber": 1,
-                                     "rateControl": {"type": "fixed-rate", "opts": {"tps": 1}}} for name in functions]}}
+    return {
+        "network": {"fidelity": "message"},
+        "fabric": {"organizations": 2, "orderers": 1, "BatchTimeout": "100ms", "chaincode": Faulty},
+        "workload": {
+            "clients": 1,
+            **workload,
+            "operations": {name: {"function": name} for name in functions},
+            "rounds": [
+                {
+                    "label": name,
+                    "operation": name,
+                    "txNumber": 1,
+                    "rateControl": {"type": "fixed-rate", "opts": {"tps": 1}},
+                }
+                for name in functions
+            ],
+        },
+    }
 
 
 def run(scenario):
@@ -99,30 +121,44 @@ def faulty():
 def test_each_kind_of_difference_is_named_with_its_key_and_function(faulty):
     rows = Tables(faulty.folder).disagreements
 
-    assert {row.function: (row.difference, row.key, row.value, row.other_value) for row in rows.itertuples()} == FOUND
-    assert set(zip(rows["cause"], rows["code"], rows["client"], rows["peer"], rows["other_peer"])) == {
-        ("chaincode", "ABORTED", "client1", "peer1.org1", "peer1.org2")}
+    assert {
+        row.function: (row.difference, row.key, row.value, row.other_value)
+        for row in rows.itertuples()
+    } == FOUND
+    assert set(
+        zip(rows["cause"], rows["code"], rows["client"], rows["peer"], rows["other_peer"])
+    ) == {("chaincode", "ABORTED", "client1", "peer1.org1", "peer1.org2")}
     assert rows.set_index("round")["differences"][["value", "several"]].tolist() == [1, 2]
     assert list(descriptions.find_faults(faulty.folder)) == []
 
 
 def test_result_terminal_and_report_keep_users_text_as_text(faulty, capsys):
     tables = Tables(faulty.folder)
-    section, = Disagreements().show(tables, None)
+    (section,) = Disagreements().show(tables, None)
     Disagreements().print_summary(tables, None)
 
     assert faulty.disagreements.set_index("function")["value"]["value"] == "0"
-    assert "&lt;b&gt;[red]" in report_page.render(name="", swept="", cards=[], chapters=[("", [section])], scenario="")
+    assert "&lt;b&gt;[red]" in report_page.render(
+        name="", swept="", cards=[], chapters=[("", [section])], scenario=""
+    )
     assert "<b>[red]" in capsys.readouterr().out
-    assert ["value", "not deterministic", "value written", '"b"', 'peer1.org1 had "0", peer1.org2 had "1"',
-            "1"] in section.tables[0].rows
+    assert [
+        "value",
+        "not deterministic",
+        "value written",
+        '"b"',
+        'peer1.org1 had "0", peer1.org2 had "1"',
+        "1",
+    ] in section.tables[0].rows
 
 
 def test_direct_client_compares_only_read_write_sets_so_another_response_fails_at_validation():
     rows = run(calling(["value", "response", "sound"], sdk="fabric-network")).disagreements
 
     assert rows[["function", "cause", "code"]].values.tolist() == [
-        ["value", "chaincode", "ABORTED"], ["response", "chaincode", "ENDORSEMENT_POLICY_FAILURE"]]
+        ["value", "chaincode", "ABORTED"],
+        ["response", "chaincode", "ENDORSEMENT_POLICY_FAILURE"],
+    ]
 
 
 def test_each_attempt_has_its_row():
@@ -146,13 +182,28 @@ def test_private_write_is_named_by_its_hashes_and_by_the_argument_that_is_its_ke
     def spelled(text):
         return "SHA-256 " + hashlib.sha256(text.encode()).hexdigest()
 
-    collection = {"name": "c", "policy": "OR('Org1MSP.member', 'Org2MSP.member')", "requiredPeerCount": 0,
-                  "maxPeerCount": 1}
-    rows = run({"network": {"fidelity": "message"}, "devices": {"d": {"program": hider}}, "fabric": {
-        "organizations": 2, "orderers": 1, "chaincode": Secret, "collections": [collection]}}).disagreements
+    collection = {
+        "name": "c",
+        "policy": "OR('Org1MSP.member', 'Org2MSP.member')",
+        "requiredPeerCount": 0,
+        "maxPeerCount": 1,
+    }
+    rows = run(
+        {
+            "network": {"fidelity": "message"},
+            "devices": {"d": {"program": hider}},
+            "fabric": {
+                "organizations": 2,
+                "orderers": 1,
+                "chaincode": Secret,
+                "collections": [collection],
+            },
+        }
+    ).disagreements
 
     assert rows[["difference", "collection", "key", "value", "other_value"]].values.tolist() == [
-        ["private-hash", "c", key, spelled("0"), spelled("1")] for key in ("pin", spelled("pin!"))]
+        ["private-hash", "c", key, spelled("0"), spelled("1")] for key in ("pin", spelled("pin!"))
+    ]
 
 
 class Sound:
@@ -180,45 +231,75 @@ async def hasty(node):
 
 
 def test_peer_that_lags_is_no_fault_of_the_chaincode_and_hides_none():
-    result = run({"network": {"fidelity": "message"}, "devices": {"d": {"program": hasty}},
-                  "fabric": {"organizations": 2, "orderers": 1, "BatchTimeout": "100ms", "chaincode": Sound},
-                  "hosts": {"slow": {"nodes": ["peer1.org2"], "disk": {"syncLatency": "300ms"}}}})
+    result = run(
+        {
+            "network": {"fidelity": "message"},
+            "devices": {"d": {"program": hasty}},
+            "fabric": {
+                "organizations": 2,
+                "orderers": 1,
+                "BatchTimeout": "100ms",
+                "chaincode": Sound,
+            },
+            "hosts": {"slow": {"nodes": ["peer1.org2"], "disk": {"syncLatency": "300ms"}}},
+        }
+    )
     rows = result.disagreements
 
     assert {row.function: (row.cause, row.difference, row.key) for row in rows.itertuples()} == {
-        "copy": ("block-height", "read-version", "k"), "count": ("block-height", "range-results", "j"),
-        "past": ("unknown", "written-value", "past"), "clock": ("chaincode", "written-value", "clock")}
+        "copy": ("block-height", "read-version", "k"),
+        "count": ("block-height", "range-results", "j"),
+        "past": ("unknown", "written-value", "past"),
+        "clock": ("chaincode", "written-value", "clock"),
+    }
     assert set(rows["height"] - rows["other_height"]) == {1}
     block = result.transactions["block"].iloc[0]
     assert rows.set_index("function").loc["copy", ["value", "other_value"]].tolist() == [
-        f"block {block:.0f}, transaction 0", "(absent)"]
+        f"block {block:.0f}, transaction 0",
+        "(absent)",
+    ]
     assert ['"clock"' in line for line in Disagreements().warnings(Tables(result.folder))] == [True]
 
 
 @pytest.mark.long
 def test_sweep_warns_without_being_asked(tmp_path, capsys):
-    (tmp_path / "dice.py").write_text("import os\n\nclass Dice:\n    def roll(self, state):\n"
-                                      "        state['[red]'] = os.urandom(8).hex()\n")
-    (tmp_path / "dice.yaml").write_text("""
+    (tmp_path / "dice.py").write_text(
+        "import os\n\nclass Dice:\n    def roll(self, state):\n"
+        "        state['[red]'] = os.urandom(8).hex()\n"
+    )
+    (tmp_path / "dice.yaml").write_text(
+        """
 network: { fidelity: message }
 fabric: { orderers: 1, chaincode: "dice:Dice" }
 workload:
   operations: { roll: { function: roll } }
   rounds: [{ label: roll, operation: roll, txNumber: 3, rateControl: { type: fixed-rate, opts: { tps: 5 } } }]
 sweep: { fabric.BatchTimeout: [1s, 2s] }
-""")
-    assert cli.main(["run", str(tmp_path / "dice.yaml"), "--out", str(tmp_path / "out"), "--jobs", "1"]) == 1
+"""
+    )
+    assert (
+        cli.main(
+            ["run", str(tmp_path / "dice.yaml"), "--out", str(tmp_path / "out"), "--jobs", "1"]
+        )
+        == 1
+    )
 
     said = " ".join("".join(capsys.readouterr()).split())
     assert '"roll" of Dice is not deterministic. In 6 proposals' in said and 'for "[red]"' in said
-    assert "Endorsers that disagreed" in (tmp_path / "out" / "report.html").read_text(encoding="utf-8")
+    assert "Endorsers that disagreed" in (tmp_path / "out" / "report.html").read_text(
+        encoding="utf-8"
+    )
 
 
 def test_the_program_of_the_page_finds_what_it_says(tmp_path):
-    page = (Path(__file__).resolve().parents[2] / "doc" / "conflicts.rst").read_text(encoding="utf-8")
+    page = (Path(__file__).resolve().parents[2] / "doc" / "conflicts.rst").read_text(
+        encoding="utf-8"
+    )
     program = page.rpartition(".. code-block:: python\n")[2].partition("\nThe simulator ")[0]
     (tmp_path / "page.py").write_text(textwrap.dedent(program), encoding="utf-8")
 
     rows = runpy.run_path(str(tmp_path / "page.py"))["result"].disagreements
 
-    assert set(zip(rows["function"], rows["key"], rows["cause"])) == {("report", "meter1", "chaincode")}
+    assert set(zip(rows["function"], rows["key"], rows["cause"])) == {
+        ("report", "meter1", "chaincode")
+    }

@@ -16,8 +16,20 @@ from iotledger._serve.serve import Wishes
 from iotledger._writing import findings
 
 ROOT = Path(__file__).resolve().parents[2]
-PAGES = [ROOT / "README.md", ROOT / "scenarios" / "README.md", *sorted((ROOT / "doc").glob("*.rst"))]
-OF_THE_SCRIPT = {"setup", "build", "install", "package", "test", "help", "--version"}  # Python does not parse these
+PAGES = [
+    ROOT / "README.md",
+    ROOT / "scenarios" / "README.md",
+    *sorted((ROOT / "doc").glob("*.rst")),
+]
+OF_THE_SCRIPT = {
+    "setup",
+    "build",
+    "install",
+    "package",
+    "test",
+    "help",
+    "--version",
+}  # Python does not parse these
 NOT_HERE = r"(profile|costs)=\S+\.yaml$|format=parquet$"  # needs the reader's own profile, or an optional program
 PARSER = cli.make_parser()
 LAUNCHER = r"(?:(?:mpiexec|taskset|time) [^\n]*?)?"
@@ -28,8 +40,14 @@ def commands_in(text):
     text = text.replace("\\\n", " ")
     lines = re.findall(rf"(?m)^(?: *(?:\$ )?{LAUNCHER}\./| {{3,}}(?:\$ )?)iot-ledger (.+)$", text)
     inline = re.findall(rf"`{LAUNCHER}(?:\./)?iot-ledger ([^\s`]+\s[^`]+)`", text)
-    return [list(takewhile(lambda word: word not in (">", "&", "&&", "|"), shlex.split(line, comments=True)))
-            for line in lines + inline]
+    return [
+        list(
+            takewhile(
+                lambda word: word not in (">", "&", "&&", "|"), shlex.split(line, comments=True)
+            )
+        )
+        for line in lines + inline
+    ]
 
 
 def mistakes_in(arguments):
@@ -39,19 +57,28 @@ def mistakes_in(arguments):
     if not (Path(name).is_file() or Path("scenarios", f"{name}.yaml").is_file()):
         return None
     settings = [setting for setting in options.settings if not re.search(NOT_HERE, setting)]
-    conditions = [condition for flag, condition in zip(arguments, arguments[1:]) if flag in ("--require", "--while")]
+    conditions = [
+        condition
+        for flag, condition in zip(arguments, arguments[1:])
+        if flag in ("--require", "--while")
+    ]
     settings += [f"require={condition}" for condition in conditions]
     if arguments[0] == "serve":  # real programs may be the only load
-        section = Wishes(options.mqtt, options.fabric, is_test_network=options.test_network).section()
-        return findings.check(name, settings, lambda: _core.Scenario.load_with(name, section, "serve")).errors
+        section = Wishes(
+            options.mqtt, options.fabric, is_test_network=options.test_network
+        ).section()
+        return findings.check(
+            name, settings, lambda: _core.Scenario.load_with(name, section, "serve")
+        ).errors
     return findings.check(name, settings, lambda: caliper_options.load(_core, options)).errors
 
 
 def test_commands_are_found_in_blocks_and_sentences():
-    assert commands_in("iot-ledger simulates. Try ``./iot-ledger run a\n--all`` or ``./iot-ledger run``::\n\n"
-                       "    $ iot-ledger check 'b c'  # why\n"
-                       "    mpiexec -n 2 ./iot-ledger run d \\\n        --json > e\n") == [
-        ["check", "b c"], ["run", "d", "--json"], ["run", "a", "--all"]]
+    assert commands_in(
+        "iot-ledger simulates. Try ``./iot-ledger run a\n--all`` or ``./iot-ledger run``::\n\n"
+        "    $ iot-ledger check 'b c'  # why\n"
+        "    mpiexec -n 2 ./iot-ledger run d \\\n        --json > e\n"
+    ) == [["check", "b c"], ["run", "d", "--json"], ["run", "a", "--all"]]
 
 
 def test_a_wrong_flag_key_or_condition_is_found(monkeypatch):
@@ -65,10 +92,17 @@ def test_a_wrong_flag_key_or_condition_is_found(monkeypatch):
 
 def test_every_command_of_the_manual_is_accepted(monkeypatch):
     monkeypatch.chdir(ROOT)
-    commands = {tuple(arguments): page.name for page in PAGES
-                for arguments in commands_in(page.read_text(encoding="utf-8")) if arguments[0] not in OF_THE_SCRIPT}
+    commands = {
+        tuple(arguments): page.name
+        for page in PAGES
+        for arguments in commands_in(page.read_text(encoding="utf-8"))
+        if arguments[0] not in OF_THE_SCRIPT
+    }
 
-    found = {f"{page}: {shlex.join(arguments)}": mistakes_in(arguments) for arguments, page in commands.items()}
+    found = {
+        f"{page}: {shlex.join(arguments)}": mistakes_in(arguments)
+        for arguments, page in commands.items()
+    }
 
     assert sum(mistakes is not None for mistakes in found.values()) > 40
     assert {command: mistakes for command, mistakes in found.items() if mistakes} == {}

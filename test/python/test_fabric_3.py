@@ -6,8 +6,9 @@
 import io
 import shutil
 
-import iotledger as il
 import pytest
+
+import iotledger as il
 from iotledger import cli
 from iotledger.reproduce import fabric_3, fabric_3_faults, fabric_3_runs
 
@@ -19,12 +20,18 @@ HEADER = "run,ordering,orderers,BatchTimeout,MaxMessageCount,load,in_flight,n,tx
 def compare(out, *names):
     """Reads only the rows of these experiments, as reading checks the scenario of each row."""
     summary = shutil.copytree(fabric_3_runs.MEASURED, out / "measured") / "summary.csv"
-    header, *rows = (line for line in summary.read_text(encoding="utf-8").splitlines() if not line.startswith("#"))
+    header, *rows = (
+        line
+        for line in summary.read_text(encoding="utf-8").splitlines()
+        if not line.startswith("#")
+    )
     rows = [row for row in rows if fabric_3_runs.REPEAT.sub("", row.partition(",")[0]) in names]
     summary.write_text("\n".join([header, *rows]), encoding="utf-8")
     experiments = fabric_3_runs.read_experiments(summary.parent)
     assert len(experiments) == len(names)
-    return {(row.source, row.item): row for row in fabric_3.compare(experiments, out, 1, repetitions=1)}
+    return {
+        (row.source, row.item): row for row in fabric_3.compare(experiments, out, 1, repetitions=1)
+    }
 
 
 def test_repeats_of_a_run_have_the_same_settings():
@@ -32,11 +39,22 @@ def test_repeats_of_a_run_have_the_same_settings():
 
     assert [run["run"] for run in experiments["raft4-k100"].runs] == ["raft4-k100", "raft4-r2-k100"]
     assert len(experiments["alt-bft4-full10"].runs) == 4
-    assert len(experiments["alt-bft4-full100"].runs) == 2  # in the other two, the timer cut the first block
+    assert (
+        len(experiments["alt-bft4-full100"].runs) == 2
+    )  # in the other two, the timer cut the first block
     assert set(fabric_3_runs.FITTED) <= set(experiments)
     for own in experiments.values():
-        settings = ("ordering", "orderers", "load", "in_flight", "rate", *fabric_3_runs.KEYS.values())
-        assert len({tuple(str(run.get(column)) for column in settings) for run in own.runs}) == 1, own.name
+        settings = (
+            "ordering",
+            "orderers",
+            "load",
+            "in_flight",
+            "rate",
+            *fabric_3_runs.KEYS.values(),
+        )
+        assert (
+            len({tuple(str(run.get(column)) for column in settings) for run in own.runs}) == 1
+        ), own.name
         assert len(own.arrivals) in (0, own.settings["n"])
 
 
@@ -45,7 +63,8 @@ def test_counts_and_sizes_of_raft_are_as_measured(tmp_path):
 
     exact = [row for row in rows.values() if row.limit_percent == fabric_3.EXACT_PERCENT]
     assert {row.item for row in exact} == {
-        own.name for own in fabric_3.QUANTITIES.values() if own.limit == fabric_3.EXACT_PERCENT}
+        own.name for own in fabric_3.QUANTITIES.values() if own.limit == fabric_3.EXACT_PERCENT
+    }
     assert [row for row in exact if not row.holds] == []
     assert rows["raft4-d25-lone", "latency beyond the batch timeout"].holds
 
@@ -59,11 +78,19 @@ def test_failover_of_raft_is_as_measured(tmp_path):
 
 
 def test_counts_and_sizes_of_bft_are_as_measured(tmp_path):
-    rows = compare(tmp_path, "bft4-2s-10-5tps", "bft4-d25-lone", "bft7-lone", "t-bft4-abs40KB-burst")
+    rows = compare(
+        tmp_path, "bft4-2s-10-5tps", "bft4-d25-lone", "bft7-lone", "t-bft4-abs40KB-burst"
+    )
 
     assert [rows[name, "signatures"].simulated for name in ("bft4-d25-lone", "bft7-lone")] == [3, 5]
-    items = ("metadata without validation codes", "envelope", "transactions per block", "largest block",
-             "one-way delays of a decision", "bytes per transaction, peers to orderers")
+    items = (
+        "metadata without validation codes",
+        "envelope",
+        "transactions per block",
+        "largest block",
+        "one-way delays of a decision",
+        "bytes per transaction, peers to orderers",
+    )
     exact = [row for row in rows.values() if row.item in items]
     assert {row.item for row in exact} == set(items)
     assert [row for row in exact if not row.holds] == []
@@ -80,7 +107,9 @@ def test_saturated_bft_has_the_measured_share_of_rafts_throughput(tmp_path):
 
 def test_timers_of_bft_are_as_measured(tmp_path):
     """A new leader after 22 s if requests wait, and after 57 s if none does."""
-    rows = fabric_3_faults.compare(tmp_path, 1, ["f-bft4-kill-leader-c", "f-bft4-kill-leader-idle-c"], repetitions=1)
+    rows = fabric_3_faults.compare(
+        tmp_path, 1, ["f-bft4-kill-leader-c", "f-bft4-kill-leader-idle-c"], repetitions=1
+    )
 
     assert [row.limit_percent for row in rows] == [fabric_3.EXACT_PERCENT] * 5
     assert [row for row in rows if not row.holds] == []
@@ -94,19 +123,32 @@ def test_orderers_without_a_leader_find_a_restarted_one_after_grpcs_back_off(tmp
 
 
 def test_own_runs_are_compared(tmp_path, capsys):
-    (tmp_path / "summary.csv").write_text(HEADER + "mine,Raft,3,1s,5,closed,10,20,5\n", encoding="utf-8")
+    (tmp_path / "summary.csv").write_text(
+        HEADER + "mine,Raft,3,1s,5,closed,10,20,5\n", encoding="utf-8"
+    )
 
-    assert cli.main(["reproduce", "validation", "--runs", str(tmp_path), "--out", str(tmp_path / "out")]) == 0
+    assert (
+        cli.main(
+            ["reproduce", "validation", "--runs", str(tmp_path), "--out", str(tmp_path / "out")]
+        )
+        == 0
+    )
     assert "1 of 1 values of runs that were not fitted" in capsys.readouterr().out
 
 
 def test_runs_with_similar_names_are_repeats_only_if_their_settings_agree(tmp_path):
     sizes = {"size-4": 4, "size-7": 7, "same-1": 4, "same-2": 4, "same-3": 5}
-    rows = "".join(f"{name},BFT,{orderers},1s,5,closed,10,20,5\n" for name, orderers in sizes.items())
+    rows = "".join(
+        f"{name},BFT,{orderers},1s,5,closed,10,20,5\n" for name, orderers in sizes.items()
+    )
     (tmp_path / "summary.csv").write_text(HEADER + rows, encoding="utf-8")
 
     assert {own.name: len(own.runs) for own in fabric_3_runs.read_experiments(tmp_path)} == {
-        "size-4": 1, "size-7": 1, "same": 2, "same-3": 1}
+        "size-4": 1,
+        "size-7": 1,
+        "same": 2,
+        "same-3": 1,
+    }
 
 
 def test_tables_of_transactions_and_blocks_give_the_arrivals_and_the_timers_phase(tmp_path, capsys):
@@ -116,12 +158,23 @@ def test_tables_of_transactions_and_blocks_give_the_arrivals_and_the_timers_phas
     """
     (tmp_path / "summary.csv").write_text(
         "run,ordering,orderers,state,BatchTimeout,MaxMessageCount,RequestBatchMaxInterval,load,rate,n,lat_mean_ms\n"
-        "mine,BFT,5,LevelDB,2s,10,1s,poisson,5,3,490\nother,BFT,5,CouchDB,2s,10,1s,poisson,5,3,510\n", encoding="utf-8")
+        "mine,BFT,5,LevelDB,2s,10,1s,poisson,5,3,490\nother,BFT,5,CouchDB,2s,10,1s,poisson,5,3,510\n",
+        encoding="utf-8",
+    )
     (tmp_path / "runs").mkdir()
-    (tmp_path / "runs" / "mine.csv").write_text("org,t_submit\n1,0.1\n2,0.3\n1,0.5\n", encoding="utf-8")
-    (tmp_path / "runs" / "mine.blocks.csv").write_text("tx,t_proposed\n2,0.4\n1,1.42\n", encoding="utf-8")
+    (tmp_path / "runs" / "mine.csv").write_text(
+        "org,t_submit\n1,0.1\n2,0.3\n1,0.5\n", encoding="utf-8"
+    )
+    (tmp_path / "runs" / "mine.blocks.csv").write_text(
+        "tx,t_proposed\n2,0.4\n1,1.42\n", encoding="utf-8"
+    )
 
-    assert cli.main(["reproduce", "validation", "--runs", str(tmp_path), "--out", str(tmp_path / "out")]) == 0
+    assert (
+        cli.main(
+            ["reproduce", "validation", "--runs", str(tmp_path), "--out", str(tmp_path / "out")]
+        )
+        == 0
+    )
     printed = capsys.readouterr().out
     assert "1 of 1 values of runs that were not fitted" in printed
     assert "left out, as not CreateAsset with LevelDB and two peers: other" in printed
@@ -130,9 +183,11 @@ def test_tables_of_transactions_and_blocks_give_the_arrivals_and_the_timers_phas
 def test_unrecorded_pauses_give_the_measured_rate(tmp_path):
     (tmp_path / "summary.csv").write_text(
         "run,ordering,orderers,delay_ms,BatchTimeout,MaxMessageCount,load,in_flight,n,tps,lat_mean_ms\n"
-        "mine,BFT,4,10,2s,10,closed with pauses,1,200,4,100\n", encoding="utf-8")
+        "mine,BFT,4,10,2s,10,closed with pauses,1,200,4,100\n",
+        encoding="utf-8",
+    )
 
-    experiment, = fabric_3_runs.read_experiments(tmp_path)
+    (experiment,) = fabric_3_runs.read_experiments(tmp_path)
 
     assert experiment.arrivals[-1] / 199 == pytest.approx(250, rel=0.05)
     assert experiment.settings["relay_delay_ms"] == 10
@@ -141,27 +196,42 @@ def test_unrecorded_pauses_give_the_measured_rate(tmp_path):
 def test_a_decision_begins_after_the_leader_has_verified_the_block(tmp_path):
     """SmartBFT, internal/bft/view.go: "Processed proposal" is logged after verifyProposal and the log's sync."""
     work = {"txNumber": 40, "rateControl": {"type": "closed-loop", "opts": {"slots": 20}}}
-    bft, raft = (il.run(fabric_3_runs.make_network("decisions", ordering, 4, work), out=tmp_path / ordering)
-                 for ordering in ("BFT", "Raft"))
+    bft, raft = (
+        il.run(fabric_3_runs.make_network("decisions", ordering, 4, work), out=tmp_path / ordering)
+        for ordering in ("BFT", "Raft")
+    )
 
     rows = bft.blocks.merge(bft.decisions, left_on="number", right_on="block")
     assert len(rows) == len(bft.blocks) and set(rows["leader"]) == {"orderer1"}
     assert (rows["proposed_s"] - rows["cut_s"] > 320e-6).all()  # the profile's SyncLatency
-    assert (rows["proposed_s"] < rows["agreed_s"]).all() and (rows["agreed_s"] <= rows["decided_s"]).all()
+    assert (rows["proposed_s"] < rows["agreed_s"]).all() and (
+        rows["agreed_s"] <= rows["decided_s"]
+    ).all()
     assert len(raft.blocks) and not (raft.folder / "decisions.csv").exists()
 
 
-@pytest.mark.parametrize("row, message", [
-    ("mine,Kafka,3,1s,5,closed,10,20,5", "row 2: ordering: expected one of Raft, BFT"),
-    ("mine,Raft,3,1s,5,poisson,,20,5", "row 2: rate: expected a number above 0"),
-    ("my run,Raft,3,1s,5,closed,10,20,5", "row 2: run: expected a name"),
-    ("mine,Raft,3,1s,5,closed,10,20,5\n" * 2, "row 3: run: expected a name that no other row has"),
-    ("mine,Raft,3,soon,5,closed,10,20,5", "row 2: fabric.BatchTimeout: expected"),
-])
+@pytest.mark.parametrize(
+    "row, message",
+    [
+        ("mine,Kafka,3,1s,5,closed,10,20,5", "row 2: ordering: expected one of Raft, BFT"),
+        ("mine,Raft,3,1s,5,poisson,,20,5", "row 2: rate: expected a number above 0"),
+        ("my run,Raft,3,1s,5,closed,10,20,5", "row 2: run: expected a name"),
+        (
+            "mine,Raft,3,1s,5,closed,10,20,5\n" * 2,
+            "row 3: run: expected a name that no other row has",
+        ),
+        ("mine,Raft,3,soon,5,closed,10,20,5", "row 2: fabric.BatchTimeout: expected"),
+    ],
+)
 def test_a_wrong_row_is_refused(row, message, tmp_path, capsys):
     (tmp_path / "summary.csv").write_text(HEADER + row + "\n", encoding="utf-8")
 
-    assert cli.main(["reproduce", "validation", "--runs", str(tmp_path), "--out", str(tmp_path / "out")]) == 2
+    assert (
+        cli.main(
+            ["reproduce", "validation", "--runs", str(tmp_path), "--out", str(tmp_path / "out")]
+        )
+        == 2
+    )
     assert message in capsys.readouterr().err
 
 
@@ -170,9 +240,15 @@ def test_each_follower_refuses_one_envelope_at_once_when_the_leader_has_died(tmp
 
     In the real run f-raft4-kill-leader-b, the first Submit failed after 6 ms, and the following ones took 7.0 s.
     """
-    scenario = fabric_3_runs.make_network("failover", "Raft", 4, {
-        "txNumber": 45, "rateControl": {"type": "fixed-rate", "opts": {"tps": 5}}})
-    scenario.set("faults", [{"type": "crash", "node": "leader", "at": "7.1s"}]).set("results.interval", "10s")
+    scenario = fabric_3_runs.make_network(
+        "failover",
+        "Raft",
+        4,
+        {"txNumber": 45, "rateControl": {"type": "fixed-rate", "opts": {"tps": 5}}},
+    )
+    scenario.set("faults", [{"type": "crash", "node": "leader", "at": "7.1s"}]).set(
+        "results.interval", "10s"
+    )
 
     table = il.run(scenario, out=tmp_path / "out").transactions.sort_values("id")
 

@@ -8,6 +8,7 @@ import math
 import numpy as np
 import pandas as pd
 import pytest
+
 from iotledger._calibrate import fabric_fit, fabric_round_figures
 from iotledger._calibrate.fabric_costs import COSTS, DELAY
 from iotledger._calibrate.fabric_loads import Figure, Use
@@ -17,15 +18,20 @@ from iotledger._measured.peer_log import read_peer_log
 
 NAMES = [cost.name for cost in COSTS]
 # Durations [ms] by the factors of the costs, and the added delay.
-LOG = {"validation": lambda c: 20 * c["validation"], "commit": lambda c: 3 * c["commit"] + 2 * c["disk"],
-       "chaincode": lambda c: c["chaincode"] + 0.5 * c["endorsement"],
-       "ProcessProposal": lambda c: c["chaincode"] + 2 * c["endorsement"],
-       "Endorse": lambda c: 2 * c["chaincode"] + 5 * c["endorsement"] + 4 * (1 + c["delay"]),
-       "Submit": lambda c: c["ordering"] + 0.5 * c["endorsement"] + 4 * (1 + c["delay"])}
+LOG = {
+    "validation": lambda c: 20 * c["validation"],
+    "commit": lambda c: 3 * c["commit"] + 2 * c["disk"],
+    "chaincode": lambda c: c["chaincode"] + 0.5 * c["endorsement"],
+    "ProcessProposal": lambda c: c["chaincode"] + 2 * c["endorsement"],
+    "Endorse": lambda c: 2 * c["chaincode"] + 5 * c["endorsement"] + 4 * (1 + c["delay"]),
+    "Submit": lambda c: c["ordering"] + 0.5 * c["endorsement"] + 4 * (1 + c["delay"]),
+}
 # A server with 200 arrivals per second for a minute: M/M/1 below saturation, and a growing queue above it.
-REPORT = {"throughput": lambda c: min(200, 500 / c["validation"]),
-          "latency": lambda c: min(1 / max(500 / c["validation"] - 200, 1e-9), 0.3)
-          + 30 * max(200 * c["validation"] / 500 - 1, 0)}
+REPORT = {
+    "throughput": lambda c: min(200, 500 / c["validation"]),
+    "latency": lambda c: min(1 / max(500 / c["validation"] - 200, 1e-9), 0.3)
+    + 30 * max(200 * c["validation"] / 500 - 1, 0),
+}
 
 
 class Formulas:
@@ -48,18 +54,34 @@ class Formulas:
 
 def fit(formulas, real, noise=0.0, use=Use.FITTED):
     network = Formulas(formulas, noise)
-    figures = [Figure(name, use if place else Use.FITTED, value, "1/s" if name == "throughput" else "s", 0.05)
-               for place, (name, value) in enumerate(zip(formulas, network.at(real)))]
+    figures = [
+        Figure(
+            name, use if place else Use.FITTED, value, "1/s" if name == "throughput" else "s", 0.05
+        )
+        for place, (name, value) in enumerate(zip(formulas, network.at(real)))
+    ]
     found = fabric_fit.fit(figures, network, -1.0, lambda _: None)
-    return ({**dict(zip(NAMES, np.exp(found.changes))), "delay": found.changes[DELAY]},
-            {name for name, own in zip(NAMES, found.is_determined) if own})
+    return (
+        {**dict(zip(NAMES, np.exp(found.changes))), "delay": found.changes[DELAY]},
+        {name for name, own in zip(NAMES, found.is_determined) if own},
+    )
 
 
 @pytest.mark.long
 @pytest.mark.newest
-@pytest.mark.parametrize("real", [
-    {}, dict.fromkeys(("validation", "commit", "endorsement", "chaincode"), 2.0), {"validation": 0.3}, {"disk": 10},
-    {"chaincode": 8}, {"delay": -0.9}, {"validation": 12, "delay": 3}], ids=str)
+@pytest.mark.parametrize(
+    "real",
+    [
+        {},
+        dict.fromkeys(("validation", "commit", "endorsement", "chaincode"), 2.0),
+        {"validation": 0.3},
+        {"disk": 10},
+        {"chaincode": 8},
+        {"delay": -0.9},
+        {"validation": 12, "delay": 3},
+    ],
+    ids=str,
+)
 def test_the_costs_that_differ_are_found_and_no_others(real):
     costs, _ = fit(LOG, real, noise=0.01)
 
@@ -98,10 +120,14 @@ def test_held_out_figures_do_not_move_the_fit():
 def write_log(path, blocks):
     """@param blocks the transactions, validation time and commit time [ms] of each"""
     path.parent.mkdir(exist_ok=True)
-    path.write_text("".join(
-        f"2026-01-01 00:00:00.{number:03} UTC INFO [a] b -> [c] Validated block [{number}] in {int(validation)}ms\n"
-        f"2026-01-01 00:00:00.{number:03} UTC INFO [a] b -> [c] Committed block [{number}] with {size} transaction(s) "
-        f"in {int(commit)}ms\n" for number, (size, validation, commit) in enumerate(blocks, 1)))
+    path.write_text(
+        "".join(
+            f"2026-01-01 00:00:00.{number:03} UTC INFO [a] b -> [c] Validated block [{number}] in {int(validation)}ms\n"
+            f"2026-01-01 00:00:00.{number:03} UTC INFO [a] b -> [c] Committed block [{number}] with {size} transaction(s) "
+            f"in {int(commit)}ms\n"
+            for number, (size, validation, commit) in enumerate(blocks, 1)
+        )
+    )
     return path
 
 
@@ -118,23 +144,38 @@ def test_rounding_down_and_a_stall_do_not_bias_a_typical_duration(tmp_path):
     assert figures["validation per block, mean", Use.FITTED] == pytest.approx(30.1e-3, rel=0.01)
 
 
-@pytest.mark.parametrize("line, seconds", [("finished chaincode: basic duration: 1ms channel=c txID=1", 1.5e-3),
-                                           ('[c][1234abcd] Exit chaincode: name:"basic"  (1ms)', 1e-3)])
+@pytest.mark.parametrize(
+    "line, seconds",
+    [
+        ("finished chaincode: basic duration: 1ms channel=c txID=1", 1.5e-3),
+        ('[c][1234abcd] Exit chaincode: name:"basic"  (1ms)', 1e-3),
+    ],
+)
 def test_only_a_duration_that_was_rounded_down_gets_half_a_millisecond(line, seconds, tmp_path):
-    (tmp_path / "a.log").write_text("".join(
-        f"2026-01-01 00:00:00.{number:03} UTC [endorser] callChaincode -> INFO 020 {line}\n" for number in range(9)))
+    (tmp_path / "a.log").write_text(
+        "".join(
+            f"2026-01-01 00:00:00.{number:03} UTC [endorser] callChaincode -> INFO 020 {line}\n"
+            for number in range(9)
+        )
+    )
 
-    assert LogFigures([read_peer_log(tmp_path / "a.log")], []).figures[0].value == pytest.approx(seconds)
+    assert LogFigures([read_peer_log(tmp_path / "a.log")], []).figures[0].value == pytest.approx(
+        seconds
+    )
 
 
 def test_simulated_blocks_are_compared_at_the_size_of_the_real_ones(tmp_path):
-    real = LogFigures([read_peer_log(write_log(tmp_path / "a.log", [(30, 2 + 30, 5)] * 30))], ["peer1"])
+    real = LogFigures(
+        [read_peer_log(write_log(tmp_path / "a.log", [(30, 2 + 30, 5)] * 30))], ["peer1"]
+    )
     write_log(tmp_path / "peer-logs" / "peer1.log", [(size, 2 + size, 5) for size in range(10, 30)])
 
     simulated = real.measure(tmp_path)
 
     for figure in real.figures:
-        assert simulated[figure.key] == pytest.approx(19.5 if figure.use == Use.LOAD else figure.value)
+        assert simulated[figure.key] == pytest.approx(
+            19.5 if figure.use == Use.LOAD else figure.value
+        )
 
 
 @pytest.mark.parametrize("capacity", [1000, 50])
@@ -147,21 +188,41 @@ def test_a_shortened_round_is_extrapolated_as_a_queue_grows(capacity):
 
     short, whole = serve(600), serve(6000)
 
-    found = fabric_round_figures._lengthen(short, 6000, {"mean latency": short["latency_s"].mean(),
-                                                         "maximum latency": short["latency_s"].max()})
+    found = fabric_round_figures._lengthen(
+        short,
+        6000,
+        {"mean latency": short["latency_s"].mean(), "maximum latency": short["latency_s"].max()},
+    )
 
-    assert found == pytest.approx({"mean latency": whole["latency_s"].mean(), "throughput": 6000 / whole["end_s"].max(),
-                                   "maximum latency": whole["latency_s"].max()}, rel=0.01)
+    assert found == pytest.approx(
+        {
+            "mean latency": whole["latency_s"].mean(),
+            "throughput": 6000 / whole["end_s"].max(),
+            "maximum latency": whole["latency_s"].max(),
+        },
+        rel=0.01,
+    )
 
 
-@pytest.mark.parametrize("count, asked, held_out", [
-    (5, None, {"1: mean latency", "1: throughput", "4: mean latency"}),
-    (5, ["0"], {"0: mean latency", "0: throughput"}),
-    (1, None, {"0: minimum latency", "0: maximum latency"})])
+@pytest.mark.parametrize(
+    "count, asked, held_out",
+    [
+        (5, None, {"1: mean latency", "1: throughput", "4: mean latency"}),
+        (5, ["0"], {"0: mean latency", "0: throughput"}),
+        (1, None, {"0: minimum latency", "0: maximum latency"}),
+    ],
+)
 def test_a_part_of_a_report_is_held_out(count, asked, held_out):
-    rounds = {str(number): Round(str(number), 100, 0, 10, 0.9, 0.1, 0.5, 10, 0.01) for number in range(count)}
+    rounds = {
+        str(number): Round(str(number), 100, 0, 10, 0.9, 0.1, 0.5, 10, 0.01)
+        for number in range(count)
+    }
 
     figures = fabric_round_figures.RoundFigures(rounds, ["4"], asked, is_alone=True).figures
 
     assert {own.name for own in figures if own.use == Use.HELD_OUT} == held_out
-    assert all(math.isfinite(own.uncertainty) and own.name not in held_out for own in figures if own.use == Use.FITTED)
+    assert all(
+        math.isfinite(own.uncertainty) and own.name not in held_out
+        for own in figures
+        if own.use == Use.FITTED
+    )

@@ -6,8 +6,9 @@
 import os
 import re
 
-import iotledger as il
 import pytest
+
+import iotledger as il
 from iotledger import cli
 
 
@@ -46,15 +47,25 @@ class Fleet:
 
 def run(tmp_path, *functions, calls=10, **keys):
     rate = {"type": "fixed-rate", "opts": {"tps": 100}}
-    return il.run({
-        "network": {"fidelity": "message"}, "fabric": {"chaincode": Fleet, "BatchTimeout": "200ms"}, **keys,
-        "workload": {
-            "clients": 2,
-            "operations": {name: {"function": name, "arguments": ["${index}"] * (name == "store")}
-                           for name in functions},
-            "rounds": [{"label": name, "operation": name, "txNumber": calls, "rateControl": rate}
-                       for name in functions]},
-    }, out=tmp_path / "out")
+    return il.run(
+        {
+            "network": {"fidelity": "message"},
+            "fabric": {"chaincode": Fleet, "BatchTimeout": "200ms"},
+            **keys,
+            "workload": {
+                "clients": 2,
+                "operations": {
+                    name: {"function": name, "arguments": ["${index}"] * (name == "store")}
+                    for name in functions
+                },
+                "rounds": [
+                    {"label": name, "operation": name, "txNumber": calls, "rateControl": rate}
+                    for name in functions
+                ],
+            },
+        },
+        out=tmp_path / "out",
+    )
 
 
 def test_the_default_answer_has_the_failure_rate_the_hot_key_and_the_error(tmp_path):
@@ -65,20 +76,31 @@ def test_the_default_answer_has_the_failure_rate_the_hot_key_and_the_error(tmp_p
     rates = {own.subject: own.values[1] for own in answer.figures if own.measure == "failure rate"}
     assert answer.figures[0].measure == "failure rate" and conflicts >= 5
     assert rates == pytest.approx({"store": 0, "count": conflicts / 10, "search": 1})
-    assert f'{conflicts} of the {conflicts} read conflicts of count are on "fleet"' in answer.warnings
-    assert any("calls of search" in own and "ExecuteQuery not supported for leveldb" in own
-               and own.endswith("CouchDB") for own in answer.warnings)
+    assert (
+        f'{conflicts} of the {conflicts} read conflicts of count are on "fleet"' in answer.warnings
+    )
+    assert any(
+        "calls of search" in own
+        and "ExecuteQuery not supported for leveldb" in own
+        and own.endswith("CouchDB")
+        for own in answer.warnings
+    )
 
 
 def test_a_throughput_that_counts_failures_says_so(tmp_path):
-    assert any("counts failed transactions" in own
-               for own in run(tmp_path, "count", answer=["throughput"]).answer.warnings)
+    assert any(
+        "counts failed transactions" in own
+        for own in run(tmp_path, "count", answer=["throughput"]).answer.warnings
+    )
 
 
 def test_a_sound_contract_gets_no_note(tmp_path):
     answer = run(tmp_path, "store").answer
 
-    assert [own.measure for own in answer.figures[:2]] == ["mean latency", "throughput"] and not answer.warnings
+    assert [own.measure for own in answer.figures[:2]] == [
+        "mean latency",
+        "throughput",
+    ] and not answer.warnings
 
 
 def test_keys_can_be_abbreviated_in_a_scenario_with_collections():
@@ -88,14 +110,28 @@ def test_keys_can_be_abbreviated_in_a_scenario_with_collections():
 @pytest.mark.long
 @pytest.mark.newest
 def test_the_terminal_keeps_all_findings_of_a_contract_with_many_functions(tmp_path):
-    failing = ["count", "recount", "invent", "roll", "toss", "draw", "spin", "hide", "search", "refuse"]
+    failing = [
+        "count",
+        "recount",
+        "invent",
+        "roll",
+        "toss",
+        "draw",
+        "spin",
+        "hide",
+        "search",
+        "refuse",
+    ]
     result = run(tmp_path, "idle", "rest", *failing, "wait", "stay", "store")
 
     text, notes = str(result.answer), "\n".join(result.answer.warnings)
     assert [name for name in failing if not re.search(rf"(?m)^{name} +\d", text)] == []
     shown, rest = re.search(r"failed: +(\d+) .*; (\d+) more in the report", text).groups()
     assert int(shown) + int(rest) == (result.transactions["code"] != "VALID").sum()
-    assert all(f'"{name}"' in notes for name in ("fleet", "depot", "invent", "roll", "toss", "draw", "spin"))
+    assert all(
+        f'"{name}"' in notes
+        for name in ("fleet", "depot", "invent", "roll", "toss", "draw", "spin")
+    )
     assert all(re.search(rf"calls of .*{name}", notes) for name in ("hide", "search", "refuse"))
 
 
@@ -104,23 +140,38 @@ def test_a_note_names_a_random_key_once_and_the_key_for_missing_collections(tmp_
 
     notes = "\n".join(result.answer.warnings)
     assert max(notes.count(key) for key in result.disagreements["key"]) == 1
-    assert re.search(r"prices could not be found.*fabric.collections", notes) and "built-in" not in notes
+    assert (
+        re.search(r"prices could not be found.*fabric.collections", notes)
+        and "built-in" not in notes
+    )
     assert [line.partition(";")[0] for line in result.answer.failures] == [
-        "10 transactions of hide: ABORTED, chaincode error", "10 transactions of invent: ABORTED, not deterministic"]
+        "10 transactions of hide: ABORTED, chaincode error",
+        "10 transactions of invent: ABORTED, not deterministic",
+    ]
 
 
 def test_an_abort_by_different_block_heights_is_not_blamed_on_the_contract(tmp_path):
     slow = {"fidelity": "message", "links": [{"nodes": "*.org2", "delay": "20ms"}]}
-    result = run(tmp_path, "count", calls=40, network=slow, **{"fabric.BatchSize.MaxMessageCount": 1})
+    result = run(
+        tmp_path, "count", calls=40, network=slow, **{"fabric.BatchSize.MaxMessageCount": 1}
+    )
 
     assert set(result.disagreements["cause"]) == {"block-height"}
-    assert any("ABORTED, endorsers at different block heights" in line for line in result.answer.failures)
+    assert any(
+        "ABORTED, endorsers at different block heights" in line for line in result.answer.failures
+    )
 
 
 def test_refusals_by_a_policy_are_no_fault_of_the_ordering_service(tmp_path):
     readers = {"name": "Org2", "policies": {"Writers": "OR('Org2MSP.admin', 'Org2MSP.peer')"}}
-    result = run(tmp_path, "store", **{"fabric.acls": {"peer/Propose": "/Channel/Application/Readers"},
-                                       "fabric.organizations": [{"name": "Org1"}, readers]})
+    result = run(
+        tmp_path,
+        "store",
+        **{
+            "fabric.acls": {"peer/Propose": "/Channel/Application/Readers"},
+            "fabric.organizations": [{"name": "Org1"}, readers],
+        },
+    )
 
     assert list(result.unconfirmed["outcome"]) == ["refused"] * 5
     assert not result.summary["quantity"].str.startswith("ordering.").any()
@@ -128,6 +179,8 @@ def test_refusals_by_a_policy_are_no_fault_of_the_ordering_service(tmp_path):
 
 
 def test_a_function_that_the_default_chaincode_lacks_leads_to_the_option(tmp_path):
-    assert any("built-in" in own and "add --chaincode" in own
-               for own in run(tmp_path, "count", fabric={}).answer.warnings)
+    assert any(
+        "built-in" in own and "add --chaincode" in own
+        for own in run(tmp_path, "count", fabric={}).answer.warnings
+    )
     assert not any("built-in" in own for own in run(tmp_path / "own", "absent").answer.warnings)

@@ -3,25 +3,40 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Every kind of node of the shipped scenarios can crash and restart, and the run still comes to its end."""
 
-import iotledger as il
 import pytest
 import yaml
+
+import iotledger as il
 from iotledger.reproduce.fidelity import make_small
 
-SCENARIOS = ("sscp-topics", "attacks", "platform-secured", "one-network", "verification-strategies", "platform-data",
-             "crystal-ball", "fabric-quickstart")
+SCENARIOS = (
+    "sscp-topics",
+    "attacks",
+    "platform-secured",
+    "one-network",
+    "verification-strategies",
+    "platform-data",
+    "crystal-ball",
+    "fabric-quickstart",
+)
 
 
 def crash_each_role(name, out):
     """Has the last node of each role crash for a while, one role after the other; yields node and result."""
     scenario = make_small(name).set("network.fidelity", "message")
     if name == "sscp-topics":
-        scenario.set("crypto.topicRsaBits", 1024).set("crypto.rsaBits", 1024)  # real keys take most of its time
+        scenario.set("crypto.topicRsaBits", 1024).set(
+            "crypto.rsaBits", 1024
+        )  # real keys take most of its time
     plain = il.run(scenario, out=out / "plain")
     own = yaml.safe_load(scenario.to_yaml())["faults"]
     start = plain.events.loc[plain.events["event"] == "load-began", "time_s"].sum()
     at = round((plain.resources["time_s"].max() - start) / 3, 3)
-    nodes = plain.resources[~plain.resources["role"].isin(("system", "chaincode"))].groupby("role")["node"].last()
+    nodes = (
+        plain.resources[~plain.resources["role"].isin(("system", "chaincode"))]
+        .groupby("role")["node"]
+        .last()
+    )
     for node in nodes.unique():
         crash = {"type": "crash", "node": node, "at": f"{at}s", "until": f"{at * 1.5:.4f}s"}
         yield node, il.run(scenario.copy().set("faults", [*own, crash]), out=out / node)

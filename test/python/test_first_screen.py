@@ -7,9 +7,10 @@ import re
 import shutil
 from urllib.parse import unquote
 
-import iotledger as il
 import pandas
 import pytest
+
+import iotledger as il
 from fake_results import published, write_sweep
 from iotledger._base.points import short_labels
 from iotledger._figures import network_picture
@@ -20,24 +21,38 @@ from test_report import Page
 
 QUESTION = "What does an outage of <b>the broker</b> cost?"
 OUTAGE = {
-    "name": "outage", "question": QUESTION, "answer": ["loss", "p95 latency"], "require": "loss < 0.1%",
-    "network": {"fidelity": "message", "link": {"rate": "2Mbps", "delay": "5ms"},
-                "links": [{"nodes": "publisher1", "delay": "40ms"}]},
+    "name": "outage",
+    "question": QUESTION,
+    "answer": ["loss", "p95 latency"],
+    "require": "loss < 0.1%",
+    "network": {
+        "fidelity": "message",
+        "link": {"rate": "2Mbps", "delay": "5ms"},
+        "links": [{"nodes": "publisher1", "delay": "40ms"}],
+    },
     "traffic": {"duration": "20s", "publishers": {"count": 6, "interval": "1s"}},
-    "faults": [{"type": "crash", "node": "broker", "at": "5s", "until": "10s"}]}
-PLANT = {"mqtt.packetCost": "30ms", "mqtt.deliveryCost": "20ms",
-         "traffic": {"duration": "20s", "publishers": {"count": 10, "interval": "1s"}}}
+    "faults": [{"type": "crash", "node": "broker", "at": "5s", "until": "10s"}],
+}
+PLANT = {
+    "mqtt.packetCost": "30ms",
+    "mqtt.deliveryCost": "20ms",
+    "traffic": {"duration": "20s", "publishers": {"count": 10, "interval": "1s"}},
+}
 
 
 @pytest.fixture(scope="module")
 def outage(tmp_path_factory):
-    return il.sweep(OUTAGE, {"mqtt.qos": [0, 1]}, out=tmp_path_factory.mktemp("first") / "outage", jobs=1)
+    return il.sweep(
+        OUTAGE, {"mqtt.qos": [0, 1]}, out=tmp_path_factory.mktemp("first") / "outage", jobs=1
+    )
 
 
 @pytest.fixture(scope="module")
 def search(tmp_path_factory):
     out = tmp_path_factory.mktemp("search")
-    return out, il.find(PLANT, "traffic.publishers.count", "p95 latency < 1s", tries=4, out=out, jobs=1)
+    return out, il.find(
+        PLANT, "traffic.publishers.count", "p95 latency < 1s", tries=4, out=out, jobs=1
+    )
 
 
 @pytest.fixture(scope="module")
@@ -50,14 +65,20 @@ def comparison(outage):
 def read(path):
     """The page, its text on one line, and its plots by name."""
     page = Page(path.read_text(encoding="utf-8"))
-    return page, " ".join(" ".join(page.words).split()), {plot["id"]: plot for plot in page.all_plots}
+    return (
+        page,
+        " ".join(" ".join(page.words).split()),
+        {plot["id"]: plot for plot in page.all_plots},
+    )
 
 
 def test_a_report_begins_with_the_question_the_verdict_and_the_losses_of_the_raw_table(outage):
     page, text, plots = read(outage.folder / "report.html")
     lost = (outage.telemetry["outcome"] != "ok").groupby(outage.telemetry["point"]).mean()
 
-    assert [word for word in page.words if word.strip()][2] == QUESTION  # after the title and the scenario's name
+    assert [word for word in page.words if word.strip()][
+        2
+    ] == QUESTION  # after the title and the scenario's name
     assert f"{QUESTION} Failed at 1 of 2 points: loss < 0.1% {outage.answer.sentences[0]}" in text
     (bars,) = plots["answer-1"]["data"]
     assert bars["type"] == "bar" and bars["x"] == pytest.approx(list(100 * lost))
@@ -65,10 +86,18 @@ def test_a_report_begins_with_the_question_the_verdict_and_the_losses_of_the_raw
 
 def test_qos_has_bars_everywhere_and_designs_are_not_added_up(outage):
     _, _, plots = read(outage.folder / "report.html")
-    over_qos = [plot for plot in plots.values() if plot["layout"]["xaxis"].get("title", {}).get("text") == "qos"]
+    over_qos = [
+        plot
+        for plot in plots.values()
+        if plot["layout"]["xaxis"].get("title", {}).get("text") == "qos"
+    ]
 
     assert len(over_qos) >= 3
-    assert all(trace["type"] == "bar" or trace["mode"] == "text" for plot in over_qos for trace in plot["data"])
+    assert all(
+        trace["type"] == "bar" or trace["mode"] == "text"
+        for plot in over_qos
+        for trace in plot["data"]
+    )
     assert 'class="card' not in (outage.folder / "report.html").read_text(encoding="utf-8")
 
 
@@ -77,7 +106,9 @@ def test_each_design_has_its_outage_over_time(outage):
     for point, name in ((1, "course-messages"), (2, "course-messages-2")):
         arrived = plots[name]["data"][0]
         rows = outage.telemetry.query(f"point == {point} and outcome == 'ok'")
-        assert sum(arrived["y"][:-1]) * (arrived["x"][1] - arrived["x"][0]) == pytest.approx(len(rows))
+        assert sum(arrived["y"][:-1]) * (arrived["x"][1] - arrived["x"][0]) == pytest.approx(
+            len(rows)
+        )
         assert [line["x0"] for line in plots[name]["layout"]["shapes"]] == [5, 10]
 
 
@@ -96,8 +127,11 @@ def test_the_picture_has_the_roles_links_and_faults_also_of_a_moved_result(outag
     html = (moved / "report.html").read_text(encoding="utf-8")
 
     assert set(re.findall("<g class='node ([^']+)'[^>]*><title>([^<]+)", html)) == {
-        ("device", "5 publishers: 2 Mbps, 5 ms"), ("device", "1 publisher: 2 Mbps, 40 ms"),
-        ("server faulty", "1 broker: 10 Gbps, 0 s"), ("server", "1 subscriber: 10 Gbps, 0 s")}
+        ("device", "5 publishers: 2 Mbps, 5 ms"),
+        ("device", "1 publisher: 2 Mbps, 40 ms"),
+        ("server faulty", "1 broker: 10 Gbps, 0 s"),
+        ("server", "1 subscriber: 10 Gbps, 0 s"),
+    }
     assert "crash: broker from 5s to 10s" in html
     assert html == (outage.folder / "report.html").read_text(encoding="utf-8")
 
@@ -105,14 +139,25 @@ def test_the_picture_has_the_roles_links_and_faults_also_of_a_moved_result(outag
 def test_the_picture_has_sites_and_stays_small_with_many_groups(tmp_path):
     names = [f"<g{chr(97 + number)}>" for number in range(14)]
     (tmp_path / "resources.csv").write_text(
-        "run,time_s,node,role\n" + "".join(f"1,1,{name}1,{name}\n" for name in names), encoding="utf-8")
-    sites = {"topology": {"type": "sites",
-                          "sites": [{"name": "north", "nodes": ["<ga>*"]}, {"name": "south", "nodes": "*"}]}}
+        "run,time_s,node,role\n" + "".join(f"1,1,{name}1,{name}\n" for name in names),
+        encoding="utf-8",
+    )
+    sites = {
+        "topology": {
+            "type": "sites",
+            "sites": [{"name": "north", "nodes": ["<ga>*"]}, {"name": "south", "nodes": "*"}],
+        }
+    }
     many = network.describe(Tables(tmp_path), {"network": sites})
-    (tmp_path / "resources.csv").write_text("run,time_s,node,role\n1,1,<ga>1,<ga>\n1,1,b1,b\n", encoding="utf-8")
+    (tmp_path / "resources.csv").write_text(
+        "run,time_s,node,role\n1,1,<ga>1,<ga>\n1,1,b1,b\n", encoding="utf-8"
+    )
     few = network.describe(Tables(tmp_path), {"network": sites})
 
-    assert many.picture.count("<g class='node") == network_picture.MOST_ROWS and "1 more role" in many.caption
+    assert (
+        many.picture.count("<g class='node") == network_picture.MOST_ROWS
+        and "1 more role" in many.caption
+    )
     assert re.findall("class=site[^>]*>([^<]+)", few.picture) == ["north", "south"]
     assert "<ga>" not in few.picture and "1 &lt;ga&gt;" in few.picture
 
@@ -120,15 +165,27 @@ def test_the_picture_has_sites_and_stays_small_with_many_groups(tmp_path):
 def test_the_picture_keeps_three_sites_with_their_organizations_and_devices_on_the_left(tmp_path):
     countries = {"de": "Germany", "fr": "France", "pl": "Poland"}
     nodes = [("broker", "broker"), ("backend1", "backend"), ("client1", "client")]
-    scenario = {"devices": {}, "fabric": {"organizations": []}, "network": {"topology": {"type": "sites", "sites": []}}}
+    scenario = {
+        "devices": {},
+        "fabric": {"organizations": []},
+        "network": {"topology": {"type": "sites", "sites": []}},
+    }
     for number, (group, country) in enumerate(countries.items(), 1):
-        own = [(f"{group}1", group), (f"orderer{number}", "orderer"), (f"peer1.org{number}", "peer")]
+        own = [
+            (f"{group}1", group),
+            (f"orderer{number}", "orderer"),
+            (f"peer1.org{number}", "peer"),
+        ]
         nodes += own
         scenario["devices"][group] = {"organization": f"Org{number}"}
         scenario["fabric"]["organizations"].append({"name": f"Org{number}"})
-        scenario["network"]["topology"]["sites"].append({"name": country, "nodes": [node for node, _ in own]})
+        scenario["network"]["topology"]["sites"].append(
+            {"name": country, "nodes": [node for node, _ in own]}
+        )
     (tmp_path / "resources.csv").write_text(
-        "run,time_s,node,role\n" + "".join(f"1,1,{node},{role}\n" for node, role in nodes), encoding="utf-8")
+        "run,time_s,node,role\n" + "".join(f"1,1,{node},{role}\n" for node, role in nodes),
+        encoding="utf-8",
+    )
 
     picture = str(network.describe(Tables(tmp_path), scenario).picture)
 
@@ -136,32 +193,62 @@ def test_the_picture_keeps_three_sites_with_their_organizations_and_devices_on_t
     assert picture.count("class=hub") == 3
     assert all(f"{name} of Org3" in picture.partition("Poland")[2] for name in ("1 × pl", "1 peer"))
     assert set(re.findall(r"class='node (\w+)' transform='translate\((\d+)", picture)) == {
-        ("device", str(network_picture.LEFT)), ("server", str(network_picture.RIGHT))}
+        ("device", str(network_picture.LEFT)),
+        ("server", str(network_picture.RIGHT)),
+    }
 
 
-@pytest.mark.parametrize("values, labels", [
-    (["5ms", "[a, b]"], ["5ms", "[a, b]"]),
-    (["[{name: Org1}, {name: Org2}]", "[{name: Org1}, {name: Org2}, {name: Org3}]"], ["2 entries", "3 entries"]),
-    (["[]", "[{type: crash, node: broker, at: 5s}]"], ["[]", "crash"]),
-    (["{type: fixed-rate, opts: {tps: 5}}", "{type: fixed-rate, opts: {tps: 50}}"], ["tps 5", "tps 50"]),
-    ([f"[{'a' * 50}, b]", f"[{'c' * 50}, b]"], ["#1: 2 entries", "#2: 2 entries"])])
+@pytest.mark.parametrize(
+    "values, labels",
+    [
+        (["5ms", "[a, b]"], ["5ms", "[a, b]"]),
+        (
+            ["[{name: Org1}, {name: Org2}]", "[{name: Org1}, {name: Org2}, {name: Org3}]"],
+            ["2 entries", "3 entries"],
+        ),
+        (["[]", "[{type: crash, node: broker, at: 5s}]"], ["[]", "crash"]),
+        (
+            ["{type: fixed-rate, opts: {tps: 5}}", "{type: fixed-rate, opts: {tps: 50}}"],
+            ["tps 5", "tps 50"],
+        ),
+        ([f"[{'a' * 50}, b]", f"[{'c' * 50}, b]"], ["#1: 2 entries", "#2: 2 entries"]),
+    ],
+)
 def test_swept_lists_and_maps_have_short_distinct_labels(values, labels):
     assert list(short_labels(values).values()) == labels
 
 
-@pytest.mark.parametrize("labels", [
-    {"type: compromise, node: [orderer1, orderer2], lie: omit, at: 5s": "omit by orderer1+2",
-     "type: compromise, node: [orderer3, orderer4], lie: omit, at: 5s": "omit by orderer3+4",
-     "type: compromise, node: orderer, lie: withhold, at: 5s": "withhold by orderer"},
-    {"type: freeze, node: leader, at: 5s": "freeze",
-     "type: degrade, node: leader, delay: 500ms, at: 5s": "degrade, delay 500ms",
-     "type: degrade, node: leader, loss: 1, at: 5s": "degrade, loss 1"},
-    {"type: partition, node: B, at: 5s": "partition",
-     "type: partition, node: B, from: A, oneWay: true, at: 5s, until: 9s": "partition from A, one way, until 9s"},
-    {"type: crash, node: orderer1, at: 5s": "crash orderer1", "type: link-down, node: peer, at: 5s": "link-down peer"},
-    {"type: compromise, node: leader, lie: sign, at: 5s": "sign", "type: crash, node: leader, at: 5s": "crash"},
-    {"type: crash, node: a, at: 1s}, {type: crash, node: b, at: 2s": "crash a at 1s + crash b at 2s",
-     "type: crash, node: a, at: 1s}, {type: freeze, node: b, at: 2s": "crash a at 1s + freeze b"}])
+@pytest.mark.parametrize(
+    "labels",
+    [
+        {
+            "type: compromise, node: [orderer1, orderer2], lie: omit, at: 5s": "omit by orderer1+2",
+            "type: compromise, node: [orderer3, orderer4], lie: omit, at: 5s": "omit by orderer3+4",
+            "type: compromise, node: orderer, lie: withhold, at: 5s": "withhold by orderer",
+        },
+        {
+            "type: freeze, node: leader, at: 5s": "freeze",
+            "type: degrade, node: leader, delay: 500ms, at: 5s": "degrade, delay 500ms",
+            "type: degrade, node: leader, loss: 1, at: 5s": "degrade, loss 1",
+        },
+        {
+            "type: partition, node: B, at: 5s": "partition",
+            "type: partition, node: B, from: A, oneWay: true, at: 5s, until: 9s": "partition from A, one way, until 9s",
+        },
+        {
+            "type: crash, node: orderer1, at: 5s": "crash orderer1",
+            "type: link-down, node: peer, at: 5s": "link-down peer",
+        },
+        {
+            "type: compromise, node: leader, lie: sign, at: 5s": "sign",
+            "type: crash, node: leader, at: 5s": "crash",
+        },
+        {
+            "type: crash, node: a, at: 1s}, {type: crash, node: b, at: 2s": "crash a at 1s + crash b at 2s",
+            "type: crash, node: a, at: 1s}, {type: freeze, node: b, at: 2s": "crash a at 1s + freeze b",
+        },
+    ],
+)
 def test_the_labels_of_swept_faults_show_what_differs(labels):
     assert list(short_labels(f"[{{{text}}}]" for text in labels).values()) == list(labels.values())
 
@@ -169,16 +256,26 @@ def test_the_labels_of_swept_faults_show_what_differs(labels):
 def test_long_labels_of_faults_differ_at_their_start():
     texts = [f"[{{type: crash, node: [{'a' * 50}, {last}], at: 1s}}]" for last in "bc"]
 
-    assert [label[:12] for label in short_labels(texts).values()] == ["#1: crash aa", "#2: crash aa"]
+    assert [label[:12] for label in short_labels(texts).values()] == [
+        "#1: crash aa",
+        "#2: crash aa",
+    ]
 
 
 def test_a_swept_list_is_short_in_report_and_plot_and_whole_in_the_tables(tmp_path):
     lists = [str([f"Org{number}" for number in range(count)]) for count in (4, 12)]
-    result, _ = write_sweep(tmp_path, {"names": lists}, 1, lambda *_: {"publishes": published([1, 2])})
+    result, _ = write_sweep(
+        tmp_path, {"names": lists}, 1, lambda *_: {"publishes": published([1, 2])}
+    )
     _, text, plots = read(tmp_path / "report.html")
 
-    assert "12 entries" in text and "Org11" not in text.partition("The resolved scenario")[0] + str(plots)
-    assert [tick.get_text() for tick in result.plot("latency").axes[0].get_xticklabels()] == ["4 entries", "12 entries"]
+    assert "12 entries" in text and "Org11" not in text.partition("The resolved scenario")[0] + str(
+        plots
+    )
+    assert [tick.get_text() for tick in result.plot("latency").axes[0].get_xticklabels()] == [
+        "4 entries",
+        "12 entries",
+    ]
     assert list(pandas.read_csv(tmp_path / "summary.csv")["names"].unique()) == lists
 
 
@@ -186,8 +283,14 @@ def test_the_report_of_a_search_has_its_limit_its_cause_and_its_trials(search):
     out, limit = search
     page, text, plots = read(out / "report.html")
 
-    assert "What is the maximum traffic.publishers.count that meets p95 latency < 1s? confirmed" in text
-    assert f"met up to {limit.value:g}, and fails with {limit.beyond:g}. The cause is {limit.cause}." in text
+    assert (
+        "What is the maximum traffic.publishers.count that meets p95 latency < 1s? confirmed"
+        in text
+    )
+    assert (
+        f"met up to {limit.value:g}, and fails with {limit.beyond:g}. The cause is {limit.cause}."
+        in text
+    )
     for trace, holds in zip(plots["answer-1"]["data"], (1, 0)):
         rows = limit.tries[limit.tries["holds"] == holds]
         assert trace["x"] == list(rows["traffic.publishers.count"])
@@ -195,21 +298,38 @@ def test_the_report_of_a_search_has_its_limit_its_cause_and_its_trials(search):
     assert [out / unquote(link) for link in page.loads] == [limit.result.folder / "report.html"]
 
 
-def test_the_report_of_a_comparison_has_the_differences_both_networks_and_the_ratios(comparison, outage):
+def test_the_report_of_a_comparison_has_the_differences_both_networks_and_the_ratios(
+    comparison, outage
+):
     path, found = comparison
     page, text, plots = read(path)
     rows = found.select().dropna(subset=["ratio"])
 
-    assert "How does slow (B) differ from outage (A)? untested The largest difference is in " in text
+    assert (
+        "How does slow (B) differ from outage (A)? untested The largest difference is in " in text
+    )
     assert "network.link.delay is 5ms in A and 50ms in B" in text
-    assert text.index("A: outage") < text.index("2 Mbps, 5 ms") < text.index("B: slow") < text.index("2 Mbps, 50 ms")
-    drawn = {trace["x"][0] for trace in plots["answer-1"]["data"] if trace["marker"]["symbol"] == "circle"}
+    assert (
+        text.index("A: outage")
+        < text.index("2 Mbps, 5 ms")
+        < text.index("B: slow")
+        < text.index("2 Mbps, 50 ms")
+    )
+    drawn = {
+        trace["x"][0]
+        for trace in plots["answer-1"]["data"]
+        if trace["marker"]["symbol"] == "circle"
+    }
     assert rows["ratio"].min() in drawn and drawn <= set(rows["ratio"])
-    assert [(path.parent / unquote(link)).resolve() for link in page.loads] == [outage.folder / "report.html"]
+    assert [(path.parent / unquote(link)).resolve() for link in page.loads] == [
+        outage.folder / "report.html"
+    ]
 
 
 @pytest.mark.long
-def test_a_browser_shows_the_answer_without_scrolling_and_without_errors(outage, search, comparison):
+def test_a_browser_shows_the_answer_without_scrolling_and_without_errors(
+    outage, search, comparison
+):
     pytest.importorskip("selenium")
     import browser as browsers
 

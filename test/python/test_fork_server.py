@@ -9,8 +9,9 @@ import subprocess
 import sys
 from pathlib import Path
 
-import iotledger as il
 import pytest
+
+import iotledger as il
 from iotledger._runs import fork_server, sweeps
 from iotledger._runs.fork_server import SERVERS
 
@@ -28,9 +29,15 @@ ENVIRONMENT = {**os.environ, "PYTHONPATH": str(Path(fork_server.__file__).parent
 @pytest.fixture
 def start(tmp_path):
     """Has some code run in a child that prints into a file of a name."""
+
     def start(code, name="log", inherited=(), **variables):
         with open(tmp_path / name, "wb") as log:
-            server = SERVERS.get([sys.executable, "-c", PROGRAM], {**ENVIRONMENT, **variables}, tmp_path, log.fileno())
+            server = SERVERS.get(
+                [sys.executable, "-c", PROGRAM],
+                {**ENVIRONMENT, **variables},
+                tmp_path,
+                log.fileno(),
+            )
             return server.fork(code.encode(), log.fileno(), inherited)
 
     with SERVERS.kept():
@@ -38,10 +45,14 @@ def start(tmp_path):
 
 
 def test_children_share_what_was_prepared_once_and_nothing_else(start, tmp_path):
-    children = [start("print(os.getppid(), seen, len(os.listdir('/proc/self/fd')))", name) for name in "abc"]
+    children = [
+        start("print(os.getppid(), seen, len(os.listdir('/proc/self/fd')))", name) for name in "abc"
+    ]
     assert [child.wait() for child in children] == [0, 0, 0]
-    printed, = {(tmp_path / name).read_text() for name in "abc"}
-    assert printed.endswith(" ['prepared', 'ran'] 4\n")  # the standard streams, and the folder being listed
+    (printed,) = {(tmp_path / name).read_text() for name in "abc"}
+    assert printed.endswith(
+        " ['prepared', 'ran'] 4\n"
+    )  # the standard streams, and the folder being listed
 
 
 def test_each_child_has_its_own_return_code_whichever_ends_first(start):
@@ -66,7 +77,11 @@ def test_a_server_that_dies_takes_its_children_along_and_is_replaced(start):
 
 
 def test_another_environment_gets_another_server(start):
-    assert [start("sys.exit(int(os.environ['CODE']))", CODE=code).wait() for code in "454"] == [4, 5, 4]
+    assert [start("sys.exit(int(os.environ['CODE']))", CODE=code).wait() for code in "454"] == [
+        4,
+        5,
+        4,
+    ]
 
 
 def test_a_server_that_cannot_start_says_why(start, tmp_path):
@@ -80,7 +95,10 @@ import sys
 from iotledger._runs import partitions, worker
 print(sorted({"yaml", "dataclasses", "logging", "statistics"} & sys.modules.keys()))
 """
-    assert subprocess.check_output([sys.executable, "-c", program], env=ENVIRONMENT, text=True) == "[]\n"
+    assert (
+        subprocess.check_output([sys.executable, "-c", program], env=ENVIRONMENT, text=True)
+        == "[]\n"
+    )
 
 
 @pytest.mark.long
@@ -93,17 +111,27 @@ sys.addaudithook(lambda event, arguments: event == "subprocess.Popen" and starte
 assert main(["run", "quickstart", "--set", "network.fidelity=message"]) == 0
 print(started.count(sys.executable), sorted({"matplotlib", "rich", "scipy"} & sys.modules.keys()))
 """
-    printed = subprocess.check_output([sys.executable, "-c", program], env=ENVIRONMENT, cwd=tmp_path, text=True)
+    printed = subprocess.check_output(
+        [sys.executable, "-c", program], env=ENVIRONMENT, cwd=tmp_path, text=True
+    )
     assert printed.splitlines()[-1] == "1 []"
     assert len(list(tmp_path.glob("results/quickstart/*/run*/manifest.json"))) == 4
 
 
-def test_what_an_import_sets_in_the_environment_during_a_sweep_starts_no_other_server(tmp_path, monkeypatch, quick):
+def test_what_an_import_sets_in_the_environment_during_a_sweep_starts_no_other_server(
+    tmp_path, monkeypatch, quick
+):
     """NumPy sets variables while it is imported, which the thread that loads the report does."""
     started, start_server = [], fork_server.Server
-    monkeypatch.setattr(fork_server, "Server", lambda *arguments: started.append(1) or start_server(*arguments))
-    monkeypatch.setattr(sweeps, "_load_report", lambda: monkeypatch.setenv("OPENBLAS_MAIN_FREE", "1"))
-    (tmp_path / "small.yaml").write_text("keyVerification: { devices: 2, rounds: 1 }\nsweep: { repetitions: 4 }\n")
+    monkeypatch.setattr(
+        fork_server, "Server", lambda *arguments: started.append(1) or start_server(*arguments)
+    )
+    monkeypatch.setattr(
+        sweeps, "_load_report", lambda: monkeypatch.setenv("OPENBLAS_MAIN_FREE", "1")
+    )
+    (tmp_path / "small.yaml").write_text(
+        "keyVerification: { devices: 2, rounds: 1 }\nsweep: { repetitions: 4 }\n"
+    )
 
     il.sweep(tmp_path / "small.yaml", out=tmp_path / "out", jobs=1)
 

@@ -8,6 +8,7 @@ import math
 import numpy as np
 import pandas as pd
 import pytest
+
 from fake_results import write_run
 from iotledger._base import frames, quantities
 from iotledger._subjects import tables
@@ -15,8 +16,13 @@ from iotledger._subjects import tables
 
 def table(count, is_mixed):
     draw = np.random.default_rng(1)
-    rows = pd.DataFrame({"run": draw.integers(1, 4, count), "group": draw.choice(["z", "a", "m"], count),
-                         "value": np.where(draw.random(count) < 0.2, np.nan, draw.random(count))})
+    rows = pd.DataFrame(
+        {
+            "run": draw.integers(1, 4, count),
+            "group": draw.choice(["z", "a", "m"], count),
+            "value": np.where(draw.random(count) < 0.2, np.nan, draw.random(count)),
+        }
+    )
     return rows if is_mixed else rows.sort_values(["run", "group"], ascending=False)
 
 
@@ -27,9 +33,13 @@ def test_groups_and_stretches_are_those_of_pandas(count, is_mixed, kind):
     rows, expected = plain.astype({"group": kind}), plain.groupby(["run", "group"], sort=False)
 
     found = list(frames.groups(rows, "run", "group"))
-    short = frames.condensed({"run": rows["run"], "group": rows["group"]}, least=(np.fmin, rows["value"]))
+    short = frames.condensed(
+        {"run": rows["run"], "group": rows["group"]}, least=(np.fmin, rows["value"])
+    )
 
-    assert [(key, list(own.index)) for key, own in found] == [(key, list(own.index)) for key, own in expected]
+    assert [(key, list(own.index)) for key, own in found] == [
+        (key, list(own.index)) for key, own in expected
+    ]
     again = short.groupby(["run", "group"], sort=False)
     assert again["count"].sum().to_dict() == expected.size().to_dict()
     np.testing.assert_array_equal(again["least"].min(), expected["value"].min())
@@ -39,8 +49,11 @@ def test_rows_that_follow_each_other_are_not_copied():
     rows = table(300, False)
     names = list(rows)
 
-    found = [frames.selected(rows, rows["run"] > 0), frames.extended(rows, more=1),
-             *(own for _, own in frames.groups(rows, "run"))]
+    found = [
+        frames.selected(rows, rows["run"] > 0),
+        frames.extended(rows, more=1),
+        *(own for _, own in frames.groups(rows, "run")),
+    ]
 
     assert all(np.shares_memory(own["value"].to_numpy(), rows["value"].to_numpy()) for own in found)
     assert list(rows) == names
@@ -59,13 +72,17 @@ def test_sums_are_exactly_rounded(scale):
 @pytest.mark.parametrize("count", [1, 2, 101, 5000])
 def test_percentiles_are_those_of_numpy(count):
     values = np.random.default_rng(3).random(count)
-    assert list(quantities.percentiles(values).values()) == pytest.approx(np.percentile(values, [50, 95, 99]), 1e-14)
+    assert list(quantities.percentiles(values).values()) == pytest.approx(
+        np.percentile(values, [50, 95, 99]), 1e-14
+    )
 
 
 def test_outcomes_stay_categorical_if_each_piece_has_others(tmp_path, monkeypatch):
     monkeypatch.setattr(tables, "CHUNK", 2)
     outcomes = ["ok", "ok", "lost", "lost", "in-flight"]
-    result = write_run(tmp_path, telemetry=[f"publisher1,subscriber1,t,0,1,1,2,1,{own}" for own in outcomes])
+    result = write_run(
+        tmp_path, telemetry=[f"publisher1,subscriber1,t,0,1,1,2,1,{own}" for own in outcomes]
+    )
 
     found = tables.Tables(tmp_path).telemetry["outcome"]
 

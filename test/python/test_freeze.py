@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """A frozen node's programs do nothing, while its kernel keeps their connections."""
 
-import iotledger as il
 import pytest
+
+import iotledger as il
 
 pytestmark = pytest.mark.filterwarnings("ignore")
 both = pytest.mark.parametrize("fidelity", ["packet", "message"])
@@ -57,7 +58,9 @@ def times(result, event, node=None):
 
 
 def story(result):
-    return list(result.events[["time_s", "node", "event"]].round(2).itertuples(index=False, name=None))
+    return list(
+        result.events[["time_s", "node", "event"]].round(2).itertuples(index=False, name=None)
+    )
 
 
 @both
@@ -76,8 +79,12 @@ def test_clients_notice_a_frozen_broker_only_by_their_keep_alive(fidelity):
     result = run(fidelity, freeze("broker"))
 
     for node in ("publisher1", "publisher2", "subscriber1"):
-        assert 10 + 10 <= times(result, "connection-lost", node)[0] <= 10 + 2 * 10  # a PINGREQ, and no answer
-        assert times(result, "connection-restored", node)[0] == pytest.approx(40, abs=0.01)  # from the backlog
+        assert (
+            10 + 10 <= times(result, "connection-lost", node)[0] <= 10 + 2 * 10
+        )  # a PINGREQ, and no answer
+        assert times(result, "connection-restored", node)[0] == pytest.approx(
+            40, abs=0.01
+        )  # from the backlog
     assert min(times(result, "connection-lost", "broker")) == 40  # its overdue timers
     assert "reconnect.wait" in set(result.summary["quantity"])
 
@@ -89,9 +96,12 @@ def test_a_frozen_publisher_stops_alone_and_catches_up(fidelity):
         rows = run(fidelity, freeze(node, 11, 14)).telemetry
         due = calm.loc[calm["publisher"] == node, "sent_s"]
 
-        assert list(rows.loc[rows["publisher"] == node, "sent_s"]) == list(due.mask(due.between(11, 14), 14))
+        assert list(rows.loc[rows["publisher"] == node, "sent_s"]) == list(
+            due.mask(due.between(11, 14), 14)
+        )
         assert list(rows.loc[rows["publisher"] == other, "sent_s"]) == list(
-            calm.loc[calm["publisher"] == other, "sent_s"])
+            calm.loc[calm["publisher"] == other, "sent_s"]
+        )
 
 
 @both
@@ -114,7 +124,9 @@ def test_the_listen_backlog_limits_who_connects_to_a_frozen_broker(fidelity):
     text = "{ mqtt: { listenBacklog: 2 }, traffic: { startSpread: 2s, publishers: { count: 6 } } }"
     result = run(fidelity, freeze("broker", 0.001, 5), text=text)
 
-    assert times(result, "backlog-overflow") and not times(run(fidelity, text=text), "backlog-overflow")
+    assert times(result, "backlog-overflow") and not times(
+        run(fidelity, text=text), "backlog-overflow"
+    )
     assert set(result.telemetry["outcome"]) == {"ok"}
 
 
@@ -124,15 +136,21 @@ def test_the_fidelities_agree(node):
 
 
 def test_overlapping_freezes_last_until_the_last_one_ends():
-    overlapping = run("message", freeze("broker", 10, 20), freeze("broker", 15, 40), freeze("broker", 16, 17))
+    overlapping = run(
+        "message", freeze("broker", 10, 20), freeze("broker", 15, 40), freeze("broker", 16, 17)
+    )
 
     assert story(overlapping) == story(run("message", freeze("broker")))
 
 
 @both
 def test_a_crash_ends_a_freeze(fidelity):
-    result = run(fidelity, freeze("broker"), {"type": "crash", "node": "broker", "at": "12s", "until": "14s"},
-                 freeze("broker", 13, 50))
+    result = run(
+        fidelity,
+        freeze("broker"),
+        {"type": "crash", "node": "broker", "at": "12s", "until": "14s"},
+        freeze("broker", 13, 50),
+    )
 
     assert times(result, "freeze-ended") == [12] and times(result, "freeze-missed") == [13]
     assert times(result, "connection-lost", "publisher1") == pytest.approx([12.005], abs=1e-3)
@@ -159,15 +177,42 @@ def test_raft_replaces_a_silent_leader_after_its_election_timeout(fidelity, kind
     assert len(late) and set(late["code"]) == {"VALID"}
 
 
-@pytest.mark.parametrize("text, table, column, start, node, working", [
-    (LEDGER, "transactions", "client", "submit_s", "peer1.org1", {"client1", "client2"}),
-    (PLATFORM, "requests", "application", "start_s", "application2", {"application1"}),
-    (PLATFORM, "requests", "application", "start_s", "provider*", {"application1", "application2"}),
-    (PLATFORM, "requests", "application", "start_s", ["store1", "queue1"], {"application1", "application2"}),
-    (GATEWAYS, "requests", "application", "start_s", "gateway*", {"application1", "application2"}),
-    (GATEWAYS, "requests", "application", "start_s", "application1", {"application2"}),
-], ids=lambda value: value if isinstance(value, str) and "\n" not in value else "")
-def test_only_the_frozen_node_stops_and_its_work_ends_later(text, table, column, start, node, working):
+@pytest.mark.parametrize(
+    "text, table, column, start, node, working",
+    [
+        (LEDGER, "transactions", "client", "submit_s", "peer1.org1", {"client1", "client2"}),
+        (PLATFORM, "requests", "application", "start_s", "application2", {"application1"}),
+        (
+            PLATFORM,
+            "requests",
+            "application",
+            "start_s",
+            "provider*",
+            {"application1", "application2"},
+        ),
+        (
+            PLATFORM,
+            "requests",
+            "application",
+            "start_s",
+            ["store1", "queue1"],
+            {"application1", "application2"},
+        ),
+        (
+            GATEWAYS,
+            "requests",
+            "application",
+            "start_s",
+            "gateway*",
+            {"application1", "application2"},
+        ),
+        (GATEWAYS, "requests", "application", "start_s", "application1", {"application2"}),
+    ],
+    ids=lambda value: value if isinstance(value, str) and "\n" not in value else "",
+)
+def test_only_the_frozen_node_stops_and_its_work_ends_later(
+    text, table, column, start, node, working
+):
     result = run("message", freeze(node, 5, 15), text=text)
     began, rows, use = times(result, "freeze")[0], getattr(result, table), result.resources
     frozen = use["node"].isin(result.events.loc[result.events["event"] == "freeze", "node"])
@@ -177,17 +222,27 @@ def test_only_the_frozen_node_stops_and_its_work_ends_later(text, table, column,
     assert set(rows["code" if table == "transactions" else "outcome"]) <= {"VALID", "ok"}
 
 
-@pytest.mark.parametrize("workers, node, at", [
-    (1, "client1", 0), (1, "client2", 5), (2, "client1", 0), (2, "client2", 5)])
+@pytest.mark.parametrize(
+    "workers, node, at",
+    [(1, "client1", 0), (1, "client2", 5), (2, "client1", 0), (2, "client2", 5)],
+)
 def test_a_frozen_client_holds_up_only_its_own_transactions(workers, node, at):
     made = scenario("message", LEDGER).set("workload.workers", workers)
     calm, result = il.run(made).transactions, il.run(made.set("faults", [freeze(node, at, 15)]))
-    rows, (began,), (ended,) = result.transactions, times(result, "freeze"), times(result, "freeze-ended")
+    rows, (began,), (ended,) = (
+        result.transactions,
+        times(result, "freeze"),
+        times(result, "freeze-ended"),
+    )
     is_held = (rows["client"] == node) & rows["submit_s"].between(began, ended)
 
-    assert sorted(rows["submit_s"]) == pytest.approx(sorted(calm["submit_s"]), abs=0.05)  # so the wait is latency
+    assert sorted(rows["submit_s"]) == pytest.approx(
+        sorted(calm["submit_s"]), abs=0.05
+    )  # so the wait is latency
     assert is_held.sum() >= 9 and rows.loc[is_held, "endorsed_s"].between(ended, ended + 1).all()
-    assert rows.loc[rows["client"] != node, "latency_s"].max() < 1 and set(rows["code"]) == {"VALID"}
+    assert rows.loc[rows["client"] != node, "latency_s"].max() < 1 and set(rows["code"]) == {
+        "VALID"
+    }
 
 
 def test_key_verification_times_out_while_a_witness_is_frozen():
@@ -205,10 +260,16 @@ def test_a_python_device_sleeps_until_it_is_thawed():
             await node.sleep(4)
             woken.setdefault(node.name, []).append(node.now)
 
-    il.run({"devices": {"duration": "60s", "meter": {"count": 2, "program": meter}},
-            "faults": [freeze("meter1", 6, 20)]})
+    il.run(
+        {
+            "devices": {"duration": "60s", "meter": {"count": 2, "program": meter}},
+            "faults": [freeze("meter1", 6, 20)],
+        }
+    )
 
-    assert woken["meter1"][1:] == [20, 24] and woken["meter2"][2] == pytest.approx(woken["meter2"][0] + 8)
+    assert woken["meter1"][1:] == [20, 24] and woken["meter2"][2] == pytest.approx(
+        woken["meter2"][0] + 8
+    )
 
 
 @both
@@ -223,21 +284,33 @@ def test_a_schedule_and_a_script_freeze_as_the_scenario_does(fidelity):
         stepped = simulation.finish()
 
     expected = story(run(fidelity, freeze("broker")))
-    assert story(stepped) == story(il.run(scenario(fidelity).set("faultSchedule", schedule))) == expected
+    assert (
+        story(stepped)
+        == story(il.run(scenario(fidelity).set("faultSchedule", schedule)))
+        == expected
+    )
 
 
 @pytest.mark.long
 @both
-@pytest.mark.parametrize("text, table", [(PLANT, "telemetry"), (GATEWAYS, "requests")], ids=["mqtt", "platform"])
+@pytest.mark.parametrize(
+    "text, table", [(PLANT, "telemetry"), (GATEWAYS, "requests")], ids=["mqtt", "platform"]
+)
 def test_a_freeze_that_never_comes_changes_nothing(fidelity, text, table):
     never = freeze("broker", 5000, 5001)
-    armed, plain = run(fidelity, never, text=text), run(fidelity, {**never, "type": "link-down"}, text=text)
+    armed, plain = run(fidelity, never, text=text), run(
+        fidelity, {**never, "type": "link-down"}, text=text
+    )
 
-    assert getattr(armed, table).equals(getattr(plain, table)) and armed.resources.equals(plain.resources)
+    assert getattr(armed, table).equals(getattr(plain, table)) and armed.resources.equals(
+        plain.resources
+    )
 
 
 def test_a_list_of_nodes_is_refused_by_name_in_python():
     scenario = {"traffic": {"duration": "10s", "publishers": {"count": 2}}}
 
-    with il.Simulation(scenario) as simulation, pytest.raises(TypeError, match="expected one name, glob, role or site"):
+    with il.Simulation(scenario) as simulation, pytest.raises(
+        TypeError, match="expected one name, glob, role or site"
+    ):
         simulation.freeze(["publisher1", "publisher2"], "1s")

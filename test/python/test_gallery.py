@@ -6,8 +6,9 @@
 import re
 import textwrap
 
-import iotledger as il
 import pytest
+
+import iotledger as il
 from in_process import call
 from test_doc import ROOT, load
 from test_own_code import python
@@ -23,17 +24,26 @@ def blocks_in(page, language):
 
 @pytest.mark.long
 @pytest.mark.parametrize("program", PROGRAMS, ids=lambda program: program.stem)
-def test_a_program_of_the_gallery_prints_what_the_page_says_and_draws(program, tmp_path, monkeypatch):
+def test_a_program_of_the_gallery_prints_what_the_page_says_and_draws(
+    program, tmp_path, monkeypatch
+):
     monkeypatch.setenv("PYTHONPATH", str(ROOT / "analysis"))
     if program.stem == "read_elsewhere":
         call("run", "quickstart", cwd=tmp_path)
 
     printed = load("gallery").run(program, str(tmp_path))
 
-    section = (ROOT / "doc" / "gallery.rst").read_text(encoding="utf-8").partition(f"/{program.name}>`_")[2]
+    section = (
+        (ROOT / "doc" / "gallery.rst")
+        .read_text(encoding="utf-8")
+        .partition(f"/{program.name}>`_")[2]
+    )
     assert printed == textwrap.dedent(re.search(r"::\n\n((?:    .*\n)+)", section)[1])
     assert (tmp_path / f"{program.stem}.png").stat().st_size > 5000
-    assert f"gallery/{program.stem}.png" in section and (ROOT / "doc" / "gallery" / f"{program.stem}.png").is_file()
+    assert (
+        f"gallery/{program.stem}.png" in section
+        and (ROOT / "doc" / "gallery" / f"{program.stem}.png").is_file()
+    )
 
 
 @pytest.mark.long
@@ -64,7 +74,12 @@ def test_the_programs_of_the_page_on_python_run(tmp_path):
 
 def test_the_table_of_trace_sources_is_that_of_the_program():
     page = (ROOT / "doc" / "python.rst").read_text(encoding="utf-8")
-    rows = re.findall(r"^``([A-Z]\w+\.[A-Z]\w+)`` +([a-z, ]+)$", page.rpartition("\n\n``EventLog")[0], re.MULTILINE)
+    rows = re.findall(
+        r"^``([A-Z]\w+\.[A-Z]\w+)`` +([a-z, ]+)$",
+        page.rpartition("\n\n``EventLog")[0],
+        re.MULTILINE,
+    )
 
     assert {name: values.split(", ") for name, values in rows} == {
-        name: list(values) for name, values in il.trace_sources().items()}
+        name: list(values) for name, values in il.trace_sources().items()
+    }

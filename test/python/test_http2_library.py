@@ -5,8 +5,9 @@
 
 import ctypes
 
-import iotledger as il
 import pytest
+
+import iotledger as il
 
 
 def rate(tps):
@@ -16,14 +17,37 @@ def rate(tps):
 # From 1.67 on, nghttp2 closes a connection after 1,000 frames for closed streams, plus 33 for each real second.
 def test_answers_after_their_deadlines_never_close_the_connection():
     scenario = {
-        "network": {"transport": "tcp", "fidelity": "message", "links": [{"nodes": "client*", "delay": "300ms"}]},
+        "network": {
+            "transport": "tcp",
+            "fidelity": "message",
+            "links": [{"nodes": "client*", "delay": "300ms"}],
+        },
         "fabric": {"chaincode": "asset-transfer-basic"},
-        "workload": {"workers": 1, "clients": 1, "timeouts": {"evaluate": "500ms"}, "rounds": [
-            {"label": "create", "operation": "CreateAsset", "txNumber": 10, "rateControl": rate(50)},
-            {"label": "read", "operation": "ReadAsset", "txNumber": 1500, "rateControl": rate(200)}]}}
+        "workload": {
+            "workers": 1,
+            "clients": 1,
+            "timeouts": {"evaluate": "500ms"},
+            "rounds": [
+                {
+                    "label": "create",
+                    "operation": "CreateAsset",
+                    "txNumber": 10,
+                    "rateControl": rate(50),
+                },
+                {
+                    "label": "read",
+                    "operation": "ReadAsset",
+                    "txNumber": 1500,
+                    "rateControl": rate(200),
+                },
+            ],
+        },
+    }
     first, second = (il.run(scenario).transactions for _ in range(2))
 
-    assert first.loc[first["round"] == "read", "code"].value_counts().to_dict() == {"DEADLINE_EXCEEDED": 1500}
+    assert first.loc[first["round"] == "read", "code"].value_counts().to_dict() == {
+        "DEADLINE_EXCEEDED": 1500
+    }
     assert first.equals(second)
 
 
@@ -39,7 +63,9 @@ def test_large_messages_on_one_connection_take_turns(direction):
 
     async def caller(node):
         async def call():
-            await node.evaluate("echo", *((0, "x" * size) if direction == "requests" else (size, "")))
+            await node.evaluate(
+                "echo", *((0, "x" * size) if direction == "requests" else (size, ""))
+            )
             ends.append(node.now - began)
 
         await node.evaluate("echo", 0, "")  # connects
@@ -47,8 +73,16 @@ def test_large_messages_on_one_connection_take_turns(direction):
         for task in [node.spawn(call()), node.spawn(call())]:
             await task
 
-    il.run({"network": {"fidelity": "message", "links": [{"nodes": "caller*", "rate": "10Mbps", "delay": "200ms"}]},
-            "fabric": {"chaincode": Sizes}}, devices={"caller": caller})
+    il.run(
+        {
+            "network": {
+                "fidelity": "message",
+                "links": [{"nodes": "caller*", "rate": "10Mbps", "delay": "200ms"}],
+            },
+            "fabric": {"chaincode": Sizes},
+        },
+        devices={"caller": caller},
+    )
 
     alone = 8 * size / 10e6  # by which the second would follow the first, if it had to wait for it
     assert ends[0] > 2 * alone and ends[1] - ends[0] < alone / 10

@@ -23,8 +23,14 @@ VERSION = re.findall("^version: (.+)$", (ROOT / "CITATION.cff").read_text(), re.
 
 def run(*command, cwd, **environment):
     """What a command says, in a shell that knows nothing of the sources."""
-    clean = {name: value for name, value in os.environ.items() if not name.startswith(("PYTHON", "IOT_LEDGER"))}
-    done = subprocess.run(command, cwd=cwd, env={**clean, **environment}, capture_output=True, text=True, check=False)
+    clean = {
+        name: value
+        for name, value in os.environ.items()
+        if not name.startswith(("PYTHON", "IOT_LEDGER"))
+    }
+    done = subprocess.run(
+        command, cwd=cwd, env={**clean, **environment}, capture_output=True, text=True, check=False
+    )
     assert done.returncode == 0, done.stdout[-2000:] + done.stderr[-3000:]
     return done.stdout
 
@@ -64,57 +70,103 @@ def test_below_a_prefix(prefix, tmp_path):
 
 
 def test_as_a_debian_package(tmp_path):
-    run(DRIVER, "package", "--quick", cwd=tmp_path, DEBFULLNAME="A Packer", DEBEMAIL="packer@example.org")
+    run(
+        DRIVER,
+        "package",
+        "--quick",
+        cwd=tmp_path,
+        DEBFULLNAME="A Packer",
+        DEBEMAIL="packer@example.org",
+    )
     package = tmp_path / f"iot-ledger_{VERSION}_amd64.deb"
     run("dpkg-deb", "--extract", package, tmp_path / "system", cwd=tmp_path)
 
     check_program(tmp_path / "system" / "usr" / "bin" / "iot-ledger", tmp_path)
     assert "libns3." in run("dpkg-deb", "--field", package, "Depends", cwd=tmp_path)
-    assert run("dpkg-deb", "--field", package, "Maintainer", cwd=tmp_path) == "A Packer <packer@example.org>\n"
+    assert (
+        run("dpkg-deb", "--field", package, "Maintainer", cwd=tmp_path)
+        == "A Packer <packer@example.org>\n"
+    )
     assert ".pyc" not in run("dpkg-deb", "--contents", package, cwd=tmp_path)
     assert "py3compile" in run("dpkg-deb", "--info", package, "postinst", cwd=tmp_path)
     documents = tmp_path / "system" / "usr" / "share" / "doc" / "iot-ledger"
     assert "/usr/share/common-licenses/GPL-2" in (documents / "copyright").read_text()
-    assert run("dpkg-parsechangelog", "-l", documents / "changelog.gz", "-S", "Version", cwd=tmp_path) == f"{VERSION}\n"
+    assert (
+        run("dpkg-parsechangelog", "-l", documents / "changelog.gz", "-S", "Version", cwd=tmp_path)
+        == f"{VERSION}\n"
+    )
 
 
 def test_by_pip(tmp_path):
     """From a copy of the sources, which is gone when the program runs."""
     source = tmp_path / "sources"
     source.mkdir()
-    run("bash", "-c", 'git ls-files -z | xargs -0 cp --parents --no-dereference -t "$0"', source, cwd=ROOT)
+    run(
+        "bash",
+        "-c",
+        'git ls-files -z | xargs -0 cp --parents --no-dereference -t "$0"',
+        source,
+        cwd=ROOT,
+    )
     run("/usr/bin/python3", "-m", "venv", "--system-site-packages", tmp_path / "own", cwd=tmp_path)
-    run(tmp_path / "own" / "bin" / "pip", "install", "--no-build-isolation", "--no-index", source, cwd=tmp_path)
+    run(
+        tmp_path / "own" / "bin" / "pip",
+        "install",
+        "--no-build-isolation",
+        "--no-index",
+        source,
+        cwd=tmp_path,
+    )
     shutil.rmtree(source)
 
     check_program(tmp_path / "own" / "bin" / "iot-ledger", tmp_path)
     python = tmp_path / "own" / "bin" / "python"
-    assert run(python, "-c", "import iotledger; print(iotledger.__version__)", cwd=tmp_path) == f"{VERSION}\n"
+    assert (
+        run(python, "-c", "import iotledger; print(iotledger.__version__)", cwd=tmp_path)
+        == f"{VERSION}\n"
+    )
 
 
 def test_a_scenario_of_ones_own_goes_before_a_shipped_one(prefix, tmp_path):
-    (tmp_path / "quickstart.yaml").write_text("name: mine\nkeyVerification: { devices: 2, rounds: 1, payload: 1KB }\n")
+    (tmp_path / "quickstart.yaml").write_text(
+        "name: mine\nkeyVerification: { devices: 2, rounds: 1, payload: 1KB }\n"
+    )
 
     assert "results/mine/" in run(prefix / "bin" / "iot-ledger", "run", "quickstart", cwd=tmp_path)
 
 
 @pytest.mark.parametrize("command", [["bench"], ["reproduce", "tcp"]])
 def test_commands_that_need_the_sources_say_so(command, prefix, tmp_path):
-    done = subprocess.run([prefix / "bin" / "iot-ledger", *command], cwd=tmp_path, capture_output=True, text=True,
-                          check=False)
+    done = subprocess.run(
+        [prefix / "bin" / "iot-ledger", *command],
+        cwd=tmp_path,
+        capture_output=True,
+        text=True,
+        check=False,
+    )
 
     assert (done.returncode, done.stderr.count("\n")) == (2, 1)
     assert "in the source directory" in done.stderr
 
 
 def test_ones_own_program_by_cmake(prefix, tmp_path):
-    (tmp_path / "CMakeLists.txt").write_text(f"""
+    (tmp_path / "CMakeLists.txt").write_text(
+        f"""
         cmake_minimum_required(VERSION 3.20)
         project(mine LANGUAGES CXX)
         find_package(iot-ledger {VERSION} REQUIRED)
         add_executable(mine {ROOT}/examples/own-verification.cc)
-        target_link_libraries(mine iot-ledger::iot-ledger)""")
-    run("cmake", "-S", tmp_path, "-B", tmp_path / "build", f"-DCMAKE_PREFIX_PATH={prefix}", cwd=tmp_path)
+        target_link_libraries(mine iot-ledger::iot-ledger)"""
+    )
+    run(
+        "cmake",
+        "-S",
+        tmp_path,
+        "-B",
+        tmp_path / "build",
+        f"-DCMAKE_PREFIX_PATH={prefix}",
+        cwd=tmp_path,
+    )
     run("cmake", "--build", tmp_path / "build", cwd=tmp_path)
 
     assert "key-mismatch" in run(tmp_path / "build" / "mine", cwd=tmp_path)
@@ -123,25 +175,42 @@ def test_ones_own_program_by_cmake(prefix, tmp_path):
 def test_cmake_passes_over_another_release_of_ns3(prefix, tmp_path):
     (tmp_path / "ns3Config.cmake").touch()
     (tmp_path / "ns3ConfigVersion.cmake").write_text("set(PACKAGE_VERSION 3.1)")
-    (tmp_path / "CMakeLists.txt").write_text("""
+    (tmp_path / "CMakeLists.txt").write_text(
+        """
         cmake_minimum_required(VERSION 3.20)
         project(mine LANGUAGES CXX)
         find_package(iot-ledger REQUIRED)
-        message(STATUS "took ${ns3_VERSION}.")""")
+        message(STATUS "took ${ns3_VERSION}.")"""
+    )
 
-    said = run("cmake", "-S", tmp_path, "-B", tmp_path / "build", f"-DCMAKE_PREFIX_PATH={prefix};{tmp_path}",
-               cwd=tmp_path)
+    said = run(
+        "cmake",
+        "-S",
+        tmp_path,
+        "-B",
+        tmp_path / "build",
+        f"-DCMAKE_PREFIX_PATH={prefix};{tmp_path}",
+        cwd=tmp_path,
+    )
 
     assert "took 3." in said and "took 3.1." not in said
 
 
 def test_ones_own_program_by_pkg_config(prefix, tmp_path):
-    (tmp_path / "mine.cc").write_text("""
+    (tmp_path / "mine.cc").write_text(
+        """
         #include "ns3/crypto-profile.h"
         #include <iostream>
-        int main() { std::cout << ns3::iotledger::CryptoProfile::Load("x86-server").GetName(); }""")
-    flags = run("pkg-config", "--cflags", "--libs", "iot-ledger", cwd=tmp_path,
-                PKG_CONFIG_PATH=str(prefix / "lib" / "pkgconfig"))
+        int main() { std::cout << ns3::iotledger::CryptoProfile::Load("x86-server").GetName(); }"""
+    )
+    flags = run(
+        "pkg-config",
+        "--cflags",
+        "--libs",
+        "iot-ledger",
+        cwd=tmp_path,
+        PKG_CONFIG_PATH=str(prefix / "lib" / "pkgconfig"),
+    )
     run("g++", "mine.cc", *flags.split(), "-o", "mine", cwd=tmp_path)
 
     assert run(tmp_path / "mine", cwd=tmp_path, LD_LIBRARY_PATH=str(prefix / "lib")) == "x86-server"

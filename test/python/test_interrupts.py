@@ -8,6 +8,7 @@ import signal
 
 import pandas as pd
 import pytest
+
 from fake_results import published, write_sweep
 from iotledger import cli
 from iotledger._base import interrupts

@@ -3,18 +3,23 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Confidence intervals and verdicts keep their promise where values are correlated: in the queue of a busy link."""
 
-import iotledger as il
 import numpy as np
 import pytest
+
+import iotledger as il
 from iotledger import cli
 from iotledger._base import quantities
 from iotledger._compare import ratios
 from iotledger._compare.ratios import Mean
 
 INTERVAL = 0.1  # [s] between Poisson arrivals, on average
-QUEUE = {"network": {"fidelity": "message", "link": {"rate": "100kbps", "delay": "10ms"}},
-         "traffic": {"duration": "2min",
-                     "publishers": {"count": 1, "payload": "1000B", "arrivals": "poisson", "interval": "100ms"}}}
+QUEUE = {
+    "network": {"fidelity": "message", "link": {"rate": "100kbps", "delay": "10ms"}},
+    "traffic": {
+        "duration": "2min",
+        "publishers": {"count": 1, "payload": "1000B", "arrivals": "poisson", "interval": "100ms"},
+    },
+}
 SEEDS = 200
 
 
@@ -41,7 +46,9 @@ def test_the_link_is_an_m_d_1_queue_that_is_85_percent_utilized(runs):
     wait = utilization * service / (2 * (1 - utilization))  # Pollaczek and Khinchine
 
     assert utilization == pytest.approx(0.85, abs=0.015)
-    assert 0.85 < (long_run_mean(runs) - runs[0]["latency_s"].min()) / wait < 1  # each run begins with an empty queue
+    assert (
+        0.85 < (long_run_mean(runs) - runs[0]["latency_s"].min()) / wait < 1
+    )  # each run begins with an empty queue
 
 
 @pytest.mark.parametrize("repetitions", [2, 5, 10])
@@ -50,7 +57,9 @@ def test_the_interval_of_repetitions_contains_the_long_run_mean(runs, repetition
     truth, hits = long_run_mean(runs), 0
     for chosen in groups(repetitions):
         latencies = [runs[place]["latency_s"].to_numpy() for place in chosen]
-        found = quantities.describe(np.concatenate(latencies), np.repeat(chosen, [len(own) for own in latencies]))
+        found = quantities.describe(
+            np.concatenate(latencies), np.repeat(chosen, [len(own) for own in latencies])
+        )
         hits += abs(found["mean"] - truth) <= found["ci95"]
 
     print(f"{hits} of {SEEDS} intervals of {repetitions} repetitions contain {truth:.3f} s")
@@ -63,7 +72,9 @@ def test_the_interval_is_of_the_printed_mean_where_runs_with_more_messages_are_s
     draw, hits = np.random.default_rng(1), 0
     for _ in range(1000):
         counts = draw.integers(1, 101, repetitions)
-        found = quantities.describe(np.repeat(counts, counts).astype(float), np.repeat(range(repetitions), counts))
+        found = quantities.describe(
+            np.repeat(counts, counts).astype(float), np.repeat(range(repetitions), counts)
+        )
         hits += abs(found["mean"] - 201 / 3) <= found["ci95"]
 
     print(f"{hits} of 1000 intervals of {repetitions} repetitions contain the mean")
@@ -75,8 +86,10 @@ def test_the_interval_is_of_the_printed_mean_where_runs_with_more_messages_are_s
 def test_few_results_that_differ_only_in_their_seeds_are_called_different(runs, repetitions):
     means = np.array([run["latency_s"].mean() for run in runs])
 
-    verdicts = [ratios.of_means(*(Mean.of(half.tolist()) for half in np.split(means[chosen], 2))).verdict
-                for chosen in groups(2 * repetitions)]
+    verdicts = [
+        ratios.of_means(*(Mean.of(half.tolist()) for half in np.split(means[chosen], 2))).verdict
+        for chosen in groups(2 * repetitions)
+    ]
 
     different = verdicts.count("higher") + verdicts.count("lower")
     print(f"{different} of {SEEDS} pairs of {repetitions} repetitions are called different")

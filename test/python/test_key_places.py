@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """`--set` and `Scenario.set` take the keys that `find` takes, with the same result as an edit of the file."""
 
-import iotledger as il
 import pytest
+
+import iotledger as il
 from iotledger import cli
 from test_doc import ROOT
 
@@ -15,16 +16,22 @@ sweep: {traffic.startSpread: [1s, 2s]}
 """
 
 
-@pytest.mark.parametrize("key, value, edits", [
-    ("traffic.publishers[1].payload", "2KB", {"20B": "2KB"}), ("publishers.1.payload", "2KB", {"20B": "2KB"}),
-    ("traffic.publishers[].payload", "2KB", {"10B": "2KB", "20B": "2KB"}),
-    ("traffic.publishers.interval", "1s", {"0B}": "0B, interval: 1s}"}),
-    ("traffic.publishers[0].arrivals", "bursts", {"10B": "10B, arrivals: bursts"}),
-    ("traffic.publishers[0]", {"count": 5}, {"count: 2, payload: 10B": "count: 5"}),
-    ("traffic.subscribers[0].count", 4, {"count: 3": "count: 4"}),
-    ("traffic.subscribers[0].topics", ["+"], {"count: 3": "count: 3, topics: [+]"}),
-    ("network.links.rate", "2Mbps", {"1Mbps": "2Mbps"}),
-    ("network.links[0].delay", "7ms", {"1Mbps": "1Mbps, delay: 7ms"}), ("traffic.DURATION", "5s", {"n: 2s": "n: 5s"})])
+@pytest.mark.parametrize(
+    "key, value, edits",
+    [
+        ("traffic.publishers[1].payload", "2KB", {"20B": "2KB"}),
+        ("publishers.1.payload", "2KB", {"20B": "2KB"}),
+        ("traffic.publishers[].payload", "2KB", {"10B": "2KB", "20B": "2KB"}),
+        ("traffic.publishers.interval", "1s", {"0B}": "0B, interval: 1s}"}),
+        ("traffic.publishers[0].arrivals", "bursts", {"10B": "10B, arrivals: bursts"}),
+        ("traffic.publishers[0]", {"count": 5}, {"count: 2, payload: 10B": "count: 5"}),
+        ("traffic.subscribers[0].count", 4, {"count: 3": "count: 4"}),
+        ("traffic.subscribers[0].topics", ["+"], {"count: 3": "count: 3, topics: [+]"}),
+        ("network.links.rate", "2Mbps", {"1Mbps": "2Mbps"}),
+        ("network.links[0].delay", "7ms", {"1Mbps": "1Mbps, delay: 7ms"}),
+        ("traffic.DURATION", "5s", {"n: 2s": "n: 5s"}),
+    ],
+)
 def test_a_key_in_a_list_is_set_as_in_the_file(key, value, edits):
     text = TEXT
     for old, new in edits.items():
@@ -32,36 +39,61 @@ def test_a_key_in_a_list_is_set_as_in_the_file(key, value, edits):
 
     changed, edited = il.Scenario.parse(TEXT).set(key, value), il.Scenario.parse(text)
 
-    assert changed.set("mqtt.qos", 1).to_yaml() == edited.set("mqtt.qos", 1).to_yaml()  # defaults still follow
+    assert (
+        changed.set("mqtt.qos", 1).to_yaml() == edited.set("mqtt.qos", 1).to_yaml()
+    )  # defaults still follow
 
 
 @pytest.mark.parametrize("publishers", [{"count": 2}, [{"count": 2}]])
-@pytest.mark.parametrize("key", ["traffic.publishers.count", "traffic.publishers[0].count", "publishers[].count"])
+@pytest.mark.parametrize(
+    "key", ["traffic.publishers.count", "traffic.publishers[0].count", "publishers[].count"]
+)
 def test_the_only_group_is_also_the_first(publishers, key):
-    assert "publisher5" in il.Scenario.of({"traffic": {"publishers": publishers}}).set(key, 5).core.nodes
+    assert (
+        "publisher5"
+        in il.Scenario.of({"traffic": {"publishers": publishers}}).set(key, 5).core.nodes
+    )
 
 
 @pytest.mark.parametrize("name", ["fabric-quickstart", "caliper"])
 def test_a_round_is_named_by_its_label(name, tmp_path):
     (tmp_path / "bench.yaml").write_text(
         "test: {workers: {number: 3}, rounds: [{label: create, txNumber: 9, workload: "
-        "{module: create-asset.js}, rateControl: {type: fixed-rate, opts: {tps: 50}}}]}")
+        "{module: create-asset.js}, rateControl: {type: fixed-rate, opts: {tps: 50}}}]}"
+    )
     (tmp_path / "caliper.yaml").write_text(
-        "fabric: {}\nworkload: {caliper: bench.yaml, modules: {create-asset.js: CreateAsset}}")
-    scenario = il.Scenario.load((tmp_path if name == "caliper" else ROOT / "scenarios") / f"{name}.yaml")
+        "fabric: {}\nworkload: {caliper: bench.yaml, modules: {create-asset.js: CreateAsset}}"
+    )
+    scenario = il.Scenario.load(
+        (tmp_path if name == "caliper" else ROOT / "scenarios") / f"{name}.yaml"
+    )
 
-    assert scenario.copy().set("create.tps", 77).to_yaml() == scenario.to_yaml().replace("tps: 50", "tps: 77", 1)
+    assert scenario.copy().set("create.tps", 77).to_yaml() == scenario.to_yaml().replace(
+        "tps: 50", "tps: 77", 1
+    )
 
 
-@pytest.mark.parametrize("setting, words", [
-    ("traffic.publishers[2].payload=1B", "expected an entry that this scenario has, as in traffic.publishers"),
-    ("traffic.publishers[1].paylaod=1B", "did you mean 'payload'"), ("traffic.publishers[1].payload=3s", "got '3s'"),
-    ("traffic.publishers[1].payload=[", "--set"), ("traffic.publishers.payload=1B", "expected one key, found"),
-    ("count=1", "expected one key, found"), ("network.rate=1Mbps", "expected one key, found")])
+@pytest.mark.parametrize(
+    "setting, words",
+    [
+        (
+            "traffic.publishers[2].payload=1B",
+            "expected an entry that this scenario has, as in traffic.publishers",
+        ),
+        ("traffic.publishers[1].paylaod=1B", "did you mean 'payload'"),
+        ("traffic.publishers[1].payload=3s", "got '3s'"),
+        ("traffic.publishers[1].payload=[", "--set"),
+        ("traffic.publishers.payload=1B", "expected one key, found"),
+        ("count=1", "expected one key, found"),
+        ("network.rate=1Mbps", "expected one key, found"),
+    ],
+)
 def test_bad_input_is_one_line(setting, words, tmp_path, capsys):
     (tmp_path / "a.yaml").write_text(TEXT)
 
-    code = cli.main(["run", str(tmp_path / "a.yaml"), "--set", setting, "--out", str(tmp_path / "out")])
+    code = cli.main(
+        ["run", str(tmp_path / "a.yaml"), "--set", setting, "--out", str(tmp_path / "out")]
+    )
 
     said = capsys.readouterr().err
     assert code == 2 and said.count("\n") == 1 and "--set" in said and words in said, said
@@ -74,7 +106,10 @@ def test_an_entry_still_follows_a_swept_key_that_another_entry_overrides():
 
     edited = il.Scenario.parse(text.replace("qos: 2", "qos: 2, payload: 70B"))
     for qos in (0, 1):
-        assert changed.at_point({"mqtt.qos": qos}).to_yaml() == edited.at_point({"mqtt.qos": qos}).to_yaml()
+        assert (
+            changed.at_point({"mqtt.qos": qos}).to_yaml()
+            == edited.at_point({"mqtt.qos": qos}).to_yaml()
+        )
 
 
 def test_an_item_of_a_programs_parameter_is_set():
@@ -83,5 +118,7 @@ def test_an_item_of_a_programs_parameter_is_set():
 
     scenario = il.Scenario.of({"devices": {"s": {"program": program, "parameters": {"n": [1, 2]}}}})
 
-    assert scenario.copy().set("devices.s.parameters.n[1]", 5).to_yaml() == \
-        scenario.set("devices.s.parameters.n", [1, 5]).to_yaml()
+    assert (
+        scenario.copy().set("devices.s.parameters.n[1]", 5).to_yaml()
+        == scenario.set("devices.s.parameters.n", [1, 5]).to_yaml()
+    )

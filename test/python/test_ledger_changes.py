@@ -5,9 +5,10 @@
 
 from pathlib import Path
 
-import iotledger as il
 import pytest
 import yaml
+
+import iotledger as il
 
 SHIPPED = Path(__file__).resolve().parents[2] / "scenarios" / "fabric-consenters.yaml"
 SMALL = """
@@ -35,12 +36,24 @@ def times(result, event):
 
 # From 15 to 30 s orderers 1 and 2 live, from 45 s on 1 and 5. They commit if they are a majority of the consenters.
 @pytest.mark.long
-@pytest.mark.parametrize("left_out, commits", [("nothing", [True, True]), ("remove-consenter", [False, False]),
-                                               ("add-consenter", [True, False])])
+@pytest.mark.parametrize(
+    "left_out, commits",
+    [
+        ("nothing", [True, True]),
+        ("remove-consenter", [False, False]),
+        ("add-consenter", [True, False]),
+    ],
+)
 def test_the_shipped_ledger_commits_while_a_majority_of_its_consenters_lives(left_out, commits):
-    scenario = il.Scenario.load(SHIPPED).set("network.fidelity", "message").set("crypto.execution", "modelled")
+    scenario = (
+        il.Scenario.load(SHIPPED)
+        .set("network.fidelity", "message")
+        .set("crypto.execution", "modelled")
+    )
     faults = yaml.safe_load(SHIPPED.read_text(encoding="utf-8"))["faults"]
-    result = il.run(scenario.set("faults", [fault for fault in faults if fault["type"] != left_out]))
+    result = il.run(
+        scenario.set("faults", [fault for fault in faults if fault["type"] != left_out])
+    )
 
     committed = result.transactions["committed_s"] - times(result, "load-began")[0]
     assert [committed.between(16, 30).any(), committed.between(46, 61).any()] == commits
@@ -48,21 +61,42 @@ def test_the_shipped_ledger_commits_while_a_majority_of_its_consenters_lives(lef
 
 def test_a_removed_leader_hands_over_on_every_channel_and_comes_back_at_until(small):
     small.set("fabric.channels", 2).set("fabric.version", "2.5")
-    result = il.run(small.set("faults", [{"type": "remove-consenter", "node": "leader", "at": "1s", "until": "8s"}]))
+    result = il.run(
+        small.set(
+            "faults", [{"type": "remove-consenter", "node": "leader", "at": "1s", "until": "8s"}]
+        )
+    )
 
-    assert details(result, "consenter-removed") == ["mychannel1 consenters: 2", "mychannel2 consenters: 2"]
-    assert details(result, "consenter-added") == ["mychannel1 consenters: 3", "mychannel2 consenters: 3"]
-    assert result.events.loc[result.events["event"].str.contains("consenter"), "node"].nunique() == 1
-    assert times(result, "leader-elected")[-1] - times(result, "remove-consenter")[0] < 5  # no timeout of 10 ticks
-    lost = sum(int(detail.split()[1]) for detail in details(result, "messages-lost"))  # in its unfinished batches
+    assert details(result, "consenter-removed") == [
+        "mychannel1 consenters: 2",
+        "mychannel2 consenters: 2",
+    ]
+    assert details(result, "consenter-added") == [
+        "mychannel1 consenters: 3",
+        "mychannel2 consenters: 3",
+    ]
+    assert (
+        result.events.loc[result.events["event"].str.contains("consenter"), "node"].nunique() == 1
+    )
+    assert (
+        times(result, "leader-elected")[-1] - times(result, "remove-consenter")[0] < 5
+    )  # no timeout of 10 ticks
+    lost = sum(
+        int(detail.split()[1]) for detail in details(result, "messages-lost")
+    )  # in its unfinished batches
     assert result.transactions["code"].ne("VALID").sum() == lost
 
 
 def test_changes_that_cannot_be_made_say_why(small):
     small.set("workload.timeouts.submit", "2s").set("workload.timeouts.commitStatus", "2s")
-    small.set("faults", [{"type": "add-consenter", "node": "leader", "at": "1s"},
-                         {"type": "crash", "node": "orderer[12]", "at": "2s"},
-                         {"type": "remove-consenter", "node": "orderer1", "at": "3s"}])
+    small.set(
+        "faults",
+        [
+            {"type": "add-consenter", "node": "leader", "at": "1s"},
+            {"type": "crash", "node": "orderer[12]", "at": "2s"},
+            {"type": "remove-consenter", "node": "orderer1", "at": "3s"},
+        ],
+    )
     result = il.run(small)
 
     assert details(result, "add-consenter-refused") == ["mychannel: it is a consenter already"]
@@ -84,25 +118,77 @@ def change(kind, node, at):
 
 # Fabric v2.5.15, orderer/consensus/etcdraft/membership.go, UnacceptableQuorumLoss. In 13 s every orderer has learnt
 # of a crash, also of the leader's.
-@pytest.mark.parametrize("orderers, faults, expected", [
-    *((3, [change("crash", f"orderer{dead}", 0), change("remove", f"orderer{dead % 3 + 1}", 13)],
-       [("remove-consenter-refused", quorum_loss(2, 3))]) for dead in (1, 2, 3)),
-    (3, [change("crash", "orderer3", 0), change("remove", "orderer3", 13)],
-     [("consenter-removed", "mychannel consenters: 2")]),
-    (3, [{**change("crash", "orderer3", 0), "until": "7s"}, change("remove", "orderer2", 20)],
-     [("consenter-removed", "mychannel consenters: 2")]),
-    (4, [change("crash", "orderer4", 0), change("remove", "orderer1", 13)],
-     [("consenter-removed", "mychannel consenters: 3")]),
-    (5, [change("crash", "orderer[45]", 0), change("remove", "orderer1", 13)],
-     [("remove-consenter-refused", quorum_loss(3, 5))]),
-    (4, [change("remove", "orderer4", 0), change("crash", "orderer3", 5), change("add", "orderer4", 18)],
-     [("consenter-removed", "mychannel consenters: 3"), ("add-consenter-refused", quorum_loss(2, 3))]),
-    (2, [change("remove", "orderer2", 0), change("add", "orderer2", 13)],
-     [("consenter-removed", "mychannel consenters: 1"), ("consenter-added", "mychannel consenters: 2")])])
+@pytest.mark.parametrize(
+    "orderers, faults, expected",
+    [
+        *(
+            (
+                3,
+                [
+                    change("crash", f"orderer{dead}", 0),
+                    change("remove", f"orderer{dead % 3 + 1}", 13),
+                ],
+                [("remove-consenter-refused", quorum_loss(2, 3))],
+            )
+            for dead in (1, 2, 3)
+        ),
+        (
+            3,
+            [change("crash", "orderer3", 0), change("remove", "orderer3", 13)],
+            [("consenter-removed", "mychannel consenters: 2")],
+        ),
+        (
+            3,
+            [{**change("crash", "orderer3", 0), "until": "7s"}, change("remove", "orderer2", 20)],
+            [("consenter-removed", "mychannel consenters: 2")],
+        ),
+        (
+            4,
+            [change("crash", "orderer4", 0), change("remove", "orderer1", 13)],
+            [("consenter-removed", "mychannel consenters: 3")],
+        ),
+        (
+            5,
+            [change("crash", "orderer[45]", 0), change("remove", "orderer1", 13)],
+            [("remove-consenter-refused", quorum_loss(3, 5))],
+        ),
+        (
+            4,
+            [
+                change("remove", "orderer4", 0),
+                change("crash", "orderer3", 5),
+                change("add", "orderer4", 18),
+            ],
+            [
+                ("consenter-removed", "mychannel consenters: 3"),
+                ("add-consenter-refused", quorum_loss(2, 3)),
+            ],
+        ),
+        (
+            2,
+            [change("remove", "orderer2", 0), change("add", "orderer2", 13)],
+            [
+                ("consenter-removed", "mychannel consenters: 1"),
+                ("consenter-added", "mychannel consenters: 2"),
+            ],
+        ),
+    ],
+)
 def test_a_change_is_refused_if_it_would_leave_no_majority_alive(small, orderers, faults, expected):
-    small.set("workload.rounds", [{"label": "make", "operation": "CreateAsset", "txDuration": 30,
-                                   "rateControl": {"type": "fixed-rate", "opts": {"tps": 1}}}])
-    result = il.run(small.set("fabric.version", "2.5").set("fabric.orderers", orderers).set("faults", faults))
+    small.set(
+        "workload.rounds",
+        [
+            {
+                "label": "make",
+                "operation": "CreateAsset",
+                "txDuration": 30,
+                "rateControl": {"type": "fixed-rate", "opts": {"tps": 1}},
+            }
+        ],
+    )
+    result = il.run(
+        small.set("fabric.version", "2.5").set("fabric.orderers", orderers).set("faults", faults)
+    )
 
     assert outcomes(result) == expected
     assert result.transactions.sort_values("submit_s")["code"].tail(4).eq("VALID").all()
@@ -110,7 +196,9 @@ def test_a_change_is_refused_if_it_would_leave_no_majority_alive(small, orderers
 
 @pytest.mark.parametrize("sdk", ["fabric-gateway", "fabric-network"])
 def test_only_the_transactions_of_a_crashed_client_fail_until_it_restarts(small, sdk):
-    small.set("workload.sdk", sdk).set("faults", [{"type": "crash", "node": "client1", "at": "3s", "until": "8s"}])
+    small.set("workload.sdk", sdk).set(
+        "faults", [{"type": "crash", "node": "client1", "at": "3s", "until": "8s"}]
+    )
     result = il.run(small)
 
     rows = result.transactions
@@ -123,9 +211,22 @@ def test_only_the_transactions_of_a_crashed_client_fail_until_it_restarts(small,
 
 @pytest.mark.parametrize("sdk", ["fabric-gateway", "fabric-network"])
 def test_a_closed_loop_ends_its_round_although_all_clients_are_dead(small, sdk):
-    small.set("workload.rounds", [{"label": "make", "operation": "CreateAsset", "txDuration": 2,
-                                   "rateControl": {"type": "fixed-load", "opts": {"transactionLoad": 2}}}])
-    result = il.run(small.set("workload.sdk", sdk).set("faults", [{"type": "crash", "node": "client*", "at": "0s"}]))
+    small.set(
+        "workload.rounds",
+        [
+            {
+                "label": "make",
+                "operation": "CreateAsset",
+                "txDuration": 2,
+                "rateControl": {"type": "fixed-load", "opts": {"transactionLoad": 2}},
+            }
+        ],
+    )
+    result = il.run(
+        small.set("workload.sdk", sdk).set(
+            "faults", [{"type": "crash", "node": "client*", "at": "0s"}]
+        )
+    )
 
     assert set(result.transactions["code"]) == {"UNAVAILABLE"}
     assert result.transactions["end_s"].max() < times(result, "load-began")[0] + 4

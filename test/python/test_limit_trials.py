@@ -6,12 +6,13 @@
 import io
 import random
 
-import iotledger as il
 import pytest
+
+import iotledger as il
 from iotledger._base import progress
 from iotledger._find import limit_cost, limit_scenario, limit_trial, limits
-from iotledger._results import conditions
 from iotledger._find.limit_key import Key
+from iotledger._results import conditions
 from test_limits import COUNT, WORK, ledger, plant
 
 pytestmark = pytest.mark.usefixtures("quick")
@@ -22,8 +23,9 @@ INTERVAL = "traffic.publishers.interval"
 
 def variants(scenario, key, condition):
     scenario = il.Scenario.of(scenario)
-    return limit_scenario.Variants(scenario, Key.of(scenario, key), (),
-                                   conditions.demand(conditions.parse(condition)))
+    return limit_scenario.Variants(
+        scenario, Key.of(scenario, key), (), conditions.demand(conditions.parse(condition))
+    )
 
 
 def site(*others, **more):
@@ -34,20 +36,42 @@ async def idle(node):
     await node.sleep(1)
 
 
-@pytest.mark.parametrize("scenario, condition, seconds", [
-    (site(), "p95 latency < 1s", 12),
-    (site(), "p99.9 latency < 1s", 20 / 0.001 / 200),
-    (site(), "p95 latency < 1s and loss < 0.01%", 20 / 0.0001 / 200),
-    (site(), "success > 99.95%", 20 / 0.0005 / 200),
-    (site(), "max publisher.cpu_time < 1s", 3600),
-    (site(), "broker memory < 1GB", 3600),
-    (site({"topic": "camera", "payload": "20MB", "interval": "2min"}), "p95 latency < 1s", 6 * 120),
-    (site({"topic": "alive", "payload": "100B", "interval": "5min"}), "p95 latency < 1s", 12),
-    (site({"topic": "alive", "payload": "100B", "interval": "5min"}), "max latency < 1s", 6 * 300),
-    (site({"topic": "alarm/{node}", "count": 2, "interval": "1s"}, **{"traffic.subscribers.topics": ["alarm/+"]}),
-     "p95 latency < 1s", 2000 / 2),
-    (site(faults=[{"type": "crash", "node": "broker", "at": "30min"}]), "p95 latency < 1s", 3600),
-    (site(devices={"meter": {"program": idle}}), "p95 latency < 1s", 3600)])
+@pytest.mark.parametrize(
+    "scenario, condition, seconds",
+    [
+        (site(), "p95 latency < 1s", 12),
+        (site(), "p99.9 latency < 1s", 20 / 0.001 / 200),
+        (site(), "p95 latency < 1s and loss < 0.01%", 20 / 0.0001 / 200),
+        (site(), "success > 99.95%", 20 / 0.0005 / 200),
+        (site(), "max publisher.cpu_time < 1s", 3600),
+        (site(), "broker memory < 1GB", 3600),
+        (
+            site({"topic": "camera", "payload": "20MB", "interval": "2min"}),
+            "p95 latency < 1s",
+            6 * 120,
+        ),
+        (site({"topic": "alive", "payload": "100B", "interval": "5min"}), "p95 latency < 1s", 12),
+        (
+            site({"topic": "alive", "payload": "100B", "interval": "5min"}),
+            "max latency < 1s",
+            6 * 300,
+        ),
+        (
+            site(
+                {"topic": "alarm/{node}", "count": 2, "interval": "1s"},
+                **{"traffic.subscribers.topics": ["alarm/+"]},
+            ),
+            "p95 latency < 1s",
+            2000 / 2,
+        ),
+        (
+            site(faults=[{"type": "crash", "node": "broker", "at": "30min"}]),
+            "p95 latency < 1s",
+            3600,
+        ),
+        (site(devices={"meter": {"program": idle}}), "p95 latency < 1s", 3600),
+    ],
+)
 def test_the_length_of_a_trial_follows_from_scenario_and_condition(scenario, condition, seconds):
     """20 messages lie beyond the percentile, and each group that matters sends six times."""
     trial = variants(scenario, "publishers[0].count", condition).quick(200)
@@ -55,23 +79,46 @@ def test_the_length_of_a_trial_follows_from_scenario_and_condition(scenario, con
     assert trial.changes.get("traffic.duration", "3600s") == f"{seconds:.0f}s"
 
 
-@pytest.mark.parametrize("condition, more, seconds", [
-    ("p95 latency < 1s", {}, "25"), ("p99.9 latency < 1s", {}, "200"),
-    ("p95 latency < 1s", {"faults": [{"type": "crash", "node": "orderer1", "at": "5min"}]}, None)])
-def test_a_round_is_shortened_only_as_far_as_its_faults_and_the_condition_allow(condition, more, seconds):
+@pytest.mark.parametrize(
+    "condition, more, seconds",
+    [
+        ("p95 latency < 1s", {}, "25"),
+        ("p99.9 latency < 1s", {}, "200"),
+        (
+            "p95 latency < 1s",
+            {"faults": [{"type": "crash", "node": "orderer1", "at": "5min"}]},
+            None,
+        ),
+    ],
+)
+def test_a_round_is_shortened_only_as_far_as_its_faults_and_the_condition_allow(
+    condition, more, seconds
+):
     scenario = ledger(**more)
     (own,) = scenario["workload"]["rounds"]
     own["txDuration"] = 30 * own.pop("txNumber")
 
-    assert variants(scenario, "tps", condition).quick(100).changes.get("workload.rounds[create].txDuration") == seconds
+    assert (
+        variants(scenario, "tps", condition)
+        .quick(100)
+        .changes.get("workload.rounds[create].txDuration")
+        == seconds
+    )
 
 
 @pytest.mark.long
 def test_a_camera_that_sends_seldom_breaks_the_condition():
     """Its picture takes 1.7 s of each 20 s on the broker's link, so more than 5 % of the readings wait behind it."""
-    scenario = {"network": {"link": {"rate": "100Mbps"}, "trunk": {"rate": "1Mbps"}}, "traffic": {
-        "duration": "3min", "publishers": [{**SENSORS, "count": 20},
-                                           {"topic": "camera", "payload": "200KB", "interval": "20s"}]}}
+    scenario = {
+        "network": {"link": {"rate": "100Mbps"}, "trunk": {"rate": "1Mbps"}},
+        "traffic": {
+            "duration": "3min",
+            "publishers": [
+                {**SENSORS, "count": 20},
+                {"topic": "camera", "payload": "200KB", "interval": "20s"},
+            ],
+        },
+    }
 
     limit = il.find(scenario, "publishers[0].count", "p95 latency < 200ms", tries=1)
 
@@ -80,9 +127,12 @@ def test_a_camera_that_sends_seldom_breaks_the_condition():
 
 def test_a_tail_of_two_in_a_thousand_breaks_a_condition_on_one_in_a_thousand():
     """With this seed, 2,000 messages have too few losses to show it."""
-    scenario = {"seed": 3, "network.fidelity": "message",
-                "network": {"link": {"rate": "1Mbps", "delay": "20ms", "loss": 0.002}},
-                "traffic": {"duration": "200s", "publishers": {**SENSORS, "count": 100, "payload": "200B"}}}
+    scenario = {
+        "seed": 3,
+        "network.fidelity": "message",
+        "network": {"link": {"rate": "1Mbps", "delay": "20ms", "loss": 0.002}},
+        "traffic": {"duration": "200s", "publishers": {**SENSORS, "count": 100, "payload": "200B"}},
+    }
 
     assert il.find(scenario, COUNT, "p99.9 latency < 100ms", tries=1).value is None
 
@@ -90,15 +140,22 @@ def test_a_tail_of_two_in_a_thousand_breaks_a_condition_on_one_in_a_thousand():
 @pytest.mark.long
 def test_the_search_goes_on_where_packets_refute_the_message_level():
     """A radio that receives sends TCP's acknowledgements, which take none of its duty cycle at message level."""
-    scenario = {"network.links": [{"nodes": ["subscriber1"], "rate": "1Mbps", "duty": 0.01}],
-                "traffic": {"duration": "15s", "publishers": {"count": 10, "payload": "1KB", "interval": "1s"}}}
+    scenario = {
+        "network.links": [{"nodes": ["subscriber1"], "rate": "1Mbps", "duty": 0.01}],
+        "traffic": {
+            "duration": "15s",
+            "publishers": {"count": 10, "payload": "1KB", "interval": "1s"},
+        },
+    }
 
     limit = il.find(scenario, COUNT, "p95 latency < 1s", start=125)
 
     def late(count):
         return il.run({**scenario, COUNT: count}).telemetry["latency_s"].fillna(99).quantile(0.95)
 
-    assert limit.confirmed and late(limit.value) < 1 < late(round(1.15 * limit.value)), limit.tries.to_string()
+    assert limit.confirmed and late(limit.value) < 1 < late(
+        round(1.15 * limit.value)
+    ), limit.tries.to_string()
     assert limit.tries["as_written"].sum() > 2
 
 
@@ -114,42 +171,118 @@ def test_a_round_is_also_checked_as_short_as_it_is_written():
 
 
 @pytest.mark.long
-def test_a_slowly_growing_queue_fails_if_the_written_duration_would_break_the_condition(monkeypatch):
+def test_a_slowly_growing_queue_fails_if_the_written_duration_would_break_the_condition(
+    monkeypatch,
+):
     """0.5 % too much adds 18 s in an hour, and only 60 ms in a trial. There is no time for a longer one here."""
     monkeypatch.setattr(limit_scenario, "WHOLE_CHECK", 0.0)
     monkeypatch.setattr(limit_scenario, "PARTIAL_CHECK", 0.0)
     scenario = plant(**{"traffic.duration": "1h", COUNT: 1})
 
-    over, under = (il.find(scenario, INTERVAL, "p95 latency < 1s", start=WORK * factor, tries=1)
-                   for factor in (0.998, 1.01))
+    over, under = (
+        il.find(scenario, INTERVAL, "p95 latency < 1s", start=WORK * factor, tries=1)
+        for factor in (0.998, 1.01)
+    )
 
     assert over.value is None and 0.002 < over.tries["growth"][0] < 0.01
     assert under.value and not under.confirmed
-    assert "not confirmed: 5.05ms was run only with network.fidelity message and traffic.duration 12s" in str(under)
+    assert (
+        "not confirmed: 5.05ms was run only with network.fidelity message and traffic.duration 12s"
+        in str(under)
+    )
 
 
 def sender(interval, qos=0, payload="100B", **more):
-    return {"network.fidelity": "message", **more, "traffic": {
-        "duration": "12s", "publishers": {"interval": interval, "qos": qos, "payload": payload},
-        "subscribers": {"qos": qos}}}
+    return {
+        "network.fidelity": "message",
+        **more,
+        "traffic": {
+            "duration": "12s",
+            "publishers": {"interval": interval, "qos": qos, "payload": payload},
+            "subscribers": {"qos": qos},
+        },
+    }
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("scenario, capacity, words", [
-    (sender(1, qos=1, **{"network.link.delay": "50ms"}), 20 / 0.1, "in-flight window of publisher1"),
-    (sender(1, qos=1, **{"network.link.delay": "50ms", "mqtt.protocolVersion": 5, "mqtt.sendMaximum": 100}),
-     20 / 0.1, "20 earlier ones are unacknowledged (the broker's Receive Maximum"),
-    (sender(1, payload="1KB", **{"network.link.delay": "50ms", "network.tcp.sendBuffer": "16KB"}),
-     16384 / 1045 / 0.1, "socket buffer, which is full"),
-    (sender(1, **{"network.link.rate": "1Mbps", "network.link.duty": 0.01, "mqtt.keepAlive": "0s"}),
-     0.01 * 1e6 / 8 / 175, "duty cycle of publisher1"),
-    (sender(1, qos=1, **{"mqtt.bridgedBrokers": 2, "mqtt.sendMaximum": 1000, "mqtt.maxInflightMessages": 1000,
-                         "network.links": [{"nodes": ["broker2"], "delay": "50ms"}]}), 20 / 0.1, "window of a bridge"),
-    (sender(1, payload="4KB", **{"network.link.delay": "50ms", "network.link.loss": 0.05}),
-     3 * 1448 / 0.1 / 0.05**0.5 / 4096, "congestion window"),  # well above Mathis' 1.22 MSS / (RTT sqrt(loss))
-    (sender(1, qos=1, **{"network.links": [{"nodes": ["publisher1", "subscriber1"], "delay": "50ms"}],
-                         "mqtt.mosquitto": "2.0.13"}), 20 / 0.1, "more than one of these")],
-    ids=["window", "receive-maximum", "socket-buffer", "duty-cycle", "bridge", "congestion", "two-windows"])
+@pytest.mark.parametrize(
+    "scenario, capacity, words",
+    [
+        (
+            sender(1, qos=1, **{"network.link.delay": "50ms"}),
+            20 / 0.1,
+            "in-flight window of publisher1",
+        ),
+        (
+            sender(
+                1,
+                qos=1,
+                **{
+                    "network.link.delay": "50ms",
+                    "mqtt.protocolVersion": 5,
+                    "mqtt.sendMaximum": 100,
+                },
+            ),
+            20 / 0.1,
+            "20 earlier ones are unacknowledged (the broker's Receive Maximum",
+        ),
+        (
+            sender(
+                1, payload="1KB", **{"network.link.delay": "50ms", "network.tcp.sendBuffer": "16KB"}
+            ),
+            16384 / 1045 / 0.1,
+            "socket buffer, which is full",
+        ),
+        (
+            sender(
+                1,
+                **{"network.link.rate": "1Mbps", "network.link.duty": 0.01, "mqtt.keepAlive": "0s"},
+            ),
+            0.01 * 1e6 / 8 / 175,
+            "duty cycle of publisher1",
+        ),
+        (
+            sender(
+                1,
+                qos=1,
+                **{
+                    "mqtt.bridgedBrokers": 2,
+                    "mqtt.sendMaximum": 1000,
+                    "mqtt.maxInflightMessages": 1000,
+                    "network.links": [{"nodes": ["broker2"], "delay": "50ms"}],
+                },
+            ),
+            20 / 0.1,
+            "window of a bridge",
+        ),
+        (
+            sender(1, payload="4KB", **{"network.link.delay": "50ms", "network.link.loss": 0.05}),
+            3 * 1448 / 0.1 / 0.05**0.5 / 4096,
+            "congestion window",
+        ),  # well above Mathis' 1.22 MSS / (RTT sqrt(loss))
+        (
+            sender(
+                1,
+                qos=1,
+                **{
+                    "network.links": [{"nodes": ["publisher1", "subscriber1"], "delay": "50ms"}],
+                    "mqtt.mosquitto": "2.0.13",
+                },
+            ),
+            20 / 0.1,
+            "more than one of these",
+        ),
+    ],
+    ids=[
+        "window",
+        "receive-maximum",
+        "socket-buffer",
+        "duty-cycle",
+        "bridge",
+        "congestion",
+        "two-windows",
+    ],
+)
 def test_what_holds_a_sender_back_is_named(scenario, capacity, words):
     """A window or a buffer lets its size pass in each round trip; a radio sends for its share of the time."""
     rate = 1.3 * capacity
@@ -166,17 +299,32 @@ def test_the_only_group_is_also_the_first(publishers):
 
     search = limits.Search(scenario, "traffic.publishers[0].count", "p95 latency < 1s")
 
-    assert search.key == Key.of(scenario, COUNT) and Key.of(scenario, "subscribers[0].count").value == 1
-    assert "publisher7" in variants(scenario, "publishers[0].count", "p95 < 1s").quick(7).scenario.core.nodes
-    with pytest.raises(ValueError, match=r"publishers\[1\].count: expected an entry that this scenario has"):
+    assert (
+        search.key == Key.of(scenario, COUNT)
+        and Key.of(scenario, "subscribers[0].count").value == 1
+    )
+    assert (
+        "publisher7"
+        in variants(scenario, "publishers[0].count", "p95 < 1s").quick(7).scenario.core.nodes
+    )
+    with pytest.raises(
+        ValueError, match=r"publishers\[1\].count: expected an entry that this scenario has"
+    ):
         Key.of(scenario, "traffic.publishers[1].count")
 
 
 def test_a_key_ends_only_in_the_direction_of_the_search():
-    scenario = {"network.fidelity": "message", "traffic": {"duration": "3s", "publishers": {"interval": "1s"}}}
+    scenario = {
+        "network.fidelity": "message",
+        "traffic": {"duration": "3s", "publishers": {"interval": "1s"}},
+    }
 
-    assert "1; a higher --tries may find one" in str(il.find(scenario, COUNT, "p95 latency < 1s", tries=1))
-    assert "1; the key's range ends there" in str(il.find(scenario, COUNT, "p95 latency < 1s", least=True))
+    assert "1; a higher --tries may find one" in str(
+        il.find(scenario, COUNT, "p95 latency < 1s", tries=1)
+    )
+    assert "1; the key's range ends there" in str(
+        il.find(scenario, COUNT, "p95 latency < 1s", least=True)
+    )
 
 
 def test_an_expensive_trial_is_announced_with_its_cost_before_it_runs(monkeypatch, capsys):
@@ -188,11 +336,17 @@ def test_an_expensive_trial_is_announced_with_its_cost_before_it_runs(monkeypatc
 
     with pytest.raises(KeyboardInterrupt):
         il.find(scenario, COUNT, "p95 latency < 1s", start=50_000, progress=True)
-    with pytest.raises(KeyboardInterrupt), pytest.warns(UserWarning, match="50000 .* min .* GB of memory"):
+    with pytest.raises(KeyboardInterrupt), pytest.warns(
+        UserWarning, match="50000 .* min .* GB of memory"
+    ):
         il.find(scenario, COUNT, "p95 latency < 1s", start=50_000)
 
     said = capsys.readouterr().out
-    assert said.startswith("trying 50000: this takes about") and " min " in said and " GB of memory" in said
+    assert (
+        said.startswith("trying 50000: this takes about")
+        and " min " in said
+        and " GB of memory" in said
+    )
 
 
 def test_progress_follows_the_simulated_time(monkeypatch, capsys):
@@ -210,8 +364,16 @@ def draw_question(seed):
     """A plant with one of five bottlenecks, in which about 20 to 60 messages a second are too many."""
     draw = random.Random(seed)
     capacity, size = draw.uniform(20, 60), draw.choice([100, 400, 1000])
-    group = {"count": 1, "payload": f"{size}B", "interval": "200ms", "arrivals": draw.choice(["periodic", "poisson"])}
-    scenario = {"seed": seed, "traffic": {"duration": f"{draw.randint(100, 160)}s", "publishers": [group]}}
+    group = {
+        "count": 1,
+        "payload": f"{size}B",
+        "interval": "200ms",
+        "arrivals": draw.choice(["periodic", "poisson"]),
+    }
+    scenario = {
+        "seed": seed,
+        "traffic": {"duration": f"{draw.randint(100, 160)}s", "publishers": [group]},
+    }
     bits, key = capacity * 8 * (size + 75), "interval"
     kind = ("core", "link", "window", "duty", "camera")[seed % 5]
     if kind == "core":
@@ -225,7 +387,9 @@ def draw_question(seed):
     else:
         scenario["network"] = {"links": [{"nodes": ["subscriber1"], "rate": f"{bits:.0f}bps"}]}
     if kind == "camera":
-        scenario["traffic"]["publishers"].append({"topic": "camera", "payload": f"{bits / 16:.0f}B", "interval": "15s"})
+        scenario["traffic"]["publishers"].append(
+            {"topic": "camera", "payload": f"{bits / 16:.0f}B", "interval": "15s"}
+        )
     if kind in ("core", "link", "camera"):
         group.update(count=10, interval="2s")
         key = draw.choice(["count", "interval"])
@@ -242,7 +406,8 @@ def test_a_full_run_meets_the_condition_at_nine_tenths_of_the_limit_and_breaks_i
     assert limit.confirmed, limit
     for factor in (0.9, 1.15):
         scenario["traffic"]["publishers"][0][key] = (
-            round(factor * limit.value) if key == "count" else f"{limit.value / factor:.6f}s")
+            round(factor * limit.value) if key == "count" else f"{limit.value / factor:.6f}s"
+        )
         latency = il.run(scenario).telemetry["latency_s"].fillna(1e9).quantile(share)
         assert (latency < bound) == (factor < 1), f"{scenario}\n{limit.tries.to_string()}"
 
@@ -250,8 +415,10 @@ def test_a_full_run_meets_the_condition_at_nine_tenths_of_the_limit_and_breaks_i
 @pytest.mark.parametrize("further", ["max latency < 1s", "loss = 0", "p95 latency < 1s"])
 @pytest.mark.parametrize("condition", ["loss < 0.01%", "p99.99 latency < 1s"])
 def test_a_further_clause_asks_no_less_of_a_trial(condition, further):
-    alone, both = (conditions.demand(conditions.parse(own))
-                   for own in (condition, f"{condition} and {further}"))
+    alone, both = (
+        conditions.demand(conditions.parse(own))
+        for own in (condition, f"{condition} and {further}")
+    )
 
     assert alone.samples == both.samples == 20 / 0.0001
     assert both.fatal_growth(3600) <= alone.fatal_growth(3600)

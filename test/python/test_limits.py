@@ -6,24 +6,31 @@
 import math
 import random
 
-import iotledger as il
 import pytest
+
+import iotledger as il
 from in_process import call
 from iotledger._find import limit_search
-from iotledger._results import conditions
 from iotledger._find.limit_key import Key
+from iotledger._results import conditions
 from test_doc import ROOT
 from test_own_code import command
 
 pytestmark = pytest.mark.usefixtures("quick")
 
 COUNT = "traffic.publishers.count"
-WORK = 0.005  # [s] of the broker for a message: with a message a second it is full at 200 publishers
+WORK = (
+    0.005  # [s] of the broker for a message: with a message a second it is full at 200 publishers
+)
 
 
 def plant(**more):
-    return {"mqtt.packetCost": "3ms", "mqtt.deliveryCost": "2ms",
-            "traffic": {"duration": "20s", "publishers": {"count": 10, "interval": "1s"}}, **more}
+    return {
+        "mqtt.packetCost": "3ms",
+        "mqtt.deliveryCost": "2ms",
+        "traffic": {"duration": "20s", "publishers": {"count": 10, "interval": "1s"}},
+        **more,
+    }
 
 
 def short_plant(**more):
@@ -32,31 +39,62 @@ def short_plant(**more):
 
 
 def ledger(**more):
-    return {"fabric": {"BatchTimeout": "500ms", "orderers": 1}, **more, "workload": {"clients": 2, "rounds": [
-        {"label": "create", "operation": "CreateAsset", "txNumber": 20,
-         "rateControl": {"type": "fixed-rate", "opts": {"tps": 5}}}]}}
+    return {
+        "fabric": {"BatchTimeout": "500ms", "orderers": 1},
+        **more,
+        "workload": {
+            "clients": 2,
+            "rounds": [
+                {
+                    "label": "create",
+                    "operation": "CreateAsset",
+                    "txNumber": 20,
+                    "rateControl": {"type": "fixed-rate", "opts": {"tps": 5}},
+                }
+            ],
+        },
+    }
 
 
 def assert_close(limit, expected):
     assert limit.value == pytest.approx(expected, rel=0.05), limit.tries.to_string()
-    assert max(limit.beyond / limit.value, limit.value / limit.beyond) <= 1.05 and len(limit.tries) <= 10
+    assert (
+        max(limit.beyond / limit.value, limit.value / limit.beyond) <= 1.05
+        and len(limit.tries) <= 10
+    )
 
 
-@pytest.mark.parametrize("pressure, decades", [
-    (lambda share: share, 3.5), (math.sqrt, 2.5), (lambda share: 0.3 + 0.5 * share, 1.5), (None, 1.8)])
+@pytest.mark.parametrize(
+    "pressure, decades",
+    [
+        (lambda share: share, 3.5),
+        (math.sqrt, 2.5),
+        (lambda share: 0.3 + 0.5 * share, 1.5),
+        (None, 1.8),
+    ],
+)
 def test_ten_tries_enclose_a_limit_also_if_guesses_are_wrong(pressure, decades):
     draw = random.Random(1)
     for _ in range(300):
         limit, tries, loads = 100 * 10 ** draw.uniform(-1.3, decades), [], [100.0]
         while loads:
             for load in loads:
-                served = min(limit / load * draw.uniform(0.9, 1.1), 1) if pressure and load > limit else 1
+                served = (
+                    min(limit / load * draw.uniform(0.9, 1.1), 1)
+                    if pressure and load > limit
+                    else 1
+                )
                 pressures = {"core": pressure(load / limit)} if pressure else {}
                 tries.append(limit_search.Try(load, load > limit, pressures, served))
-            loads = limit_search.next_loads(tries, 10 - len(tries), lambda load: float(f"{load:.3g}"))
+            loads = limit_search.next_loads(
+                tries, 10 - len(tries), lambda load: float(f"{load:.3g}")
+            )
 
         under, over = limit_search.enclosing(tries)
-        assert len(tries) <= 10 and under.load <= limit < over.load <= 1.05 * under.load, (limit, tries)
+        assert len(tries) <= 10 and under.load <= limit < over.load <= 1.05 * under.load, (
+            limit,
+            tries,
+        )
 
 
 @pytest.mark.long
@@ -73,15 +111,24 @@ def test_a_queue_that_grows_fails_although_the_run_is_too_short_to_break_the_con
 @pytest.mark.long
 def test_the_wait_at_a_broker_is_that_of_pollaczek_and_khinchine():
     """M/D/1: the mean wait is work * use / (2 * (1 - use)). It is as long as the work at a use of 2/3."""
-    scenario = plant(**{"traffic.publishers.arrivals": "poisson", "traffic.duration": "100s",
-                        "network": {"fidelity": "message", "link": {"delay": "0s"}}})
+    scenario = plant(
+        **{
+            "traffic.publishers.arrivals": "poisson",
+            "traffic.duration": "100s",
+            "network": {"fidelity": "message", "link": {"delay": "0s"}},
+        }
+    )
 
-    assert_close(il.find(scenario, COUNT, f"mean latency < {2 * WORK}s", as_written=True), 2 / 3 / WORK)
+    assert_close(
+        il.find(scenario, COUNT, f"mean latency < {2 * WORK}s", as_written=True), 2 / 3 / WORK
+    )
 
 
 @pytest.mark.long
 def test_the_first_clause_that_breaks_sets_the_limit():
-    limit = il.find(short_plant(), "publishers.count", "P99 latency ≤ 1 s AND broker cpu < 40 % and loss = 0")
+    limit = il.find(
+        short_plant(), "publishers.count", "P99 latency ≤ 1 s AND broker cpu < 40 % and loss = 0"
+    )
 
     assert_close(limit, 0.4 / WORK)
 
@@ -97,8 +144,13 @@ def test_of_a_key_that_relieves_it_finds_the_least_value():
 @pytest.mark.long
 def test_a_link_limits_and_the_broker_would_be_next():
     """A message of 1,024 B has 21 B of MQTT and 54 B of TCP, IP and PPP."""
-    scenario = plant(**{"traffic.publishers.payload": "1KB", "traffic.duration": "12s",
-                        "network.links": [{"nodes": ["subscriber1"], "rate": "1.2Mbps"}]})
+    scenario = plant(
+        **{
+            "traffic.publishers.payload": "1KB",
+            "traffic.duration": "12s",
+            "network.links": [{"nodes": ["subscriber1"], "rate": "1.2Mbps"}],
+        }
+    )
 
     limit = il.find(scenario, COUNT, "p95 latency < 10s")
 
@@ -110,8 +162,14 @@ def test_a_link_limits_and_the_broker_would_be_next():
 
 @pytest.mark.long
 def test_the_window_of_qos_1_limits_to_its_size_each_round_trip():
-    scenario = short_plant(**{"mqtt.qos": 1, "mqtt.mosquitto": "2.0.13", "mqtt.maxInflightMessages": 5,
-                              "network.links": [{"nodes": ["subscriber1"], "delay": "100ms"}]})
+    scenario = short_plant(
+        **{
+            "mqtt.qos": 1,
+            "mqtt.mosquitto": "2.0.13",
+            "mqtt.maxInflightMessages": 5,
+            "network.links": [{"nodes": ["subscriber1"], "delay": "100ms"}],
+        }
+    )
 
     limit = il.find(scenario, COUNT, "p95 latency < 30s", start=30)
 
@@ -133,7 +191,9 @@ def test_without_a_limit_it_says_what_would_be_full_first():
     limit = il.find(scenario, COUNT, "p95 latency < 1s", start=1, tries=2)
 
     assert limit.beyond is None and str(limit).startswith("no limit")
-    assert "CPU of broker" in str(limit) and int(str(limit).split()[-1]) == pytest.approx(1 / 250e-6, rel=0.1)
+    assert "CPU of broker" in str(limit) and int(str(limit).split()[-1]) == pytest.approx(
+        1 / 250e-6, rel=0.1
+    )
 
 
 @pytest.mark.long
@@ -143,15 +203,23 @@ def test_too_little_throughput_asks_for_more_load():
 
 @pytest.mark.long
 def test_the_limit_of_a_ledger_is_that_of_longer_runs():
-    scenario = ledger(hosts={"peer": {"speed": 0.03}}, **{"fabric.organizations": 2, "network.fidelity": "message"})
+    scenario = ledger(
+        hosts={"peer": {"speed": 0.03}},
+        **{"fabric.organizations": 2, "network.fidelity": "message"},
+    )
 
     limit = il.find(scenario, "create.tps", "p95 latency < 6s")
 
     assert limit.kind == "core" and "peer" in limit.cause
     for factor in (0.93, 1.1):
-        scenario["workload"]["rounds"] = [{
-            "label": "long", "operation": "CreateAsset", "txDuration": 300,
-            "rateControl": {"type": "fixed-rate", "opts": {"tps": factor * limit.value}}}]
+        scenario["workload"]["rounds"] = [
+            {
+                "label": "long",
+                "operation": "CreateAsset",
+                "txDuration": 300,
+                "rateControl": {"type": "fixed-rate", "opts": {"tps": factor * limit.value}},
+            }
+        ]
         rows = il.run(scenario).transactions
         assert (rows["latency_s"].quantile(0.95) < 6) == (factor < 1), limit.tries.to_string()
 
@@ -170,8 +238,13 @@ def test_a_round_that_reads_finds_as_many_assets_as_it_needs():
 @pytest.mark.long
 def test_a_gateways_limit_of_calls_is_named():
     """A call waits for its block, so 10 calls at each of two gateways are enough for 20 transactions a block."""
-    scenario = ledger(**{"fabric.BatchTimeout": "2s", "fabric.limits.gatewayService": 10,
-                         "network.fidelity": "message"})
+    scenario = ledger(
+        **{
+            "fabric.BatchTimeout": "2s",
+            "fabric.limits.gatewayService": 10,
+            "network.fidelity": "message",
+        }
+    )
 
     limit = il.find(scenario, "tps", "failures < 1%", start=12)
 
@@ -181,9 +254,15 @@ def test_a_gateways_limit_of_calls_is_named():
 
 @pytest.mark.long
 def test_a_time_out_is_named_where_nothing_is_full():
-    limit = il.find(ledger(**{"network.fidelity": "message"}), "fabric.BatchTimeout", "max latency < 2s")
+    limit = il.find(
+        ledger(**{"network.fidelity": "message"}), "fabric.BatchTimeout", "max latency < 2s"
+    )
 
-    assert 2 / 1.05 - 0.12 < limit.value < 2 and limit.kind == "time-out" and "BatchTimeout" in limit.cause
+    assert (
+        2 / 1.05 - 0.12 < limit.value < 2
+        and limit.kind == "time-out"
+        and "BatchTimeout" in limit.cause
+    )
 
 
 @pytest.mark.long
@@ -194,28 +273,47 @@ def test_it_searches_a_parameter_of_a_device_in_python():
             await node.compute(work / 1000)
             node.record(took_s=node.now - began)
 
-    limit = il.find({"devices": {"duration": "3s", "worker": {"program": worker, "parameters": {"work": 10}}}},
-                    "work", "max worker.took < 300ms")
+    limit = il.find(
+        {"devices": {"duration": "3s", "worker": {"program": worker, "parameters": {"work": 10}}}},
+        "work",
+        "max worker.took < 300ms",
+    )
 
     assert_close(limit, 300)
 
 
-@pytest.mark.parametrize("written, name", [
-    ("workload.rounds.rateControl.opts.tps", "workload.rounds.rateControl.opts.tps"),
-    ("workload.rounds[].rateControl.opts.tps", "workload.rounds.rateControl.opts.tps"),
-    ("tps", "workload.rounds.rateControl.opts.tps"),
-    ("workload.rounds[0].rateControl.opts.tps", "workload.rounds[create].rateControl.opts.tps"),
-    ("read.TPS", "workload.rounds[read].rateControl.opts.tps"),
-    ("hosts.peer.cores", "hosts.peer.cores"), ("Org2.peers", "fabric.organizations[Org2].peers")])
+@pytest.mark.parametrize(
+    "written, name",
+    [
+        ("workload.rounds.rateControl.opts.tps", "workload.rounds.rateControl.opts.tps"),
+        ("workload.rounds[].rateControl.opts.tps", "workload.rounds.rateControl.opts.tps"),
+        ("tps", "workload.rounds.rateControl.opts.tps"),
+        ("workload.rounds[0].rateControl.opts.tps", "workload.rounds[create].rateControl.opts.tps"),
+        ("read.TPS", "workload.rounds[read].rateControl.opts.tps"),
+        ("hosts.peer.cores", "hosts.peer.cores"),
+        ("Org2.peers", "fabric.organizations[Org2].peers"),
+    ],
+)
 def test_a_key_may_be_named_in_short(written, name):
-    assert Key.of(il.Scenario.load(ROOT / "scenarios" / "fabric-quickstart.yaml"), written).name == name
+    assert (
+        Key.of(il.Scenario.load(ROOT / "scenarios" / "fabric-quickstart.yaml"), written).name
+        == name
+    )
 
 
-@pytest.mark.parametrize("text, meant", [
-    ("latency p99.9 <= 250ms", ("p99.9", "", "latency", 0.25)), ("p95(latency)<1s", ("p95", "", "latency", 1)),
-    ("median create.latency < 2 s", ("p50", "create", "latency", 2)), ("failure rate < 1 %", ("", "", "loss", 0.01)),
-    ("CPU of the broker < 0.7", ("", "broker", "cpu", 0.7)), ("throughput > 100 TPS", ("", "", "throughput", 100)),
-    ("peer1.org1 cpu use < 80%", ("", "peer1.org1", "cpu", 0.8)), ("p95 < 1s", ("p95", "", "latency", 1))])
+@pytest.mark.parametrize(
+    "text, meant",
+    [
+        ("latency p99.9 <= 250ms", ("p99.9", "", "latency", 0.25)),
+        ("p95(latency)<1s", ("p95", "", "latency", 1)),
+        ("median create.latency < 2 s", ("p50", "create", "latency", 2)),
+        ("failure rate < 1 %", ("", "", "loss", 0.01)),
+        ("CPU of the broker < 0.7", ("", "broker", "cpu", 0.7)),
+        ("throughput > 100 TPS", ("", "", "throughput", 100)),
+        ("peer1.org1 cpu use < 80%", ("", "peer1.org1", "cpu", 0.8)),
+        ("p95 < 1s", ("p95", "", "latency", 1)),
+    ],
+)
 def test_a_clause_may_be_written_as_people_say_it(text, meant):
     (clause,) = conditions.parse(text)
 
@@ -224,8 +322,11 @@ def test_a_clause_may_be_written_as_people_say_it(text, meant):
 
 @pytest.fixture
 def folder(tmp_path):
-    (tmp_path / "plant.yaml").write_text(il.Scenario.of({"name": "plant", **plant()}).to_yaml().replace(
-        "fidelity: packet", "fidelity: message"))
+    (tmp_path / "plant.yaml").write_text(
+        il.Scenario.of({"name": "plant", **plant()})
+        .to_yaml()
+        .replace("fidelity: packet", "fidelity: message")
+    )
     return tmp_path
 
 
@@ -235,14 +336,19 @@ def test_the_command_says_the_limit_writes_its_tries_and_keeps_them(folder):
 
     printed, _, code = command(*arguments, cwd=folder)
     out = folder / "results" / "plant-limit"
-    table, made = (out / "limit.csv").read_text(), {path: path.stat().st_mtime_ns for path in out.glob("**/run1/*.csv")}
+    table, made = (out / "limit.csv").read_text(), {
+        path: path.stat().st_mtime_ns for path in out.glob("**/run1/*.csv")
+    }
     again, _, _ = call(*arguments, "--jobs", "1", cwd=folder)
 
     assert code == 0 and "\nbottleneck: the CPU of broker" in printed
     assert table.startswith(f"try,{COUNT},holds,p95_latency_s,growth,fullest_core,core_busy")
     assert table.count("\n") - 1 == printed.count("  passes  ") + printed.count("  fails   ")
     assert (folder / printed.partition("report:  ")[2].split()[0]).is_file()
-    assert again.partition("took")[0] == printed.partition("took")[0] and (out / "limit.csv").read_text() == table
+    assert (
+        again.partition("took")[0] == printed.partition("took")[0]
+        and (out / "limit.csv").read_text() == table
+    )
     assert made == {path: path.stat().st_mtime_ns for path in made}
 
 
@@ -252,17 +358,21 @@ def test_a_condition_that_never_holds_is_a_failure(folder):
     assert code == 1 and f"is not met by any {COUNT} from 1 to 10" in printed
 
 
-@pytest.mark.parametrize("key, condition, words", [
-    ("traffic.publishers.cuont", "latency < 1s", "did you mean 'count'"),
-    ("count", "latency < 1s", "found traffic.publishers.count, traffic.subscribers.count"),
-    ("network.transport", "latency < 1s", "expected a key with a numeric value, got 'tcp'"),
-    (COUNT, "latency", "expected a quantity, < or >, and a value"),
-    (COUNT, "latency < 1", "expected a value such as 250ms"),
-    (COUNT, "latency < 0,5s", "expected a value such as 250ms"),
-    (COUNT, "cpu < 80", "expected a value such as 1%"),
-    (COUNT, "latency < 1s or loss < 1%", "clauses joined by 'and'"),
-    (COUNT, "peer cpu < 80%", "got 'peer'"),
-    (COUNT, "p95 latncy < 1s", "latency, loss")])
+@pytest.mark.parametrize(
+    "key, condition, words",
+    [
+        ("traffic.publishers.cuont", "latency < 1s", "did you mean 'count'"),
+        ("count", "latency < 1s", "found traffic.publishers.count, traffic.subscribers.count"),
+        ("network.transport", "latency < 1s", "expected a key with a numeric value, got 'tcp'"),
+        (COUNT, "latency", "expected a quantity, < or >, and a value"),
+        (COUNT, "latency < 1", "expected a value such as 250ms"),
+        (COUNT, "latency < 0,5s", "expected a value such as 250ms"),
+        (COUNT, "cpu < 80", "expected a value such as 1%"),
+        (COUNT, "latency < 1s or loss < 1%", "clauses joined by 'and'"),
+        (COUNT, "peer cpu < 80%", "got 'peer'"),
+        (COUNT, "p95 latncy < 1s", "latency, loss"),
+    ],
+)
 def test_bad_input_is_one_line(folder, key, condition, words):
     _, said, code = call("find", "plant.yaml", key, "--while", condition, cwd=folder)
 
@@ -272,8 +382,13 @@ def test_bad_input_is_one_line(folder, key, condition, words):
 @pytest.mark.long
 def test_a_remedy_does_not_help_if_another_link_is_as_full():
     # The broker's link and the subscriber's have the same rate, and carry the same messages.
-    scenario = {"network": {"fidelity": "message", "trunk": {"rate": "200kbps"}},
-                "traffic": {"duration": "20s", "publishers": {"count": 10, "interval": "1s", "payload": "1KB"}}}
+    scenario = {
+        "network": {"fidelity": "message", "trunk": {"rate": "200kbps"}},
+        "traffic": {
+            "duration": "20s",
+            "publishers": {"count": 10, "interval": "1s", "payload": "1KB"},
+        },
+    }
 
     limit = il.find(scenario, COUNT, "p95 latency < 1s", jobs=1)
 

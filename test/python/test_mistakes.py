@@ -8,9 +8,10 @@ import traceback
 import warnings
 from time import sleep
 
+import pytest
+
 import in_process
 import iotledger as il
-import pytest
 from iotledger._parts import tasks
 from test_own_code import SMALL
 
@@ -27,7 +28,9 @@ def load(source):
     names = {}
     exec(compile(HEAD + source, "mine.py", "exec"), names)
     lines = (HEAD + source).splitlines()
-    return names["part"], next((number for number, line in enumerate(lines, 1) if line.endswith("# here")), None)
+    return names["part"], next(
+        (number for number, line in enumerate(lines, 1) if line.endswith("# here")), None
+    )
 
 
 def last_line(error):
@@ -40,27 +43,33 @@ ASYNCIO = "asyncio does not run in simulated time: use node.sleep"
 TIME = "time.sleep lets no simulated time pass: write 'await node.sleep(…)'"
 
 
-@pytest.mark.parametrize("body, words", [
-    ("while True:\n  node.publish('a', 1)\n  node.sleep('5s')  # here", AWAIT),
-    ("for _ in range(3):\n  await node.sleep(1)\n  node.sleep(5)  # here\n  await node.publish('a')", AWAIT),
-    ("while True:\n  try: node.sleep(5)  # here\n  except Exception: pass", AWAIT),
-    ("while True:\n  node.publish('a', 1)\n  pause(node)  # here", "write 'await pause(…)'"),
-    ("while True: node.publish('a', qos=1)  # here", LOOP),
-    ("while True: timer = node.sleep(5)  # here", LOOP),
-    ("while True: message = node.receive()  # here", LOOP),
-    ("while True:\n  try: node.compute('1ms')  # here\n  except Exception: pass", LOOP),
-    ("node.receive().topic  # here", "'await' is missing: a Future has no attribute 'topic'"),
-    ("await asyncio.sleep(5)  # here", ASYNCIO),
-    ("await asyncio.Queue().get()  # here", ASYNCIO),
-    ("await asyncio.Event().wait()  # here", ASYNCIO),
-    ("await asyncio.wait_for(node.receive(), 5)  # here", ASYNCIO),
-    ("asyncio.create_task(pause(node))  # here", ASYNCIO),
-    ("asyncio.get_running_loop()  # here", ASYNCIO),
-    ("async with asyncio.TaskGroup(): pass  # here", ASYNCIO),
-    ("time.sleep(500)  # here", TIME),
-    ("await sleep(500)  # here", TIME),
-    ("while True:\n  try: time.sleep(500)  # here\n  except Exception: pass", TIME),
-])
+@pytest.mark.parametrize(
+    "body, words",
+    [
+        ("while True:\n  node.publish('a', 1)\n  node.sleep('5s')  # here", AWAIT),
+        (
+            "for _ in range(3):\n  await node.sleep(1)\n  node.sleep(5)  # here\n  await node.publish('a')",
+            AWAIT,
+        ),
+        ("while True:\n  try: node.sleep(5)  # here\n  except Exception: pass", AWAIT),
+        ("while True:\n  node.publish('a', 1)\n  pause(node)  # here", "write 'await pause(…)'"),
+        ("while True: node.publish('a', qos=1)  # here", LOOP),
+        ("while True: timer = node.sleep(5)  # here", LOOP),
+        ("while True: message = node.receive()  # here", LOOP),
+        ("while True:\n  try: node.compute('1ms')  # here\n  except Exception: pass", LOOP),
+        ("node.receive().topic  # here", "'await' is missing: a Future has no attribute 'topic'"),
+        ("await asyncio.sleep(5)  # here", ASYNCIO),
+        ("await asyncio.Queue().get()  # here", ASYNCIO),
+        ("await asyncio.Event().wait()  # here", ASYNCIO),
+        ("await asyncio.wait_for(node.receive(), 5)  # here", ASYNCIO),
+        ("asyncio.create_task(pause(node))  # here", ASYNCIO),
+        ("asyncio.get_running_loop()  # here", ASYNCIO),
+        ("async with asyncio.TaskGroup(): pass  # here", ASYNCIO),
+        ("time.sleep(500)  # here", TIME),
+        ("await sleep(500)  # here", TIME),
+        ("while True:\n  try: time.sleep(500)  # here\n  except Exception: pass", TIME),
+    ],
+)
 @pytest.mark.filterwarnings("ignore:coroutine .* was never awaited")
 def test_a_mistake_of_a_device(body, words, monkeypatch):
     monkeypatch.setattr(tasks, "MOST_CALLS_AT_ONCE", 5_000)
@@ -73,13 +82,26 @@ def test_a_mistake_of_a_device(body, words, monkeypatch):
     assert time.sleep is sleep
 
 
-@pytest.mark.parametrize("source, sections, words", [
-    ("def part(node):\n while True: node.sleep(5)  # here", lambda part: {"devices": {"a": {"program": part}}},
-     f"{AWAIT}, and 'async def part'"),
-    ("async def part(world):\n world.sleep(5)  # here", lambda part: {**BROKER, "faultSchedule": part},
-     "write 'await world.sleep(…)'"),
-    ("def part(owner, key):\n time.sleep(500)  # here", lambda part: {"keyVerification": {"verification": part}}, TIME),
-])
+@pytest.mark.parametrize(
+    "source, sections, words",
+    [
+        (
+            "def part(node):\n while True: node.sleep(5)  # here",
+            lambda part: {"devices": {"a": {"program": part}}},
+            f"{AWAIT}, and 'async def part'",
+        ),
+        (
+            "async def part(world):\n world.sleep(5)  # here",
+            lambda part: {**BROKER, "faultSchedule": part},
+            "write 'await world.sleep(…)'",
+        ),
+        (
+            "def part(owner, key):\n time.sleep(500)  # here",
+            lambda part: {"keyVerification": {"verification": part}},
+            TIME,
+        ),
+    ],
+)
 def test_a_mistake_of_another_kind_of_function(source, sections, words):
     part, line = load(source)
 
@@ -89,16 +111,31 @@ def test_a_mistake_of_another_kind_of_function(source, sections, words):
     assert words in str(raised.value) and last_line(raised.value) == ("mine.py", line)
 
 
-@pytest.mark.parametrize("source, sections, words", [
-    ("def part(node): node.publish('a')", lambda part: {"devices": {"a": {"program": part}}},
-     "expected 'async def part', got a plain function"),
-    ("def part(node): yield node.sleep(5)", lambda part: {"devices": {"a": {"program": part}}},
-     "expected 'async def' with 'await' (no 'yield')"),
-    ("async def part(world): yield world.sleep(5)", lambda part: {**BROKER, "faultSchedule": part},
-     "expected 'async def' with 'await' (no 'yield')"),
-    ("async def part(): yield 5", lambda part: {"traffic": {"publishers": {"arrivals": part}}},
-     "expected a plain 'def'"),
-])
+@pytest.mark.parametrize(
+    "source, sections, words",
+    [
+        (
+            "def part(node): node.publish('a')",
+            lambda part: {"devices": {"a": {"program": part}}},
+            "expected 'async def part', got a plain function",
+        ),
+        (
+            "def part(node): yield node.sleep(5)",
+            lambda part: {"devices": {"a": {"program": part}}},
+            "expected 'async def' with 'await' (no 'yield')",
+        ),
+        (
+            "async def part(world): yield world.sleep(5)",
+            lambda part: {**BROKER, "faultSchedule": part},
+            "expected 'async def' with 'await' (no 'yield')",
+        ),
+        (
+            "async def part(): yield 5",
+            lambda part: {"traffic": {"publishers": {"arrivals": part}}},
+            "expected a plain 'def'",
+        ),
+    ],
+)
 def test_a_function_of_the_wrong_form_is_named_with_its_line(source, sections, words):
     with pytest.raises((TypeError, il.ScenarioError)) as raised:
         il.run(sections(load(source)[0]))
@@ -121,10 +158,15 @@ def test_what_only_looks_like_a_mistake_runs():
 
     with warnings.catch_warnings():
         warnings.simplefilter("error", RuntimeWarning)
-        result = il.run(SMALL, devices={"meter": lambda node: meter(node, 1)},
-                        on={"MqttBroker.Connected": lambda _: time.sleep(0.001)})
+        result = il.run(
+            SMALL,
+            devices={"meter": lambda node: meter(node, 1)},
+            on={"MqttBroker.Connected": lambda _: time.sleep(0.001)},
+        )
 
-    assert list(result.devices["at"]) == [pytest.approx(10, abs=0.1)] and len(result.publishes) == 2000
+    assert (
+        list(result.devices["at"]) == [pytest.approx(10, abs=0.1)] and len(result.publishes) == 2000
+    )
 
 
 def test_a_program_may_record_many_rows_at_one_time():
@@ -133,28 +175,50 @@ def test_a_program_may_record_many_rows_at_one_time():
     assert len(il.run(SMALL, devices={"meter": part}).devices) == 100_500
 
 
-@pytest.mark.parametrize("call", ["node.log('a')", "node.compute('1us')", "node.publish('a')", "node.subscribe('a')",
-                                  "kept.append(node.sleep(1))", "node.receive()", "node.lost()"])
+@pytest.mark.parametrize(
+    "call",
+    [
+        "node.log('a')",
+        "node.compute('1us')",
+        "node.publish('a')",
+        "node.subscribe('a')",
+        "kept.append(node.sleep(1))",
+        "node.receive()",
+        "node.lost()",
+    ],
+)
 @pytest.mark.filterwarnings("ignore:.*calls so far")
 def test_calls_that_wait_for_nothing_have_not_the_limit_of_steps(call, monkeypatch):
     monkeypatch.setattr(tasks, "MOST_AT_ONCE", 100)
-    part, _ = load("async def part(node):\n kept = []\n await node.connected()\n"
-                   f" for _ in range(1200): {call}\n node.record(done=1)")
+    part, _ = load(
+        "async def part(node):\n kept = []\n await node.connected()\n"
+        f" for _ in range(1200): {call}\n node.record(done=1)"
+    )
 
-    assert list(il.run({**SMALL, "devices": {"duration": "5s"}}, devices={"meter": part}).devices["done"]) == [1]
+    assert list(
+        il.run({**SMALL, "devices": {"duration": "5s"}}, devices={"meter": part}).devices["done"]
+    ) == [1]
 
 
 @pytest.mark.parametrize("call, words", [("node.sleep('5s')", AWAIT), ("sleep(500)", TIME)])
 def test_the_command_shows_the_line(call, words, tmp_path):
-    (tmp_path / "meter.py").write_text(f"{HEAD}async def meter(node):\n    while True:\n        {call}\n")
+    (tmp_path / "meter.py").write_text(
+        f"{HEAD}async def meter(node):\n    while True:\n        {call}\n"
+    )
     (tmp_path / "plant.yaml").write_text('devices: { meter: { program: "meter:meter" } }\n')
 
     _, complaint, code = in_process.call("run", "plant.yaml", cwd=tmp_path)
 
-    assert code == 1 and f'meter.py", line 6, in meter\n    {call}\n' in complaint and words in complaint
+    assert (
+        code == 1
+        and f'meter.py", line 6, in meter\n    {call}\n' in complaint
+        and words in complaint
+    )
 
 
-@pytest.mark.parametrize("body", ["if node.receive(1): node.record(got=1)", "while not node.publish('a'): pass"])
+@pytest.mark.parametrize(
+    "body", ["if node.receive(1): node.record(got=1)", "while not node.publish('a'): pass"]
+)
 def test_a_call_is_no_condition_without_await(body):
     part, line = load(f"async def part(node):\n {body}  # here")
 
@@ -190,10 +254,14 @@ def test_a_future_that_another_call_hands_out_gets_only_a_warning():
 
 def test_a_loop_of_calls_is_named_long_before_it_is_stopped(monkeypatch):
     monkeypatch.setattr(tasks, "MOST_AT_ONCE", 100)
-    part, line = load("async def part(node):\n await node.connected()\n"
-                      " for _ in range(1200): node.publish('a')  # here")
+    part, line = load(
+        "async def part(node):\n await node.connected()\n"
+        " for _ in range(1200): node.publish('a')  # here"
+    )
 
     with pytest.warns(RuntimeWarning, match="an endless loop needs 'await'") as warned:
         il.run({**SMALL, "devices": {"duration": "5s"}}, devices={"meter": part})
 
-    assert [(own.filename, own.lineno) for own in warned if own.category is RuntimeWarning] == [("mine.py", line)]
+    assert [(own.filename, own.lineno) for own in warned if own.category is RuntimeWarning] == [
+        ("mine.py", line)
+    ]

@@ -19,8 +19,14 @@ def test_each_module_of_a_release_is_the_module_of_today():
     modules = [importlib.import_module(f"iotledger.{name}") for name in names]
 
     assert len(names) > 100
-    renamed = {"limit_backlog": "backlog", "limit_condition": "conditions", "limit_outcome": "outcome"}
-    assert [Path(module.__file__).stem for module in modules] == [renamed.get(name, name) for name in names]
+    renamed = {
+        "limit_backlog": "backlog",
+        "limit_condition": "conditions",
+        "limit_outcome": "outcome",
+    }
+    assert [Path(module.__file__).stem for module in modules] == [
+        renamed.get(name, name) for name in names
+    ]
     assert all(module is importlib.import_module(module.__spec__.name) for module in modules)
 
 
@@ -29,7 +35,9 @@ def test_a_pickle_of_an_earlier_release_finds_its_classes():
 
 
 def test_the_command_line_and_an_old_path_load_no_library(tmp_path):
-    program = ("import sys, iotledger.cli, iotledger.places; iotledger.cli.make_parser(); "
-               "print(iotledger.places.VERSION, sorted({'pandas', 'numpy', 'yaml', 'rich'} & set(sys.modules)))")
+    program = (
+        "import sys, iotledger.cli, iotledger.places; iotledger.cli.make_parser(); "
+        "print(iotledger.places.VERSION, sorted({'pandas', 'numpy', 'yaml', 'rich'} & set(sys.modules)))"
+    )
 
     assert python("-c", program, cwd=tmp_path).communicate() == (f"{il.__version__} []\n", "")

@@ -11,8 +11,9 @@ import tarfile
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-import iotledger as il
 import pytest
+
+import iotledger as il
 from fake_sweep import make_older
 from iotledger import cli
 from iotledger._results import merge, report
@@ -21,7 +22,9 @@ from iotledger._store import inputs, manifest, profile_facts
 from iotledger._subjects.tables import Tables
 
 ROOT = Path(__file__).resolve().parents[2]
-pytestmark = pytest.mark.filterwarnings("error::UserWarning")  # such as that runs are of another build
+pytestmark = pytest.mark.filterwarnings(
+    "error::UserWarning"
+)  # such as that runs are of another build
 
 FILES = {
     "scenario.yaml": """\
@@ -41,8 +44,12 @@ sweep: { network.link.profile: [a/radio.yaml, b/radio.yaml] }
     "lib/probe.py": "import plant\nfrom . import units\nasync def probe(node):\n    node.record(reading=units.UNIT)\n",
     "lib/units.py": "UNIT = 5\n",
 }
-PROFILES = {"board.yaml": "raspberry-pi-4", "größe 📡/broker.yaml": "brokers/mosquitto", "a/radio.yaml": "links/wifi",
-            "b/radio.yaml": "links/lte-m"}
+PROFILES = {
+    "board.yaml": "raspberry-pi-4",
+    "größe 📡/broker.yaml": "brokers/mosquitto",
+    "a/radio.yaml": "links/wifi",
+    "b/radio.yaml": "links/lte-m",
+}
 
 
 def write(folder, files):
@@ -53,7 +60,9 @@ def write(folder, files):
 
 def profile(name):
     """A shipped profile under a name of the user's."""
-    lines = (ROOT / "profiles" / f"{name}.yaml").read_text(encoding="utf-8").splitlines(keepends=True)
+    lines = (
+        (ROOT / "profiles" / f"{name}.yaml").read_text(encoding="utf-8").splitlines(keepends=True)
+    )
     return "".join("name: mine\n" if line.startswith("name:") else line for line in lines)
 
 
@@ -65,7 +74,9 @@ def begin(scenario, out, **options):
     """The runs that a sweep would make, as point and run."""
     out.mkdir(exist_ok=True)
     plan = sweeps.make_plan(il.Scenario.of(scenario).core, out, keep=options.pop("keep", False))
-    return sorted((task.point, task.run) for task in sweeps.begin(plan, options.get("replace", False)))
+    return sorted(
+        (task.point, task.run) for task in sweeps.begin(plan, options.get("replace", False))
+    )
 
 
 def tables(out):
@@ -84,7 +95,9 @@ def quick():
 def original(tmp_path_factory, quick):
     """A finished study that is no longer where it was made."""
     top = tmp_path_factory.mktemp("studies")
-    write(top / "study", {**FILES, **{name: profile(shipped) for name, shipped in PROFILES.items()}})
+    write(
+        top / "study", {**FILES, **{name: profile(shipped) for name, shipped in PROFILES.items()}}
+    )
     il.sweep(top / "study" / "scenario.yaml", out=top / "study" / "results")
     return (top / "study").rename(top / "renamed")
 
@@ -100,7 +113,9 @@ def test_no_file_of_a_result_names_the_folder_in_which_it_was_made(original):
 
     assert [path for path in files if str(original.parent).encode() in path.read_bytes()] == []
     assert facts["codeDigests"]["late.py"] == manifest.file_digest(original / "late.py")
-    assert facts["scenario"]["traffic"]["publishers"]["topic"] == "/etc/hostname"  # only looks like a file
+    assert (
+        facts["scenario"]["traffic"]["publishers"]["topic"] == "/etc/hostname"
+    )  # only looks like a file
 
 
 @pytest.mark.parametrize("keep", [False, True])
@@ -119,10 +134,14 @@ def test_a_mailed_result_runs_again_with_the_same_tables(study, tmp_path):
     point = il.run(next(mailed.glob("0002*/scenario.yaml")))
 
     assert tables(tmp_path / "again") == tables(mailed)
-    assert (tmp_path / "again/scenario.yaml").read_bytes() == (mailed / "scenario.yaml").read_bytes()
+    assert (tmp_path / "again/scenario.yaml").read_bytes() == (
+        mailed / "scenario.yaml"
+    ).read_bytes()
     assert (point.folder / "telemetry.csv").read_bytes() == tables(mailed)["0002", "telemetry.csv"]
     assert sorted(point.devices["reading"]) == [1, 5]
-    assert (point.folder / point.manifest["scenario"]["crypto"]["profile"]).read_text() == profile("raspberry-pi-4")
+    assert (point.folder / point.manifest["scenario"]["crypto"]["profile"]).read_text() == profile(
+        "raspberry-pi-4"
+    )
 
 
 def test_a_mailed_half_done_sweep_has_a_report_and_goes_on_from_its_own_scenario(study, tmp_path):
@@ -166,34 +185,56 @@ def test_fewer_repetitions_remove_no_finished_run_unless_it_may_go(tmp_path):
     assert [path.name for path in tmp_path.glob("0001/run*")] == ["run1"]
 
 
-@pytest.mark.parametrize("name, points", [("late.py", [1, 2]), ("plant.py", [1, 2]), ("board.yaml", [1, 2]),
-                                          ("times.txt", [1, 2]), ("b/radio.yaml", [2])])
+@pytest.mark.parametrize(
+    "name, points",
+    [
+        ("late.py", [1, 2]),
+        ("plant.py", [1, 2]),
+        ("board.yaml", [1, 2]),
+        ("times.txt", [1, 2]),
+        ("b/radio.yaml", [2]),
+    ],
+)
 @pytest.mark.parametrize("keep", [False, True])
 def test_an_edited_file_makes_the_runs_anew_that_have_read_it(study, name, points, keep):
     before = len(list(study.glob("results/inputs/*")))
     append(study / name, "4\n" if name == "times.txt" else "# edited\n")
 
-    assert begin(study / "scenario.yaml", study / "results", keep=keep) == [(point, 1) for point in points]
+    assert begin(study / "scenario.yaml", study / "results", keep=keep) == [
+        (point, 1) for point in points
+    ]
     assert len(list(study.glob("results/inputs/*"))) == before  # the older copy has gone
 
 
-@pytest.mark.parametrize("key, name, value", [("crypto.profile", "board.yaml", "board.yaml"),
-                                              ("traffic.publishers.times", "times.txt", "times.txt"),
-                                              ("devices.meter.program", "plant.py", "plant.py:meter")])
+@pytest.mark.parametrize(
+    "key, name, value",
+    [
+        ("crypto.profile", "board.yaml", "board.yaml"),
+        ("traffic.publishers.times", "times.txt", "times.txt"),
+        ("devices.meter.program", "plant.py", "plant.py:meter"),
+    ],
+)
 @pytest.mark.parametrize("is_finished", [True, False])
 def test_another_file_of_the_same_name_is_another_scenario(study, key, name, value, is_finished):
     if not is_finished:
         (study / "results" / manifest.NAME).unlink()
-    write(study / "v2", {name: (study / name).read_text() + ("4\n" if name == "times.txt" else "# other\n")})
+    write(
+        study / "v2",
+        {name: (study / name).read_text() + ("4\n" if name == "times.txt" else "# other\n")},
+    )
     other = il.Scenario.load(study / "scenario.yaml").set(key, f"{study}/v2/{value}")
     before = tables(study / "results")
 
-    with pytest.raises(FileExistsError, match=f"has the results of another scenario .{key}: .*v2/{value} here"):
+    with pytest.raises(
+        FileExistsError, match=f"has the results of another scenario .{key}: .*v2/{value} here"
+    ):
         begin(other, study / "results")
     assert tables(study / "results") == before
 
 
-def test_a_result_that_replaces_another_leaves_none_of_its_copies_and_no_users_folder_is_written_to(study):
+def test_a_result_that_replaces_another_leaves_none_of_its_copies_and_no_users_folder_is_written_to(
+    study,
+):
     il.run({"keyVerification": {"rounds": 1}}, out=study / "results", replace=True)
     assert not (study / "results/inputs").exists()
 
@@ -217,19 +258,30 @@ def meters(program):
 
 def test_a_users_files_among_the_copies_stay(study):
     profiles = next(study.glob("results/inputs/*/board.yaml")).parent
-    mine = {"inputs/code/data.csv": "1", "inputs/code/lib/mine.py": "2", f"inputs/{profiles.name}/notes.txt": "3"}
+    mine = {
+        "inputs/code/data.csv": "1",
+        "inputs/code/lib/mine.py": "2",
+        f"inputs/{profiles.name}/notes.txt": "3",
+    }
     write(study / "results", mine)
 
     assert begin(study / "scenario.yaml", study / "results") == []
     il.run(OTHER, out=study / "results", replace=True)
 
-    assert {path.relative_to(study / "results").as_posix(): path.read_text()
-            for path in study.glob("results/inputs/**/*") if path.is_file()} == mine
+    assert {
+        path.relative_to(study / "results").as_posix(): path.read_text()
+        for path in study.glob("results/inputs/**/*")
+        if path.is_file()
+    } == mine
 
 
 def test_a_study_that_has_its_code_in_the_place_of_copies_loses_nothing(tmp_path):
-    mine = {"inputs/code/plant.py": READS, "inputs/code/other.py": "", "inputs/code/data.csv": "7",
-            "scenario.yaml": meters("inputs/code/plant.py")}
+    mine = {
+        "inputs/code/plant.py": READS,
+        "inputs/code/other.py": "",
+        "inputs/code/data.csv": "7",
+        "scenario.yaml": meters("inputs/code/plant.py"),
+    }
     write(tmp_path, mine)
 
     for _ in range(2):
@@ -239,7 +291,9 @@ def test_a_study_that_has_its_code_in_the_place_of_copies_loses_nothing(tmp_path
     assert {name: (tmp_path / name).read_text() for name in mine} == mine
 
 
-def test_a_results_scenario_finds_data_beside_the_original_code_while_the_copies_are_the_same(tmp_path):
+def test_a_results_scenario_finds_data_beside_the_original_code_while_the_copies_are_the_same(
+    tmp_path,
+):
     write(tmp_path, {"plant.py": READS, "data.csv": "7", "scenario.yaml": meters("plant")})
     out = il.sweep(tmp_path / "scenario.yaml", out=tmp_path / "out").folder
 
@@ -264,20 +318,32 @@ def test_a_run_with_another_seed_is_refused_and_the_results_stay(tmp_path):
 
 
 def test_what_is_found_by_name_on_this_machine_is_copied_too(tmp_path, monkeypatch):
-    write(tmp_path / "home", {"mine.yaml": profile("esp32"), "links/mine.yaml": profile("links/wifi"),
-                              "by_name.py": FILES["plant.py"], "late.py": FILES["late.py"]})
+    write(
+        tmp_path / "home",
+        {
+            "mine.yaml": profile("esp32"),
+            "links/mine.yaml": profile("links/wifi"),
+            "by_name.py": FILES["plant.py"],
+            "late.py": FILES["late.py"],
+        },
+    )
     with monkeypatch.context() as patch:
         patch.setenv("IOT_LEDGER_PROFILES", str(tmp_path / "home"))
         patch.syspath_prepend(tmp_path / "home")
-        scenario = {"crypto": {"profile": "mine"}, "network": {"fidelity": "message", "link": {"profile": "mine"}},
-                    "devices": {"meter": {"program": "by_name:meter"}}}
+        scenario = {
+            "crypto": {"profile": "mine"},
+            "network": {"fidelity": "message", "link": {"profile": "mine"}},
+            "devices": {"meter": {"program": "by_name:meter"}},
+        }
         il.sweep(scenario, out=tmp_path / "out")
     shutil.rmtree(tmp_path / "home")
 
     assert list(il.run(tmp_path / "out/scenario.yaml").devices["reading"]) == [1]
 
 
-def test_a_worker_without_the_variable_of_own_profiles_writes_the_same_facts(tmp_path, monkeypatch, quick):
+def test_a_worker_without_the_variable_of_own_profiles_writes_the_same_facts(
+    tmp_path, monkeypatch, quick
+):
     class Elsewhere(ThreadPoolExecutor):
         def submit(self, *call):
             monkeypatch.delenv("IOT_LEDGER_PROFILES")
@@ -291,15 +357,19 @@ def test_a_worker_without_the_variable_of_own_profiles_writes_the_same_facts(tmp
     with Elsewhere(1) as executor:
         il.sweep(scenario, out=tmp_path / "there", executor=executor)
 
-    here, there = (json.loads(next(tmp_path.glob(f"{name}/*/run1/manifest.json")).read_text())[profile_facts.FIELD]
-                   for name in ("here", "there"))
+    here, there = (
+        json.loads(next(tmp_path.glob(f"{name}/*/run1/manifest.json")).read_text())[
+            profile_facts.FIELD
+        ]
+        for name in ("here", "there")
+    )
     assert here and there == here
 
 
 LEDGER = {
     "scenario.yaml": "network: { fidelity: message }\n"
-                     "fabric: { configtx: configtx.yaml, profile: Profile, costs: costs.yaml }\n"
-                     "workload: { caliper: bench/caliper.yaml, clients: 2, modules: { create.js: CreateAsset } }\n",
+    "fabric: { configtx: configtx.yaml, profile: Profile, costs: costs.yaml }\n"
+    "workload: { caliper: bench/caliper.yaml, clients: 2, modules: { create.js: CreateAsset } }\n",
     "configtx.yaml": """\
 Organizations:
   - &Org1
@@ -352,16 +422,30 @@ def test_a_ledger_with_configtx_caliper_and_recorded_rates_runs_again_without_th
     again = il.run(mailed / "scenario.yaml")
 
     assert len(again.transactions) == 12
-    assert (again.folder / "transactions.csv").read_bytes() == tables(mailed)["0001", "transactions.csv"]
+    assert (again.folder / "transactions.csv").read_bytes() == tables(mailed)[
+        "0001", "transactions.csv"
+    ]
 
 
 def test_a_scripts_own_objects_keep_their_runs_when_the_script_is_moved(tmp_path):
-    write(tmp_path / "a", {"script.py": "from iotledger.script_objects import Objects\n"
-                                        "async def meter(node): pass\nprint(Objects(meter=meter).pickle()[1])\n"})
+    write(
+        tmp_path / "a",
+        {
+            "script.py": "from iotledger.script_objects import Objects\n"
+            "async def meter(node): pass\nprint(Objects(meter=meter).pickle()[1])\n"
+        },
+    )
     shutil.copytree(tmp_path / "a", tmp_path / "b")
 
-    first, second = (subprocess.run([sys.executable, tmp_path / folder / "script.py"], check=True, capture_output=True,
-                                    env={"PYTHONPATH": str(Path(il.__file__).parents[1])}).stdout for folder in "ab")
+    first, second = (
+        subprocess.run(
+            [sys.executable, tmp_path / folder / "script.py"],
+            check=True,
+            capture_output=True,
+            env={"PYTHONPATH": str(Path(il.__file__).parents[1])},
+        ).stdout
+        for folder in "ab"
+    )
 
     assert first == second
 
@@ -375,8 +459,13 @@ def test_a_replay_has_its_own_recording_and_never_replaces_another(tmp_path, cap
     write(tmp_path, {f"{folder}/{inputs.RECORDING}": "tuesday" for folder in ("first", "served")})
 
     assert list(il.run(monday / "scenario.yaml").guests["from_program_bytes"]) == [29]
-    assert json.loads((monday / manifest.NAME).read_text())["scenario"]["serve"]["recording"] == inputs.RECORDING
+    assert (
+        json.loads((monday / manifest.NAME).read_text())["scenario"]["serve"]["recording"]
+        == inputs.RECORDING
+    )
     assert cli.main(["run", str(monday / "scenario.yaml"), "--out", str(tmp_path / "first")]) == 2
     assert "has another recording.bin" in capsys.readouterr().err
     assert (tmp_path / "first" / inputs.RECORDING).read_text() == "tuesday"
-    assert (monday / inputs.RECORDING).read_bytes() == recording and begin(monday / "scenario.yaml", monday) == []
+    assert (monday / inputs.RECORDING).read_bytes() == recording and begin(
+        monday / "scenario.yaml", monday
+    ) == []

@@ -5,8 +5,9 @@
 
 import collections
 
-import iotledger as il
 import pytest
+
+import iotledger as il
 from iotledger._subjects import reconnects
 
 both_fidelities = pytest.mark.parametrize("fidelity", ["message", "packet"])
@@ -62,31 +63,66 @@ def test_qos_2_reaches_the_program_after_publish_pubrec_and_pubrel(fidelity, qos
 @pytest.mark.parametrize("qos, lost", [(1, {}), (2, {"in the crashed subscriber": 4})])
 def test_crashed_subscriber_loses_what_is_between_pubrec_and_pubrel(version, qos, lost):
     """A message is there for one round trip of 100 ms, and one comes every 25 ms."""
-    result = run(FAR, {"network.fidelity": "message", "mqtt.qos": qos, "mqtt.protocolVersion": version,
-                       "traffic.publishers": {"interval": "25ms"}, "faults": [restart("subscriber1", 3)]})
+    result = run(
+        FAR,
+        {
+            "network.fidelity": "message",
+            "mqtt.qos": qos,
+            "mqtt.protocolVersion": version,
+            "traffic.publishers": {"interval": "25ms"},
+            "faults": [restart("subscriber1", 3)],
+        },
+    )
     assert causes(result) == lost
 
 
 def test_crash_soon_after_a_restart_is_the_cause_of_its_own_losses():
-    result = run(FAR, {"network.fidelity": "message", "mqtt.qos": 2, "traffic.publishers": {"interval": "25ms"},
-                       "faults": [restart("subscriber1", 3), restart("subscriber1", 3.25)]})
+    result = run(
+        FAR,
+        {
+            "network.fidelity": "message",
+            "mqtt.qos": 2,
+            "traffic.publishers": {"interval": "25ms"},
+            "faults": [restart("subscriber1", 3), restart("subscriber1", 3.25)],
+        },
+    )
     assert causes(result).keys() == {"in the crashed subscriber"}
 
 
-BUSY = {"network": {"fidelity": "message", "links": [{"nodes": "*", "delay": "15ms"}]}, "mqtt.qos": 2,
-        "traffic.duration": "10s", "traffic.publishers": {"interval": "50ms"}}
+BUSY = {
+    "network": {"fidelity": "message", "links": [{"nodes": "*", "delay": "15ms"}]},
+    "mqtt.qos": 2,
+    "traffic.duration": "10s",
+    "traffic.publishers": {"interval": "50ms"},
+}
 
 
 def test_message_without_its_pubrel_is_lost_in_the_publisher_whatever_links_were_down():
-    result = run(FAR, {**BUSY, "faults": [{"type": "link-down", "node": "subscriber1", "at": "2s", "until": "3s"},
-                                          restart("publisher1", 7)]})
+    result = run(
+        FAR,
+        {
+            **BUSY,
+            "faults": [
+                {"type": "link-down", "node": "subscriber1", "at": "2s", "until": "3s"},
+                restart("publisher1", 7),
+            ],
+        },
+    )
     assert causes(result).keys() == {"in the crashed publisher"}
 
 
 def test_saved_messages_that_never_get_a_pubrel_do_not_use_up_the_receive_maximum():
     """MQTT 5.0, 4.9: the quota begins anew with each connection."""
-    result = run(FAR, {**BUSY, "mqtt.protocolVersion": 5, "mqtt.persistence": True, "mqtt.autosaveInterval": "1s",
-                       "faults": [{"type": "crash", "node": "broker", "at": "3.5s", "until": "5.5s"}]})
+    result = run(
+        FAR,
+        {
+            **BUSY,
+            "mqtt.protocolVersion": 5,
+            "mqtt.persistence": True,
+            "mqtt.autosaveInterval": "1s",
+            "faults": [{"type": "crash", "node": "broker", "at": "3.5s", "until": "5.5s"}],
+        },
+    )
     assert "malformed" not in set(result.events["event"])
     assert causes(result).keys() == {"in the crashed broker"}
 
@@ -101,21 +137,32 @@ def test_publisher_sends_again_to_a_broker_without_its_session(version, qos):
 @pytest.mark.parametrize("qos", [1, 2])
 @pytest.mark.parametrize("restarts", [[60], [60, 60.5, 70]])
 def test_bridge_forwards_after_a_crash_what_its_broker_saved(qos, restarts):
-    result = run(EDGE, {"mqtt.qos": qos, "faults": [MIDDLE_AWAY, *(restart("broker1", at) for at in restarts)]})
+    result = run(
+        EDGE,
+        {"mqtt.qos": qos, "faults": [MIDDLE_AWAY, *(restart("broker1", at) for at in restarts)]},
+    )
     assert list(result.telemetry["outcome"]) == ["ok"] * 80
 
 
 def test_bridge_loses_what_came_after_the_last_save():
     """The broker saves at 20 s and 40 s, as mosquitto waits 1 s more than its interval."""
-    result = run(EDGE, {"mqtt.autosaveInterval": "19s", "traffic.duration": "50s",
-                        "faults": [{**MIDDLE_AWAY, "at": "21s"}, restart("broker1", 59)]})
+    result = run(
+        EDGE,
+        {
+            "mqtt.autosaveInterval": "19s",
+            "traffic.duration": "50s",
+            "faults": [{**MIDDLE_AWAY, "at": "21s"}, restart("broker1", 59)],
+        },
+    )
     far = result.telemetry[result.telemetry["receiver"] == "subscriber2"]
     assert list(far["outcome"] != "ok") == list(far["sent_s"] > 40)
     assert causes(result).keys() == {"in the crashed broker"}
 
 
 def test_saved_messages_are_not_blamed_on_the_crash_that_they_survived():
-    result = run(EDGE, {"faults": [{"type": "crash", "node": "broker", "at": "10s"}, restart("broker1", 60)]})
+    result = run(
+        EDGE, {"faults": [{"type": "crash", "node": "broker", "at": "10s"}, restart("broker1", 60)]}
+    )
     assert causes(result).keys() == {"broker down"}
 
 
@@ -127,17 +174,32 @@ def test_bridge_queues_as_many_messages_as_the_broker_does_for_a_client():
 
 @pytest.mark.parametrize("fault", ["crash", "link-down"])
 def test_bridges_lose_and_restore_their_connections_as_other_clients_do(fault):
-    events = run(EDGE, {"traffic.duration": "5min", "mqtt.qos": 0, "mqtt.persistence": False,
-                        "faults": [{"type": fault, "node": "broker", "at": "30s", "until": "200s"}]}).events
+    events = run(
+        EDGE,
+        {
+            "traffic.duration": "5min",
+            "mqtt.qos": 0,
+            "mqtt.persistence": False,
+            "faults": [{"type": fault, "node": "broker", "at": "30s", "until": "200s"}],
+        },
+    ).events
     for node in ("broker1", "broker2"):
         own = events[(events["node"] == node) & events["event"].str.startswith("connection")]
         assert list(own["event"]) == ["connection-lost", "connection-restored"]
     assert list(events.loc[events["event"] == "message-dropped", "node"]) == ["broker1"]
     waits = reconnects.waits(events)["wait"]
-    assert len(waits) == 2 and waits.between(0, 30 if fault == "crash" else 90).all()  # restart_timeout; keep-alive
+    assert (
+        len(waits) == 2 and waits.between(0, 30 if fault == "crash" else 90).all()
+    )  # restart_timeout; keep-alive
 
 
 def test_bridge_has_its_rows_after_its_broker_has_lost_many_clients():
-    events = run(EDGE, {"traffic.publishers": {"count": 30, "interval": "10s"}, "traffic.duration": "60s", "faults": [
-        restart("publisher*", 5), {**MIDDLE_AWAY, "until": "12s"}]}).events
+    events = run(
+        EDGE,
+        {
+            "traffic.publishers": {"count": 30, "interval": "10s"},
+            "traffic.duration": "60s",
+            "faults": [restart("publisher*", 5), {**MIDDLE_AWAY, "until": "12s"}],
+        },
+    ).events
     assert reconnects.waits(events)["wait"].count() == 2

@@ -3,14 +3,18 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """A NAT drops idle connections, at the times that follow from its timeout and the keep-alive."""
 
-import iotledger as il
 import pytest
+
+import iotledger as il
 
 pytestmark = pytest.mark.filterwarnings("ignore")
 LEVELS = {
     "packet": {"fidelity": "packet"},
     "message": {"fidelity": "message"},
-    "mixed": {"fidelity": "message", "links": [{"nodes": ["broker", "sensor*"], "fidelity": "packet"}]},
+    "mixed": {
+        "fidelity": "message",
+        "links": [{"nodes": ["broker", "sensor*"], "fidelity": "packet"}],
+    },
 }
 levels = pytest.mark.parametrize("level", LEVELS)
 TRAFFIC = {"duration": "1s", "publishers": {"count": 1}}
@@ -24,13 +28,23 @@ async def idle(node):
 
 
 def run(level, keep_alive, sensor=idle, duration=500, office=None, link=(), **sections):
-    network = {"link": {"delay": f"{DELAY}s", "natTimeout": f"{TIMEOUT}s", **dict(link)}, **LEVELS[level]}
+    network = {
+        "link": {"delay": f"{DELAY}s", "natTimeout": f"{TIMEOUT}s", **dict(link)},
+        **LEVELS[level],
+    }
     devices = {"duration": f"{duration}s", "startSpread": "0s", "sensor": {"program": sensor}}
     if office:
         devices["office"] = {"program": office}
         network["links"] = [*network.get("links", []), {"nodes": "office", "profile": "none"}]
     network |= sections.pop("network", {})
-    return il.run({"network": network, "mqtt": {"keepAlive": f"{keep_alive}s"}, "devices": devices, **sections})
+    return il.run(
+        {
+            "network": network,
+            "mqtt": {"keepAlive": f"{keep_alive}s"},
+            "devices": devices,
+            **sections,
+        }
+    )
 
 
 def times(result, event, node="sensor1"):
@@ -44,7 +58,11 @@ def near(*expected):
 
 def fates(result):
     rows = result.balance
-    return rows.groupby(rows["cause"].astype(object).fillna("").replace("", "ok"))["count"].sum().to_dict()
+    return (
+        rows.groupby(rows["cause"].astype(object).fillna("").replace("", "ok"))["count"]
+        .sum()
+        .to_dict()
+    )
 
 
 @levels
@@ -59,11 +77,15 @@ def test_a_silent_drop_is_noticed_after_two_keep_alives(level, transport):
 
     result = run(level, keep_alive, duration=250, network={"transport": transport})
 
-    expiry, = times(result, "nat-timeout")
+    (expiry,) = times(result, "nat-timeout")
     silent = expiry - TIMEOUT  # since the end of the handshakes
     assert 0 < silent < 1
-    assert times(result, "connection-lost") == near(silent + 2 * keep_alive)  # PINGREQ, then its timeout
-    assert 0 < times(result, "connection-lost", "broker")[0] - 1.5 * keep_alive < 7  # it looks every few seconds
+    assert times(result, "connection-lost") == near(
+        silent + 2 * keep_alive
+    )  # PINGREQ, then its timeout
+    assert (
+        0 < times(result, "connection-lost", "broker")[0] - 1.5 * keep_alive < 7
+    )  # it looks every few seconds
     assert len(times(result, "connection-restored")) == 1
     event = result.events[result.events["event"] == "nat-timeout"].iloc[0]
     assert (event["peer"], event["seconds"]) == ("broker", TIMEOUT)
@@ -85,7 +107,7 @@ def test_a_rejected_packet_ends_the_connection_one_round_trip_later(level):
 def test_a_reset_ends_the_connection_at_both_ends_when_the_mapping_expires(level):
     result = run(level, 1000, duration=150, link={"natAction": "reset"})
 
-    expiry, = times(result, "nat-timeout")
+    (expiry,) = times(result, "nat-timeout")
     assert times(result, "connection-lost") == pytest.approx([expiry + DELAY], abs=0.002)
     assert times(result, "connection-lost", "broker") == pytest.approx([expiry], abs=0.002)
 
@@ -97,7 +119,7 @@ def test_without_a_keep_alive_only_tcp_gives_up(level):
         node.publish("reading", 1, qos=0)
         await idle(node)
 
-    lost, = times(run(level, 0, sensor, duration=1300), "connection-lost")
+    (lost,) = times(run(level, 0, sensor, duration=1300), "connection-lost")
 
     # Linux retransmits 15 times, from about 0.3 s on, doubling up to 120 s.
     assert lost - 200 == pytest.approx(sum(min(0.3 * 2**n, 120) for n in range(16)), rel=0.1)
@@ -126,13 +148,21 @@ def test_messages_to_the_node_vanish_and_do_not_reach_its_link(level):
 
 
 @pytest.mark.parametrize("fidelity", ["packet", "message"])
-@pytest.mark.parametrize("action, qos, lost", [("drop", 0, True), ("reject", 0, True), ("reject", 1, False),
-                                               ("reset", 0, False)])
+@pytest.mark.parametrize(
+    "action, qos, lost",
+    [("drop", 0, True), ("reject", 0, True), ("reject", 1, False), ("reset", 0, False)],
+)
 def test_readings_after_a_pause_are_lost_for_the_right_cause(fidelity, action, qos, lost):
-    result = il.run({
-        "network": {"fidelity": fidelity, "link": {"natTimeout": "100s", "natAction": action}},
-        "mqtt": {"keepAlive": "200s"},
-        "traffic": {"duration": "1500s", "publishers": {"count": 2, "interval": "150s", "qos": qos}}})
+    result = il.run(
+        {
+            "network": {"fidelity": fidelity, "link": {"natTimeout": "100s", "natAction": action}},
+            "mqtt": {"keepAlive": "200s"},
+            "traffic": {
+                "duration": "1500s",
+                "publishers": {"count": 2, "interval": "150s", "qos": qos},
+            },
+        }
+    )
 
     assert set(fates(result)) - {"ok"} == ({"NAT timeout"} if lost else set())
     assert sum(fates(result).values()) == 20
@@ -152,7 +182,9 @@ def test_both_ends_may_be_behind_a_nat(fidelity):
 def test_the_nat_of_a_frozen_node_goes_on(fidelity):
     faults = [{"type": "freeze", "node": "sensor1", "at": "5s", "until": "140s"}]
 
-    assert times(run(fidelity, 90, duration=150, faults=faults), "nat-timeout") == near(TIMEOUT + 0.3)
+    assert times(run(fidelity, 90, duration=150, faults=faults), "nat-timeout") == near(
+        TIMEOUT + 0.3
+    )
 
 
 @pytest.mark.parametrize("fidelity", ["packet", "message"])
@@ -163,13 +195,22 @@ def test_a_connection_that_has_ended_does_not_expire(fidelity):
 
 
 def test_an_action_without_a_timeout_is_warned_of():
-    warning, = il.Scenario.of({"network": {"link": {"natAction": "reset"}}, "traffic": TRAFFIC}).warnings
+    (warning,) = il.Scenario.of(
+        {"network": {"link": {"natAction": "reset"}}, "traffic": TRAFFIC}
+    ).warnings
 
     assert "network.link.natAction: no effect without natTimeout" in warning
 
 
 def test_several_cores_are_refused():
-    network = {"fidelity": "message", "topology": "star", "trunk": {"delay": "5ms"}, "link": {"natTimeout": "1min"}}
+    network = {
+        "fidelity": "message",
+        "topology": "star",
+        "trunk": {"delay": "5ms"},
+        "link": {"natTimeout": "1min"},
+    }
 
-    with pytest.raises(ValueError, match="network.link.natTimeout: expected no NAT for a run on several cores"):
+    with pytest.raises(
+        ValueError, match="network.link.natTimeout: expected no NAT for a run on several cores"
+    ):
         il.sweep({"network": network, "mqtt": {"bridgedBrokers": 1}, "traffic": TRAFFIC}, cores=2)

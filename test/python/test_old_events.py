@@ -5,21 +5,38 @@
 
 import csv
 
-import iotledger as il
 import pytest
+
+import iotledger as il
 from iotledger._base.points import Point
 from iotledger._results import merge, summary
 from iotledger._subjects import attacks
 from iotledger._subjects.tables import Tables
 
-STORM = {"network.fidelity": "message", "mqtt": {"listenBacklog": 2, "acceptCost": "50ms"},
-         "traffic": {"duration": "40s", "publishers": {"count": 20, "interval": "1s"}},
-         "faults": [{"type": "crash", "node": "broker", "at": "10s", "until": "15s"}]}
-FAILOVER = {"network.fidelity": "message", "fabric": {},
-            "workload": {"rounds": [{"label": "two words", "operation": "CreateAsset", "txNumber": 60,
-                                     "rateControl": {"type": "fixed-rate", "opts": {"tps": 4}}}]},
-            "faults": [{"type": "crash", "node": "leader", "at": "3s"},
-                       {"type": "expire", "node": "client1", "at": "12s"}]}
+STORM = {
+    "network.fidelity": "message",
+    "mqtt": {"listenBacklog": 2, "acceptCost": "50ms"},
+    "traffic": {"duration": "40s", "publishers": {"count": 20, "interval": "1s"}},
+    "faults": [{"type": "crash", "node": "broker", "at": "10s", "until": "15s"}],
+}
+FAILOVER = {
+    "network.fidelity": "message",
+    "fabric": {},
+    "workload": {
+        "rounds": [
+            {
+                "label": "two words",
+                "operation": "CreateAsset",
+                "txNumber": 60,
+                "rateControl": {"type": "fixed-rate", "opts": {"tps": 4}},
+            }
+        ]
+    },
+    "faults": [
+        {"type": "crash", "node": "leader", "at": "3s"},
+        {"type": "expire", "node": "client1", "at": "12s"},
+    ],
+}
 
 
 def with_events(result, change):
@@ -33,20 +50,31 @@ def with_events(result, change):
 
 @pytest.mark.long
 @pytest.mark.newest
-@pytest.mark.parametrize("scenario, quantities", [
-    (STORM, ["outage.lost", "outage.heard", "reconnect.wait", "reconnect.dropped"]),
-    (FAILOVER, ["failover.election", "failover.resume"])], ids=["storm", "failover"])
-@pytest.mark.parametrize("change", [
-    lambda row: row[:5], lambda row: row if row[0] == "run" else [*row[:4], "reworded", *row[5:]]],
-    ids=["no-fields", "no-sentence"])
+@pytest.mark.parametrize(
+    "scenario, quantities",
+    [
+        (STORM, ["outage.lost", "outage.heard", "reconnect.wait", "reconnect.dropped"]),
+        (FAILOVER, ["failover.election", "failover.resume"]),
+    ],
+    ids=["storm", "failover"],
+)
+@pytest.mark.parametrize(
+    "change",
+    [lambda row: row[:5], lambda row: row if row[0] == "run" else [*row[:4], "reworded", *row[5:]]],
+    ids=["no-fields", "no-sentence"],
+)
 def test_either_the_fields_or_the_sentence_tell_all(scenario, quantities, change):
     result = il.run(scenario)
     tables = Tables(result.folder)
-    today, counts = summary.summarise(tables), [row[-2] for row in attacks.rows_of(tables) if row[2] == "failed"]
+    today, counts = summary.summarise(tables), [
+        row[-2] for row in attacks.rows_of(tables) if row[2] == "failed"
+    ]
 
     changed = with_events(result, change)
 
-    assert (today.set_index("quantity").loc[quantities, "mean"] > 0).all() and bool(counts) == ("fabric" in scenario)
+    assert (today.set_index("quantity").loc[quantities, "mean"] > 0).all() and bool(counts) == (
+        "fabric" in scenario
+    )
     assert summary.summarise(changed).equals(today)
     assert [row[-2] for row in attacks.rows_of(changed) if row[2] == "failed"] == counts
 
@@ -59,4 +87,6 @@ def test_a_long_line_of_an_earlier_run_is_merged_with_newer_runs(tmp_path):
 
     merge.merge_tables(tmp_path, [(point, tmp_path / "run1"), (point, tmp_path / "run2")])
 
-    assert (tmp_path / "events.csv").read_text() == f"point,run,detail,count\n1,1,{text},\n1,2,y,3\n"
+    assert (
+        tmp_path / "events.csv"
+    ).read_text() == f"point,run,detail,count\n1,1,{text},\n1,2,y,3\n"

@@ -5,21 +5,37 @@
 
 from pathlib import Path
 
-import iotledger as il
 import pytest
 import yaml
+
+import iotledger as il
 
 ROOT = Path(__file__).resolve().parents[2]
 TRAFFIC = {"traffic.publishers": {"interval": "1s"}}
 WHOLE = {**TRAFFIC, "network.fidelity": "message"}
 LARGE = {**WHOLE, "traffic.publishers": {"payload": "100KB"}}
-ROUND = {"label": "a", "operation": "CreateAsset", "txDuration": 900,
-         "rateControl": {"type": "fixed-rate", "opts": {"tps": 1}}}
-LEDGER = {"fabric.orderers": 3, "fabric.organizations": [{"name": "Org1", "peers": 2}], "workload.rounds": [ROUND]}
-PLATFORM = {"platform.duration": "100s", "platform.providers": {"services": "map"},
-            "platform.applications": {"service": "map"}}
-QUEUE = {**PLATFORM, "storage.queue.brokers": 3, "storage.queue.replicas": 3,
-         "platform.applications": {"service": "map", "data": "queue"}}
+ROUND = {
+    "label": "a",
+    "operation": "CreateAsset",
+    "txDuration": 900,
+    "rateControl": {"type": "fixed-rate", "opts": {"tps": 1}},
+}
+LEDGER = {
+    "fabric.orderers": 3,
+    "fabric.organizations": [{"name": "Org1", "peers": 2}],
+    "workload.rounds": [ROUND],
+}
+PLATFORM = {
+    "platform.duration": "100s",
+    "platform.providers": {"services": "map"},
+    "platform.applications": {"service": "map"},
+}
+QUEUE = {
+    **PLATFORM,
+    "storage.queue.brokers": 3,
+    "storage.queue.replicas": 3,
+    "platform.applications": {"service": "map", "data": "queue"},
+}
 
 
 def fault(node, at=10, until=0, type="crash"):
@@ -29,50 +45,164 @@ def fault(node, at=10, until=0, type="crash"):
 # A word of the warning; a scenario that has it; and a change after which it has none.
 RULES = [
     ("recovery from loss", {**LARGE, "network.link.loss": 0.01}, {"network.fidelity": "packet"}),
-    ("acknowledgements occupy", {**WHOLE, "network.link.duty": 0.01}, {"network.fidelity": "packet"}),
-    ("acknowledgements occupy", {**LARGE, "network.link.rate": "1Mbps", "network.link.downRate": "50kbps"}, WHOLE),
-    ("spurious", {**LARGE, "network.fidelity": "packet", "network.link.wakeTime": "1s",
-                  "network.link.sleepAfter": "10s"}, {"network.tcp.minRto": "2s"}),
+    (
+        "acknowledgements occupy",
+        {**WHOLE, "network.link.duty": 0.01},
+        {"network.fidelity": "packet"},
+    ),
+    (
+        "acknowledgements occupy",
+        {**LARGE, "network.link.rate": "1Mbps", "network.link.downRate": "50kbps"},
+        WHOLE,
+    ),
+    (
+        "spurious",
+        {
+            **LARGE,
+            "network.fidelity": "packet",
+            "network.link.wakeTime": "1s",
+            "network.link.sleepAfter": "10s",
+        },
+        {"network.tcp.minRto": "2s"},
+    ),
     ("quick", {**TRAFFIC, "mqtt.noDelay": False}, {"mqtt.noDelay": True}),
-    ("shared radio", {**WHOLE, "network.link.profile": "802.15.4", "traffic.publishers": {
-        "count": 100, "payload": "100B", "interval": "1s"}}, {"traffic.publishers.count": 10}),
-    ("paging", {**WHOLE, "network.links": [{"nodes": "subscriber1", "profile": "lte-m"}]},
-     {"network.links": [{"nodes": "publisher1", "profile": "lte-m"}]}),
-    ("power depends", {**TRAFFIC, "hosts.publisher.profile": "esp32", "hosts.publisher.speed": 2},
-     {"hosts.publisher.power.busy": "1W"}),
-    ("disks", {**TRAFFIC, **LEDGER, "mqtt.persistence": True, "hosts.broker.disk.syncLatency": "9ms"},
-     {"mqtt.persistence": False}),
-    ("byte limit", {**TRAFFIC, "mqtt.bridgedBrokers": 1, "mqtt.maxQueuedBytes": "1KB"}, {"mqtt.bridgedBrokers": 0}),
-    ("load averages", {**TRAFFIC, "traffic.subscribers": {"topics": ["$SYS/broker/load/#"]}},
-     {"traffic.subscribers": {"topics": ["#"]}}),
-    ("ML-DSA", {"keyVerification.verification": "digest", "crypto.keyType": "ml-kem-768"}, {"crypto.keyType": "rsa"}),
-    ("backlog", {"serve.mqtt": [{"node": "guest1"}], "mqtt.listenBacklog": 100}, {"mqtt.listenBacklog": 0}),
+    (
+        "shared radio",
+        {
+            **WHOLE,
+            "network.link.profile": "802.15.4",
+            "traffic.publishers": {"count": 100, "payload": "100B", "interval": "1s"},
+        },
+        {"traffic.publishers.count": 10},
+    ),
+    (
+        "paging",
+        {**WHOLE, "network.links": [{"nodes": "subscriber1", "profile": "lte-m"}]},
+        {"network.links": [{"nodes": "publisher1", "profile": "lte-m"}]},
+    ),
+    (
+        "power depends",
+        {**TRAFFIC, "hosts.publisher.profile": "esp32", "hosts.publisher.speed": 2},
+        {"hosts.publisher.power.busy": "1W"},
+    ),
+    (
+        "disks",
+        {**TRAFFIC, **LEDGER, "mqtt.persistence": True, "hosts.broker.disk.syncLatency": "9ms"},
+        {"mqtt.persistence": False},
+    ),
+    (
+        "byte limit",
+        {**TRAFFIC, "mqtt.bridgedBrokers": 1, "mqtt.maxQueuedBytes": "1KB"},
+        {"mqtt.bridgedBrokers": 0},
+    ),
+    (
+        "load averages",
+        {**TRAFFIC, "traffic.subscribers": {"topics": ["$SYS/broker/load/#"]}},
+        {"traffic.subscribers": {"topics": ["#"]}},
+    ),
+    (
+        "ML-DSA",
+        {"keyVerification.verification": "digest", "crypto.keyType": "ml-kem-768"},
+        {"crypto.keyType": "rsa"},
+    ),
+    (
+        "backlog",
+        {"serve.mqtt": [{"node": "guest1"}], "mqtt.listenBacklog": 100},
+        {"mqtt.listenBacklog": 0},
+    ),
     ("own TCP", {"serve.mqtt": [{"node": "guest1"}], "faults": [fault("broker")]}, {"faults": []}),
-    ("prevents an attack",
-     {"keyVerification.devices": 3, "faults": [{"type": "flood", "at": "20s"}, fault("attacker1")]},
-     {"faults": [{"type": "flood", "at": "20s"}, fault("attacker1"), fault("attacker1", 15, type="restart")]}),
-    ("anti-entropy", {**LEDGER, "fabric.gossip.orgLeader": "first", "faults": [fault("peer1.org1")]},
-     {"fabric.gossip.orgLeader": "every"}),
-    ("before its first call", {**LEDGER, "faults": [fault("orderer2", 0, type="link-down")]},
-     {"faults": [fault("orderer2", 5, type="link-down")]}),
-    ("eviction", {**LEDGER, "faults": [fault("orderer3", 1, 30), fault("orderer3", 5, type="remove-consenter")]},
-     {"workload.rounds": [{**ROUND, "txDuration": 600}]}),
-    ("controllers", {**QUEUE, "faults": [fault("queue-controller")]}, {"faults": [fault("queue1")]}),
-    ("within 9 s", {**QUEUE, "faults": [fault("queue1", type="restart")]}, {"storage.queue.replicas": 1}),
-    ("within 9 s", {**QUEUE, "faults": [fault("queue1", 10, 11)]}, {"faults": [fault("queue1", 10, 11, "stop")]}),
-    ("its coordinator", {**QUEUE, "storage.queue.readers": 1, "faults": [fault("queue1", type="stop")]},
-     {"storage.queue.readers": 0}),
-    ("leadership back", {**QUEUE, "platform.duration": "10min", "faults": [fault("queue1", 10, 30)]},
-     {"platform.duration": "5min"}),
-    ("buffer.memory", {**QUEUE, "storage.queue.replicas": 1, "faults": [fault("queue1")], "platform.applications": {
-        "service": "map", "data": "queue", "payload": "500KB", "interval": "1s"}},
-     {"faults": [fault("queue1", 10, 30)]}),
-    ("adapts", {**PLATFORM, "platform.providers": {"services": "map", "storage": "streaming"},
-                "storage.streaming.cameras": {"bitRate": "2Mbps"}, "network.link.rate": "1Mbps"},
-     {"network.links": [{"nodes": "camera*", "rate": "5Mbps"}]}),
-    ("crashed gateway", {**PLATFORM, "platform.gateways.count": 1, "faults": [fault("gateway1")],
-                         "platform.gateways.topics": [{"topic": "a/#", "operation": "registerDevice"}]},
-     {"faults": []}),
+    (
+        "prevents an attack",
+        {
+            "keyVerification.devices": 3,
+            "faults": [{"type": "flood", "at": "20s"}, fault("attacker1")],
+        },
+        {
+            "faults": [
+                {"type": "flood", "at": "20s"},
+                fault("attacker1"),
+                fault("attacker1", 15, type="restart"),
+            ]
+        },
+    ),
+    (
+        "anti-entropy",
+        {**LEDGER, "fabric.gossip.orgLeader": "first", "faults": [fault("peer1.org1")]},
+        {"fabric.gossip.orgLeader": "every"},
+    ),
+    (
+        "before its first call",
+        {**LEDGER, "faults": [fault("orderer2", 0, type="link-down")]},
+        {"faults": [fault("orderer2", 5, type="link-down")]},
+    ),
+    (
+        "eviction",
+        {
+            **LEDGER,
+            "faults": [fault("orderer3", 1, 30), fault("orderer3", 5, type="remove-consenter")],
+        },
+        {"workload.rounds": [{**ROUND, "txDuration": 600}]},
+    ),
+    (
+        "controllers",
+        {**QUEUE, "faults": [fault("queue-controller")]},
+        {"faults": [fault("queue1")]},
+    ),
+    (
+        "within 9 s",
+        {**QUEUE, "faults": [fault("queue1", type="restart")]},
+        {"storage.queue.replicas": 1},
+    ),
+    (
+        "within 9 s",
+        {**QUEUE, "faults": [fault("queue1", 10, 11)]},
+        {"faults": [fault("queue1", 10, 11, "stop")]},
+    ),
+    (
+        "its coordinator",
+        {**QUEUE, "storage.queue.readers": 1, "faults": [fault("queue1", type="stop")]},
+        {"storage.queue.readers": 0},
+    ),
+    (
+        "leadership back",
+        {**QUEUE, "platform.duration": "10min", "faults": [fault("queue1", 10, 30)]},
+        {"platform.duration": "5min"},
+    ),
+    (
+        "buffer.memory",
+        {
+            **QUEUE,
+            "storage.queue.replicas": 1,
+            "faults": [fault("queue1")],
+            "platform.applications": {
+                "service": "map",
+                "data": "queue",
+                "payload": "500KB",
+                "interval": "1s",
+            },
+        },
+        {"faults": [fault("queue1", 10, 30)]},
+    ),
+    (
+        "adapts",
+        {
+            **PLATFORM,
+            "platform.providers": {"services": "map", "storage": "streaming"},
+            "storage.streaming.cameras": {"bitRate": "2Mbps"},
+            "network.link.rate": "1Mbps",
+        },
+        {"network.links": [{"nodes": "camera*", "rate": "5Mbps"}]},
+    ),
+    (
+        "crashed gateway",
+        {
+            **PLATFORM,
+            "platform.gateways.count": 1,
+            "faults": [fault("gateway1")],
+            "platform.gateways.topics": [{"topic": "a/#", "operation": "registerDevice"}],
+        },
+        {"faults": []},
+    ),
 ]
 
 
@@ -99,13 +229,18 @@ def test_only_a_scenario_that_depends_on_an_omission_is_warned(word, settings, c
 
 
 def test_a_sweep_is_warned_once_if_some_of_its_points_are(tmp_path):
-    (tmp_path / "s.yaml").write_text("traffic: { publishers: { payload: 100KB } }\nsweep:\n"
-                                     "  network.fidelity: [packet, message]\n  network.link.loss: [0, 0.01, 0.1]\n")
+    (tmp_path / "s.yaml").write_text(
+        "traffic: { publishers: { payload: 100KB } }\nsweep:\n"
+        "  network.fidelity: [packet, message]\n  network.link.loss: [0, 0.01, 0.1]\n"
+    )
     (line,) = omissions(il.Scenario.load(tmp_path / "s.yaml"))
     assert "s.yaml:4: network.link.loss: not simulated: " in line
 
 
 @pytest.mark.long
 def test_no_shipped_scenario_is_warned():
-    found = {path.name: omissions(il.Scenario.load(path)) for path in sorted(ROOT.glob("scenarios/*.yaml"))}
+    found = {
+        path.name: omissions(il.Scenario.load(path))
+        for path in sorted(ROOT.glob("scenarios/*.yaml"))
+    }
     assert len(found) > 40 and not any(found.values()), found

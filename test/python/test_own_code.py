@@ -15,8 +15,9 @@ import time
 import traceback
 from pathlib import Path
 
-import iotledger as il
 import pytest
+
+import iotledger as il
 from in_process import call
 
 PLANT = """\
@@ -40,15 +41,26 @@ SMALL = {"network": {"fidelity": "message"}, "devices": {"startSpread": "0s"}}
 
 @pytest.fixture
 def folder(tmp_path):
-    for name, text in (("plant.py", PLANT), ("helpers.py", "READING = 1\n"), ("plant.yaml", SCENARIO)):
+    for name, text in (
+        ("plant.py", PLANT),
+        ("helpers.py", "READING = 1\n"),
+        ("plant.yaml", SCENARIO),
+    ):
         (tmp_path / name).write_text(text)
     return tmp_path
 
 
 def python(*arguments, cwd, **options):
     environment = {**os.environ, "PYTHONPATH": str(Path(il.__file__).parents[1])}
-    return subprocess.Popen([sys.executable, *arguments], cwd=cwd, env=environment, text=True, stdout=subprocess.PIPE,
-                            stderr=subprocess.PIPE, **options)
+    return subprocess.Popen(
+        [sys.executable, *arguments],
+        cwd=cwd,
+        env=environment,
+        text=True,
+        stdout=subprocess.PIPE,
+        stderr=subprocess.PIPE,
+        **options,
+    )
 
 
 def command(*arguments, cwd):
@@ -66,7 +78,10 @@ def edit(path, old, new):
 
 def made(out):
     """What tells a run that was kept from one that was made anew."""
-    return {path.parent: json.loads(path.read_text())["wallSeconds"] for path in out.glob("*/run*/manifest.json")}
+    return {
+        path.parent: json.loads(path.read_text())["wallSeconds"]
+        for path in out.glob("*/run*/manifest.json")
+    }
 
 
 def test_each_run_reads_the_modules_anew_and_keeps_them(folder):
@@ -84,7 +99,11 @@ def test_each_run_reads_the_modules_anew_and_keeps_them(folder):
 @pytest.mark.long
 def test_a_sweep_keeps_its_runs_until_a_module_changes(quick, folder, recwarn):
     def sweep():
-        result = il.sweep(folder / "plant.yaml", {"devices.meter.parameters.period": ["1s", "2s"]}, out=folder / "out")
+        result = il.sweep(
+            folder / "plant.yaml",
+            {"devices.meter.parameters.period": ["1s", "2s"]},
+            out=folder / "out",
+        )
         return result.devices, made(folder / "out")
 
     rows, first = sweep()
@@ -103,12 +122,16 @@ def test_keep_does_not_keep_runs_of_other_code(quick, folder):
     il.sweep(folder / "plant.yaml", out=folder / "out")
     edit(folder / "helpers.py", "1", "2")
 
-    assert set(il.sweep(folder / "plant.yaml", out=folder / "out", keep=True).devices["reading"]) == {2}
+    assert set(
+        il.sweep(folder / "plant.yaml", out=folder / "out", keep=True).devices["reading"]
+    ) == {2}
 
 
 @pytest.mark.long
 def test_the_same_seed_gives_the_same_files_in_other_processes(quick, folder):
-    tables = [il.sweep(folder / "plant.yaml").devices for _ in range(3)]  # a set of texts has its order, too
+    tables = [
+        il.sweep(folder / "plant.yaml").devices for _ in range(3)
+    ]  # a set of texts has its order, too
 
     assert tables[0].equals(tables[1]) and tables[0].equals(tables[2])
     assert list(il.run(folder / "plant.yaml").devices["drawn"]) == list(tables[0]["drawn"])
@@ -158,8 +181,10 @@ def test_a_sweep_of_a_scripts_own_objects_is_made_anew_when_they_or_their_global
 
 @pytest.mark.long
 def test_a_script_may_run_the_scenario_that_names_it(folder):
-    (folder / "plant.py").write_text(PLANT + "import iotledger as il\n"
-                                     "print(len(il.run('plant.yaml').devices), len(il.sweep('plant.yaml').devices))\n")
+    (folder / "plant.py").write_text(
+        PLANT + "import iotledger as il\n"
+        "print(len(il.run('plant.yaml').devices), len(il.sweep('plant.yaml').devices))\n"
+    )
 
     assert python("plant.py", cwd=folder).communicate() == ("8 8\n", "")
     assert "starts a run when it is imported" in command("run", "plant.yaml", cwd=folder)[1]
@@ -168,7 +193,9 @@ def test_a_script_may_run_the_scenario_that_names_it(folder):
 def test_a_module_of_a_package_imports_its_neighbours(folder):
     (folder / "lib").mkdir()
     (folder / "lib" / "__init__.py").touch()
-    (folder / "lib" / "plant.py").write_text(PLANT.replace("import helpers", "from . import helpers"))
+    (folder / "lib" / "plant.py").write_text(
+        PLANT.replace("import helpers", "from . import helpers")
+    )
     (folder / "lib" / "helpers.py").write_text("READING = 5\n")
     (folder / "plant.yaml").write_text(SCENARIO.replace("plant:", "lib.plant:"))
     result = il.run(folder / "plant.yaml")
@@ -177,11 +204,26 @@ def test_a_module_of_a_package_imports_its_neighbours(folder):
     assert (result.folder / "code" / "lib" / "helpers.py").is_file()
 
 
-@pytest.mark.parametrize("old, new, words", [
-    ("plant:meter", "plan:meter", "expected a module next to the scenario or on Python's path, got 'plan:meter'"),
-    ("plant:meter", "plant:metre", "expected a function or class of that module, got 'plant:metre' (it has meter)"),
-    ("count: 2", "parameters: { perod: 1s }", "expected something that takes (node, perod=…), got 'plant:meter'"),
-])
+@pytest.mark.parametrize(
+    "old, new, words",
+    [
+        (
+            "plant:meter",
+            "plan:meter",
+            "expected a module next to the scenario or on Python's path, got 'plan:meter'",
+        ),
+        (
+            "plant:meter",
+            "plant:metre",
+            "expected a function or class of that module, got 'plant:metre' (it has meter)",
+        ),
+        (
+            "count: 2",
+            "parameters: { perod: 1s }",
+            "expected something that takes (node, perod=…), got 'plant:meter'",
+        ),
+    ],
+)
 def test_a_part_that_is_not_there_is_bad_input(folder, old, new, words):
     (folder / "plant.yaml").write_text(SCENARIO.replace(old, new))
     _, complaint, code = call("run", "plant.yaml", cwd=folder)
@@ -199,7 +241,9 @@ def test_a_module_that_does_not_compile_shows_its_line(folder):
 
 @pytest.mark.long
 def test_the_command_shows_a_workers_traceback_once_and_what_was_printed(quick, folder):
-    (folder / "plant.py").write_text(PLANT + "        print('so far')\n        raise ValueError('no reading')\n")
+    (folder / "plant.py").write_text(
+        PLANT + "        print('so far')\n        raise ValueError('no reading')\n"
+    )
     _, complaint, code = call("run", "plant.yaml", "--set", "sweep.repetitions=2", cwd=folder)
     lines = complaint.splitlines()
     first = lines.index("Traceback (most recent call last):")
@@ -219,7 +263,10 @@ def test_a_sweep_raises_with_the_traceback_of_a_scripts_function():
     with pytest.raises(il.SweepError) as raised:
         il.sweep(SMALL, devices={"meter": meter})
 
-    assert 'return {}["missing"]' in raised.value.__notes__[0] and "in meter1, at 1." in raised.value.__notes__[0]
+    assert (
+        'return {}["missing"]' in raised.value.__notes__[0]
+        and "in meter1, at 1." in raised.value.__notes__[0]
+    )
 
 
 def fail(*arguments):
@@ -250,47 +297,80 @@ def undisturbed():
     return plain, il.run(plain).operations
 
 
-@pytest.mark.parametrize("sections, place", [
-    ({"devices": {"meter": {"program": fail_later}}}, "in meter1, at "),
-    ({"devices": {"meter": {"program": submit}}, "fabric": {"chaincode": fail}}, "in the chaincode of peer"),
-    ({"keyVerification": {"verification": fail}}, "in the strategy of device"),
-    ({"traffic": {"publishers": {"arrivals": gaps}}}, "in the source of arrivals of publisher1, at "),
-    ({"platform": {"providers": {"services": "a", "handler": fail}, "applications": {"service": "a"}}},
-     "in the handler of provider1, at "),
-    ({"fabric": {}, "workload": {"rounds": [LEDGER]}}, "in the rate controller in round 1 of worker1, at "),
-    ({"traffic": {"publishers": {"count": 1}}, "faultSchedule": fail_later}, "in the fault schedule, at 5 s"),
-])
-def test_an_exception_ends_the_run_with_its_traceback_and_the_next_run_is_right(sections, place, undisturbed, tmp_path):
+@pytest.mark.parametrize(
+    "sections, place",
+    [
+        ({"devices": {"meter": {"program": fail_later}}}, "in meter1, at "),
+        (
+            {"devices": {"meter": {"program": submit}}, "fabric": {"chaincode": fail}},
+            "in the chaincode of peer",
+        ),
+        ({"keyVerification": {"verification": fail}}, "in the strategy of device"),
+        (
+            {"traffic": {"publishers": {"arrivals": gaps}}},
+            "in the source of arrivals of publisher1, at ",
+        ),
+        (
+            {
+                "platform": {
+                    "providers": {"services": "a", "handler": fail},
+                    "applications": {"service": "a"},
+                }
+            },
+            "in the handler of provider1, at ",
+        ),
+        (
+            {"fabric": {}, "workload": {"rounds": [LEDGER]}},
+            "in the rate controller in round 1 of worker1, at ",
+        ),
+        (
+            {"traffic": {"publishers": {"count": 1}}, "faultSchedule": fail_later},
+            "in the fault schedule, at 5 s",
+        ),
+    ],
+)
+def test_an_exception_ends_the_run_with_its_traceback_and_the_next_run_is_right(
+    sections, place, undisturbed, tmp_path
+):
     plain, before = undisturbed
 
     with pytest.raises(RuntimeError, match="^mine") as raised:
         il.run({"network": {"fidelity": "message"}, **sections}, out=tmp_path)
 
     assert traceback.extract_tb(raised.value.__traceback__)[-1].line == 'raise RuntimeError("mine")'
-    assert raised.value.__notes__[0].startswith(place) and raised.value.__notes__[0].endswith("s of simulated time")
+    assert raised.value.__notes__[0].startswith(place) and raised.value.__notes__[0].endswith(
+        "s of simulated time"
+    )
     assert not list(tmp_path.iterdir())
     assert il.run(plain).operations.equals(before)
 
 
-@pytest.mark.parametrize("line, error, words", [
-    ("await node.publish('a/#')", ValueError, "without wildcards"),
-    ("await node.publish('a', qos=3)", ValueError, "qos 0, 1 or 2"),
-    ("await node.publish('a', object())", TypeError, "JSON-serializable value"),
-    ("await node.publish('a', size='1GB')", ValueError, "at most 268,000,000 B"),
-    ("await node.subscribe('a/#/b')", ValueError, "topic filter"),
-    ("await node.sleep(-1)", ValueError, "a time from 0"),
-    ("await node.sleep(float('nan'))", ValueError, "a time from 0"),
-    ("await node.sleep('10 parsecs')", ValueError, "a time such as"),
-    ("await node.submit('a')", ValueError, "a scenario with fabric"),
-    ("await node.verify('device1')", ValueError, "a scenario with keyVerification"),
-    ("await node.call('light')", ValueError, "a scenario with platform"),
-    ("node.record(Node=1)", ValueError, "a column's name"),
-    ("node.spawn(program)", TypeError, "expected a coroutine"),
-    ("await __import__('asyncio').sleep(0)", TypeError, "asyncio does not run in simulated time"),
-    ("il.run(SMALL, devices={'a': program})", RuntimeError, "within another"),
-    ("while True: await node.sleep(0)", RuntimeError, "expected simulated time to pass"),
-    ("raise SystemExit(3)", SystemExit, "3"),
-])
+@pytest.mark.parametrize(
+    "line, error, words",
+    [
+        ("await node.publish('a/#')", ValueError, "without wildcards"),
+        ("await node.publish('a', qos=3)", ValueError, "qos 0, 1 or 2"),
+        ("await node.publish('a', object())", TypeError, "JSON-serializable value"),
+        ("await node.publish('a', size='1GB')", ValueError, "at most 268,000,000 B"),
+        ("await node.subscribe('a/#/b')", ValueError, "topic filter"),
+        ("await node.sleep(-1)", ValueError, "a time from 0"),
+        ("await node.sleep(float('nan'))", ValueError, "a time from 0"),
+        ("await node.sleep('10 parsecs')", ValueError, "a time such as"),
+        ("await node.submit('a')", ValueError, "a scenario with fabric"),
+        ("await node.verify('device1')", ValueError, "a scenario with keyVerification"),
+        ("await node.call('light')", ValueError, "a scenario with platform"),
+        ("node.record(Node=1)", ValueError, "a column's name"),
+        ("node.spawn(program)", TypeError, "expected a coroutine"),
+        (
+            "await __import__('asyncio').sleep(0)",
+            TypeError,
+            "asyncio does not run in simulated time",
+        ),
+        ("il.run(SMALL, devices={'a': program})", RuntimeError, "within another"),
+        ("while True: await node.sleep(0)", RuntimeError, "expected simulated time to pass"),
+        ("raise SystemExit(3)", SystemExit, "3"),
+    ],
+)
 def test_a_mistake_of_a_program_is_an_exception_at_its_line(line, error, words):
     names = {"il": il, "SMALL": SMALL}
     exec(compile(f"async def program(node):\n    {line}", "mine.py", "exec"), names)
@@ -298,7 +378,9 @@ def test_a_mistake_of_a_program_is_an_exception_at_its_line(line, error, words):
     with pytest.raises(error, match=words) as raised:
         il.run(SMALL, devices={"meter": names["program"]})
 
-    assert ("mine.py", 2) in [frame[:2] for frame in map(tuple, traceback.extract_tb(raised.value.__traceback__))]
+    assert ("mine.py", 2) in [
+        frame[:2] for frame in map(tuple, traceback.extract_tb(raised.value.__traceback__))
+    ]
 
 
 @pytest.mark.filterwarnings("ignore::pytest.PytestUnraisableExceptionWarning")
@@ -331,7 +413,10 @@ ENDLESS = {
 @pytest.mark.long
 @pytest.mark.parametrize("scenario", ENDLESS.values(), ids=ENDLESS)
 def test_an_interrupt_ends_a_run_that_would_last(scenario, tmp_path):
-    process = python("-c", textwrap.dedent(f"""
+    process = python(
+        "-c",
+        textwrap.dedent(
+            f"""
         import _thread, sys, threading
         import iotledger as il
 
@@ -358,14 +443,22 @@ def test_an_interrupt_ends_a_run_that_would_last(scenario, tmp_path):
                        if "program" in {scenario!r} else print("runs", flush=True))
             except KeyboardInterrupt:
                 print(how, "then", len(il.run({{"keyVerification": {{"rounds": 1}}}}).operations))
-        """), cwd=tmp_path, stdin=subprocess.PIPE, preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL))
+        """
+        ),
+        cwd=tmp_path,
+        stdin=subprocess.PIPE,
+        preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL),
+    )
     limit = threading.Timer(120, process.kill)
     limit.start()
     try:
         assert process.stdout.readline() == "runs\n"
         time.sleep(0.5)
         process.send_signal(signal.SIGINT)
-        assert (process.stdout.readline(), process.stdout.readline()) == ("Ctrl-C then 5\n", "runs\n")
+        assert (process.stdout.readline(), process.stdout.readline()) == (
+            "Ctrl-C then 5\n",
+            "runs\n",
+        )
         time.sleep(0.5)
         assert process.communicate("stop\n") == ("an editor then 5\n", "")
     finally:
@@ -375,10 +468,17 @@ def test_an_interrupt_ends_a_run_that_would_last(scenario, tmp_path):
 
 @pytest.mark.long
 def test_memory_is_flat_over_hundreds_of_runs(folder):
-    (folder / "plant.py").write_text(PLANT + "        await node.publish('a', 1, qos=1)\n"
-                                     "async def ask(owner, key, node):\n    return await node.ask()\n")
-    (folder / "plant.yaml").write_text(SCENARIO + "keyVerification: { rounds: 1, verification: 'plant:ask' }\n")
-    said, complaint = python("-c", textwrap.dedent("""
+    (folder / "plant.py").write_text(
+        PLANT + "        await node.publish('a', 1, qos=1)\n"
+        "async def ask(owner, key, node):\n    return await node.ask()\n"
+    )
+    (folder / "plant.yaml").write_text(
+        SCENARIO + "keyVerification: { rounds: 1, verification: 'plant:ask' }\n"
+    )
+    said, complaint = python(
+        "-c",
+        textwrap.dedent(
+            """
         import gc
         import iotledger as il
 
@@ -387,16 +487,24 @@ def test_memory_is_flat_over_hundreds_of_runs(folder):
             if number in (50, 550):
                 gc.collect()
                 print(int(open("/proc/self/statm").read().split()[1]) * 4096)
-        """), cwd=folder).communicate()
+        """
+        ),
+        cwd=folder,
+    ).communicate()
     early, late = map(int, said.split())
 
-    assert not complaint and late - early < 1_000_000  # 2 kB a run; each takes a hundred times as much
+    assert (
+        not complaint and late - early < 1_000_000
+    )  # 2 kB a run; each takes a hundred times as much
 
 
 @pytest.mark.long
-def test_a_named_module_in_the_current_folder_goes_before_an_installed_one_and_no_other_does(tmp_path):
-    (tmp_path / "test.py").write_text("import colorsys, helpers\n"
-                                      "async def meter(node): node.record(reading=helpers.READING)\n")
+def test_a_named_module_in_the_current_folder_goes_before_an_installed_one_and_no_other_does(
+    tmp_path,
+):
+    (tmp_path / "test.py").write_text(
+        "import colorsys, helpers\n" "async def meter(node): node.record(reading=helpers.READING)\n"
+    )
     (tmp_path / "helpers.py").write_text("READING = 7\n")
     for stray in ("platform", "colorsys"):
         (tmp_path / f"{stray}.py").write_text("raise SystemExit(9)\n")

@@ -3,16 +3,20 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Devices in Python: all that they can do, against what the links' delays and the scenario make sure."""
 
-import iotledger as il
 import pytest
+
+import iotledger as il
 
 DELAY = 0.020  # [s] of each device's link, one way
 FIDELITIES = pytest.mark.parametrize("fidelity", ["packet", "message"])
 
 
 def plant(fidelity="message", duration="60s", **sections):
-    return {"network": {"fidelity": fidelity, "link": {"delay": "20ms"}},
-            "devices": {"duration": duration, "startSpread": "0s"}, **sections}
+    return {
+        "network": {"fidelity": fidelity, "link": {"delay": "20ms"}},
+        "devices": {"duration": duration, "startSpread": "0s"},
+        **sections,
+    }
 
 
 def logged(result):
@@ -52,11 +56,15 @@ def test_a_controller_asks_again_when_a_valve_does_not_answer_in_time(fidelity):
                 began = node.now
                 node.publish(f"valve/{number}/set", "open")
                 answer = await node.receive("8s", topic=f"valve/{number}/#")
-                node.record(valve=number, wait_s=node.now - began, state=answer and answer.json()["state"])
+                node.record(
+                    valve=number, wait_s=node.now - began, state=answer and answer.json()["state"]
+                )
                 if answer:
                     break
 
-    rows = il.run(plant(fidelity), devices={"valve": {"program": valve, "count": 2}, "controller": controller}).devices
+    rows = il.run(
+        plant(fidelity), devices={"valve": {"program": valve, "count": 2}, "controller": controller}
+    ).devices
 
     assert list(rows["valve"]) == [1, 2, 2]
     assert list(rows["state"].fillna("")) == ["open", "", "open"]
@@ -90,7 +98,11 @@ def test_messages_wait_in_order_and_a_cancelled_task_takes_none():
             message = await node.receive(topic=topic)
             node.log(f"{message.text} {len(message.payload)}")
 
-    assert logged(il.run(plant(), devices={"reader": reader})) == ["b/1 1024", "a/1 1024", "a/2 1024"]
+    assert logged(il.run(plant(), devices={"reader": reader})) == [
+        "b/1 1024",
+        "a/1 1024",
+        "a/2 1024",
+    ]
 
 
 @pytest.mark.parametrize("cores, speed, seconds", [(1, 1, 6), (2, 1, 3), (1, 0.5, 12)])
@@ -104,7 +116,9 @@ def test_tasks_compute_on_the_cores_of_their_machine(cores, speed, seconds):
         tasks = [node.spawn(work(node)) for _ in range(2)]
         node.record(took_s=max([await task for task in tasks]) - began)
 
-    result = il.run(plant(hosts={"camera": {"cores": cores, "speed": speed}}), devices={"camera": camera})
+    result = il.run(
+        plant(hosts={"camera": {"cores": cores, "speed": speed}}), devices={"camera": camera}
+    )
 
     assert list(result.devices["took_s"]) == pytest.approx([seconds])
     assert result.resources.query("node == 'camera1'")["cpu_util"].item() > 0.95
@@ -118,7 +132,9 @@ def test_links_and_faults_know_the_names_of_groups():
     scenario["network"]["links"] = [{"nodes": "meter2", "delay": "300ms"}]
     rows = il.run(scenario, devices={"meter": {"program": meter, "count": 2}}).devices
 
-    assert dict(zip(rows["node"], rows["wait_s"])) == pytest.approx({"meter1": 2 * DELAY, "meter2": 0.6}, abs=0.002)
+    assert dict(zip(rows["node"], rows["wait_s"])) == pytest.approx(
+        {"meter1": 2 * DELAY, "meter2": 0.6}, abs=0.002
+    )
 
 
 @FIDELITIES
@@ -140,7 +156,10 @@ def test_a_device_hears_of_its_crash_and_begins_again_with_its_disk(fidelity):
     result = il.run(plant(fidelity, "20s", faults=faults), devices={"counter": counter})
 
     assert logged(result) == ["crashed at 10.5"]
-    assert result.devices[["restarts", "in_memory", "on_disk"]].values.tolist() == [[0, 10, 10], [1, 4, 14]]
+    assert result.devices[["restarts", "in_memory", "on_disk"]].values.tolist() == [
+        [0, 10, 10],
+        [1, 4, 14],
+    ]
 
 
 @FIDELITIES
@@ -148,7 +167,9 @@ def test_a_device_hears_of_a_lost_connection_and_is_subscribed_again(fidelity):
     async def watcher(node):
         await node.subscribe("a")
         await node.lost()
-        node.record(event="lost", connected=node.is_connected, ack=(await node.publish("a", qos=0)).outcome)
+        node.record(
+            event="lost", connected=node.is_connected, ack=(await node.publish("a", qos=0)).outcome
+        )
         node.record(event="waited", ack=(await node.publish("a", "kept", qos=1, timeout=1)).outcome)
         await node.connected()
         await node.sleep(1)
@@ -169,12 +190,16 @@ def test_a_device_hears_of_a_lost_connection_and_is_subscribed_again(fidelity):
 @pytest.mark.parametrize("lasting", [False, True])
 def test_a_message_under_way_outlasts_its_connection(lasting):
     """paho.mqtt.python 1.6.1, _messages_reconnect_reset_out: it is sent again, also in a clean session."""
+
     async def meter(node):
         await node.sleep(6)
         node.log((await node.publish("a", qos=1)).outcome)
 
-    scenario = plant(duration="5min", mqtt={"keepAlive": "10s"},
-                     faults=[{"type": "link-down", "node": "meter1", "at": "5s", "until": "60s"}])
+    scenario = plant(
+        duration="5min",
+        mqtt={"keepAlive": "10s"},
+        faults=[{"type": "link-down", "node": "meter1", "at": "5s", "until": "60s"}],
+    )
     result = il.run(scenario, devices={"meter": {"program": meter, "lastingSession": lasting}})
 
     assert logged(result) == list(result.publishes["outcome"]) == ["ok"]
@@ -194,7 +219,9 @@ def test_devices_hear_telemetry_and_their_zeros_do_not_count_as_such():
             node.record(heard=1)
             node.publish("noise", size=100)  # reads as message 0 of the first publisher
 
-    scenario = plant(duration="40s", traffic={"duration": "30s", "publishers": {"count": 1, "interval": "10s"}})
+    scenario = plant(
+        duration="40s", traffic={"duration": "30s", "publishers": {"count": 1, "interval": "10s"}}
+    )
     scenario["network"]["links"] = [{"nodes": "subscriber1", "delay": "1ms"}]
     result = il.run(scenario, devices={"noisy": noisy})
 
@@ -208,8 +235,16 @@ def test_zeros_of_a_device_are_no_telemetry_that_was_lost():
             await node.publish("noise", size=100)
             await node.sleep(1)
 
-    scenario = plant(duration="40s", faults=[{"type": "link-down", "node": "publisher1", "at": "0.5s"}],
-                     traffic={"duration": "10s", "startSpread": "0s", "patience": "5s", "publishers": {"count": 1}})
+    scenario = plant(
+        duration="40s",
+        faults=[{"type": "link-down", "node": "publisher1", "at": "0.5s"}],
+        traffic={
+            "duration": "10s",
+            "startSpread": "0s",
+            "patience": "5s",
+            "publishers": {"count": 1},
+        },
+    )
 
     assert list(il.run(scenario, devices={"noisy": noisy}).telemetry["outcome"]) == ["lost"]
 
@@ -228,9 +263,17 @@ def test_devices_verify_keys_and_send_encrypted_data(fidelity):
 
     keys = {"devices": 3, "rounds": 0, "registration": "provisioned"}
     faults = [{"type": "tamper-key", "device": 1, "target": 2, "replacement": "attacker"}]
-    result = il.run(plant(fidelity, keyVerification=keys, faults=faults), devices={"sender": sender, "lock": lock})
+    result = il.run(
+        plant(fidelity, keyVerification=keys, faults=faults),
+        devices={"sender": sender, "lock": lock},
+    )
 
-    assert logged(result) == ["device1 ok 5", "device2 mismatch 5", "nobody undeliverable 0", "sender1 says open"]
+    assert logged(result) == [
+        "device1 ok 5",
+        "device2 mismatch 5",
+        "nobody undeliverable 0",
+        "sender1 says open",
+    ]
     assert list(result.operations["operation"]) == ["pubcheck"] * 3 + ["datasend"]
 
 
@@ -239,7 +282,12 @@ def test_a_device_verifies_the_key_of_a_topic():
         node.log((await node.send("A", "hello")).outcome)
         await node.sleep(1)
 
-    keys = {"protocol": "sscp", "devices": 3, "rounds": 0, "topics": [{"name": "A", "subscribers": [1, 2]}]}
+    keys = {
+        "protocol": "sscp",
+        "devices": 3,
+        "rounds": 0,
+        "topics": [{"name": "A", "subscribers": [1, 2]}],
+    }
     result = il.run(plant(keyVerification=keys), devices={"sender": sender})
 
     assert logged(result) == ["ok"]
@@ -252,10 +300,14 @@ def test_each_device_has_random_numbers_of_its_own_by_seed_and_run():
     import numpy
 
     async def dice(node):
-        node.record(own=node.random.integers(10**9), python=random.random(), numpy=numpy.random.random())
+        node.record(
+            own=node.random.integers(10**9), python=random.random(), numpy=numpy.random.random()
+        )
 
     def draw(count=2, seed=1, run=1):
-        rows = il.run(plant(seed=seed), run, devices={"dice": {"program": dice, "count": count}}).devices
+        rows = il.run(
+            plant(seed=seed), run, devices={"dice": {"program": dice, "count": count}}
+        ).devices
         return rows.sort_values("node")[["own", "python", "numpy"]].values
 
     random.seed(7)
@@ -279,7 +331,15 @@ def test_parameters_have_their_types_and_may_be_objects_of_the_script():
             pass
 
     box = Box()
-    given = {"count": 3, "share": 1e-9, "on": True, "period": "10s", "code": "007", "at": [1, {"x": -2.5}], "no": None}
+    given = {
+        "count": 3,
+        "share": 1e-9,
+        "on": True,
+        "period": "10s",
+        "code": "007",
+        "at": [1, {"x": -2.5}],
+        "no": None,
+    }
     il.run(plant(), devices={"meter": {"program": Meter, "parameters": {"box": box, **given}}})
 
     assert box.got == given
@@ -299,16 +359,22 @@ def test_what_devices_record_is_in_the_summary():
     assert set(result.devices["state"]) == {"007"}
 
 
-@pytest.mark.parametrize("devices, words", [
-    ({"meter2": {}}, "devices: expected a group's name"),
-    ({"brokers": {}}, r"does not begin like the names of other nodes \(broker\*\)"),
-    ({"duraton": "1s", "meter": {}}, "did you mean 'duration'"),
-    ({"meter": {"cout": 2}}, "did you mean 'count'"),
-    ({"meter": {"program": "meter"}}, "devices.meter.program: expected MODULE:NAME"),
-    ({"meter": {"count": 2}}, "devices.meter.program: expected MODULE:NAME of a program, or a script"),
-    ({"duration": "1s"}, "devices.NAME.program: expected MODULE:NAME"),
-    ({"a": {"count": 600_000}, "b": {"count": 600_000}}, "at most 1000000 devices"),
-])
+@pytest.mark.parametrize(
+    "devices, words",
+    [
+        ({"meter2": {}}, "devices: expected a group's name"),
+        ({"brokers": {}}, r"does not begin like the names of other nodes \(broker\*\)"),
+        ({"duraton": "1s", "meter": {}}, "did you mean 'duration'"),
+        ({"meter": {"cout": 2}}, "did you mean 'count'"),
+        ({"meter": {"program": "meter"}}, "devices.meter.program: expected MODULE:NAME"),
+        (
+            {"meter": {"count": 2}},
+            "devices.meter.program: expected MODULE:NAME of a program, or a script",
+        ),
+        ({"duration": "1s"}, "devices.NAME.program: expected MODULE:NAME"),
+        ({"a": {"count": 600_000}, "b": {"count": 600_000}}, "at most 1000000 devices"),
+    ],
+)
 def test_a_wrong_section_is_refused_in_one_line(devices, words):
     with pytest.raises(il.ScenarioError, match=f"^dict:1: .*{words}"):
         il.run({"devices": devices})

@@ -8,8 +8,9 @@ Where the program has such a part in C++, its twin in Python must give the same 
 
 import json
 
-import iotledger as il
 import pytest
+
+import iotledger as il
 
 FIDELITIES = pytest.mark.parametrize("fidelity", ["packet", "message"])
 MESSAGES = {"network": {"fidelity": "message"}}
@@ -47,55 +48,100 @@ class Meters:
 @FIDELITIES
 def test_a_device_submits_to_a_chaincode_and_evaluates_it(fidelity):
     async def meter(node):
-        for call in (("report", node.name, 5), ("report", node.name, 7), ("report", node.name, 6),
-                     ("report", node.name, 11), ("report", node.name), ("repot",), ("forget", node.name)):
+        for call in (
+            ("report", node.name, 5),
+            ("report", node.name, 7),
+            ("report", node.name, 6),
+            ("report", node.name, 11),
+            ("report", node.name),
+            ("repot",),
+            ("forget", node.name),
+        ):
             done = await node.submit(*call)
             node.record(ok=done.ok, value=done.value, error=done.error)
             await node.sleep(1)
         node.log((await node.evaluate("past", node.name)).value)
 
-    result = il.run({"network": {"fidelity": fidelity},
-                     "fabric": {"chaincode": Meters, "chaincodeParameters": {"largest": 10}}}, devices={"meter": meter})
+    result = il.run(
+        {
+            "network": {"fidelity": fidelity},
+            "fabric": {"chaincode": Meters, "chaincodeParameters": {"largest": 10}},
+        },
+        devices={"meter": meter},
+    )
     rows = result.devices
 
     assert list(rows["ok"]) == [1, 1, 0, 0, 0, 0, 1]
-    assert list(rows["value"][:2]) == ["nothing", "5"]  # as in Fabric, a call does not read its own writes
-    for row, words in ((2, "never falls"), (3, "never falls"), (4, "Incorrect number"), (5, "repot not found")):
+    assert list(rows["value"][:2]) == [
+        "nothing",
+        "5",
+    ]  # as in Fabric, a call does not read its own writes
+    for row, words in (
+        (2, "never falls"),
+        (3, "never falls"),
+        (4, "Incorrect number"),
+        (5, "repot not found"),
+    ):
         assert words in rows["error"][row]
     assert logged(result) == ['[null,"7","5"]']
-    assert list(result.transactions["round"].unique()) == ["devices"] and len(result.transactions) == 8
+    assert (
+        list(result.transactions["round"].unique()) == ["devices"] and len(result.transactions) == 8
+    )
 
 
-@pytest.mark.parametrize("key, codes", [("{name}", {"VALID": 5}), ("all", {"VALID": 1, "MVCC_READ_CONFLICT": 4})])
+@pytest.mark.parametrize(
+    "key, codes", [("{name}", {"VALID": 5}), ("all", {"VALID": 1, "MVCC_READ_CONFLICT": 4})]
+)
 def test_of_those_that_write_one_key_in_one_block_only_the_first_is_valid(key, codes):
     async def meter(node):
         await node.submit("report", key.format(name=node.name), 1)
 
-    result = il.run({**MESSAGES, "fabric": {"chaincode": Meters, "BatchTimeout": "3s"}},
-                    devices={"meter": {"program": meter, "count": 5}})
+    result = il.run(
+        {**MESSAGES, "fabric": {"chaincode": Meters, "BatchTimeout": "3s"}},
+        devices={"meter": {"program": meter, "count": 5}},
+    )
 
     assert dict(result.transactions["code"].value_counts()) == codes
 
 
 def test_a_range_that_another_has_changed_is_a_phantom_read():
     def ledger(state, function, *arguments):
-        state["meter1" if function == "add" else "sum"] = 1 if function == "add" else len(state.items("meter"))
+        state["meter1" if function == "add" else "sum"] = (
+            1 if function == "add" else len(state.items("meter"))
+        )
 
     async def meter(node):
         await node.sleep(node.number / 2)
         node.log((await node.submit("add" if node.number == 1 else "sum")).code)
 
-    result = il.run({**MESSAGES, "fabric": {"chaincode": ledger, "BatchTimeout": "3s"},
-                     "devices": {"startSpread": "0s"}}, devices={"meter": {"program": meter, "count": 2}})
+    result = il.run(
+        {
+            **MESSAGES,
+            "fabric": {"chaincode": ledger, "BatchTimeout": "3s"},
+            "devices": {"startSpread": "0s"},
+        },
+        devices={"meter": {"program": meter, "count": 2}},
+    )
 
     assert sorted(logged(result)) == ["PHANTOM_READ_CONFLICT", "VALID"]
 
 
 def ledger(rounds, **fabric):
-    return {**MESSAGES, "fabric": {"chaincodeName": "basic", **fabric}, "workload": {
-        "workers": 2, "rounds": rounds, "operations": {
-            "create": {"function": "CreateAsset", "arguments": ["asset${number}", "blue", "5", "Tom", "300"]},
-            "read": {"function": "ReadAsset", "arguments": ["asset${index}"], "readOnly": True}}}}
+    return {
+        **MESSAGES,
+        "fabric": {"chaincodeName": "basic", **fabric},
+        "workload": {
+            "workers": 2,
+            "rounds": rounds,
+            "operations": {
+                "create": {
+                    "function": "CreateAsset",
+                    "arguments": ["asset${number}", "blue", "5", "Tom", "300"],
+                },
+                "read": {"function": "ReadAsset", "arguments": ["asset${index}"], "readOnly": True},
+            },
+        },
+    }
 
 
 def test_the_twin_of_asset_transfer_basic_gives_the_same_tables():
@@ -103,40 +149,78 @@ def test_the_twin_of_asset_transfer_basic_gives_the_same_tables():
         def CreateAsset(self, state, name, color, size, owner, value):
             if name in state:
                 raise il.Refused(f"the asset {name} already exists")
-            state[name] = {"AppraisedValue": int(value), "Color": color, "ID": name, "Owner": owner, "Size": int(size)}
+            state[name] = {
+                "AppraisedValue": int(value),
+                "Color": color,
+                "ID": name,
+                "Owner": owner,
+                "Size": int(size),
+            }
 
         def ReadAsset(self, state, name):
             return json.loads(state[name])
 
-    rounds = [{"label": name, "operation": name, "txNumber": 20,
-               "rateControl": {"type": "fixed-rate", "opts": {"tps": 20}}} for name in ("create", "read")]
+    rounds = [
+        {
+            "label": name,
+            "operation": name,
+            "txNumber": 20,
+            "rateControl": {"type": "fixed-rate", "opts": {"tps": 20}},
+        }
+        for name in ("create", "read")
+    ]
     tables = ("transactions", "blocks", "resources")
 
-    assert files(il.run(ledger(rounds, chaincode=Assets)), *tables) == files(il.run(ledger(rounds)), *tables)
+    assert files(il.run(ledger(rounds, chaincode=Assets)), *tables) == files(
+        il.run(ledger(rounds)), *tables
+    )
 
 
 def test_the_twin_of_fixed_rate_gives_the_same_tables():
     """Caliper 0.5, fixedRate.js."""
+
     class FixedRate:
         def __init__(self, tps):
             self.tps = tps
 
         def decide(self, load):
-            return max(load.submitted * load.workers / self.tps - load.elapsed, 1e-9)  # it always sleeps
+            return max(
+                load.submitted * load.workers / self.tps - load.elapsed, 1e-9
+            )  # it always sleeps
 
     def run(kind):
-        return il.run(ledger([{"label": "create", "operation": "create", "txNumber": 40,
-                               "rateControl": {"type": kind, "opts": {"tps": 16}}}]))
+        return il.run(
+            ledger(
+                [
+                    {
+                        "label": "create",
+                        "operation": "create",
+                        "txNumber": 40,
+                        "rateControl": {"type": kind, "opts": {"tps": 16}},
+                    }
+                ]
+            )
+        )
 
-    assert files(run(FixedRate), "transactions", "blocks") == files(run("fixed-rate"), "transactions", "blocks")
+    assert files(run(FixedRate), "transactions", "blocks") == files(
+        run("fixed-rate"), "transactions", "blocks"
+    )
 
 
 def test_a_rate_controller_waits_for_the_end_of_a_transaction():
     def one_at_a_time(load):
         return None if load.unfinished else 0
 
-    scenario = ledger([{"label": "create", "operation": "create", "txNumber": 4,
-                        "rateControl": {"type": one_at_a_time}}])
+    scenario = ledger(
+        [
+            {
+                "label": "create",
+                "operation": "create",
+                "txNumber": 4,
+                "rateControl": {"type": one_at_a_time},
+            }
+        ]
+    )
     scenario["workload"]["workers"] = 1
     rows = il.run(scenario).transactions
 
@@ -144,13 +228,28 @@ def test_a_rate_controller_waits_for_the_end_of_a_transaction():
 
 
 def keys(strategy, fidelity="message", **others):
-    return {"network": {"fidelity": fidelity}, "keyVerification": {
-        "devices": 6, "rounds": 4, "payload": "1KB", "pairs": [[1, 3]], "verification": strategy}, **others}
+    return {
+        "network": {"fidelity": fidelity},
+        "keyVerification": {
+            "devices": 6,
+            "rounds": 4,
+            "payload": "1KB",
+            "pairs": [[1, 3]],
+            "verification": strategy,
+        },
+        **others,
+    }
 
 
 @FIDELITIES
-@pytest.mark.parametrize("faults", [[], [{"type": "tamper-key", "device": 1, "target": 3, "at": "0s"}],
-                                    [{"type": "tamper-key", "device": 2, "target": 3, "replacement": "attacker"}]])
+@pytest.mark.parametrize(
+    "faults",
+    [
+        [],
+        [{"type": "tamper-key", "device": 1, "target": 3, "at": "0s"}],
+        [{"type": "tamper-key", "device": 2, "target": 3, "replacement": "attacker"}],
+    ],
+)
 def test_the_twins_of_broadcast_and_none_give_the_same_tables(fidelity, faults):
     async def broadcast(owner, key, node):
         return await node.ask()
@@ -173,10 +272,17 @@ def test_first_use_catches_a_key_that_changes():
             await node.sleep(10)
             return self.known.setdefault(owner, key) == key or f"not the first key of {owner}"
 
-    faults = [{"type": "tamper-key", "device": 1, "target": 3, "replacement": "attacker", "at": "18s"}]
+    faults = [
+        {"type": "tamper-key", "device": 1, "target": 3, "replacement": "attacker", "at": "18s"}
+    ]
     result = il.run(keys(FirstUse, faults=faults))
 
-    assert list(result.operations.query("operation == 'pubcheck'")["outcome"]) == ["ok", "ok", "mismatch", "mismatch"]
+    assert list(result.operations.query("operation == 'pubcheck'")["outcome"]) == [
+        "ok",
+        "ok",
+        "mismatch",
+        "mismatch",
+    ]
     assert result.events["detail"].str.contains("not the first key of device3").sum() == 2
 
 
@@ -187,8 +293,10 @@ def test_a_majority_of_chosen_witnesses_outvotes_one():
         return len(answers.errors) < answers.replies / 2
 
     def run(witnesses):
-        scenario = keys({"type": majority, "parameters": {"witnesses": witnesses}},
-                        faults=[{"type": "tamper-key", "device": 2, "target": 3, "replacement": "attacker"}])
+        scenario = keys(
+            {"type": majority, "parameters": {"witnesses": witnesses}},
+            faults=[{"type": "tamper-key", "device": 2, "target": 3, "replacement": "attacker"}],
+        )
         scenario["keyVerification"].update(registration="provisioned", rounds=1)
         result = il.run(scenario)
         return logged(result), result.operations["outcome"][0]
@@ -206,15 +314,29 @@ def test_the_twin_of_recorded_times_gives_the_same_tables(fidelity, tmp_path):
     (tmp_path / "times.txt").write_text("1\n2.5\n2.5\n6.5\n")
 
     def run(**group):
-        return files(il.run({"network": {"fidelity": fidelity}, "traffic": {
-            "duration": "10s", "publishers": {"count": 3, **group}}}), "telemetry", "resources")
+        return files(
+            il.run(
+                {
+                    "network": {"fidelity": fidelity},
+                    "traffic": {"duration": "10s", "publishers": {"count": 3, **group}},
+                }
+            ),
+            "telemetry",
+            "resources",
+        )
 
     assert run(arrivals=gaps, parameters={"first": 1}) == run(times=tmp_path / "times.txt")
 
 
 def platform(applications=(), **provider):
-    return {**MESSAGES, "platform": {"duration": "10s", "providers": {"services": "light", **provider},
-                                     "applications": list(applications)}}
+    return {
+        **MESSAGES,
+        "platform": {
+            "duration": "10s",
+            "providers": {"services": "light", **provider},
+            "applications": list(applications),
+        },
+    }
 
 
 def test_the_twin_of_a_timed_action_gives_the_same_times():
@@ -225,7 +347,9 @@ def test_the_twin_of_a_timed_action_gives_the_same_times():
 
     asking = [{"service": "light", "interval": "4s"}]
     own = il.run(platform(asking, handler=light))
-    shipped = il.run(platform(asking, computeTime="30ms", actTime="200ms", variation=0, payload="10B"))
+    shipped = il.run(
+        platform(asking, computeTime="30ms", actTime="200ms", variation=0, payload="10B")
+    )
 
     assert set(own.requests["outcome"]) == {"ok"}
     assert files(own, "requests", "transactions") == files(shipped, "requests", "transactions")
@@ -248,7 +372,9 @@ def test_a_device_calls_a_service_whose_handler_may_refuse(fidelity):
             reply = await node.call("light", state)
             node.log(f"{reply.outcome} {reply.code} {reply.value}")
 
-    result = il.run({**platform(handler=Light), "network": {"fidelity": fidelity}}, devices={"switch": switch})
+    result = il.run(
+        {**platform(handler=Light), "network": {"fidelity": fidelity}}, devices={"switch": switch}
+    )
 
     assert logged(result) == ["ok 0 light PUT on", "refused 409 it is on", "ok 0 light PUT off"]
     assert list(result.requests["application"]) == ["switch1"] * 3
@@ -262,9 +388,15 @@ def test_a_device_that_crashes_in_a_transaction_does_not_hold_up_the_run():
             await node.submit("report", "a", 1)
             node.log("never")
 
-    result = il.run({**MESSAGES, "fabric": {"chaincode": Meters}, "devices": {"startSpread": "0s"},
-                     "faults": [{"type": "crash", "node": "meter1", "at": "0.5s", "until": "5s"}]},
-                    devices={"meter": meter})
+    result = il.run(
+        {
+            **MESSAGES,
+            "fabric": {"chaincode": Meters},
+            "devices": {"startSpread": "0s"},
+            "faults": [{"type": "crash", "node": "meter1", "at": "0.5s", "until": "5s"}],
+        },
+        devices={"meter": meter},
+    )
 
     assert logged(result) == ["VALID"]
     assert result.manifest["simulatedSeconds"] < 60 and not result.manifest["warnings"]
@@ -279,16 +411,29 @@ def test_the_twin_of_a_list_of_faults_gives_the_same_tables(fidelity):
         world.link_down("publisher[12]", 5)
 
     def run(**faults):
-        return files(il.run({"network": {"fidelity": fidelity}, **faults,
-                             "traffic": {"duration": "60s", "publishers": {"count": 3, "interval": "1s"}}}),
-                     "telemetry", "events")
+        return files(
+            il.run(
+                {
+                    "network": {"fidelity": fidelity},
+                    **faults,
+                    "traffic": {"duration": "60s", "publishers": {"count": 3, "interval": "1s"}},
+                }
+            ),
+            "telemetry",
+            "events",
+        )
 
-    assert run(faultSchedule={"program": storm, "parameters": {"first": "10s"}}) == run(faults=[
-        {"type": "crash", "node": "broker", "at": "10s", "until": "17s"},
-        {"type": "link-down", "node": "publisher[12]", "at": "30s", "until": "35s"}])
+    assert run(faultSchedule={"program": storm, "parameters": {"first": "10s"}}) == run(
+        faults=[
+            {"type": "crash", "node": "broker", "at": "10s", "until": "17s"},
+            {"type": "link-down", "node": "publisher[12]", "at": "30s", "until": "35s"},
+        ]
+    )
 
 
 def test_parameters_without_a_part_are_warned_of():
     scenario = il.Scenario.of(keys({"type": "quorum", "parameters": {"witnesses": 3}}))
 
-    assert scenario.warnings == ["dict:1: keyVerification.verification.parameters: no effect without a plug-in"]
+    assert scenario.warnings == [
+        "dict:1: keyVerification.verification.parameters: no effect without a plug-in"
+    ]

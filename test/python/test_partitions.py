@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """A partition separates two groups that each stay connected, by packets and by messages."""
 
-import iotledger as il
 import pytest
+
+import iotledger as il
 
 pytestmark = pytest.mark.filterwarnings("ignore")
 both = pytest.mark.parametrize("fidelity", ["packet", "message"])
@@ -21,7 +22,9 @@ traffic: { duration: 60s, publishers: { count: 3, interval: 1s } }
 
 
 def run(fidelity, *faults):
-    return il.run(il.Scenario.parse(PLANT).set("network.fidelity", fidelity).set("faults", list(faults)))
+    return il.run(
+        il.Scenario.parse(PLANT).set("network.fidelity", fidelity).set("faults", list(faults))
+    )
 
 
 def cut(node, at=10, until=40, **fields):
@@ -31,11 +34,15 @@ def cut(node, at=10, until=40, **fields):
 def others(result):
     """The events that follow from the faults."""
     events = result.events
-    return events[~events["event"].str.match("partition|link-down|telemetry-heard") & (events["time_s"] > 10)]
+    return events[
+        ~events["event"].str.match("partition|link-down|telemetry-heard") & (events["time_s"] > 10)
+    ]
 
 
 def story(result):
-    return list(others(result)[["time_s", "node", "event"]].round(1).itertuples(index=False, name=None))
+    return list(
+        others(result)[["time_s", "node", "event"]].round(1).itertuples(index=False, name=None)
+    )
 
 
 @both
@@ -49,7 +56,8 @@ def test_a_group_of_one_fares_as_with_its_link_down(fidelity):
 @both
 def test_a_group_stays_connected_within_itself(fidelity):
     assert story(run(fidelity, cut(["broker", "subscriber*", "publisher[23]"]))) == story(
-        run(fidelity, cut("publisher1")))
+        run(fidelity, cut("publisher1"))
+    )
 
 
 @both
@@ -59,7 +67,9 @@ def test_nodes_that_do_not_talk_to_each_other_notice_nothing(fidelity):
 
 @both
 def test_overlapping_partitions_last_until_the_last_one_ends(fidelity):
-    overlapping = run(fidelity, cut("publisher1", 10, 20), cut("broker", 15, 40, **{"from": ["publisher1"]}))
+    overlapping = run(
+        fidelity, cut("publisher1", 10, 20), cut("broker", 15, 40, **{"from": ["publisher1"]})
+    )
 
     assert story(overlapping) == story(run(fidelity, cut("publisher1")))
 
@@ -72,7 +82,9 @@ def losses_of_connection(result):
 def test_a_broker_that_hears_nothing_waits_for_one_and_a_half_keep_alives(fidelity):
     lost = losses_of_connection(run(fidelity, cut("publisher1", oneWay=True)))
 
-    assert 10 + 10 <= lost["publisher1"] <= 10 + 2 * 10  # a PINGREQ within one keep-alive, and one more for the answer
+    assert (
+        10 + 10 <= lost["publisher1"] <= 10 + 2 * 10
+    )  # a PINGREQ within one keep-alive, and one more for the answer
     # MQTT 5.0, 3.1.2.10. The last packet came within 1 s of the cut, and mosquitto looks every 6 s.
     assert 10 - 1 + 1.5 * 10 <= lost["broker"] <= 10 + 1.5 * 10 + 6
 
@@ -81,7 +93,9 @@ def test_a_broker_that_hears_nothing_waits_for_one_and_a_half_keep_alives(fideli
 def test_the_end_of_a_connection_passes_in_the_open_direction(fidelity):
     lost = losses_of_connection(run(fidelity, cut("broker", oneWay=True, **{"from": "publisher1"})))
 
-    assert lost["broker"] - lost["publisher1"] == pytest.approx(0.005 + 0.005, abs=1e-4)  # its link, and between sites
+    assert lost["broker"] - lost["publisher1"] == pytest.approx(
+        0.005 + 0.005, abs=1e-4
+    )  # its link, and between sites
 
 
 @both
@@ -96,7 +110,11 @@ def test_the_balance_gives_the_partition_as_the_cause_of_losses(fidelity):
 def test_a_site_stands_for_the_nodes_that_no_earlier_site_has(kind):
     events = run("message", {**cut("office"), "type": kind}).events
 
-    assert set(events.loc[events["event"] == kind, "node"]) == {"broker", "subscriber1", "publisher3"}
+    assert set(events.loc[events["event"] == kind, "node"]) == {
+        "broker",
+        "subscriber1",
+        "publisher3",
+    }
 
 
 def test_an_unknown_other_side_is_refused():
@@ -104,15 +122,24 @@ def test_an_unknown_other_side_is_refused():
         run("message", cut("field", **{"from": "moon"}))
 
 
-@pytest.mark.parametrize("fault", [
-    'type: partition, node: "*"', "type: partition, node: broker, from: broker",
-    "type: partition, node: [field, office]", "type: partition, node: publisher, from: field, oneWay: true"])
+@pytest.mark.parametrize(
+    "fault",
+    [
+        'type: partition, node: "*"',
+        "type: partition, node: broker, from: broker",
+        "type: partition, node: [field, office]",
+        "type: partition, node: publisher, from: field, oneWay: true",
+    ],
+)
 def test_a_partition_that_separates_nothing_is_warned_of_with_its_line(tmp_path, fault):
     path = tmp_path / "plant.yaml"
     path.write_text(f"{PLANT}faults:\n  - {{ {fault}, at: 1s }}\n", encoding="utf-8")
     (warning,) = il.Scenario.load(path).warnings
 
-    assert f"plant.yaml:{PLANT.count(chr(10)) + 2}: faults[].node: the partition has no effect" in warning
+    assert (
+        f"plant.yaml:{PLANT.count(chr(10)) + 2}: faults[].node: the partition has no effect"
+        in warning
+    )
 
 
 @pytest.mark.parametrize("fault", [cut("publisher", **{"from": ["field", "broker"]}), cut("field")])
@@ -122,11 +149,17 @@ def test_a_partition_that_separates_something_gets_no_warning(fault):
 
 def test_a_sweep_warns_of_each_partition_that_separates_nothing():
     faults = ["field", '"*"', "[field, office]"]
-    text = PLANT + "sweep:\n  faults:\n" + "".join(
-        f"    - [{{ type: partition, node: {own}, at: 1s }}]\n" for own in faults)
+    text = (
+        PLANT
+        + "sweep:\n  faults:\n"
+        + "".join(f"    - [{{ type: partition, node: {own}, at: 1s }}]\n" for own in faults)
+    )
     last = text.count("\n")
 
-    assert [line.split(":")[1] for line in il.Scenario.parse(text).warnings] == [str(last - 1), str(last)]
+    assert [line.split(":")[1] for line in il.Scenario.parse(text).warnings] == [
+        str(last - 1),
+        str(last),
+    ]
 
 
 def test_degrading_the_only_site_is_warned_of():
@@ -137,10 +170,23 @@ def test_degrading_the_only_site_is_warned_of():
 
 
 def test_a_leader_that_is_cut_off_from_itself_is_warned_of_by_the_run(tmp_path):
-    rounds = [{"label": "a", "operation": "CreateAsset", "txNumber": 2,
-               "rateControl": {"type": "fixed-rate", "opts": {"tps": 1}}}]
-    result = il.run({"network": {"fidelity": "message"}, "fabric": {"orderers": 1}, "workload": {"rounds": rounds},
-                     "faults": [cut("leader", 0, **{"from": "orderer1"})]}, out=tmp_path)
+    rounds = [
+        {
+            "label": "a",
+            "operation": "CreateAsset",
+            "txNumber": 2,
+            "rateControl": {"type": "fixed-rate", "opts": {"tps": 1}},
+        }
+    ]
+    result = il.run(
+        {
+            "network": {"fidelity": "message"},
+            "fabric": {"orderers": 1},
+            "workload": {"rounds": rounds},
+            "faults": [cut("leader", 0, **{"from": "orderer1"})],
+        },
+        out=tmp_path,
+    )
 
     assert "partition-missed" in set(result.events["event"])
     assert "the partition has no effect" in (tmp_path / "manifest.json").read_text(encoding="utf-8")
@@ -151,7 +197,9 @@ def test_a_script_that_separates_nothing_is_warned_of():
         simulation.partition("*", "1s")
         result = simulation.finish()
 
-    assert "the partition has no effect" in (result.folder / "manifest.json").read_text(encoding="utf-8")
+    assert "the partition has no effect" in (result.folder / "manifest.json").read_text(
+        encoding="utf-8"
+    )
 
 
 def test_a_stepped_run_cuts_off_a_site():
@@ -168,7 +216,9 @@ def test_a_schedule_cuts_one_direction_between_two_groups():
         await world.sleep(10)
         world.partition("broker", 30, others=["field"], one_way=True)
 
-    result = il.run(il.Scenario.parse(PLANT).set("network.fidelity", "message").set("faultSchedule", schedule))
+    result = il.run(
+        il.Scenario.parse(PLANT).set("network.fidelity", "message").set("faultSchedule", schedule)
+    )
 
     assert story(result) == story(run("message", cut("broker", oneWay=True, **{"from": "field"})))
 
@@ -176,12 +226,18 @@ def test_a_schedule_cuts_one_direction_between_two_groups():
 @pytest.mark.long
 @both
 def test_a_leader_without_a_majority_steps_down(fidelity):
-    result = il.run(il.Scenario.parse("""
+    result = il.run(
+        il.Scenario.parse(
+            """
     fabric: { orderers: 3, BatchTimeout: 500ms }
     workload:
       rounds:
         - { label: a, operation: CreateAsset, txDuration: 30, rateControl: { type: fixed-rate, opts: { tps: 3 } } }
-    """).set("network.fidelity", fidelity).set("faults", [cut("leader", 3, 1000, **{"from": "orderer*"})]))
+    """
+        )
+        .set("network.fidelity", fidelity)
+        .set("faults", [cut("leader", 3, 1000, **{"from": "orderer*"})])
+    )
     began = result.events.loc[result.events["event"] == "partition", "time_s"].item()
     rows = result.transactions
     lost = rows.loc[rows["code"] == "DEADLINE_EXCEEDED", "submit_s"] - began

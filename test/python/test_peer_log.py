@@ -16,6 +16,7 @@ from pathlib import Path
 
 import pandas as pd
 import pytest
+
 from iotledger._measured import text_file
 from iotledger._measured.files import MeasurementError, read_measurement
 from iotledger._measured.peer_log import read_peer_log
@@ -24,17 +25,24 @@ ROOT = Path(__file__).resolve().parents[2]
 EXCERPT = ROOT / "test" / "fabric" / "peer-unfiltered.log.gz"
 TEXT = gzip.decompress(EXCERPT.read_bytes()).decode()
 PLAIN = re.sub("\x1b[^m]*m", "", TEXT)
-PARTS = re.compile(r"(\S+ \S+) UTC (\w+) INFO \[(\S+)\] (\S+) -> (.*?)((?: [\w.]+=(?:\"[^\"]*\"|[^\s\[\]()]+))*)")
+PARTS = re.compile(
+    r"(\S+ \S+) UTC (\w+) INFO \[(\S+)\] (\S+) -> (.*?)((?: [\w.]+=(?:\"[^\"]*\"|[^\s\[\]()]+))*)"
+)
 WHEN = "2026-12-26T18:00:00.123456789Z"  # of a collector, which is not the peer's time
-ORDERER = ("2026-12-26 17:51:39.900 UTC 0042 INFO [orderer.consensus.etcdraft] writeBlock -> Writing block [7] "
-           "(Raft index: 9) to ledger channel=mychannel node=1\n")
+ORDERER = (
+    "2026-12-26 17:51:39.900 UTC 0042 INFO [orderer.consensus.etcdraft] writeBlock -> Writing block [7] "
+    "(Raft index: 9) to ledger channel=mychannel node=1\n"
+)
 
 
 @pytest.fixture
 def read(tmp_path):
     def of(content):
-        (tmp_path / "peer.log").write_bytes(content if isinstance(content, bytes) else content.encode())
+        (tmp_path / "peer.log").write_bytes(
+            content if isinstance(content, bytes) else content.encode()
+        )
         return read_measurement(tmp_path / "peer.log")
+
     return of
 
 
@@ -48,8 +56,14 @@ def structured(line):
     fields = {key: value.strip('"') for key, value in re.findall(r'([\w.]+)=("[^"]*"|\S+)', fields)}
     if "grpc.call_duration" in fields:
         fields["grpc.call_duration"] = pd.Timedelta(fields["grpc.call_duration"]).value / 1e9
-    return {"level": "info", "ts": datetime.fromisoformat(time).replace(tzinfo=timezone.utc).timestamp(),
-            "name": module, "caller": "a/b.go:1", "msg": message, **fields}
+    return {
+        "level": "info",
+        "ts": datetime.fromisoformat(time).replace(tzinfo=timezone.utc).timestamp(),
+        "name": module,
+        "caller": "a/b.go:1",
+        "msg": message,
+        **fields,
+    }
 
 
 def as_json(line):
@@ -57,18 +71,25 @@ def as_json(line):
 
 
 def as_logfmt(line):
-    return " ".join(f"{key}={json.dumps(value) if ' ' in str(value) else value}"
-                    for key, value in structured(line).items())
+    return " ".join(
+        f"{key}={json.dumps(value) if ' ' in str(value) else value}"
+        for key, value in structured(line).items()
+    )
 
 
 def docker(line, end="\n"):
-    return json.dumps({"log": line + end, "stream": "stderr", "time": WHEN}, separators=",:").replace(">", r"\u003e")
+    return json.dumps(
+        {"log": line + end, "stream": "stderr", "time": WHEN}, separators=",:"
+    ).replace(">", r"\u003e")
 
 
 def as_of_1_4(line):
     time, number, module, function, message, fields = PARTS.fullmatch(line).groups()
-    text = re.sub(r"finished chaincode: (\S+) duration: (\d+ms) channel=(\S+) txID=(\w+)",
-                  r'[\3][\4] Exit chaincode: name:"\1"  (\2)', message + fields)
+    text = re.sub(
+        r"finished chaincode: (\S+) duration: (\d+ms) channel=(\S+) txID=(\w+)",
+        r'[\3][\4] Exit chaincode: name:"\1"  (\2)',
+        message + fields,
+    )
     if message == "unary call completed":  # as in 1.4.0
         text = f"{message} {json.dumps(dict(re.findall(r'(grpc[a-z._]+)=([^ ]+)', fields)))}"
     return f"\x1b[34m{time} UTC [{module}] {function} -> INFO {number[1:]}\x1b[0m {text}"
@@ -79,40 +100,68 @@ def line(second, message):
 
 
 def block(second, number, channel="a", validation=2):
-    return (line(second - 0.003, f"[{channel}] Validated block [{number}] in {validation}ms")
-            + line(second, f"[{channel}] Committed block [{number}] with 1 transaction(s) in 3ms"))
+    return line(second - 0.003, f"[{channel}] Validated block [{number}] in {validation}ms") + line(
+        second, f"[{channel}] Committed block [{number}] with 1 transaction(s) in 3ms"
+    )
 
 
 def chaincode(second, name, channel="a", duration=1):
-    return line(second, f"finished chaincode: {name} duration: {duration}ms channel={channel} txID=df17d1ff")
+    return line(
+        second, f"finished chaincode: {name} duration: {duration}ms channel={channel} txID=df17d1ff"
+    )
 
 
 def call(second, duration, method="ProcessProposal", code="OK"):
-    return line(second, f"unary call completed grpc.service=s grpc.method={method} grpc.code={code} "
-                        f"grpc.call_duration={duration}")
+    return line(
+        second,
+        f"unary call completed grpc.service=s grpc.method={method} grpc.code={code} "
+        f"grpc.call_duration={duration}",
+    )
 
 
 def test_a_real_log_has_the_figures_that_its_experiment_recorded():
     """The client's summary of this run: 142 transactions in 21 blocks, validated in 7.67 ms, committed in 3.76 ms."""
     log = read_peer_log(ROOT / "examples" / "calibrate" / "peer-10tps.log.gz").application()
 
-    assert (len(log.blocks), log.blocks["transactions"].sum(), len(log.chaincode), log.notes) == (21, 142, 142, [])
-    assert list(log.blocks[["validation_s", "commit_s"]].mean()) == pytest.approx([7.67e-3, 3.76e-3], abs=5e-6)
+    assert (len(log.blocks), log.blocks["transactions"].sum(), len(log.chaincode), log.notes) == (
+        21,
+        142,
+        142,
+        [],
+    )
+    assert list(log.blocks[["validation_s", "commit_s"]].mean()) == pytest.approx(
+        [7.67e-3, 3.76e-3], abs=5e-6
+    )
 
 
 def test_the_first_rows_are_the_first_lines():
-    log, start = read_peer_log(EXCERPT), datetime(2026, 12, 26, 17, 51, 39, tzinfo=timezone.utc).timestamp()
+    log, start = (
+        read_peer_log(EXCERPT),
+        datetime(2026, 12, 26, 17, 51, 39, tzinfo=timezone.utc).timestamp(),
+    )
 
     assert list(log.blocks.iloc[0]) == ["", start + 0.909, "mychannel", 7, 4, 0.002, 0.003, 16]
     assert list(log.chaincode.iloc[0]) == ["", start + 0.382, "mychannel", "basic", 0.001, 1]
-    assert list(log.calls.iloc[0]) == ["", start + 0.386, "Endorse", "OK", pytest.approx(0.006086182), 2]
+    assert list(log.calls.iloc[0]) == [
+        "",
+        start + 0.386,
+        "Endorse",
+        "OK",
+        pytest.approx(0.006086182),
+        2,
+    ]
     assert [len(log.blocks), len(log.chaincode), len(log.calls)] == [
-        TEXT.count(words) for words in ("Committed block", "finished chaincode", "unary call completed")]
+        TEXT.count(words)
+        for words in ("Committed block", "finished chaincode", "unary call completed")
+    ]
 
 
 FORMS = {
     "plain": (PLAIN, ""),
-    **{f"escape as {escape!r}": (TEXT.replace("\x1b", escape), "") for escape in (r"\u001b", "^[", "#033", "")},
+    **{
+        f"escape as {escape!r}": (TEXT.replace("\x1b", escape), "")
+        for escape in (r"\u001b", "^[", "#033", "")
+    },
     "docker logs -t": (each(f"{WHEN} {{}}".format), ""),
     "compose": (each("\x1b[36mpeer0.org1  | \x1b[0m{}".format), "peer0.org1"),
     "compose -t": (each(f"peer0.org1  | {WHEN} {{}}".format), "peer0.org1"),
@@ -121,12 +170,23 @@ FORMS = {
     "json-file in parts": (each(lambda own: f"{docker(own[:99], '')}\n{docker(own[99:])}"), ""),
     "kubectl": (each(f"[pod/peer0-7d9/peer] {WHEN} {{}}".format), "peer0-7d9"),
     "CRI": (each(f"{WHEN} stderr F {{}}".format), ""),
-    "CRI in parts": (each(lambda own: f"{WHEN} stderr P {own[:99]}\n{WHEN} stdout F other\n"
-                                      f"{WHEN} stderr F {own[99:]}"), ""),
+    "CRI in parts": (
+        each(
+            lambda own: f"{WHEN} stderr P {own[:99]}\n{WHEN} stdout F other\n"
+            f"{WHEN} stderr F {own[99:]}"
+        ),
+        "",
+    ),
     "syslog": (each("Dec 26 18:00:00 vm1 peer0[812]: {}".format).replace("\x1b", "#033"), "peer0"),
     "RFC 5424": (each(f"<27>1 {WHEN} vm1 peer0 812 peer0 - {{}}".format), "peer0"),
-    "journalctl -o short-iso": (each("2026-12-26T19:00:00+0100 vm1 peer0[812]: {}".format, PLAIN), "peer0"),
-    "journalctl -o json": (each(lambda own: json.dumps({"CONTAINER_NAME": "p", "MESSAGE": list(own.encode())})), "p"),
+    "journalctl -o short-iso": (
+        each("2026-12-26T19:00:00+0100 vm1 peer0[812]: {}".format, PLAIN),
+        "peer0",
+    ),
+    "journalctl -o json": (
+        each(lambda own: json.dumps({"CONTAINER_NAME": "p", "MESSAGE": list(own.encode())})),
+        "p",
+    ),
     "json": (each(as_json, PLAIN), ""),
     "json, sorted": (each(lambda own: json.dumps(structured(own), sort_keys=True), PLAIN), ""),
     "json in json-file": (each(lambda own: docker(as_json(own)), PLAIN), ""),
@@ -140,11 +200,17 @@ FORMS = {
     "-0330": (TEXT.replace(" 17:51", " 14:21").replace(" UTC ", " -0330 "), ""),
     "PowerShell": (TEXT.replace("\n", "\r\n").encode("utf-16"), ""),
     "UTF-16 without a mark": (TEXT.encode("utf-16-be"), ""),
-    "gzip twice in a row": (gzip.compress(TEXT[:5000].encode()) + gzip.compress(TEXT[5000:].encode()), ""),
+    "gzip twice in a row": (
+        gzip.compress(TEXT[:5000].encode()) + gzip.compress(TEXT[5000:].encode()),
+        "",
+    ),
     "truncated while written": ("\0" * 1_500_000 + TEXT, ""),
     "no last newline": (TEXT.rstrip(), ""),
     "overlapping files": (TEXT + "".join(TEXT.splitlines(True)[10:]), ""),
-    "rotated files in the wrong order": ("".join(TEXT.splitlines(True)[15:] + TEXT.splitlines(True)[:15]), ""),
+    "rotated files in the wrong order": (
+        "".join(TEXT.splitlines(True)[15:] + TEXT.splitlines(True)[:15]),
+        "",
+    ),
 }
 
 
@@ -155,56 +221,104 @@ def test_each_form_means_what_the_peer_wrote(read, form):
     found, expected = read(content), read_peer_log(EXCERPT)
 
     for name in ("blocks", "chaincode", "calls"):
-        pd.testing.assert_frame_equal(getattr(found, name).drop(columns="line"), getattr(expected, name).drop(
-            columns="line").assign(peer=peer), check_dtype=False, rtol=1e-14, atol=1e-9)
-    assert bool(found.notes) == form.startswith("overlapping") and found.is_chaincode_rounded == form.startswith("1.4")
+        pd.testing.assert_frame_equal(
+            getattr(found, name).drop(columns="line"),
+            getattr(expected, name).drop(columns="line").assign(peer=peer),
+            check_dtype=False,
+            rtol=1e-14,
+            atol=1e-9,
+        )
+    assert bool(found.notes) == form.startswith(
+        "overlapping"
+    ) and found.is_chaincode_rounded == form.startswith("1.4")
 
 
-@pytest.mark.parametrize("written, seconds", [
-    ("90ns", 90e-9), ("850.5µs", 850.5e-6), ("850┬╡s", 850e-6), (r"850\u00b5s", 850e-6), ("6.08ms", 6.08e-3),
-    ("0s", 0), ("2.5s", 2.5), ("1m0.5s", 60.5), ("1h2m3s", 3723)])
+@pytest.mark.parametrize(
+    "written, seconds",
+    [
+        ("90ns", 90e-9),
+        ("850.5µs", 850.5e-6),
+        ("850┬╡s", 850e-6),
+        (r"850\u00b5s", 850e-6),
+        ("6.08ms", 6.08e-3),
+        ("0s", 0),
+        ("2.5s", 2.5),
+        ("1m0.5s", 60.5),
+        ("1h2m3s", 3723),
+    ],
+)
 def test_durations_are_gos(read, written, seconds):
     assert list(read(call(1, written)).calls["duration_s"]) == [pytest.approx(seconds)]
 
 
 @pytest.mark.long
 @pytest.mark.newest
-@pytest.mark.parametrize("last", [call(2, "1m16.25s"), call(2, "6.25ms"), chaincode(2, "basic", "abc", 12),
-                                  as_logfmt(call(2, "6.25ms").rstrip())], ids=["minutes", "ms", "chaincode", "logfmt"])
+@pytest.mark.parametrize(
+    "last",
+    [
+        call(2, "1m16.25s"),
+        call(2, "6.25ms"),
+        chaincode(2, "basic", "abc", 12),
+        as_logfmt(call(2, "6.25ms").rstrip()),
+    ],
+    ids=["minutes", "ms", "chaincode", "logfmt"],
+)
 def test_a_cut_last_line_is_right_or_ignored(read, last):
     whole = read(block(1, 1) + last + "\n")
 
     for cut in (*range(-18, 0), -30):
         found = read(block(1, 1) + last[:cut])
-        assert all(own.empty or own.equals(every) for own, every in
-                   ((found.calls, whole.calls), (found.chaincode, whole.chaincode))), last[:cut]
+        assert all(
+            own.empty or own.equals(every)
+            for own, every in ((found.calls, whole.calls), (found.chaincode, whole.chaincode))
+        ), last[:cut]
     assert read(block(1, 1) + last[:-30]).notes == ["Ignored 1 incomplete line: line 3."]
 
 
 def test_interleaved_peers_orderers_and_channels_stay_apart(read):
-    first, second = (each(f"{name} | {{}}".format, block(1, 1, "a", time) + block(1, 1, "b", time + 1)).splitlines(True)
-                     for name, time in (("p1", 10), ("p2", 20)))
+    first, second = (
+        each(
+            f"{name} | {{}}".format, block(1, 1, "a", time) + block(1, 1, "b", time + 1)
+        ).splitlines(True)
+        for name, time in (("p1", 10), ("p2", 20))
+    )
 
     log = read("".join(one + f"orderer | {ORDERER}" + other for one, other in zip(first, second)))
 
     assert log.blocks.set_index(["peer", "channel"])["validation_s"].to_dict() == {
-        ("p1", "a"): 0.010, ("p1", "b"): 0.011, ("p2", "a"): 0.020, ("p2", "b"): 0.021}
+        ("p1", "a"): 0.010,
+        ("p1", "b"): 0.011,
+        ("p2", "a"): 0.020,
+        ("p2", "b"): 0.021,
+    }
 
 
 def test_peers_with_one_syslog_tag_are_named_by_their_hosts(read):
-    log = read("".join(each(f"Jan  1 00:00:01 {host} peer[1]: {{}}".format, block(1, 1)) for host in ("vm1", "vm2")))
+    log = read(
+        "".join(
+            each(f"Jan  1 00:00:01 {host} peer[1]: {{}}".format, block(1, 1))
+            for host in ("vm1", "vm2")
+        )
+    )
 
     assert list(log.blocks["peer"]) == ["vm1/peer", "vm2/peer"]
 
 
 def test_a_restarted_peer_counts_the_validation_before_the_commit(read):
-    log = read(line(1, "[a] Committed block [1] with 5 transaction(s) in 9ms")
-               + line(1.1, "[a] Committed block [1] with 5 transaction(s)")  # of gossip, at the level DEBUG
-               + line(2, "[a] Validated block [2] in 99ms") + line(3, "Starting peer with ID=[p]") + block(4, 2)
-               + line(5, "[a] Validated block [3] in 7ms"))
+    log = read(
+        line(1, "[a] Committed block [1] with 5 transaction(s) in 9ms")
+        + line(
+            1.1, "[a] Committed block [1] with 5 transaction(s)"
+        )  # of gossip, at the level DEBUG
+        + line(2, "[a] Validated block [2] in 99ms")
+        + line(3, "Starting peer with ID=[p]")
+        + block(4, 2)
+        + line(5, "[a] Validated block [3] in 7ms")
+    )
 
-    assert log.blocks[["number", "transactions", "validation_s", "commit_s"]].fillna(-1).to_numpy().tolist() == [
-        [1, 5, -1, 0.009], [2, 1, 0.002, 0.003], [3, -1, 0.007, -1]]
+    assert log.blocks[["number", "transactions", "validation_s", "commit_s"]].fillna(
+        -1
+    ).to_numpy().tolist() == [[1, 5, -1, 0.009], [2, 1, 0.002, 0.003], [3, -1, 0.007, -1]]
     assert log.notes == ["The peer restarted, so its times may include catching up."]
 
 
@@ -216,11 +330,24 @@ def test_equal_calls_without_sequence_numbers_are_not_duplicates(read):
 
 @pytest.mark.parametrize("has_times", [True, False])
 def test_the_application_has_no_setup_and_no_failed_calls(read, has_times):
-    text = (chaincode(1, "cscc", "") + call(1.001, "30ms") + block(1.5, 0, "b") + block(2, 1) + block(3, 1, "b")
-            + chaincode(4, "basic") + call(4.001, "2ms") + block(5, 2)
-            + chaincode(6, "_lifecycle", duration=900) + call(6.001, "3ms") + call(6.002, "905ms")
-            + chaincode(7, "qscc") + call(7.001, "1.5ms", "Evaluate") + call(8, "4ms", "Endorse", "Aborted")
-            + call(9, "5ms", "Discover") + call(9.5, "6ms", "Submit"))
+    text = (
+        chaincode(1, "cscc", "")
+        + call(1.001, "30ms")
+        + block(1.5, 0, "b")
+        + block(2, 1)
+        + block(3, 1, "b")
+        + chaincode(4, "basic")
+        + call(4.001, "2ms")
+        + block(5, 2)
+        + chaincode(6, "_lifecycle", duration=900)
+        + call(6.001, "3ms")
+        + call(6.002, "905ms")
+        + chaincode(7, "qscc")
+        + call(7.001, "1.5ms", "Evaluate")
+        + call(8, "4ms", "Endorse", "Aborted")
+        + call(9, "5ms", "Discover")
+        + call(9.5, "6ms", "Submit")
+    )
 
     log = read(text if has_times else re.sub(r"(?m)^.* -> ", "", text))
     own = log.application()
@@ -228,7 +355,11 @@ def test_the_application_has_no_setup_and_no_failed_calls(read, has_times):
     assert list(zip(own.blocks["channel"], own.blocks["number"])) == [("b", 1), ("a", 2)]
     assert list(own.chaincode["chaincode"]) == ["basic"]
     assert list(own.calls["duration_s"]) == pytest.approx([0.002, 0.003, 0.006])
-    assert (len(log.blocks), len(log.calls), math.isnan(log.calls["time_s"][0])) == (4, 7, not has_times)
+    assert (len(log.blocks), len(log.calls), math.isnan(log.calls["time_s"][0])) == (
+        4,
+        7,
+        not has_times,
+    )
 
 
 def test_a_cut_gzip_file_is_read_up_to_the_cut(read):
@@ -237,14 +368,28 @@ def test_a_cut_gzip_file_is_read_up_to_the_cut(read):
     assert len(log.blocks) >= 1 and "cut off" in log.notes[0]
 
 
-@pytest.mark.parametrize("content, cause", [
-    (ORDERER, "an orderer's log"), (each(as_json, ORDERER), "an orderer's log"),
-    (line(1, "slow").replace("INFO", "WARN"), "level WARN"),
-    (docker('{"level":"warn","ts":1.5,"name":"gossip.comm","msg":"slow"}') + "\n", "level WARN"),
-    (line(1, "Starting peer with ID=[p]"), "no blocks or calls"), (call(1, "2ms")[:-40] + "\n", "line 1: "),
-    ("<!DOCTYPE html><title>Grafana</title>", "not Caliper's"), (random.Random(1).randbytes(9999), "binary"),
-    (b"\0" * 999, "binary"), (b"PK\x03\x04", "zip"), (b"\x1f\x8bnot gzip at all", "damaged"), ("", "2>&1"),
-    ("name: a scenario\n", "a Fabric peer's log or a Caliper report")], ids=lambda own: str(own)[:20])
+@pytest.mark.parametrize(
+    "content, cause",
+    [
+        (ORDERER, "an orderer's log"),
+        (each(as_json, ORDERER), "an orderer's log"),
+        (line(1, "slow").replace("INFO", "WARN"), "level WARN"),
+        (
+            docker('{"level":"warn","ts":1.5,"name":"gossip.comm","msg":"slow"}') + "\n",
+            "level WARN",
+        ),
+        (line(1, "Starting peer with ID=[p]"), "no blocks or calls"),
+        (call(1, "2ms")[:-40] + "\n", "line 1: "),
+        ("<!DOCTYPE html><title>Grafana</title>", "not Caliper's"),
+        (random.Random(1).randbytes(9999), "binary"),
+        (b"\0" * 999, "binary"),
+        (b"PK\x03\x04", "zip"),
+        (b"\x1f\x8bnot gzip at all", "damaged"),
+        ("", "2>&1"),
+        ("name: a scenario\n", "a Fabric peer's log or a Caliper report"),
+    ],
+    ids=lambda own: str(own)[:20],
+)
 def test_anything_else_is_refused_with_its_cause(read, content, cause):
     with pytest.raises(MeasurementError, match=rf"^\S+peer.log: [^\n]*{re.escape(cause)}[^\n]*$"):
         read(content)
@@ -255,10 +400,17 @@ def test_a_folder_a_missing_and_a_huge_file_are_refused(tmp_path, monkeypatch):
         file.truncate(text_file.MOST_BYTES + 1)
     (tmp_path / "packed").write_bytes(gzip.compress(b"text\n" * 2**19))
 
-    for name, cause in ((".", "a folder"), ("missing", "No such file"), ("huge", "too large"), ("packed", "too large")):
+    for name, cause in (
+        (".", "a folder"),
+        ("missing", "No such file"),
+        ("huge", "too large"),
+        ("packed", "too large"),
+    ):
         with pytest.raises(MeasurementError, match=cause):
             read_measurement(tmp_path / name)
-        monkeypatch.setattr(text_file, "MOST_BYTES", 2**21 if name == "huge" else text_file.MOST_BYTES)
+        monkeypatch.setattr(
+            text_file, "MOST_BYTES", 2**21 if name == "huge" else text_file.MOST_BYTES
+        )
 
 
 def test_a_long_log_streams_from_a_pipe(tmp_path):

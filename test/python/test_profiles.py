@@ -6,26 +6,55 @@
 import re
 from pathlib import Path
 
-import iotledger as il
 import pytest
 import yaml
+
+import iotledger as il
 from iotledger import cli
 
 ROOT = Path(__file__).resolve().parents[2]
 PROFILES = ROOT / "profiles"
 TRAFFIC = {"traffic": {"duration": "1s", "publishers": {"interval": "100ms"}}}
-LEDGER = {"fabric": {}, "workload": {"rounds": [{"label": "a", "operation": "CreateAsset", "txNumber": 5,
-                                                 "rateControl": {"type": "fixed-rate"}}]}}
-PLATFORM = {"storage": {"objects": {}, "queue": {}, "streaming": {"cameras": {"count": 1}}}, "platform": {
-    "providers": [{"services": "light"}, {"services": "video", "storage": "streaming"}],
-    "applications": [{"service": "light", "data": "objects"}, {"service": "light", "data": "queue"},
-                     {"service": "video"}]}}
-GATEWAY = {"platform": {"gateways": {"count": 1}, "providers": {"services": "a"}, "applications": {"service": "a"}}}
+LEDGER = {
+    "fabric": {},
+    "workload": {
+        "rounds": [
+            {
+                "label": "a",
+                "operation": "CreateAsset",
+                "txNumber": 5,
+                "rateControl": {"type": "fixed-rate"},
+            }
+        ]
+    },
+}
+PLATFORM = {
+    "storage": {"objects": {}, "queue": {}, "streaming": {"cameras": {"count": 1}}},
+    "platform": {
+        "providers": [{"services": "light"}, {"services": "video", "storage": "streaming"}],
+        "applications": [
+            {"service": "light", "data": "objects"},
+            {"service": "light", "data": "queue"},
+            {"service": "video"},
+        ],
+    },
+}
+GATEWAY = {
+    "platform": {
+        "gateways": {"count": 1},
+        "providers": {"services": "a"},
+        "applications": {"service": "a"},
+    }
+}
 
 
 def warnings_of(scenario, **more):
     """Without those of test_omissions.py."""
-    return [line for line in il.Scenario.of({**scenario, **more}).warnings if ": not simulated: " not in line]
+    return [
+        line
+        for line in il.Scenario.of({**scenario, **more}).warnings
+        if ": not simulated: " not in line
+    ]
 
 
 def read(name):
@@ -34,92 +63,191 @@ def read(name):
 
 def test_an_esp32_has_the_public_key_times_of_one_benchmark():
     """github.com/ankushachwani/esp32-pqc-bench, results/summary.csv [ms]."""
-    published = {"ecdsa-p256-keygen": 83.2688, "ecdsa-p256-sign": 95.7254, "ecdsa-p256-verify": 309.6651,
-                 "x509-verify": 309.6651, "x25519-keygen": 211.4318, "x25519-derive": 216.1167,
-                 "ecdh-p256-derive": 208.2805, "rsa-keygen": 4256.5996, "rsa-oaep-encrypt": 1.4399,
-                 "rsa-oaep-decrypt": 249.575, "ml-kem-768-keygen": 9.9886, "ml-dsa-44-verify": 22.1957}
+    published = {
+        "ecdsa-p256-keygen": 83.2688,
+        "ecdsa-p256-sign": 95.7254,
+        "ecdsa-p256-verify": 309.6651,
+        "x509-verify": 309.6651,
+        "x25519-keygen": 211.4318,
+        "x25519-derive": 216.1167,
+        "ecdh-p256-derive": 208.2805,
+        "rsa-keygen": 4256.5996,
+        "rsa-oaep-encrypt": 1.4399,
+        "rsa-oaep-decrypt": 249.575,
+        "ml-kem-768-keygen": 9.9886,
+        "ml-dsa-44-verify": 22.1957,
+    }
     rows = read("esp32")["operations"]
-    found = {name: float(rows[name].get(2048, rows[name])["cost"].removesuffix("ms")) for name in published}
+    found = {
+        name: float(rows[name].get(2048, rows[name])["cost"].removesuffix("ms"))
+        for name in published
+    }
     assert found == pytest.approx(published, rel=0.003)
 
 
-@pytest.mark.parametrize("board, source", [("esp32", r"\[bench\]"),
-                                           ("raspberry-pi-4", r"lelegard/.*OpenSSL 3\.[4-6]")])
+@pytest.mark.parametrize(
+    "board, source", [("esp32", r"\[bench\]"), ("raspberry-pi-4", r"lelegard/.*OpenSSL 3\.[4-6]")]
+)
 def test_measured_public_key_times_of_a_board_have_one_source(board, source):
-    rows = [row.get(2048, row) for name, row in read(board)["operations"].items()
-            if not name.startswith(("aes", "sha", "socket"))]
+    rows = [
+        row.get(2048, row)
+        for name, row in read(board)["operations"].items()
+        if not name.startswith(("aes", "sha", "socket"))
+    ]
     assert all(re.search(source, row["source"]) for row in rows if not row.get("estimated"))
 
 
-@pytest.mark.parametrize("hosts", [{"hosts": {"broker": {"profile": "raspberry-pi-4"}}},
-                                   {"hosts": {"broker": {"profile": "esp32"}}}, {"crypto": {"profile": "esp32"}},
-                                   {"hosts": {"edge": {"nodes": "broker2", "profile": "esp32"}}}])
+@pytest.mark.parametrize(
+    "hosts",
+    [
+        {"hosts": {"broker": {"profile": "raspberry-pi-4"}}},
+        {"hosts": {"broker": {"profile": "esp32"}}},
+        {"crypto": {"profile": "esp32"}},
+        {"hosts": {"edge": {"nodes": "broker2", "profile": "esp32"}}},
+    ],
+)
 def test_a_broker_on_a_board_is_warned_of_the_costs_of_a_server(hosts):
     (warning,) = warnings_of(TRAFFIC, mqtt={"profile": "mosquitto", "bridgedBrokers": 2}, **hosts)
-    assert re.search(r"mqtt.profile apply to the machine on which they were measured \(AMD EPYC\).*"
-                     r"set hosts.(broker|edge).speed", warning)
-    assert not warnings_of(TRAFFIC, mqtt={"bridgedBrokers": 2}, **hosts)  # the board's sockets set these costs
+    assert re.search(
+        r"mqtt.profile apply to the machine on which they were measured \(AMD EPYC\).*"
+        r"set hosts.(broker|edge).speed",
+        warning,
+    )
+    assert not warnings_of(
+        TRAFFIC, mqtt={"bridgedBrokers": 2}, **hosts
+    )  # the board's sockets set these costs
 
 
 def test_costs_that_fit_their_host_get_no_warning(tmp_path):
     mosquitto = {**TRAFFIC, "mqtt": {"profile": "mosquitto"}}
-    assert not warnings_of(mosquitto, hosts={"publisher": {"profile": "esp32"}, "broker": {"profile": "epyc-go-1.19"}})
+    assert not warnings_of(
+        mosquitto, hosts={"publisher": {"profile": "esp32"}, "broker": {"profile": "epyc-go-1.19"}}
+    )
     assert not warnings_of(mosquitto, hosts={"broker": {"profile": "raspberry-pi-4", "speed": 0.2}})
     own = tmp_path / "pi.yaml"
-    own.write_text(yaml.safe_dump({**read("brokers/mosquitto"), "machine": "Raspberry Pi 4 Model B, 4 processors"}))
+    own.write_text(
+        yaml.safe_dump(
+            {**read("brokers/mosquitto"), "machine": "Raspberry Pi 4 Model B, 4 processors"}
+        )
+    )
     for board, count in (("raspberry-pi-4", 0), ("esp32", 1)):
-        assert len(warnings_of(TRAFFIC, mqtt={"profile": str(own)}, hosts={"broker": {"profile": board}})) == count
+        assert (
+            len(
+                warnings_of(
+                    TRAFFIC, mqtt={"profile": str(own)}, hosts={"broker": {"profile": board}}
+                )
+            )
+            == count
+        )
 
 
 def test_speed_scales_the_costs_of_a_broker_profile():
     def busy(speed):
-        rows = il.run({**TRAFFIC, "mqtt": {"profile": "mosquitto"},
-                       "hosts": {"broker": {"profile": "raspberry-pi-4", "speed": speed}}}).resources
+        rows = il.run(
+            {
+                **TRAFFIC,
+                "mqtt": {"profile": "mosquitto"},
+                "hosts": {"broker": {"profile": "raspberry-pi-4", "speed": speed}},
+            }
+        ).resources
         return rows.eval("cpu_util * measured_s")[rows["role"] == "broker"].sum()
+
     assert busy(0.2) == pytest.approx(5 * busy(1), rel=0.01)
 
 
 @pytest.mark.long
 def test_a_sweep_over_boards_is_warned_before_it_runs(tmp_path, capsys):
     path = tmp_path / "s.yaml"
-    path.write_text(yaml.safe_dump({**TRAFFIC, "sweep": {
-        "mqtt.profile": ["none", "mosquitto"], "hosts.broker.profile": ["x86-server", "raspberry-pi-4", "esp32"]}}))
+    path.write_text(
+        yaml.safe_dump(
+            {
+                **TRAFFIC,
+                "sweep": {
+                    "mqtt.profile": ["none", "mosquitto"],
+                    "hosts.broker.profile": ["x86-server", "raspberry-pi-4", "esp32"],
+                },
+            }
+        )
+    )
     assert cli.main(["run", str(path), "--out", str(tmp_path / "out"), "--jobs", "1"]) == 0
-    assert re.findall(r"not slower on (\S+);", capsys.readouterr().err) == ["raspberry-pi-4", "esp32"]
+    assert re.findall(r"not slower on (\S+);", capsys.readouterr().err) == [
+        "raspberry-pi-4",
+        "esp32",
+    ]
 
 
-@pytest.mark.parametrize("scenario, role, told", [
-    (LEDGER, "peer", ["speed", "disk"]), (LEDGER, "orderer", ["speed", "disk"]), (LEDGER, "client", ["speed"]),
-    ({**LEDGER, "fabric": {"costs": "epyc-2-core"}}, "peer", ["speed", "disk"]),
-    *((PLATFORM, role, ["speed"]) for role in ("ca", "provider", "application")), (GATEWAY, "gateway", ["speed"]),
-    (PLATFORM, "store", ["disk"]), (PLATFORM, "queue", []), (PLATFORM, "camera", []),
-    ({"keyVerification": {"verification": "ledger"}}, "device", ["speed"]), ({"keyVerification": {}}, "device", [])])
+@pytest.mark.parametrize(
+    "scenario, role, told",
+    [
+        (LEDGER, "peer", ["speed", "disk"]),
+        (LEDGER, "orderer", ["speed", "disk"]),
+        (LEDGER, "client", ["speed"]),
+        ({**LEDGER, "fabric": {"costs": "epyc-2-core"}}, "peer", ["speed", "disk"]),
+        *((PLATFORM, role, ["speed"]) for role in ("ca", "provider", "application")),
+        (GATEWAY, "gateway", ["speed"]),
+        (PLATFORM, "store", ["disk"]),
+        (PLATFORM, "queue", []),
+        (PLATFORM, "camera", []),
+        ({"keyVerification": {"verification": "ledger"}}, "device", ["speed"]),
+        ({"keyVerification": {}}, "device", []),
+    ],
+)
 def test_programs_and_disks_of_a_ledger_on_a_board_are_warned_of(scenario, role, told):
     found = warnings_of(scenario, hosts={role: {"profile": "raspberry-pi-4"}})
     assert re.findall(rf"(?:set|in) hosts\.{role}\.(\w+)", "\n".join(found)) == told
 
 
 def test_a_camera_does_not_run_on_the_host_of_the_certificate_authorities():
-    scenario = il.Scenario.of({**PLATFORM, "network": {"fidelity": "message"},
-                               "hosts": {"camera": {"power": {"idle": "2W", "busy": "3W"}}}})
-    rows = il.run(scenario.set("platform.duration", "1s").set("storage.streaming.watchTime", "1s")).resources
+    scenario = il.Scenario.of(
+        {
+            **PLATFORM,
+            "network": {"fidelity": "message"},
+            "hosts": {"camera": {"power": {"idle": "2W", "busy": "3W"}}},
+        }
+    )
+    rows = il.run(
+        scenario.set("platform.duration", "1s").set("storage.streaming.watchTime", "1s")
+    ).resources
     assert set(rows.dropna(subset="idle_j")["node"]) == {"camera1"}
 
 
-@pytest.mark.parametrize("link", [{"profile": "nb-iot"}, {"profile": "wifi"}, {"duty": 0.1},
-                                  {"sleepAfter": "1s", "wakeTime": "1s"}])
-@pytest.mark.parametrize("scenario, links, servers", [
-    (LEDGER, [], ["orderer1", "peer1.org1"]),
-    (PLATFORM, [], ["ca1", "orderer1", "peer1.org1", "queue-controller", "store1"]),
-    (LEDGER, [{"nodes": ["orderer*", "peer1*"], "profile": "none"}, {"nodes": "peer2*", "rate": "1Gbps"}],
-     ["peer2.org1"])])
-def test_servers_with_a_radio_are_named_with_the_line_that_gives_them_a_wire(link, scenario, links, servers):
+@pytest.mark.parametrize(
+    "link",
+    [
+        {"profile": "nb-iot"},
+        {"profile": "wifi"},
+        {"duty": 0.1},
+        {"sleepAfter": "1s", "wakeTime": "1s"},
+    ],
+)
+@pytest.mark.parametrize(
+    "scenario, links, servers",
+    [
+        (LEDGER, [], ["orderer1", "peer1.org1"]),
+        (PLATFORM, [], ["ca1", "orderer1", "peer1.org1", "queue-controller", "store1"]),
+        (
+            LEDGER,
+            [
+                {"nodes": ["orderer*", "peer1*"], "profile": "none"},
+                {"nodes": "peer2*", "rate": "1Gbps"},
+            ],
+            ["peer2.org1"],
+        ),
+    ],
+)
+def test_servers_with_a_radio_are_named_with_the_line_that_gives_them_a_wire(
+    link, scenario, links, servers
+):
     (warning,) = warnings_of(scenario, network={"link": link, "links": links})
-    names, cure = re.search(r"servers get this radio too \((.*)\); to give them a wired link, add (.*) to "
-                            r"network.links",
-                            warning).groups()
+    names, cure = re.search(
+        r"servers get this radio too \((.*)\); to give them a wired link, add (.*) to "
+        r"network.links",
+        warning,
+    ).groups()
     assert sorted(name.split()[0] for name in names.split(", ")) == servers
-    assert not warnings_of(scenario, network={"link": link, "links": [*links, yaml.safe_load(cure)]})
+    assert not warnings_of(
+        scenario, network={"link": link, "links": [*links, yaml.safe_load(cure)]}
+    )
 
 
 def test_a_sweep_is_warned_of_a_radio_at_one_of_its_points():
@@ -130,7 +258,9 @@ def test_a_sweep_is_warned_of_a_radio_at_one_of_its_points():
 def test_links_that_were_chosen_for_servers_get_no_warning():
     assert not warnings_of(LEDGER, network={"link": {"delay": "50ms", "jitter": "5ms"}})
     assert not warnings_of(LEDGER, network={"links": [{"nodes": "peer*", "profile": "lte-m"}]})
-    assert not warnings_of(TRAFFIC, network={"link": {"profile": "nb-iot"}})  # brokers have network.trunk
+    assert not warnings_of(
+        TRAFFIC, network={"link": {"profile": "nb-iot"}}
+    )  # brokers have network.trunk
 
 
 @pytest.mark.parametrize("path", sorted((PROFILES / "links").iterdir()), ids=lambda path: path.stem)
@@ -144,10 +274,18 @@ def test_a_link_that_mixes_listening_and_sleeping_is_warned_of(tmp_path):
     own = read("links/802.15.4")
     del own["energy"]["awake"]
     (tmp_path / "own.yaml").write_text(yaml.safe_dump(own))
-    (warning,) = warnings_of(TRAFFIC, network={"links": [{"nodes": "broker", "profile": str(tmp_path / "own.yaml")}]})
+    (warning,) = warnings_of(
+        TRAFFIC, network={"links": [{"nodes": "broker", "profile": str(tmp_path / "own.yaml")}]}
+    )
     assert "its energy omits listening" in warning
 
 
-@pytest.mark.parametrize("name", ["parrot", "platform-gateway", "platform-secured", "verification-strategies"])
+@pytest.mark.parametrize(
+    "name", ["parrot", "platform-gateway", "platform-secured", "verification-strategies"]
+)
 def test_shipped_scenarios_with_boards_on_a_ledger_say_what_they_assume(name):
-    assert not [line for line in il.Scenario.load(ROOT / "scenarios" / f"{name}.yaml").warnings if "not slower" in line]
+    assert not [
+        line
+        for line in il.Scenario.load(ROOT / "scenarios" / f"{name}.yaml").warnings
+        if "not slower" in line
+    ]

@@ -23,11 +23,16 @@ def test_a_notebook_has_one_line_that_is_written_over(monkeypatch):
     show(progress.for_caller())
     _, first, middle, last = cell.getvalue().split("\r")
     assert first == "░" * 20 + "   0 % 1 of 4 runs"
-    assert middle == "█" * 10 + "░" * 10 + "  50 % 2 of 4 runs, at 12.0 s of simulated time, 3 min 20 s left"
+    assert (
+        middle
+        == "█" * 10 + "░" * 10 + "  50 % 2 of 4 runs, at 12.0 s of simulated time, 3 min 20 s left"
+    )
     assert last == ("█" * 20 + " 100 % 3 of 4 runs, 1 failed").ljust(len(middle)) + "\n"
 
 
 def test_elsewhere_it_is_that_of_the_command(capsys):
     show(progress.for_caller())
-    assert capsys.readouterr() == ("", "4 runs, 1 of them finished before; 2 at a time\n"
-                                       "3 of 4 runs finished, 1 failed\n")
+    assert capsys.readouterr() == (
+        "",
+        "4 runs, 1 of them finished before; 2 at a time\n" "3 of 4 runs finished, 1 failed\n",
+    )

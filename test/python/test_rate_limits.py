@@ -3,17 +3,25 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Rate limits of a broker, compared with the token bucket's formula: rate * (time + burst) get through."""
 
-import iotledger as il
 import pytest
+
+import iotledger as il
 from iotledger import cli
 
 pytestmark = pytest.mark.filterwarnings("ignore")
 
 
 def load(limit, count=1, interval="20ms", duration="4s", payload="20B", network=None, **mqtt):
-    return {"network": {"fidelity": "message", **(network or {})}, "mqtt": {"rateLimit": limit, **mqtt},
-            "traffic": {"duration": duration, "startSpread": "0s", "patience": "30s",
-                        "publishers": {"count": count, "interval": interval, "payload": payload, "topic": "t"}}}
+    return {
+        "network": {"fidelity": "message", **(network or {})},
+        "mqtt": {"rateLimit": limit, **mqtt},
+        "traffic": {
+            "duration": duration,
+            "startSpread": "0s",
+            "patience": "30s",
+            "publishers": {"count": count, "interval": interval, "payload": payload, "topic": "t"},
+        },
+    }
 
 
 def arrived(result):
@@ -21,16 +29,34 @@ def arrived(result):
 
 
 def limited(result):
-    return result.events.query("event == 'rate-limited'").groupby("cause", observed=True)["count"].sum().to_dict()
+    return (
+        result.events.query("event == 'rate-limited'")
+        .groupby("cause", observed=True)["count"]
+        .sum()
+        .to_dict()
+    )
 
 
-@pytest.mark.parametrize("key, count, options, expected", [
-    ("publishes", 2, {}, 2 * 10 * (4 + 1)),  # each connection has its own bucket
-    ("publishes", 1, {"qos": 1, "protocolVersion": 5}, 50),
-    ("publishes", 1, {"qos": 2, "protocolVersion": 5, "webSocket": True,
-                      "network": {"fidelity": "packet", "transport": "tls"}}, 50),
-    ("deliveries", 2, {}, 50),
-    ("deliveries", 2, {"qos": 1}, 50)])
+@pytest.mark.parametrize(
+    "key, count, options, expected",
+    [
+        ("publishes", 2, {}, 2 * 10 * (4 + 1)),  # each connection has its own bucket
+        ("publishes", 1, {"qos": 1, "protocolVersion": 5}, 50),
+        (
+            "publishes",
+            1,
+            {
+                "qos": 2,
+                "protocolVersion": 5,
+                "webSocket": True,
+                "network": {"fidelity": "packet", "transport": "tls"},
+            },
+            50,
+        ),
+        ("deliveries", 2, {}, 50),
+        ("deliveries", 2, {"qos": 1}, 50),
+    ],
+)
 def test_messages_above_the_limit_are_dropped_and_counted(key, count, options, expected):
     result = il.run(load({key: 10}, count, **options))
 
@@ -49,14 +75,18 @@ def test_drops_fill_the_window_of_an_mqtt_3_publisher():
 
 
 # A PUBLISH with 994 B on the topic t has 1,000 B. So each limit allows 20 messages a second.
-@pytest.mark.parametrize("key, value", [("publishes", 20), ("deliveries", 20), ("bytesIn", 20000), ("bytesOut", 20000)])
+@pytest.mark.parametrize(
+    "key, value", [("publishes", 20), ("deliveries", 20), ("bytesIn", 20000), ("bytesOut", 20000)]
+)
 @pytest.mark.parametrize("fidelity", ["message", "packet"])
 def test_delayed_messages_arrive_at_the_rate_of_the_limit(key, value, fidelity):
     limit = {key: value, **({"action": "delay"} if value == 20 else {})}
 
     result = il.run(load(limit, duration="2s", payload="994B", network={"fidelity": fidelity}))
 
-    assert len(arrived(result)) == 100 and list(limited(result)) == [f"delayed by mqtt.rateLimit.{key}"]
+    assert len(arrived(result)) == 100 and list(limited(result)) == [
+        f"delayed by mqtt.rateLimit.{key}"
+    ]
     assert result.telemetry["latency_s"].max() == pytest.approx(100 / 20 - 1 - 99 * 0.02, abs=0.03)
 
 
@@ -83,15 +113,25 @@ def test_a_client_that_connects_too_often_is_refused_until_it_has_a_token():
 
     result = il.run(scenario)
 
-    assert limited(result) == {"refused by mqtt.rateLimit.connects": 4}  # at 2, 3, 5 and 9 s; admitted at 17 s
+    assert limited(result) == {
+        "refused by mqtt.rateLimit.connects": 4
+    }  # at 2, 3, 5 and 9 s; admitted at 17 s
     assert result.telemetry["latency_s"].max() == pytest.approx(17 - 2.5, abs=0.6)
 
 
 # github.com/lhthang96/aws_iot_playground, README: the mean of three bursts of one second each at AWS IoT Core.
-@pytest.mark.parametrize("sent, measured", [(100, 100), (500, 500), (600, 532), (700, 568), (1000, 701)])
+@pytest.mark.parametrize(
+    "sent, measured", [(100, 100), (500, 500), (600, 532), (700, 568), (1000, 701)]
+)
 def test_aws_iot_core_tolerates_the_bursts_of_a_bucket_of_5_s(sent, measured):
     def received(**burst):
-        return len(arrived(il.run(load({"profile": "aws-iot-core", **burst}, 1, f"{10**9 // sent + 1}ns", "1s"))))
+        return len(
+            arrived(
+                il.run(
+                    load({"profile": "aws-iot-core", **burst}, 1, f"{10**9 // sent + 1}ns", "1s")
+                )
+            )
+        )
 
     documented, tolerant = received(), received(burst="5s")
 
@@ -102,29 +142,45 @@ def test_aws_iot_core_tolerates_the_bursts_of_a_bucket_of_5_s(sent, measured):
 
 @pytest.mark.long
 def test_find_names_the_limit(quick, tmp_path):
-    limit = il.find(load({"deliveries": 10}, 2, "200ms", "10s"), "traffic.publishers.count", "loss < 20%",
-                    out=tmp_path)
+    limit = il.find(
+        load({"deliveries": 10}, 2, "200ms", "10s"),
+        "traffic.publishers.count",
+        "loss < 20%",
+        out=tmp_path,
+    )
 
     assert limit.value == 2 and "mqtt.rateLimit.deliveries" in limit.cause
 
 
 def test_a_profile_of_the_user_is_read_and_the_scenario_overrides_it(tmp_path):
-    (tmp_path / "own.yaml").write_text("name: own\nrateLimit:\n  publishes: { value: 5, source: a }\n"
-                                       "  burst: { value: 2s, source: a }\n")
+    (tmp_path / "own.yaml").write_text(
+        "name: own\nrateLimit:\n  publishes: { value: 5, source: a }\n"
+        "  burst: { value: 2s, source: a }\n"
+    )
 
     result = il.run(load({"profile": str(tmp_path / "own.yaml"), "publishes": 10}))
 
     assert len(arrived(result)) == pytest.approx(10 * (4 + 2), abs=1)
 
 
-@pytest.mark.parametrize("limit, arguments, message", [
-    ("aws", [], "aws-iot-core"), ("{ publishes: -1 }", [], "mqtt.rateLimit.publishes"),
-    ("{ publishes: 1, action: close }", [], "delay"), ("aws-iot-core", ["--cores", "2"], "mqtt.rateLimit")])
+@pytest.mark.parametrize(
+    "limit, arguments, message",
+    [
+        ("aws", [], "aws-iot-core"),
+        ("{ publishes: -1 }", [], "mqtt.rateLimit.publishes"),
+        ("{ publishes: 1, action: close }", [], "delay"),
+        ("aws-iot-core", ["--cores", "2"], "mqtt.rateLimit"),
+    ],
+)
 def test_mistakes_are_refused_in_one_line(tmp_path, capsys, limit, arguments, message):
-    (tmp_path / "s.yaml").write_text("network: { fidelity: message }\ntraffic: { publishers: { count: 4 } }\n"
-                                     f"mqtt: {{ rateLimit: {limit} }}\n")
+    (tmp_path / "s.yaml").write_text(
+        "network: { fidelity: message }\ntraffic: { publishers: { count: 4 } }\n"
+        f"mqtt: {{ rateLimit: {limit} }}\n"
+    )
 
-    assert cli.main(["run", str(tmp_path / "s.yaml"), "--out", str(tmp_path / "out"), *arguments]) == 2
+    assert (
+        cli.main(["run", str(tmp_path / "s.yaml"), "--out", str(tmp_path / "out"), *arguments]) == 2
+    )
 
     [line] = capsys.readouterr().err.splitlines()
     assert "s.yaml:3" in line and message in line

@@ -5,15 +5,16 @@
 
 import re
 
-import iotledger as il
 import numpy as np
 import pandas
 import pytest
+
+import iotledger as il
 from iotledger._base.points import Point
 from iotledger._results import report
 from iotledger._subjects import reconnects
-from iotledger.reproduce import storm
 from iotledger._subjects.tables import Tables
+from iotledger.reproduce import storm
 
 pytestmark = pytest.mark.long
 
@@ -21,12 +22,14 @@ DELAY = 0.005  # [s] of every client's link
 BACK = 1 + 5 * DELAY  # [s] the reset, mqtt.reconnectDelay, SYN and its answer, CONNECT and CONNACK
 SIGNATURE = 898.49e-6  # [s] with RSA-2048, profiles/x86-server.yaml
 RSA = {"network.transport": "tls", "network.tls.certificate": "rsa-2048"}
-PLANT = il.Scenario.parse("""
+PLANT = il.Scenario.parse(
+    """
 name: plant
 network: { fidelity: message, link: { delay: 5ms }, links: [{ nodes: subscriber1, delay: 5ms }] }
 traffic: { duration: 60s, startSpread: 5s, patience: 10s, publishers: { interval: 1000h } }
 faults: [ { type: restart, node: broker, at: 40s } ]
-""")
+"""
+)
 by_both = pytest.mark.parametrize("fidelity", ["message", "packet"])
 
 
@@ -69,7 +72,12 @@ def test_each_attempt_has_a_random_part_of_its_own_which_is_not_doubled():
 @by_both
 def test_a_full_backlog_lets_clients_in_by_waves_of_retransmissions(fidelity):
     """A wave takes 0.1 s to accept. The next comes with TCP's probe, then its time-out, then twice that."""
-    waits = waits_of(350, {"network.fidelity": fidelity, "mqtt.listenBacklog": 100, "mqtt.acceptCost": "1ms"}) - BACK
+    waits = (
+        waits_of(
+            350, {"network.fidelity": fidelity, "mqtt.listenBacklog": 100, "mqtt.acceptCost": "1ms"}
+        )
+        - BACK
+    )
     timeout = 2 * DELAY + 0.2
     waves, _ = np.histogram(waits, [0, timeout, 2 * timeout, 4 * timeout, 5 * timeout])
     assert waves[0] == storm.read_recorded()["median"]["tcp", "queued"]
@@ -80,26 +88,56 @@ def test_a_full_backlog_lets_clients_in_by_waves_of_retransmissions(fidelity):
 @by_both
 def test_a_syn_that_finds_the_backlog_full_comes_again_each_second(fidelity):
     """Two near clients fill it from 15 ms to 2.5 s. The far one's SYNs arrive at 0.1, 1.1, 2.1 and 3.1 s."""
-    events = events_of(3, {"network.fidelity": fidelity}, {
-        "faults": [], "traffic.startSpread": "0s", "mqtt.listenBacklog": 1, "mqtt.acceptCost": "2.5s",
-        "network.links": [{"nodes": "publisher2", "delay": "100ms"}]})
+    events = events_of(
+        3,
+        {"network.fidelity": fidelity},
+        {
+            "faults": [],
+            "traffic.startSpread": "0s",
+            "mqtt.listenBacklog": 1,
+            "mqtt.acceptCost": "2.5s",
+            "network.links": [{"nodes": "publisher2", "delay": "100ms"}],
+        },
+    )
     assert list(events["detail"]) == ["3 dropped, 3 of them SYNs"]
 
 
 @by_both
 @pytest.mark.parametrize("transport", ["tcp", "tls"])
 def test_all_are_served_although_the_broker_and_clients_crash_in_the_storm(fidelity, transport):
-    faults = [{"type": "restart", "node": "broker", "at": "40s"}, crash("publisher1*", "41.05s", "42s"),
-              crash(at="41.1s", until="41.5s")]
-    waits = reconnects.waits(events_of(40, {"network.fidelity": fidelity, "network.transport": transport,
-                                            "mqtt.listenBacklog": 5, "mqtt.acceptCost": "20ms", "faults": faults}))
+    faults = [
+        {"type": "restart", "node": "broker", "at": "40s"},
+        crash("publisher1*", "41.05s", "42s"),
+        crash(at="41.1s", until="41.5s"),
+    ]
+    waits = reconnects.waits(
+        events_of(
+            40,
+            {
+                "network.fidelity": fidelity,
+                "network.transport": transport,
+                "mqtt.listenBacklog": 5,
+                "mqtt.acceptCost": "20ms",
+                "faults": faults,
+            },
+        )
+    )
     assert list(waits.groupby("ended")["wait"].count()) == [40, 40]
 
 
 def test_a_client_gives_up_a_handshake_that_has_no_answer_for_its_keep_alive():
     """As Paho, whose socket has the keep-alive as its time-out. The broker accepts only after 30 s."""
-    events = events_of(2, {"network.transport": "tls", "faults": [], "traffic.startSpread": "0s",
-                           "mqtt.keepAlive": "8s", "mqtt.listenBacklog": 100, "mqtt.acceptCost": "30s"})
+    events = events_of(
+        2,
+        {
+            "network.transport": "tls",
+            "faults": [],
+            "traffic.startSpread": "0s",
+            "mqtt.keepAlive": "8s",
+            "mqtt.listenBacklog": 100,
+            "mqtt.acceptCost": "30s",
+        },
+    )
     lost = events[events["event"] == "connection-lost"]
     assert list(lost["detail"]) == ["broker: no answer in the handshake of TLS"] * 2
     assert list(lost["time_s"]) == pytest.approx([2 * DELAY + 8] * 2, abs=0.001)
@@ -108,7 +146,9 @@ def test_a_client_gives_up_a_handshake_that_has_no_answer_for_its_keep_alive():
 @pytest.mark.parametrize("execution", ["modelled", "real"])
 def test_tickets_save_the_signature_only_if_their_key_outlasts_the_crash(execution):
     def last(*settings):
-        return waits_of(40, RSA, {"crypto.execution": execution, "hosts.broker.speed": 0.1}, *settings)[-1]
+        return waits_of(
+            40, RSA, {"crypto.execution": execution, "hosts.broker.speed": 0.1}, *settings
+        )[-1]
 
     full, signatures = last(), 40 * SIGNATURE / 0.1
     assert storm.read_recorded()["most"]["rsa-2048 with tickets", "resumed-after-restart"] == 0
@@ -118,7 +158,9 @@ def test_tickets_save_the_signature_only_if_their_key_outlasts_the_crash(executi
 
 def test_a_client_that_crashes_loses_its_tickets_whatever_the_key():
     def served(*settings):
-        events = events_of(2, RSA, {"hosts.broker.speed": 0.001, "faults": [crash("publisher1")]}, *settings)
+        events = events_of(
+            2, RSA, {"hosts.broker.speed": 0.001, "faults": [crash("publisher1")]}, *settings
+        )
         return events["time_s"][events["event"] == "connection-restored"].max()
 
     assert served(storm.TICKETS) == pytest.approx(served(), abs=0.5 * SIGNATURE / 0.001)
@@ -127,27 +169,44 @@ def test_a_client_that_crashes_loses_its_tickets_whatever_the_key():
 def test_four_threads_or_brokers_share_the_handshakes():
     threads = {"mqtt.threads": 4, "hosts.broker.cores": 4}
     brokers = {"mqtt.bridgedBrokers": 4, "faults": [{**storm.RESTART, "node": "broker*"}]}
-    one, *shared = (waits_of(100, RSA, {"hosts.broker.speed": 0.05}, own)[-1] - BACK for own in ({}, threads, brokers))
+    one, *shared = (
+        waits_of(100, RSA, {"hosts.broker.speed": 0.05}, own)[-1] - BACK
+        for own in ({}, threads, brokers)
+    )
     assert shared == pytest.approx([one / 4] * 2, rel=0.1)
 
 
 def test_the_brokers_work_and_its_storm_are_those_of_mosquitto():
     rows = {(row.condition, row.item): row for row in storm.compare()}
-    for key in [("ecdsa-p256", "cpu"), ("ecdsa-p256", "left"), ("ecdsa-p256 with tickets", "cpu"),
-                ("rsa-2048 with tickets", "cpu"), ("ecdsa-p256", "last"), ("rsa-2048", "last")]:
+    for key in [
+        ("ecdsa-p256", "cpu"),
+        ("ecdsa-p256", "left"),
+        ("ecdsa-p256 with tickets", "cpu"),
+        ("rsa-2048 with tickets", "cpu"),
+        ("ecdsa-p256", "last"),
+        ("rsa-2048", "last"),
+    ]:
         assert rows[key].holds, rows[key]
-    slower = SIGNATURE - storm.read_recorded()["median"]["rsa-2048", "sign"]  # is the profile's machine
+    slower = (
+        SIGNATURE - storm.read_recorded()["median"]["rsa-2048", "sign"]
+    )  # is the profile's machine
     for row in (rows["rsa-2048", "cpu"], rows["rsa-2048", "left"]):
         assert row.simulated - slower == pytest.approx(row.published, rel=storm.LIMIT_PERCENT / 100)
 
 
 def test_every_remedy_runs_and_persistent_sessions_lose_no_reading(tmp_path):
-    small = {"traffic.publishers.count": 20, "traffic.publishers.interval": "10s", "traffic.duration": "3min",
-             "network.tls.certificate": "ecdsa-p256"}  # RSA's keys take longer to make than the run
+    small = {
+        "traffic.publishers.count": 20,
+        "traffic.publishers.interval": "10s",
+        "traffic.duration": "3min",
+        "network.tls.certificate": "ecdsa-p256",
+    }  # RSA's keys take longer to make than the run
     table = storm.try_remedies(tmp_path, 1, small).set_index("remedy")
     assert list(table.index) == list(storm.REMEDIES) and "never" not in table.to_numpy()
     assert table["readings lost"]["persistent sessions"] == "0"
-    assert int(table["readings lost"]["none"]) == pytest.approx(20 * 31 / 10, abs=5)  # They are back after 31 s.
+    assert int(table["readings lost"]["none"]) == pytest.approx(
+        20 * 31 / 10, abs=5
+    )  # They are back after 31 s.
 
 
 EVENTS = """point,run,time_s,node,event,detail
@@ -183,11 +242,21 @@ def test_summary_report_and_terminal_count_the_clients_that_an_outage_hit(tmp_pa
 
     summary = pandas.read_csv(tmp_path / "summary.csv").set_index(["point", "quantity"])
     assert summary["mean"].to_dict() == {
-        (1, "reconnect.wait"): (1 + 173) / 2, (1, "reconnect.success"): 1, (1, "reconnect.clients"): 2,
-        (1, "reconnect.last"): 173, (1, "reconnect.dropped"): 1500,
-        (2, "reconnect.wait"): 4, (2, "reconnect.success"): 0.5, (2, "reconnect.clients"): 2,
-        (2, "reconnect.dropped"): 0}
+        (1, "reconnect.wait"): (1 + 173) / 2,
+        (1, "reconnect.success"): 1,
+        (1, "reconnect.clients"): 2,
+        (1, "reconnect.last"): 173,
+        (1, "reconnect.dropped"): 1500,
+        (2, "reconnect.wait"): 4,
+        (2, "reconnect.success"): 0.5,
+        (2, "reconnect.clients"): 2,
+        (2, "reconnect.dropped"): 0,
+    }
     page = (tmp_path / "report.html").read_text(encoding="utf-8")
-    assert ">173 s</td>" in page and ">1 of 2 never reconnected</td>" in page and "Clients reconnected after" in page
+    assert (
+        ">173 s</td>" in page
+        and ">1 of 2 never reconnected</td>" in page
+        and "Clients reconnected after" in page
+    )
     report.print_summary(Tables(tmp_path, points))
     assert re.search(r" 2 .* 87.0 s .* 173 s .* 1,500", capsys.readouterr().out)

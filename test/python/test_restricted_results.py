@@ -3,9 +3,10 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """What results, `find`, `check` and `compare` say of access control, rate limits, batteries and Wi-Fi cells."""
 
-import iotledger as il
 import pytest
 import yaml
+
+import iotledger as il
 from iotledger import cli
 from iotledger._find.limit_key import Key
 from test_rate_limits import load
@@ -21,8 +22,12 @@ async def meter(node):
 
 
 def meters(**mqtt):
-    answer = il.run({"mqtt": mqtt, "devices": {"duration": "10s", "meter": {"program": meter, "count": 2}}}).answer
-    return next(own.values[1] for own in answer.figures if own.unit == "1/s"), " ".join(answer.warnings)
+    answer = il.run(
+        {"mqtt": mqtt, "devices": {"duration": "10s", "meter": {"program": meter, "count": 2}}}
+    ).answer
+    return next(own.values[1] for own in answer.figures if own.unit == "1/s"), " ".join(
+        answer.warnings
+    )
 
 
 def test_the_throughput_of_devices_excludes_what_the_acl_discards():
@@ -37,14 +42,25 @@ def test_devices_that_wait_for_a_dropped_publish_are_reported_as_stuck():
     assert throughput == 0 and "never returned" in warnings and "after the warm-up" in warnings
 
 
-@pytest.mark.parametrize("name, is_capacity", [
-    ("mqtt.rateLimit.publishes", True), ("mqtt.rateLimit.bytesIn", True), ("network.link.natTimeout", True),
-    ("hosts.publisher.battery.capacity", True), ("wifi.hall.txPower", True), ("wifi.hall.background.rate", False),
-    ("wifi.hall.radius", False)])
+@pytest.mark.parametrize(
+    "name, is_capacity",
+    [
+        ("mqtt.rateLimit.publishes", True),
+        ("mqtt.rateLimit.bytesIn", True),
+        ("network.link.natTimeout", True),
+        ("hosts.publisher.battery.capacity", True),
+        ("wifi.hall.txPower", True),
+        ("wifi.hall.background.rate", False),
+        ("wifi.hall.radius", False),
+    ],
+)
 def test_find_searches_for_the_least_capacity(name, is_capacity):
-    scenario = in_cell({"background": {"stations": 1, "rate": "1Mbps"}}, network={"link": {"natTimeout": "60s"}},
-                       mqtt={"rateLimit": {"publishes": 10, "bytesIn": "1KB"}},
-                       hosts={"publisher": {"battery": "2400mAh", "power": {"idle": "1mW", "busy": "1mW"}}})
+    scenario = in_cell(
+        {"background": {"stations": 1, "rate": "1Mbps"}},
+        network={"link": {"natTimeout": "60s"}},
+        mqtt={"rateLimit": {"publishes": 10, "bytesIn": "1KB"}},
+        hosts={"publisher": {"battery": "2400mAh", "power": {"idle": "1mW", "busy": "1mW"}}},
+    )
 
     key = Key.of(il.Scenario.of(scenario), name)
 
@@ -59,20 +75,35 @@ def test_find_refuses_the_rate_of_a_cell():
 
 @pytest.mark.long
 def test_find_warns_of_the_burst_allowance(quick):
-    limit = il.find(load({"deliveries": 10}, 2, "200ms", "10s"), "traffic.publishers.count", "loss < 20%")
+    limit = il.find(
+        load({"deliveries": 10}, 2, "200ms", "10s"), "traffic.publishers.count", "loss < 20%"
+    )
 
     assert "caveat: the burst allowance" in limit.text
 
 
 def test_find_names_stations_out_of_range():
-    assert "never associated" in il.find(in_cell({"radius": 1000}), "wifi.hall.radius", "loss < 1%", tries=1).cause
+    assert (
+        "never associated"
+        in il.find(in_cell({"radius": 1000}), "wifi.hall.radius", "loss < 1%", tries=1).cause
+    )
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("scenario, words", [
-    (load({"publishes": 10, "action": "delay"}), "mqtt.rateLimit.publishes"),
-    (in_cell({"rate": "6Mbps", "layout": "ring", "radius": 80}, {"count": 4, "payload": "1000B", "interval": "10ms"}),
-     "Wi-Fi channel of hall")], ids=["rate limit", "hidden stations"])
+@pytest.mark.parametrize(
+    "scenario, words",
+    [
+        (load({"publishes": 10, "action": "delay"}), "mqtt.rateLimit.publishes"),
+        (
+            in_cell(
+                {"rate": "6Mbps", "layout": "ring", "radius": 80},
+                {"count": 4, "payload": "1000B", "interval": "10ms"},
+            ),
+            "Wi-Fi channel of hall",
+        ),
+    ],
+    ids=["rate limit", "hidden stations"],
+)
 def test_the_bottleneck_need_not_be_saturated(scenario, words):
     bottleneck = il.run(scenario).answer.bottleneck
 
@@ -83,20 +114,35 @@ def test_the_bottleneck_need_not_be_saturated(scenario, words):
 def test_reports_and_comparisons_hide_passwords(tmp_path, capsys):
     for name in "ab":
         users = [{"name": "u", "password": f"MADEUP: '{name}", "nodes": "*"}]
-        (tmp_path / "s.yaml").write_text(yaml.safe_dump(load({"publishes": 100}, duration="1s", users=users)))
+        (tmp_path / "s.yaml").write_text(
+            yaml.safe_dump(load({"publishes": 100}, duration="1s", users=users))
+        )
         assert cli.main(["run", str(tmp_path / "s.yaml"), "--out", str(tmp_path / name)]) == 0
 
-    assert cli.main(["compare", str(tmp_path / "a"), str(tmp_path / "b"), "--out", str(tmp_path / "c")]) == 0
+    assert (
+        cli.main(
+            ["compare", str(tmp_path / "a"), str(tmp_path / "b"), "--out", str(tmp_path / "c")]
+        )
+        == 0
+    )
 
-    texts = [capsys.readouterr().out, *((tmp_path / own).read_text() for own in ("a/report.html", "c/comparison.html"))]
+    texts = [
+        capsys.readouterr().out,
+        *((tmp_path / own).read_text() for own in ("a/report.html", "c/comparison.html")),
+    ]
     assert all("MADEUP" not in text and "(hidden)" in text for text in texts)
 
 
-@pytest.mark.parametrize("text, words", [
-    ("wifi: { hall: { nodes: publisher* } }", "cell hall"),
-    ("wifi: { hall: { nodes: publisher* } }\nnetwork: { link: nb-iot }", "replaces the link"),
-    ("wifi: { nodes: publisher* }", "wifi.NAME.nodes"), ("network: { transport: wss }", "mqtt.webSocket"),
-    ("mqtt: { users: [{ name: a, password: b }] }", "refuse every client")])
+@pytest.mark.parametrize(
+    "text, words",
+    [
+        ("wifi: { hall: { nodes: publisher* } }", "cell hall"),
+        ("wifi: { hall: { nodes: publisher* } }\nnetwork: { link: nb-iot }", "replaces the link"),
+        ("wifi: { nodes: publisher* }", "wifi.NAME.nodes"),
+        ("network: { transport: wss }", "mqtt.webSocket"),
+        ("mqtt: { users: [{ name: a, password: b }] }", "refuse every client"),
+    ],
+)
 def test_check_explains(tmp_path, capsys, text, words):
     (tmp_path / "s.yaml").write_text(f"traffic: {{ publishers: {{ count: 2 }} }}\n{text}\n")
 

@@ -9,17 +9,22 @@ import random
 import shlex
 from types import SimpleNamespace
 
-import iotledger as il
 import pandas as pd
 import pytest
+
+import iotledger as il
 from iotledger import cli
 from iotledger._sensitivity import effects, files, variants
 from iotledger._sensitivity.catalog import Catalog
 from iotledger._sensitivity.readings import Reading
 
-SENSORS = {"name": "sensors", "question": "<b>How late?</b>", "answer": ["mean latency"],
-           "network": {"fidelity": "message", "link": {"delay": "100ms"}},
-           "traffic": {"duration": "10s", "publishers": {"count": 2, "interval": "1s"}}}
+SENSORS = {
+    "name": "sensors",
+    "question": "<b>How late?</b>",
+    "answer": ["mean latency"],
+    "network": {"fidelity": "message", "link": {"delay": "100ms"}},
+    "traffic": {"duration": "10s", "publishers": {"count": 2, "interval": "1s"}},
+}
 
 
 def command(capfd, *arguments):
@@ -33,37 +38,85 @@ def saved(folder, scenario):
 
 
 def factors_of(name, with_energy=False, **settings):
-    scenario = il.Scenario.load(name).at_point({key.replace("_", "."): value for key, value in settings.items()})
+    scenario = il.Scenario.load(name).at_point(
+        {key.replace("_", "."): value for key, value in settings.items()}
+    )
     return scenario, variants.choose(Catalog(scenario), {}, False, with_energy)
 
 
 @pytest.mark.long
-def test_a_latency_made_of_a_link_delay_is_linear_in_it_and_equals_that_of_a_separate_run(tmp_path, capfd):
-    scenario = saved(tmp_path, {**SENSORS, "sweep": {"traffic.publishers.payload": ["200B", "1KB"]}})
-    arguments = ["sensitivity", scenario, "--vary", "link.delay", "--vary", "broker.speed=0.5", "--vary",
-                 "publishers.count=0", "--seed", "7", "--out", tmp_path / "study", "--json"]
+def test_a_latency_made_of_a_link_delay_is_linear_in_it_and_equals_that_of_a_separate_run(
+    tmp_path, capfd
+):
+    scenario = saved(
+        tmp_path, {**SENSORS, "sweep": {"traffic.publishers.payload": ["200B", "1KB"]}}
+    )
+    arguments = [
+        "sensitivity",
+        scenario,
+        "--vary",
+        "link.delay",
+        "--vary",
+        "broker.speed=0.5",
+        "--vary",
+        "publishers.count=0",
+        "--seed",
+        "7",
+        "--out",
+        tmp_path / "study",
+        "--json",
+    ]
 
     code, printed, said = command(capfd, *arguments)
 
     found = json.loads(printed)
-    rows = {(own["factor"], own["to"]): own for own in found["rows"] if own["figure"] == "mean latency"}
+    rows = {
+        (own["factor"], own["to"]): own for own in found["rows"] if own["figure"] == "mean latency"
+    }
     assert code == 0 and found["value"] == pytest.approx(0.1, rel=0.005)
-    assert [rows["network.link.delay", to]["change"] for to in ("50ms", "200ms")] == pytest.approx([-0.05, 0.1], 1e-4)
-    assert (found["measure"], found["need_not_measure"]) == (["network.link.delay"], ["hosts.broker.speed"])
+    assert [rows["network.link.delay", to]["change"] for to in ("50ms", "200ms")] == pytest.approx(
+        [-0.05, 0.1], 1e-4
+    )
+    assert (found["measure"], found["need_not_measure"]) == (
+        ["network.link.delay"],
+        ["hosts.broker.speed"],
+    )
     assert rows["traffic.publishers.count", "0"]["verdict"] == "refused"
     assert found["unclear"] == ["traffic.publishers.count"] and found["repetitions"] == 3
-    for text in ("12 or 20: the baseline and 3 variants", "first point, with traffic.publishers.payload 200B",
-                 "misses interactions", "you need not measure hosts.broker.speed", "halved and doubled"):
+    for text in (
+        "12 or 20: the baseline and 3 variants",
+        "first point, with traffic.publishers.payload 200B",
+        "misses interactions",
+        "you need not measure hosts.broker.speed",
+        "halved and doubled",
+    ):
         assert text in " ".join(said.split())
     assert len(pd.read_csv(tmp_path / "study" / "sensitivity.csv")) == len(found["rows"])
     assert (tmp_path / "study" / "sensitivity.png").stat().st_size > 5000
     assert "<b>How late" not in (tmp_path / "study" / "sensitivity.html").read_text()
 
     row = rows["hosts.broker.speed", "0.5"]
-    settings = [*shlex.split(row["settings"]), "traffic.publishers.payload=200B", "sweep.repetitions=3"]
-    separate = command(capfd, "run", scenario, *(f"--set={own}" for own in settings), "--seed", "7", "--out",
-                       tmp_path / "run", "--json")
-    assert json.loads(separate[1])["points"][0]["figures"][0]["value"] == row["value"] != row["baseline"]
+    settings = [
+        *shlex.split(row["settings"]),
+        "traffic.publishers.payload=200B",
+        "sweep.repetitions=3",
+    ]
+    separate = command(
+        capfd,
+        "run",
+        scenario,
+        *(f"--set={own}" for own in settings),
+        "--seed",
+        "7",
+        "--out",
+        tmp_path / "run",
+        "--json",
+    )
+    assert (
+        json.loads(separate[1])["points"][0]["figures"][0]["value"]
+        == row["value"]
+        != row["baseline"]
+    )
 
     runs = {path: path.stat().st_mtime_ns for path in tmp_path.glob("study/**/run?/manifest.json")}
     assert json.loads(command(capfd, *arguments)[1]) == found
@@ -73,29 +126,54 @@ def test_a_latency_made_of_a_link_delay_is_linear_in_it_and_equals_that_of_a_sep
 @pytest.mark.long
 @pytest.mark.newest
 def test_a_lone_transaction_waits_for_the_whole_batch_timeout(quick):
-    ledger = {"network": {"fidelity": "message"}, "crypto": {"execution": "real"},
-              "fabric": {"organizations": 1, "orderers": 1, "BatchTimeout": "2s"},
-              "workload": {"clients": 1, "rounds": [{"label": "a$b$", "operation": "CreateAsset", "txNumber": 1,
-                                                     "rateControl": {"type": "fixed-rate"}}]}}
+    ledger = {
+        "network": {"fidelity": "message"},
+        "crypto": {"execution": "real"},
+        "fabric": {"organizations": 1, "orderers": 1, "BatchTimeout": "2s"},
+        "workload": {
+            "clients": 1,
+            "rounds": [
+                {
+                    "label": "a$b$",
+                    "operation": "CreateAsset",
+                    "txNumber": 1,
+                    "rateControl": {"type": "fixed-rate"},
+                }
+            ],
+        },
+    }
 
-    study = il.sensitivity(ledger, "max latency", repetitions=2, vary={
-        "BatchTimeout": "4s", "MaxMessageCount": 250, "costFactors.validation": 2})
+    study = il.sensitivity(
+        ledger,
+        "max latency",
+        repetitions=2,
+        vary={"BatchTimeout": "4s", "MaxMessageCount": 250, "costFactors.validation": 2},
+    )
 
     change = study.table[study.table["figure"] == "max latency"].set_index("factor")["change"]
     assert change["fabric.BatchTimeout"] == pytest.approx(2.0, abs=0.005)
     assert change["fabric.BatchSize.MaxMessageCount"] == pytest.approx(0.0, abs=1e-6)
     assert 0 < change["fabric.costFactors.validation"] < 0.01
-    assert (study.tune, study.need_not_measure) == (["fabric.BatchTimeout"], ["fabric.costFactors.validation"])
+    assert (study.tune, study.need_not_measure) == (
+        ["fabric.BatchTimeout"],
+        ["fabric.costFactors.validation"],
+    )
     assert "crypto.execution=modelled" in study.text and "trust:" in study.text
 
 
 @pytest.mark.long
 def test_the_battery_life_of_a_listening_radio_follows_the_power_in_its_profile(quick):
     """wifi.yaml has 231 mW for the radio, and esp32.yaml 99 mW for the idle chip."""
-    sensors = {**SENSORS, "answer": ["mean battery life"], "network": {"fidelity": "message", "link": "wifi"},
-               "hosts": {"publisher": {"profile": "esp32", "battery": "2400mAh"}}}
+    sensors = {
+        **SENSORS,
+        "answer": ["mean battery life"],
+        "network": {"fidelity": "message", "link": "wifi"},
+        "hosts": {"publisher": {"profile": "esp32", "battery": "2400mAh"}},
+    }
 
-    study = il.sensitivity(sensors, repetitions=1, vary={"energy.awake": "462mW", "esp32.energy.idle": "9mW"})
+    study = il.sensitivity(
+        sensors, repetitions=1, vary={"energy.awake": "462mW", "esp32.energy.idle": "9mW"}
+    )
 
     life = study.table[study.table["figure"] == study.figure].set_index("factor")["value"]
     assert study.value == pytest.approx(2.4 * 3.6 / 0.330 / 24, rel=0.005)
@@ -109,14 +187,22 @@ def test_a_variant_that_fails_or_loses_everything_does_not_end_the_study(quick):
     async def sensor(node: il.Node, size: int) -> None:
         await node.publish("t", size=100 // size, qos=1)
 
-    scenario = {"network": {"fidelity": "message"}, "answer": ["mean latency"],
-                "devices": {"duration": "5s", "sensor": {"program": sensor, "parameters": {"size": 1}}}}
+    scenario = {
+        "network": {"fidelity": "message"},
+        "answer": ["mean latency"],
+        "devices": {"duration": "5s", "sensor": {"program": sensor, "parameters": {"size": 1}}},
+    }
 
     study = il.sensitivity(scenario, repetitions=1, vary={"parameters.size": 0, "link.delay": "1h"})
 
     rows = study.table[study.table["figure"] == study.figure].set_index("factor")
-    assert rows.loc["devices.sensor.parameters.size", "verdict"] == "failed" and "ZeroDivisionError" in study.text
-    assert rows.loc["network.link.delay", "verdict"] == "no value" and study.measure == ["network.link.delay"]
+    assert (
+        rows.loc["devices.sensor.parameters.size", "verdict"] == "failed"
+        and "ZeroDivisionError" in study.text
+    )
+    assert rows.loc["network.link.delay", "verdict"] == "no value" and study.measure == [
+        "network.link.delay"
+    ]
     assert study.unclear == ["devices.sensor.parameters.size"]
 
 
@@ -124,10 +210,17 @@ def verdicts(effect, noise, repetitions):
     """The share of each verdict on a figure of 1 that changes by some effect, with independent normal noise."""
     source, found = random.Random(1), []
     for _ in range(500):
-        base, own = ([mean * source.lognormvariate(0, noise) for _ in range(repetitions)] for mean in (1, 1 + effect))
+        base, own = (
+            [mean * source.lognormvariate(0, noise) for _ in range(repetitions)]
+            for mean in (1, 1 + effect)
+        )
         base, own = (Reading(math.fsum(runs) / repetitions, runs) for runs in (base, own))
         found.append(effects.judge(None, base, own, 0.05 * base.value, True).verdict)
-    return pd.Series(found).value_counts(normalize=True).reindex(["matters", "negligible"], fill_value=0.0)
+    return (
+        pd.Series(found)
+        .value_counts(normalize=True)
+        .reindex(["matters", "negligible"], fill_value=0.0)
+    )
 
 
 @pytest.mark.parametrize("noise", [0.01, 0.05, 0.3])
@@ -138,7 +231,9 @@ def test_noise_is_not_an_effect_and_does_not_make_an_effect_negligible(noise):
 
 def test_effects_that_stand_out_of_the_noise_get_their_verdict():
     assert verdicts(0.3, 0.02, 5)["matters"] > 0.95 and verdicts(0.0, 0.01, 5)["negligible"] > 0.95
-    assert verdicts(0.15, 0.005, 3)["matters"] > 0.95 and verdicts(0.0, 0.005, 3)["negligible"] > 0.95
+    assert (
+        verdicts(0.15, 0.005, 3)["matters"] > 0.95 and verdicts(0.0, 0.005, 3)["negligible"] > 0.95
+    )
 
 
 def test_a_success_rate_is_judged_by_its_failures():
@@ -148,43 +243,90 @@ def test_a_success_rate_is_judged_by_its_failures():
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("name, settings, present, absent", [
-    ("quickstart", {}, "hosts.device.speed keyVerification.payload", "network.link.loss mqtt.keepAlive"),
-    ("caliper", {}, "fabric.costFactors.commit workload.rounds[*].rateControl.opts.transactionLoad", "slots broker"),
-    ("bft-faults", {"fabric_OrdererType": "BFT", "fabric_orderers": 4, "faults": []},
-     "fabric.SmartBFT.RequestBatchMaxInterval network.topology.delays", "fabric.BatchTimeout"),
-    ("cold-chain", {}, "network.links[0].rate devices.*.count", "hosts.client energy"),
-    ("queue-failover", {}, "hosts.queue.speed storage.queue.sessionTimeout", "hosts.gateway.speed hosts.client"),
-    ("wifi-storm", {}, "wifi.hall.radius mqtt.reconnectDelay", "network.link")])
-def test_the_default_factors_are_those_that_a_scenario_uses(name, settings, present, absent, tmp_path):
+@pytest.mark.parametrize(
+    "name, settings, present, absent",
+    [
+        (
+            "quickstart",
+            {},
+            "hosts.device.speed keyVerification.payload",
+            "network.link.loss mqtt.keepAlive",
+        ),
+        (
+            "caliper",
+            {},
+            "fabric.costFactors.commit workload.rounds[*].rateControl.opts.transactionLoad",
+            "slots broker",
+        ),
+        (
+            "bft-faults",
+            {"fabric_OrdererType": "BFT", "fabric_orderers": 4, "faults": []},
+            "fabric.SmartBFT.RequestBatchMaxInterval network.topology.delays",
+            "fabric.BatchTimeout",
+        ),
+        ("cold-chain", {}, "network.links[0].rate devices.*.count", "hosts.client energy"),
+        (
+            "queue-failover",
+            {},
+            "hosts.queue.speed storage.queue.sessionTimeout",
+            "hosts.gateway.speed hosts.client",
+        ),
+        ("wifi-storm", {}, "wifi.hall.radius mqtt.reconnectDelay", "network.link"),
+    ],
+)
+def test_the_default_factors_are_those_that_a_scenario_uses(
+    name, settings, present, absent, tmp_path
+):
     scenario, ranges = factors_of(name, **settings)
 
     names = [own.factor.name for own in ranges]
     assert set(present.split()) <= set(names)
     assert [own for own in names if any(word in own for word in absent.split())] == []
-    for own in variants.make(scenario, [own for own in ranges if own.factor.name in present.split()], tmp_path):
+    for own in variants.make(
+        scenario, [own for own in ranges if own.factor.name in present.split()], tmp_path
+    ):
         assert own.scenario and own.scenario.to_yaml() != scenario.to_yaml(), own
 
 
 def test_both_rates_of_a_link_profile_keep_their_ratio():
-    [rate] = [own for own in factors_of("battery-life")[1] if own.factor.name == "network.link.rate"]
+    [rate] = [
+        own for own in factors_of("battery-life")[1] if own.factor.name == "network.link.rate"
+    ]
 
-    assert rate.factor.change(rate.values["low"]).settings == {"network.link.downRate": "15kbps",
-                                                               "network.link.rate": "4kbps"}
+    assert rate.factor.change(rate.values["low"]).settings == {
+        "network.link.downRate": "15kbps",
+        "network.link.rate": "4kbps",
+    }
 
 
-@pytest.mark.parametrize("arguments, expected", [
-    (["--vary", "network.link.dellay"], "did you mean"), (["--vary", "link.delay=1KB,2KB"], "expected a value such as"),
-    (["--vary", "link.delay=1ms,2ms,3ms"], "KEY=LOW,HIGH"), (["--vary", "link.loss"], "expected values to try"),
-    (["--vary", "transport"], "values to try"), (["--vary", "transport=pigeon"], "pigeon"),
-    (["--vary", "sweep.repetitions=1,2"], "what is simulated"), (["--figure", "latency < 1s"], "one quantity"),
-    (["--figure", "slowest stage"], "is a name"), (["--figure", "latncy"], "did you mean 'latency'")])
+@pytest.mark.parametrize(
+    "arguments, expected",
+    [
+        (["--vary", "network.link.dellay"], "did you mean"),
+        (["--vary", "link.delay=1KB,2KB"], "expected a value such as"),
+        (["--vary", "link.delay=1ms,2ms,3ms"], "KEY=LOW,HIGH"),
+        (["--vary", "link.loss"], "expected values to try"),
+        (["--vary", "transport"], "values to try"),
+        (["--vary", "transport=pigeon"], "pigeon"),
+        (["--vary", "sweep.repetitions=1,2"], "what is simulated"),
+        (["--figure", "latency < 1s"], "one quantity"),
+        (["--figure", "slowest stage"], "is a name"),
+        (["--figure", "latncy"], "did you mean 'latency'"),
+    ],
+)
 def test_bad_input_is_refused_in_one_line_before_any_run(arguments, expected, tmp_path, capfd):
-    code, printed, said = command(capfd, "sensitivity", saved(tmp_path, SENSORS), *arguments, "--out", tmp_path / "out")
+    code, printed, said = command(
+        capfd, "sensitivity", saved(tmp_path, SENSORS), *arguments, "--out", tmp_path / "out"
+    )
 
     assert (code, printed, said.count("\n")) == (2, "", 1) and expected in said
     assert not (tmp_path / "out").exists()
 
 
 def test_a_text_is_no_formula_in_the_table():
-    assert list(map(files.as_text_cell, ["=1+1", "@a", "-3ms", "a"])) == ["'=1+1", "'@a", "-3ms", "a"]
+    assert list(map(files.as_text_cell, ["=1+1", "@a", "-3ms", "a"])) == [
+        "'=1+1",
+        "'@a",
+        "-3ms",
+        "a",
+    ]

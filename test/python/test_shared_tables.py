@@ -10,16 +10,23 @@ import os
 import shutil
 import threading
 
-import iotledger as il
 import pandas as pd
 import pytest
+
+import iotledger as il
 from fake_results import published, write_run
 from iotledger._base.points import Point
 from iotledger._results import merge, report
 from iotledger._store import manifest
 
-SCENARIO = {"network": {"fidelity": "message"},
-            "traffic": {"duration": "10s", "publishers": {"count": 3, "interval": "1s"}, "subscribers": {"count": 1}}}
+SCENARIO = {
+    "network": {"fidelity": "message"},
+    "traffic": {
+        "duration": "10s",
+        "publishers": {"count": 3, "interval": "1s"},
+        "subscribers": {"count": 1},
+    },
+}
 POINT = Point(1, {}, "0001", "")
 RUN = "0001/run1"
 ROWS = {"publishes": published([0.1, "timeout", 0.3]), "events": ['1,sensor1,log,"two\n1,lines"']}
@@ -40,7 +47,9 @@ def contents(folder):
 
 
 def are_shared(out):
-    return all(path.samefile(out / path.name) for path in (out / RUN).glob("*.csv")) and not any(out.rglob("*.part"))
+    return all(path.samefile(out / path.name) for path in (out / RUN).glob("*.csv")) and not any(
+        out.rglob("*.part")
+    )
 
 
 def publish(out, repetitions=1):
@@ -94,10 +103,18 @@ def test_a_copy_shares_its_tables_again_after_a_report(tmp_path, no_report):
 def test_a_shared_run_is_merged_with_later_runs_as_if_it_were_not(tmp_path, no_report, columns):
     plain, shared = tmp_path / "plain", tmp_path / "shared"
     for out, run in itertools.product((plain, shared), (1, 2)):
-        write_run(out / "0001" / f"run{run}", run, columns * (run - 1), devices=["1,sensor1,sensor"], **ROWS)
+        write_run(
+            out / "0001" / f"run{run}",
+            run,
+            columns * (run - 1),
+            devices=["1,sensor1,sensor"],
+            **ROWS,
+        )
     publish(shared)
     before = contents(shared / RUN)
-    os.link(shared / RUN / "events.csv", shared / "events.csv.part")  # as a killed process may leave it
+    os.link(
+        shared / RUN / "events.csv", shared / "events.csv.part"
+    )  # as a killed process may leave it
 
     assert publish(shared, 2) == publish(plain, 2)
     for out in (plain, shared):
@@ -118,7 +135,10 @@ def test_a_kill_at_any_moment_leaves_the_run_valid(tmp_path, monkeypatch, no_rep
         patch.setattr(os, "replace", copy_and_replace)
         merged = publish(tmp_path / "whole")
 
-    assert any(len({own.startswith(b"point") for own in contents(out / RUN).values()}) == 2 for out in moments)
+    assert any(
+        len({own.startswith(b"point") for own in contents(out / RUN).values()}) == 2
+        for out in moments
+    )
     for out in moments:
         manifest.check(out / RUN, manifest.load(out / RUN))
         pd.testing.assert_frame_equal(il.Result(out / RUN).publishes, expected)
@@ -126,7 +146,9 @@ def test_a_kill_at_any_moment_leaves_the_run_valid(tmp_path, monkeypatch, no_rep
         assert manifest.load(out / RUN) == manifest.load(tmp_path / "whole" / RUN)
 
 
-def test_a_new_run_is_read_for_its_checksums_again_only_if_it_has_changed(tmp_path, monkeypatch, no_report):
+def test_a_new_run_is_read_for_its_checksums_again_only_if_it_has_changed(
+    tmp_path, monkeypatch, no_report
+):
     table = write_run(tmp_path / RUN, **ROWS).folder / "publishes.csv"
     with monkeypatch.context() as patch:
         patch.setattr(manifest, "file_digest", lambda path: pytest.fail(f"{path} was read"))
@@ -151,9 +173,14 @@ def test_merged_tables_get_their_checksums_while_the_report_is_made(tmp_path, mo
         return found
 
     monkeypatch.setattr(manifest, "secure", secure_and_tell)
-    monkeypatch.setattr(report, "build", lambda *_: is_secured.wait(60) or pytest.fail("it waits for the report"))
+    monkeypatch.setattr(
+        report, "build", lambda *_: is_secured.wait(60) or pytest.fail("it waits for the report")
+    )
     merged = publish(tmp_path)["publishes.csv"]
-    assert manifest.load(tmp_path)["files"]["publishes.csv"]["sha256"] == hashlib.sha256(merged).hexdigest()
+    assert (
+        manifest.load(tmp_path)["files"]["publishes.csv"]["sha256"]
+        == hashlib.sha256(merged).hexdigest()
+    )
 
 
 def test_a_table_that_does_not_reach_the_disk_leaves_no_manifest(tmp_path, monkeypatch, no_report):

@@ -5,18 +5,30 @@
 
 import re
 
-import iotledger as il
 import pytest
-from in_process import call
 import yaml
+
+import iotledger as il
+from in_process import call
 from iotledger._find.limit_key import Key, apportion
 from test_doc import ROOT
 
-ROUND = {"label": "create", "operation": "CreateAsset", "txNumber": 6,
-         "rateControl": {"type": "fixed-rate", "opts": {"tps": 2}}}
-LEDGER = {"network.fidelity": "message", "crypto.execution": "modelled", "fabric.BatchTimeout": "200ms",
-          "workload": {"clients": 3, "rounds": [ROUND]}}
-TRAFFIC = {"network.fidelity": "message", "traffic": {"duration": "5s", "publishers": {"count": 3, "interval": "1s"}}}
+ROUND = {
+    "label": "create",
+    "operation": "CreateAsset",
+    "txNumber": 6,
+    "rateControl": {"type": "fixed-rate", "opts": {"tps": 2}},
+}
+LEDGER = {
+    "network.fidelity": "message",
+    "crypto.execution": "modelled",
+    "fabric.BatchTimeout": "200ms",
+    "workload": {"clients": 3, "rounds": [ROUND]},
+}
+TRAFFIC = {
+    "network.fidelity": "message",
+    "traffic": {"duration": "5s", "publishers": {"count": 3, "interval": "1s"}},
+}
 COLD_CHAIN = ROOT / "scenarios" / "cold-chain.yaml"
 
 
@@ -32,34 +44,85 @@ def tables(scenario):
 def test_a_number_of_organizations_gives_the_results_of_their_list():
     written = [{"name": f"Org{number}"} for number in (1, 2, 3)]
 
-    assert tables({**LEDGER, "fabric.organizations": 3}) == tables({**LEDGER, "fabric.organizations": written})
+    assert tables({**LEDGER, "fabric.organizations": 3}) == tables(
+        {**LEDGER, "fabric.organizations": written}
+    )
 
 
-@pytest.mark.parametrize("short, long", [
-    ({"fabric.organizations": ["Farm", {"name": "Mill", "peers": 2}]},
-     {"fabric.organizations": [{"name": "Farm", "peers": 1}, {"name": "Mill", "peers": 2}]}),
-    ({"network.link": "wifi"}, {"network.link": {"profile": "wifi"}}),
-    ({"network.links": [{"nodes": ["peer", "client1"], "delay": "9ms"}]},
-     {"network.links": [{"nodes": ["peer*", "client1"], "delay": "9ms"}]}),
-    ({"faults": [{"type": "crash", "node": ["orderer1"]}]}, {"faults": [{"type": "crash", "node": "orderer1"}]}),
-    ({"faults": [{"type": "crash", "node": "peer"}]}, {"faults": [{"type": "crash", "node": "peer*"}]}),
-    tuple({"network.topology": {"type": "sites", "delays": delays, "sites": [
-        {"name": "A", "nodes": "peer*"}, {"name": "B", "nodes": "*"}]}}
-          for delays in ("7ms", [["0s", "7ms"], ["7ms", "0s"]]))])
+@pytest.mark.parametrize(
+    "short, long",
+    [
+        (
+            {"fabric.organizations": ["Farm", {"name": "Mill", "peers": 2}]},
+            {"fabric.organizations": [{"name": "Farm", "peers": 1}, {"name": "Mill", "peers": 2}]},
+        ),
+        ({"network.link": "wifi"}, {"network.link": {"profile": "wifi"}}),
+        (
+            {"network.links": [{"nodes": ["peer", "client1"], "delay": "9ms"}]},
+            {"network.links": [{"nodes": ["peer*", "client1"], "delay": "9ms"}]},
+        ),
+        (
+            {"faults": [{"type": "crash", "node": ["orderer1"]}]},
+            {"faults": [{"type": "crash", "node": "orderer1"}]},
+        ),
+        (
+            {"faults": [{"type": "crash", "node": "peer"}]},
+            {"faults": [{"type": "crash", "node": "peer*"}]},
+        ),
+        tuple(
+            {
+                "network.topology": {
+                    "type": "sites",
+                    "delays": delays,
+                    "sites": [{"name": "A", "nodes": "peer*"}, {"name": "B", "nodes": "*"}],
+                }
+            }
+            for delays in ("7ms", [["0s", "7ms"], ["7ms", "0s"]])
+        ),
+    ],
+)
 @pytest.mark.filterwarnings("ignore:.*servers get this radio")
 def test_a_short_form_is_resolved_to_the_long_one(short, long):
     assert resolved({**LEDGER, **short}) == resolved({**LEDGER, **long})
 
 
-@pytest.mark.parametrize("line, error", [
-    ("fabric: { organizations: 0 }", "fabric.organizations: expected a list of .* from 1 to 1000, got '0'"),
-    ("fabric: { organizations: 1001 }", "fabric.organizations: expected a list of .*, got '1001'"),
-    ("fabric: { organizations: Farm }", "fabric.organizations: expected a list of .*, got 'Farm'"),
-    ("fabric: { organizations: [Farm, farm] }", r"fabric.organizations\[\].name: expected a name that no other"),
-    ("fabric: { organizations: 1, configtx: a.yaml }", "fabric.organizations: expected a list, because the profile"),
-    ("faults: [{ type: crash, node: [] }]", r"faults\[\].node: expected a name or a list of names"),
-    ("faults: [{ type: crash, node: [[broker]] }]", r"faults\[\].node: expected a name or a list of names"),
-    ("network: { topology: { delays: far } }", "network.topology.delays: expected a time .* or a symmetric matrix")])
+@pytest.mark.parametrize(
+    "line, error",
+    [
+        (
+            "fabric: { organizations: 0 }",
+            "fabric.organizations: expected a list of .* from 1 to 1000, got '0'",
+        ),
+        (
+            "fabric: { organizations: 1001 }",
+            "fabric.organizations: expected a list of .*, got '1001'",
+        ),
+        (
+            "fabric: { organizations: Farm }",
+            "fabric.organizations: expected a list of .*, got 'Farm'",
+        ),
+        (
+            "fabric: { organizations: [Farm, farm] }",
+            r"fabric.organizations\[\].name: expected a name that no other",
+        ),
+        (
+            "fabric: { organizations: 1, configtx: a.yaml }",
+            "fabric.organizations: expected a list, because the profile",
+        ),
+        (
+            "faults: [{ type: crash, node: [] }]",
+            r"faults\[\].node: expected a name or a list of names",
+        ),
+        (
+            "faults: [{ type: crash, node: [[broker]] }]",
+            r"faults\[\].node: expected a name or a list of names",
+        ),
+        (
+            "network: { topology: { delays: far } }",
+            "network.topology.delays: expected a time .* or a symmetric matrix",
+        ),
+    ],
+)
 def test_a_wrong_short_form_is_refused_with_its_line(line, error):
     with pytest.raises(il.ScenarioError, match=f":2: {error}"):
         il.Scenario.parse(f"devices: {{ meter: {{ count: 2 }} }}\n{line}\n")
@@ -67,16 +130,22 @@ def test_a_wrong_short_form_is_refused_with_its_line(line, error):
 
 @pytest.mark.long
 def test_a_sweep_over_the_number_of_organizations_has_a_numeric_axis():
-    result = il.sweep({**LEDGER, "fabric.policy": "ALL", "sweep": {"fabric.organizations": [1, 2, 10]}}, jobs=1)
+    result = il.sweep(
+        {**LEDGER, "fabric.policy": "ALL", "sweep": {"fabric.organizations": [1, 2, 10]}}, jobs=1
+    )
 
     sizes = result.transactions.groupby("fabric.organizations")["envelope_bytes"].mean()
     assert list(sizes.index) == [1, 2, 10]
-    assert sizes[10] - sizes[2] == pytest.approx(8 * (sizes[2] - sizes[1]), rel=0.02)  # an endorsement of each
+    assert sizes[10] - sizes[2] == pytest.approx(
+        8 * (sizes[2] - sizes[1]), rel=0.02
+    )  # an endorsement of each
     assert list(result.plot("create.latency").axes[0].lines[0].get_xdata()) == [1, 2, 10]
 
 
 def test_short_forms_can_be_set_and_then_changed_in_part():
-    scenario = il.Scenario.of(LEDGER).set("organizations", 3).set("fabric.organizations[Org3].peers", 2)
+    scenario = (
+        il.Scenario.of(LEDGER).set("organizations", 3).set("fabric.organizations[Org3].peers", 2)
+    )
     assert [own["peers"] for own in resolved(scenario)["fabric"]["organizations"]] == [1, 1, 2]
 
     scenario = il.Scenario.of({**TRAFFIC, "network.link": "wifi"}).set("network.link.loss", 0.5)
@@ -96,34 +165,71 @@ def test_find_searches_the_number_of_organizations(quick):
 
     assert (limit.key, limit.value, limit.beyond) == ("fabric.organizations", 3, 4)
     assert limit.tries["fabric.organizations"].max() == 4  # no costly leap
-    with pytest.raises(ValueError, match="--set fabric.organizations=2"):  # it would drop each one's second peer
+    with pytest.raises(
+        ValueError, match="--set fabric.organizations=2"
+    ):  # it would drop each one's second peer
         il.find(LEDGER, "organizations", "max latency < 1s")
 
 
-@pytest.mark.parametrize("base, faults", [
-    (TRAFFIC, [{"type": "link-down", "node": ["publisher3", "publisher1"], "at": "1s", "until": "2s"},
-               {"type": "restart", "node": ["broker", "sub*"], "at": "3s"}]),
-    (LEDGER, [{"type": "crash", "node": ["leader", "peer2.*"], "at": "1s", "until": "2s"},
-              {"type": "forge-endorsement", "node": ["client1", "client3"], "forgery": "signature"}])])
+@pytest.mark.parametrize(
+    "base, faults",
+    [
+        (
+            TRAFFIC,
+            [
+                {
+                    "type": "link-down",
+                    "node": ["publisher3", "publisher1"],
+                    "at": "1s",
+                    "until": "2s",
+                },
+                {"type": "restart", "node": ["broker", "sub*"], "at": "3s"},
+            ],
+        ),
+        (
+            LEDGER,
+            [
+                {"type": "crash", "node": ["leader", "peer2.*"], "at": "1s", "until": "2s"},
+                {
+                    "type": "forge-endorsement",
+                    "node": ["client1", "client3"],
+                    "forgery": "signature",
+                },
+            ],
+        ),
+    ],
+)
 def test_a_list_of_nodes_gives_the_results_of_a_fault_for_each(base, faults):
     each = [{**fault, "node": node} for fault in faults for node in fault["node"]]
     listed = tables({**base, "faults": faults})
 
     assert listed == tables({**base, "faults": each})
     assert all(f",{fault['type']},".encode() in listed["events.csv"] for fault in faults)
-    changed = resolved(il.Scenario.of({**base, "faults": faults}).set("faults[1].at", "4s"))["faults"]
+    changed = resolved(il.Scenario.of({**base, "faults": faults}).set("faults[1].at", "4s"))[
+        "faults"
+    ]
     assert changed[1]["node"] == faults[1]["node"] and changed[1]["at"] == "4s" != changed[0]["at"]
 
 
-@pytest.mark.parametrize("kind, nodes", [
-    *((kind, ("orderer1", "orderer2")) for kind in ("add-consenter", "remove-consenter", "compromise", "restart")),
-    *((kind, ("client1", "client2")) for kind in ("expire", "revoke", "replay", "link-down"))])
+@pytest.mark.parametrize(
+    "kind, nodes",
+    [
+        *(
+            (kind, ("orderer1", "orderer2"))
+            for kind in ("add-consenter", "remove-consenter", "compromise", "restart")
+        ),
+        *((kind, ("client1", "client2")) for kind in ("expire", "revoke", "replay", "link-down")),
+    ],
+)
 def test_an_error_names_the_entry_of_a_list_of_nodes(kind, nodes):
     text = yaml.safe_dump(LEDGER, default_flow_style=None, width=999)
     text += f"faults:\n- type: {kind}\n  node:\n  - {nodes[0]}\n  - {nodes[1]}\n"
     il.Scenario.parse(text)
 
-    with pytest.raises(il.ScenarioError, match=rf":{text.count(chr(10)) + 1}: faults\[\].node: expected .*'orderer9'"):
+    with pytest.raises(
+        il.ScenarioError,
+        match=rf":{text.count(chr(10)) + 1}: faults\[\].node: expected .*'orderer9'",
+    ):
         il.Scenario.parse(text + "  - orderer9\n")
 
 
@@ -138,10 +244,17 @@ def who(state, function):
 
 
 def callers(**more):
-    return {"network.fidelity": "message", "crypto.execution": "modelled", **more,
-            "fabric": {"organizations": 3, "policy": "ANY", "chaincode": who},
-            "devices": {"duration": "60s", "any": {"program": caller, "count": 3},
-                        "own": {"program": caller, "count": 3, "organization": "Org2"}}}
+    return {
+        "network.fidelity": "message",
+        "crypto.execution": "modelled",
+        **more,
+        "fabric": {"organizations": 3, "policy": "ANY", "chaincode": who},
+        "devices": {
+            "duration": "60s",
+            "any": {"program": caller, "count": 3},
+            "own": {"program": caller, "count": 3, "organization": "Org2"},
+        },
+    }
 
 
 def test_the_devices_of_a_group_have_the_identities_of_its_organization():
@@ -160,23 +273,40 @@ def test_the_organization_of_a_group_is_checked_at_each_point():
     scenario = {**LEDGER, "devices.meter": {"organization": "Org3"}}
     il.Scenario.of({**scenario, "sweep": {"fabric.organizations": [3, 4]}})
 
-    with pytest.raises(il.ScenarioError, match="devices.meter.organization: expected .*: Org1, Org2, got 'Org3'"):
+    with pytest.raises(
+        il.ScenarioError, match="devices.meter.organization: expected .*: Org1, Org2, got 'Org3'"
+    ):
         il.Scenario.of({**scenario, "sweep": {"fabric.organizations": [3, 2, 4]}})
-    assert "organization: no effect without fabric" in il.Scenario.of(
-        {"devices.meter": {"organization": "Org3"}}).core.warnings[0]
+    assert (
+        "organization: no effect without fabric"
+        in il.Scenario.of({"devices.meter": {"organization": "Org3"}}).core.warnings[0]
+    )
 
 
 @pytest.mark.long
 def test_the_cold_chain_anchors_every_tenth_reading_and_failures_name_the_organization(tmp_path):
-    small = [word for group in ("de", "fr", "pl") for word in ("--set", f"devices.{group}.count=10")]
+    small = [
+        word for group in ("de", "fr", "pl") for word in ("--set", f"devices.{group}.count=10")
+    ]
 
-    printed, said, code = call("run", "cold-chain", *small, "--set", "devices.duration=3min", "--set",
-                               "faults=[{ type: crash, node: [peer1.retailer] }]", cwd=tmp_path)
+    printed, said, code = call(
+        "run",
+        "cold-chain",
+        *small,
+        "--set",
+        "devices.duration=3min",
+        "--set",
+        "faults=[{ type: crash, node: [peer1.retailer] }]",
+        cwd=tmp_path,
+    )
 
     result = il.Result(tmp_path / "results" / "cold-chain")
     assert code == 0, said
     assert (len(result.publishes), len(result.transactions)) == (90, 9)
-    assert all((row.code == "VALID") != row.client.startswith("pl") for row in result.transactions.itertuples())
+    assert all(
+        (row.code == "VALID") != row.client.startswith("pl")
+        for row in result.transactions.itertuples()
+    )
     assert "pl8, 9, 10 of Retailer" in (result.folder / "report.html").read_text(encoding="utf-8")
 
 
@@ -187,8 +317,10 @@ def test_a_total_is_divided_in_proportion_and_no_group_shrinks_as_it_grows(weigh
         parts = apportion(total, weights)
 
         assert sum(parts) == total and all(part >= earlier for part, earlier in zip(parts, before))
-        assert all(abs(part - total * weight / sum(weights)) <= 1.5 and bool(part) == bool(weight)
-                   for part, weight in zip(parts, weights))
+        assert all(
+            abs(part - total * weight / sum(weights)) <= 1.5 and bool(part) == bool(weight)
+            for part, weight in zip(parts, weights)
+        )
         before = parts
     assert apportion(sum(weights), weights) == list(weights)
 
@@ -203,26 +335,43 @@ def test_the_counts_of_groups_of_devices_are_one_key(written):
 
 def plant(*groups):
     """The broker takes 5 ms for a message, so it is saturated at 200 messages per second."""
-    return {"mqtt.packetCost": "3ms", "mqtt.deliveryCost": "2ms", "traffic": {"duration": "12s", "publishers": [
-        {"count": count, "interval": interval} for count, interval in groups]}, "network.fidelity": "message"}
+    return {
+        "mqtt.packetCost": "3ms",
+        "mqtt.deliveryCost": "2ms",
+        "traffic": {
+            "duration": "12s",
+            "publishers": [{"count": count, "interval": interval} for count, interval in groups],
+        },
+        "network.fidelity": "message",
+    }
 
 
 def test_other_keys_of_several_groups_keep_their_proportions_or_their_common_value():
     scenario = il.Scenario.of(plant((5, "1s"), (5, "4s")))
 
-    assert Key.of(scenario, "publishers[*].interval").tell(2) == "2s (publishers[0] 500ms, publishers[1] 2s)"
-    assert Key.of(scenario, "publishers.count").tell(7) == "7 (publishers[0] 7, publishers[1] 7; 14 in total)"
+    assert (
+        Key.of(scenario, "publishers[*].interval").tell(2)
+        == "2s (publishers[0] 500ms, publishers[1] 2s)"
+    )
+    assert (
+        Key.of(scenario, "publishers.count").tell(7)
+        == "7 (publishers[0] 7, publishers[1] 7; 14 in total)"
+    )
     with pytest.raises(ValueError, match="expected one key"):
         Key.of(scenario, "publishers.interval")
 
 
 @pytest.mark.long
 def test_find_scales_several_groups_in_proportion(quick):
-    limit = il.find(plant((30, "1s"), (10, "500ms")), "traffic.publishers[*].count", "p95 latency < 1s", jobs=1)
+    limit = il.find(
+        plant((30, "1s"), (10, "500ms")), "traffic.publishers[*].count", "p95 latency < 1s", jobs=1
+    )
 
     first, second = (limit.groups[f"traffic.publishers[{number}].count"] for number in (0, 1))
     assert limit.value == first + second == pytest.approx(200 / (0.75 * 1 + 0.25 * 2), rel=0.06)
     assert first == pytest.approx(3 * second, abs=2)
-    assert f"{first + second} in total (publishers[0] {first}, publishers[1] {second})" in limit.text
+    assert (
+        f"{first + second} in total (publishers[0] {first}, publishers[1] {second})" in limit.text
+    )
     assert limit.result.telemetry["publisher"].nunique() == limit.value
     assert first in list(limit.tries["traffic.publishers[0].count"])

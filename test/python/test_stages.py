@@ -5,8 +5,9 @@
 
 import shutil
 
-import iotledger as il
 import pytest
+
+import iotledger as il
 from iotledger._results import report, summary
 from iotledger._subjects.tables import Tables
 
@@ -16,18 +17,35 @@ STAGES = ["endorse", "submit", "wait for the block", "agree on the block", "vali
 @pytest.fixture(scope="module", params=[1, 2], ids=["one-channel", "two-channels"])
 def result(request):
     """Each transaction is alone in its block, and so waits for the whole BatchTimeout."""
-    return il.run({"network": {"fidelity": "message"}, "fabric": {"BatchTimeout": "700ms", "channels": request.param},
-                   "workload": {"clients": 2, "rounds": [{
-                       "label": "create", "operation": "CreateAsset", "txNumber": 8,
-                       "rateControl": {"type": "fixed-rate", "opts": {"tps": 0.5}}}]}})
+    return il.run(
+        {
+            "network": {"fidelity": "message"},
+            "fabric": {"BatchTimeout": "700ms", "channels": request.param},
+            "workload": {
+                "clients": 2,
+                "rounds": [
+                    {
+                        "label": "create",
+                        "operation": "CreateAsset",
+                        "txNumber": 8,
+                        "rateControl": {"type": "fixed-rate", "opts": {"tps": 0.5}},
+                    }
+                ],
+            },
+        }
+    )
 
 
 def test_the_wait_for_the_block_is_the_batch_timeout(result):
     mean = result.summary.set_index("quantity")["mean"]
 
     assert mean["create.cut"] == pytest.approx(0.7, abs=0.03)
-    assert mean[["create.cut", "create.agree", "create.validate"]].sum() == pytest.approx(mean["create.commit"])
-    assert mean[["create.endorse", "create.submit", "create.commit"]].sum() == pytest.approx(mean["create.latency"])
+    assert mean[["create.cut", "create.agree", "create.validate"]].sum() == pytest.approx(
+        mean["create.commit"]
+    )
+    assert mean[["create.endorse", "create.submit", "create.commit"]].sum() == pytest.approx(
+        mean["create.latency"]
+    )
 
 
 def test_the_report_has_one_set_of_stages(result):
@@ -38,7 +56,10 @@ def test_the_report_has_one_set_of_stages(result):
     found = {section.heading: section for _, sections in chapters for section in sections}
     means = found["Tail latency of transactions"].tables[0]
     few = found["Slowest transactions"].tables[0]
-    slowest = [dict(zip(table.head, next(row for row in table.rows if "create" in row))) for table in (means, few)]
+    slowest = [
+        dict(zip(table.head, next(row for row in table.rows if "create" in row)))
+        for table in (means, few)
+    ]
     assert [slowest[0][stage] for stage in STAGES] == [slowest[1][stage] for stage in STAGES]
     assert [label for label, _ in found["Latency by stage"].legend] == STAGES
 
@@ -49,5 +70,11 @@ def test_an_earlier_result_with_two_channels_has_only_the_sum_of_the_last_stages
 
     mean = summary.summarise(Tables(folder)).set_index("quantity")["mean"]
 
-    assert ("create.cut" in mean) == ("create.validate" in mean) == (result.blocks["channel"].nunique() == 1)
-    assert mean["create.commit"] == pytest.approx(result.summary.set_index("quantity")["mean"]["create.commit"])
+    assert (
+        ("create.cut" in mean)
+        == ("create.validate" in mean)
+        == (result.blocks["channel"].nunique() == 1)
+    )
+    assert mean["create.commit"] == pytest.approx(
+        result.summary.set_index("quantity")["mean"]["create.commit"]
+    )

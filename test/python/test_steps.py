@@ -7,14 +7,28 @@ import threading
 from collections import Counter
 from pathlib import Path
 
-import iotledger as il
 import pytest
 
+import iotledger as il
+
 SCENARIOS = Path(__file__).resolve().parents[2] / "scenarios"
-PLANT = {"traffic": {"duration": "60s", "publishers": {"count": 3, "interval": "1s", "payload": "50B"}}}
-LEDGER = {"network": {"fidelity": "message"}, "fabric": {}, "workload": {"rounds": [
-    {"label": "a", "operation": "CreateAsset", "txNumber": 30,
-     "rateControl": {"type": "fixed-rate", "opts": {"tps": 5}}}]}}
+PLANT = {
+    "traffic": {"duration": "60s", "publishers": {"count": 3, "interval": "1s", "payload": "50B"}}
+}
+LEDGER = {
+    "network": {"fidelity": "message"},
+    "fabric": {},
+    "workload": {
+        "rounds": [
+            {
+                "label": "a",
+                "operation": "CreateAsset",
+                "txNumber": 30,
+                "rateControl": {"type": "fixed-rate", "opts": {"tps": 5}},
+            }
+        ]
+    },
+}
 
 
 def tables(result):
@@ -22,7 +36,9 @@ def tables(result):
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("scenario", [PLANT, LEDGER, {"keyVerification": {"devices": 5, "rounds": 3}}])
+@pytest.mark.parametrize(
+    "scenario", [PLANT, LEDGER, {"keyVerification": {"devices": 5, "rounds": 3}}]
+)
 def test_steps_change_no_result(scenario):
     steps = 0
     with il.Simulation(scenario) as simulation:
@@ -41,7 +57,10 @@ def test_a_crash_between_steps_is_that_of_a_fault():
         simulation.run_until(30.5)
         simulation.restart("broker")
         stepped = simulation.finish()
-    faults = [{"type": "crash", "node": "broker", "at": "20.5s"}, {"type": "restart", "node": "broker", "at": "30.5s"}]
+    faults = [
+        {"type": "crash", "node": "broker", "at": "20.5s"},
+        {"type": "restart", "node": "broker", "at": "30.5s"},
+    ]
 
     assert "lost" in set(stepped.telemetry["outcome"])
     assert tables(stepped) == tables(il.run({**PLANT, "faults": faults}))
@@ -68,12 +87,15 @@ def test_a_callback_hears_what_the_table_has_and_may_pause():
     heard = []
     with il.Simulation(PLANT) as simulation:
         simulation.on("MqttClient.Received", heard.append, nodes="subscriber*")
-        simulation.on("MqttBroker.Received", lambda trace: trace.client == "publisher2" and simulation.pause())
+        simulation.on(
+            "MqttBroker.Received", lambda trace: trace.client == "publisher2" and simulation.pause()
+        )
         assert simulation.run_until("1h") and simulation.now < 3
         rows = simulation.finish().telemetry.sort_values("received_s")
 
     assert [(trace.node, trace.topic, len(trace.payload)) for trace in heard] == [
-        ("subscriber1", topic, 50) for topic in rows["topic"]]
+        ("subscriber1", topic, 50) for topic in rows["topic"]
+    ]
     assert [trace.time for trace in heard] == list(rows["received_s"])
 
 
@@ -82,21 +104,45 @@ def test_every_trace_source_connects_and_has_the_values_that_it_names():
     async def meter(node):
         await node.publish("a")
 
-    scenarios = [({**LEDGER, "keyVerification": {"rounds": 1}, "faults": [
-        {"type": "crash", "node": "broker", "at": "3s", "until": "5s"}]}, {"meter": meter})]
+    scenarios = [
+        (
+            {
+                **LEDGER,
+                "keyVerification": {"rounds": 1},
+                "faults": [{"type": "crash", "node": "broker", "at": "3s", "until": "5s"}],
+            },
+            {"meter": meter},
+        )
+    ]
     for name in ("platform-data", "crystal-ball"):
         scenario = il.Scenario.load(SCENARIOS / f"{name}.yaml")
         scenario = scenario.at_point({key: values[-1] for key, values in scenario.axes.items()})
-        scenarios.append((scenario.set("platform.duration", "5s").set("network.fidelity", "message"), None))
-    scenarios.append((il.Scenario.load(SCENARIOS / "queue-failover.yaml").set("sweep", None).set("faults", [])
-                      .set("platform.duration", "5s"), None))
+        scenarios.append(
+            (scenario.set("platform.duration", "5s").set("network.fidelity", "message"), None)
+        )
+    scenarios.append(
+        (
+            il.Scenario.load(SCENARIOS / "queue-failover.yaml")
+            .set("sweep", None)
+            .set("faults", [])
+            .set("platform.duration", "5s"),
+            None,
+        )
+    )
     connected, heard = set(), Counter()
     for scenario, devices in scenarios:
         with il.Simulation(scenario, devices=devices) as simulation:
             for source, fields in il.trace_sources().items():
+
                 def hear(trace, source=source, fields=fields):
                     assert list(vars(trace)) == ["time", "node", *fields]
-                    assert {type(value) for value in vars(trace).values()} <= {str, bytes, int, float, bool}
+                    assert {type(value) for value in vars(trace).values()} <= {
+                        str,
+                        bytes,
+                        int,
+                        float,
+                        bool,
+                    }
                     heard[source] += 1
 
                 try:
@@ -113,10 +159,18 @@ def test_every_trace_source_connects_and_has_the_values_that_it_names():
 def test_what_cannot_be_done_says_why_and_the_run_goes_on():
     with il.Simulation(PLANT) as simulation:
         simulation.run_until(5)
-        for act, words in ((lambda: simulation.on("MqttBroker.Recieved", print), "did you mean 'MqttBroker.Received'"),
-                           (lambda: simulation.on("FabricPeer.Endorsed", print), "nodes that have this trace source"),
-                           (lambda: simulation.crash("brokr"), "a node of the scenario"),
-                           (lambda: simulation.run_until(4), "a time from now")):
+        for act, words in (
+            (
+                lambda: simulation.on("MqttBroker.Recieved", print),
+                "did you mean 'MqttBroker.Received'",
+            ),
+            (
+                lambda: simulation.on("FabricPeer.Endorsed", print),
+                "nodes that have this trace source",
+            ),
+            (lambda: simulation.crash("brokr"), "a node of the scenario"),
+            (lambda: simulation.run_until(4), "a time from now"),
+        ):
             with pytest.raises(ValueError, match=words):
                 act()
 

@@ -5,8 +5,9 @@
 
 from pathlib import Path
 
-import iotledger as il
 import pytest
+
+import iotledger as il
 from iotledger._subjects import reconnects
 
 pytestmark = pytest.mark.filterwarnings("ignore")
@@ -65,9 +66,12 @@ def test_a_client_without_a_handler_loses_what_a_crash_loses(role, in_flight):
     assert stopped.telemetry.drop(columns="cause").equals(crashed.telemetry.drop(columns="cause"))
     causes = list(events(stopped, "telemetry-lost")["detail"])
     assert any(cause.endswith(f"in the stopped {role}") for cause in causes)
-    assert causes == [cause.replace("crashed", "stopped") for cause in events(crashed, "telemetry-lost")["detail"]]
-    assert events(stopped, "stop", "stopped", "restart", "crash")[["event", "time_s"]].values.tolist() == [
-        ["stop", 3], ["stopped", 3], ["restart", 4]]
+    assert causes == [
+        cause.replace("crashed", "stopped") for cause in events(crashed, "telemetry-lost")["detail"]
+    ]
+    assert events(stopped, "stop", "stopped", "restart", "crash")[
+        ["event", "time_s"]
+    ].values.tolist() == [["stop", 3], ["stopped", 3], ["restart", 4]]
 
 
 def test_the_stop_of_a_broker_is_an_outage_with_a_recovery():
@@ -89,19 +93,41 @@ def test_a_script_stops_a_node_as_a_scenario_does():
 
 
 def test_a_stop_ends_a_freeze_and_misses_a_node_that_is_down():
-    result = run(TELEMETRY, fault("freeze", "publisher1", 1), fault("stop", "publisher1", 2),
-                 fault("stop", "publisher1", 3, 4), fault("crash", "publisher1", 4), fault("restart", "publisher1", 5))
+    result = run(
+        TELEMETRY,
+        fault("freeze", "publisher1", 1),
+        fault("stop", "publisher1", 2),
+        fault("stop", "publisher1", 3, 4),
+        fault("crash", "publisher1", 4),
+        fault("restart", "publisher1", 5),
+    )
 
     own = result.events.query("node == 'publisher1' and time_s <= 5")
-    assert list(own["event"]) == ["freeze", "stop", "freeze-ended", "stopped", "stop-missed", "crash-missed", "restart"]
+    assert list(own["event"]) == [
+        "freeze",
+        "stop",
+        "freeze-ended",
+        "stopped",
+        "stop-missed",
+        "crash-missed",
+        "restart",
+    ]
     assert result.telemetry["outcome"].iloc[-1] == "ok"
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("node, fabric", [("leader", {"OrdererType": "BFT", "orderers": 4}), ("peer1.org2", {}),
-                                          ("orderer1", {"OrdererType": "solo", "orderers": 1})])
+@pytest.mark.parametrize(
+    "node, fabric",
+    [
+        ("leader", {"OrdererType": "BFT", "orderers": 4}),
+        ("peer1.org2", {}),
+        ("orderer1", {"OrdererType": "solo", "orderers": 1}),
+    ],
+)
 def test_fabric_ends_on_sigterm_as_in_a_crash(node, fabric):
-    stopped, crashed = (run(LEDGER, fault(kind, node, 3, 6), **fabric) for kind in ("stop", "crash"))
+    stopped, crashed = (
+        run(LEDGER, fault(kind, node, 3, 6), **fabric) for kind in ("stop", "crash")
+    )
 
     assert stopped.transactions.equals(crashed.transactions)
     assert events(stopped, "stopped")["seconds"].item() == 0
@@ -114,7 +140,9 @@ def test_a_stopped_raft_leader_keeps_its_role_until_the_election_timeout():
     stop = first(result, "stop")
     election = first(result, "leader-elected", stop) - stop
     assert 4.5 <= election <= 9.6
-    assert result.summary.set_index("quantity").loc["failover.election", "mean"] == pytest.approx(election, abs=1e-4)
+    assert result.summary.set_index("quantity").loc["failover.election", "mean"] == pytest.approx(
+        election, abs=1e-4
+    )
     assert set(result.unconfirmed.query("outcome == 'lost'")["cause"]) == {"leader stopped"}
     assert "after the stop of orderer" in events(result, "commits-resumed")["detail"].item()
 
@@ -125,16 +153,24 @@ def test_a_restart_waits_until_a_queue_broker_has_exited():
 
     stop = first(result, "stop")
     assert first(result, "partition-leader") - stop == pytest.approx(ROUND_TRIP / 2, abs=0.001)
-    assert events(result, "stopped")["seconds"].item() == pytest.approx(3 * ROUND_TRIP + 2.05, abs=0.003)
+    assert events(result, "stopped")["seconds"].item() == pytest.approx(
+        3 * ROUND_TRIP + 2.05, abs=0.003
+    )
     assert first(result, "restart") == first(result, "stopped") < first(result, "unfenced")
     assert events(result, "records-lost")["count"].item() == 0
 
 
 def test_a_crash_kills_a_node_that_does_not_exit_in_time():
-    result = run(QUEUE, fault("link-down", "queue-controller", 5, 13), fault("stop", "queue1", 8, 14),
-                 fault("crash", "queue1", 12))
+    result = run(
+        QUEUE,
+        fault("link-down", "queue-controller", 5, 13),
+        fault("stop", "queue1", 8, 14),
+        fault("crash", "queue1", 12),
+    )
 
-    assert events(result, "stopped")[["seconds", "detail"]].values.tolist() == [[4, "killed by a crash"]]
+    assert events(result, "stopped")[["seconds", "detail"]].values.tolist() == [
+        [4, "killed by a crash"]
+    ]
     assert first(result, "restart") - first(result, "stop") == pytest.approx(6)
 
 
@@ -143,7 +179,9 @@ def test_a_stopped_reader_is_replaced_at_the_next_heartbeat_and_a_crashed_one_af
     stopped, crashed = (run(QUEUE, fault(kind, "reader2", 8)) for kind in ("stop", "crash"))
 
     assert first(stopped, "rebalanced", first(stopped, "stop")) - first(stopped, "stop") < 3.3
-    assert 7 < first(crashed, "rebalanced", first(crashed, "crash")) - first(crashed, "crash") < 13.3
+    assert (
+        7 < first(crashed, "rebalanced", first(crashed, "crash")) - first(crashed, "crash") < 13.3
+    )
     assert "; 0 more than once" in events(stopped, "records-read")["detail"].item()
 
 
@@ -151,7 +189,9 @@ def test_a_stopped_reader_is_replaced_at_the_next_heartbeat_and_a_crashed_one_af
 def test_the_shipped_scenario_gains_by_a_stop_only_in_the_queue(quick, tmp_path):
     result = il.sweep(il.Scenario.load(SHIPPED), out=tmp_path, jobs=1)
 
-    crashed_queue, stopped_queue, crashed_leader, stopped_leader = result.requests.groupby("point")["latency_s"].max()
+    crashed_queue, stopped_queue, crashed_leader, stopped_leader = result.requests.groupby("point")[
+        "latency_s"
+    ].max()
     assert crashed_queue > 7 - 2  # fenced after 7 to 9 s; each application sends every 2 s
     assert stopped_queue < 2
     assert stopped_leader == crashed_leader

@@ -9,8 +9,9 @@ import itertools
 import json
 import subprocess
 
-import iotledger as il
 import pytest
+
+import iotledger as il
 
 ONE_PEER_EACH = {"organizations": 2, "orderers": 1, "BatchTimeout": "200ms"}
 RATE = {"type": "fixed-rate", "opts": {"tps": 50}}
@@ -52,8 +53,11 @@ class Probe:
 
     def secret(self, state, key):
         state[key] = hashlib.sha256(state.transient["secret"]).hexdigest()
-        return [sorted(state.transient), state.transient["secret"] in state.signed_proposal,
-                state.creator in state.signed_proposal]
+        return [
+            sorted(state.transient),
+            state.transient["secret"] in state.signed_proposal,
+            state.creator in state.signed_proposal,
+        ]
 
     def client(self, state):
         return state.client._asdict()
@@ -64,8 +68,12 @@ class Probe:
 
 
 def run(program, fabric=None, group=None, **more):
-    scenario = {"network": {"fidelity": "message"}, "fabric": {**ONE_PEER_EACH, "chaincode": Probe, **(fabric or {})},
-                "devices": {"caller": {"program": program, **(group or {})}}, **more}
+    scenario = {
+        "network": {"fidelity": "message"},
+        "fabric": {**ONE_PEER_EACH, "chaincode": Probe, **(fabric or {})},
+        "devices": {"caller": {"program": program, **(group or {})}},
+        **more,
+    }
     return il.run(scenario)
 
 
@@ -76,7 +84,10 @@ async def ask(node, *call, **options):
 
 
 def workload(operations, *names, number=2, **more):
-    rounds = [{"label": name, "operation": name, "txNumber": number, "rateControl": RATE} for name in names]
+    rounds = [
+        {"label": name, "operation": name, "txNumber": number, "rateControl": RATE}
+        for name in names
+    ]
     return {"clients": 2, "operations": operations, "rounds": rounds, **more}
 
 
@@ -93,19 +104,32 @@ def test_the_pages_of_a_prefix_that_ends_within_an_attribute_begin_at_it():
 def test_pages_cover_a_range_once_and_exclude_writes():
     async def caller(node):
         await node.submit("fill")
-        for prefix, size, keys in (("k", 120, [f"k{number:03}" for number in range(250)]),
-                                   ("\0part\0", 1, [f"\0part\0{number}\0" for number in range(5)])):
+        for prefix, size, keys in (
+            ("k", 120, [f"k{number:03}" for number in range(250)]),
+            ("\0part\0", 1, [f"\0part\0{number}\0" for number in range(5)]),
+        ):
             bookmark = ""
             for start in range(0, len(keys), size):
                 items, bookmark = await ask(node, "page", size, bookmark, prefix)
-                assert [key for key, _ in items] == keys[start:start + size]
+                assert [key for key, _ in items] == keys[start : start + size]
                 assert bookmark == (keys[start + size] if start + size < len(keys) else "")
         for first, request, reason in (
-                ("page", "PUT_STATE", "Transaction has already performed a paginated query. Writes are not allowed"),
-                ("write", "GET_STATE_BY_RANGE", "Paginated queries are supported only in a read-only transaction")):
+            (
+                "page",
+                "PUT_STATE",
+                "Transaction has already performed a paginated query. Writes are not allowed",
+            ),
+            (
+                "write",
+                "GET_STATE_BY_RANGE",
+                "Paginated queries are supported only in a read-only transaction",
+            ),
+        ):
             refused = await node.evaluate("page_and_write", first)
-            assert refused.error.endswith(f"{request} failed: transaction ID: {refused.id}: txid [{refused.id}]: "
-                                          f"unsuppored transaction. {reason}")
+            assert refused.error.endswith(
+                f"{request} failed: transaction ID: {refused.id}: txid [{refused.id}]: "
+                f"unsuppored transaction. {reason}"
+            )
 
     assert len(run(caller).transactions) == 1 + 3 + 5 + 2
 
@@ -116,8 +140,12 @@ def test_a_query_reads_only_what_the_peer_has_fetched():
 
     async def caller(node):
         await node.submit("fill")
-        for key, call in (("k100", ["first_of_range"]), ("k101", ["first_of_range"]),
-                          ("k009", ["page", 10, "", "k"]), ("k010", ["page", 10, "", "k"])):
+        for key, call in (
+            ("k100", ["first_of_range"]),
+            ("k101", ["first_of_range"]),
+            ("k009", ["page", 10, "", "k"]),
+            ("k010", ["page", 10, "", "k"]),
+        ):
             writing = node.submit("put", key, "new")
             await node.sleep(0.1)  # within one block
             codes.append((await node.submit(*call)).code)
@@ -142,7 +170,9 @@ def test_history_bytes_and_statuses():
         assert (await node.evaluate("get", "a")).value == "\udc80"
         assert (await node.submit("answer", 399))[:3] == (True, "VALID", "made")
         assert (await node.evaluate("answer", 400)).error.endswith("chaincode response 400, a note")
-        assert (await node.evaluate("answer", 404)).error.endswith("chaincode response 404, no such meter")
+        assert (await node.evaluate("answer", 404)).error.endswith(
+            "chaincode response 404, no such meter"
+        )
 
     assert len(run(caller).transactions) == 8
 
@@ -151,9 +181,14 @@ def test_a_device_sends_transient_data_to_the_endorsers_that_it_names():
     async def caller(node):
         transient = {"secret": b"\xffhush", "other": 1}
         assert json.loads((await node.submit("secret", "a", transient=transient)).value) == [
-            ["other", "secret"], True, True]
+            ["other", "secret"],
+            True,
+            True,
+        ]
         assert (await node.evaluate("get", "a")).value == hashlib.sha256(b"\xffhush").hexdigest()
-        assert (await node.submit("put", "b", 1, endorsers=["Org2MSP"])).code == "ENDORSEMENT_POLICY_FAILURE"
+        assert (
+            await node.submit("put", "b", 1, endorsers=["Org2MSP"])
+        ).code == "ENDORSEMENT_POLICY_FAILURE"
         await node.sleep(5)
         assert await node.evaluate("get", "a", endorsers="Org2MSP")
         assert not await node.evaluate("get", "a", endorsers=["Org3MSP"])
@@ -167,17 +202,31 @@ def test_transient_data_of_a_workload_is_not_in_the_envelope(sdk):
     in the transient data: the write set still has it."""
     operations = {
         "argument": {"function": "Put", "arguments": ["a1000${index}", "${bytes:10000}"]},
-        "transient": {"function": "PutT", "arguments": ["b1000${index}"], "transient": {"v": "${bytes:10000}"}},
+        "transient": {
+            "function": "PutT",
+            "arguments": ["b1000${index}"],
+            "transient": {"v": "${bytes:10000}"},
+        },
         "one": {"function": "Put", "arguments": ["c", "1"], "endorsers": "Org2MSP"},
-        "both": {"function": "Put", "arguments": ["c", "1"], "endorsers": ["Org1MSP", "Org2MSP"]}}
+        "both": {"function": "Put", "arguments": ["c", "1"], "endorsers": ["Org1MSP", "Org2MSP"]},
+    }
     fabric = {**ONE_PEER_EACH, "chaincode": "key-value", "chaincodeName": "basic"}
 
-    result = il.run({"network": {"fidelity": "message"}, "fabric": fabric,
-                     "workload": workload(operations, *operations, sdk=sdk)})
+    result = il.run(
+        {
+            "network": {"fidelity": "message"},
+            "fabric": fabric,
+            "workload": workload(operations, *operations, sdk=sdk),
+        }
+    )
 
     rounds = result.transactions.groupby("round")
     assert rounds["code"].agg(set).to_dict() == {
-        "argument": {"VALID"}, "transient": {"VALID"}, "one": {"ENDORSEMENT_POLICY_FAILURE"}, "both": {"VALID"}}
+        "argument": {"VALID"},
+        "transient": {"VALID"},
+        "one": {"ENDORSEMENT_POLICY_FAILURE"},
+        "both": {"VALID"},
+    }
     sizes = rounds["envelope_bytes"].mean()
     assert (sizes["argument"], sizes["transient"]) == pytest.approx((23_889, 13_883), rel=0.003)
 
@@ -188,9 +237,16 @@ def test_key_value_stores_and_counts():
             transaction = await node.evaluate(*call)
             return transaction.value or transaction.error
 
-        for call in (("Fill", 0, 30), ("Put2", "a", "b", "x"), ("Del", "a"), ("CreateAsset", "z", "red", 1, "Tom", 2)):
+        for call in (
+            ("Fill", 0, 30),
+            ("Put2", "a", "b", "x"),
+            ("Del", "a"),
+            ("CreateAsset", "z", "red", 1, "Tom", 2),
+        ):
             assert await node.submit(*call)
-        assert await value("Range", "k", "l") == "30 2160"  # as for the 30 documents of the measured chaincode
+        assert (
+            await value("Range", "k", "l") == "30 2160"
+        )  # as for the 30 documents of the measured chaincode
         assert await value("RangePage", "k", "l", 10, "k000005") == "10 720 k000015"
         assert [await value("Get", key) for key in "ab"] == ["", "x"]
         assert json.loads(await value("Get", "z"))["Owner"] == "Tom"
@@ -211,30 +267,56 @@ def test_certificates_carry_the_attributes_of_the_scenario(execution):
     async def caller(node):
         await node.submit("see")
 
-    organizations = [{"name": "Org1", "attributes": [{"role": "maker", "abac.creator": "true"}, {"role": "Prüfer"}]},
-                     {"name": "Org2"}]
-    see = {"function": "see", "arguments": ["${identity}", "${goId}", "${nodeId}", "${nodeId:client2}"]}
-    run(caller, {"chaincode": Recorder, "organizations": organizations}, {"attributes": {"role": "meter"}},
-        crypto={"execution": execution}, faults=[{"type": "expire", "node": "client3", "at": "100s"}],
-        workload=workload({"see": see}, "see", number=3, clients=3))
+    organizations = [
+        {
+            "name": "Org1",
+            "attributes": [{"role": "maker", "abac.creator": "true"}, {"role": "Prüfer"}],
+        },
+        {"name": "Org2"},
+    ]
+    see = {
+        "function": "see",
+        "arguments": ["${identity}", "${goId}", "${nodeId}", "${nodeId:client2}"],
+    }
+    run(
+        caller,
+        {"chaincode": Recorder, "organizations": organizations},
+        {"attributes": {"role": "meter"}},
+        crypto={"execution": execution},
+        faults=[{"type": "expire", "node": "client3", "at": "100s"}],
+        workload=workload({"see": see}, "see", number=3, clients=3),
+    )
 
     assert {name: (client.msp, client.attributes) for name, (client, _) in seen.items()} == {
         "User1@org1.example.com": ("Org1MSP", {"role": "maker", "abac.creator": "true"}),
         "User2@org1.example.com": ("Org1MSP", {"role": "Prüfer"}),
         "User1@org2.example.com": ("Org2MSP", {}),
-        "caller1@org1.example.com": ("Org1MSP", {"role": "meter", "abac.creator": "true"})}
+        "caller1@org1.example.com": ("Org1MSP", {"role": "meter", "abac.creator": "true"}),
+    }
     client, (own, go, node, other) = seen["User1@org1.example.com"]
 
     def openssl(*options):
-        return subprocess.run(["openssl", "x509", "-noout", *options], input=client.certificate, text=True,
-                              capture_output=True, check=True).stdout
+        return subprocess.run(
+            ["openssl", "x509", "-noout", *options],
+            input=client.certificate,
+            text=True,
+            capture_output=True,
+            check=True,
+        ).stdout
 
     def joined(form):
         names = openssl("-subject", "-issuer", "-nameopt", form).splitlines()
         return "::".join(["x509", *(line.partition("=")[2] for line in names)])
 
-    assert '{"attrs":{"abac.creator":"true","role":"maker"}}' in openssl("-text").partition("1.2.3.4.5.6.7.8.1")[2]
-    assert (own, base64.b64decode(go).decode(), node) == (client.id, joined("RFC2253"), joined("compat"))
+    assert (
+        '{"attrs":{"abac.creator":"true","role":"maker"}}'
+        in openssl("-text").partition("1.2.3.4.5.6.7.8.1")[2]
+    )
+    assert (own, base64.b64decode(go).decode(), node) == (
+        client.id,
+        joined("RFC2253"),
+        joined("compat"),
+    )
     assert other == seen["User1@org2.example.com"][1][2]
 
 
@@ -248,19 +330,25 @@ def test_a_further_chaincode_has_its_own_keys_and_policy():
         assert await ask(node, "call", "token", "", "Get", "a") == [200, "token's"]
         # The policies of all chaincodes that a transaction writes to apply, and the gateway finds their endorsers.
         nested = ("Call", "token", "Put", "b", "nested")
-        assert (await node.submit(*nested, chaincode="any", endorsers=["Org1MSP"])).code == lone.code
+        assert (
+            await node.submit(*nested, chaincode="any", endorsers=["Org1MSP"])
+        ).code == lone.code
         assert await node.submit(*nested, chaincode="any")
         assert (await node.evaluate("Get", "b", chaincode="token")).value == "nested"
         status, message = await ask(node, "call", "absent", "", "Get", "a")
         assert status == 500 and message.endswith("chaincode absent not found")
 
-    further = {"token": {"chaincode": "key-value", "policy": "OR('Org2MSP.peer')"},
-               "any": {"chaincode": "key-value", "policy": "ANY"}}
+    further = {
+        "token": {"chaincode": "key-value", "policy": "OR('Org2MSP.peer')"},
+        "any": {"chaincode": "key-value", "policy": "ANY"},
+    }
     result = run(caller, {"chaincodes": further}, workload=workload({}, "token/Put", "any/Put"))
 
     sizes = result.transactions.groupby("round")["envelope_bytes"].max()
     assert len(result.transactions) == 8 + 4
-    assert sizes["token/Put"] < 3500 and sizes["any/Put"] < 3500  # one endorsement; two take 4,000 B
+    assert (
+        sizes["token/Put"] < 3500 and sizes["any/Put"] < 3500
+    )  # one endorsement; two take 4,000 B
 
 
 def test_a_further_chaincode_has_its_own_collections_and_indexes():
@@ -273,13 +361,20 @@ def test_a_further_chaincode_has_its_own_collections_and_indexes():
 
         def show(self, state):
             secrets = state.collection("secrets")
-            return [secrets.items(), secrets.hash("a").hex(), state.policy("box0"), state.policy("box1")]
+            return [
+                secrets.items(),
+                secrets.hash("a").hex(),
+                state.policy("box0"),
+                state.policy("box1"),
+            ]
 
         def largest(self, state):
             first = state.page(2, query={"size": {"$gte": 0}})
             second = state.page(2, first.bookmark, query='{"size": {"$gte": 0}}')
-            return [state.query({"size": {"$gt": 0}}, sort=[{"size": "desc"}])[0][0],
-                    [key for key, _ in first.items + second.items]]
+            return [
+                state.query({"size": {"$gt": 0}}, sort=[{"size": "desc"}])[0][0],
+                [key for key, _ in first.items + second.items],
+            ]
 
         def guard_after_page(self, state):
             state.page(1)
@@ -288,14 +383,25 @@ def test_a_further_chaincode_has_its_own_collections_and_indexes():
     async def caller(node):
         assert await node.submit("hide", transient={"value": "hush"}, chaincode="vault")
         assert await ask(node, "show", chaincode="vault") == [
-            [["a", "hush"]], hashlib.sha256(b"hush").hexdigest(), "AND('Org1MSP.peer', 'Org2MSP.peer')", None]
+            [["a", "hush"]],
+            hashlib.sha256(b"hush").hexdigest(),
+            "AND('Org1MSP.peer', 'Org2MSP.peer')",
+            None,
+        ]
         assert await ask(node, "largest", chaincode="vault") == ["box2", ["box0", "box1", "box2"]]
-        assert "Writes are not allowed" in (await node.evaluate("guard_after_page", chaincode="vault")).error
+        assert (
+            "Writes are not allowed"
+            in (await node.evaluate("guard_after_page", chaincode="vault")).error
+        )
         assert "secrets could not be found" in (await node.evaluate("show")).error
         assert "no_usable_index" in (await node.evaluate("largest")).error
 
-    secrets = {"name": "secrets", "policy": "OR('Org1MSP.member', 'Org2MSP.member')", "requiredPeerCount": 0,
-               "maxPeerCount": 1}
+    secrets = {
+        "name": "secrets",
+        "policy": "OR('Org1MSP.member', 'Org2MSP.member')",
+        "requiredPeerCount": 0,
+        "maxPeerCount": 1,
+    }
     further = {"vault": {"chaincode": Vault, "collections": [secrets], "indexes": ["size"]}}
     result = run(caller, {"chaincode": Vault, "stateDatabase": "CouchDB", "chaincodes": further})
 
@@ -309,35 +415,78 @@ def test_a_call_into_another_channel_reads_but_does_not_write():
         assert await node.submit("call", "Probe", "mychannel2", "put", "where", "lost")
         assert await ask(node, "call", "Probe", "mychannel2", "get", "where") == [200, "mychannel2"]
         assert (await node.evaluate("get", "where")).value == "mychannel1"
-        assert (await ask(node, "call", "Probe", "other", "get", "a"))[1].endswith("find ledger for channel: other")
-        _, inner = await ask(node, "call", "Probe", "mychannel2", "call", "Probe", "mychannel1", "get", "a")
+        assert (await ask(node, "call", "Probe", "other", "get", "a"))[1].endswith(
+            "find ledger for channel: other"
+        )
+        _, inner = await ask(
+            node, "call", "Probe", "mychannel2", "call", "Probe", "mychannel1", "get", "a"
+        )
         assert json.loads(inner)[1].endswith("(mychannel1) exists")
 
     class Channels(Probe):
         def mark(self, state):
             state["where"] = state.channel
 
-    result = run(caller, {"chaincode": Channels, "chaincodeName": "Probe", "channels": 2},
-                 workload=workload({"mark": {"function": "mark"}}, "mark"))
+    result = run(
+        caller,
+        {"chaincode": Channels, "chaincodeName": "Probe", "channels": 2},
+        workload=workload({"mark": {"function": "mark"}}, "mark"),
+    )
 
     assert len(result.transactions) == 6 + 2
 
 
-@pytest.mark.parametrize("text, message", [
-    ("fabric: { chaincodes: { a.b: { chaincode: key-value } } }", "fabric.chaincodes: expected letters and digits"),
-    ("fabric: { chaincodes: { asset-transfer-basic: { chaincode: key-value } } }", "a name that differs"),
-    ("fabric: { chaincodes: { a: { policy: ANY } } }", "fabric.chaincodes.a.chaincode: expected"),
-    ("fabric: { chaincodes: { a: { chaincode: key-value, policy: \"OR('X.peer')\" } } }", "a.policy: expected princ"),
-    ("fabric: { chaincodes: { a: { chaincode: key-value, policy: ANY Readers } } }", "or a signature policy"),
-    ("fabric: { organizations: [{ name: A, attributes: [admin] }] }", "attributes: expected a map"),
-    ("workload: { operations: { a: { function: f, chaincode: b } } }", "a.chaincode: expected the name of a chain"),
-    ("workload: { operations: { a: { function: f, endorsers: [Org1] } } }", "a.endorsers: expected MSP IDs"),
-    ("workload: { operations: { a: { function: f, transient: { b: { c: 1 } } } } }", "a.transient.b: expected a str"),
-    ("workload: { operations: { a: { function: f, transient: { b: '${c}' } } } }", "a.transient.b: expected index"),
-])
+@pytest.mark.parametrize(
+    "text, message",
+    [
+        (
+            "fabric: { chaincodes: { a.b: { chaincode: key-value } } }",
+            "fabric.chaincodes: expected letters and digits",
+        ),
+        (
+            "fabric: { chaincodes: { asset-transfer-basic: { chaincode: key-value } } }",
+            "a name that differs",
+        ),
+        (
+            "fabric: { chaincodes: { a: { policy: ANY } } }",
+            "fabric.chaincodes.a.chaincode: expected",
+        ),
+        (
+            "fabric: { chaincodes: { a: { chaincode: key-value, policy: \"OR('X.peer')\" } } }",
+            "a.policy: expected princ",
+        ),
+        (
+            "fabric: { chaincodes: { a: { chaincode: key-value, policy: ANY Readers } } }",
+            "or a signature policy",
+        ),
+        (
+            "fabric: { organizations: [{ name: A, attributes: [admin] }] }",
+            "attributes: expected a map",
+        ),
+        (
+            "workload: { operations: { a: { function: f, chaincode: b } } }",
+            "a.chaincode: expected the name of a chain",
+        ),
+        (
+            "workload: { operations: { a: { function: f, endorsers: [Org1] } } }",
+            "a.endorsers: expected MSP IDs",
+        ),
+        (
+            "workload: { operations: { a: { function: f, transient: { b: { c: 1 } } } } }",
+            "a.transient.b: expected a str",
+        ),
+        (
+            "workload: { operations: { a: { function: f, transient: { b: '${c}' } } } }",
+            "a.transient.b: expected index",
+        ),
+    ],
+)
 def test_mistakes_are_refused_with_their_key(text, message, tmp_path):
     file = tmp_path / "wrong.yaml"
-    file.write_text(f"devices: {{ a: {{ program: 'a:b' }} }}\n{text}\n" + ("" if "fabric" in text else "fabric: {}\n"))
+    file.write_text(
+        f"devices: {{ a: {{ program: 'a:b' }} }}\n{text}\n"
+        + ("" if "fabric" in text else "fabric: {}\n")
+    )
 
     with pytest.raises(il.ScenarioError, match=f"wrong.yaml:2: .*{message}"):
         il.Scenario.load(file)

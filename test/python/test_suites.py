@@ -15,7 +15,9 @@ def list_cpp_tests():
     suite = ""
     for kind in ("unit", "integration"):
         program = ROOT / "build" / "bin" / f"iot-ledger-{kind}-tests"
-        for line in subprocess.check_output([program, "--gtest_list_tests", "--gtest_filter=*"]).splitlines():
+        for line in subprocess.check_output(
+            [program, "--gtest_list_tests", "--gtest_filter=*"]
+        ).splitlines():
             name = line.split()[0].decode()
             if line.startswith(b" "):
                 yield suite + name
@@ -25,7 +27,9 @@ def list_cpp_tests():
 
 def test_every_pattern_of_the_long_tests_matches_a_cpp_test():
     tests = list(list_cpp_tests())
-    patterns = re.findall(r"^[^#\n].*", (ROOT / "test" / "long-tests.txt").read_text(), re.MULTILINE)
+    patterns = re.findall(
+        r"^[^#\n].*", (ROOT / "test" / "long-tests.txt").read_text(), re.MULTILINE
+    )
 
     assert [pattern for pattern in patterns if not fnmatch.filter(tests, pattern)] == []
 
@@ -34,4 +38,7 @@ def test_every_file_that_newest_leaves_out_exists():
     script = 'root=$1; source "$root/tools/test.sh"; echo "${not_newest[@]}"'
     names = subprocess.check_output(["bash", "-c", script, "-", ROOT], text=True).split()
 
-    assert names and [name for name in names if not (ROOT / f"test/python/test_{name}.py").exists()] == []
+    assert (
+        names
+        and [name for name in names if not (ROOT / f"test/python/test_{name}.py").exists()] == []
+    )

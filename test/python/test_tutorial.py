@@ -23,7 +23,7 @@ def type_page(page, tmp_path):
     end = 0
     for block in BLOCK.finditer(text):
         code = re.sub("^   ", "", block[2], flags=re.MULTILINE).rstrip("\n") + "\n"
-        named = re.findall(r"``([\w.]+)``:?\n*$", text[end:block.start()])
+        named = re.findall(r"``([\w.]+)``:?\n*$", text[end : block.start()])
         end = block.end()
         if block[1] == "console":
             first, *rest = COMMAND.split(code)
@@ -34,7 +34,9 @@ def type_page(page, tmp_path):
         else:
             shell.append(f"cat >>{named[0]} <<'END'\n{code}END")
 
-    done = subprocess.run(["bash"], input="\n".join(shell), cwd=tmp_path, capture_output=True, text=True, check=False)
+    done = subprocess.run(
+        ["bash"], input="\n".join(shell), cwd=tmp_path, capture_output=True, text=True, check=False
+    )
 
     assert done.returncode == 0, done.stderr[-3000:]
     for said, printed in zip(done.stdout.split("$\n")[1:], expected):
@@ -60,12 +62,19 @@ def test_the_readme_prints_what_it_says(tmp_path):
     tutorial = re.sub("(?m)^   ", "", (ROOT / "doc" / "tutorial.rst").read_text(encoding="utf-8"))
     for name in ("iot-ledger", "analysis"):
         (tmp_path / name).symlink_to(ROOT / name)
-    (tmp_path / "meter.py").write_text(re.search(r"(?s)```python\n(.*?)```", text)[1], encoding="utf-8")
+    (tmp_path / "meter.py").write_text(
+        re.search(r"(?s)```python\n(.*?)```", text)[1], encoding="utf-8"
+    )
     _, *parts = COMMAND.split("".join(re.findall(r"(?s)```console\n(.*?)```", text)))
     shown = {command: printed for command, printed in zip(parts[::2], parts[1::2]) if printed}
 
     assert len(shown) == 4
     for command, printed in shown.items():
-        said = tutorial.partition(f"$ {command}\n")[2] if " find " in command else subprocess.run(
-            command, shell=True, cwd=tmp_path, capture_output=True, text=True, check=True).stdout
+        said = (
+            tutorial.partition(f"$ {command}\n")[2]
+            if " find " in command
+            else subprocess.run(
+                command, shell=True, cwd=tmp_path, capture_output=True, text=True, check=True
+            ).stdout
+        )
         assert re.match(".*".join(map(re.escape, printed.split("...\n"))), said, re.DOTALL), said

@@ -9,9 +9,10 @@ import pydoc
 import re
 from pathlib import Path
 
-import iotledger as il
 import jedi
 import pytest
+
+import iotledger as il
 from test_own_code import python
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -58,20 +59,32 @@ def test_mypy_finds_the_mistakes_of_a_program_and_nothing_else(tmp_path):
     (tmp_path / "mypy.ini").write_text(ONLY_OURS)
     printed, _ = python("-m", "mypy", "--strict", "plant.py", cwd=tmp_path).communicate()
 
-    assert re.findall(r"^(.*?): error", printed, re.MULTILINE) == [f"plant.py:{line}" for line in (7, 8, 12, 13)]
+    assert re.findall(r"^(.*?): error", printed, re.MULTILINE) == [
+        f"plant.py:{line}" for line in (7, 8, 12, 13)
+    ]
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("typed, names", [
-    ("il.", {"run", "sweep", "Simulation", "Node", "Refused"}),
-    ("il.run({}).", {"summary", "devices", "plot", "telemetry"}),
-    ("il.Scenario.load('a').set('b', 1).", {"to_yaml", "get"}),
-    ("async def meter(node: il.Node):\n    node.", {"publish", "sleep", "submit", "random", "now"}),
-])
+@pytest.mark.parametrize(
+    "typed, names",
+    [
+        ("il.", {"run", "sweep", "Simulation", "Node", "Refused"}),
+        ("il.run({}).", {"summary", "devices", "plot", "telemetry"}),
+        ("il.Scenario.load('a').set('b', 1).", {"to_yaml", "get"}),
+        (
+            "async def meter(node: il.Node):\n    node.",
+            {"publish", "sleep", "submit", "random", "now"},
+        ),
+    ],
+)
 def test_an_editor_completes_names(typed, names, tmp_path, monkeypatch):
     monkeypatch.setattr(jedi.settings, "cache_directory", str(tmp_path))
     project = jedi.Project(tmp_path, added_sys_path=[str(ROOT / "analysis")])
-    script = jedi.Script("import iotledger as il\n" + typed, project=project, environment=jedi.InterpreterEnvironment())
+    script = jedi.Script(
+        "import iotledger as il\n" + typed,
+        project=project,
+        environment=jedi.InterpreterEnvironment(),
+    )
 
     assert names <= {completion.name for completion in script.complete()}
 
@@ -79,8 +92,16 @@ def test_an_editor_completes_names(typed, names, tmp_path, monkeypatch):
 def test_help_describes_all_that_is_public():
     for name in il.__all__:
         thing = getattr(il, name)
-        members = [member for called, member in vars(thing).items() if not called.startswith("_")
-                   and (inspect.isfunction(member) or isinstance(member, property))] if inspect.isclass(thing) else []
+        members = (
+            [
+                member
+                for called, member in vars(thing).items()
+                if not called.startswith("_")
+                and (inspect.isfunction(member) or isinstance(member, property))
+            ]
+            if inspect.isclass(thing)
+            else []
+        )
 
         assert name in dir(il)
         assert [each for each in (thing, *members) if not inspect.getdoc(each)] == []

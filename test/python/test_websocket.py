@@ -7,21 +7,28 @@ import re
 import socket
 from concurrent.futures import ThreadPoolExecutor
 
-import iotledger as il
 import pytest
+
+import iotledger as il
 from iotledger._calibrate.mosquitto import Mosquitto
 from test_pcap import judge, tshark
 from test_trace import HEADERS, check_whole
 
 FIDELITIES = pytest.mark.parametrize("fidelity", ["packet", "message"])
-RATE, DELAY = 1e6, 0.05  # [bit/s] and [s] of the publisher's link; all other links take almost no time
+RATE, DELAY = (
+    1e6,
+    0.05,
+)  # [bit/s] and [s] of the publisher's link; all other links take almost no time
 SENSOR = """
 network: { link: { rate: 100Gbps, delay: 0s }, trunk: { rate: 100Gbps, delay: 0s },
            links: [{ nodes: publisher, rate: 1Mbps, delay: 50ms }] }
 mqtt: { webSocket: true, qos: 1 }
 traffic: { duration: 6s, publishers: { count: 1, topic: t, payload: 100B, interval: 2s } }
 """
-REQUEST, RESPONSE = 209, 159  # [B] of the upgrade, as paho sends it to broker:80 and as mosquitto answers
+REQUEST, RESPONSE = (
+    209,
+    159,
+)  # [B] of the upgrade, as paho sends it to broker:80 and as mosquitto answers
 
 
 def sensor(settings=()):
@@ -33,7 +40,9 @@ def sensor(settings=()):
 
 def added(column, settings):
     """What WebSocket adds to the last message [s]."""
-    plain, framed = (il.run(sensor({**settings, "mqtt.webSocket": flag})).telemetry for flag in (False, True))
+    plain, framed = (
+        il.run(sensor({**settings, "mqtt.webSocket": flag})).telemetry for flag in (False, True)
+    )
     assert set(framed["outcome"]) == {"ok"}
     return framed[column].iloc[-1] - plain[column].iloc[-1]
 
@@ -49,27 +58,44 @@ def capture(tmp_path_factory):
 def conversation(capture):
     """The writes of the publisher's first connection, and those of the broker."""
     rows = tshark(capture, "tcp.dstport", "tcp.payload", filter="tcp.stream == 0 && tcp.len > 0")
-    return [[bytes.fromhex(data) for (port,), (data,) in rows if (port == "80") == is_client]
-            for is_client in (True, False)]
+    return [
+        [bytes.fromhex(data) for (port,), (data,) in rows if (port == "80") == is_client]
+        for is_client in (True, False)
+    ]
 
 
 def test_tshark_finds_mqtt_in_the_frames_and_nothing_wrong(capture):
     rows = tshark(capture, "websocket.opcode", "data.data", filter="tcp.stream == 0 && websocket")
 
     assert not judge(capture)[0]
-    assert [opcode for opcodes, _ in rows for opcode in opcodes] == ["2"] * 5 + ["8"] * 2  # binary, and Close
+    assert [opcode for opcodes, _ in rows for opcode in opcodes] == ["2"] * 5 + [
+        "8"
+    ] * 2  # binary, and Close
     # CONNECT, CONNACK, PUBLISH, PUBACK and DISCONNECT, which tshark has unmasked
-    assert [payload[:2] for _, payloads in rows for payload in payloads] == ["10", "20", "32", "40", "e0"]
+    assert [payload[:2] for _, payloads in rows for payload in payloads] == [
+        "10",
+        "20",
+        "32",
+        "40",
+        "e0",
+    ]
 
 
 def test_mosquitto_answers_a_simulated_client_with_the_bytes_of_the_simulated_broker(conversation):
     requests, answers = conversation
     listener = ["protocol websockets", "socket_domain ipv4"]
     with Mosquitto(["allow_anonymous true"], listeners=2, first_listener=listener) as real:
-        with socket.create_connection(("127.0.0.1", real.port), timeout=20) as own, own.makefile("rb") as file:
-            for request, answer in zip(requests[:3], answers[:3], strict=True):  # upgrade, CONNECT, PUBLISH
+        with socket.create_connection(("127.0.0.1", real.port), timeout=20) as own, own.makefile(
+            "rb"
+        ) as file:
+            for request, answer in zip(
+                requests[:3], answers[:3], strict=True
+            ):  # upgrade, CONNECT, PUBLISH
                 own.sendall(request)
-                assert file.read(len(answer)).replace(b"Upgrade: WebSocket", b"Upgrade: websocket") == answer
+                assert (
+                    file.read(len(answer)).replace(b"Upgrade: WebSocket", b"Upgrade: websocket")
+                    == answer
+                )
 
     assert len(answers[0]) == RESPONSE
 
@@ -91,41 +117,77 @@ def test_the_request_has_the_fields_that_paho_sends(conversation):
 
 
 # RFC 6455, section 5.2: 2 B, the masking key, and 2 B more for a payload of more than 125 B.
-@pytest.mark.parametrize("fidelity, transport, payload, header", [
-    ("packet", "tcp", 118, 6), ("message", "tcp", 119, 8), ("packet", "tls", 119, 8), ("message", "tls", 118, 6)])
+@pytest.mark.parametrize(
+    "fidelity, transport, payload, header",
+    [
+        ("packet", "tcp", 118, 6),
+        ("message", "tcp", 119, 8),
+        ("packet", "tls", 119, 8),
+        ("message", "tls", 118, 6),
+    ],
+)
 def test_a_packet_takes_longer_by_its_frame_header(fidelity, transport, payload, header):
-    settings = {"network.fidelity": fidelity, "network.transport": transport,
-                "traffic.publishers.payload": f"{payload}B"}  # the PUBLISH has 7 B more
+    settings = {
+        "network.fidelity": fidelity,
+        "network.transport": transport,
+        "traffic.publishers.payload": f"{payload}B",
+    }  # the PUBLISH has 7 B more
 
     assert added("to_broker_s", settings) == pytest.approx(8 * header / RATE, abs=1e-6)
 
 
 @FIDELITIES
 def test_a_connection_takes_longer_by_the_round_trip_of_the_upgrade(fidelity):
-    sent = REQUEST + RESPONSE + 2 * HEADERS + 6 + 2 + 6  # and the headers of CONNECT, CONNACK and PUBLISH
+    sent = (
+        REQUEST + RESPONSE + 2 * HEADERS + 6 + 2 + 6
+    )  # and the headers of CONNECT, CONNACK and PUBLISH
 
-    assert added("to_broker_s", {"network.fidelity": fidelity, "traffic.publishers.sleep": True}) == pytest.approx(
-        2 * DELAY + 8 * sent / RATE, abs=2e-4)
+    assert added(
+        "to_broker_s", {"network.fidelity": fidelity, "traffic.publishers.sleep": True}
+    ) == pytest.approx(2 * DELAY + 8 * sent / RATE, abs=2e-4)
 
 
-@pytest.mark.parametrize("fidelity, transport, fault", [("packet", "tls", "crash"), ("message", "tcp", "stop")])
+@pytest.mark.parametrize(
+    "fidelity, transport, fault", [("packet", "tls", "crash"), ("message", "tcp", "stop")]
+)
 def test_large_messages_cross_bridges_and_lossy_links_after_an_outage(fidelity, transport, fault):
-    result = il.run(sensor({
-        "network.fidelity": fidelity, "network.transport": transport, "network.link.loss": 0.01,
-        "mqtt.bridgedBrokers": 2, "traffic.publishers.payload": "70KB", "traffic.duration": "14s",
-        "faults": [{"type": fault, "node": "broker*", "at": "3s", "until": "3.5s"}]}))
+    result = il.run(
+        sensor(
+            {
+                "network.fidelity": fidelity,
+                "network.transport": transport,
+                "network.link.loss": 0.01,
+                "mqtt.bridgedBrokers": 2,
+                "traffic.publishers.payload": "70KB",
+                "traffic.duration": "14s",
+                "faults": [{"type": fault, "node": "broker*", "at": "3s", "until": "3.5s"}],
+            }
+        )
+    )
 
-    assert (result.events["event"] == "connection-restored").sum() == 2  # the publisher and the subscriber
+    assert (
+        result.events["event"] == "connection-restored"
+    ).sum() == 2  # the publisher and the subscriber
     assert list(result.telemetry["outcome"].iloc[-2:]) == ["ok", "ok"]
 
 
 def test_a_client_gives_up_an_upgrade_that_has_no_answer_for_its_keep_alive():
     freeze = {"type": "freeze", "node": "broker", "at": "1s", "until": "5s"}
 
-    events = il.run(sensor({"mqtt.keepAlive": "2s", "mqtt.connectTimeout": "1s", "traffic.publishers.sleep": True,
-                            "faults": [freeze]})).events.query("node == 'publisher1'")
+    events = il.run(
+        sensor(
+            {
+                "mqtt.keepAlive": "2s",
+                "mqtt.connectTimeout": "1s",
+                "traffic.publishers.sleep": True,
+                "faults": [freeze],
+            }
+        )
+    ).events.query("node == 'publisher1'")
 
-    assert set(events.query("event == 'connection-lost'")["detail"]) == {"broker: no answer in the WebSocket handshake"}
+    assert set(events.query("event == 'connection-lost'")["detail"]) == {
+        "broker: no answer in the WebSocket handshake"
+    }
 
 
 @FIDELITIES
@@ -140,10 +202,12 @@ def test_a_trace_follows_a_message_through_its_frames(fidelity):
 
 
 def test_the_number_of_cores_changes_no_row(quick):
-    scenario = il.Scenario.parse("""
+    scenario = il.Scenario.parse(
+        """
         network: { fidelity: message, transport: tls, topology: { type: star }, trunk: { delay: 5ms } }
         mqtt: { webSocket: true, bridgedBrokers: 2 }
-        traffic: { duration: 3s, publishers: { count: 20, interval: 1s } }""")
+        traffic: { duration: 3s, publishers: { count: 20, interval: 1s } }"""
+    )
 
     one, two = (il.sweep(scenario, cores=cores).telemetry for cores in (1, 2))
 

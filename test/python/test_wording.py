@@ -48,16 +48,27 @@ GLOSSARY = {
     r"goes on (from there|with the)": "resume, continue",
 }
 # Strings that programs may rely on: cells of result tables, and the detail of events.
-DATA = {"analysis/iotledger/reproduce/fabric_rules.py", "connected anew", "2000 beside 10 connections",
-        "delivers blocks with a changed transaction, signed anew", "block size beside its envelopes", " under way"}
-CPP_TOKEN = re.compile(r"""//[^\n]*|/\*.*?\*/|'(?:\\.|[^'\\\n])'|((?:"(?:\\.|[^"\\\n])*"\s*)+)""", re.DOTALL)
+DATA = {
+    "analysis/iotledger/reproduce/fabric_rules.py",
+    "connected anew",
+    "2000 beside 10 connections",
+    "delivers blocks with a changed transaction, signed anew",
+    "block size beside its envelopes",
+    " under way",
+}
+CPP_TOKEN = re.compile(
+    r"""//[^\n]*|/\*.*?\*/|'(?:\\.|[^'\\\n])'|((?:"(?:\\.|[^"\\\n])*"\s*)+)""", re.DOTALL
+)
 
 
 def paraphrases(text):
     """The paraphrases in a text, each with its standard term. Code and the names of keys and flags do not count."""
     prose = " ".join(re.sub(r"``.+?``|`[^`<\n]+`(?!_)", "CODE", text).split())
-    return [f"'{found[0]}': write {term}" for pattern, term in GLOSSARY.items()
-            for found in re.finditer(rf"(?<![\w.-])(?:{pattern})\b", prose, re.IGNORECASE)]
+    return [
+        f"'{found[0]}': write {term}"
+        for pattern, term in GLOSSARY.items()
+        for found in re.finditer(rf"(?<![\w.-])(?:{pattern})\b", prose, re.IGNORECASE)
+    ]
 
 
 def pages():
@@ -67,10 +78,14 @@ def pages():
 
 
 def commands():
-    yield "help", re.search(r"<<'HELP'\n(.*?)\nHELP\n", (ROOT / "iot-ledger").read_text(encoding="utf-8"), re.S)[1]
+    yield "help", re.search(
+        r"<<'HELP'\n(.*?)\nHELP\n", (ROOT / "iot-ledger").read_text(encoding="utf-8"), re.S
+    )[1]
     parser = cli.make_parser()
     yield "--help", parser.format_help()
-    [subparsers] = [action for action in parser._actions if isinstance(action, argparse._SubParsersAction)]
+    [subparsers] = [
+        action for action in parser._actions if isinstance(action, argparse._SubParsersAction)
+    ]
     for name, command in subparsers.choices.items():
         yield f"{name} --help", command.format_help()
 
@@ -82,7 +97,9 @@ def docstrings():
         yield name, inspect.getdoc(thing)
         for owner in getattr(thing, "__mro__", ()):
             for called, member in vars(owner).items():
-                if owner.__module__.startswith("iotledger") and (called.endswith("__") or not called.startswith("_")):
+                if owner.__module__.startswith("iotledger") and (
+                    called.endswith("__") or not called.startswith("_")
+                ):
                     yield f"{name}.{called}", inspect.getdoc(member) or ""
 
 
@@ -90,11 +107,20 @@ def strings_in(path):
     """The string literals of a source file, without docstrings. Adjacent literals count as one."""
     text = path.read_text(encoding="utf-8")
     if path.suffix != ".py":
-        return ["".join(re.findall(r'"((?:\\.|[^"\\])*)"', found)) for found in CPP_TOKEN.findall(text) if found]
+        return [
+            "".join(re.findall(r'"((?:\\.|[^"\\])*)"', found))
+            for found in CPP_TOKEN.findall(text)
+            if found
+        ]
     nodes = list(ast.walk(ast.parse(text)))
     docstrings = {id(node.value) for node in nodes if isinstance(node, ast.Expr)}
-    return [node.value for node in nodes
-            if isinstance(node, ast.Constant) and isinstance(node.value, str) and id(node) not in docstrings]
+    return [
+        node.value
+        for node in nodes
+        if isinstance(node, ast.Constant)
+        and isinstance(node.value, str)
+        and id(node) not in docstrings
+    ]
 
 
 def messages():
@@ -103,7 +129,9 @@ def messages():
         for path in sorted((ROOT / top).rglob("*.*")):
             name = str(path.relative_to(ROOT))
             if path.suffix in (".py", ".cc", ".h") and name not in DATA:
-                yield name, " | ".join(text for text in strings_in(path) if " " in text.strip() and text not in DATA)
+                yield name, " | ".join(
+                    text for text in strings_in(path) if " " in text.strip() and text not in DATA
+                )
 
 
 def test_strings_are_found_across_lines_but_not_in_comments(tmp_path):
@@ -115,8 +143,15 @@ def test_strings_are_found_across_lines_but_not_in_comments(tmp_path):
 
 def test_paraphrases_are_found_across_lines_but_not_in_code_or_names():
     assert paraphrases("The Fullest core keeps a lasting\n    session.") == [
-        "'Fullest': write busiest, utilization", "'lasting session': write persistent"]
-    assert paraphrases("Besides ``a lasting session``, we recommend --least VALUE and traffic.patience.") == []
+        "'Fullest': write busiest, utilization",
+        "'lasting session': write persistent",
+    ]
+    assert (
+        paraphrases(
+            "Besides ``a lasting session``, we recommend --least VALUE and traffic.patience."
+        )
+        == []
+    )
 
 
 @pytest.mark.parametrize("texts", [pages, commands, docstrings, messages])
@@ -124,18 +159,34 @@ def test_no_text_has_a_paraphrase_of_the_glossary(texts):
     read = dict(texts())
 
     assert len(read) > 5
-    assert [f"{place}: {found}" for place, text in read.items() for found in paraphrases(text)] == []
+    assert [
+        f"{place}: {found}" for place, text in read.items() for found in paraphrases(text)
+    ] == []
 
 
-@pytest.mark.parametrize("term, page", [
-    ("persistent session", "mqtt.rst"), ("timeout", "results.rst"), ("timeout", "tcp.rst"),
-    ("utilization", "limits.rst"), ("throughput", "limits.rst"), ("failure rate", "balance.rst"),
-    ("failure rate", "limits.rst"), ("override", "writing.rst")])
+@pytest.mark.parametrize(
+    "term, page",
+    [
+        ("persistent session", "mqtt.rst"),
+        ("timeout", "results.rst"),
+        ("timeout", "tcp.rst"),
+        ("utilization", "limits.rst"),
+        ("throughput", "limits.rst"),
+        ("failure rate", "balance.rst"),
+        ("failure rate", "limits.rst"),
+        ("override", "writing.rst"),
+    ],
+)
 def test_a_search_for_a_standard_term_finds_the_page_that_explains_it(term, page):
     """Both a search in the table of contents, and one in all pages that ranks them by their matches."""
-    texts = {name: " ".join(text.lower().split()) for name, text in pages() if name not in GENERATED}
-    [row] = [line for line in (ROOT / "doc" / "README.rst").read_text(encoding="utf-8").splitlines()
-             if re.match(rf"`[^<]+<{page}>`_", line)]
+    texts = {
+        name: " ".join(text.lower().split()) for name, text in pages() if name not in GENERATED
+    }
+    [row] = [
+        line
+        for line in (ROOT / "doc" / "README.rst").read_text(encoding="utf-8").splitlines()
+        if re.match(rf"`[^<]+<{page}>`_", line)
+    ]
 
     assert term in row.lower()
     assert texts[page].count(term) >= 2
@@ -143,8 +194,14 @@ def test_a_search_for_a_standard_term_finds_the_page_that_explains_it(term, page
 
 
 def test_pages_for_users_have_no_targets_and_no_unrounded_numbers():
-    found = [f"{name}: {match}" for name, text in pages() if name not in ("architecture.rst", "testing.rst")
-             for match in re.findall(r"(?i)\bgoals?\b|\b(?:is|are) missed\b|\d\.\d{7,}|\d\.\d{4,}e-\d",
-                                     re.sub(r"(?m)^   \d+,\d.*", "", text))]  # what a program prints is exempt
+    found = [
+        f"{name}: {match}"
+        for name, text in pages()
+        if name not in ("architecture.rst", "testing.rst")
+        for match in re.findall(
+            r"(?i)\bgoals?\b|\b(?:is|are) missed\b|\d\.\d{7,}|\d\.\d{4,}e-\d",
+            re.sub(r"(?m)^   \d+,\d.*", "", text),
+        )
+    ]  # what a program prints is exempt
 
     assert found == []

@@ -11,9 +11,10 @@ import sys
 from pathlib import Path
 from urllib.parse import unquote
 
-import iotledger as il
 import pytest
 import yaml
+
+import iotledger as il
 from iotledger import cli
 from iotledger._base import described
 from iotledger._base.points import expand
@@ -68,22 +69,55 @@ sweep:
   fabric.BatchSize.PreferredMaxBytes: [1MB, 2MB]
 """
 MISTAKES = [
-    ("transport: tls", "transport: ssl"), ("nb-iot", "nbiot"), ("rate: 100Mbps", "bandwidth: 100Mbps"),
-    ("[broker, orderer*", "[orderer*"), (", subscriber*]", "]"), ("mill, sensor*", "mill, sensors*"),
-    ("[10ms, 0ms]]", "[10, 0ms]]"), ("esp32", "esp8266"), ("cores: 4", "core: 4"), ("orderers: 5", "orderers: five"),
-    ("BatchTimeout: 1s", "BatchTimeout: 1"), ("'MillMSP", "'MilMSP"), ("ElectionTick: 30", "ElectionTick: many"),
-    ("txNumber: 5", "txNumber: all"), ("tps: 5", "tsp: 5"), ("operation: ReadAsset", "operation: Read"),
-    ("type: fixed-load", "type: fixed-lod"), ("interval: 60s", "interval: 60"), ("duration: 2min", "duration: 2 mins"),
-    ("count: 20", "number: 20"), ("plant:sensor", "plant:senser"), ("type: link-down", "type: netsplit"),
-    ("until: 40s", "until: 10s"), ("peer2.farm", "peer2.shop"), ("[0, 1]", "[0, 3]"), ("[1MB, 2MB]", "[1MB, 20MB]"),
-    ("name: chain", "title: chain"), ("latency < 1s", "latency below 1s")]
+    ("transport: tls", "transport: ssl"),
+    ("nb-iot", "nbiot"),
+    ("rate: 100Mbps", "bandwidth: 100Mbps"),
+    ("[broker, orderer*", "[orderer*"),
+    (", subscriber*]", "]"),
+    ("mill, sensor*", "mill, sensors*"),
+    ("[10ms, 0ms]]", "[10, 0ms]]"),
+    ("esp32", "esp8266"),
+    ("cores: 4", "core: 4"),
+    ("orderers: 5", "orderers: five"),
+    ("BatchTimeout: 1s", "BatchTimeout: 1"),
+    ("'MillMSP", "'MilMSP"),
+    ("ElectionTick: 30", "ElectionTick: many"),
+    ("txNumber: 5", "txNumber: all"),
+    ("tps: 5", "tsp: 5"),
+    ("operation: ReadAsset", "operation: Read"),
+    ("type: fixed-load", "type: fixed-lod"),
+    ("interval: 60s", "interval: 60"),
+    ("duration: 2min", "duration: 2 mins"),
+    ("count: 20", "number: 20"),
+    ("plant:sensor", "plant:senser"),
+    ("type: link-down", "type: netsplit"),
+    ("until: 40s", "until: 10s"),
+    ("peer2.farm", "peer2.shop"),
+    ("[0, 1]", "[0, 3]"),
+    ("[1MB, 2MB]", "[1MB, 20MB]"),
+    ("name: chain", "title: chain"),
+    ("latency < 1s", "latency below 1s"),
+]
 OF_STRUCTURE = [
-    ("fabric:", "fabrik:"), ("fabric:", "chain:"), ("devices:", "sensors:"), ("traffic:", "readings:"),
-    ("{ name: Farm, peers: 2 }", "{ name: Farm, peers: two }"), ("name: Mill, ", ""), ("name: Warsaw, ", ""),
-    ("type: sites", "type: site"), ("  sensor: { program", "  sensor1: { program"), ("label: a, ", ""),
-    (", rateControl: { type: fixed-load }", ""), ("    - { nodes: [peer*", "    { nodes: [peer*"),
-    ("type: crash", "type: 7"), ("type: crash", "kind: crash"),
-    ("period: 2", "priod: 2"), ("mqtt.qos", "mqt.qos"), ("[0, 1]", "1"), ("[[0ms, 10ms], [10ms, 0ms]]", "[[0ms]]")]
+    ("fabric:", "fabrik:"),
+    ("fabric:", "chain:"),
+    ("devices:", "sensors:"),
+    ("traffic:", "readings:"),
+    ("{ name: Farm, peers: 2 }", "{ name: Farm, peers: two }"),
+    ("name: Mill, ", ""),
+    ("name: Warsaw, ", ""),
+    ("type: sites", "type: site"),
+    ("  sensor: { program", "  sensor1: { program"),
+    ("label: a, ", ""),
+    (", rateControl: { type: fixed-load }", ""),
+    ("    - { nodes: [peer*", "    { nodes: [peer*"),
+    ("type: crash", "type: 7"),
+    ("type: crash", "kind: crash"),
+    ("period: 2", "priod: 2"),
+    ("mqtt.qos", "mqt.qos"),
+    ("[0, 1]", "1"),
+    ("[[0ms, 10ms], [10ms, 0ms]]", "[[0ms]]"),
+]
 
 
 @pytest.fixture(autouse=True)
@@ -100,6 +134,7 @@ def command(capsys):
         except SystemExit as stop:
             code = stop.code
         return (code, *capsys.readouterr())
+
     return call
 
 
@@ -122,7 +157,9 @@ def check_alone(mistake):
     return check(mistake)
 
 
-@pytest.mark.parametrize("mistake", MISTAKES + OF_STRUCTURE, ids=lambda mistake: mistake[1] or f"no {mistake[0]}")
+@pytest.mark.parametrize(
+    "mistake", MISTAKES + OF_STRUCTURE, ids=lambda mistake: mistake[1] or f"no {mistake[0]}"
+)
 def test_one_mistake_is_one_error_and_adds_no_warning(mistake):
     found = check_alone(mistake)
 
@@ -148,24 +185,37 @@ def test_it_says_when_an_error_hides_other_keys():
 
 def test_errors_in_included_files_in_settings_and_in_modules(command):
     Path("base").mkdir()
-    Path("base/net.yaml").write_text("network:\n  link: { delay: 5 }\ntraffic: { publishers: { times: none.csv } }\n")
+    Path("base/net.yaml").write_text(
+        "network:\n  link: { delay: 5 }\ntraffic: { publishers: { times: none.csv } }\n"
+    )
     Path("broken.py").write_text("import math\nmath.sqrt(-1)\n")
-    Path("s.yaml").write_text("include: base/net.yaml\nmqtt: { qos: 5 }\ndevices:\n  a: { program: 'broken:a' }\n"
-                              "  b: { program: 'broken:b' }\n  c: { program: 'absent:c' }\n"
-                              "network: { tls: { mutual: true } }\n")
+    Path("s.yaml").write_text(
+        "include: base/net.yaml\nmqtt: { qos: 5 }\ndevices:\n  a: { program: 'broken:a' }\n"
+        "  b: { program: 'broken:b' }\n  c: { program: 'absent:c' }\n"
+        "network: { tls: { mutual: true } }\n"
+    )
 
-    code, out, err = command("check", "s.yaml", "--set", "mqtt.threads=0", "--set", "seed=2", "--set", "oops")
+    code, out, err = command(
+        "check", "s.yaml", "--set", "mqtt.threads=0", "--set", "seed=2", "--set", "oops"
+    )
 
     assert [": ".join(line.split(": ")[:2]) for line in err.splitlines()] == [
-        "s.yaml:2: mqtt.qos", "s.yaml:4: devices.a.program", "s.yaml:6: devices.c.program", "--set: mqtt.threads",
-        "--set: expected KEY=VALUE, got 'oops'", "base/net.yaml:2: network.link.delay",
-        "base/net.yaml:3: traffic.publishers[].times", "warning: s.yaml:7"]
+        "s.yaml:2: mqtt.qos",
+        "s.yaml:4: devices.a.program",
+        "s.yaml:6: devices.c.program",
+        "--set: mqtt.threads",
+        "--set: expected KEY=VALUE, got 'oops'",
+        "base/net.yaml:2: network.link.delay",
+        "base/net.yaml:3: traffic.publishers[].times",
+        "warning: s.yaml:7",
+    ]
     assert "broken.py:2: ValueError: math domain error" in err
     assert (code, out.partition(".")[0]) == (2, "7 errors, 1 warning")
 
 
-@pytest.mark.parametrize("text", ["", "[1]", "traffic: {", "a: 1\na: 2", "include: none.yaml", "sweep: 3",
-                                  "x: &a [*a]"])
+@pytest.mark.parametrize(
+    "text", ["", "[1]", "traffic: {", "a: 1\na: 2", "include: none.yaml", "sweep: 3", "x: &a [*a]"]
+)
 def test_a_file_that_is_no_scenario_has_the_error_of_run(command, text):
     Path("s.yaml").write_text(text)
 
@@ -183,19 +233,33 @@ def test_check_describes_the_runs_and_simulates_nothing(command):
 
     assert code == 0 and sorted(Path().iterdir()) == before
     assert "runs:  12 (4 points × 3 repetitions)" in out and "rough estimate" in out
-    rows = {row[0]: row[1:] for row in overview.node_rows(il.Scenario.load("s.yaml").at_point({}).core)}
-    assert rows["peer1.farm, peer2.farm"] == ("2", "Berlin", "100Mbps, 5ms", "x86-server, 4 cores", "Farm")
-    assert rows["sensor1 to sensor20"][1] == "Warsaw" and rows["sensor1 to sensor20"][2].startswith("nb-iot: ")
+    rows = {
+        row[0]: row[1:] for row in overview.node_rows(il.Scenario.load("s.yaml").at_point({}).core)
+    }
+    assert rows["peer1.farm, peer2.farm"] == (
+        "2",
+        "Berlin",
+        "100Mbps, 5ms",
+        "x86-server, 4 cores",
+        "Farm",
+    )
+    assert rows["sensor1 to sensor20"][1] == "Warsaw" and rows["sensor1 to sensor20"][2].startswith(
+        "nb-iot: "
+    )
     assert rows["sensor1 to sensor20"][3:] == ("esp32, 1 core", "Farm, Mill")
 
 
 def test_the_nodes_and_links_are_those_of_a_run():
-    scenario = il.Scenario.parse("""
+    scenario = il.Scenario.parse(
+        """
         network: { topology: star, link: { delay: 30ms }, trunk: { delay: 7ms },
                    links: [{ nodes: publisher3, delay: 100ms }] }
-        traffic: { duration: 10s, publishers: { count: 3 } }""")
+        traffic: { duration: 10s, publishers: { count: 3 } }"""
+    )
 
-    delays = {row[0]: int(re.search(r"(\d+)ms", row[3])[1]) for row in overview.node_rows(scenario.core)}
+    delays = {
+        row[0]: int(re.search(r"(\d+)ms", row[3])[1]) for row in overview.node_rows(scenario.core)
+    }
     latency = 1e3 * il.run(scenario).telemetry.groupby("publisher")["latency_s"].min()
 
     way = 2 * delays["broker"] + delays["subscriber1"]
@@ -203,24 +267,32 @@ def test_the_nodes_and_links_are_those_of_a_run():
     assert latency["publisher3"] == pytest.approx(delays["publisher3"] + way, abs=1)
 
 
-@pytest.mark.parametrize("scenario, setting, hint", [
-    ("fabric-quickstart", "fabric.consensus=bft", "(did you mean 'fabric.OrdererType'?)"),
-    ("fabric-quickstart", "fabric.database=CouchDB", "(did you mean 'fabric.stateDatabase'?)"),
-    ("fabric-quickstart", "fabric.organisations=2", "(did you mean 'organizations'?)"),
-    ("fabric-quickstart", "fabric.batch_timeout=1s", "(did you mean 'BatchTimeout'?)"),
-    ("fabric-quickstart", "fabric.clients=2", "(did you mean 'workload.clients'?)"),
-    ("fabric-quickstart", "fabric.acls={colour: x}", "(known here: "),
-    ("telemetry", "sensors.count=10", "(sensors are traffic.publishers, or devices if"),
-    ("telemetry", "mqtt.cleanSession=false", "(clients in traffic use a persistent session at QoS 1 and 2;"),
-    ("telemetry", "ledger.orderers=3", "(did you mean 'fabric'?)"),
-    ("telemetry", "colour=red", "(known here: name, "),
-    ("telemetry", "count=5", "(did you mean 'traffic.publishers.count'?)"),
-    ("telemetry", "network.link.latency=1ms", "(did you mean 'delay'?)"),
-    ("telemetry", "network.trunk.colour=red", "(known here: rate, delay, loss, queue)"),
-    ("telemetry", "traffic.publishers.payloadSize=1KB", "(did you mean 'payload'?)"),
-    ("telemetry", "traffic.publishers.duration=1s", "(did you mean 'traffic.duration'?)"),
-    ("telemetry", "sweep.traffic.publsihers.count=[1]", "(did you mean 'publishers'?)"),
-    ("fabric_quickstart", "seed=1", "(did you mean 'fabric-quickstart'?)")])
+@pytest.mark.parametrize(
+    "scenario, setting, hint",
+    [
+        ("fabric-quickstart", "fabric.consensus=bft", "(did you mean 'fabric.OrdererType'?)"),
+        ("fabric-quickstart", "fabric.database=CouchDB", "(did you mean 'fabric.stateDatabase'?)"),
+        ("fabric-quickstart", "fabric.organisations=2", "(did you mean 'organizations'?)"),
+        ("fabric-quickstart", "fabric.batch_timeout=1s", "(did you mean 'BatchTimeout'?)"),
+        ("fabric-quickstart", "fabric.clients=2", "(did you mean 'workload.clients'?)"),
+        ("fabric-quickstart", "fabric.acls={colour: x}", "(known here: "),
+        ("telemetry", "sensors.count=10", "(sensors are traffic.publishers, or devices if"),
+        (
+            "telemetry",
+            "mqtt.cleanSession=false",
+            "(clients in traffic use a persistent session at QoS 1 and 2;",
+        ),
+        ("telemetry", "ledger.orderers=3", "(did you mean 'fabric'?)"),
+        ("telemetry", "colour=red", "(known here: name, "),
+        ("telemetry", "count=5", "(did you mean 'traffic.publishers.count'?)"),
+        ("telemetry", "network.link.latency=1ms", "(did you mean 'delay'?)"),
+        ("telemetry", "network.trunk.colour=red", "(known here: rate, delay, loss, queue)"),
+        ("telemetry", "traffic.publishers.payloadSize=1KB", "(did you mean 'payload'?)"),
+        ("telemetry", "traffic.publishers.duration=1s", "(did you mean 'traffic.duration'?)"),
+        ("telemetry", "sweep.traffic.publsihers.count=[1]", "(did you mean 'publishers'?)"),
+        ("fabric_quickstart", "seed=1", "(did you mean 'fabric-quickstart'?)"),
+    ],
+)
 def test_a_hint_is_near_or_lists_the_keys(command, scenario, setting, hint):
     code, _, err = command("run", scenario, "--set", setting)
 
@@ -239,7 +311,9 @@ def test_init_writes_a_short_scenario_that_runs_and_names_the_schema(command):
 
     text = Path("my plant.yaml").read_text()
     assert len(text.splitlines()) < 25
-    assert Path(unquote(re.match(r"# yaml-language-server: \$schema=file://(\S+)\n", text)[1])).is_file()
+    assert Path(
+        unquote(re.match(r"# yaml-language-server: \$schema=file://(\S+)\n", text)[1])
+    ).is_file()
     scenario = il.Scenario.load("my plant.yaml")
     assert (scenario.name, scenario.warnings) == ("my plant", [])
     assert len(il.run(scenario).telemetry) == pytest.approx(20 * 300 / 10, abs=20)
@@ -247,15 +321,29 @@ def test_init_writes_a_short_scenario_that_runs_and_names_the_schema(command):
     assert (found.errors, found.warnings, len(found.points)) == ([], [], 2)
 
 
-@pytest.mark.parametrize("name, files", [("fabric-orderers", ["fabric-testbed.yaml"]), ("telemetry", []),
-                                         ("caliper", ["caliper/get-asset.yaml"])])
+@pytest.mark.parametrize(
+    "name, files",
+    [
+        ("fabric-orderers", ["fabric-testbed.yaml"]),
+        ("telemetry", []),
+        ("caliper", ["caliper/get-asset.yaml"]),
+    ],
+)
 def test_init_copies_a_shipped_scenario_with_its_files(command, name, files):
-    assert command("init", "a/yes", "--from", name)[0] == command("init", "a/two", "--from", name)[0] == 0
+    assert (
+        command("init", "a/yes", "--from", name)[0]
+        == command("init", "a/two", "--from", name)[0]
+        == 0
+    )
     Path("a").rename("moved")
 
     found = {str(path.relative_to("moved")) for path in Path("moved").rglob("*.*")}
     assert found == {"yes.yaml", "two.yaml", *files}
-    copy = il.Scenario.load("moved/yes.yaml").to_yaml().replace(str(Path("moved").absolute()), str(SCENARIOS))
+    copy = (
+        il.Scenario.load("moved/yes.yaml")
+        .to_yaml()
+        .replace(str(Path("moved").absolute()), str(SCENARIOS))
+    )
     assert copy == il.Scenario.load(name).set("name", "yes").to_yaml()
 
 
@@ -263,18 +351,32 @@ def test_init_names_the_files_of_any_other_scenario_where_they_are(command):
     Path("times.csv").write_text("1\n2\n")
     Path("base.yaml").write_text("name: base\nmqtt: { qos: 1 }\n")
     shutil.copy(SCENARIOS.parent / "profiles" / "esp32.yaml", "board.yaml")
-    Path("s.yaml").write_text("include: base.yaml  # kept\ncrypto.profile: board.yaml\n"
-                              "traffic: { publishers: [{ times: &t times.csv }, { times: *t }] }\n"
-                              "devices: { sensor: { program: 'plant:sensor' } }\n")
+    Path("s.yaml").write_text(
+        "include: base.yaml  # kept\ncrypto.profile: board.yaml\n"
+        "traffic: { publishers: [{ times: &t times.csv }, { times: *t }] }\n"
+        "devices: { sensor: { program: 'plant:sensor' } }\n"
+    )
 
     assert command("init", "sub/new.yaml", "--from", "s.yaml")[0] == 0
 
-    assert il.Scenario.load("sub/new.yaml").to_yaml() == il.Scenario.load("s.yaml").set("name", "new").to_yaml()
+    assert (
+        il.Scenario.load("sub/new.yaml").to_yaml()
+        == il.Scenario.load("s.yaml").set("name", "new").to_yaml()
+    )
     assert "# kept" in Path("sub/new.yaml").read_text()
 
 
-@pytest.mark.parametrize("arguments", [["mine"], ["new", "--from", "fabric-orderers"], ["new", "--from", "absent"],
-                                       ["new", "--from", "mine.yaml"], [".hidden"], ["link"]])
+@pytest.mark.parametrize(
+    "arguments",
+    [
+        ["mine"],
+        ["new", "--from", "fabric-orderers"],
+        ["new", "--from", "absent"],
+        ["new", "--from", "mine.yaml"],
+        [".hidden"],
+        ["link"],
+    ],
+)
 def test_init_overwrites_nothing(command, arguments):
     Path("mine.yaml").write_text("mine")
     Path("fabric-testbed.yaml").write_text("edited")
@@ -291,7 +393,10 @@ def test_list_has_every_scenario_with_its_question(command):
     listed = {name: (question, effort.runs) for name, question, effort in shipped.scenarios()}
 
     for path in SCENARIOS.glob("*.yaml"):
-        assert listed[path.stem][0].split() == yaml.safe_load(path.read_text(encoding="utf-8"))["question"].split()
+        assert (
+            listed[path.stem][0].split()
+            == yaml.safe_load(path.read_text(encoding="utf-8"))["question"].split()
+        )
     assert listed["quickstart"][1] == 2 * 2
     out = command("list", "QUICK")[1]
     assert "fabric-quickstart" in out and "telemetry" not in out and "estimates" in out
@@ -302,27 +407,45 @@ def test_the_estimates_are_those_of_the_program():
 
     for name in ("quickstart", "telemetry", "mtp-tamper", "fabric-orderers", "platform"):
         scenario = il.Scenario.load(name).core
-        assert efforts[name] == shipped.Effort.of(scenario, expand(scenario)), "run doc/parameters.py"
+        assert efforts[name] == shipped.Effort.of(
+            scenario, expand(scenario)
+        ), "run doc/parameters.py"
 
 
 def test_list_init_and_explain_need_no_simulator():
-    script = ("import sys; sys.modules['iotledger._core'] = None; from iotledger import cli\n"
-              "sys.exit(sum(map(cli.main, [['list'], ['init', 'a', '--from', 'caliper'], ['explain', 'fabric']])))")
+    script = (
+        "import sys; sys.modules['iotledger._core'] = None; from iotledger import cli\n"
+        "sys.exit(sum(map(cli.main, [['list'], ['init', 'a', '--from', 'caliper'], ['explain', 'fabric']])))"
+    )
     package = str(Path(il.__file__).parents[1])
 
-    subprocess.run([sys.executable, "-c", f"import sys; sys.path.insert(0, {package!r}); {script}"], check=True,
-                   capture_output=True)
+    subprocess.run(
+        [sys.executable, "-c", f"import sys; sys.path.insert(0, {package!r}); {script}"],
+        check=True,
+        capture_output=True,
+    )
 
 
-@pytest.mark.parametrize("name, words", [
-    ("fabric.BatchTimeout", ["default 2s", "at least 1us", "example fabric: {BatchTimeout: 4s}"]),
-    ("batchtimeout", ["fabric.BatchTimeout (key)", "platform.gateways.batchTimeout (key)"]),
-    ("hosts.broker.cores", ["from 1 to 8192"]), ("traffic.publishers[1].payload", ["default 100B"]),
-    ("network.trunk", ["(section)", "rate ", "queue "]), ("", ["fabric ", "sweep "]),
-    ("count", ["Several names", "traffic.publishers[].count", "balance.count"]),
-    ("telemetry.latency_s", ["column of telemetry.csv", "unit s"]), ("blocks.csv", ["(table)", "cut_s"]),
-    ("timeout", ["traffic.patience", "fabric.BatchTimeout"]),
-    ("link-down", ["(fault type)", "until", "(event in events.csv)"]), ("faults", ["type: crash"])])
+@pytest.mark.parametrize(
+    "name, words",
+    [
+        (
+            "fabric.BatchTimeout",
+            ["default 2s", "at least 1us", "example fabric: {BatchTimeout: 4s}"],
+        ),
+        ("batchtimeout", ["fabric.BatchTimeout (key)", "platform.gateways.batchTimeout (key)"]),
+        ("hosts.broker.cores", ["from 1 to 8192"]),
+        ("traffic.publishers[1].payload", ["default 100B"]),
+        ("network.trunk", ["(section)", "rate ", "queue "]),
+        ("", ["fabric ", "sweep "]),
+        ("count", ["Several names", "traffic.publishers[].count", "balance.count"]),
+        ("telemetry.latency_s", ["column of telemetry.csv", "unit s"]),
+        ("blocks.csv", ["(table)", "cut_s"]),
+        ("timeout", ["traffic.patience", "fabric.BatchTimeout"]),
+        ("link-down", ["(fault type)", "until", "(event in events.csv)"]),
+        ("faults", ["type: crash"]),
+    ],
+)
 def test_explain(command, name, words):
     code, out, _ = command("explain", name)
 
@@ -330,8 +453,15 @@ def test_explain(command, name, words):
     assert [word for word in words if word not in " ".join(out.split())] == []
 
 
-@pytest.mark.parametrize("name, hint", [("BatchTimeuot", "did you mean 'fabric.BatchTimeout'"), ("zebra", "sections"),
-                                        ("network.trunk.colour", "known here: "), ("..[", "sections")])
+@pytest.mark.parametrize(
+    "name, hint",
+    [
+        ("BatchTimeuot", "did you mean 'fabric.BatchTimeout'"),
+        ("zebra", "sections"),
+        ("network.trunk.colour", "known here: "),
+        ("..[", "sections"),
+    ],
+)
 def test_explain_refuses_an_unknown_name(command, name, hint):
     code, _, err = command("explain", name)
 
@@ -339,7 +469,11 @@ def test_explain_refuses_an_unknown_name(command, name, hint):
 
 
 def test_the_examples_of_single_values_are_accepted_by_the_simulator():
-    rows = [row for row in il.schema() if row["shape"] == "scalar" and not re.search(r"[\[*]", row["key"])]
+    rows = [
+        row
+        for row in il.schema()
+        if row["shape"] == "scalar" and not re.search(r"[\[*]", row["key"])
+    ]
     ledger = "fabric: {}\ntraffic: {}\nkeyVerification: {}\nplatform: {}\n"
 
     for row in rows:
@@ -355,37 +489,77 @@ def keys_of(errors):
     return sorted(error.split(": ")[1] for error in errors)
 
 
-@pytest.mark.parametrize("text, wrong", [
-    ("fabric: { organisations: 3, BatchTimeout: 2, peers: 4 }",
-     ["fabric.BatchTimeout", "fabric.organisations", "fabric.peers", "workload"]),
-    ("fabric: { orderers: 3 }\nfaults: [{ type: crash, node: orderer4 }]", ["faults[].node", "workload"]),
-    ("fabric: { chaincode: 'plant:Absent', BatchTimeout: 2 }", ["fabric.BatchTimeout", "fabric.chaincode", "workload"]),
-    ("keyVerification: {}\nstorage: { objects: { colour: red } }", ["platform", "storage.objects.colour"]),
-    ("mqtt: { qos: 3 }", ["keyVerification", "mqtt.qos"])])
+@pytest.mark.parametrize(
+    "text, wrong",
+    [
+        (
+            "fabric: { organisations: 3, BatchTimeout: 2, peers: 4 }",
+            ["fabric.BatchTimeout", "fabric.organisations", "fabric.peers", "workload"],
+        ),
+        (
+            "fabric: { orderers: 3 }\nfaults: [{ type: crash, node: orderer4 }]",
+            ["faults[].node", "workload"],
+        ),
+        (
+            "fabric: { chaincode: 'plant:Absent', BatchTimeout: 2 }",
+            ["fabric.BatchTimeout", "fabric.chaincode", "workload"],
+        ),
+        (
+            "keyVerification: {}\nstorage: { objects: { colour: red } }",
+            ["platform", "storage.objects.colour"],
+        ),
+        ("mqtt: { qos: 3 }", ["keyVerification", "mqtt.qos"]),
+    ],
+)
 def test_a_missing_section_hides_no_error_of_the_section_that_needs_it(text, wrong):
     assert keys_of(check(text=text).errors) == wrong
 
 
-@pytest.mark.parametrize("right, wrong, names", [
-    ("node: orderer5", "node: [orderer1, orderer9, brokr]", ["orderer9", "brokr"]),
-    ("nodes: [peer*, orderer*, client*]", "nodes: [per*, orderer*, clint*]", ["per*", "clint*"]),
-    ("workload:", "workload:\n  gateways: [peer7.farm, peer1.farm, peer1.shop]", ["peer7.farm", "peer1.shop"]),
-    ("[0, 1]", "[3, 1, 4]", ["3", "4"])])
+@pytest.mark.parametrize(
+    "right, wrong, names",
+    [
+        ("node: orderer5", "node: [orderer1, orderer9, brokr]", ["orderer9", "brokr"]),
+        (
+            "nodes: [peer*, orderer*, client*]",
+            "nodes: [per*, orderer*, clint*]",
+            ["per*", "clint*"],
+        ),
+        (
+            "workload:",
+            "workload:\n  gateways: [peer7.farm, peer1.farm, peer1.shop]",
+            ["peer7.farm", "peer1.shop"],
+        ),
+        ("[0, 1]", "[3, 1, 4]", ["3", "4"]),
+    ],
+)
 def test_each_wrong_item_of_a_list_is_an_error(right, wrong, names):
     assert [re.search("got '(.*?)'", error)[1] for error in check((right, wrong)).errors] == names
 
 
-@pytest.mark.parametrize("name, first, words", [
-    ("latency", "latency (quantity", "percentile"), ("p95 latency", "latency (quantity", "95 % do not exceed"),
-    ("loss", "loss (quantity", "network.link.loss"), ("broker cpu", "cpu (quantity", "utilization"),
-    ("p99 latency < 1s and failures < 1%", "latency (quantity", "loss (quantity"),
-    ("failover.resume", "failover.resume (row", "first commit"), ("max outage.heard", "outage.heard (row", "unit s"),
-    ("resume", "failover.resume (row", "leading orderer"), ("devices.latency", "<label>.latency (row", "VALID"),
-    ("sensor.message.latency", "<group>.message.latency (row", "receipt"), ("devices.sensor", "devices (key", "NAME"),
-    ("pubcheck.keygen", "<operation>.keygen (row", "unit s"), ("energy.peer.reading.idle", "energy.<role>.idle", "[J]"),
-    ("forked events", "NAME events (quantity", "forked (event"), ("slowest stage of a", "slowest stage (", "share"),
-    ("answer", "answer (key", "cause of loss"), ("require", "require (key", "throughput"),
-    ("summary.csv", "summary.csv (table", "outage.heard"), ("delay", "network.", "network.link.delay")])
+@pytest.mark.parametrize(
+    "name, first, words",
+    [
+        ("latency", "latency (quantity", "percentile"),
+        ("p95 latency", "latency (quantity", "95 % do not exceed"),
+        ("loss", "loss (quantity", "network.link.loss"),
+        ("broker cpu", "cpu (quantity", "utilization"),
+        ("p99 latency < 1s and failures < 1%", "latency (quantity", "loss (quantity"),
+        ("failover.resume", "failover.resume (row", "first commit"),
+        ("max outage.heard", "outage.heard (row", "unit s"),
+        ("resume", "failover.resume (row", "leading orderer"),
+        ("devices.latency", "<label>.latency (row", "VALID"),
+        ("sensor.message.latency", "<group>.message.latency (row", "receipt"),
+        ("devices.sensor", "devices (key", "NAME"),
+        ("pubcheck.keygen", "<operation>.keygen (row", "unit s"),
+        ("energy.peer.reading.idle", "energy.<role>.idle", "[J]"),
+        ("forked events", "NAME events (quantity", "forked (event"),
+        ("slowest stage of a", "slowest stage (", "share"),
+        ("answer", "answer (key", "cause of loss"),
+        ("require", "require (key", "throughput"),
+        ("summary.csv", "summary.csv (table", "outage.heard"),
+        ("delay", "network.", "network.link.delay"),
+    ],
+)
 def test_explain_knows_the_words_of_answer_and_require(command, name, first, words):
     code, out, _ = command("explain", name)
 
@@ -393,30 +567,55 @@ def test_explain_knows_the_words_of_answer_and_require(command, name, first, wor
 
 
 def test_explain_knows_each_row_of_a_summary():
-    names = il.run({"network.fidelity": "message", "fabric.orderers": 1, "workload.rounds": [
-        {"label": "a", "operation": "CreateAsset", "txNumber": 2, "rateControl": {"type": "fixed-rate"}}],
-        "traffic": {"duration": "20s", "publishers": {"count": 2, "interval": "1s"}},
-        "faults": [{"type": "crash", "node": "broker", "at": "2s", "until": "4s"}]}).summary["quantity"]
+    names = il.run(
+        {
+            "network.fidelity": "message",
+            "fabric.orderers": 1,
+            "workload.rounds": [
+                {
+                    "label": "a",
+                    "operation": "CreateAsset",
+                    "txNumber": 2,
+                    "rateControl": {"type": "fixed-rate"},
+                }
+            ],
+            "traffic": {"duration": "20s", "publishers": {"count": 2, "interval": "1s"}},
+            "faults": [{"type": "crash", "node": "broker", "at": "2s", "until": "4s"}],
+        }
+    ).summary["quantity"]
 
     assert len(names) > 40
-    assert [name for name in names if "(row of summary.csv)" not in explanations.explain(name)] == []
+    assert [
+        name for name in names if "(row of summary.csv)" not in explanations.explain(name)
+    ] == []
 
 
 def test_explain_describes_each_quantity_in_the_words_of_the_manual():
-    manual = " ".join(" ".join((SCENARIOS.parent / "doc" / page).read_text(encoding="utf-8").replace("`", "").split())
-                      for page in ("results.rst", "limits.rst"))
+    manual = " ".join(
+        " ".join(
+            (SCENARIOS.parent / "doc" / page).read_text(encoding="utf-8").replace("`", "").split()
+        )
+        for page in ("results.rst", "limits.rst")
+    )
 
     assert set(conditions.QUANTITIES) < set(quantities.MEANINGS)
-    parts = [part for name, own in quantities.MEANINGS.items() if name != "success" for part in own.split("; ")]
+    parts = [
+        part
+        for name, own in quantities.MEANINGS.items()
+        if name != "success"
+        for part in own.split("; ")
+    ]
     assert [part for part in parts if part not in re.sub(r" <\S+>_+", "", manual)] == []
 
 
 def test_a_row_of_nodes_lists_only_the_organizations_that_get_one():
-    scenario = il.Scenario.parse("""
+    scenario = il.Scenario.parse(
+        """
         fabric: { organizations: 16 }
         devices: { a: { program: "plant:sensor", count: 2 }, b: { program: "plant:sensor", count: 3 } }
         workload: { clients: 10, rounds: [{ label: a, operation: CreateAsset, txNumber: 1,
-                                            rateControl: { type: fixed-rate } }] }""")
+                                            rateControl: { type: fixed-rate } }] }"""
+    )
 
     rows = {row[0]: row[-1] for row in overview.node_rows(scenario.core)}
 
@@ -425,15 +624,19 @@ def test_a_row_of_nodes_lists_only_the_organizations_that_get_one():
 
 
 def test_the_organizations_of_devices_are_those_that_sign_their_transactions():
-    Path("own.py").write_text("async def sensor(node):\n    await node.submit('put', node.name)\n\n"
-                              "class Code:\n    def put(self, state, name):\n"
-                              f"        with open({str(Path.cwd())!r} + '/' + name, 'wb') as file:\n"
-                              "            file.write(state.creator)\n")
-    scenario = il.Scenario.parse("""
+    Path("own.py").write_text(
+        "async def sensor(node):\n    await node.submit('put', node.name)\n\n"
+        "class Code:\n    def put(self, state, name):\n"
+        f"        with open({str(Path.cwd())!r} + '/' + name, 'wb') as file:\n"
+        "            file.write(state.creator)\n"
+    )
+    scenario = il.Scenario.parse(
+        """
         network: { fidelity: message }
         fabric: { organizations: 3, orderers: 1, chaincode: "own:Code" }
         devices: { duration: 5s, z: { program: "own:sensor" }, b: { program: "own:sensor", organization: Org3 },
-                   a: { program: "own:sensor", ledger: true } }""")
+                   a: { program: "own:sensor", ledger: true } }"""
+    )
 
     rows = {row[0]: row[-1] for row in overview.node_rows(scenario.core)}
     il.run(scenario)

@@ -17,14 +17,33 @@ import tempfile
 from pathlib import Path
 from typing import Iterator
 
+from clang.cindex import (
+    AccessSpecifier,
+    AvailabilityKind,
+    Cursor,
+    CursorKind,
+    Index,
+    RefQualifierKind,
+    Type,
+)
+
 import members
-from clang.cindex import AccessSpecifier, AvailabilityKind, Cursor, CursorKind, Index, RefQualifierKind, Type
 
 Use = tuple[str, str]  # name, C++
 CLASSES = (CursorKind.CLASS_DECL, CursorKind.STRUCT_DECL)
 ALIASES = (CursorKind.TYPE_ALIAS_DECL, CursorKind.TYPEDEF_DECL)
-TEMPLATES = (CursorKind.CLASS_TEMPLATE, CursorKind.FUNCTION_TEMPLATE, CursorKind.TYPE_ALIAS_TEMPLATE_DECL)
-TRAITS = ("default_constructible", "copy_constructible", "move_constructible", "copy_assignable", "move_assignable")
+TEMPLATES = (
+    CursorKind.CLASS_TEMPLATE,
+    CursorKind.FUNCTION_TEMPLATE,
+    CursorKind.TYPE_ALIAS_TEMPLATE_DECL,
+)
+TRAITS = (
+    "default_constructible",
+    "copy_constructible",
+    "move_constructible",
+    "copy_assignable",
+    "move_assignable",
+)
 
 
 def spell(kind: Type) -> str:
@@ -58,7 +77,9 @@ def calls(function: Cursor, callee: str) -> Iterator[str]:
 def override(method: Cursor) -> str:
     arguments = ", ".join(spell(own.type) for own in method.get_arguments())
     qualifier = " const" * method.is_const_method()
-    return f"TypeOf<{spell(method.result_type)}> {method.spelling}({arguments}){qualifier} override;"
+    return (
+        f"TypeOf<{spell(method.result_type)}> {method.spelling}({arguments}){qualifier} override;"
+    )
 
 
 def bases_of(record: Cursor) -> list[Cursor]:
@@ -68,8 +89,12 @@ def bases_of(record: Cursor) -> list[Cursor]:
 def pure_methods(record: Cursor) -> set[str]:
     """What a class that derives from this one has to override."""
     methods = [own for own in record.get_children() if own.kind == CursorKind.CXX_METHOD]
-    inherited = {text for base in bases_of(record) for text in pure_methods(base.type.get_declaration())}
-    return inherited - set(map(override, methods)) | {override(own) for own in methods if own.is_pure_virtual_method()}
+    inherited = {
+        text for base in bases_of(record) for text in pure_methods(base.type.get_declaration())
+    }
+    return inherited - set(map(override, methods)) | {
+        override(own) for own in methods if own.is_pure_virtual_method()
+    }
 
 
 def of_member(member: Cursor, owner: str) -> Iterator[str]:
@@ -81,8 +106,11 @@ def of_member(member: Cursor, owner: str) -> Iterator[str]:
         return
     if member.kind == CursorKind.CONSTRUCTOR:
         for arguments in argument_lists(member):
-            yield (run(f"new {owner}({arguments});") if is_public and not member.semantic_parent.is_abstract_record()
-                   else derive(owner, f"Derived() : {owner}({arguments}) {{}}"))
+            yield (
+                run(f"new {owner}({arguments});")
+                if is_public and not member.semantic_parent.is_abstract_record()
+                else derive(owner, f"Derived() : {owner}({arguments}) {{}}")
+            )
         return
     user = owner if is_public else "Derived"
     if member.kind == CursorKind.FIELD_DECL:
@@ -90,37 +118,65 @@ def of_member(member: Cursor, owner: str) -> Iterator[str]:
     else:
         reference = "&&" if member.type.get_ref_qualifier() == RefQualifierKind.RVALUE else "&"
         this = f"Given<{'const ' * member.is_const_method()}{user}{reference}>()."
-        statements = list(calls(member, (f"{user}::" if member.is_static_method() else this) + member.spelling))
+        statements = list(
+            calls(member, (f"{user}::" if member.is_static_method() else this) + member.spelling)
+        )
     yield from (run(own) if is_public else derive(owner, run(own)) for own in statements)
 
 
 def of_order(record: Cursor, name: str) -> Iterator[str]:
     """The fields of an aggregate keep their places. A new one between them moves the others, or gets a wrong value."""
     fields = [own for own in record.get_children() if own.kind == CursorKind.FIELD_DECL]
-    if not fields or any(own.access_specifier != AccessSpecifier.PUBLIC for own in fields) or any(
-            own.kind == CursorKind.CONSTRUCTOR and not own.is_default_method() for own in record.get_children()):
+    if (
+        not fields
+        or any(own.access_specifier != AccessSpecifier.PUBLIC for own in fields)
+        or any(
+            own.kind == CursorKind.CONSTRUCTOR and not own.is_default_method()
+            for own in record.get_children()
+        )
+    ):
         return
     bases = [spell(own.type) for own in bases_of(record)]
-    values = ", ".join(f"Given<{kind}>()" for kind in [*bases, *(spell(own.type) for own in fields)])
+    values = ", ".join(
+        f"Given<{kind}>()" for kind in [*bases, *(spell(own.type) for own in fields)]
+    )
     copies = " ".join(f"decltype({name}::{own.spelling}) {own.spelling};" for own in fields)
-    places = " && ".join(f"offsetof({name}, {own.spelling}) == offsetof(Then, {own.spelling})" for own in fields)
-    yield (f"struct Then{' : ' * bool(bases)}{', '.join(bases)} {{ {copies} }}; "
-           f'static_assert({places}, "a new field goes last"); {run(f"new {name}{{{values}}};")}')
+    places = " && ".join(
+        f"offsetof({name}, {own.spelling}) == offsetof(Then, {own.spelling})" for own in fields
+    )
+    yield (
+        f"struct Then{' : ' * bool(bases)}{', '.join(bases)} {{ {copies} }}; "
+        f'static_assert({places}, "a new field goes last"); {run(f"new {name}{{{values}}};")}'
+    )
 
 
 def of_class(record: Cursor, name: str) -> Iterator[Use]:
     for base in bases_of(record):
         if base.access_specifier == AccessSpecifier.PUBLIC:
-            yield f"{name}: base {spell(base.type)}", run(f"Expect<{spell(base.type)}*>(Given<{name}*>());")
+            yield f"{name}: base {spell(base.type)}", run(
+                f"Expect<{spell(base.type)}*>(Given<{name}*>());"
+            )
     if record.is_abstract_record():
-        yield f"{name}: pure virtual methods", (derive(name, " ".join(sorted(pure_methods(record))))
-                                                + " static_assert(!std::is_abstract_v<Derived>);")
+        yield f"{name}: pure virtual methods", (
+            derive(name, " ".join(sorted(pure_methods(record))))
+            + " static_assert(!std::is_abstract_v<Derived>);"
+        )
     else:
-        yield from ((f"{name}: {trait}", f"static_assert(std::is_{trait}_v<{name}>);") for trait in TRAITS)
+        yield from (
+            (f"{name}: {trait}", f"static_assert(std::is_{trait}_v<{name}>);") for trait in TRAITS
+        )
     yield from ((f"{name}: order of fields", code) for code in of_order(record, name))
     for member in record.get_children():
-        if (member.kind in (CursorKind.CXX_METHOD, CursorKind.CONVERSION_FUNCTION, CursorKind.CONSTRUCTOR,
-                            CursorKind.FIELD_DECL) and member.availability != AvailabilityKind.NOT_AVAILABLE):
+        if (
+            member.kind
+            in (
+                CursorKind.CXX_METHOD,
+                CursorKind.CONVERSION_FUNCTION,
+                CursorKind.CONSTRUCTOR,
+                CursorKind.FIELD_DECL,
+            )
+            and member.availability != AvailabilityKind.NOT_AVAILABLE
+        ):
             yield from ((f"{name}::{member.spelling}", code) for code in of_member(member, name))
 
 
@@ -145,24 +201,37 @@ def of_scope(scope: Cursor, prefix: str = "") -> Iterator[Use]:
         elif own.kind == CursorKind.VAR_DECL:
             kind = spell(own.type)
             is_table = kind.startswith("const std::array<")  # it may get further rows
-            yield name, run(f"{name}.at(0);" if is_table else f"Expect<const TypeOf<{kind}>&>({name});")
+            yield name, run(
+                f"{name}.at(0);" if is_table else f"Expect<const TypeOf<{kind}>&>({name});"
+            )
         elif own.kind == CursorKind.FUNCTION_DECL:
             yield from ((name, run(call)) for call in calls(own, name))
         elif own.kind in TEMPLATES and own.semantic_parent.kind == scope.kind:
-            yield name, derive(prefix[:-2], f"using {name};") if is_class else f"using ns3::iotledger::{name};"
+            yield name, derive(
+                prefix[:-2], f"using {name};"
+            ) if is_class else f"using ns3::iotledger::{name};"
 
 
 def list_uses(root: Path) -> dict[str, str]:
     """The uses that compile with the headers of a checkout. @return the name of each, by its C++"""
     with tempfile.TemporaryDirectory() as folder:
         members.install_headers(root, Path(folder))
-        unit = Index.create().parse(f"{folder}/ns3/iot-ledger-module.h", ["-xc++", "-std=c++17", f"-I{folder}"])
+        unit = Index.create().parse(
+            f"{folder}/ns3/iot-ledger-module.h", ["-xc++", "-std=c++17", f"-I{folder}"]
+        )
         if errors := [str(own) for own in unit.diagnostics if own.severity >= own.Error]:
             raise RuntimeError("\n".join(errors))
-        scopes = [inner for outer in unit.cursor.get_children() if outer.spelling == "ns3"
-                  for inner in outer.get_children() if inner.spelling == "iotledger"]
+        scopes = [
+            inner
+            for outer in unit.cursor.get_children()
+            if outer.spelling == "ns3"
+            for inner in outer.get_children()
+            if inner.spelling == "iotledger"
+        ]
         uses = {code: name for scope in scopes for name, code in of_scope(scope)}
-    for code, error in members.find_broken(uses, root).items():  # it knows what is copyable, or an aggregate
+    for code, error in members.find_broken(
+        uses, root
+    ).items():  # it knows what is copyable, or an aggregate
         if not (name := uses.pop(code, "")).endswith((*TRAITS, "order of fields")):
             print(f"left out: {name}: {error}", file=sys.stderr)
     return uses

@@ -23,8 +23,16 @@ RELEASED = Path(__file__).resolve().parent
 ROOT = RELEASED.parents[1]
 FILE = "members.txt.xz"
 # An argument that has become narrower still compiles, but changes the caller's values.
-COMPILE = ("g++", "-std=c++17", "-fsyntax-only", "-Werror=conversion", "-Werror=narrowing", "-Wno-invalid-offsetof",
-           "-Wno-deprecated-declarations", "-fno-diagnostics-show-caret")
+COMPILE = (
+    "g++",
+    "-std=c++17",
+    "-fsyntax-only",
+    "-Werror=conversion",
+    "-Werror=narrowing",
+    "-Wno-invalid-offsetof",
+    "-Wno-deprecated-declarations",
+    "-fno-diagnostics-show-caret",
+)
 INCLUDE = re.compile(r"^#include .*\n", re.MULTILINE)
 # These show the eight kinds of plug-ins, which must need no private header.
 PROGRAMS = tuple(ROOT / "examples" / f"own-{name}.cc" for name in ("parts", "load", "consensus"))
@@ -54,7 +62,9 @@ def install_headers(root: Path, folder: Path) -> None:
     (folder / "ns3").mkdir()
     for header in headers:
         (folder / "ns3" / header.name).write_bytes(header.read_bytes())
-    (folder / "ns3" / "iot-ledger-module.h").write_text("".join(f'#include "ns3/{own.name}"\n' for own in headers))
+    (folder / "ns3" / "iot-ledger-module.h").write_text(
+        "".join(f'#include "ns3/{own.name}"\n' for own in headers)
+    )
 
 
 def read(path: Path) -> dict[str, str]:
@@ -65,8 +75,11 @@ def read(path: Path) -> dict[str, str]:
 
 def read_all() -> dict[str, str]:
     """The uses of all releases, each once."""
-    return {code: f"{name} of {path.parent.name}"
-            for path in sorted(RELEASED.glob(f"*/{FILE}")) for code, name in read(path).items()}
+    return {
+        code: f"{name} of {path.parent.name}"
+        for path in sorted(RELEASED.glob(f"*/{FILE}"))
+        for code, name in read(path).items()
+    }
 
 
 def _enclose(program: Path) -> str:
@@ -75,7 +88,9 @@ def _enclose(program: Path) -> str:
     return f'{"".join(INCLUDE.findall(text))}namespace {name} {{\n#line 1 "{program}"\n{text}}}\n'
 
 
-def find_broken(uses: Mapping[str, str], root: Path = ROOT, programs: Sequence[Path] = ()) -> dict[str, str]:
+def find_broken(
+    uses: Mapping[str, str], root: Path = ROOT, programs: Sequence[Path] = ()
+) -> dict[str, str]:
     """Compiles uses with the public headers of a checkout. @return the compiler's first error, by the C++ of a use
 
     An error that the compiler ties to no use has the key "".
@@ -85,17 +100,27 @@ def find_broken(uses: Mapping[str, str], root: Path = ROOT, programs: Sequence[P
     codes = list(uses)
     with tempfile.TemporaryDirectory() as folder:
         install_headers(root, Path(folder))
-        lines = "".join(f"namespace use{number} {{ {code} }}\n" for number, code in enumerate(codes))
+        lines = "".join(
+            f"namespace use{number} {{ {code} }}\n" for number, code in enumerate(codes)
+        )
         source = f'{PRELUDE}{"".join(map(_enclose, programs))}#line 1 "USES"\n{lines}'
-        done = subprocess.run([*COMPILE, "-isystem", folder, "-x", "c++", "-"], input=source, capture_output=True,
-                              text=True, env={**os.environ, "LC_ALL": "C"})
+        done = subprocess.run(
+            [*COMPILE, "-isystem", folder, "-x", "c++", "-"],
+            input=source,
+            capture_output=True,
+            text=True,
+            env={**os.environ, "LC_ALL": "C"},
+        )
     broken: dict[str, str] = {}
     cause = origin = ""  # the use that has led the compiler into a template, or else the line
     for line in done.stderr.splitlines():
         place = re.match(r"USES:(\d+):", line)
         code = codes[int(place[1]) - 1] if place else ""
         if error := line.partition("error: ")[2]:
-            broken.setdefault(code or cause, error if code or cause else f"{origin}{line}".replace(f"{folder}/", ""))
+            broken.setdefault(
+                code or cause,
+                error if code or cause else f"{origin}{line}".replace(f"{folder}/", ""),
+            )
         elif line.endswith("required from here"):
             cause, origin = code, f"{line}\n"
     if done.returncode and not broken:
@@ -110,7 +135,10 @@ def find_breaks() -> list[str]:
     explained = {line for line in lines if not line.startswith("#")}
     kept = {code: name for code, name in uses.items() if name not in explained}
     broken = find_broken(kept, programs=PROGRAMS)
-    return [f"{kept.get(code, 'a header or example')}: {error}\n    {code}" for code, error in broken.items()]
+    return [
+        f"{kept.get(code, 'a header or example')}: {error}\n    {code}"
+        for code, error in broken.items()
+    ]
 
 
 if __name__ == "__main__":

@@ -21,12 +21,16 @@ EXAMPLES = ROOT / "examples" / "serve"
 MODULES = ROOT / "build" / "npm" / "node_modules"
 PROGRAM = [sys.executable, "-m", "iotledger"]
 NODE = {**os.environ, "NODE_PATH": str(MODULES), "no_grpc_proxy": "127.0.0.1,localhost"}
-needs_node = pytest.mark.skipif(not MODULES.is_dir(), reason="./iot-ledger test serve installs the packages of npm")
+needs_node = pytest.mark.skipif(
+    not MODULES.is_dir(), reason="./iot-ledger test serve installs the packages of npm"
+)
 both_fidelities = pytest.mark.parametrize("fidelity", ["packet", "message"])
 
 
 def command(*arguments, **options):
-    return subprocess.run([*PROGRAM, *map(str, arguments)], capture_output=True, text=True, timeout=300, **options)
+    return subprocess.run(
+        [*PROGRAM, *map(str, arguments)], capture_output=True, text=True, timeout=300, **options
+    )
 
 
 def rows_of(path):
@@ -51,13 +55,17 @@ class Served:
         self.files = self.out / "connect"
         began = time.monotonic()
         command = [*PROGRAM, "serve", str(scenario), "--out", str(self.out), *map(str, arguments)]
-        self.process = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
+        self.process = subprocess.Popen(
+            command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True
+        )
         self.line = self.process.stdout.readline()
         assert self.line.startswith("serving "), self.process.stderr.read()
         self.opened = time.monotonic()
         self.start_seconds = self.opened - began
-        self.ports = [int(port["address"].rpartition(":")[2])
-                      for port in json.loads((self.files / "ports.json").read_text(encoding="utf-8"))]
+        self.ports = [
+            int(port["address"].rpartition(":")[2])
+            for port in json.loads((self.files / "ports.json").read_text(encoding="utf-8"))
+        ]
         self.port = self.ports[0] if self.ports else None
 
     def __enter__(self):
@@ -90,9 +98,15 @@ class Served:
         again = self.out.with_name("replayed")
         done = command("run", self.out / "scenario.yaml", "--out", again)
         assert done.returncode == 0 and "serve.recording" not in done.stderr, done.stderr
-        names = [path.relative_to(again) for path in again.rglob("*") if path.is_file() and path.stem != "manifest"]
+        names = [
+            path.relative_to(again)
+            for path in again.rglob("*")
+            if path.is_file() and path.stem != "manifest"
+        ]
         assert Path("guests.csv") in names and Path("report.html") in names
-        assert [name for name in names if (again / name).read_bytes() != (self.out / name).read_bytes()] == []
+        assert [
+            name for name in names if (again / name).read_bytes() != (self.out / name).read_bytes()
+        ] == []
 
 
 def packet(first, body=b""):
@@ -116,7 +130,10 @@ def publish(topic, payload, number=0, retain=False):
 
 
 def connect(name, keep_alive=0, version=4):
-    return packet(0x10, text("MQTT") + bytes([version, 2, 0, keep_alive]) + b"\0" * (version == 5) + text(name))
+    return packet(
+        0x10,
+        text("MQTT") + bytes([version, 2, 0, keep_alive]) + b"\0" * (version == 5) + text(name),
+    )
 
 
 class Client:
@@ -153,7 +170,7 @@ class Client:
         """@return the round trip [s]"""
         began = time.monotonic()
         self.send(b"\xc0\0")
-        assert self.read() == (0xd0, b"")
+        assert self.read() == (0xD0, b"")
         return time.monotonic() - began
 
     def close(self):

@@ -10,6 +10,7 @@ import subprocess
 import time
 
 import pytest
+
 from served import Served
 
 DATA, HEADERS, SETTINGS, PING, GOAWAY = 0, 1, 4, 6, 7  # RFC 9113, section 6
@@ -17,7 +18,7 @@ END_HEADERS = 4
 BAD_REQUEST, FORBIDDEN = 400, 403  # common.Status
 INVALID_ARGUMENT, PERMISSION_DENIED = 3, 7  # gRPC, doc/statuscodes.md
 GRPC_STATUS = bytes.fromhex("9acac8b21234da8f")  # this name in the Huffman code of RFC 7541
-ORDER = 0xffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551  # of P-256
+ORDER = 0xFFFFFFFF00000000FFFFFFFFFFFFFFFFBCE6FAADA7179E84F3B9CAC2FC632551  # of P-256
 SCENARIO = """
 network: { transport: tls, fidelity: message, tls: { mutual: true } }
 fabric: { organizations: [{ name: Org1, peers: 2 }, { name: Org2 }] }
@@ -38,9 +39,13 @@ def field(number, value):
 def sign(key, message):
     """Fabric takes only signatures whose second number is in the lower half."""
     while True:
-        signature = subprocess.run(["openssl", "dgst", "-sha256", "-sign", key], input=message, capture_output=True,
-                                   check=True).stdout
-        if int.from_bytes(signature[6 + signature[3]:], "big") <= ORDER // 2:
+        signature = subprocess.run(
+            ["openssl", "dgst", "-sha256", "-sign", key],
+            input=message,
+            capture_output=True,
+            check=True,
+        ).stdout
+        if int.from_bytes(signature[6 + signature[3] :], "big") <= ORDER // 2:
             return signature
 
 
@@ -51,8 +56,9 @@ class Client:
         context = ssl.create_default_context(cafile=home / f"peers/{host}/tls/ca.crt")
         context.load_cert_chain(self.keys / "client.crt", self.keys / "client.key")
         context.set_alpn_protocols(["h2"])
-        self.socket = context.wrap_socket(socket.create_connection(("127.0.0.1", served.ports[port]), 20),
-                                          server_hostname=host)
+        self.socket = context.wrap_socket(
+            socket.create_connection(("127.0.0.1", served.ports[port]), 20), server_hostname=host
+        )
         self.file = self.socket.makefile("rb")
         self.socket.sendall(b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n")
         self.send(SETTINGS)
@@ -65,8 +71,12 @@ class Client:
         self.socket.close()
 
     def send(self, kind, payload=b"", flags=0, stream=0):
-        self.socket.sendall(len(payload).to_bytes(3, "big") + bytes([kind, flags]) + stream.to_bytes(4, "big")
-                            + payload)
+        self.socket.sendall(
+            len(payload).to_bytes(3, "big")
+            + bytes([kind, flags])
+            + stream.to_bytes(4, "big")
+            + payload
+        )
 
     def frames(self):
         """Type and payload of each frame, until the peer closes the connection."""
@@ -77,10 +87,17 @@ class Client:
         return next(payload for found, payload in self.frames() if found == kind)
 
     def open(self, path):
-        headers = {":method": "POST", ":scheme": "https", ":authority": "peer", ":path": path,
-                   "content-type": "application/grpc"}
-        block = b"".join(bytes([0, len(name)]) + name.encode() + bytes([len(value)]) + value.encode()
-                         for name, value in headers.items())  # RFC 7541, section 6.2.2
+        headers = {
+            ":method": "POST",
+            ":scheme": "https",
+            ":authority": "peer",
+            ":path": path,
+            "content-type": "application/grpc",
+        }
+        block = b"".join(
+            bytes([0, len(name)]) + name.encode() + bytes([len(value)]) + value.encode()
+            for name, value in headers.items()
+        )  # RFC 7541, section 6.2.2
         self.send(HEADERS, block, END_HEADERS, 1)
 
     def request(self, message):
@@ -107,27 +124,44 @@ def served_ledger(tmp_path_factory):
         served.check_replay()
 
 
-@pytest.mark.parametrize("port, host", [(0, "peer0.org1"), (0, "peer1.org1"), (1, "peer2.org1"), (2, "peer0.org2")])
+@pytest.mark.parametrize(
+    "port, host", [(0, "peer0.org1"), (0, "peer1.org1"), (1, "peer2.org1"), (2, "peer0.org2")]
+)
 def test_the_first_peer_of_each_organisation_is_also_peer0(served, port, host):
     with Client(served, port, f"{host}.example.com") as client:
         assert next(client.frames())[0] == SETTINGS
 
 
 # common/deliver/deliver.go: the header is checked first. So FORBIDDEN, for the missing signature, says that it passed.
-@pytest.mark.parametrize("header, status", [
-    ({}, FORBIDDEN), ({"certificate": None}, BAD_REQUEST),
-    ({"certificate": "../../Admin@org1.example.com/tls/client.crt"}, BAD_REQUEST),
-    ({"age": None}, BAD_REQUEST), ({"age": 14 * 60}, FORBIDDEN), ({"age": 16 * 60}, BAD_REQUEST),
-    ({"age": -16 * 60}, BAD_REQUEST)])
-def test_a_request_for_blocks_needs_the_real_time_and_the_hash_of_its_tls_certificate(served, header, status):
+@pytest.mark.parametrize(
+    "header, status",
+    [
+        ({}, FORBIDDEN),
+        ({"certificate": None}, BAD_REQUEST),
+        ({"certificate": "../../Admin@org1.example.com/tls/client.crt"}, BAD_REQUEST),
+        ({"age": None}, BAD_REQUEST),
+        ({"age": 14 * 60}, FORBIDDEN),
+        ({"age": 16 * 60}, BAD_REQUEST),
+        ({"age": -16 * 60}, BAD_REQUEST),
+    ],
+)
+def test_a_request_for_blocks_needs_the_real_time_and_the_hash_of_its_tls_certificate(
+    served, header, status
+):
     with Client(served) as client:
         client.open("/protos.Deliver/Deliver")
         assert client.seek(**header) == status
 
 
 # internal/pkg/gateway/chaincodeevents.go. Fields 1 and 2 of a SeekPosition are newest and oldest.
-@pytest.mark.parametrize("channel, position, code", [
-    (b"other", 3, PERMISSION_DENIED), (b"mychannel", 1, INVALID_ARGUMENT), (b"mychannel", 2, INVALID_ARGUMENT)])
+@pytest.mark.parametrize(
+    "channel, position, code",
+    [
+        (b"other", 3, PERMISSION_DENIED),
+        (b"mychannel", 1, INVALID_ARGUMENT),
+        (b"mychannel", 2, INVALID_ARGUMENT),
+    ],
+)
 def test_chaincode_events_are_refused_with_fabrics_codes(served, channel, position, code):
     with Client(served) as client:
         msp = client.keys.with_name("msp")
@@ -153,7 +187,9 @@ def test_an_open_call_is_answered_after_the_clients_goaway(served):
         client.send(GOAWAY, bytes(8))
 
         assert client.seek() == FORBIDDEN
-        assert HEADERS in [kind for kind, _ in client.frames()]  # the trailers, and then the end of the connection
+        assert HEADERS in [
+            kind for kind, _ in client.frames()
+        ]  # the trailers, and then the end of the connection
 
 
 def test_the_fourth_ping_within_a_minute_ends_the_connection(served):
@@ -162,4 +198,6 @@ def test_the_fourth_ping_within_a_minute_ends_the_connection(served):
             client.send(PING, b"12345678")
             assert client.next(PING) == b"12345678"
 
-        assert list(client.frames()) == [(GOAWAY, bytes(7) + b"\x0btoo_many_pings")]  # ENHANCE_YOUR_CALM
+        assert list(client.frames()) == [
+            (GOAWAY, bytes(7) + b"\x0btoo_many_pings")
+        ]  # ENHANCE_YOUR_CALM

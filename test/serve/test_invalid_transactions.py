@@ -44,20 +44,35 @@ workload:
 
 
 def call(application, module, served):
-    return json.loads(subprocess.run(["node", "-e", application, EXAMPLES / module, served.files], env=NODE, check=True,
-                                     capture_output=True, text=True, timeout=200).stdout.splitlines()[-1])
+    return json.loads(
+        subprocess.run(
+            ["node", "-e", application, EXAMPLES / module, served.files],
+            env=NODE,
+            check=True,
+            capture_output=True,
+            text=True,
+            timeout=200,
+        ).stdout.splitlines()[-1]
+    )
 
 
 @needs_node
 def test_conflicts_and_other_invalid_transactions_are_counted_and_their_keys_named(tmp_path):
     (tmp_path / "own.py").write_text(CHAINCODE)
     with Served(tmp_path, SCENARIO % "2025-06-01", "--fabric", 0) as served:
-        assert sorted(call(APPLICATION, "connect.js", served)) == [0, 10, 11, 11]  # TxValidationCode
+        assert sorted(call(APPLICATION, "connect.js", served)) == [
+            0,
+            10,
+            11,
+            11,
+        ]  # TxValidationCode
         assert call(ENROLLED, "enroll.js", served) == "ENDORSEMENT_POLICY_FAILURE"
         served.stop()
 
-    assert [[row[column] for column in ("round", "client", "operation", "code", "key")] for row in served.table(
-        "conflicts")] == [["guests", "User1@org1.example.com", "add", "MVCC_READ_CONFLICT", "door"]] * 2
+    assert [
+        [row[column] for column in ("round", "client", "operation", "code", "key")]
+        for row in served.table("conflicts")
+    ] == [["guests", "User1@org1.example.com", "add", "MVCC_READ_CONFLICT", "door"]] * 2
     assert "ENDORSEMENT_POLICY_FAILURE in add by meter7" in served.stderr
     for code in ("MVCC_READ_CONFLICT", "ENDORSEMENT_POLICY_FAILURE"):
         assert f"2 transactions of real programs: {code}" in served.stdout
@@ -68,8 +83,18 @@ def test_conflicts_and_other_invalid_transactions_are_counted_and_their_keys_nam
 
 def test_conflicts_of_simulated_clients_are_not_those_of_real_programs(tmp_path):
     (tmp_path / "own.py").write_text(CHAINCODE)
-    with Served(tmp_path, SCENARIO % "2026-01-01" + WORKLOAD, "--fabric", 0, "--duration", "30s",
-                "--speed", 100) as served:
+    with Served(
+        tmp_path,
+        SCENARIO % "2026-01-01" + WORKLOAD,
+        "--fabric",
+        0,
+        "--duration",
+        "30s",
+        "--speed",
+        100,
+    ) as served:
         served.wait()
 
-    assert {row["round"] for row in served.table("conflicts")} == {"r"} and "real programs:" not in served.stdout
+    assert {row["round"] for row in served.table("conflicts")} == {
+        "r"
+    } and "real programs:" not in served.stdout

@@ -43,8 +43,13 @@ const { client, network } = require(process.argv[1])(process.argv[2]);
 @needs_node
 def test_only_a_member_gets_private_data_with_the_block(tmp_path):
     with Served(tmp_path, SCENARIO, "--fabric", 0) as served:
-        done = subprocess.run(["node", "-e", APPLICATION, EXAMPLES / "connect.js", served.files], env=NODE,
-                              capture_output=True, text=True, timeout=200)
+        done = subprocess.run(
+            ["node", "-e", APPLICATION, EXAMPLES / "connect.js", served.files],
+            env=NODE,
+            capture_output=True,
+            text=True,
+            timeout=200,
+        )
         served.stop()
 
     assert done.returncode == 0, done.stderr

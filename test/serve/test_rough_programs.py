@@ -12,11 +12,14 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
+
 from served import Client, Served, both_fidelities, connect, packet, publish, text
 
 
 def serve(folder, fidelity, scenario="name: plain\n", *arguments):
-    return Served(folder, scenario, "--mqtt", 0, "--set", f"network.fidelity={fidelity}", *arguments)
+    return Served(
+        folder, scenario, "--mqtt", 0, "--set", f"network.fidelity={fidelity}", *arguments
+    )
 
 
 @both_fidelities
@@ -24,10 +27,22 @@ def serve(folder, fidelity, scenario="name: plain\n", *arguments):
 def test_nonsense_ends_its_connection_alone(tmp_path, fidelity, transport):
     draw = random.Random(27)
     with serve(tmp_path, fidelity, f"network: {{ transport: {transport} }}\n") as served:
-        context = ssl.create_default_context(cafile=served.files / "mqtt/ca.crt") if transport == "tls" else None
-        wrap = (lambda own: context.wrap_socket(own, server_hostname="localhost")) if context else (lambda own: own)
+        context = (
+            ssl.create_default_context(cafile=served.files / "mqtt/ca.crt")
+            if transport == "tls"
+            else None
+        )
+        wrap = (
+            (lambda own: context.wrap_socket(own, server_hostname="localhost"))
+            if context
+            else (lambda own: own)
+        )
         good = Client(served.port, "good", wrap)
-        for nonsense in (b"GET / HTTP/1.1\r\n\r\n", b"\x10\xff\xff\xff\xff\xff", b"\x30\xff\xff\x7f\x00"):
+        for nonsense in (
+            b"GET / HTTP/1.1\r\n\r\n",
+            b"\x10\xff\xff\xff\xff\xff",
+            b"\x30\xff\xff\x7f\x00",
+        ):
             client = Client(served.port)
             client.send(nonsense)
             client.socket.settimeout(5)
@@ -35,8 +50,11 @@ def test_nonsense_ends_its_connection_alone(tmp_path, fidelity, transport):
                 while client.socket.recv(100):  # an alert of TLS may come
                     pass
         for number in range(200):
-            client = Client(served.port, f"bad{number}" if number % 2 else None,
-                            wrap if number % 2 else lambda own: own)
+            client = Client(
+                served.port,
+                f"bad{number}" if number % 2 else None,
+                wrap if number % 2 else lambda own: own,
+            )
             with contextlib.suppress(OSError):
                 client.send(draw.randbytes(draw.choice([1, 10, 1000, 100_000])))
             client.close()
@@ -64,7 +82,9 @@ def test_program_that_leaves_over_a_lossy_link_is_heard_and_sees_the_end(tmp_pat
         client.socket.shutdown(socket.SHUT_WR)  # as Node.js does
         return client.read()
 
-    with serve(tmp_path, fidelity, "network: { link: { delay: 100ms, loss: 0.1 } }\n", "--speed", 20) as served:
+    with serve(
+        tmp_path, fidelity, "network: { link: { delay: 100ms, loss: 0.1 } }\n", "--speed", 20
+    ) as served:
         with ThreadPoolExecutor(100) as pool:
             assert list(pool.map(leave, range(200))) == [None] * 200
         served.stop()
@@ -88,7 +108,7 @@ def test_packet_over_the_limit_is_refused_by_its_header(tmp_path):
         client = Client(served.port, "large", version=5)
         client.send(packet(0x30, text("t") + bytes(1_000_000))[:10])
 
-        assert [client.read(), client.read()] == [(0xe0, b"\x95"), None]  # MQTT 5.0, 3.2.2.3.6
+        assert [client.read(), client.read()] == [(0xE0, b"\x95"), None]  # MQTT 5.0, 3.2.2.3.6
 
 
 @both_fidelities
@@ -113,7 +133,9 @@ def test_flood_is_held_back_and_others_get_their_turn(tmp_path, fidelity):
 
         taken = max(int(row["from_program_bytes"]) for row in served.table("guests"))
         assert 3e6 < taken < 12e6  # Linux's buffers take 7 MB, and the broker 5 B for each 15 µs
-        assert grown < 100 and sorted(trips)[len(trips) // 2] < 0.5  # without turns, it would be many seconds
+        assert (
+            grown < 100 and sorted(trips)[len(trips) // 2] < 0.5
+        )  # without turns, it would be many seconds
 
 
 @both_fidelities
@@ -124,17 +146,25 @@ def test_subscriber_that_hangs_loses_what_does_not_fit_and_then_goes_on(tmp_path
         hanging = Client(served.port, "hanging").subscribe("t")
         publisher = Client(served.port, "publisher")
         for number in range(1, 301):
-            publisher.send(publish("t", number.to_bytes(2, "big") + random.Random(number).randbytes(100_000), number))
+            publisher.send(
+                publish(
+                    "t",
+                    number.to_bytes(2, "big") + random.Random(number).randbytes(100_000),
+                    number,
+                )
+            )
             assert publisher.read()[0] == 0x40
 
         hanging.send(b"\xc0\0")
         numbers = []
-        while (received := hanging.read())[0] != 0xd0:
+        while (received := hanging.read())[0] != 0xD0:
             numbers.append(int.from_bytes(received[1][3:5], "big"))
             assert received[1][5:] == random.Random(numbers[-1]).randbytes(100_000)
         served.stop()
 
-        assert numbers == sorted(numbers) and 30 < len(numbers) < 250  # buffers of TCP hold the first
+        assert (
+            numbers == sorted(numbers) and 30 < len(numbers) < 250
+        )  # buffers of TCP hold the first
         assert "message-dropped" in [row["event"] for row in served.table("events")]
         served.check_replay()
 
@@ -161,4 +191,6 @@ def test_memory_and_recording_stay_within_their_limits(tmp_path):
         warnings = str(served.stop()["warnings"])
 
         assert grown < 75 and "serve.maxMemory" in warnings
-        assert (served.out / "recording.bin").stat().st_size <= 2**20 and "serve.maxRecording" in warnings
+        assert (
+            served.out / "recording.bin"
+        ).stat().st_size <= 2**20 and "serve.maxRecording" in warnings

@@ -34,11 +34,16 @@ def test_files_that_cannot_grow_are_told_at_once_and_end_the_run_in_one_line(tmp
         resource.prlimit(served.process.pid, resource.RLIMIT_FSIZE, (10, 10))
         Client(served.port, "guest").send(packet(0x30, text("t") + bytes(100)))
         assert "warning: the recording ends here, because its file cannot be written" in next(
-            line for line in served.process.stderr if "warning" in line)
+            line for line in served.process.stderr if "warning" in line
+        )
 
         served.process.send_signal(signal.SIGINT)
-        last, = served.process.stderr.read().splitlines()
-        assert served.process.wait() == 1 and last.startswith("iot-ledger: ") and ".csv: cannot write: " in last
+        (last,) = served.process.stderr.read().splitlines()
+        assert (
+            served.process.wait() == 1
+            and last.startswith("iot-ledger: ")
+            and ".csv: cannot write: " in last
+        )
 
 
 def test_a_full_disk_is_told_before_any_guest_sends(tmp_path, monkeypatch):
@@ -46,5 +51,7 @@ def test_a_full_disk_is_told_before_any_guest_sends(tmp_path, monkeypatch):
     serving._out = tmp_path
     assert serving._find_trouble("") == ""
 
-    monkeypatch.setattr(shutil, "disk_usage", lambda _: collections.namedtuple("Usage", "total free")(4096, 0))
+    monkeypatch.setattr(
+        shutil, "disk_usage", lambda _: collections.namedtuple("Usage", "total free")(4096, 0)
+    )
     assert serving._find_trouble("").startswith(f"the disk of {tmp_path} is full")

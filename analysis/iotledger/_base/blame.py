@@ -12,7 +12,12 @@ import traceback
 from types import TracebackType
 
 PACKAGE = os.path.dirname(os.path.dirname(__file__))
-OURS = (PACKAGE + os.sep, "<frozen ", importlib.__file__, contextlib.__file__)  # how the names of our files begin
+OURS = (
+    PACKAGE + os.sep,
+    "<frozen ",
+    importlib.__file__,
+    contextlib.__file__,
+)  # how the names of our files begin
 
 
 def blame(error: BaseException, note: str) -> None:

@@ -37,10 +37,20 @@ def joined(parts: Sequence[pd.DataFrame]) -> pd.DataFrame:
     """`pd.concat(parts, ignore_index=True)`, except that a categorical column stays so if its categories differ."""
     if len(parts) == 1:
         return parts[0].reset_index(drop=True)
-    names = [name for name, kind in parts[0].dtypes.items() if isinstance(kind, pd.CategoricalDtype)]
-    every = {name: sorted({word for part in parts for word in part[name].cat.categories}) for name in names}
-    return pd.concat([extended(part, **{name: part[name].cat.set_categories(every[name]) for name in names})
-                      for part in parts], ignore_index=True)
+    names = [
+        name for name, kind in parts[0].dtypes.items() if isinstance(kind, pd.CategoricalDtype)
+    ]
+    every = {
+        name: sorted({word for part in parts for word in part[name].cat.categories})
+        for name in names
+    }
+    return pd.concat(
+        [
+            extended(part, **{name: part[name].cat.set_categories(every[name]) for name in names})
+            for part in parts
+        ],
+        ignore_index=True,
+    )
 
 
 def places(*columns: Column) -> dict[Key, slice | NDArray[np.intp]]:
@@ -55,8 +65,14 @@ def places(*columns: Column) -> dict[Key, slice | NDArray[np.intp]]:
     keys = zip(*(np.asarray(head[firsts]).tolist() for head in heads))
     if len(firsts) == len(starts):
         return dict(zip(keys, map(slice, starts.tolist(), (starts + lengths).tolist())))
-    of_rows = np.repeat(labels.astype(np.min_scalar_type(len(firsts))), lengths)  # numpy sorts short integers faster
-    return dict(zip(keys, np.split(np.argsort(of_rows, kind="stable"), np.cumsum(np.bincount(of_rows))[:-1])))
+    of_rows = np.repeat(
+        labels.astype(np.min_scalar_type(len(firsts))), lengths
+    )  # numpy sorts short integers faster
+    return dict(
+        zip(
+            keys, np.split(np.argsort(of_rows, kind="stable"), np.cumsum(np.bincount(of_rows))[:-1])
+        )
+    )
 
 
 def groups(rows: pd.DataFrame, *keys: str) -> Iterator[tuple[Key, pd.DataFrame]]:
@@ -72,9 +88,16 @@ def condensed(keys: Mapping[str, Column], **reduced: tuple[Any, Column]) -> pd.D
     @param reduced the ufunc that reduces each, such as `np.fmin`, and its values
     """
     starts, lengths = _stretches(list(keys.values()))
-    return pd.DataFrame({
-        **{name: np.asarray(_array(column)[starts]) for name, column in keys.items()}, "count": lengths,
-        **{name: function.reduceat(np.asarray(column), starts) for name, (function, column) in reduced.items()}})
+    return pd.DataFrame(
+        {
+            **{name: np.asarray(_array(column)[starts]) for name, column in keys.items()},
+            "count": lengths,
+            **{
+                name: function.reduceat(np.asarray(column), starts)
+                for name, (function, column) in reduced.items()
+            },
+        }
+    )
 
 
 def _stretches(columns: Sequence[Column]) -> tuple[NDArray[np.intp], NDArray[np.intp]]:
@@ -89,4 +112,8 @@ def _stretches(columns: Sequence[Column]) -> tuple[NDArray[np.intp], NDArray[np.
 
 def _array(column: Column) -> Any:
     """The values without an index. Those of a categorical column are not decoded."""
-    return column.array if isinstance(column, pd.Series) and column.dtype.name == "category" else np.asarray(column)
+    return (
+        column.array
+        if isinstance(column, pd.Series) and column.dtype.name == "category"
+        else np.asarray(column)
+    )

@@ -27,8 +27,10 @@ def hide(text: str, key: str = "") -> str:
         root = yaml.BaseLoader(text).get_single_node()
     except yaml.YAMLError:  # a plain text
         return text
-    for begin, end in sorted({(own.start_mark.index, own.end_mark.index) for own in _find(root)}, reverse=True):
-        text = text[:begin] + HIDDEN + text[begin + len(text[begin:end].rstrip()):]
+    for begin, end in sorted(
+        {(own.start_mark.index, own.end_mark.index) for own in _find(root)}, reverse=True
+    ):
+        text = text[:begin] + HIDDEN + text[begin + len(text[begin:end].rstrip()) :]
     return text
 
 

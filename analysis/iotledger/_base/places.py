@@ -14,11 +14,15 @@ try:
     from ..installed import DATA, VERSION
 except ImportError:
     DATA = PACKAGE.parents[1]
-    VERSION = re.findall("^version: (.+)$", (DATA / "CITATION.cff").read_text(encoding="utf-8"), re.MULTILINE)[0]
+    VERSION = re.findall(
+        "^version: (.+)$", (DATA / "CITATION.cff").read_text(encoding="utf-8"), re.MULTILINE
+    )[0]
 
 DRIVER = DATA / "iot-ledger"  # is there only in the folder of the sources
 PROFILES = DATA / "profiles"
-OWN_PROFILES = "IOT_LEDGER_PROFILES"  # in the environment: a folder whose profiles are found by name
+OWN_PROFILES = (
+    "IOT_LEDGER_PROFILES"  # in the environment: a folder whose profiles are found by name
+)
 SCENARIOS = DATA / "scenarios"
 SCHEMA = DATA / "schema" / "scenario.schema.json"
 
@@ -40,7 +44,15 @@ def explain_misspelled(given: Path) -> str:
         return ""
     import difflib
 
-    names = {path.stem.lower(): path.stem for path in SCENARIOS.glob("*.yaml") if given.name == str(given)}
+    names = {
+        path.stem.lower(): path.stem
+        for path in SCENARIOS.glob("*.yaml")
+        if given.name == str(given)
+    }
     names |= {path.stem.lower(): str(path) for path in given.parent.glob("*.y*ml") if path != given}
     near = difflib.get_close_matches(re.sub(r"\.ya?ml$", "", given.name.lower()), names, 1, 0.8)
-    return f"expected a file that can be read, got '{given}' (did you mean '{names[near[0]]}'?)" if near else ""
+    return (
+        f"expected a file that can be read, got '{given}' (did you mean '{names[near[0]]}'?)"
+        if near
+        else ""
+    )

@@ -30,11 +30,28 @@ MOST_DIGITS = 15  # that a double holds; a spreadsheet may save 0.33 as 0.330000
 MISSING = ("", "na", "n/a", "#n/a", "nan", "null", "none", "-", "\N{EN DASH}", "\N{EM DASH}")
 # A column's kind is the base unit of its numbers, or one of these.
 COUNT, NUMBER, RATE = "count", "number", "1/s"
-EXPECTED = {COUNT: "a whole number", NUMBER: "a number", RATE: "a number per second",
-            "s": "a time such as 0.25 or 250ms", "B": "a size such as 2048 or 2KB"}
-MORE_UNITS = {"/s": (1.0, RATE), "1/s": (1.0, RATE), "tps": (1.0, RATE), "TPS": (1.0, RATE), "tx/s": (1.0, RATE),
-              "sec": (1.0, "s"), "seconds": (1.0, "s"), "bytes": (1.0, "B"), "KiB": UNITS["KB"], "MiB": UNITS["MB"]}
-WRITTEN = re.compile(r"([-+]?[.,]?\d[\d.,]*)([eE][-+]?\d+)?\s*([^\d\s.,]*|1/s)")  # digits, exponent, unit
+EXPECTED = {
+    COUNT: "a whole number",
+    NUMBER: "a number",
+    RATE: "a number per second",
+    "s": "a time such as 0.25 or 250ms",
+    "B": "a size such as 2048 or 2KB",
+}
+MORE_UNITS = {
+    "/s": (1.0, RATE),
+    "1/s": (1.0, RATE),
+    "tps": (1.0, RATE),
+    "TPS": (1.0, RATE),
+    "tx/s": (1.0, RATE),
+    "sec": (1.0, "s"),
+    "seconds": (1.0, "s"),
+    "bytes": (1.0, "B"),
+    "KiB": UNITS["KB"],
+    "MiB": UNITS["MB"],
+}
+WRITTEN = re.compile(
+    r"([-+]?[.,]?\d[\d.,]*)([eE][-+]?\d+)?\s*([^\d\s.,]*|1/s)"
+)  # digits, exponent, unit
 GROUPS = re.compile(r"(?<=\d)[\s'\u2019_](?=\d{3}(?!\d))")  # what else stands between thousands
 HEADING = re.compile(r"(.*?)(?:\s*[\[(]\s*(.*?)\s*[\])])?", re.DOTALL)  # name, unit
 
@@ -58,8 +75,13 @@ class Row:
 class SavedTable:
     """A file's rows. Names of columns are in small letters, with _ between words."""
 
-    def __init__(self, path: Path, needed: Sequence[str], kinds: Mapping[str, str],
-                 excerpt: Sequence[tuple[int, str]] = ()):
+    def __init__(
+        self,
+        path: Path,
+        needed: Sequence[str],
+        kinds: Mapping[str, str],
+        excerpt: Sequence[tuple[int, str]] = (),
+    ):
         """@param needed columns by which the header is found @param kinds of the columns that have numbers
         @param excerpt lines with their numbers, to read instead of the whole file
         @throws OSError, TableError
@@ -72,22 +94,31 @@ class SavedTable:
         self._units = dict(headings)
         for name, unit in headings:
             if name and self.columns.count(name) > 1:
-                raise TableError(f"{path}: row {self._numbers[place]}: expected each column once, got {name} again")
+                raise TableError(
+                    f"{path}: row {self._numbers[place]}: expected each column once, got {name} again"
+                )
             if name in kinds and _factor(unit, kinds[name]) is None:
-                raise self.error(Row(self._numbers[place], {name: unit}), name,
-                                 f"the unit of {EXPECTED[kinds[name]]}")
+                raise self.error(
+                    Row(self._numbers[place], {name: unit}),
+                    name,
+                    f"the unit of {EXPECTED[kinds[name]]}",
+                )
         self.rows = list(self._read_rows(lines, place))
 
     def error(self, row: Row, column: str, expected: str, hint: str = "") -> TableError:
         """What to raise for a wrong cell."""
-        return TableError(f"{self._path}: row {row.line}: {column}: expected {expected}, "
-                          f"got {clipped(row.cells.get(column, ''))!r}{hint and f' ({hint})'}")
+        return TableError(
+            f"{self._path}: row {row.line}: {column}: expected {expected}, "
+            f"got {clipped(row.cells.get(column, ''))!r}{hint and f' ({hint})'}"
+        )
 
     def number(self, row: Row, column: str) -> float:
         """A cell's value in the base unit of its column; NaN if it has none. @throws TableError"""
         digits, factor = self._read(row, column)
         value, kind = float(digits) * factor, self._kinds[column]
-        if digits != "nan" and (not math.isfinite(value) or (kind == COUNT and not value.is_integer())):
+        if digits != "nan" and (
+            not math.isfinite(value) or (kind == COUNT and not value.is_integer())
+        ):
             raise self.error(row, column, EXPECTED[kind])
         return value
 
@@ -115,51 +146,85 @@ class SavedTable:
             is_usual = "." in match[1] and (self._separator == "," or kind != COUNT)
             marks = self._decimal_marks or ({"."} if is_usual else set())
             if len(marks) != 1:
-                raise self.error(row, column, "a number without a separator of thousands",
-                                 f"it may mean {' or '.join(f'{float(own):g}' for own in readings.values())}")
+                raise self.error(
+                    row,
+                    column,
+                    "a number without a separator of thousands",
+                    f"it may mean {' or '.join(f'{float(own):g}' for own in readings.values())}",
+                )
             readings = {mark: readings[mark] for mark in marks}
         return next(iter(readings.values())) + (match[2] or ""), factor
 
     @cached_property
     def _decimal_marks(self) -> set[str]:
         """Those of the numbers that can be read in one way only."""
-        found = (_readings(match[1]) for row in self.rows for column, text in row.cells.items()
-                 if column in self._kinds and (match := _split(text)))
+        found = (
+            _readings(match[1])
+            for row in self.rows
+            for column, text in row.cells.items()
+            if column in self._kinds and (match := _split(text))
+        )
         return {mark for readings in found if len(readings) == 1 for mark in readings}
 
-    def _find_header(self, lines: Sequence[str], needed: Sequence[str]) -> tuple[int, str, list[tuple[str, str]]]:
+    def _find_header(
+        self, lines: Sequence[str], needed: Sequence[str]
+    ) -> tuple[int, str, list[tuple[str, str]]]:
         """The place of the first line that has the needed columns, its separator, and its names with their units."""
         missing = list(needed)
         for place, line in enumerate(lines):
-            for separator in SEPARATORS if line.strip() and not line.lstrip().startswith("#") else "":
+            for separator in (
+                SEPARATORS if line.strip() and not line.lstrip().startswith("#") else ""
+            ):
                 try:
-                    headings = [_heading(cell) for cell in next(csv.reader(
-                        [_without_comment(line)], delimiter=separator, skipinitialspace=True))]
+                    headings = [
+                        _heading(cell)
+                        for cell in next(
+                            csv.reader(
+                                [_without_comment(line)], delimiter=separator, skipinitialspace=True
+                            )
+                        )
+                    ]
                 except csv.Error:
                     continue
                 lacking = [name for name in needed if name not in dict(headings)]
                 if not lacking:
                     return place, separator, headings
                 missing = min(missing, lacking, key=len)
-        raise NoHeader(f"{self._path}: expected a column {missing[0]}, in a header with {', '.join(needed)}")
+        raise NoHeader(
+            f"{self._path}: expected a column {missing[0]}, in a header with {', '.join(needed)}"
+        )
 
     def _read_rows(self, lines: Sequence[str], header: int) -> Iterator[Row]:
-        reader = csv.reader((f"{_without_comment(line)}\n" for line in lines[header + 1:]), delimiter=self._separator,
-                            skipinitialspace=True)
+        reader = csv.reader(
+            (f"{_without_comment(line)}\n" for line in lines[header + 1 :]),
+            delimiter=self._separator,
+            skipinitialspace=True,
+        )
         width = max(place for place, name in enumerate(self.columns, 1) if name)
         try:
             for cells in reader:
-                cells, line = [cell.strip() for cell in cells], self._numbers[header + reader.line_num]
-                if not any(cells) or [_heading(cell)[0] for cell in cells[:width]] == self.columns[:width]:
+                cells, line = [cell.strip() for cell in cells], self._numbers[
+                    header + reader.line_num
+                ]
+                if (
+                    not any(cells)
+                    or [_heading(cell)[0] for cell in cells[:width]] == self.columns[:width]
+                ):
                     continue  # tables that were joined repeat their header
-                if any(cells[len(self.columns):]):
+                if any(cells[len(self.columns) :]):
                     hint = " (a number with a comma needs quotes)" * (self._separator == ",")
-                    raise TableError(f"{self._path}: row {line}: expected {len(self.columns)} cells as in the header, "
-                                     f"got {len(cells)}{hint}")
-                yield Row(line, {name: cell for name, cell in zip(self.columns, cells) if name and cell})
+                    raise TableError(
+                        f"{self._path}: row {line}: expected {len(self.columns)} cells as in the header, "
+                        f"got {len(cells)}{hint}"
+                    )
+                yield Row(
+                    line, {name: cell for name, cell in zip(self.columns, cells) if name and cell}
+                )
         except csv.Error as error:
-            raise TableError(f"{self._path}: row {self._numbers[header + reader.line_num]}: expected a row of a "
-                             f"table, got {error}") from None
+            raise TableError(
+                f"{self._path}: row {self._numbers[header + reader.line_num]}: expected a row of a "
+                f"table, got {error}"
+            ) from None
 
 
 def _decode(data: bytes) -> str:
@@ -176,7 +241,7 @@ def _without_comment(line: str) -> str:
     if line.lstrip().startswith(("#", '"#')):
         return ""
     starts = (match.start() for match in re.finditer(r"#(?![A-Z/0]+[!?]|N/A)", line))
-    return line[:next((start for start in starts if line.count('"', 0, start) % 2 == 0), None)]
+    return line[: next((start for start in starts if line.count('"', 0, start) % 2 == 0), None)]
 
 
 def _heading(cell: str) -> tuple[str, str]:
@@ -197,5 +262,8 @@ def _factor(unit: str, kind: str) -> float | None:
 
 def _readings(digits: str) -> dict[str, str]:
     """What some digits may mean, in Python's notation, by the decimal mark that they then have."""
-    return {mark: digits.replace(between, "").replace(mark, ".") for mark, between in ((".", ","), (",", "."))
-            if re.fullmatch(rf"[-+]?(\d*|[1-9]\d{{0,2}}([{between}]\d{{3}})+)([{mark}]\d*)?", digits)}
+    return {
+        mark: digits.replace(between, "").replace(mark, ".")
+        for mark, between in ((".", ","), (",", "."))
+        if re.fullmatch(rf"[-+]?(\d*|[1-9]\d{{0,2}}([{between}]\d{{3}})+)([{mark}]\d*)?", digits)
+    }

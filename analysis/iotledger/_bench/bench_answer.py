@@ -17,7 +17,11 @@ from .bench_goals import BenchError, Goal, publish
 
 ARGUMENTS = ("run", "quickstart", "--set", "sweep={}", "--set", "keyVerification.devices=3")
 ANSWER_END = "failed:"  # how its last line begins
-PARTS = {"simulation_s": "the simulation", "answer_s": "until the table is printed", "all_s": "with report and plots"}
+PARTS = {
+    "simulation_s": "the simulation",
+    "answer_s": "until the table is printed",
+    "all_s": "with report and plots",
+}
 
 
 def run(out: Path, repetitions: int) -> None:
@@ -26,22 +30,42 @@ def run(out: Path, repetitions: int) -> None:
     measure()  # the first time, Python compiles its files and the report's templates
     raw = [measure() for _ in range(repetitions)]
     cpu = {part: statistics.median(said[part] for said in raw) for part in PARTS}
-    cells = [[text, f"{cpu[part]:.2f}", f"{cpu[part] / cpu['simulation_s']:.1f}"] for part, text in PARTS.items()]
-    publish(out / "answer", raw, [cpu], ("a run of 3 devices", "CPU [s]", "relative to the simulation"), cells,
-            [Goal("CPU until a run of 3 devices has printed its table [s], at most", cpu["answer_s"], 0.5)])
+    cells = [
+        [text, f"{cpu[part]:.2f}", f"{cpu[part] / cpu['simulation_s']:.1f}"]
+        for part, text in PARTS.items()
+    ]
+    publish(
+        out / "answer",
+        raw,
+        [cpu],
+        ("a run of 3 devices", "CPU [s]", "relative to the simulation"),
+        cells,
+        [
+            Goal(
+                "CPU until a run of 3 devices has printed its table [s], at most",
+                cpu["answer_s"],
+                0.5,
+            )
+        ],
+    )
 
 
 def measure() -> dict[str, float]:
     """Runs the command as a user does. @return the CPU time of each of PARTS [s] @throws BenchError"""
     said = {}
     with tempfile.TemporaryDirectory(prefix="iot-ledger-") as folder, subprocess.Popen(
-            [DRIVER, *ARGUMENTS, "--out", folder], stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
-            encoding="utf-8") as process:
+        [DRIVER, *ARGUMENTS, "--out", folder],
+        stdout=subprocess.PIPE,
+        stderr=subprocess.STDOUT,
+        encoding="utf-8",
+    ) as process:
         line = ""
         for line in process.stdout or ():
             if line.startswith(ANSWER_END):
                 said["answer_s"] = _cpu_seconds(process.pid)
-        said["all_s"] = _cpu_seconds(process.pid)  # Linux knows it until somebody has waited for the process
+        said["all_s"] = _cpu_seconds(
+            process.pid
+        )  # Linux knows it until somebody has waited for the process
         if process.wait() or "answer_s" not in said:
             raise BenchError(f"the run of 3 devices failed: {line}")
         return {**said, "simulation_s": manifest.load(folder)["cpuSeconds"]}

@@ -22,7 +22,8 @@ RAFT, SAME_BLOCKS = "Raft", "BFT, the same blocks"
 SETTINGS: dict[str, dict[str, str]] = {
     RAFT: {},
     SAME_BLOCKS: {"fabric.OrdererType": "BFT", "fabric.SmartBFT.RequestBatchMaxInterval": "2s"},
-    "BFT, default timer": {"fabric.OrdererType": "BFT"}}
+    "BFT, default timer": {"fabric.OrdererType": "BFT"},
+}
 
 
 def run(out: Path, repetitions: int, programs: Path | None = None) -> None:
@@ -30,9 +31,23 @@ def run(out: Path, repetitions: int, programs: Path | None = None) -> None:
     out.mkdir(parents=True, exist_ok=True)
     raw = in_turn(range(repetitions), lambda _: measure(programs or PROGRAMS))
     row = {name: statistics.median(said[name] for said in raw) for name in SETTINGS}
-    cells = [[name, f"{seconds:.2f}", f"{seconds / row[RAFT]:.2f}"] for name, seconds in row.items()]
-    publish(out / "bft", raw, [row], HEAD, cells,
-            [Goal("BFT's CPU time over Raft's with the same blocks, at most", row[SAME_BLOCKS] / row[RAFT], LIMIT)])
+    cells = [
+        [name, f"{seconds:.2f}", f"{seconds / row[RAFT]:.2f}"] for name, seconds in row.items()
+    ]
+    publish(
+        out / "bft",
+        raw,
+        [row],
+        HEAD,
+        cells,
+        [
+            Goal(
+                "BFT's CPU time over Raft's with the same blocks, at most",
+                row[SAME_BLOCKS] / row[RAFT],
+                LIMIT,
+            )
+        ],
+    )
 
 
 def measure(programs: Path) -> dict[str, float]:

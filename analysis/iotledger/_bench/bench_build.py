@@ -28,9 +28,15 @@ def run(out: Path, baseline: Path | None = None) -> None:
     out.mkdir(parents=True, exist_ok=True)
     raw = in_turn([ROOT, baseline] if baseline else [ROOT], measure)
     figures = {cost: compare([raw[0][cost]], [said[cost] for said in raw[1:]]) for cost in COSTS}
-    cells = [to_cells(f"the build for the first {SCENARIO}: {text}", figures[cost], "s")
-             for cost, text in COSTS.items()]
-    goals = [Goal("wall time of the first build; ratio at most", figures["wall_s"]["ratio"], LIMIT)] if baseline else []
+    cells = [
+        to_cells(f"the build for the first {SCENARIO}: {text}", figures[cost], "s")
+        for cost, text in COSTS.items()
+    ]
+    goals = (
+        [Goal("wall time of the first build; ratio at most", figures["wall_s"]["ratio"], LIMIT)]
+        if baseline
+        else []
+    )
     publish(out / "build", raw, [figures], HEAD, cells, goals, METHOD)
 
 
@@ -39,6 +45,11 @@ def measure(release: Path) -> dict[str, Any]:
     with tempfile.TemporaryDirectory(prefix="iot-ledger-") as name:
         folder = Path(name)
         time_command(["git", "clone", "--quiet", "--", release, folder / "clone"])
-        first, second = (time_command([folder / "clone" / DRIVER.name, "run", SCENARIO, "--out", folder / results],
-                                      {"CCACHE_DIR": str(folder / "cache")}) for results in ("first", "second"))
+        first, second = (
+            time_command(
+                [folder / "clone" / DRIVER.name, "run", SCENARIO, "--out", folder / results],
+                {"CCACHE_DIR": str(folder / "cache")},
+            )
+            for results in ("first", "second")
+        )
     return {"release": str(release), **{cost: first[cost] - second[cost] for cost in COSTS}}

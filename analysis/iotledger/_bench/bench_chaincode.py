@@ -20,7 +20,13 @@ from .bench_goals import PROGRAMS, BenchError, Goal, ask_scenario, in_turn, publ
 
 SCENARIO = DRIVER.parent / "bench" / "chaincode.yaml"
 LIMIT = 0.2  # [ms]
-HEAD = ("calls", "built-in [s]", "JavaScript [s]", "more for a call [ms]", "Node.js for a call [ms]")
+HEAD = (
+    "calls",
+    "built-in [s]",
+    "JavaScript [s]",
+    "more for a call [ms]",
+    "Node.js for a call [ms]",
+)
 
 
 def run(out: Path, repetitions: int, programs: Path | None = None) -> None:
@@ -31,19 +37,50 @@ def run(out: Path, repetitions: int, programs: Path | None = None) -> None:
     out.mkdir(parents=True, exist_ok=True)
     raw = in_turn(range(repetitions), lambda _: measure(programs or PROGRAMS))
     row = {name: statistics.median(said[name] for said in raw) for name in raw[0]}
-    cells = [f"{row['calls']:,.0f}", f"{row['built_in_s']:.2f}", f"{row['real_s']:.2f}", f"{row['call_ms']:.3f}",
-             f"{row['node_ms']:.2f}"]
-    publish(out / "chaincode", raw, [row], HEAD, [cells],
-            [Goal("the simulator's CPU for a call of a real chaincode [ms], at most", row["call_ms"], LIMIT)])
+    cells = [
+        f"{row['calls']:,.0f}",
+        f"{row['built_in_s']:.2f}",
+        f"{row['real_s']:.2f}",
+        f"{row['call_ms']:.3f}",
+        f"{row['node_ms']:.2f}",
+    ]
+    publish(
+        out / "chaincode",
+        raw,
+        [row],
+        HEAD,
+        [cells],
+        [
+            Goal(
+                "the simulator's CPU for a call of a real chaincode [ms], at most",
+                row["call_ms"],
+                LIMIT,
+            )
+        ],
+    )
 
 
 def measure(programs: Path) -> dict[str, float]:
     """Runs the load once with each chaincode. @throws BenchError if their transactions differ"""
-    with tempfile.TemporaryDirectory(prefix="iot-ledger-") as built_in, tempfile.TemporaryDirectory() as real:
-        first = ask_scenario(programs, SCENARIO, built_in, {"fabric.chaincode": "key-value"})["cpu_s"]
+    with tempfile.TemporaryDirectory(
+        prefix="iot-ledger-"
+    ) as built_in, tempfile.TemporaryDirectory() as real:
+        first = ask_scenario(programs, SCENARIO, built_in, {"fabric.chaincode": "key-value"})[
+            "cpu_s"
+        ]
         second = ask_scenario(programs, SCENARIO, real, {})["cpu_s"]
-        if Path(built_in, "transactions.csv").read_bytes() != Path(real, "transactions.csv").read_bytes():
-            raise BenchError("the built-in chaincode and the one in JavaScript have written different transactions")
-        function, = json.loads(Path(real, "logs", "functions.json").read_bytes())
-    return {"calls": function["calls"], "built_in_s": first, "real_s": second,
-            "call_ms": 1e3 * (second - first) / function["calls"], "node_ms": 1e3 * (function["cpuSeconds"] or 0)}
+        if (
+            Path(built_in, "transactions.csv").read_bytes()
+            != Path(real, "transactions.csv").read_bytes()
+        ):
+            raise BenchError(
+                "the built-in chaincode and the one in JavaScript have written different transactions"
+            )
+        (function,) = json.loads(Path(real, "logs", "functions.json").read_bytes())
+    return {
+        "calls": function["calls"],
+        "built_in_s": first,
+        "real_s": second,
+        "call_ms": 1e3 * (second - first) / function["calls"],
+        "node_ms": 1e3 * (function["cpuSeconds"] or 0),
+    }

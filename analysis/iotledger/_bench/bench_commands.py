@@ -37,13 +37,40 @@ class Row(NamedTuple):
 
 
 ROWS = (
-    Row("a million readings: CPU, compared with SimPy", "bench/plant.yaml", "cpu_s", "s", OWN, SIMPY, 0.15),
+    Row(
+        "a million readings: CPU, compared with SimPy",
+        "bench/plant.yaml",
+        "cpu_s",
+        "s",
+        OWN,
+        SIMPY,
+        0.15,
+    ),
     Row("a day of 1,000 sensors: CPU", "bench/day.yaml", "cpu_s", "s", OWN, BASELINE, 0.33),
-    Row("a day of 1,000 sensors: disk space", "bench/day.yaml", "disk_mb", "MB", OWN, BASELINE, 0.5),
-    Row("an idle ledger for two hours: CPU", "bench/idle-ledger.yaml", "cpu_s", "s", OWN, BASELINE, 0.4),
-    Row("quickstart: CPU outside the simulation", "quickstart", "outside_s", "s", OWN, BASELINE, 0.5),
-    Row("20,000 sensors: wall time with --cores 2, compared with a run without it", "bench/cores.yaml", "wall_s", "s",
-        TWO_CORES, OWN, 1 / 1.5),
+    Row(
+        "a day of 1,000 sensors: disk space", "bench/day.yaml", "disk_mb", "MB", OWN, BASELINE, 0.5
+    ),
+    Row(
+        "an idle ledger for two hours: CPU",
+        "bench/idle-ledger.yaml",
+        "cpu_s",
+        "s",
+        OWN,
+        BASELINE,
+        0.4,
+    ),
+    Row(
+        "quickstart: CPU outside the simulation", "quickstart", "outside_s", "s", OWN, BASELINE, 0.5
+    ),
+    Row(
+        "20,000 sensors: wall time with --cores 2, compared with a run without it",
+        "bench/cores.yaml",
+        "wall_s",
+        "s",
+        TWO_CORES,
+        OWN,
+        1 / 1.5,
+    ),
 )
 HEAD = ("", "iot-ledger", "reference", "ratio")
 METHOD = """\
@@ -59,9 +86,16 @@ def run(out: Path, repetitions: int, baseline: Path | None = None) -> None:
     warm_up(baseline)
     raw = in_turn(turns(baseline) * repetitions, lambda measure: measure())
     figures = summarize(raw)
-    publish(out / "commands", raw, figures, HEAD, cells(figures), goals(figures),
-            f"Method\n{METHOD}\n- The programs alternate. A figure is the median of {repetitions}; a ratio is the "
-            "median of the individual ratios.")
+    publish(
+        out / "commands",
+        raw,
+        figures,
+        HEAD,
+        cells(figures),
+        goals(figures),
+        f"Method\n{METHOD}\n- The programs alternate. A figure is the median of {repetitions}; a ratio is the "
+        "median of the individual ratios.",
+    )
 
 
 def warm_up(baseline: Path | None) -> None:
@@ -74,7 +108,11 @@ def warm_up(baseline: Path | None) -> None:
 def turns(baseline: Path | None) -> list[Callable[[], dict[str, Any]]]:
     """The measurements of one repetition, in their order."""
     cases = dict.fromkeys((row.scenario, who) for row in ROWS for who in (row.here, row.reference))
-    return [partial(_measure, scenario, who, baseline) for scenario, who in cases if baseline or who != BASELINE]
+    return [
+        partial(_measure, scenario, who, baseline)
+        for scenario, who in cases
+        if baseline or who != BASELINE
+    ]
 
 
 def _measure(scenario: str, who: str, baseline: Path | None) -> dict[str, Any]:
@@ -85,13 +123,21 @@ def _measure(scenario: str, who: str, baseline: Path | None) -> dict[str, Any]:
     source = ROOT / scenario if scenario.endswith(".yaml") else scenario
     with tempfile.TemporaryDirectory(prefix="iot-ledger-") as folder:
         out = Path(folder, "results")
-        costs = time_command([driver, "run", source, "--out", out, *(who.split() if who == TWO_CORES else ())])
+        costs = time_command(
+            [driver, "run", source, "--out", out, *(who.split() if who == TWO_CORES else ())]
+        )
         simulating = json.loads((out / "manifest.json").read_text(encoding="utf-8"))["cpuSeconds"]
-        return {**case, **costs, "outside_s": costs["cpu_s"] - simulating, "disk_mb": disk_space(out) / MB}
+        return {
+            **case,
+            **costs,
+            "outside_s": costs["cpu_s"] - simulating,
+            "disk_mb": disk_space(out) / MB,
+        }
 
 
 def summarize(raw: Sequence[Mapping[str, Any]]) -> list[Costs]:
     """For each of ROWS the median `here`, and, if its reference was measured, `beside` and `ratio`."""
+
     def each(row: Row, who: str) -> list[float]:
         return [said[row.cost] for said in raw if said["case"] == f"{row.scenario}, {who}"]
 
@@ -102,13 +148,18 @@ def compare(here: Sequence[float], beside: Sequence[float]) -> Costs:
     """The medians of two series of measurements, and of the ratios within each pair; only `here` without pairs."""
     if not beside:
         return {"here": statistics.median(here)}
-    return {"here": statistics.median(here), "beside": statistics.median(beside),
-            "ratio": statistics.median(own / other for own, other in zip(here, beside))}
+    return {
+        "here": statistics.median(here),
+        "beside": statistics.median(beside),
+        "ratio": statistics.median(own / other for own, other in zip(here, beside)),
+    }
 
 
 def to_cells(text: str, both: Mapping[str, float], unit: str) -> list[str]:
     """A row of the table. @param both what `compare` returns"""
-    reference = [f"{both['beside']:.2f} {unit}", f"{both['ratio']:.3f}"] if "ratio" in both else ["", ""]
+    reference = (
+        [f"{both['beside']:.2f} {unit}", f"{both['ratio']:.3f}"] if "ratio" in both else ["", ""]
+    )
     return [text, f"{both['here']:.2f} {unit}", *reference]
 
 
@@ -119,5 +170,8 @@ def cells(figures: Sequence[Costs]) -> list[list[str]]:
 
 def goals(figures: Sequence[Costs]) -> list[Goal]:
     """The project's goals for the ratios that were measured."""
-    return [Goal(f"{row.text}; ratio at most", both["ratio"], round(row.limit, 3))
-            for row, both in zip(ROWS, figures) if "ratio" in both]
+    return [
+        Goal(f"{row.text}; ratio at most", both["ratio"], round(row.limit, 3))
+        for row, both in zip(ROWS, figures)
+        if "ratio" in both
+    ]

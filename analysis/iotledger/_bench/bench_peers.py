@@ -22,10 +22,15 @@ from .bench_goals import PROGRAMS, BenchError, Goal, in_turn, publish
 Said = dict[str, Any]
 
 MESSAGES = (OURS, "--packets=false")
-SIMGRID = ("simgrid-round", "--cfg=network/model:CM02", "--cfg=network/crosstraffic:0", "--cfg=contexts/stack-size:256")
+SIMGRID = (
+    "simgrid-round",
+    "--cfg=network/model:CM02",
+    "--cfg=network/crosstraffic:0",
+    "--cfg=contexts/stack-size:256",
+)
 CORES = "bench/cores.yaml"
 TRANSACTIONS = 2000  # of bench_scale.MESSAGE_LEDGER
-GB = 1024.0 ** 3
+GB = 1024.0**3
 
 
 class Turn(NamedTuple):
@@ -52,7 +57,15 @@ PAIRS = (
     Pair("a message, 100 devices, compared with SimGrid", 100, MESSAGES, 2000, SIMGRID, 2000, 4),
     Pair("a message, 1,000 devices, compared with SimGrid", 1000, MESSAGES, 200, SIMGRID, 50, 4),
     Pair("a message, 10,000 devices, compared with SimGrid", 10_000, MESSAGES, 20, SIMGRID, 1, 8),
-    Pair("a message at packet level, 2,000 devices, compared with plain ns-3", 2000, (OURS,), 10, (BARE,), 10, 18),
+    Pair(
+        "a message at packet level, 2,000 devices, compared with plain ns-3",
+        2000,
+        (OURS,),
+        10,
+        (BARE,),
+        10,
+        18,
+    ),
 )
 LEDGER = "a ledger's transaction"
 TWO_CORES = "one run with --cores 2, compared with --cores 1"
@@ -69,25 +82,39 @@ METHOD = """Method
 - A million devices: scenarios/million-devices.yaml, measured once."""
 
 
-def run(out: Path, repetitions: int, programs: Path | None = None, baseline: Path | None = None) -> None:
+def run(
+    out: Path, repetitions: int, programs: Path | None = None, baseline: Path | None = None
+) -> None:
     """Measures, prints the table and writes peers.json and peers.md. @param baseline another release's folder"""
     out.mkdir(parents=True, exist_ok=True)
     raw = measure(programs or PROGRAMS, repetitions, baseline)
     figures = summarize(raw)
-    publish(out / "peers", raw, [figures], HEAD, cells(figures), goals(figures),
-            f"{METHOD.format(repetitions=repetitions)}\n{bench_commands.METHOD}\n\nVersions: {versions(raw[0])}")
+    publish(
+        out / "peers",
+        raw,
+        [figures],
+        HEAD,
+        cells(figures),
+        goals(figures),
+        f"{METHOD.format(repetitions=repetitions)}\n{bench_commands.METHOD}\n\nVersions: {versions(raw[0])}",
+    )
 
 
 def measure(programs: Path, repetitions: int, baseline: Path | None = None) -> list[Said]:
     """Measures everything so many times in turn, and a million devices once. @return what each turn gave"""
     bench_commands.warm_up(baseline)
-    turns = [*(Turn(pair.name, partial(_measure_pair, programs, pair), pair.seconds) for pair in PAIRS),
-             Turn(LEDGER, partial(bench_scale.measure_case, programs, bench_scale.MESSAGE_LEDGER), 2),
-             Turn(TWO_CORES, _measure_cores, 15),
-             *(Turn("", command, 8) for command in bench_commands.turns(baseline))]  # they name their cases
+    turns = [
+        *(Turn(pair.name, partial(_measure_pair, programs, pair), pair.seconds) for pair in PAIRS),
+        Turn(LEDGER, partial(bench_scale.measure_case, programs, bench_scale.MESSAGE_LEDGER), 2),
+        Turn(TWO_CORES, _measure_cores, 15),
+        *(Turn("", command, 8) for command in bench_commands.turns(baseline)),
+    ]  # they name their cases
     million = Turn(MILLION, partial(bench_scale.measure_case, programs, bench_scale.A_MILLION), 120)
-    return in_turn([*turns * repetitions, million], lambda turn: {"case": turn.case, **turn.measure()},
-                   lambda turn: turn.seconds)
+    return in_turn(
+        [*turns * repetitions, million],
+        lambda turn: {"case": turn.case, **turn.measure()},
+        lambda turn: turn.seconds,
+    )
 
 
 def _measure_pair(programs: Path, pair: Pair) -> Said:
@@ -95,8 +122,12 @@ def _measure_pair(programs: Path, pair: Pair) -> Said:
         return ask_round(programs / command[0], pair.devices, rounds, *command[1:])
 
     ours, peer = ask(pair.ours, pair.rounds), ask(pair.peer, pair.peer_rounds)
-    return {"ours_us": 1e6 * ours["cpu_s"] / ours["messages"], "peer_us": 1e6 * peer["cpu_s"] / peer["messages"],
-            "compiler": ours["compiler"], "peer": peer["peer"]}
+    return {
+        "ours_us": 1e6 * ours["cpu_s"] / ours["messages"],
+        "peer_us": 1e6 * peer["cpu_s"] / peer["messages"],
+        "compiler": ours["compiler"],
+        "peer": peer["peer"],
+    }
 
 
 def _measure_cores() -> Said:
@@ -105,8 +136,10 @@ def _measure_cores() -> Said:
     with tempfile.TemporaryDirectory(prefix="iot-ledger-") as folder:
         for name, arguments in runs.items():
             bench_scale.run_as_user(CORES, Path(folder, name), *arguments)
-        one, two = ({table.name: table.read_bytes() for table in Path(folder, name).glob("*.csv")}
-                    for name in ("one_s", "two_s"))
+        one, two = (
+            {table.name: table.read_bytes() for table in Path(folder, name).glob("*.csv")}
+            for name in ("one_s", "two_s")
+        )
         for table in sorted(one.keys() | two.keys()):
             if one.get(table) != two.get(table):
                 raise BenchError(f"{CORES}: {table} is not the same on one core and on two")
@@ -115,12 +148,15 @@ def _measure_cores() -> Said:
 
 def summarize(raw: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
     """The medians of the figures, and of the ratios within each turn."""
+
     def each(case: str, name: str) -> list[float]:
         return [said[name] for said in raw if said["case"] == case]
 
     few, _, many, _ = (each(pair.name, "ours_us") for pair in PAIRS)
     return {
-        "pairs_us": [compare(each(pair.name, "ours_us"), each(pair.name, "peer_us")) for pair in PAIRS],
+        "pairs_us": [
+            compare(each(pair.name, "ours_us"), each(pair.name, "peer_us")) for pair in PAIRS
+        ],
         "growth_us": compare(many, few),
         "transaction_ms": 1e3 * statistics.median(each(LEDGER, "cpu_s")) / TRANSACTIONS,
         "cores_s": compare(each(TWO_CORES, "two_s"), each(TWO_CORES, "one_s")),
@@ -136,12 +172,23 @@ def goals(figures: Mapping[str, Any]) -> list[Goal]:
     few, _, _, packets = figures["pairs_us"]
     return [
         Goal("CPU of a message at 100 devices relative to SimGrid, at most", few["ratio"], 0.6),
-        Goal("CPU of a message at 10,000 devices relative to 100 devices, at most", figures["growth_us"]["ratio"], 1.1),
-        Goal("CPU of a message at packet level at 2,000 devices relative to plain ns-3, at most", packets["ratio"],
-             0.25),
+        Goal(
+            "CPU of a message at 10,000 devices relative to 100 devices, at most",
+            figures["growth_us"]["ratio"],
+            1.1,
+        ),
+        Goal(
+            "CPU of a message at packet level at 2,000 devices relative to plain ns-3, at most",
+            packets["ratio"],
+            0.25,
+        ),
         Goal("CPU of a ledger's transaction [ms], at most", figures["transaction_ms"], 0.45),
-        Goal("speedup of --cores 2 relative to --cores 1, at least", 1 / figures["cores_s"]["ratio"], 1.7,
-             least=True),
+        Goal(
+            "speedup of --cores 2 relative to --cores 1, at least",
+            1 / figures["cores_s"]["ratio"],
+            1.7,
+            least=True,
+        ),
         Goal("CPU of a million devices [s], at most", figures["million_s"], 100.0),
         Goal("their memory [GB], at most", figures["million_gb"], 6.0),
         *bench_commands.goals(figures["commands"]),
@@ -150,6 +197,7 @@ def goals(figures: Mapping[str, Any]) -> list[Goal]:
 
 def cells(figures: Mapping[str, Any]) -> list[list[str]]:
     """The rows of the table."""
+
     def faster(name: str, both: Mapping[str, float]) -> list[str]:
         return [*to_cells(name, both, "s")[:-1], f"{1 / both['ratio']:.2f} times as fast"]
 
@@ -167,6 +215,8 @@ def cells(figures: Mapping[str, Any]) -> list[list[str]]:
 def versions(said: Mapping[str, Any]) -> str:
     """What was measured, and on which processor. @param said by a pair with SimGrid"""
     own = manifest.versions("")
-    models = re.findall(r"^model name\s*: (.+)$", Path("/proc/cpuinfo").read_text(encoding="utf-8"), re.MULTILINE)
+    models = re.findall(
+        r"^model name\s*: (.+)$", Path("/proc/cpuinfo").read_text(encoding="utf-8"), re.MULTILINE
+    )
     processor = f"{len(models)} × {models[0]}" if models else platform.machine()
     return f"iot-ledger {own['iot-ledger']}, ns-{own.get('ns3', '3')}, {said['peer']}, {said['compiler']}, {processor}"

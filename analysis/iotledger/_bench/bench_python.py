@@ -22,8 +22,10 @@ from .bench_goals import PROGRAMS, BenchError, Goal, ask, ask_scenario, in_turn,
 
 SCENARIO = DRIVER.parent / "bench" / "meters.yaml"
 # By packets a message takes ten times as long.
-CASES = {"packet level": {"network.fidelity": "packet", "devices.duration": "15min"},
-         "message level": {"network.fidelity": "message"}}
+CASES = {
+    "packet level": {"network.fidelity": "packet", "devices.duration": "15min"},
+    "message level": {"network.fidelity": "message"},
+}
 LIMITS = {"packet level": 1.15, "message level": 1.7}
 HEAD = ("1,000 meters", "messages", "C++ [s]", "Python [s]", "ratio", "overhead per message [µs]")
 
@@ -31,29 +33,69 @@ HEAD = ("1,000 meters", "messages", "C++ [s]", "Python [s]", "ratio", "overhead 
 def run(out: Path, repetitions: int, programs: Path | None = None) -> None:
     """Measures, prints the table and writes python.json and python.md."""
     out.mkdir(parents=True, exist_ok=True)
-    raw = in_turn([*CASES] * repetitions, lambda case: {"case": case, **measure(programs or PROGRAMS, CASES[case])})
+    raw = in_turn(
+        [*CASES] * repetitions,
+        lambda case: {"case": case, **measure(programs or PROGRAMS, CASES[case])},
+    )
     rows: list[dict[str, Any]] = [
-        {"case": case, **{name: statistics.median(said[name] for said in raw if said["case"] == case)
-                          for name in ("messages", "cpp_s", "python_s", "ratio")}} for case in CASES]
-    cells = [[row["case"], f"{row['messages']:,.0f}", f"{row['cpp_s']:.2f}", f"{row['python_s']:.2f}",
-              f"{row['ratio']:.2f}", f"{1e6 * (row['ratio'] - 1) * row['cpp_s'] / row['messages']:.1f}"]
-             for row in rows]
-    publish(out / "python", raw, rows, HEAD, cells, [
-        Goal(f"CPU of Python relative to C++, {row['case']}, at most", row["ratio"], LIMITS[row["case"]])
-        for row in rows])
+        {
+            "case": case,
+            **{
+                name: statistics.median(said[name] for said in raw if said["case"] == case)
+                for name in ("messages", "cpp_s", "python_s", "ratio")
+            },
+        }
+        for case in CASES
+    ]
+    cells = [
+        [
+            row["case"],
+            f"{row['messages']:,.0f}",
+            f"{row['cpp_s']:.2f}",
+            f"{row['python_s']:.2f}",
+            f"{row['ratio']:.2f}",
+            f"{1e6 * (row['ratio'] - 1) * row['cpp_s'] / row['messages']:.1f}",
+        ]
+        for row in rows
+    ]
+    publish(
+        out / "python",
+        raw,
+        rows,
+        HEAD,
+        cells,
+        [
+            Goal(
+                f"CPU of Python relative to C++, {row['case']}, at most",
+                row["ratio"],
+                LIMITS[row["case"]],
+            )
+            for row in rows
+        ],
+    )
 
 
 def measure(programs: Path, changes: Mapping[str, Any]) -> dict[str, float]:
     """Runs the meters once in each language. @throws BenchError if their tables differ"""
-    with tempfile.TemporaryDirectory(prefix="iot-ledger-") as cpp, tempfile.TemporaryDirectory() as python:
+    with tempfile.TemporaryDirectory(
+        prefix="iot-ledger-"
+    ) as cpp, tempfile.TemporaryDirectory() as python:
         first = ask_scenario(programs, SCENARIO, cpp, {**changes, "devices.meter.program": "meter"})
-        second = ask(Path(sys.executable), ["-P", "-m", __name__, python, json.dumps(changes)], ["cpu_s"])
+        second = ask(
+            Path(sys.executable), ["-P", "-m", __name__, python, json.dumps(changes)], ["cpu_s"]
+        )
         for table in Path(cpp).iterdir():
             if table.read_bytes() != Path(python, table.name).read_bytes():
-                raise BenchError(f"the meters in C++ and in Python wrote different versions of {table.name}")
+                raise BenchError(
+                    f"the meters in C++ and in Python wrote different versions of {table.name}"
+                )
         messages = Path(cpp, "publishes.csv").read_bytes().count(b"\n") - 1
-    return {"messages": messages, "cpp_s": first["cpu_s"], "python_s": second["cpu_s"],
-            "ratio": second["cpu_s"] / first["cpu_s"]}
+    return {
+        "messages": messages,
+        "cpp_s": first["cpu_s"],
+        "python_s": second["cpu_s"],
+        "ratio": second["cpu_s"] / first["cpu_s"],
+    }
 
 
 def _simulate(folder: str, changes: str) -> None:

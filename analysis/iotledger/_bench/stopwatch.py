@@ -17,7 +17,9 @@ from .bench_goals import BenchError
 BLOCK = 512  # [B] in which stat(2) counts a file's space
 
 
-def time_command(command: Sequence[str | Path], variables: Mapping[str, str] | None = None) -> dict[str, float]:
+def time_command(
+    command: Sequence[str | Path], variables: Mapping[str, str] | None = None
+) -> dict[str, float]:
     """Runs a command, with Python's bytecode cache enabled. @param variables added to the environment
 
     @return `cpu_s`, with that of all processes that it has waited for, and `wall_s` @throws BenchError if it fails
@@ -28,8 +30,13 @@ def time_command(command: Sequence[str | Path], variables: Mapping[str, str] | N
     ended = subprocess.run(command, env=environment, capture_output=True, text=True)
     wall, after = time.monotonic() - began, resource.getrusage(resource.RUSAGE_CHILDREN)
     if ended.returncode:
-        raise BenchError(f"{' '.join(map(str, command[:3]))} failed: {(ended.stderr.strip().splitlines() or [''])[-1]}")
-    return {"cpu_s": after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime, "wall_s": wall}
+        raise BenchError(
+            f"{' '.join(map(str, command[:3]))} failed: {(ended.stderr.strip().splitlines() or [''])[-1]}"
+        )
+    return {
+        "cpu_s": after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime,
+        "wall_s": wall,
+    }
 
 
 def disk_space(folder: Path) -> int:

@@ -24,7 +24,10 @@ from .fabric_trials import Trials
 
 OTHER_LOAD = 1.25  # ratio of a simulated and a measured count or rate from which the scenario has another load
 LEAST_DELAY = 0.1  # [ms] that is worth telling
-MISSED, PRECISE = 1.5, 0.1  # a fit has failed if a figure of at most this uncertainty is off by more than that ratio
+MISSED, PRECISE = (
+    1.5,
+    0.1,
+)  # a fit has failed if a figure of at most this uncertainty is off by more than that ratio
 POOR = 0.25  # error of a fitted figure that is worth a warning
 
 
@@ -53,26 +56,48 @@ class Calibration:
     def to_profile(self, output: Path, setup: str) -> str:
         """The text of the fitted profile. @param setup what was measured, in a few words"""
         undetermined = [cost.title for cost, own in zip(COSTS, self.fit.is_determined) if not own]
-        caveats = [f"{listed(undetermined) or 'none'}.",
-                   *["The scenario did not seem to describe the measured load."] * bool(len(_differ(self.figures))),
-                   *[f"The profile adds {self.added_delay} to the delay of each link."] * bool(self.added_delay),
-                   *["The fit had not converged."] * (not self.fit.has_converged)]
-        return self.start.to_text(self.fit.changes, output, setup, {**self._get_error(), "range": self.range},
-                                  " ".join(caveats))
+        caveats = [
+            f"{listed(undetermined) or 'none'}.",
+            *["The scenario did not seem to describe the measured load."]
+            * bool(len(_differ(self.figures))),
+            *[f"The profile adds {self.added_delay} to the delay of each link."]
+            * bool(self.added_delay),
+            *["The fit had not converged."] * (not self.fit.has_converged),
+        ]
+        return self.start.to_text(
+            self.fit.changes,
+            output,
+            setup,
+            {**self._get_error(), "range": self.range},
+            " ".join(caveats),
+        )
 
     def _get_error(self) -> dict[str, Any]:
         """The keys of `measured` that say how accurate the profile is."""
         if len(missed := _find_missed(self.figures)):
-            return {"error": {"of": "measurements that the fit could not match", "values": len(missed), "fitted": True,
-                              "largest": round(float(missed["error_after"].abs().max()), 3)}}
-        if not self.fit.is_determined.any():  # a small error says nothing about costs that no figure depends on
+            return {
+                "error": {
+                    "of": "measurements that the fit could not match",
+                    "values": len(missed),
+                    "fitted": True,
+                    "largest": round(float(missed["error_after"].abs().max()), 3),
+                }
+            }
+        if (
+            not self.fit.is_determined.any()
+        ):  # a small error says nothing about costs that no figure depends on
             return {"estimated": True}
         errors = self.select(Use.HELD_OUT)["error_after"]
-        return {"error": accuracy.error_of(errors, "measurements that were kept out of the fit")} if len(errors) else {}
+        return (
+            {"error": accuracy.error_of(errors, "measurements that were kept out of the fit")}
+            if len(errors)
+            else {}
+        )
 
 
-def calibrate(loads: Sequence[Load], start: Profile, jobs: int | None,
-              progress: Callable[[str, float], None]) -> Calibration:
+def calibrate(
+    loads: Sequence[Load], start: Profile, jobs: int | None, progress: Callable[[str, float], None]
+) -> Calibration:
     """@param progress is told of each step, and of the share of the work that is done
     @throws ValueError if nothing can be fitted; SweepError, SweepInterrupted
     """
@@ -80,25 +105,54 @@ def calibrate(loads: Sequence[Load], start: Profile, jobs: int | None,
     if not any(load.has(Use.FITTED) for load in loads):
         raise ValueError("expected a measurement that can be fitted, got only held-out ones")
     shares = np.linspace(0, 1, fabric_fit.STEPS + 3)
-    lowest_delay = min(-1e3 * (min(map(_get_link_delay, loads)) + start.delay), 0)  # no link gets a negative delay
+    lowest_delay = min(
+        -1e3 * (min(map(_get_link_delay, loads)) + start.delay), 0
+    )  # no link gets a negative delay
     with tempfile.TemporaryDirectory(prefix="iot-ledger-fit-") as folder:
         trials = Trials(loads, start, Path(folder), jobs)
         progress(f"simulating with {start.title}", 0)
         before = trials.evaluate(np.zeros(len(COSTS)))
-        fit = fabric_fit.fit(figures, trials, lowest_delay,
-                             lambda step: progress(f"fitting, step {step} of at most {fabric_fit.STEPS}", shares[step]))
+        fit = fabric_fit.fit(
+            figures,
+            trials,
+            lowest_delay,
+            lambda step: progress(
+                f"fitting, step {step} of at most {fabric_fit.STEPS}", shares[step]
+            ),
+        )
         progress("simulating with the fitted costs", shares[-2])
         after = trials.evaluate(fit.changes)
-    table = pd.DataFrame([(load.name, own.name, own.use.value, own.unit, own.value, own.uncertainty)
-                          for load in loads for own in load.figures],
-                         columns=["load", "figure", "use", "unit", "measured", "uncertainty"])
-    table = table.assign(before=before, after=after, error_before=before / table["measured"] - 1,
-                         error_after=after / table["measured"] - 1)
-    return Calibration(start, fit, table, trials.get_range(fit.changes), [
-        *trials.notes, *_check(table),
-        *["the fit has not converged; repeat it with the new profile as fabric.costs"] * (not fit.has_converged),
-        *(f"the factor of {name} is outside the range of a profile, {LEAST:g} to {MOST:g}, and is cut off there; check "
-          "that the scenario describes the real network" for name in start.list_clipped(fit.changes))])
+    table = pd.DataFrame(
+        [
+            (load.name, own.name, own.use.value, own.unit, own.value, own.uncertainty)
+            for load in loads
+            for own in load.figures
+        ],
+        columns=["load", "figure", "use", "unit", "measured", "uncertainty"],
+    )
+    table = table.assign(
+        before=before,
+        after=after,
+        error_before=before / table["measured"] - 1,
+        error_after=after / table["measured"] - 1,
+    )
+    return Calibration(
+        start,
+        fit,
+        table,
+        trials.get_range(fit.changes),
+        [
+            *trials.notes,
+            *_check(table),
+            *["the fit has not converged; repeat it with the new profile as fabric.costs"]
+            * (not fit.has_converged),
+            *(
+                f"the factor of {name} is outside the range of a profile, {LEAST:g} to {MOST:g}, and is cut off there; check "
+                "that the scenario describes the real network"
+                for name in start.list_clipped(fit.changes)
+            ),
+        ],
+    )
 
 
 def _get_link_delay(load: Load) -> float:
@@ -112,14 +166,19 @@ def _get_link_delay(load: Load) -> float:
 def _find_missed(figures: pd.DataFrame) -> pd.DataFrame:
     """The fitted figures that show the fit to have failed."""
     ratios = figures["error_after"] + 1
-    return figures[(figures["use"] == Use.FITTED.value) & (figures["uncertainty"] <= PRECISE)
-                   & ((ratios > MISSED) | (ratios < 1 / MISSED))]
+    return figures[
+        (figures["use"] == Use.FITTED.value)
+        & (figures["uncertainty"] <= PRECISE)
+        & ((ratios > MISSED) | (ratios < 1 / MISSED))
+    ]
 
 
 def _differ(figures: pd.DataFrame) -> pd.DataFrame:
     """The figures that show a simulated load to be another than the measured one."""
     ratios = figures["error_after"] + 1
-    return figures[(figures["use"] == Use.LOAD.value) & ((ratios > OTHER_LOAD) | (ratios < 1 / OTHER_LOAD))]
+    return figures[
+        (figures["use"] == Use.LOAD.value) & ((ratios > OTHER_LOAD) | (ratios < 1 / OTHER_LOAD))
+    ]
 
 
 def _check(figures: pd.DataFrame) -> list[str]:
@@ -127,15 +186,24 @@ def _check(figures: pd.DataFrame) -> list[str]:
     warnings = []
     for load, rows in figures.groupby("load", sort=False):
         if len(of_load := _differ(rows)):
-            differences = [f"{row.figure} is {amount(row.measured, row.unit)} measured and "
-                           f"{amount(row.after, row.unit)} simulated" for row in of_load.itertuples()]
-            warnings.append(f"{load} does not seem to describe the measured load, so the fit may be wrong: "
-                            f"{clipped('; '.join(differences))}")
+            differences = [
+                f"{row.figure} is {amount(row.measured, row.unit)} measured and "
+                f"{amount(row.after, row.unit)} simulated"
+                for row in of_load.itertuples()
+            ]
+            warnings.append(
+                f"{load} does not seem to describe the measured load, so the fit may be wrong: "
+                f"{clipped('; '.join(differences))}"
+            )
         if missed := list(_find_missed(rows)["figure"]):
-            warnings.append(f"the fit has failed to match {clipped(listed(missed))} of {load}, so do not rely on the "
-                            "profile for such a load; a peer's log would show which cost is wrong")
+            warnings.append(
+                f"the fit has failed to match {clipped(listed(missed))} of {load}, so do not rely on the "
+                "profile for such a load; a peer's log would show which cost is wrong"
+            )
         fitted = rows[rows["use"] == Use.FITTED.value]
         if missing := list(fitted.loc[fitted["before"].isna(), "figure"]):
-            warnings.append(f"the simulation of {load} has no {clipped(listed(missing, 'or'))}, so the fit leaves that "
-                            "out; check the scenario's operations and workload.sdk")
+            warnings.append(
+                f"the simulation of {load} has no {clipped(listed(missing, 'or'))}, so the fit leaves that "
+                "out; check the scenario's operations and workload.sdk"
+            )
     return warnings

@@ -35,12 +35,19 @@ COSTS = (
     Cost("endorsement", "endorsement", 0.5, GRPC, True),
     Cost("chaincode", "chaincode", 1.2, GRPC, True),
     Cost("ordering", "ordering", 0.8, GRPC),
-    Cost("client", "client", 1.2, "a Caliper round of queries at the highest rate that the client reaches"),
+    Cost(
+        "client",
+        "client",
+        1.2,
+        "a Caliper round of queries at the highest rate that the client reaches",
+    ),
     Cost("waking", "waking up", 0.5, "measurements at a much lower or a much higher load"),
     Cost("delay", "network delay", 2.0, GRPC),
 )
 # Places in a Vector. The costs before WAKING are a profile's `factors`.
-COMMIT, WAKING, DELAY = ([cost.name for cost in COSTS].index(name) for name in ("commit", "waking", "delay"))
+COMMIT, WAKING, DELAY = (
+    [cost.name for cost in COSTS].index(name) for name in ("commit", "waking", "delay")
+)
 IS_FACTOR = np.arange(len(COSTS)) != DELAY
 # The fit's parameters are one for each cost, and a last one that all costs of a peer share: the speed of its cores.
 # changes = TIES @ parameters

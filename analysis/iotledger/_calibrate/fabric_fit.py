@@ -82,13 +82,19 @@ class _Model:
 
     def __init__(self, figures: Sequence[Figure], start: Vector, repetitions: int):
         """@param start the simulated figures at the starting costs"""
-        self._places = [place for place, own in enumerate(figures) if own.use == Use.FITTED and start[place] > 0]
+        self._places = [
+            place for place, own in enumerate(figures) if own.use == Use.FITTED and start[place] > 0
+        ]
         if not self._places:
-            raise ValueError("expected a scenario whose simulation has one of the measured figures, got none")
+            raise ValueError(
+                "expected a scenario whose simulation has one of the measured figures, got none"
+            )
         own = [figures[place] for place in self._places]
         self._powers = np.array([-1 if figure.unit == "1/s" else 1 for figure in own])
         self._measured = np.array([figure.value for figure in own]) ** self._powers
-        self._deviations = np.array([figure.uncertainty for figure in own]) * math.sqrt(1 + 1 / repetitions)
+        self._deviations = np.array([figure.uncertainty for figure in own]) * math.sqrt(
+            1 + 1 / repetitions
+        )
         self.origin = np.zeros(len(COSTS))
         self._slopes = np.zeros((len(own), len(COSTS)))
         self._levels: list[Vector] = []
@@ -98,8 +104,11 @@ class _Model:
         steps = np.where(IS_FACTOR, math.log(PROBE), max(PROBE_DELAY, abs(origin[DELAY]) / 2))
         base, *probes = map(self._to_times, simulator.probe([origin, *(origin + np.diag(steps))]))
         self.origin, self._levels = origin, []
-        self._slopes = np.nan_to_num(np.transpose([own / base - 1 for own in probes]) / self._to_linear(origin + steps),
-                                     posinf=0, neginf=0)
+        self._slopes = np.nan_to_num(
+            np.transpose([own / base - 1 for own in probes]) / self._to_linear(origin + steps),
+            posinf=0,
+            neginf=0,
+        )
 
     def correct(self, changes: Vector, simulated: Vector) -> None:
         """Takes a full simulation into account. Nearby ones are averaged, as chance changes each by a few percent."""
@@ -125,7 +134,9 @@ class _Model:
         # Errors larger than the figures' uncertainties mean that these are too small.
         doubt = max(1.0, _sum_up(self._weigh(full)) / count)
         slopes = approx_fprime(full, self._weigh)[:count]
-        covariance = TIES @ np.linalg.inv(slopes.T @ slopes / doubt + np.diag(SPREADS**-2)) @ TIES.T
+        covariance = (
+            TIES @ np.linalg.inv(slopes.T @ slopes / doubt + np.diag(SPREADS**-2)) @ TIES.T
+        )
         allowed = np.abs(self._weigh(full)[:count]) + REPAIR / self._deviations
         while True:
             choices = []
@@ -145,15 +156,22 @@ class _Model:
         least = np.where(np.arange(len(SPREADS)) == DELAY, lowest_delay, -math.inf)[is_free]
         free = np.maximum(start[is_free], least + 1e-3)  # within the bounds
         if is_free.any():
-            free = least_squares(lambda own: self._weigh(expand @ own), free, bounds=(least, math.inf), loss="soft_l1",
-                                 f_scale=OUTLIER).x
+            free = least_squares(
+                lambda own: self._weigh(expand @ own),
+                free,
+                bounds=(least, math.inf),
+                loss="soft_l1",
+                f_scale=OUTLIER,
+            ).x
         return np.array(expand @ free)
 
     def _weigh(self, parameters: Vector, times: Vector | None = None) -> Vector:
         """The errors of the figures, and then the parameters, in standard deviations. @param times None: the model's"""
         if times is None:
             times = np.mean(self._levels, axis=0) * self._get_growth(TIES @ parameters)
-        return np.concatenate([np.log(times / self._measured) / self._deviations, parameters / SPREADS])
+        return np.concatenate(
+            [np.log(times / self._measured) / self._deviations, parameters / SPREADS]
+        )
 
     def _to_times(self, simulated: Vector) -> Vector:
         with np.errstate(divide="ignore"):
@@ -161,7 +179,11 @@ class _Model:
 
     def _to_linear(self, changes: Vector) -> Vector:
         """How much each cost has grown since the origin: as a share, or the delay in ms."""
-        return np.where(IS_FACTOR, np.expm1(np.where(IS_FACTOR, changes - self.origin, 0)), changes - self.origin)
+        return np.where(
+            IS_FACTOR,
+            np.expm1(np.where(IS_FACTOR, changes - self.origin, 0)),
+            changes - self.origin,
+        )
 
     def _get_differences(self, changes: Vector, others: Vector) -> Vector:
         return np.array(np.abs(np.log(self._get_growth(others) / self._get_growth(changes))))
@@ -171,7 +193,12 @@ class _Model:
         return np.array(np.maximum(1 + self._slopes @ self._to_linear(changes), LEAST_TIME))
 
 
-def fit(figures: Sequence[Figure], simulator: Simulator, lowest_delay: float, report: Callable[[int], None]) -> Fit:
+def fit(
+    figures: Sequence[Figure],
+    simulator: Simulator,
+    lowest_delay: float,
+    report: Callable[[int], None],
+) -> Fit:
     """@param lowest_delay [ms] of the delay's change @param report is called with the number of each step
     @throws ValueError if no fitted figure is simulated
     """
@@ -192,18 +219,25 @@ def fit(figures: Sequence[Figure], simulator: Simulator, lowest_delay: float, re
             if any(model.is_near(own, solution.changes) for own in visited):
                 return solution
         length = np.abs(solution.changes - changes)[IS_FACTOR].max()
-        trial = parameters + (solution.parameters - parameters) * reach / max(1.0, length / LONGEST_STEP)
+        trial = parameters + (solution.parameters - parameters) * reach / max(
+            1.0, length / LONGEST_STEP
+        )
         found = simulator.simulate(TIES @ trial)
         # After a short step, a slightly worse misfit is chance.
-        if (own := model.get_misfit(trial, found)) > (misfit if model.is_far(changes, TIES @ trial)
-                                                      else 2 * misfit + GAIN):
+        if (own := model.get_misfit(trial, found)) > (
+            misfit if model.is_far(changes, TIES @ trial) else 2 * misfit + GAIN
+        ):
             reach /= 2  # the linear model does not hold that far
         else:
             parameters, simulated, misfit, reach = trial, found, own, 1.0
-    return replace(solution, parameters=parameters, has_converged=not model.is_far(TIES @ parameters, solution.changes))
+    return replace(
+        solution,
+        parameters=parameters,
+        has_converged=not model.is_far(TIES @ parameters, solution.changes),
+    )
 
 
 def _sum_up(errors: Vector) -> float:
     """The sum of squares, as SciPy's loss soft_l1 softens it."""
-    total = 2 * OUTLIER**2 * float(np.sum(np.sqrt(1 + (errors / OUTLIER)**2) - 1))
+    total = 2 * OUTLIER**2 * float(np.sum(np.sqrt(1 + (errors / OUTLIER) ** 2) - 1))
     return total if math.isfinite(total) else math.inf

@@ -19,11 +19,21 @@ from .fabric_loads import Load, Simulated, Use
 from .fabric_log_figures import FEWEST, LogFigures
 from .fabric_round_figures import RoundFigures
 
-CLOSED = ("closed-loop", "fixed-load", "fixed-feedback-rate", "maximum-rate")  # controllers that react to answers
+CLOSED = (
+    "closed-loop",
+    "fixed-load",
+    "fixed-feedback-rate",
+    "maximum-rate",
+)  # controllers that react to answers
 
 
-def read_load(name: str, scenario: Scenario, paths: Sequence[Path], held_out: Collection[str] | None,
-              notes: list[str]) -> tuple[Load, list[str]]:
+def read_load(
+    name: str,
+    scenario: Scenario,
+    paths: Sequence[Path],
+    held_out: Collection[str] | None,
+    notes: list[str],
+) -> tuple[Load, list[str]]:
     """@param name of the scenario's file @param held_out as RoundFigures has it @param notes gets warnings
     @return the load, and the labels of the report's rounds
     @throws ValueError in one line
@@ -31,29 +41,46 @@ def read_load(name: str, scenario: Scenario, paths: Sequence[Path], held_out: Co
     if not scenario.has("fabric"):
         raise ValueError(f"{name}: expected a scenario with the section fabric")
     if scenario.axes:
-        notes.append(f"{name}: the sweep is ignored; the fit uses the values outside the section sweep")
+        notes.append(
+            f"{name}: the sweep is ignored; the fit uses the values outside the section sweep"
+        )
     scenario = scenario.at_point({})
     files = [read_measurement(path) for path in dict.fromkeys(paths)]
     notes += [note for file in files for note in file.notes]
     logs = [file for file in files if isinstance(file, PeerLog)]
     reports = [file for file in files if isinstance(file, CaliperReport)]
     if len(reports) > 1:
-        raise ValueError(f"{reports[1].path}: expected one Caliper report for each --fabric, got a second")
+        raise ValueError(
+            f"{reports[1].path}: expected one Caliper report for each --fabric, got a second"
+        )
     of_logs = LogFigures(logs, _select_peers(logs, scenario, notes)) if logs else None
     if of_logs and not any(figure.use == Use.FITTED for figure in of_logs.figures):
-        raise ValueError(f"{logs[0].path}: expected at least {FEWEST + 1} blocks or calls of an application chaincode")
-    of_rounds = RoundFigures(_pair(reports[0], name, scenario, notes), _list_open_loops(scenario), held_out,
-                             not logs) if reports else None
+        raise ValueError(
+            f"{logs[0].path}: expected at least {FEWEST + 1} blocks or calls of an application chaincode"
+        )
+    of_rounds = (
+        RoundFigures(
+            _pair(reports[0], name, scenario, notes), _list_open_loops(scenario), held_out, not logs
+        )
+        if reports
+        else None
+    )
     if of_rounds and not of_rounds.figures:
-        raise ValueError(f"{reports[0].path}: expected a round with successful transactions, got none")
+        raise ValueError(
+            f"{reports[0].path}: expected a round with successful transactions, got none"
+        )
 
     def measure(folder: Path, is_shortened: bool) -> Simulated:
-        return {**(of_logs.measure(folder) if of_logs else {}),
-                **(of_rounds.measure(folder, is_shortened) if of_rounds else {})}
+        return {
+            **(of_logs.measure(folder) if of_logs else {}),
+            **(of_rounds.measure(folder, is_shortened) if of_rounds else {}),
+        }
 
     figures = [figure for own in (of_logs, of_rounds) if own for figure in own.figures]
-    return (Load(scenario.name, scenario.set("results.peerLogs", bool(logs)), figures, measure),
-            [own.name for report in reports for own in report.rounds])
+    return (
+        Load(scenario.name, scenario.set("results.peerLogs", bool(logs)), figures, measure),
+        [own.name for report in reports for own in report.rounds],
+    )
 
 
 def _select_peers(logs: Sequence[PeerLog], scenario: Scenario, notes: list[str]) -> list[str]:
@@ -61,11 +88,16 @@ def _select_peers(logs: Sequence[PeerLog], scenario: Scenario, notes: list[str])
     peers = [name for name in scenario.core.nodes if name.startswith("peer")]
     if not nodes.have_unequal_hosts(yaml_value(scenario.to_yaml()), peers):
         return peers
-    found = [next((name for name in peers if log.path.name.lower().startswith(f"{name}.")), "") for log in logs]
+    found = [
+        next((name for name in peers if log.path.name.lower().startswith(f"{name}.")), "")
+        for log in logs
+    ]
     if all(found):
         return found
-    notes.append(f"{logs[found.index('')].path}: the scenario's peers have different hosts, and the log is compared "
-                 f"with their mean; to use one of them, name the file after that peer, as in {peers[0]}.log")
+    notes.append(
+        f"{logs[found.index('')].path}: the scenario's peers have different hosts, and the log is compared "
+        f"with their mean; to use one of them, name the file after that peer, as in {peers[0]}.log"
+    )
     return peers
 
 
@@ -75,10 +107,16 @@ def _get_rounds(scenario: Scenario) -> list[dict[str, Any]]:
 
 
 def _list_open_loops(scenario: Scenario) -> list[str]:
-    return [str(own["label"]) for own in _get_rounds(scenario) if own.get("rateControl", {}).get("type") not in CLOSED]
+    return [
+        str(own["label"])
+        for own in _get_rounds(scenario)
+        if own.get("rateControl", {}).get("type") not in CLOSED
+    ]
 
 
-def _pair(report: CaliperReport, name: str, scenario: Scenario, notes: list[str]) -> dict[str, Round]:
+def _pair(
+    report: CaliperReport, name: str, scenario: Scenario, notes: list[str]
+) -> dict[str, Round]:
     if not (labels := [str(own["label"]) for own in _get_rounds(scenario)]):
         raise ValueError(f"{name}: workload.rounds: expected the rounds of {report.path}, got none")
     pairs, own = pair_rounds(report, labels)

@@ -39,7 +39,9 @@ class Figure:
         return self.name, self.use
 
 
-Simulated = Mapping[tuple[str, Use], float]  # by Figure.key; one that the run does not have is missing or NaN
+Simulated = Mapping[
+    tuple[str, Use], float
+]  # by Figure.key; one that the run does not have is missing or NaN
 
 
 @dataclass(frozen=True)
@@ -49,8 +51,12 @@ class Load:
     name: str
     scenario: Scenario  # without a sweep
     figures: Sequence[Figure]
-    measure: Callable[[Path, bool], Simulated]  # reads the folder of a run; is told whether the rounds were shortened
-    may_shorten: bool = True  # whether figures of shortened rounds can be compared with the measured ones
+    measure: Callable[
+        [Path, bool], Simulated
+    ]  # reads the folder of a run; is told whether the rounds were shortened
+    may_shorten: bool = (
+        True  # whether figures of shortened rounds can be compared with the measured ones
+    )
 
     def has(self, use: Use) -> bool:
         """Whether one of its figures has this use."""

@@ -23,16 +23,27 @@ from .._measured.peer_log import TICK, PeerLog, read_peer_log
 from .fabric_loads import Figure, Simulated, Use
 
 HELD_OUT = 3  # every third block, chaincode execution and call is kept out of the fit
-ROUNDED_OFF = TICK / 2  # [s] that a duration loses on average if it is rounded down to whole milliseconds
+ROUNDED_OFF = (
+    TICK / 2
+)  # [s] that a duration loses on average if it is rounded down to whole milliseconds
 # Shares by which a typical and a mean duration are expected to be off although the costs are right; our judgement.
 MODEL_ERRORS = {"typical": 0.05, "mean": 0.2}
 TYPICAL = 0.75  # share of the durations that are typical
-DEPENDENCE = 3  # calls that are close in time wait for the same things, so this many count as one sample
+DEPENDENCE = (
+    3  # calls that are close in time wait for the same things, so this many count as one sample
+)
 FEWEST = 3  # samples of a figure
 FEWEST_OF_SIZE = 5  # small blocks, and large ones, if they are to be separate figures
-LEAST_VARIATION = 0.05  # of the sizes of blocks, as a share of their mean, from which they show a slope
+LEAST_VARIATION = (
+    0.05  # of the sizes of blocks, as a share of their mean, from which they show a slope
+)
 STAGES = {"validation_s": "validation", "commit_s": "commit"}
-METHODS = ("Endorse", "Submit", "Evaluate", "ProcessProposal")  # CommitStatus mostly waits for the batch timeout
+METHODS = (
+    "Endorse",
+    "Submit",
+    "Evaluate",
+    "ProcessProposal",
+)  # CommitStatus mostly waits for the batch timeout
 BLOCK_SIZE = "transactions per block"
 
 
@@ -49,12 +60,21 @@ class LogFigures:
         for size, own in _by_size(blocks):
             for use, part in _split(own, own.groupby(["channel", "number"]).ngroup()):
                 for (column, stage), statistic in itertools.product(STAGES.items(), MODEL_ERRORS):
-                    self._add_blocks(f"{stage} per {size}block, {statistic}", use, part, column, statistic)
+                    self._add_blocks(
+                        f"{stage} per {size}block, {statistic}", use, part, column, statistic
+                    )
         for name, own in durations.items():
             for use, part in _split(own, pd.Series(np.arange(len(own)), own.index)):
                 if len(part) >= FEWEST:
                     typical = part[_is_typical(part)]
-                    self._add(name, use, typical.mean(), typical.std(), len(typical) / DEPENDENCE, "typical")
+                    self._add(
+                        name,
+                        use,
+                        typical.mean(),
+                        typical.std(),
+                        len(typical) / DEPENDENCE,
+                        "typical",
+                    )
         if len(blocks):
             self.figures.append(Figure(BLOCK_SIZE, Use.LOAD, blocks["transactions"].mean(), ""))
 
@@ -65,24 +85,45 @@ class LogFigures:
             with contextlib.suppress(MeasurementError):  # a peer may have had nothing to do
                 logs.append(read_peer_log(folder / "peer-logs" / f"{peer}.log"))
         blocks, durations = _join(logs)
-        found = {(name, use): float(own[_is_typical(own)].mean()) for name, own in durations.items() for use in Use}
+        found = {
+            (name, use): float(own[_is_typical(own)].mean())
+            for name, own in durations.items()
+            for use in Use
+        }
         if len(blocks):
             found[BLOCK_SIZE, Use.LOAD] = blocks["transactions"].mean()
-            found.update({key: _at_size(_select(blocks, column, statistic), column, size)
-                          for key, (column, statistic, size) in self._blocks.items()})
+            found.update(
+                {
+                    key: _at_size(_select(blocks, column, statistic), column, size)
+                    for key, (column, statistic, size) in self._blocks.items()
+                }
+            )
         return found
 
-    def _add_blocks(self, name: str, use: Use, blocks: pd.DataFrame, column: str, statistic: str) -> None:
+    def _add_blocks(
+        self, name: str, use: Use, blocks: pd.DataFrame, column: str, statistic: str
+    ) -> None:
         if blocks[column].count() >= FEWEST:
             blocks = _select(blocks, column, statistic)
             sizes, times = blocks["transactions"], blocks[column]
             self._blocks[name, use] = column, statistic, sizes.mean()
-            self._add(name, use, times.mean(), (times - _get_slope(sizes, times) * sizes).std(), len(blocks), statistic)
+            self._add(
+                name,
+                use,
+                times.mean(),
+                (times - _get_slope(sizes, times) * sizes).std(),
+                len(blocks),
+                statistic,
+            )
 
-    def _add(self, name: str, use: Use, mean: float, deviation: float, samples: float, statistic: str) -> None:
+    def _add(
+        self, name: str, use: Use, mean: float, deviation: float, samples: float, statistic: str
+    ) -> None:
         if mean > 0:
             chance = deviation / mean / math.sqrt(samples)
-            self.figures.append(Figure(name, use, mean, "s", math.hypot(chance, MODEL_ERRORS[statistic])))
+            self.figures.append(
+                Figure(name, use, mean, "s", math.hypot(chance, MODEL_ERRORS[statistic]))
+            )
 
 
 def _join(logs: Sequence[PeerLog]) -> tuple[pd.DataFrame, dict[str, pd.Series]]:
@@ -92,13 +133,25 @@ def _join(logs: Sequence[PeerLog]) -> tuple[pd.DataFrame, dict[str, pd.Series]]:
     own = [log.application() for log in logs]
     blocks = pd.concat([log.blocks for log in own], ignore_index=True)
     calls = pd.concat([log.calls for log in own], ignore_index=True)
-    chaincode = pd.concat([log.chaincode["duration_s"] + (0 if log.is_chaincode_rounded else ROUNDED_OFF)
-                           for log in own], ignore_index=True)
+    chaincode = pd.concat(
+        [
+            log.chaincode["duration_s"] + (0 if log.is_chaincode_rounded else ROUNDED_OFF)
+            for log in own
+        ],
+        ignore_index=True,
+    )
     blocks = blocks[blocks["transactions"] > 0]
-    durations = {"chaincode execution": chaincode,
-                 **{f"{method} call": calls.loc[calls["method"] == method, "duration_s"] for method in METHODS}}
-    return (blocks.assign(**{column: blocks[column] + ROUNDED_OFF for column in STAGES}),
-            {f"{name}, typical": times for name, times in durations.items() if len(times)})
+    durations = {
+        "chaincode execution": chaincode,
+        **{
+            f"{method} call": calls.loc[calls["method"] == method, "duration_s"]
+            for method in METHODS
+        },
+    }
+    return (
+        blocks.assign(**{column: blocks[column] + ROUNDED_OFF for column in STAGES}),
+        {f"{name}, typical": times for name, times in durations.items() if len(times)},
+    )
 
 
 def _by_size(blocks: pd.DataFrame) -> list[tuple[str, pd.DataFrame]]:
@@ -106,12 +159,17 @@ def _by_size(blocks: pd.DataFrame) -> list[tuple[str, pd.DataFrame]]:
     sizes = blocks["transactions"]
     is_small = sizes <= np.exp(np.log(sizes.astype(float)).mean())
     small, large = blocks[is_small], blocks[~is_small]
-    if min(len(small), len(large)) < FEWEST_OF_SIZE or sizes[~is_small].mean() < 2 * sizes[is_small].mean():
+    if (
+        min(len(small), len(large)) < FEWEST_OF_SIZE
+        or sizes[~is_small].mean() < 2 * sizes[is_small].mean()
+    ):
         return [("", blocks)] if len(blocks) else []
     return [("small ", small), ("large ", large)]
 
 
-def _split(rows: pd.DataFrame | pd.Series, numbers: pd.Series) -> Iterator[tuple[Use, pd.DataFrame | pd.Series]]:
+def _split(
+    rows: pd.DataFrame | pd.Series, numbers: pd.Series
+) -> Iterator[tuple[Use, pd.DataFrame | pd.Series]]:
     is_held_out = numbers % HELD_OUT == HELD_OUT - 1
     yield Use.FITTED, rows[~is_held_out]
     yield Use.HELD_OUT, rows[is_held_out]
@@ -137,10 +195,10 @@ def _get_slope(sizes: pd.Series, times: pd.Series) -> float:
 def _at_size(blocks: pd.DataFrame, column: str, size: float) -> float:
     """The mean duration [s] for a block of this size, by a line through the blocks that are nearest to it in size."""
     sizes, times = (blocks[name].to_numpy(float) for name in ("transactions", column))
-    weights = np.exp(-np.log(sizes / size)**2)
+    weights = np.exp(-np.log(sizes / size) ** 2)
     mean_size, mean_time = (np.average(own, weights=weights) for own in (sizes, times))
-    variance = np.average((sizes - mean_size)**2, weights=weights)
-    if variance < (LEAST_VARIATION * mean_size)**2:
+    variance = np.average((sizes - mean_size) ** 2, weights=weights)
+    if variance < (LEAST_VARIATION * mean_size) ** 2:
         return float(mean_time)
     slope = np.average((sizes - mean_size) * (times - mean_time), weights=weights) / variance
     return float(mean_time + np.clip(slope, 0, mean_time / mean_size) * (size - mean_size))

@@ -29,9 +29,19 @@ MOST_LETTERS = 50  # of a figure's name in the plot
 
 def print_calibration(calibration: Calibration) -> None:
     """Prints the fitted costs, what the measurements did not determine, and the errors."""
-    print_table(f"costs, relative to {calibration.start.title}", ("cost", "change", "95 % interval"),
-                [(cost.title, _write_change(place, calibration.fit.changes[place]), _tell_interval(calibration, place))
-                 for place, cost in enumerate(COSTS)], ("cost", "95 % interval"))
+    print_table(
+        f"costs, relative to {calibration.start.title}",
+        ("cost", "change", "95 % interval"),
+        [
+            (
+                cost.title,
+                _write_change(place, calibration.fit.changes[place]),
+                _tell_interval(calibration, place),
+            )
+            for place, cost in enumerate(COSTS)
+        ],
+        ("cost", "95 % interval"),
+    )
     advice: dict[str, list[str]] = {}
     for cost, is_determined in zip(COSTS, calibration.fit.is_determined):
         if not is_determined:
@@ -39,18 +49,35 @@ def print_calibration(calibration: Calibration) -> None:
     for measurement, titles in advice.items():
         print(textwrap.fill(f"To determine {listed(titles)}, add {measurement}.", WIDTH))
     if calibration.added_delay:
-        print(textwrap.fill(f"The profile adds {calibration.added_delay} to the delay of each link, in every scenario "
-                            "that uses it. To vary the delay later, move that time into the scenario's "
-                            "network.link.delay, and calibrate again.", WIDTH))
-    for use, title in ((Use.FITTED, "fitted measurements"), (Use.HELD_OUT, "measurements kept out of the fit")):
+        print(
+            textwrap.fill(
+                f"The profile adds {calibration.added_delay} to the delay of each link, in every scenario "
+                "that uses it. To vary the delay later, move that time into the scenario's "
+                "network.link.delay, and calibrate again.",
+                WIDTH,
+            )
+        )
+    for use, title in (
+        (Use.FITTED, "fitted measurements"),
+        (Use.HELD_OUT, "measurements kept out of the fit"),
+    ):
         rows = calibration.select(use)
         if 0 < len(rows) <= MOST_ROWS:
             print()
-            print_table(title, ("figure", "measured", "error before", "error after"),
-                        [(clipped(name), amount(row.measured, row.unit), _write_error(row.error_before),
-                          _write_error(row.error_after))
-                         for name, row in zip(_name(calibration, rows), rows.itertuples())],
-                        ("figure",))
+            print_table(
+                title,
+                ("figure", "measured", "error before", "error after"),
+                [
+                    (
+                        clipped(name),
+                        amount(row.measured, row.unit),
+                        _write_error(row.error_before),
+                        _write_error(row.error_after),
+                    )
+                    for name, row in zip(_name(calibration, rows), rows.itertuples())
+                ],
+                ("figure",),
+            )
     if calibration.figures["figure"].str.endswith(", typical").any():
         print("A typical duration is the mean without the slowest quarter.")
     print()
@@ -61,39 +88,77 @@ def print_calibration(calibration: Calibration) -> None:
 def to_csv(calibration: Calibration) -> str:
     """The table of all figures."""
     rows = calibration.figures
-    return str(rows.assign(load=rows["load"].map(as_text_cell), figure=rows["figure"].map(as_text_cell)).to_csv(
-        index=False, float_format="%.6g", lineterminator="\n"))
+    return str(
+        rows.assign(
+            load=rows["load"].map(as_text_cell), figure=rows["figure"].map(as_text_cell)
+        ).to_csv(index=False, float_format="%.6g", lineterminator="\n")
+    )
 
 
 def draw(calibration: Calibration, path: Path) -> None:
     """Draws the error of each figure before and after the fit. @throws OSError"""
-    parts = {title: rows for title, use in (("kept out of the fit", Use.HELD_OUT), ("fitted", Use.FITTED))
-             if len(rows := calibration.select(use))}
+    parts = {
+        title: rows
+        for title, use in (("kept out of the fit", Use.HELD_OUT), ("fitted", Use.FITTED))
+        if len(rows := calibration.select(use))
+    }
     heights = [min(len(rows), MOST_ROWS) + 1.5 for rows in parts.values()]
     with matplotlib.rc_context(chart_drawing.STYLE):
         figure = chart_drawing.blank(7.0, 1.3 + 0.22 * sum(heights))
-        panels = figure.subplots(len(parts), sharex=True, squeeze=False, gridspec_kw={"height_ratios": heights})[:, 0]
+        panels = figure.subplots(
+            len(parts), sharex=True, squeeze=False, gridspec_kw={"height_ratios": heights}
+        )[:, 0]
         for axes, (title, rows) in zip(panels, parts.items()):
             is_named = len(rows) <= MOST_ROWS
             rows = rows if is_named else rows.sort_values("error_after")
-            places, before, after = np.arange(len(rows)), 100 * rows["error_before"], 100 * rows["error_after"]
+            places, before, after = (
+                np.arange(len(rows)),
+                100 * rows["error_before"],
+                100 * rows["error_after"],
+            )
             band = axes.axvspan(-100 * TOLERANCE, 100 * TOLERANCE, color="#e8f1e8", lw=0, zorder=0)
             axes.axvline(0, color="#555555", lw=0.8)
             axes.hlines(places, before, after, color="#bbbbbb", lw=0.8)
-            marks = [axes.plot(errors, places, "o", color=color, mfc=color if is_filled else "white",
-                               ms=5 if is_named else 2.5)[0]
-                     for errors, color, is_filled in zip((before, after), CURVE_COLOURS[1::-1], (False, True))]
-            names = [plain(shortened(name, MOST_LETTERS)) for name in _name(calibration, rows)] * is_named
-            axes.set_yticks(places[:len(names)], names)
-            axes.set(ylim=(len(rows) - 0.5, -0.5), title=f"{len(rows)} {noun(len(rows), 'measurements')} {title}")
+            marks = [
+                axes.plot(
+                    errors,
+                    places,
+                    "o",
+                    color=color,
+                    mfc=color if is_filled else "white",
+                    ms=5 if is_named else 2.5,
+                )[0]
+                for errors, color, is_filled in zip(
+                    (before, after), CURVE_COLOURS[1::-1], (False, True)
+                )
+            ]
+            names = [
+                plain(shortened(name, MOST_LETTERS)) for name in _name(calibration, rows)
+            ] * is_named
+            axes.set_yticks(places[: len(names)], names)
+            axes.set(
+                ylim=(len(rows) - 0.5, -0.5),
+                title=f"{len(rows)} {noun(len(rows), 'measurements')} {title}",
+            )
         panels[-1].set_xlabel("error of the simulation [%]")
-        panels[-1].legend([*marks, band], ["before the fit", "after the fit", f"within {100 * TOLERANCE:.0f} %"],
-                          loc="upper center", bbox_to_anchor=(0.5, 0), borderaxespad=3.5, ncol=3, frameon=False)
+        panels[-1].legend(
+            [*marks, band],
+            ["before the fit", "after the fit", f"within {100 * TOLERANCE:.0f} %"],
+            loc="upper center",
+            bbox_to_anchor=(0.5, 0),
+            borderaxespad=3.5,
+            ncol=3,
+            frameon=False,
+        )
         figure.savefig(path)
 
 
 def _name(calibration: Calibration, rows: pd.DataFrame) -> list[str]:
-    return list(rows["load"] + ", " + rows["figure"] if calibration.figures["load"].nunique() > 1 else rows["figure"])
+    return list(
+        rows["load"] + ", " + rows["figure"]
+        if calibration.figures["load"].nunique() > 1
+        else rows["figure"]
+    )
 
 
 def _write_change(place: int, change: float) -> str:
@@ -108,24 +173,35 @@ def _tell_interval(calibration: Calibration, place: int) -> str:
     fit = calibration.fit
     if fit.is_determined[place]:
         ends = fit.centers[place] + Z * fit.deviations[place] * np.array([-1, 1])
-        return " to ".join(f"{end:+.2f}" if place == DELAY else f"{math.exp(end):.2f}" for end in ends)
+        return " to ".join(
+            f"{end:+.2f}" if place == DELAY else f"{math.exp(end):.2f}" for end in ends
+        )
     if fit.parameters[place]:
         return "not determined; this change is a guess"
-    return "not determined; " + ("scaled with the peer's other costs" if fit.changes[place] else "left unchanged")
+    return "not determined; " + (
+        "scaled with the peer's other costs" if fit.changes[place] else "left unchanged"
+    )
 
 
 def _sum_up(calibration: Calibration) -> list[str]:
     rows, fitted = calibration.select(Use.HELD_OUT), calibration.select(Use.FITTED)
     before, after = rows["error_before"].abs(), rows["error_after"].abs()
-    lines = [f"On {len(rows)} {noun(len(rows), 'measurements')} kept out of the fit, the median error is "
-             f"{100 * after.median():.0f} % (before the fit: {100 * before.median():.0f} %) and the largest is "
-             f"{100 * after.max():.0f} % (before: {100 * before.max():.0f} %). Within {100 * TOLERANCE:.0f} %: "
-             f"{sum(after <= TOLERANCE)} (before: {sum(before <= TOLERANCE)})." if len(rows) else
-             "There were too few measurements to keep some out of the fit, so the error of the profile is not known."]
+    lines = [
+        f"On {len(rows)} {noun(len(rows), 'measurements')} kept out of the fit, the median error is "
+        f"{100 * after.median():.0f} % (before the fit: {100 * before.median():.0f} %) and the largest is "
+        f"{100 * after.max():.0f} % (before: {100 * before.max():.0f} %). Within {100 * TOLERANCE:.0f} %: "
+        f"{sum(after <= TOLERANCE)} (before: {sum(before <= TOLERANCE)})."
+        if len(rows)
+        else "There were too few measurements to keep some out of the fit, so the error of the profile is not known."
+    ]
     if len(rows) and not calibration.fit.is_determined.any():
-        lines.append("No cost was determined, so that error says little about other loads, and the profile omits it.")
+        lines.append(
+            "No cost was determined, so that error says little about other loads, and the profile omits it."
+        )
     if poor := sum(fitted["error_after"].abs() > POOR):
-        lines.append(f"{poor} of the {len(fitted)} fitted {noun(len(fitted), 'measurements')} "
-                     f"{'is' if poor == 1 else 'are'} still off by more than {100 * POOR:.0f} %. Check that the "
-                     "scenario has the real network's hosts, cores, state database and batch settings.")
+        lines.append(
+            f"{poor} of the {len(fitted)} fitted {noun(len(fitted), 'measurements')} "
+            f"{'is' if poor == 1 else 'are'} still off by more than {100 * POOR:.0f} %. Check that the "
+            "scenario has the real network's hosts, cores, state database and batch settings."
+        )
     return lines

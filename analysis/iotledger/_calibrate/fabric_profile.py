@@ -36,13 +36,19 @@ class Profile:
         """
         self.path, self._has_couchdb = path, has_couchdb
         text = decode(path.read_bytes()) if path else "{}"
-        self._head = "".join(itertools.takewhile(lambda line: line.startswith("#"), text.splitlines(keepends=True)))
+        self._head = "".join(
+            itertools.takewhile(lambda line: line.startswith("#"), text.splitlines(keepends=True))
+        )
         try:
             self._keys: dict[str, Any] = yaml_value(text)
         except yaml.YAMLError as error:  # the simulator's parser is more lenient
-            raise ValueError(f"{path}: expected valid YAML, got {' '.join(str(error).split())}") from None
+            raise ValueError(
+                f"{path}: expected valid YAML, got {' '.join(str(error).split())}"
+            ) from None
         factors = self._keys.get("factors") or {}
-        self._factors = np.array([_to_number(factors.get(cost.name.title(), 1)) for cost in COSTS[:WAKING]])
+        self._factors = np.array(
+            [_to_number(factors.get(cost.name.title(), 1)) for cost in COSTS[:WAKING]]
+        )
         self._couchdb = _to_number(factors.get("CouchDb", 1))
         self.delay = _to_number((self._keys.get("network") or {}).get("AddedDelay", 0))  # [s]
 
@@ -56,8 +62,14 @@ class Profile:
         factors = self._factors * np.exp(changes[:WAKING])
         return [cost.title for cost, factor in zip(COSTS, factors) if not LEAST <= factor <= MOST]
 
-    def to_text(self, changes: Vector, output: Path | None = None, setup: str = "a real network",
-                measured: Mapping[str, Any] | None = None, caveats: str = "") -> str:
+    def to_text(
+        self,
+        changes: Vector,
+        output: Path | None = None,
+        setup: str = "a real network",
+        measured: Mapping[str, Any] | None = None,
+        caveats: str = "",
+    ) -> str:
         """The profile with these changes.
 
         @param output its file. If that is the starting profile, its comment, name and descriptions stay
@@ -66,17 +78,31 @@ class Profile:
         """
         keys, head = dict(self._keys), self._head
         if not (output and self.path and output.resolve() == self.path.resolve()):
-            head = HEAD.format(origin="those of the starting profile" if self.path else "the built-in defaults")
-            keys = {**{key: "" for key in ("name", "description", "library")}, **keys,
-                    "name": output.stem if output else "trial", "description": setup,
-                    "library": f"fitted, starting from {self.title}", "measured": {}}
-        texts = {key: value for key, value in (keys.pop("measured", None) or {}).items()
-                 if key not in ("error", "estimated", "range")}
+            head = HEAD.format(
+                origin="those of the starting profile" if self.path else "the built-in defaults"
+            )
+            keys = {
+                **{key: "" for key in ("name", "description", "library")},
+                **keys,
+                "name": output.stem if output else "trial",
+                "description": setup,
+                "library": f"fitted, starting from {self.title}",
+                "measured": {},
+            }
+        texts = {
+            key: value
+            for key, value in (keys.pop("measured", None) or {}).items()
+            if key not in ("error", "estimated", "range")
+        }
         if changes[WAKING] and "process" in keys:
-            keys["process"] = {name: _scale(value, math.exp(changes[WAKING])) if name in OF_WAKING else value
-                               for name, value in keys["process"].items()}
+            keys["process"] = {
+                name: _scale(value, math.exp(changes[WAKING])) if name in OF_WAKING else value
+                for name, value in keys["process"].items()
+            }
         factors = np.clip(self._factors * np.exp(changes[:WAKING]), LEAST, MOST)
-        keys["factors"] = {cost.name.title(): float(f"{factor:.3g}") for cost, factor in zip(COSTS, factors)}
+        keys["factors"] = {
+            cost.name.title(): float(f"{factor:.3g}") for cost, factor in zip(COSTS, factors)
+        }
         couchdb = self._couchdb * (math.exp(changes[COMMIT]) if self._has_couchdb else 1)
         if couchdb != 1:
             keys["factors"]["CouchDb"] = float(f"{np.clip(couchdb, LEAST, MOST):.3g}")
@@ -86,7 +112,10 @@ class Profile:
             keys["measured"] = {"setup": setup, **texts, "note": note, **measured}
         return head + "".join(
             f"{key}:\n" + "".join(f"  {name}: {yaml_text(own)}\n" for name, own in value.items())
-            if isinstance(value, dict) and value else f"{key}: {yaml_text(value)}\n" for key, value in keys.items())
+            if isinstance(value, dict) and value
+            else f"{key}: {yaml_text(value)}\n"
+            for key, value in keys.items()
+        )
 
 
 def is_profile(path: Path) -> bool:
@@ -95,7 +124,12 @@ def is_profile(path: Path) -> bool:
         keys = yaml_value(decode(path.read_bytes()))
     except (yaml.YAMLError, ValueError):
         return False
-    return keys is None or isinstance(keys, dict) and {"name", "library"} <= set(keys) and "operations" not in keys
+    return (
+        keys is None
+        or isinstance(keys, dict)
+        and {"name", "library"} <= set(keys)
+        and "operations" not in keys
+    )
 
 
 def _scale(value: Any, factor: float) -> Any:

@@ -20,15 +20,25 @@ HELD_OUT = 3  # of so many rounds, the second is kept out of the fit
 FEWEST_STEPS = 3  # a latency is compared with the simulation only if it is so many times the report's resolution
 SATURATED = 0.9  # share of the send rate below which a throughput shows the capacity of the network
 GROWTH = 1.25  # of the mean latency from one third of a round to the next, from which the round is overloaded
-COLUMNS = {"mean latency": "Avg Latency (s)", "maximum latency": "Max Latency (s)",
-           "minimum latency": "Min Latency (s)", "throughput": "Throughput (TPS)", "send rate": "Send Rate (TPS)"}
+COLUMNS = {
+    "mean latency": "Avg Latency (s)",
+    "maximum latency": "Max Latency (s)",
+    "minimum latency": "Min Latency (s)",
+    "throughput": "Throughput (TPS)",
+    "send rate": "Send Rate (TPS)",
+}
 
 
 class RoundFigures:
     """The latency and the throughput of each round of a real report."""
 
-    def __init__(self, rounds: Mapping[str, Round], open_loops: Collection[str], held_out: Collection[str] | None,
-                 is_alone: bool):
+    def __init__(
+        self,
+        rounds: Mapping[str, Round],
+        open_loops: Collection[str],
+        held_out: Collection[str] | None,
+        is_alone: bool,
+    ):
         """@param rounds of the report, by the labels of the simulated ones
         @param open_loops labels of the simulated rounds whose send rate does not depend on the network
         @param held_out labels in the report of the rounds that are not fitted; None: every third
@@ -37,19 +47,30 @@ class RoundFigures:
         self.figures: list[Figure] = []
         self._rounds = {label: own for label, own in rounds.items() if own.succ > 0}
         for number, (label, own) in enumerate(self._rounds.items()):
-            is_held_out = (own.name in held_out if held_out is not None
-                           else len(self._rounds) >= HELD_OUT and number % HELD_OUT == 1)
-            self._add_round(label, own, Use.HELD_OUT if is_held_out else Use.FITTED, label in open_loops)
+            is_held_out = (
+                own.name in held_out
+                if held_out is not None
+                else len(self._rounds) >= HELD_OUT and number % HELD_OUT == 1
+            )
+            self._add_round(
+                label, own, Use.HELD_OUT if is_held_out else Use.FITTED, label in open_loops
+            )
         if is_alone and not any(figure.use == Use.HELD_OUT for figure in self.figures):
-            self.figures += [Figure(f"{label}: {name} latency", Use.HELD_OUT, value, "s")
-                             for label, own in self._rounds.items()
-                             for name, value in (("minimum", own.min_latency), ("maximum", own.max_latency))
-                             if value >= FEWEST_STEPS * own.latency_step]
+            self.figures += [
+                Figure(f"{label}: {name} latency", Use.HELD_OUT, value, "s")
+                for label, own in self._rounds.items()
+                for name, value in (("minimum", own.min_latency), ("maximum", own.max_latency))
+                if value >= FEWEST_STEPS * own.latency_step
+            ]
 
     def measure(self, folder: Path, is_shortened: bool) -> Simulated:
         """The same figures of a simulated run."""
         rows = pd.read_csv(folder / "caliper.csv", converters={"Name": str}).set_index("Name")
-        transactions = pd.read_csv(folder / "transactions.csv", converters={"round": str}) if is_shortened else None
+        transactions = (
+            pd.read_csv(folder / "transactions.csv", converters={"round": str})
+            if is_shortened
+            else None
+        )
         found = {}
         for label, real in self._rounds.items():
             if label not in rows.index:
@@ -58,35 +79,75 @@ class RoundFigures:
             values = {name: float(row[column]) for name, column in COLUMNS.items()}
             values["success rate"] = row["Succ"] / max(row["Succ"] + row["Fail"], 1)
             if transactions is not None:
-                values.update(_lengthen(transactions[transactions["round"] == label], _count(real), values))
+                values.update(
+                    _lengthen(transactions[transactions["round"] == label], _count(real), values)
+                )
             else:
                 values["transactions"] = row["Succ"] + row["Fail"]
-            found.update({(f"{label}: {name}", use): value for name, value in values.items() for use in Use})
+            found.update(
+                {(f"{label}: {name}", use): value for name, value in values.items() for use in Use}
+            )
         return found
 
     def _add_round(self, label: str, real: Round, use: Use, is_open_loop: bool) -> None:
         count = _count(real)
-        if real.avg_latency >= (real.latency_step if use == Use.FITTED else FEWEST_STEPS * real.latency_step) > 0:
+        if (
+            real.avg_latency
+            >= (real.latency_step if use == Use.FITTED else FEWEST_STEPS * real.latency_step)
+            > 0
+        ):
             # The latencies, and the error of rounding, are taken to be uniform over their ranges.
             spread = np.nan_to_num(min(real.max_latency - real.min_latency, 3 * real.avg_latency))
-            chance = math.hypot(spread / math.sqrt(real.succ), real.latency_step) / math.sqrt(12) / real.avg_latency
-            self.figures.append(Figure(f"{label}: mean latency", use, real.avg_latency, "s",
-                                       math.hypot(chance, MODEL_ERROR)))
-        if use == Use.HELD_OUT and is_open_loop and not real.throughput < SATURATED * real.send_rate:
-            use = Use.LOAD  # the throughput merely repeats the send rate, and would flatter the error
+            chance = (
+                math.hypot(spread / math.sqrt(real.succ), real.latency_step)
+                / math.sqrt(12)
+                / real.avg_latency
+            )
+            self.figures.append(
+                Figure(
+                    f"{label}: mean latency",
+                    use,
+                    real.avg_latency,
+                    "s",
+                    math.hypot(chance, MODEL_ERROR),
+                )
+            )
+        if (
+            use == Use.HELD_OUT
+            and is_open_loop
+            and not real.throughput < SATURATED * real.send_rate
+        ):
+            use = (
+                Use.LOAD
+            )  # the throughput merely repeats the send rate, and would flatter the error
         if real.throughput > 0:
-            self.figures.append(Figure(f"{label}: throughput", use, real.throughput, "1/s",
-                                       math.hypot(1 / math.sqrt(count), MODEL_ERROR)))
-        self.figures += [Figure(f"{label}: {name}", Use.LOAD, value, unit) for name, value, unit in (
-            ("send rate", real.send_rate, "1/s"), ("transactions", count, ""), ("success rate", real.succ / count, ""))
-            if value > 0]
+            self.figures.append(
+                Figure(
+                    f"{label}: throughput",
+                    use,
+                    real.throughput,
+                    "1/s",
+                    math.hypot(1 / math.sqrt(count), MODEL_ERROR),
+                )
+            )
+        self.figures += [
+            Figure(f"{label}: {name}", Use.LOAD, value, unit)
+            for name, value, unit in (
+                ("send rate", real.send_rate, "1/s"),
+                ("transactions", count, ""),
+                ("success rate", real.succ / count, ""),
+            )
+            if value > 0
+        ]
 
 
 def _count(real: Round) -> float:
     return float(np.nansum([real.succ, real.fail]))
 
 
-def _lengthen(transactions: pd.DataFrame, count: float, short: dict[str, float]) -> dict[str, float]:
+def _lengthen(
+    transactions: pd.DataFrame, count: float, short: dict[str, float]
+) -> dict[str, float]:
     """Mean latency and throughput of a round of `count` transactions, from those of its shortened simulation.
 
     The time after the last transaction is sent stays the same, unless the round is overloaded: then latency keeps
@@ -96,9 +157,16 @@ def _lengthen(transactions: pd.DataFrame, count: float, short: dict[str, float])
         return {}
     latencies = transactions.sort_values("submit_s")["latency_s"].to_numpy()
     first, second, third = (part.mean() for part in np.array_split(latencies, 3))
-    growth = 1.5 * (third - first) if third > GROWTH * second > GROWTH**2 * first else 0.0  # [s] in the short round
+    growth = (
+        1.5 * (third - first) if third > GROWTH * second > GROWTH**2 * first else 0.0
+    )  # [s] in the short round
     more = count / len(transactions) - 1
     sending = transactions["submit_s"].max() - transactions["submit_s"].min()
-    duration = transactions["end_s"].max() - transactions["submit_s"].min() + more * (sending + growth)
-    return {"mean latency": short["mean latency"] + more * growth / 2, "throughput": count / duration,
-            "maximum latency": short["maximum latency"] + more * growth}
+    duration = (
+        transactions["end_s"].max() - transactions["submit_s"].min() + more * (sending + growth)
+    )
+    return {
+        "mean latency": short["mean latency"] + more * growth / 2,
+        "throughput": count / duration,
+        "maximum latency": short["maximum latency"] + more * growth,
+    }

@@ -59,9 +59,12 @@ class Trials:
         share = PROBE_BUDGET / sum(map(_expect, quick.values()))
         self._probes = {place: _shorten(own, share) for place, own in quick.items()}
         self._probe_repetitions = int(np.clip(share, 1, MOST_REPETITIONS))
-        self._final = self._repetitions = int(np.clip(BUDGET / sum(map(_expect, self._whole)), FEWEST_REPETITIONS,
-                                                      MOST_REPETITIONS))
-        if not all(load.may_shorten for load in loads):  # there are many, whose errors of chance cancel
+        self._final = self._repetitions = int(
+            np.clip(BUDGET / sum(map(_expect, self._whole)), FEWEST_REPETITIONS, MOST_REPETITIONS)
+        )
+        if not all(
+            load.may_shorten for load in loads
+        ):  # there are many, whose errors of chance cancel
             self._final, self._repetitions = VALIDATION_REPETITIONS, 1
 
     @property
@@ -72,7 +75,12 @@ class Trials:
     def get_range(self, changes: Vector) -> dict[str, Any]:
         """The networks and loads as a profile's `measured.range` has them. @param changes that were evaluated"""
         text = self._profile.to_text(changes)
-        return ranges.join([self._results[text, place, self._final].properties for place in range(len(self._loads))])
+        return ranges.join(
+            [
+                self._results[text, place, self._final].properties
+                for place in range(len(self._loads))
+            ]
+        )
 
     def simulate(self, changes: Vector) -> Vector:
         """The loads that have fitted figures. @throws SweepError, SweepInterrupted"""
@@ -84,31 +92,50 @@ class Trials:
 
     def probe(self, changes: Sequence[Vector]) -> list[Vector]:
         """Quick results, of which only the ratios have a meaning. @throws SweepError, SweepInterrupted"""
-        found = iter(self._run([(own, place, scenario) for own in changes for place, scenario in self._probes.items()],
-                               self._probe_repetitions))
+        found = iter(
+            self._run(
+                [
+                    (own, place, scenario)
+                    for own in changes
+                    for place, scenario in self._probes.items()
+                ],
+                self._probe_repetitions,
+            )
+        )
         return [self._join({place: next(found).values for place in self._probes}) for _ in changes]
 
     def _repeat(self, changes: Vector, places: Sequence[int], repetitions: int) -> Vector:
         keys = {place: (self._profile.to_text(changes), place, repetitions) for place in places}
         missing = [place for place in places if keys[place] not in self._results]
-        found = self._run([(changes, place, self._whole[place]) for place in missing], repetitions,
-                          repetitions == self._final)
+        found = self._run(
+            [(changes, place, self._whole[place]) for place in missing],
+            repetitions,
+            repetitions == self._final,
+        )
         self._results.update(zip((keys[place] for place in missing), found))
         return self._join({place: self._results[key].values for place, key in keys.items()})
 
     def _join(self, found: Mapping[int, Vector]) -> Vector:
-        return np.concatenate([found.get(place, np.full(len(load.figures), math.nan))
-                               for place, load in enumerate(self._loads)])
+        return np.concatenate(
+            [
+                found.get(place, np.full(len(load.figures), math.nan))
+                for place, load in enumerate(self._loads)
+            ]
+        )
 
-    def _run(self, trials: Sequence[tuple[Vector, int, Scenario]], repetitions: int,
-             describes: bool = False) -> list[_Outcome]:
+    def _run(
+        self,
+        trials: Sequence[tuple[Vector, int, Scenario]],
+        repetitions: int,
+        describes: bool = False,
+    ) -> list[_Outcome]:
         if not trials:
             return []
         points, out = [], self._folder / "runs"
         for count, (changes, _, scenario) in enumerate(trials, 1):
             costs = self._folder / f"costs-{count}.yaml"
             costs.write_text(self._profile.to_text(changes), encoding="utf-8")
-            point, = expand(scenario.copy().set("fabric.costs", str(costs)).core)
+            (point,) = expand(scenario.copy().set("fabric.costs", str(costs)).core)
             points.append(dataclasses.replace(point, number=count, folder=f"{count:04}"))
         plan = sweeps.plan_points(points, repetitions, out)
         with sweeps.locked(out):
@@ -118,14 +145,21 @@ class Trials:
             load, folders = self._loads[place], sorted((out / point.folder).glob("run*"))
             is_shortened = scenario.core.transactions < load.scenario.core.transactions
             runs = [load.measure(folder, is_shortened) for folder in folders]
-            values = pd.DataFrame([[run.get(figure.key, math.nan) for figure in load.figures] for run in runs],
-                                  dtype=float).mean().to_numpy()
+            values = (
+                pd.DataFrame(
+                    [[run.get(figure.key, math.nan) for figure in load.figures] for run in runs],
+                    dtype=float,
+                )
+                .mean()
+                .to_numpy()
+            )
             found.append(_Outcome(values, _describe(folders[:MOST_DESCRIBED]) if describes else {}))
         shutil.rmtree(out)
         return found
 
     def _fit_budget(self, scenarios: list[Scenario]) -> list[Scenario]:
         """The scenarios at message level, and then shortened, as far as the budget needs it."""
+
         def get_share() -> float:
             return BUDGET / FEWEST_REPETITIONS / sum(map(_expect, scenarios))
 
@@ -133,21 +167,34 @@ class Trials:
             return scenarios
         before = scenarios
         scenarios = [_at_message_level(own) for own in scenarios]
-        if any(own.get("network.fidelity") != old.get("network.fidelity") for own, old in zip(scenarios, before)):
-            self.notes.append("To save time, the fit simulates at message level (network.fidelity: message).")
+        if any(
+            own.get("network.fidelity") != old.get("network.fidelity")
+            for own, old in zip(scenarios, before)
+        ):
+            self.notes.append(
+                "To save time, the fit simulates at message level (network.fidelity: message)."
+            )
         share = get_share()
         scenarios = [_shorten(own, share) for own in scenarios]
-        whole, short = (sum(own.core.transactions for own in every) for every in (before, scenarios))
+        whole, short = (
+            sum(own.core.transactions for own in every) for every in (before, scenarios)
+        )
         if short < whole:
-            self.notes.append(f"To save time, the fit simulates about {short:,.0f} of the {whole:,.0f} transactions, "
-                              "and extrapolates each round to its full length.")
+            self.notes.append(
+                f"To save time, the fit simulates about {short:,.0f} of the {whole:,.0f} transactions, "
+                "and extrapolates each round to its full length."
+            )
         return scenarios
 
 
 def _describe(runs: Sequence[Path]) -> dict[str, Any]:
     each = [ranges.of_ledger(Result(run)._tables()) for run in runs]
-    return {name: float(f"{np.mean([own[name] for own in each if name in own]):.3g}") if isinstance(value, float)
-            else value for name, value in each[0].items()}
+    return {
+        name: float(f"{np.mean([own[name] for own in each if name in own]):.3g}")
+        if isinstance(value, float)
+        else value
+        for name, value in each[0].items()
+    }
 
 
 def _expect(scenario: Scenario) -> float:
@@ -167,15 +214,26 @@ def _shorten(scenario: Scenario, share: float) -> Scenario:
     """The scenario with each round cut to about this share. Faults happen at fixed times, so they forbid that."""
     keys = yaml_value(scenario.to_yaml())
     rounds = keys.get("workload", {}).get("rounds")
-    if share >= 1 or not rounds or any(number(fault.get("at")) for fault in keys.get("faults") or ()):
+    if (
+        share >= 1
+        or not rounds
+        or any(number(fault.get("at")) for fault in keys.get("faults") or ())
+    ):
         return scenario
     fabric, (_, timer) = keys["fabric"], batch_timer(keys)
     options = [own.get("rateControl", {}).get("opts") or {} for own in rounds]
-    in_flight = max(number(own.get(name)) for own in options for name in ("slots", "transactionLoad"))
-    per_block = min(timer * max(number(own.get("tps")) for own in options), fabric["BatchSize"]["MaxMessageCount"])
+    in_flight = max(
+        number(own.get(name)) for own in options for name in ("slots", "transactionLoad")
+    )
+    per_block = min(
+        timer * max(number(own.get("tps")) for own in options),
+        fabric["BatchSize"]["MaxMessageCount"],
+    )
     # Rounds of the same length get the same length again, because one may read what another has written.
-    fewest = {"txNumber": max(FEWEST_TRANSACTIONS, FEWEST_TURNS * in_flight, FEWEST_BLOCKS * per_block),
-              "txDuration": FEWEST_BLOCKS * max(timer, 1)}
+    fewest = {
+        "txNumber": max(FEWEST_TRANSACTIONS, FEWEST_TURNS * in_flight, FEWEST_BLOCKS * per_block),
+        "txDuration": FEWEST_BLOCKS * max(timer, 1),
+    }
     for own in rounds:
         for key, least in fewest.items():
             if (length := number(own.get(key))) > least:

@@ -23,28 +23,54 @@ class Parser(argparse.ArgumentParser):
 Commands: TypeAlias = "argparse._SubParsersAction[Parser]"
 
 
-def add_scenario(command: argparse.ArgumentParser, has_jobs: bool = True, is_optional: bool = False) -> None:
+def add_scenario(
+    command: argparse.ArgumentParser, has_jobs: bool = True, is_optional: bool = False
+) -> None:
     """The arguments of commands that run a scenario."""
     count: dict[str, Any] = {"nargs": "?"} if is_optional else {}
-    command.add_argument("scenario", metavar="SCENARIO.yaml", type=to_scenario, **count,
-                         help="a scenario file, or the name of a shipped scenario, such as quickstart")
-    command.add_argument("--set", metavar="KEY=VALUE", action="append", default=[], dest="settings",
-                         help="override a key of the scenario, such as keyVerification.devices=50 or "
-                              "traffic.publishers[1].payload=2KB")
+    command.add_argument(
+        "scenario",
+        metavar="SCENARIO.yaml",
+        type=to_scenario,
+        **count,
+        help="a scenario file, or the name of a shipped scenario, such as quickstart",
+    )
+    command.add_argument(
+        "--set",
+        metavar="KEY=VALUE",
+        action="append",
+        default=[],
+        dest="settings",
+        help="override a key of the scenario, such as keyVerification.devices=50 or "
+        "traffic.publishers[1].payload=2KB",
+    )
     command.add_argument("--seed", metavar="N", help="override the scenario's random seed")
     if has_jobs:
-        command.add_argument("--jobs", metavar="N", type=to_count,
-                             help="number of parallel runs (default: one per core)")
+        command.add_argument(
+            "--jobs",
+            metavar="N",
+            type=to_count,
+            help="number of parallel runs (default: one per core)",
+        )
 
 
 def add_pcap(command: argparse.ArgumentParser) -> None:
     """The arguments that record packets."""
-    command.add_argument("--pcap", action="store_const", const=["*"], default=[],
-                         help="capture every node's packets for Wireshark, in pcap/NODE.pcap of each run")
-    command.add_argument("--pcap-nodes", metavar="NODES", dest="pcap",
-                         type=lambda text: text.split(","),
-                         help="capture the packets of only these nodes: names or wildcard patterns, such as "
-                              "broker,device1*")
+    command.add_argument(
+        "--pcap",
+        action="store_const",
+        const=["*"],
+        default=[],
+        help="capture every node's packets for Wireshark, in pcap/NODE.pcap of each run",
+    )
+    command.add_argument(
+        "--pcap-nodes",
+        metavar="NODES",
+        dest="pcap",
+        type=lambda text: text.split(","),
+        help="capture the packets of only these nodes: names or wildcard patterns, such as "
+        "broker,device1*",
+    )
 
 
 def to_path(text: str) -> Path:

@@ -17,44 +17,93 @@ from .errors import DONE, FAILED, NOT_INSTALLED, BadInput, one_line
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     bench = commands.add_parser("bench", help="benchmark the simulator's run time and memory use")
-    bench.add_argument("what", nargs="?", default="all",
-                       choices=("answer", "verification", "ledger", "scale", "python", "chaincode", "bft",
-                                "commands", "build", "peers", "all"),
-                       help="which benchmark to run. answer: the overhead that 'iot-ledger run' adds to a simulation; "
-                       "verification: a key verification round, compared with plain ns-3; ledger: the simulator's cost "
-                       "per Fabric transaction; scale: large simulations; python: device programs in Python, compared "
-                       "with C++; chaincode: a call of a real chaincode; bft: BFT ordering, compared with Raft; "
-                       "commands: whole commands, compared with a model in SimPy, which this benchmark installs; "
-                       "build: the compile time of a first run; peers: the benchmark 'commands', and a comparison with "
-                       "the simulator SimGrid, which this benchmark installs; all (the default): every benchmark "
-                       "except 'commands', 'build' and 'peers'")
-    bench.add_argument("--repetitions", metavar="N", type=to_count, default=3,
-                       help="number of runs per measurement (default: 3)")
-    bench.add_argument("--out", metavar="DIR", type=to_path, default=Path("results/bench"),
-                       help="results folder (default: results/bench)")
-    bench.add_argument("--baseline", metavar="DIR", type=to_path,
-                       help="Git clone of another iot-ledger release, for the benchmarks 'commands', 'build' and "
-                            "'peers' to measure too")
+    bench.add_argument(
+        "what",
+        nargs="?",
+        default="all",
+        choices=(
+            "answer",
+            "verification",
+            "ledger",
+            "scale",
+            "python",
+            "chaincode",
+            "bft",
+            "commands",
+            "build",
+            "peers",
+            "all",
+        ),
+        help="which benchmark to run. answer: the overhead that 'iot-ledger run' adds to a simulation; "
+        "verification: a key verification round, compared with plain ns-3; ledger: the simulator's cost "
+        "per Fabric transaction; scale: large simulations; python: device programs in Python, compared "
+        "with C++; chaincode: a call of a real chaincode; bft: BFT ordering, compared with Raft; "
+        "commands: whole commands, compared with a model in SimPy, which this benchmark installs; "
+        "build: the compile time of a first run; peers: the benchmark 'commands', and a comparison with "
+        "the simulator SimGrid, which this benchmark installs; all (the default): every benchmark "
+        "except 'commands', 'build' and 'peers'",
+    )
+    bench.add_argument(
+        "--repetitions",
+        metavar="N",
+        type=to_count,
+        default=3,
+        help="number of runs per measurement (default: 3)",
+    )
+    bench.add_argument(
+        "--out",
+        metavar="DIR",
+        type=to_path,
+        default=Path("results/bench"),
+        help="results folder (default: results/bench)",
+    )
+    bench.add_argument(
+        "--baseline",
+        metavar="DIR",
+        type=to_path,
+        help="Git clone of another iot-ledger release, for the benchmarks 'commands', 'build' and "
+        "'peers' to measure too",
+    )
     bench.set_defaults(command=execute)
 
 
 def execute(options: argparse.Namespace) -> int:
     """Executes the command. @return the exit code"""
-    from .._bench import (bench, bench_answer, bench_bft, bench_build, bench_chaincode, bench_commands, bench_ledger,
-                          bench_peers, bench_python, bench_scale)
+    from .._bench import (
+        bench,
+        bench_answer,
+        bench_bft,
+        bench_build,
+        bench_chaincode,
+        bench_commands,
+        bench_ledger,
+        bench_peers,
+        bench_python,
+        bench_scale,
+    )
     from .._bench.bench_goals import BenchError
 
     if not places.DRIVER.is_file():
         raise BadInput(f"bench: {NOT_INSTALLED}")
     baseline = options.baseline.absolute() if options.baseline else None
     if baseline and options.what not in ("commands", "build", "peers"):
-        raise BadInput(f"--baseline: expected with the benchmark commands, build or peers, got {options.what}")
+        raise BadInput(
+            f"--baseline: expected with the benchmark commands, build or peers, got {options.what}"
+        )
     if baseline and not (baseline / places.DRIVER.name).is_file():
-        raise BadInput(f"--baseline: expected a folder with the script {places.DRIVER.name}, got '{options.baseline}'")
+        raise BadInput(
+            f"--baseline: expected a folder with the script {places.DRIVER.name}, got '{options.baseline}'"
+        )
     try:
-        for name, part in (("answer", bench_answer), ("verification", bench), ("ledger", bench_ledger),
-                           ("scale", bench_scale), ("python", bench_python), ("chaincode", bench_chaincode),
-                           ("bft", bench_bft)):
+        for name, part in (
+            ("answer", bench_answer),
+            ("verification", bench),
+            ("ledger", bench_ledger),
+            ("scale", bench_scale),
+            ("python", bench_python),
+            ("chaincode", bench_chaincode),
+            ("bft", bench_bft),
+        ):
             if options.what in (name, "all"):
                 part.run(options.out, options.repetitions)
         if options.what == "commands":

@@ -19,29 +19,67 @@ from .errors import DONE, FAILED, BadInput, one_line
 
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
-    calibrate = commands.add_parser("calibrate",
-                                    help="write a profile for scenarios: measure the CPU times of OpenSSL or of an "
-                                         "MQTT broker on this machine, or fit Fabric's costs to a real network")
-    calibrate.add_argument("-o", "--output", metavar="FILE", type=to_path,
-                           help="profile file to write (default: profile-<host>.yaml; <broker>-<host>.yaml with "
-                           "--broker; <scenario>-costs.yaml with --fabric)")
-    calibrate.add_argument("--broker", choices=("mosquitto",),
-                           help="measure this MQTT broker's processing costs instead of OpenSSL's")
-    calibrate.add_argument("--openssl", metavar="DIR", type=to_path,
-                           help="also measure ML-KEM and ML-DSA, with OpenSSL 3.5 or later installed in DIR")
-    calibrate.add_argument("--extend", metavar="FILE", type=to_path,
-                           help="measure only ML-KEM and ML-DSA, and copy all other values from this profile")
-    fabric = calibrate.add_argument_group("Fabric", "Fit the costs of Fabric to a real network (doc/calibrate.rst).")
-    fabric.add_argument("--fabric", metavar=("SCENARIO", "FILE"), nargs="+", action="append", type=to_path,
-                        help="a scenario that describes the real network and its workload, followed by the peer logs "
-                             "and the Caliper report of that workload; repeat the option for each further workload")
-    fabric.add_argument("--hold-out", metavar="ROUND", action="append",
-                        help="keep this round of the Caliper report out of the fit, to test the fit on it; 'none' "
-                             "keeps no round out (default: rounds 2, 5, 8 and so on, if there are at least three)")
-    fabric.add_argument("--set", metavar="KEY=VALUE", action="append", default=[], dest="settings",
-                        help="override a key of the scenario, such as fabric.costs=epyc-2-core-3.1")
+    calibrate = commands.add_parser(
+        "calibrate",
+        help="write a profile for scenarios: measure the CPU times of OpenSSL or of an "
+        "MQTT broker on this machine, or fit Fabric's costs to a real network",
+    )
+    calibrate.add_argument(
+        "-o",
+        "--output",
+        metavar="FILE",
+        type=to_path,
+        help="profile file to write (default: profile-<host>.yaml; <broker>-<host>.yaml with "
+        "--broker; <scenario>-costs.yaml with --fabric)",
+    )
+    calibrate.add_argument(
+        "--broker",
+        choices=("mosquitto",),
+        help="measure this MQTT broker's processing costs instead of OpenSSL's",
+    )
+    calibrate.add_argument(
+        "--openssl",
+        metavar="DIR",
+        type=to_path,
+        help="also measure ML-KEM and ML-DSA, with OpenSSL 3.5 or later installed in DIR",
+    )
+    calibrate.add_argument(
+        "--extend",
+        metavar="FILE",
+        type=to_path,
+        help="measure only ML-KEM and ML-DSA, and copy all other values from this profile",
+    )
+    fabric = calibrate.add_argument_group(
+        "Fabric", "Fit the costs of Fabric to a real network (doc/calibrate.rst)."
+    )
+    fabric.add_argument(
+        "--fabric",
+        metavar=("SCENARIO", "FILE"),
+        nargs="+",
+        action="append",
+        type=to_path,
+        help="a scenario that describes the real network and its workload, followed by the peer logs "
+        "and the Caliper report of that workload; repeat the option for each further workload",
+    )
+    fabric.add_argument(
+        "--hold-out",
+        metavar="ROUND",
+        action="append",
+        help="keep this round of the Caliper report out of the fit, to test the fit on it; 'none' "
+        "keeps no round out (default: rounds 2, 5, 8 and so on, if there are at least three)",
+    )
+    fabric.add_argument(
+        "--set",
+        metavar="KEY=VALUE",
+        action="append",
+        default=[],
+        dest="settings",
+        help="override a key of the scenario, such as fabric.costs=epyc-2-core-3.1",
+    )
     fabric.add_argument("--seed", metavar="N", help="override the scenario's random seed")
-    fabric.add_argument("--jobs", metavar="N", type=to_count, help="number of parallel runs (default: one per core)")
+    fabric.add_argument(
+        "--jobs", metavar="N", type=to_count, help="number of parallel runs (default: one per core)"
+    )
     calibrate.set_defaults(command=execute)
 
 
@@ -49,7 +87,11 @@ def execute(options: argparse.Namespace) -> int:
     """Executes the command. @return the exit code"""
     from .._base import progress
 
-    others = ("broker", "openssl", "extend") if options.fabric else ("hold_out", "settings", "seed", "jobs")
+    others = (
+        ("broker", "openssl", "extend")
+        if options.fabric
+        else ("hold_out", "settings", "seed", "jobs")
+    )
     if other := next((name for name in others if getattr(options, name)), ""):
         flag = other.replace("_", "-").replace("settings", "set")
         raise BadInput(f"--{flag}: expected {'no ' * bool(options.fabric)}--fabric with it")

@@ -24,7 +24,10 @@ if TYPE_CHECKING:
     from .._calibrate.fabric_profile import Profile
 
 MEASUREMENTS = (".html", ".htm", ".csv", ".log", ".gz")  # endings that no scenario has
-STARTS = {"2": "epyc-2-core", "3": "epyc-2-core-3.1"}  # the bundled profiles, by Fabric's major version
+STARTS = {
+    "2": "epyc-2-core",
+    "3": "epyc-2-core-3.1",
+}  # the bundled profiles, by Fabric's major version
 MOST_LETTERS = 50  # of what the profile says it was measured on
 
 
@@ -53,7 +56,11 @@ def execute(options: argparse.Namespace) -> int:
     sys.stdout.flush()
     warn(calibration.warnings)
     first = options.fabric[0]
-    _write(calibration, output, shortened(f"the network of {first[len(first) > 1].resolve().name}", MOST_LETTERS))
+    _write(
+        calibration,
+        output,
+        shortened(f"the network of {first[len(first) > 1].resolve().name}", MOST_LETTERS),
+    )
     return DONE
 
 
@@ -75,20 +82,30 @@ def _read_loads(options: argparse.Namespace, inputs: Path) -> list[Load]:
         elif files:
             path = places.find_scenario(first)
             if path.suffix.lower() in MEASUREMENTS:
-                raise BadInput(f"--fabric: expected the scenario first, then the logs and the report, got '{first}'")
-            scenario = Scenario(load_scenario(argparse.Namespace(**vars(options), scenario=path, pcap=[])))
+                raise BadInput(
+                    f"--fabric: expected the scenario first, then the logs and the report, got '{first}'"
+                )
+            scenario = Scenario(
+                load_scenario(argparse.Namespace(**vars(options), scenario=path, pcap=[]))
+            )
             notes += scenario.warnings
             load, own = read_load(str(first), scenario, files, options.hold_out, notes)
             found, labels = [load], labels + own
         else:
-            raise BadInput(f"--fabric: expected a scenario, followed by a peer's log or a Caliper report, got only "
-                           f"'{first}'")
+            raise BadInput(
+                f"--fabric: expected a scenario, followed by a peer's log or a Caliper report, got only "
+                f"'{first}'"
+            )
         for load in found:  # the same scenario may have been measured twice
             count = sum(own.name.partition(" #")[0] == load.name for own in loads)
-            loads.append(dataclasses.replace(load, name=f"{load.name} #{count + 1}") if count else load)
+            loads.append(
+                dataclasses.replace(load, name=f"{load.name} #{count + 1}") if count else load
+            )
     if unknown := [label for label in options.hold_out or () if label not in (*labels, "none")]:
-        raise BadInput(f"--hold-out: expected none or a round of the Caliper report "
-                       f"({listed(labels) or 'there is no report'}), got '{unknown[0]}'")
+        raise BadInput(
+            f"--hold-out: expected none or a round of the Caliper report "
+            f"({listed(labels) or 'there is no report'}), got '{unknown[0]}'"
+        )
     warn(notes)
     return loads
 
@@ -99,12 +116,22 @@ def _find_start(loads: Sequence[Load]) -> Profile:
 
     names = list(dict.fromkeys(str(load.scenario.get("fabric.costs")) for load in loads))
     if len(names) > 1:
-        raise BadInput(f"fabric.costs: expected the same profile in all scenarios, got {listed(names)}")
+        raise BadInput(
+            f"fabric.costs: expected the same profile in all scenarios, got {listed(names)}"
+        )
     version = str(loads[0].scenario.get("fabric.version"))
-    if names[0] in ("none", *STARTS.values()) and names[0] != (best := STARTS.get(version[0], names[0])):
-        warn([f"for Fabric {version}, start from fabric.costs: {best}, which was measured on that major version"])
-    return Profile(None if names[0] == "none" else profile_facts.find_file("fabric.costs", names[0], Path()),
-                   any(load.scenario.get("fabric.stateDatabase") == "CouchDB" for load in loads))
+    if names[0] in ("none", *STARTS.values()) and names[0] != (
+        best := STARTS.get(version[0], names[0])
+    ):
+        warn(
+            [
+                f"for Fabric {version}, start from fabric.costs: {best}, which was measured on that major version"
+            ]
+        )
+    return Profile(
+        None if names[0] == "none" else profile_facts.find_file("fabric.costs", names[0], Path()),
+        any(load.scenario.get("fabric.stateDatabase") == "CouchDB" for load in loads),
+    )
 
 
 def _check_output(options: argparse.Namespace) -> Path:
@@ -116,7 +143,9 @@ def _check_output(options: argparse.Namespace) -> Path:
     if output.suffix != ".yaml":
         raise BadInput(f"{output}: expected a name that ends in .yaml")
     if output.exists() and not is_profile(output):
-        raise BadInput(f"{output}: expected a new file or a cost profile to replace, got another file")
+        raise BadInput(
+            f"{output}: expected a new file or a cost profile to replace, got another file"
+        )
     return output
 
 

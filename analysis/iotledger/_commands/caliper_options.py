@@ -23,7 +23,10 @@ LARGEST = 1 << 20  # [B] of a file that is looked into
 # Of a scenario that the arguments alone describe. The test network of fabric-samples uses TLS.
 NETWORK = {"fidelity": "message", "transport": "tls"}
 FLAGS = ("--caliper-workspace", "--caliper-networkconfig", "--caliper-benchconfig")
-IMPLIED = ("--caliper-flow-only-test", "--caliper-fabric-gateway-enabled")  # of Caliper's usual commands
+IMPLIED = (
+    "--caliper-flow-only-test",
+    "--caliper-fabric-gateway-enabled",
+)  # of Caliper's usual commands
 # The sections of caliper.yaml that change what real Caliper measures.
 MEASURING = ("fabric", "rateControl", "worker", "flow")
 
@@ -31,22 +34,40 @@ MEASURING = ("fabric", "rateControl", "worker", "flow")
 def add(command: argparse.ArgumentParser, has_benchconfig: bool = False) -> None:
     """Adds the arguments. @param has_benchconfig whether the benchmark file may be named as Caliper does"""
     group = command.add_argument_group(
-        "Caliper", "A Caliper benchmark file can take the place of the scenario (doc/caliper.rst).")
-    group.add_argument("--chaincode", metavar="[ID=]PATH", action="append", default=[],
-                       help="folder, executable or address of the chaincode; to deploy more than one chaincode, repeat "
-                            "the option as ID=PATH, where ID is the chaincode's name")
-    group.add_argument("--caliper-workspace", metavar="DIR", type=to_path,
-                       help="base folder for the paths of workload modules, the network file and the benchmark file "
-                            "(default: the current folder if it contains the workload modules; otherwise the nearest "
-                            "folder above the benchmark file that contains them)")
-    group.add_argument("--caliper-networkconfig", metavar="FILE", type=to_path,
-                       help="Caliper network configuration file with the channels, contracts and identities (default: "
-                            "the file named in the workspace's caliper.yaml, or the only Fabric network file in "
-                            "networks/)")
+        "Caliper", "A Caliper benchmark file can take the place of the scenario (doc/caliper.rst)."
+    )
+    group.add_argument(
+        "--chaincode",
+        metavar="[ID=]PATH",
+        action="append",
+        default=[],
+        help="folder, executable or address of the chaincode; to deploy more than one chaincode, repeat "
+        "the option as ID=PATH, where ID is the chaincode's name",
+    )
+    group.add_argument(
+        "--caliper-workspace",
+        metavar="DIR",
+        type=to_path,
+        help="base folder for the paths of workload modules, the network file and the benchmark file "
+        "(default: the current folder if it contains the workload modules; otherwise the nearest "
+        "folder above the benchmark file that contains them)",
+    )
+    group.add_argument(
+        "--caliper-networkconfig",
+        metavar="FILE",
+        type=to_path,
+        help="Caliper network configuration file with the channels, contracts and identities (default: "
+        "the file named in the workspace's caliper.yaml, or the only Fabric network file in "
+        "networks/)",
+    )
     if has_benchconfig:
-        group.add_argument("--caliper-benchconfig", metavar="FILE", type=to_path,
-                           help="Caliper benchmark file to run; if you also give a scenario, the scenario describes "
-                                "the simulated network")
+        group.add_argument(
+            "--caliper-benchconfig",
+            metavar="FILE",
+            type=to_path,
+            help="Caliper benchmark file to run; if you also give a scenario, the scenario describes "
+            "the simulated network",
+        )
         for flag in IMPLIED:
             group.add_argument(flag, action="store_true", help=argparse.SUPPRESS)
     command.set_defaults(program=command.prog)
@@ -57,7 +78,9 @@ def without_other_flags(arguments: Sequence[str]) -> list[str]:
     kept, dropped, may_be_value = [], [], False
     for text in arguments:
         flag = text.partition("=")[0]
-        is_other = flag.startswith("--caliper-") and not any(own.startswith(flag) for own in FLAGS + IMPLIED)
+        is_other = flag.startswith("--caliper-") and not any(
+            own.startswith(flag) for own in FLAGS + IMPLIED
+        )
         if is_other:
             dropped.append(flag)
         elif text.startswith("-") or not may_be_value:
@@ -73,7 +96,9 @@ def load(core: Any, options: argparse.Namespace) -> Any | None:
     It sets `options.is_benchmark` and `options.benchmark`. @param core the module `iotledger._core`
     """
     scenario, benchmark = options.scenario, getattr(options, "caliper_benchconfig", None)
-    workspace, network = getattr(options, "caliper_workspace", None), getattr(options, "caliper_networkconfig", None)
+    workspace, network = getattr(options, "caliper_workspace", None), getattr(
+        options, "caliper_networkconfig", None
+    )
     if workspace and not workspace.is_dir():
         raise BadInput(f"--caliper-workspace: expected a folder, got '{workspace}'")
     home = workspace or Path()
@@ -83,8 +108,10 @@ def load(core: Any, options: argparse.Namespace) -> Any | None:
         scenario, benchmark = None, scenario
     elif not scenario:
         if not (benchmark := _configured(home, "benchconfig")):
-            raise BadInput(f"{options.program}: the following arguments are required: SCENARIO.yaml"
-                           + " or --caliper-benchconfig" * bool(workspace or network or options.chaincode))
+            raise BadInput(
+                f"{options.program}: the following arguments are required: SCENARIO.yaml"
+                + " or --caliper-benchconfig" * bool(workspace or network or options.chaincode)
+            )
     options.is_benchmark, options.benchmark = bool(benchmark), benchmark
     if benchmark:
         workspace = workspace or _find_workspace(benchmark)
@@ -93,17 +120,25 @@ def load(core: Any, options: argparse.Namespace) -> Any | None:
         network = (workspace or home) / network
     elif benchmark:
         network = _find_network(workspace or home)
-    files = {"workload.caliper": benchmark, "workload.workspace": workspace, "workload.network": network}
+    files = {
+        "workload.caliper": benchmark,
+        "workload.workspace": workspace,
+        "workload.network": network,
+    }
     keys = {key: os.path.abspath(path) for key, path in files.items() if path}
     keys.update(_chaincode_keys(getattr(options, "chaincode", [])))
     if not keys:
         return None
     if scenario:
-        loaded = core.Scenario.load_with(str(scenario), json.dumps(_nested(keys), ensure_ascii=False), SOURCE)
+        loaded = core.Scenario.load_with(
+            str(scenario), json.dumps(_nested(keys), ensure_ascii=False), SOURCE
+        )
         for key, value in keys.items():  # they override the file
             loaded.set(key, json.dumps(value, ensure_ascii=False), SOURCE)
         return loaded
-    if "fabric.chaincode" not in keys and not any(own.startswith("fabric.chaincode") for own in options.settings):
+    if "fabric.chaincode" not in keys and not any(
+        own.startswith("fabric.chaincode") for own in options.settings
+    ):
         warn(["no --chaincode: the modules call the built-in asset-transfer-basic"])
     written = {"name": benchmark.stem, "network": NETWORK, "fabric": {}, **_nested(keys)}
     return core.Scenario.parse(json.dumps(written, ensure_ascii=False), SOURCE)
@@ -120,7 +155,9 @@ def _chaincode_keys(values: list[str]) -> dict[str, str]:
         elif name:
             keys[f"fabric.chaincodes.{name}.chaincode"] = source
         else:
-            raise BadInput(f"--chaincode: expected ID=PATH for each chaincode after the first, got '{value}'")
+            raise BadInput(
+                f"--chaincode: expected ID=PATH for each chaincode after the first, got '{value}'"
+            )
     return keys
 
 
@@ -172,7 +209,11 @@ def _warn_of_settings(path: Path) -> None:
         elif value is not None and f"--caliper-{key.replace('.', '-')}" not in IMPLIED:
             yield key
 
-    if keys := [key for name in MEASURING for key in leaves(name, _peek(path, name.encode(), "caliper", name))]:
+    if keys := [
+        key
+        for name in MEASURING
+        for key in leaves(name, _peek(path, name.encode(), "caliper", name))
+    ]:
         advice = "; set workload.timeouts" * any(".timeout." in key for key in keys)
         warn([f"{path}: {', '.join(keys)}: no effect on the simulated Caliper{advice}"])
 
@@ -180,16 +221,29 @@ def _warn_of_settings(path: Path) -> None:
 def _find_workspace(benchmark: Path) -> Path:
     module = _peek(benchmark, b"module", "test", "rounds", 0, "workload", "module")
     folders = (Path(), *Path(os.path.abspath(benchmark)).parents) if isinstance(module, str) else ()
-    return next((own for own in folders if any(map(os.path.exists, (own / module, own / f"{module}.js")))), Path())
+    return next(
+        (own for own in folders if any(map(os.path.exists, (own / module, own / f"{module}.js")))),
+        Path(),
+    )
 
 
 def _find_network(workspace: Path) -> Path | None:
     if configured := _configured(workspace, "networkconfig"):
         return configured
-    paths = (path for pattern in ("*", "*/*") for path in sorted(workspace.glob(f"networks/{pattern}")))
-    found = [path for path in paths if path.suffix.lower() in (".yaml", ".yml", ".json")
-             and _peek(path, b"channelName", "caliper", "blockchain") == "fabric"]
+    paths = (
+        path for pattern in ("*", "*/*") for path in sorted(workspace.glob(f"networks/{pattern}"))
+    )
+    found = [
+        path
+        for path in paths
+        if path.suffix.lower() in (".yaml", ".yml", ".json")
+        and _peek(path, b"channelName", "caliper", "blockchain") == "fabric"
+    ]
     if len(found) > 1:
-        warn([f"{workspace / 'networks'}: none of its {len(found)} network files is used; "
-              "choose one with --caliper-networkconfig"])
+        warn(
+            [
+                f"{workspace / 'networks'}: none of its {len(found)} network files is used; "
+                "choose one with --caliper-networkconfig"
+            ]
+        )
     return found[0] if len(found) == 1 else None

@@ -21,9 +21,11 @@ MOST_ROWS = 40  # of the table of nodes
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     command = commands.add_parser(
-        "check", help="report a scenario's errors and warnings, and describe what the scenario would simulate",
+        "check",
+        help="report a scenario's errors and warnings, and describe what the scenario would simulate",
         epilog="This command simulates nothing, but it imports the scenario's Python plug-ins. "
-               "Exit code: 0 no errors, though there may be warnings; 2 errors.")
+        "Exit code: 0 no errors, though there may be warnings; 2 errors.",
+    )
     add_scenario(command, is_optional=True)
     caliper_options.add(command, has_benchconfig=True)
     command.set_defaults(command=execute)
@@ -37,18 +39,27 @@ def execute(options: argparse.Namespace) -> int:
 
     seed = [] if options.seed is None else [f"seed={options.seed}"]
     try:
-        found = findings.check(str(options.scenario), [*options.settings, *seed],
-                               lambda: caliper_options.load(core, options))
+        found = findings.check(
+            str(options.scenario),
+            [*options.settings, *seed],
+            lambda: caliper_options.load(core, options),
+        )
     except ImportError as error:
         print(f"iot-ledger: {one_line(error)}", file=sys.stderr)
         return FAILED
     for line in found.errors:
         print(line, file=sys.stderr)
     warn(found.warnings)
-    counts = ", ".join(f"{len(lines) or 'no'} {noun(len(lines), name)}"
-                       for name, lines in (("errors", found.errors), ("warnings", found.warnings)))
+    counts = ", ".join(
+        f"{len(lines) or 'no'} {noun(len(lines), name)}"
+        for name, lines in (("errors", found.errors), ("warnings", found.warnings))
+    )
     if found.scenario is None:
-        rest = "" if found.is_complete else " Keys that depend on an error can be checked only after it is fixed."
+        rest = (
+            ""
+            if found.is_complete
+            else " Keys that depend on an error can be checked only after it is fixed."
+        )
         print(f"{counts}.{rest}")
         return BAD_INPUT
     print(f"{options.scenario or options.benchmark}: {counts}.")
@@ -65,18 +76,26 @@ def _describe(scenario: Any, points: Any, jobs: int) -> None:
     rows = overview.node_rows(scenario.at_point(points[0].values))
     shown = [place for place in range(len(overview.HEAD)) if any(row[place] for row in rows)]
     head = [overview.HEAD[place] for place in shown]
-    print_table("Nodes at the first point of the sweep" if len(points) > 1 else "Nodes", head,
-                ([row[place] for place in shown] for row in rows[:MOST_ROWS]), set(head) - {"count"})
+    print_table(
+        "Nodes at the first point of the sweep" if len(points) > 1 else "Nodes",
+        head,
+        ([row[place] for place in shown] for row in rows[:MOST_ROWS]),
+        set(head) - {"count"},
+    )
     if len(rows) > MOST_ROWS:
         print(f"and {len(rows) - MOST_ROWS} more groups of nodes")
     for axis in scenario.axes:
         print(f"sweep: {axis.key}: {clipped(', '.join(axis.values))}")
     effort = Effort.of(scenario, points)
-    product = (f" ({len(points)} {noun(len(points), 'points')} × {scenario.repetitions} "
-               f"{noun(scenario.repetitions, 'repetitions')})")
+    product = (
+        f" ({len(points)} {noun(len(points), 'points')} × {scenario.repetitions} "
+        f"{noun(scenario.repetitions, 'repetitions')})"
+    )
     print(f"runs:  {effort.runs}{product if effort.runs > 1 else ''}")
     unknown = "; plug-ins may take much longer" if any(point.own_parts for point in points) else ""
     if any(own.kind == mentions.PROGRAM for own in mentions.find(points[0].yaml)):
         unknown += "; a real chaincode adds its build, and some milliseconds for each call"
     jobs = min(jobs, effort.runs)
-    print(f"time:  about {effort.duration(jobs)} on {jobs} {noun(jobs, 'cores')} (a rough estimate{unknown})")
+    print(
+        f"time:  about {effort.duration(jobs)} on {jobs} {noun(jobs, 'cores')} (a rough estimate{unknown})"
+    )

@@ -27,8 +27,11 @@ def load_scenario(options: argparse.Namespace, defaults: str = "") -> Any:
 
     try:
         path = str(options.scenario)
-        scenario = (core.Scenario.load_with(path, defaults, "serve") if defaults
-                    else caliper_options.load(core, options) or relocation.load(core, path))
+        scenario = (
+            core.Scenario.load_with(path, defaults, "serve")
+            if defaults
+            else caliper_options.load(core, options) or relocation.load(core, path)
+        )
         options.set_keys = []  # by their full names
         for setting in options.settings:
             key, equals, value = setting.partition("=")
@@ -56,22 +59,31 @@ def simulator() -> Any:
 
 
 def _not_built(error: ImportError) -> SystemExit:
-    print(f"iot-ledger: the simulator is not built ({one_line(error)}); run ./iot-ledger build",
-          file=sys.stderr)
+    print(
+        f"iot-ledger: the simulator is not built ({one_line(error)}); run ./iot-ledger build",
+        file=sys.stderr,
+    )
     return SystemExit(FAILED)
 
 
 def add_all(command: argparse.ArgumentParser) -> None:
     """Adds --all."""
-    command.add_argument("--all", action="store_true", dest="prints_all",
-                         help="print all summary tables, in addition to the short answer to the scenario's question")
+    command.add_argument(
+        "--all",
+        action="store_true",
+        dest="prints_all",
+        help="print all summary tables, in addition to the short answer to the scenario's question",
+    )
 
 
 def add_json(command: argparse.ArgumentParser) -> None:
     """Adds --json."""
-    command.add_argument("--json", action="store_true",
-                         help="print the main results as JSON on standard output, and everything else on standard "
-                              "error (see doc/ci.rst)")
+    command.add_argument(
+        "--json",
+        action="store_true",
+        help="print the main results as JSON on standard output, and everything else on standard "
+        "error (see doc/ci.rst)",
+    )
 
 
 class Printer:
@@ -110,11 +122,14 @@ class Printer:
         sys.stdout.flush()  # now, not after the report and the plots
 
 
-def with_json(command: Callable[[argparse.Namespace, dict[str, Any]], int]) -> Callable[[argparse.Namespace], int]:
+def with_json(
+    command: Callable[[argparse.Namespace, dict[str, Any]], int]
+) -> Callable[[argparse.Namespace], int]:
     """Gives a command its --json. @param command puts the fields of its answer into a dict, and returns the exit code
 
     Whatever is printed meanwhile goes to standard error, also by users' code and the programs that it starts.
     """
+
     def execute(options: argparse.Namespace) -> int:
         fields: dict[str, Any] = {}
         if not options.json:

@@ -49,8 +49,11 @@ def tell_failures(error: Any, out: Path) -> int:
     for outcome in error.failures:
         folder = Path(outcome.task.folder)
         print(f"failed: {folder.parent.name} {folder.name}: {outcome.error}", file=sys.stderr)
-    print(f"{error}: no summary is written; the other runs are kept in {out}, and the same command "
-          "runs only what is missing", file=sys.stderr)
+    print(
+        f"{error}: no summary is written; the other runs are kept in {out}, and the same command "
+        "runs only what is missing",
+        file=sys.stderr,
+    )
     return FAILED
 
 

@@ -13,10 +13,17 @@ from .errors import DONE, BadInput
 
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
-    command = commands.add_parser("explain", help="describe a key, fault type, table, column, event or quantity")
-    command.add_argument("name", metavar="NAME", nargs="?", default="",
-                         help="the name to explain, such as fabric.BatchTimeout, BatchTimeout, network.link, "
-                              "link-down, blocks.csv, latency_s or loss (default: list the sections of a scenario)")
+    command = commands.add_parser(
+        "explain", help="describe a key, fault type, table, column, event or quantity"
+    )
+    command.add_argument(
+        "name",
+        metavar="NAME",
+        nargs="?",
+        default="",
+        help="the name to explain, such as fabric.BatchTimeout, BatchTimeout, network.link, "
+        "link-down, blocks.csv, latency_s or loss (default: list the sections of a scenario)",
+    )
     command.set_defaults(command=execute)
 
 

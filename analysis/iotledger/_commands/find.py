@@ -20,36 +20,71 @@ from .errors import DONE, FAILED, BadInput, refuse, tell_failures, unwritable, w
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     find = commands.add_parser(
-        "find", help="search for the maximum or minimum value of a scenario key at which the results meet a condition, "
-                     "and name the bottleneck",
+        "find",
+        help="search for the maximum or minimum value of a scenario key at which the results meet a condition, "
+        "and name the bottleneck",
         epilog="Exit code: 0 at least one value meets the condition; 1 no value meets it, or a run failed; 2 bad usage "
-               "or bad input.")
+        "or bad input.",
+    )
     add_scenario(find)
-    find.add_argument("key", metavar="KEY",
-                      help="the scenario key to vary, such as traffic.publishers.count, or an unambiguous abbreviation "
-                           "of a key, such as create.tps")
-    find.add_argument("--while", metavar="CONDITION", dest="condition", required=True,
-                      help="the condition that the results must meet, such as 'p95 latency < 1s and loss < 1%% and "
-                      "broker cpu < 70%%'; a condition can also use the quantities success, throughput, link, disk, "
-                      "memory, battery life, and any quantity of summary.csv")
-    find.add_argument("--from", metavar="VALUE", dest="start",
-                      help="the first value to try (default: the key's value in the scenario)")
-    find.add_argument("--least", action="store_const", const=True,
-                      help="search for the minimum value that meets the condition (the default for keys that set a "
-                           "capacity, such as link rates and cores)")
-    find.add_argument("--greatest", action="store_const", const=False, dest="least",
-                      help="search for the maximum value that meets the condition")
-    find.add_argument("--tries", metavar="N", type=to_count, default=10,
-                      help="maximum number of values to try (default: 10); if a value passes in a shortened trial run "
-                           "but fails with the full scenario, the search tries up to N more values with the full "
-                           "scenario")
-    find.add_argument("--as-written", action="store_true",
-                      help="try each value with the full scenario, changing only the searched key; by default, trial "
-                           "runs may be shortened, and may simulate the network at message level rather than packet "
-                           "level")
-    find.add_argument("--out", metavar="DIR", type=to_path,
-                      help="folder for limit.csv and the results of the trial runs (default: results/<scenario "
-                           "name>-limit)")
+    find.add_argument(
+        "key",
+        metavar="KEY",
+        help="the scenario key to vary, such as traffic.publishers.count, or an unambiguous abbreviation "
+        "of a key, such as create.tps",
+    )
+    find.add_argument(
+        "--while",
+        metavar="CONDITION",
+        dest="condition",
+        required=True,
+        help="the condition that the results must meet, such as 'p95 latency < 1s and loss < 1%% and "
+        "broker cpu < 70%%'; a condition can also use the quantities success, throughput, link, disk, "
+        "memory, battery life, and any quantity of summary.csv",
+    )
+    find.add_argument(
+        "--from",
+        metavar="VALUE",
+        dest="start",
+        help="the first value to try (default: the key's value in the scenario)",
+    )
+    find.add_argument(
+        "--least",
+        action="store_const",
+        const=True,
+        help="search for the minimum value that meets the condition (the default for keys that set a "
+        "capacity, such as link rates and cores)",
+    )
+    find.add_argument(
+        "--greatest",
+        action="store_const",
+        const=False,
+        dest="least",
+        help="search for the maximum value that meets the condition",
+    )
+    find.add_argument(
+        "--tries",
+        metavar="N",
+        type=to_count,
+        default=10,
+        help="maximum number of values to try (default: 10); if a value passes in a shortened trial run "
+        "but fails with the full scenario, the search tries up to N more values with the full "
+        "scenario",
+    )
+    find.add_argument(
+        "--as-written",
+        action="store_true",
+        help="try each value with the full scenario, changing only the searched key; by default, trial "
+        "runs may be shortened, and may simulate the network at message level rather than packet "
+        "level",
+    )
+    find.add_argument(
+        "--out",
+        metavar="DIR",
+        type=to_path,
+        help="folder for limit.csv and the results of the trial runs (default: results/<scenario "
+        "name>-limit)",
+    )
     add_json(find)
     caliper_options.add(find)
     find.set_defaults(command=with_json(execute), pcap=[])
@@ -70,27 +105,53 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     out = options.out or Path("results") / file_name(f"{core.name}-limit")
     fixed = None if options.as_written else options.set_keys
     try:
-        search = limits.Search(Scenario(core), options.key, options.condition, options.start, options.least,
-                               fixed)
+        search = limits.Search(
+            Scenario(core), options.key, options.condition, options.start, options.least, fixed
+        )
         warn(core.warnings)
         changes = ", ".join(f"{key} {value}" for key, value in search.changes.items())
-        print(f"trials of {search.key.name}{changes and f', the first with {changes}'}:", flush=True)
-        limit = search.run(out, options.tries, options.jobs, progress.for_stream, lambda line: print(line, flush=True))
+        print(
+            f"trials of {search.key.name}{changes and f', the first with {changes}'}:", flush=True
+        )
+        limit = search.run(
+            out,
+            options.tries,
+            options.jobs,
+            progress.for_stream,
+            lambda line: print(line, flush=True),
+        )
     except sweeps.SweepInterrupted:
-        print(f"interrupted: the trials are kept in {out}; repeat the command to continue", file=sys.stderr)
+        print(
+            f"interrupted: the trials are kept in {out}; repeat the command to continue",
+            file=sys.stderr,
+        )
         return FAILED
     except sweeps.SweepError as error:
         return tell_failures(error, out)
     except OSError as error:
-        raise unwritable(error, out) if error.errno else BadInput(f"{error}; choose another with --out") from None
+        raise unwritable(error, out) if error.errno else BadInput(
+            f"{error}; choose another with --out"
+        ) from None
     except (Exception, SystemExit) as error:
         return refuse(error)
     print(limit, *terminal.trust_lines(limit.trust, indent=len("trust: ")), sep="\n")
     print(f"trials:  {out / limits.TABLE}")
     print(f"report:  {out / 'report.html'}")
     print(f"took:    {progress.human_time(time.monotonic() - began)}")
-    fields.update(scenario=core.name, key=limit.key, unit=search.key.unit or "1", condition=options.condition,
-                  answer=limit.text.splitlines(), value=limit.value, beyond=limit.beyond, confirmed=limit.confirmed,
-                  kind=limit.kind or None, cause=limit.cause or None, raised=limit.raised,
-                  trials=limit.tries.to_dict("records"), results=str(out), trust=limit.trust.to_dict())
+    fields.update(
+        scenario=core.name,
+        key=limit.key,
+        unit=search.key.unit or "1",
+        condition=options.condition,
+        answer=limit.text.splitlines(),
+        value=limit.value,
+        beyond=limit.beyond,
+        confirmed=limit.confirmed,
+        kind=limit.kind or None,
+        cause=limit.cause or None,
+        raised=limit.raised,
+        trials=limit.tries.to_dict("records"),
+        results=str(out),
+        trust=limit.trust.to_dict(),
+    )
     return FAILED if limit.value is None else DONE

@@ -15,12 +15,21 @@ from .errors import DONE, FAULTS, BadInput, one_line
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     command = commands.add_parser("init", help="write a short commented scenario to start from")
-    command.add_argument("name", metavar="NAME", type=to_path,
-                         help="name of the new scenario, which is written to NAME.yaml; an existing file is never "
-                              "overwritten")
-    command.add_argument("--from", metavar="SCENARIO", type=to_scenario, dest="source",
-                         help="start from a copy of this file or shipped scenario ('iot-ledger list' shows the shipped "
-                              "scenarios)")
+    command.add_argument(
+        "name",
+        metavar="NAME",
+        type=to_path,
+        help="name of the new scenario, which is written to NAME.yaml; an existing file is never "
+        "overwritten",
+    )
+    command.add_argument(
+        "--from",
+        metavar="SCENARIO",
+        type=to_scenario,
+        dest="source",
+        help="start from a copy of this file or shipped scenario ('iot-ledger list' shows the shipped "
+        "scenarios)",
+    )
     command.set_defaults(command=execute)
 
 
@@ -40,6 +49,8 @@ def execute(options: argparse.Namespace) -> int:
             raise
         raise BadInput(one_line(error)) from None
     file = shlex.quote(f"./{target}" if str(target).startswith("-") else str(target))
-    print(f"wrote: {', '.join(map(str, written))}\nEdit it, and then:\n"
-          f"  iot-ledger check {file}\n  iot-ledger run {file}")
+    print(
+        f"wrote: {', '.join(map(str, written))}\nEdit it, and then:\n"
+        f"  iot-ledger check {file}\n  iot-ledger run {file}"
+    )
     return DONE

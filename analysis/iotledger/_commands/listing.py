@@ -14,9 +14,16 @@ from .errors import DONE
 
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
-    command = commands.add_parser("list", help="list the shipped scenarios with their questions and run times")
-    command.add_argument("word", metavar="WORD", nargs="?", default="",
-                         help="list only scenarios whose name or question contains this word")
+    command = commands.add_parser(
+        "list", help="list the shipped scenarios with their questions and run times"
+    )
+    command.add_argument(
+        "word",
+        metavar="WORD",
+        nargs="?",
+        default="",
+        help="list only scenarios whose name or question contains this word",
+    )
     command.set_defaults(command=execute)
 
 
@@ -26,12 +33,27 @@ def execute(options: argparse.Namespace) -> int:
     from .._writing import shipped
 
     cores = len(os.sched_getaffinity(0))
-    rows = [(name, question, str(effort.runs) if effort else "", effort.duration(cores) if effort else "")
-            for name, question, effort in shipped.scenarios() if options.word.lower() in f"{name} {question}".lower()]
+    rows = [
+        (
+            name,
+            question,
+            str(effort.runs) if effort else "",
+            effort.duration(cores) if effort else "",
+        )
+        for name, question, effort in shipped.scenarios()
+        if options.word.lower() in f"{name} {question}".lower()
+    ]
     if not rows:
         print(f"No shipped scenario has '{options.word}' in its name or question.")
         return DONE
-    print_table("Shipped scenarios", ("scenario", "question", "runs", "time"), rows, ("scenario", "question"))
-    print(f"Times are rough estimates for {cores} {noun(cores, 'cores')}, not measurements.\n"
-          "Run one with `iot-ledger run SCENARIO`, or copy it with `iot-ledger init NAME --from SCENARIO`.")
+    print_table(
+        "Shipped scenarios",
+        ("scenario", "question", "runs", "time"),
+        rows,
+        ("scenario", "question"),
+    )
+    print(
+        f"Times are rough estimates for {cores} {noun(cores, 'cores')}, not measurements.\n"
+        "Run one with `iot-ledger run SCENARIO`, or copy it with `iot-ledger init NAME --from SCENARIO`."
+    )
     return DONE

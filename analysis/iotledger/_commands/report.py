@@ -14,8 +14,11 @@ from .errors import DONE, BadInput
 
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
-    report = commands.add_parser("report", help="rebuild the summary, report and plots; for a running or "
-                                 "interrupted sweep, use the finished runs")
+    report = commands.add_parser(
+        "report",
+        help="rebuild the summary, report and plots; for a running or "
+        "interrupted sweep, use the finished runs",
+    )
     report.add_argument("folder", metavar="DIR", type=to_path)
     add_all(report)
     report.set_defaults(command=execute)

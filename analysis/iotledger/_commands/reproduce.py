@@ -18,30 +18,58 @@ from .errors import DONE, FAILED, NOT_INSTALLED, BadInput, tell_failures, unwrit
 
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
-    reproduce = commands.add_parser("reproduce", help="compare the simulator with published and measured results")
-    reproduce.add_argument("what", nargs="?", default="all",
-                           choices=("mqtt", "fabric", "validation", "tcp", "storm", "fidelity", "all"),
-                           help="what to compare the simulator with. mqtt: the key verification latencies published by "
-                           "Hsu and Lu (WACV workshops 2024); fabric: the figures of the paper 'Secure Decentralized "
-                           "IoT Service Platform using Consortium Blockchain'; validation: measurements of a real "
-                           "Fabric network; tcp: Linux TCP over lossy links; storm: measurements of many clients "
-                           "reconnecting at once to a real mosquitto broker, with and without countermeasures; "
-                           "fidelity: a small version of every shipped scenario, simulated at packet level and at "
-                           "message level; all (the default): all of these")
-    reproduce.add_argument("--runs", metavar="DIR", type=to_path,
-                           help="for 'reproduce validation': a folder of measurements of a real Fabric network, with a "
-                           "summary.csv (default: the bundled measurements)")
-    reproduce.add_argument("--jobs", metavar="N", type=to_count,
-                           help="number of parallel runs (default: one per core)")
-    reproduce.add_argument("--out", metavar="DIR", type=to_path, default=Path("results/reproduce"),
-                           help="results folder (default: results/reproduce)")
+    reproduce = commands.add_parser(
+        "reproduce", help="compare the simulator with published and measured results"
+    )
+    reproduce.add_argument(
+        "what",
+        nargs="?",
+        default="all",
+        choices=("mqtt", "fabric", "validation", "tcp", "storm", "fidelity", "all"),
+        help="what to compare the simulator with. mqtt: the key verification latencies published by "
+        "Hsu and Lu (WACV workshops 2024); fabric: the figures of the paper 'Secure Decentralized "
+        "IoT Service Platform using Consortium Blockchain'; validation: measurements of a real "
+        "Fabric network; tcp: Linux TCP over lossy links; storm: measurements of many clients "
+        "reconnecting at once to a real mosquitto broker, with and without countermeasures; "
+        "fidelity: a small version of every shipped scenario, simulated at packet level and at "
+        "message level; all (the default): all of these",
+    )
+    reproduce.add_argument(
+        "--runs",
+        metavar="DIR",
+        type=to_path,
+        help="for 'reproduce validation': a folder of measurements of a real Fabric network, with a "
+        "summary.csv (default: the bundled measurements)",
+    )
+    reproduce.add_argument(
+        "--jobs", metavar="N", type=to_count, help="number of parallel runs (default: one per core)"
+    )
+    reproduce.add_argument(
+        "--out",
+        metavar="DIR",
+        type=to_path,
+        default=Path("results/reproduce"),
+        help="results folder (default: results/reproduce)",
+    )
     reproduce.set_defaults(command=execute)
 
 
 def execute(options: argparse.Namespace) -> int:
     """Executes the command. @return the exit code"""
-    from ..reproduce import (couchdb, fabric, fabric_3, fabric_3_faults, fabric_3_runs, fidelity, key_level, mqtt,
-                             private_data, storm, tcp, validation)
+    from ..reproduce import (
+        couchdb,
+        fabric,
+        fabric_3,
+        fabric_3_faults,
+        fabric_3_runs,
+        fidelity,
+        key_level,
+        mqtt,
+        private_data,
+        storm,
+        tcp,
+        validation,
+    )
 
     if options.runs is not None and options.what != "validation":
         raise BadInput("reproduce: --runs applies only to 'validation'")
@@ -73,7 +101,9 @@ def execute(options: argparse.Namespace) -> int:
         if code == DONE and options.runs is None:
             code = _reproduce(out / "couchdb", lambda: couchdb.run(out / "couchdb", options.jobs))
         if code == DONE and options.runs is None:
-            code = _reproduce(out / "fabric-3", lambda: fabric_3.run(out / "fabric-3", options.jobs))
+            code = _reproduce(
+                out / "fabric-3", lambda: fabric_3.run(out / "fabric-3", options.jobs)
+            )
         if code == DONE and options.runs is None:
             faults = out / "fabric-3-faults"
             code = _reproduce(faults, lambda: fabric_3_faults.run(faults, options.jobs))
@@ -96,8 +126,7 @@ def _reproduce(out: Path, reproduce: Callable[[], object]) -> int:
     try:
         reproduce()
     except sweeps.SweepInterrupted as stop:
-        print(f"interrupted: {stop}, kept in {out}; repeat the command to resume",
-              file=sys.stderr)
+        print(f"interrupted: {stop}, kept in {out}; repeat the command to resume", file=sys.stderr)
         return FAILED
     except sweeps.SweepError as error:
         return tell_failures(error, out)

@@ -25,39 +25,75 @@ PRINTED_LINES = 10  # that are shown of what the user's code has printed
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     run = commands.add_parser(
-        "run", help="run a scenario; with a parameter sweep, run every combination of values",
+        "run",
+        help="run a scenario; with a parameter sweep, run every combination of values",
         epilog="Exit code: 0 success; 1 the required condition (--require, or the scenario's key 'require') is not "
-        "met, a run failed, or not a single operation succeeded; 2 bad usage or bad input.")
+        "met, a run failed, or not a single operation succeeded; 2 bad usage or bad input.",
+    )
     add_scenario(run, is_optional=True)
-    run.add_argument("--require", metavar="CONDITION", action="append", default=[],
-                     help="condition that every run must meet, such as 'p95 latency < 1s and loss < 0.1%%'; overrides "
-                     "the scenario's key require (see doc/ci.rst)")
+    run.add_argument(
+        "--require",
+        metavar="CONDITION",
+        action="append",
+        default=[],
+        help="condition that every run must meet, such as 'p95 latency < 1s and loss < 0.1%%'; overrides "
+        "the scenario's key require (see doc/ci.rst)",
+    )
     add_all(run)
     add_json(run)
-    run.add_argument("--cores", metavar="N", type=to_count, default=0,
-                     help="local CPU cores per run, to simulate its sites or bridged "
-                     "brokers in parallel; results do not depend on N, but can differ slightly from those without "
-                     "--cores")
-    run.add_argument("--executor", metavar="WHERE", type=_executor,
-                     help="execute the runs on other machines, which must see the results folder under the same path; "
-                     "WHERE is dask://HOST:PORT for a Dask cluster, or mpi if mpiexec started this command")
-    run.add_argument("--out", metavar="DIR", type=to_path,
-                     help="results folder (default: results/<scenario name>)")
-    run.add_argument("--replace", action="store_true",
-                     help="delete runs with another scenario or other settings from the results folder, instead of "
-                          "reporting an error; matching runs are reused")
-    run.add_argument("--keep", action="store_true",
-                     help="reuse finished runs in the results folder even if another build of the simulator produced "
-                     "them; by default such runs are repeated, with a warning")
+    run.add_argument(
+        "--cores",
+        metavar="N",
+        type=to_count,
+        default=0,
+        help="local CPU cores per run, to simulate its sites or bridged "
+        "brokers in parallel; results do not depend on N, but can differ slightly from those without "
+        "--cores",
+    )
+    run.add_argument(
+        "--executor",
+        metavar="WHERE",
+        type=_executor,
+        help="execute the runs on other machines, which must see the results folder under the same path; "
+        "WHERE is dask://HOST:PORT for a Dask cluster, or mpi if mpiexec started this command",
+    )
+    run.add_argument(
+        "--out",
+        metavar="DIR",
+        type=to_path,
+        help="results folder (default: results/<scenario name>)",
+    )
+    run.add_argument(
+        "--replace",
+        action="store_true",
+        help="delete runs with another scenario or other settings from the results folder, instead of "
+        "reporting an error; matching runs are reused",
+    )
+    run.add_argument(
+        "--keep",
+        action="store_true",
+        help="reuse finished runs in the results folder even if another build of the simulator produced "
+        "them; by default such runs are repeated, with a warning",
+    )
     add_pcap(run)
-    run.add_argument("--netanim", action="store_true",
-                     help="write each run's packets to netanim.xml, for the NetAnim viewer")
-    run.add_argument("--messages", action="store_true",
-                     help="write every key verification message between a device and the broker to messages.csv, and "
-                     "draw a sequence chart of the first verification in the report")
-    run.add_argument("--export-blocks", metavar="DIR", type=to_path,
-                     help="write the ledger's blocks to DIR as block_N.pb, which Fabric's own tools can read; the "
-                     "blocks are from the first run of each sweep point")
+    run.add_argument(
+        "--netanim",
+        action="store_true",
+        help="write each run's packets to netanim.xml, for the NetAnim viewer",
+    )
+    run.add_argument(
+        "--messages",
+        action="store_true",
+        help="write every key verification message between a device and the broker to messages.csv, and "
+        "draw a sequence chart of the first verification in the report",
+    )
+    run.add_argument(
+        "--export-blocks",
+        metavar="DIR",
+        type=to_path,
+        help="write the ledger's blocks to DIR as block_N.pb, which Fabric's own tools can read; the "
+        "blocks are from the first run of each sweep point",
+    )
     caliper_options.add(run, has_benchconfig=True)
     run.set_defaults(command=with_json(execute))
 
@@ -72,17 +108,32 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
 
     began = time.monotonic()
     if options.jobs and options.executor:
-        raise BadInput("--jobs: expected without --executor, whose workers decide how many runs execute in parallel")
+        raise BadInput(
+            "--jobs: expected without --executor, whose workers decide how many runs execute in parallel"
+        )
     scenario = load_scenario(options)
     out = options.out or Path("results") / file_name(scenario.name)
     printer = Printer(options.prints_all, options.is_benchmark)
     try:
         if options.require:
-            scenario.set("require", json.dumps(" and ".join(options.require), ensure_ascii=False), "--require")
-        plan = sweeps.make_plan(scenario, out, options.run_point,
-                                Traces(tuple(options.pcap), options.netanim,
-                                       options.messages, options.export_blocks is not None), options.keep,
-                                cores=options.cores)
+            scenario.set(
+                "require",
+                json.dumps(" and ".join(options.require), ensure_ascii=False),
+                "--require",
+            )
+        plan = sweeps.make_plan(
+            scenario,
+            out,
+            options.run_point,
+            Traces(
+                tuple(options.pcap),
+                options.netanim,
+                options.messages,
+                options.export_blocks is not None,
+            ),
+            options.keep,
+            cores=options.cores,
+        )
         if options.export_blocks:
             block_export.prepare(options.export_blocks)
     except (Exception, SystemExit) as error:
@@ -90,17 +141,22 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     _keep_source(options.scenario, plan)
     warn(scenario.warnings)
     try:
-        shown = progress.for_stream(advise=lambda: _faster_way(scenario, options.pcap or options.netanim))
+        shown = progress.for_stream(
+            advise=lambda: _faster_way(scenario, options.pcap or options.netanim)
+        )
         edited = plan.inputs.edited_programs(out)
-        tables = sweeps.execute(plan, options.jobs, options.executor, shown, options.replace, printer)
+        tables = sweeps.execute(
+            plan, options.jobs, options.executor, shown, options.replace, printer
+        )
         for path in edited:
-            print(f"note: {path} had changed, so its earlier runs were replaced; another --out keeps both versions",
-                  file=sys.stderr)
+            print(
+                f"note: {path} had changed, so its earlier runs were replaced; another --out keeps both versions",
+                file=sys.stderr,
+            )
         if options.export_blocks:
             block_export.publish(out, plan.points, options.export_blocks)
     except sweeps.SweepInterrupted as stop:
-        print(f"interrupted: {stop}, kept in {out}; repeat the command to resume",
-              file=sys.stderr)
+        print(f"interrupted: {stop}, kept in {out}; repeat the command to resume", file=sys.stderr)
         return FAILED
     except sweeps.SweepError as error:
         return tell_failures(error, out)
@@ -110,14 +166,19 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     except executors.ExecutorError as error:
         raise BadInput(f"--{error}") from None
     except folders.OtherResults as error:
-        raise BadInput(f"{one_line(error)}; choose another folder with --out, or add --replace") from None
+        raise BadInput(
+            f"{one_line(error)}; choose another folder with --out, or add --replace"
+        ) from None
     except OSError as error:
         raise unwritable(error, out) from None
     said = set(scenario.warnings)
     warn(line for line in manifest.load(out)["warnings"] if line not in said)
     recorded = {path.stem for path in out.glob("*/run*/pcap/*.pcap")}
-    warn(f"--pcap-nodes: no node with packets is called {nodes}, so nothing is recorded for that name"
-         for nodes in options.pcap if not fnmatch.filter(recorded, nodes))
+    warn(
+        f"--pcap-nodes: no node with packets is called {nodes}, so nothing is recorded for that name"
+        for nodes in options.pcap
+        if not fnmatch.filter(recorded, nodes)
+    )
     _tell_printed(plan)
     for log in sorted(out.glob("*/run*/caliper.log"))[:1]:
         print(f"log:     {log}")
@@ -126,8 +187,12 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
         print(f"blocks:  {options.export_blocks}/")
     print(f"took:    {progress.human_time(time.monotonic() - began)}")
     if options.json:
-        fields.update(printer.answer.to_dict(), scenario=scenario.name, results=str(out),
-                      report=str(out / "report.html"))
+        fields.update(
+            printer.answer.to_dict(),
+            scenario=scenario.name,
+            results=str(out),
+            report=str(out / "report.html"),
+        )
         fields["trust"] = fields.pop("trust")  # a new field goes last
     return max(_tell_broken(tables), FAILED if printer.has_failed else DONE)
 
@@ -139,14 +204,20 @@ def _tell_printed(plan: Any) -> None:
     paths = sorted(Path(task.folder, PRINTED) for task in plan.tasks if task.parcel)
     for path in [own for own in paths if own.is_file()][:1]:
         with open(path, encoding="utf-8", errors="replace") as file:
-            sys.stdout.writelines(f"  {line.rstrip()}\n" for line in itertools.islice(file, PRINTED_LINES))
+            sys.stdout.writelines(
+                f"  {line.rstrip()}\n" for line in itertools.islice(file, PRINTED_LINES)
+            )
         print(f"printed: {path}")
 
 
 def _faster_way(scenario: Any, needs_packets: bool) -> str:
     """What messages as a whole would save, if nothing needs their packets."""
-    if (needs_packets or scenario.has("wifi") or scenario.get("network.fidelity") != "packet"
-            or any(axis.key == "network.fidelity" for axis in scenario.axes)):
+    if (
+        needs_packets
+        or scenario.has("wifi")
+        or scenario.get("network.fidelity") != "packet"
+        or any(axis.key == "network.fidelity" for axis in scenario.axes)
+    ):
         return ""
     from .._base.points import expected_gain
 
@@ -156,10 +227,17 @@ def _faster_way(scenario: Any, needs_packets: bool) -> str:
 def _keep_source(source: Path | None, plan: Any) -> None:
     """Refuses to write over the scenario that is being run."""
     target = plan.out / "scenario.yaml"
-    if (source and target.exists() and target.samefile(source)
-            and target.read_bytes() not in (plan.scenario_yaml.encode(), plan.inputs.scenario_yaml.encode())):
-        raise BadInput(f"{plan.out}: expected an output folder without the scenario itself; "
-                       "choose another with --out")
+    if (
+        source
+        and target.exists()
+        and target.samefile(source)
+        and target.read_bytes()
+        not in (plan.scenario_yaml.encode(), plan.inputs.scenario_yaml.encode())
+    ):
+        raise BadInput(
+            f"{plan.out}: expected an output folder without the scenario itself; "
+            "choose another with --out"
+        )
 
 
 def _tell_broken(tables: Any) -> int:
@@ -172,8 +250,11 @@ def _tell_broken(tables: Any) -> int:
     for point in tables.points:
         if point.number in broken:
             where = f" at {point.folder}" if point.values else ""
-            print(f"{'failed' if code else 'warning'}: no operation succeeded{where}: "
-                  f"{broken[point.number]}", file=sys.stderr)
+            print(
+                f"{'failed' if code else 'warning'}: no operation succeeded{where}: "
+                f"{broken[point.number]}",
+                file=sys.stderr,
+            )
     return code
 
 

@@ -20,35 +20,70 @@ from .errors import DONE, FAILED, BadInput, one_line, refuse, unwritable, warn
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     serve = commands.add_parser(
-        "serve", help="run a scenario in real time, with ports for real MQTT clients and Fabric SDKs",
+        "serve",
+        help="run a scenario in real time, with ports for real MQTT clients and Fabric SDKs",
         epilog="By default, the command opens the standard port for MQTT, for a Fabric peer, or both, depending on the "
         "scenario. Ctrl-C ends the run and writes its results. Exit code: 0 success; 1 the run failed, or does not "
-        "meet the scenario's requirement; 2 bad usage or bad input.")
+        "meet the scenario's requirement; 2 bad usage or bad input.",
+    )
     add_scenario(serve, has_jobs=False)
-    for protocol, server, each in (("mqtt", "broker", "entry of serve.mqtt"),
-                                   ("fabric", "peers", "entry of serve.fabric"), ("orderer", "orderers", "orderer"),
-                                   ("ca", "certificate authorities", "organization")):
-        serve.add_argument(f"--{protocol}", metavar="PORT", action="extend", default=[],
-                           type=lambda text: [_address(one) for one in text.split(",")],
-                           help=f"PORT or HOST:PORT at which real programs reach the {server}; 0 picks a free port; "
-                           f"a comma-separated list gives one port per {each}")
-    serve.add_argument("--test-network", action="store_true",
-                       help="use TLS and the ports of the fabric-samples test network: 7051 and 9051 for peers, 7050 "
-                       "for an orderer, 7054 and 8054 for certificate authorities; without BFT, fabric.version "
-                       "defaults to 2.5")
-    serve.add_argument("--broker", metavar="HOST:PORT", type=_address,
-                       help="connect the simulated clients to this real broker")
-    serve.add_argument("--speed", metavar="FACTOR", type=_speed, default=1.0,
-                       help="simulated seconds per real second (default: 1)")
-    serve.add_argument("--duration", metavar="TIME",
-                       help="end after this simulated time, such as 60s (sets serve.duration)")
-    serve.add_argument("--allow-remote", action="store_true",
-                       help="allow network addresses other than loopback (localhost)")
-    serve.add_argument("--out", metavar="DIR", type=to_path,
-                       help="results folder (default: results/<scenario name>-served, or -served-2 …)")
-    serve.add_argument("--replace", action="store_true",
-                       help="delete existing results in the results folder, including the recorded input of real "
-                            "programs")
+    for protocol, server, each in (
+        ("mqtt", "broker", "entry of serve.mqtt"),
+        ("fabric", "peers", "entry of serve.fabric"),
+        ("orderer", "orderers", "orderer"),
+        ("ca", "certificate authorities", "organization"),
+    ):
+        serve.add_argument(
+            f"--{protocol}",
+            metavar="PORT",
+            action="extend",
+            default=[],
+            type=lambda text: [_address(one) for one in text.split(",")],
+            help=f"PORT or HOST:PORT at which real programs reach the {server}; 0 picks a free port; "
+            f"a comma-separated list gives one port per {each}",
+        )
+    serve.add_argument(
+        "--test-network",
+        action="store_true",
+        help="use TLS and the ports of the fabric-samples test network: 7051 and 9051 for peers, 7050 "
+        "for an orderer, 7054 and 8054 for certificate authorities; without BFT, fabric.version "
+        "defaults to 2.5",
+    )
+    serve.add_argument(
+        "--broker",
+        metavar="HOST:PORT",
+        type=_address,
+        help="connect the simulated clients to this real broker",
+    )
+    serve.add_argument(
+        "--speed",
+        metavar="FACTOR",
+        type=_speed,
+        default=1.0,
+        help="simulated seconds per real second (default: 1)",
+    )
+    serve.add_argument(
+        "--duration",
+        metavar="TIME",
+        help="end after this simulated time, such as 60s (sets serve.duration)",
+    )
+    serve.add_argument(
+        "--allow-remote",
+        action="store_true",
+        help="allow network addresses other than loopback (localhost)",
+    )
+    serve.add_argument(
+        "--out",
+        metavar="DIR",
+        type=to_path,
+        help="results folder (default: results/<scenario name>-served, or -served-2 …)",
+    )
+    serve.add_argument(
+        "--replace",
+        action="store_true",
+        help="delete existing results in the results folder, including the recorded input of real "
+        "programs",
+    )
     add_pcap(serve)
     add_all(serve)
     serve.set_defaults(command=execute)
@@ -61,8 +96,16 @@ def execute(options: argparse.Namespace) -> int:
     from .._serve import serve
     from .._store import folders
 
-    wishes = serve.Wishes(options.mqtt, options.fabric, options.broker, options.speed, options.allow_remote,
-                          options.orderer, options.ca, options.test_network)
+    wishes = serve.Wishes(
+        options.mqtt,
+        options.fabric,
+        options.broker,
+        options.speed,
+        options.allow_remote,
+        options.orderer,
+        options.ca,
+        options.test_network,
+    )
     out, printer = options.out, Printer(options.prints_all)
     try:
         wishes.check()
@@ -72,11 +115,17 @@ def execute(options: argparse.Namespace) -> int:
         point = serve.choose_point(scenario, wishes)
         out = out or serve.choose_folder(point.name)
         if (out / "scenario.yaml").exists() and (out / "scenario.yaml").samefile(options.scenario):
-            raise BadInput(f"{out}: expected an output folder without the scenario itself; choose another with --out")
+            raise BadInput(
+                f"{out}: expected an output folder without the scenario itself; choose another with --out"
+            )
         warn(point.warnings)
-        facts = serve.serve(point, wishes, out, options.replace, Traces(tuple(options.pcap)), printer)
+        facts = serve.serve(
+            point, wishes, out, options.replace, Traces(tuple(options.pcap)), printer
+        )
     except folders.OtherResults as error:
-        raise BadInput(f"{one_line(error)}; choose another folder with --out, or add --replace") from None
+        raise BadInput(
+            f"{one_line(error)}; choose another folder with --out, or add --replace"
+        ) from None
     except core.RunError as error:
         said, _, log = str(error).partition("\n")  # a real chaincode's
         print(f"{log}\n\n" * bool(log) + f"failed: {said}", file=sys.stderr)
@@ -87,7 +136,9 @@ def execute(options: argparse.Namespace) -> int:
         return refuse(error)
     warn(line for line in facts["warnings"] if line not in point.warnings)
     print(f"results: {out}/\nreport:  {out / 'report.html'}")
-    print(f"replay:  iot-ledger run {shlex.quote(str(out / 'scenario.yaml'))} --out {shlex.quote(f'{out}-replayed')}")
+    print(
+        f"replay:  iot-ledger run {shlex.quote(str(out / 'scenario.yaml'))} --out {shlex.quote(f'{out}-replayed')}"
+    )
     return FAILED if printer.has_failed else DONE
 
 

@@ -14,23 +14,46 @@ from .errors import DONE, BadInput, one_line, refuse, unwritable
 
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
-    trace = commands.add_parser("trace", help="repeat a finished run, and show what one transaction, message or "
-                                "operation waited for")
-    trace.add_argument("folder", metavar="RESULTS", type=to_path, help="the folder of a finished result")
+    trace = commands.add_parser(
+        "trace",
+        help="repeat a finished run, and show what one transaction, message or "
+        "operation waited for",
+    )
+    trace.add_argument(
+        "folder", metavar="RESULTS", type=to_path, help="the folder of a finished result"
+    )
     which = trace.add_mutually_exclusive_group()
-    which.add_argument("--slowest", action="store_true",
-                       help="trace the slowest successful transaction, message or operation (the default)")
-    which.add_argument("--id", metavar="TABLE:NUMBER",
-                       help="trace the transaction, message or operation in this row of a result table, such as "
-                            "transactions:17; rows are counted from 0")
-    trace.add_argument("--table", metavar="NAME",
-                       help="trace the slowest successful row of this result table, such as telemetry")
-    trace.add_argument("--point", metavar="N", type=to_count,
-                       help="trace the slowest successful row of sweep point N")
-    trace.add_argument("--run", metavar="N", type=to_count,
-                       help="trace the slowest successful row of repetition N")
-    trace.add_argument("--out", metavar="DIR", type=to_path,
-                       help="folder for the trace's HTML, SVG and JSON files (default: RESULTS/traces)")
+    which.add_argument(
+        "--slowest",
+        action="store_true",
+        help="trace the slowest successful transaction, message or operation (the default)",
+    )
+    which.add_argument(
+        "--id",
+        metavar="TABLE:NUMBER",
+        help="trace the transaction, message or operation in this row of a result table, such as "
+        "transactions:17; rows are counted from 0",
+    )
+    trace.add_argument(
+        "--table",
+        metavar="NAME",
+        help="trace the slowest successful row of this result table, such as telemetry",
+    )
+    trace.add_argument(
+        "--point",
+        metavar="N",
+        type=to_count,
+        help="trace the slowest successful row of sweep point N",
+    )
+    trace.add_argument(
+        "--run", metavar="N", type=to_count, help="trace the slowest successful row of repetition N"
+    )
+    trace.add_argument(
+        "--out",
+        metavar="DIR",
+        type=to_path,
+        help="folder for the trace's HTML, SVG and JSON files (default: RESULTS/traces)",
+    )
     trace.set_defaults(command=execute)
 
 
@@ -42,7 +65,9 @@ def execute(options: argparse.Namespace) -> int:
     from .._trace.critical_path import trace
 
     try:
-        path = trace(options.folder, options.id, table=options.table, point=options.point, run=options.run)
+        path = trace(
+            options.folder, options.id, table=options.table, point=options.point, run=options.run
+        )
     except Exception as error:  # also whatever a plug-in raises
         if isinstance(error, FileNotFoundError) and not is_blamed(error):
             raise BadInput(one_line(error)) from None

@@ -56,9 +56,13 @@ def compare(a: Result | str | os.PathLike[str], b: Result | str | os.PathLike[st
         from .measured import MeasuredComparison
 
         if len(files) > 1:
-            raise ValueError(f"expected the folder of a result and a measured file, got two files: {a} and {b}")
+            raise ValueError(
+                f"expected the folder of a result and a measured file, got two files: {a} and {b}"
+            )
         result = b if files[0] is a else a
-        return MeasuredComparison(result if isinstance(result, Result) else Result(result), files[0])
+        return MeasuredComparison(
+            result if isinstance(result, Result) else Result(result), files[0]
+        )
     first, second = (own if isinstance(own, Result) else Result(own) for own in (a, b))
     return Comparison(first, first if first.folder.samefile(second.folder) else second)
 
@@ -84,14 +88,18 @@ class Comparison:
     def __init__(self, a: Result, b: Result) -> None:
         """Compares two results. See `il.compare`."""
         self.a, self.b = a, b
-        sides = [pairing.Side(letter, own._runs[1], own.manifest) for letter, own in (("A", a), ("B", b))]
+        sides = [
+            pairing.Side(letter, own._runs[1], own.manifest) for letter, own in (("A", a), ("B", b))
+        ]
         try:
             pairs, self.notes = pairing.match(*sides)
             self._keys = list(pairs[0].values)
             self.table: pd.DataFrame = self._make_table(pairs)
         except ValueError as error:
             raise ValueError(f"{a.folder} (A) and {b.folder} (B): {error}") from None
-        self.differences: dict[str, tuple[str, str]] = pairing.differences(sides[0], sides[1], pairs[0].values)
+        self.differences: dict[str, tuple[str, str]] = pairing.differences(
+            sides[0], sides[1], pairs[0].values
+        )
 
     def _make_table(self, pairs: Sequence[pairing.Pair]) -> pd.DataFrame:
         first, second = _by_point(self.a), _by_point(self.b)
@@ -100,14 +108,26 @@ class Comparison:
         for pair in pairs:
             of_a, of_b = first.get(pair.a, {}), second.get(pair.b, {})
             for name in {**of_a, **of_b}:
-                rows += [(pair.a, pair.b, *pair.values.values(), *name, statistic,
-                          *_cells(of_a.get(name, ()), of_b.get(name, ()), statistic, is_paired))
-                         for statistic in STATISTICS]
+                rows += [
+                    (
+                        pair.a,
+                        pair.b,
+                        *pair.values.values(),
+                        *name,
+                        statistic,
+                        *_cells(of_a.get(name, ()), of_b.get(name, ()), statistic, is_paired),
+                    )
+                    for statistic in STATISTICS
+                ]
         table = pd.DataFrame(rows, columns=["point_a", "point_b", *self._keys, *COLUMNS])
         if table["ratio"].isna().all():
-            raise ValueError("expected a quantity that both have, got " + " and ".join(
-                f"{comparison_text.some(table.loc[table[column].notna(), 'quantity'])} in {column.upper()}"
-                for column in "ab"))
+            raise ValueError(
+                "expected a quantity that both have, got "
+                + " and ".join(
+                    f"{comparison_text.some(table.loc[table[column].notna(), 'quantity'])} in {column.upper()}"
+                    for column in "ab"
+                )
+            )
         return table
 
     @property
@@ -120,7 +140,9 @@ class Comparison:
         """How far to trust each of the two results, as in `Result.answer.trust`."""
         return trusts.of(self.a._tables()), trusts.of(self.b._tables())
 
-    def select(self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()) -> pd.DataFrame:
+    def select(
+        self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()
+    ) -> pd.DataFrame:
         """Returns the selected rows of `table`.
 
         `quantity` is a name from the summary (`pubcheck.latency`), a suffix of such names (`latency`), or a list of
@@ -129,35 +151,53 @@ class Comparison:
         An unknown name raises a ValueError that lists the valid names.
         """
         table = self.table
-        names, statistics = ([own] if isinstance(own, str) else list(own) for own in (quantity, statistic))
+        names, statistics = (
+            [own] if isinstance(own, str) else list(own) for own in (quantity, statistic)
+        )
         for name in names:
             if not _ends_with(table, [name]).any():
-                raise ValueError(f"quantity: expected one of {', '.join(table['quantity'].unique())}, got {name!r}")
+                raise ValueError(
+                    f"quantity: expected one of {', '.join(table['quantity'].unique())}, got {name!r}"
+                )
         for name in statistics:
             if name not in STATISTICS:
-                raise ValueError(f"statistic: expected one of {', '.join(STATISTICS)}, got {name!r}")
+                raise ValueError(
+                    f"statistic: expected one of {', '.join(STATISTICS)}, got {name!r}"
+                )
         if names:
             rows = table[_ends_with(table, names)]
         else:
             short = (table["statistic"] == "mean") & ((table["a"] < 1) | (table["b"] < 1))
-            is_share = _ends_with(table, SHARES) & table["quantity"].isin(table.loc[short, "quantity"])
+            is_share = _ends_with(table, SHARES) & table["quantity"].isin(
+                table.loc[short, "quantity"]
+            )
             is_idle = (table["quantity"] == "balance.lost") & ~((table["a"] > 0) | (table["b"] > 0))
             rows = table[_ends_with(table, MAIN) & ~is_idle | is_share]
             if rows["ratio"].isna().all():
                 rows = table[table["ratio"].notna() | table.index.isin(rows.index)]
         if statistics:
             return rows[rows["statistic"].isin(statistics)]
-        return rows[(rows["statistic"] == "mean") | (rows["statistic"] == "p95") & _ends_with(rows, ["latency"])]
+        return rows[
+            (rows["statistic"] == "mean")
+            | (rows["statistic"] == "p95") & _ends_with(rows, ["latency"])
+        ]
 
-    def answer(self, quantity: str | Iterable[str] = (),
-               statistic: str | Iterable[str] = ()) -> comparison_answer.Answer:
+    def answer(
+        self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()
+    ) -> comparison_answer.Answer:
         """Returns the `question`, `verdict` and `sentences` of the report, for the rows that `select` returns."""
         rows: list[Any] = self._labelled(self.select(quantity, statistic)).to_dict("records")
-        return comparison_answer.of(self.a.folder.resolve().name, self.b.folder.resolve().name, rows, self._keys)
+        return comparison_answer.of(
+            self.a.folder.resolve().name, self.b.folder.resolve().name, rows, self._keys
+        )
 
-    def print(self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()) -> None:
+    def print(
+        self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()
+    ) -> None:
         """Prints the answer, the differences between the scenarios, and the rows that `select` returns."""
-        quantity, statistic = ([own] if isinstance(own, str) else list(own) for own in (quantity, statistic))
+        quantity, statistic = (
+            [own] if isinstance(own, str) else list(own) for own in (quantity, statistic)
+        )
         rows, answer = self.select(quantity, statistic), self.answer(quantity, statistic)
         for text in (answer.question, " ".join(answer.said)):
             print(textwrap.fill(text, WIDTH, break_long_words=False, break_on_hyphens=False))
@@ -170,32 +210,48 @@ class Comparison:
             for line in terminal.trust_lines(own, label, len("trust A: ")):
                 print(line)
 
-    def plot(self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()) -> Figure:
+    def plot(
+        self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()
+    ) -> Figure:
         """Plots the ratios that `select` returns, with their confidence intervals. Returns a matplotlib Figure."""
         from . import comparison_plot
 
-        return comparison_plot.draw(self._labelled(self.select(quantity, statistic)), self._keys,
-                                    *(own.folder.resolve().name for own in (self.a, self.b)))
+        return comparison_plot.draw(
+            self._labelled(self.select(quantity, statistic)),
+            self._keys,
+            *(own.folder.resolve().name for own in (self.a, self.b)),
+        )
 
-    def write(self, out: str | os.PathLike[str], quantity: str | Iterable[str] = (),
-              statistic: str | Iterable[str] = ()) -> tuple[Path, Path]:
+    def write(
+        self,
+        out: str | os.PathLike[str],
+        quantity: str | Iterable[str] = (),
+        statistic: str | Iterable[str] = (),
+    ) -> tuple[Path, Path]:
         """Writes all of `table` as comparison.csv into a folder, and `plot` as comparison.png. Returns their paths."""
         figure = self.plot(quantity, statistic)
         table, picture = Path(out, "comparison.csv"), Path(out, "comparison.png")
         table.parent.mkdir(parents=True, exist_ok=True)
-        write_text(table, self._saved().to_csv(index=False, float_format="%.10g", lineterminator="\n"))
+        write_text(
+            table, self._saved().to_csv(index=False, float_format="%.10g", lineterminator="\n")
+        )
         figure.savefig(picture, metadata={"Software": None})
         return table, picture
 
-    def write_report(self, out: str | os.PathLike[str], quantity: str | Iterable[str] = (),
-                     statistic: str | Iterable[str] = ()) -> Path:
+    def write_report(
+        self,
+        out: str | os.PathLike[str],
+        quantity: str | Iterable[str] = (),
+        statistic: str | Iterable[str] = (),
+    ) -> Path:
         """Writes comparison.html, with the verdict, both networks and the rows of `select`. Returns its path."""
         from . import comparison_report
 
         rows = self._labelled(self.select(quantity, statistic))
         Path(out).mkdir(parents=True, exist_ok=True)
-        return comparison_report.write(Path(out), self.a, self.b, rows, self._keys, self.differences, self.notes,
-                                       self.trust)
+        return comparison_report.write(
+            Path(out), self.a, self.b, rows, self._keys, self.differences, self.notes, self.trust
+        )
 
     def _saved(self) -> pd.DataFrame:
         """What comparison.csv holds."""
@@ -203,7 +259,9 @@ class Comparison:
 
     def _labelled(self, rows: pd.DataFrame) -> pd.DataFrame:
         """With short labels for swept lists and maps."""
-        return rows.assign(**{key: rows[key].map(short_labels(self.table[key].unique())) for key in self._keys})
+        return rows.assign(
+            **{key: rows[key].map(short_labels(self.table[key].unique())) for key in self._keys}
+        )
 
     def __repr__(self) -> str:
         return f"<iotledger.Comparison of {str(self.a.folder)!r} and {str(self.b.folder)!r}>"
@@ -217,7 +275,9 @@ def _by_point(result: Result) -> dict[int, dict[tuple[str, str], list[dict[str, 
     """The runs of each point, by the name and the unit of each quantity."""
     found: dict[int, dict[tuple[str, str], list[dict[str, Any]]]] = {}
     for run in result._runs[0].to_dict("records"):
-        found.setdefault(run["point"], {}).setdefault((run["quantity"], run["unit"]), []).append(run)
+        found.setdefault(run["point"], {}).setdefault((run["quantity"], run["unit"]), []).append(
+            run
+        )
     return found
 
 
@@ -227,7 +287,10 @@ def _cells(a: Runs, b: Runs, statistic: str, is_paired: bool) -> tuple[Any, ...]
     if not a or not b:
         ratio, basis = Ratio(math.nan, math.nan, math.nan, "only A" if a else "only B"), ""
     elif is_paired and len(a) > 1 and [run["run"] for run in a] == [run["run"] for run in b]:
-        ratio, basis = ratios.of_pairs([run[statistic] for run in a], [run[statistic] for run in b]), "pairs"
+        ratio, basis = (
+            ratios.of_pairs([run[statistic] for run in a], [run[statistic] for run in b]),
+            "pairs",
+        )
     else:
         ratio, basis = ratios.of_means(first, second), "runs"
     return first.value, second.value, *ratio, "" if math.isnan(ratio.low) else basis

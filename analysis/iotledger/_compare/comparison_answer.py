@@ -13,10 +13,25 @@ from .._base.text import listed, noun
 from .comparison_text import name_of, tell_ratio, tell_value
 
 SIGNIFICANT = ("higher", "lower")
-COUNTED = {"higher": "significantly higher in B", "lower": "significantly lower in B", "same": "equal",
-           "unclear": "not significantly different", "untested": "different but untested",
-           "only A": "only in A", "only B": "only in B"}
-LEADING = ("latency", "throughput", "loss", "success", "delivery", "caught", "refused", "life")  # ends of names
+COUNTED = {
+    "higher": "significantly higher in B",
+    "lower": "significantly lower in B",
+    "same": "equal",
+    "unclear": "not significantly different",
+    "untested": "different but untested",
+    "only A": "only in A",
+    "only B": "only in B",
+}
+LEADING = (
+    "latency",
+    "throughput",
+    "loss",
+    "success",
+    "delivery",
+    "caught",
+    "refused",
+    "life",
+)  # ends of names
 
 Row = Mapping[str, Any]
 
@@ -41,12 +56,21 @@ def of(a: str, b: str, rows: Sequence[Row], keys: Sequence[str]) -> Answer:
 
 def ranked(rows: Sequence[Row]) -> list[Row]:
     """The rows that have a ratio: significant differences first, and equal figures last. Within these, latency,
-    throughput and loss come first and the balance's counts last, each by the distance of its ratio from 1."""
+    throughput and loss come first and the balance's counts last, each by the distance of its ratio from 1.
+    """
+
     def rank(row: Row) -> tuple[bool, bool, int, float]:
         name, distance = row["quantity"], _distance(row["ratio"])
         # One stray message makes an infinite ratio of a count.
-        kind = (0 if name.rpartition(".")[2] in LEADING else 3 if name.startswith("balance.") else
-                2 if math.isinf(distance) else 1)
+        kind = (
+            0
+            if name.rpartition(".")[2] in LEADING
+            else 3
+            if name.startswith("balance.")
+            else 2
+            if math.isinf(distance)
+            else 1
+        )
         return row["verdict"] not in SIGNIFICANT, row["verdict"] == "same", kind, -distance
 
     return sorted((row for row in rows if not math.isnan(row["ratio"])), key=rank)
@@ -63,21 +87,43 @@ def place_of(row: Row, keys: Sequence[str]) -> str:
 
 def _verdict(rows: Sequence[Row]) -> str:
     verdicts = {row["verdict"] for row in rows}
-    return ("significant difference" if verdicts & set(SIGNIFICANT) else "untested" if "untested" in verdicts
-            else "no difference" if verdicts == {"same"} else "no significant difference")
+    return (
+        "significant difference"
+        if verdicts & set(SIGNIFICANT)
+        else "untested"
+        if "untested" in verdicts
+        else "no difference"
+        if verdicts == {"same"}
+        else "no significant difference"
+    )
 
 
 def _sentences(rows: Sequence[Row], keys: Sequence[str]) -> list[str]:
     """The difference that ranks first, and how many figures have each verdict."""
-    counts = {words: count for verdict, words in COUNTED.items()
-              if (count := sum(row["verdict"] == verdict for row in rows))}
+    counts = {
+        words: count
+        for verdict, words in COUNTED.items()
+        if (count := sum(row["verdict"] == verdict for row in rows))
+    }
     tally = f"Of {len(rows)} {noun(len(rows), 'figures')}, " + listed(
-        [f"{count} {'is' if count == 1 else 'are'} {words}" for words, count in counts.items()])
-    tally += ": a single run has no confidence interval." if COUNTED["untested"] == list(counts or [""])[-1] else "."
+        [f"{count} {'is' if count == 1 else 'are'} {words}" for words, count in counts.items()]
+    )
+    tally += (
+        ": a single run has no confidence interval."
+        if COUNTED["untested"] == list(counts or [""])[-1]
+        else "."
+    )
     if not (order := ranked(rows)) or (row := order[0])["verdict"] == "same":
         return [tally]
     place = place_of(row, keys)
-    interval = "" if math.isnan(row["low"]) else f", 95 % CI {tell_ratio(row['low'])} to {tell_ratio(row['high'])}"
-    return [f"The largest {'significant ' * (row['verdict'] in SIGNIFICANT)}difference is in {name_of(row)}"
-            f"{place and f' with {place}'}: {tell_value(row, 'b')} in B and {tell_value(row, 'a')} in A "
-            f"(ratio {tell_ratio(row['ratio'])}{interval}).", tally]
+    interval = (
+        ""
+        if math.isnan(row["low"])
+        else f", 95 % CI {tell_ratio(row['low'])} to {tell_ratio(row['high'])}"
+    )
+    return [
+        f"The largest {'significant ' * (row['verdict'] in SIGNIFICANT)}difference is in {name_of(row)}"
+        f"{place and f' with {place}'}: {tell_value(row, 'b')} in B and {tell_value(row, 'a')} in A "
+        f"(ratio {tell_ratio(row['ratio'])}{interval}).",
+        tally,
+    ]

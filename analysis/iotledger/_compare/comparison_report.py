@@ -26,45 +26,99 @@ from .comparison_answer import Row, place_of
 from .comparison_text import name_of, tell_ratio
 
 NAME = "comparison.html"
-COLOURS = {"higher": "#D55E00", "lower": "#0072B2", "same": "#009E73", "unclear": "#7F7F7F", "untested": "#CC79A7"}
+COLOURS = {
+    "higher": "#D55E00",
+    "lower": "#0072B2",
+    "same": "#009E73",
+    "unclear": "#7F7F7F",
+    "untested": "#CC79A7",
+}
 MOST_RATIOS = 8  # in the plot
 MOST_DIFFERENCES = 3  # on the first screen
 
 
-def write(out: Path, a: Result, b: Result, rows: pd.DataFrame, keys: Sequence[str],
-          differences: Mapping[str, tuple[str, str]], notes: Sequence[str], trusts: Sequence[Trust]) -> Path:
+def write(
+    out: Path,
+    a: Result,
+    b: Result,
+    rows: pd.DataFrame,
+    keys: Sequence[str],
+    differences: Mapping[str, tuple[str, str]],
+    notes: Sequence[str],
+    trusts: Sequence[Trust],
+) -> Path:
     """Writes the page. @param rows of a comparison's table, with short labels @param keys that are swept"""
     records: list[Any] = rows.to_dict("records")
     ranked = comparison_answer.ranked(records)
     sides = {"A": a, "B": b}
     names = {letter: own.folder.resolve().name for letter, own in sides.items()}
-    changed = [f"{key} is {clipped(first)} in A and {clipped(second)} in B"
-               for key, (first, second) in differences.items()]
+    changed = [
+        f"{key} is {clipped(first)} in A and {clipped(second)} in B"
+        for key, (first, second) in differences.items()
+    ]
     more = len(changed[MOST_DIFFERENCES:])
-    facts = [Fact("Scenarios", "; ".join([*changed[:MOST_DIFFERENCES], *[f"{more} more"] * bool(more)])
-                  or "No setting differs."), *(Fact("Note", note) for note in notes)]
-    facts += [Fact("Details", f"Report of {letter}", quote(Path(os.path.relpath(path, out)).as_posix()))
-              for letter, own in sides.items() if (path := own.folder / "report.html").is_file()]
-    pictures = [network.describe(own._tables(), own.manifest["scenario"], f"{letter}: {names[letter]}")
-                for letter, own in sides.items()]
+    facts = [
+        Fact(
+            "Scenarios",
+            "; ".join([*changed[:MOST_DIFFERENCES], *[f"{more} more"] * bool(more)])
+            or "No setting differs.",
+        ),
+        *(Fact("Note", note) for note in notes),
+    ]
+    facts += [
+        Fact("Details", f"Report of {letter}", quote(Path(os.path.relpath(path, out)).as_posix()))
+        for letter, own in sides.items()
+        if (path := own.folder / "report.html").is_file()
+    ]
+    pictures = [
+        network.describe(own._tables(), own.manifest["scenario"], f"{letter}: {names[letter]}")
+        for letter, own in sides.items()
+    ]
     answer = comparison_answer.of(names["A"], names["B"], records, keys)
     boxes = {letter: own.table for letter, own in zip(sides, trusts) if own.table}
     if "A" in boxes and boxes["A"] == boxes.get("B"):
         boxes = {"A and B": boxes["A"]}
-    opening = Opening(answer.question, answer.sentences, Verdict(answer.verdict),
-                      [_ratios(ranked, records, keys)] if ranked else [],
-                      [own for own in pictures if own], facts,
-                      [replace(box, heading=f"How far to trust {letter}") for letter, box in boxes.items()])
+    opening = Opening(
+        answer.question,
+        answer.sentences,
+        Verdict(answer.verdict),
+        [_ratios(ranked, records, keys)] if ranked else [],
+        [own for own in pictures if own],
+        facts,
+        [replace(box, heading=f"How far to trust {letter}") for letter, box in boxes.items()],
+    )
     head, cells = comparison_text.table_of(rows.head(MAX_ROWS), keys)
-    sections = [Section("Figures", "Values are means unless a row names another statistic. The interval is the 95 % "
-                        "confidence interval of the ratio B / A. A difference is significant if the interval excludes "
-                        "1. comparison.csv has all quantities and statistics.",
-                        tables=[Table(head, cells, len(keys) + 1)])]
+    sections = [
+        Section(
+            "Figures",
+            "Values are means unless a row names another statistic. The interval is the 95 % "
+            "confidence interval of the ratio B / A. A difference is significant if the interval excludes "
+            "1. comparison.csv has all quantities and statistics.",
+            tables=[Table(head, cells, len(keys) + 1)],
+        )
+    ]
     if differences:
-        sections.append(Section("Differences between the scenarios", tables=[Table(
-            ["key", "A", "B"], [[key, *map(clipped, values)] for key, values in differences.items()], 3)]))
-    return report_page.write(out, NAME, name=f"{names['A']} and {names['B']}", swept="comparison", opening=opening,
-                             chapters=[("", sections)], scenario="")
+        sections.append(
+            Section(
+                "Differences between the scenarios",
+                tables=[
+                    Table(
+                        ["key", "A", "B"],
+                        [[key, *map(clipped, values)] for key, values in differences.items()],
+                        3,
+                    )
+                ],
+            )
+        )
+    return report_page.write(
+        out,
+        NAME,
+        name=f"{names['A']} and {names['B']}",
+        swept="comparison",
+        opening=opening,
+        chapters=[("", sections)],
+        scenario="",
+    )
 
 
 def _ratios(ranked: Sequence[Row], rows: Sequence[Row], keys: Sequence[str]) -> Section:
@@ -86,24 +140,85 @@ def _ratios(ranked: Sequence[Row], rows: Sequence[Row], keys: Sequence[str]) -> 
     data = []
     for place, row in enumerate(shown):
         x = within(row["ratio"], 1.0)
-        mark = "circle" if x == row["ratio"] else "triangle-right" if x < row["ratio"] else "triangle-left"
-        data.append({"type": "scatter", "mode": "markers", "x": [x], "y": [place], "legendgroup": row["verdict"],
-                     "marker": {"color": COLOURS[row["verdict"]], "size": 9, "symbol": mark}, "cliponaxis": False,
-                     "error_x": {"array": [within(row["high"], x) - x], "arrayminus": [x - within(row["low"], x)],
-                                 "thickness": 1.5, "width": 0, "color": COLOURS[row["verdict"]]},
-                     "text": [literal(f"{name_of(row)} {place_of(row, keys)}: {tell_ratio(row['ratio'])}")],
-                     "hovertemplate": "%{text}<extra></extra>"})
-    labels = ["<br>".join(panels.label(text, 1) for text in (name_of(row), place_of(row, keys)) if text)
-              for row in shown]
+        mark = (
+            "circle"
+            if x == row["ratio"]
+            else "triangle-right"
+            if x < row["ratio"]
+            else "triangle-left"
+        )
+        data.append(
+            {
+                "type": "scatter",
+                "mode": "markers",
+                "x": [x],
+                "y": [place],
+                "legendgroup": row["verdict"],
+                "marker": {"color": COLOURS[row["verdict"]], "size": 9, "symbol": mark},
+                "cliponaxis": False,
+                "error_x": {
+                    "array": [within(row["high"], x) - x],
+                    "arrayminus": [x - within(row["low"], x)],
+                    "thickness": 1.5,
+                    "width": 0,
+                    "color": COLOURS[row["verdict"]],
+                },
+                "text": [
+                    literal(f"{name_of(row)} {place_of(row, keys)}: {tell_ratio(row['ratio'])}")
+                ],
+                "hovertemplate": "%{text}<extra></extra>",
+            }
+        )
+    labels = [
+        "<br>".join(panels.label(text, 1) for text in (name_of(row), place_of(row, keys)) if text)
+        for row in shown
+    ]
     ticks: Figure
-    ticks = ({"tickmode": "array", "tickvals": [0.1, 0.2, 0.5, 1, 2, 5, 10], "tickformat": "~g"}
-             if 4 < most / least < 20 else panels.plain_scale([least, most]) if most / least >= 20 else {"nticks": 5})
-    return panels.panel("ratio B / A, with its 95 % confidence interval", {"data": data, "layout": {
-        **layout(""), "shapes": [{"type": "line", "yref": "paper", "y0": 0, "y1": 1, "x0": 1, "x1": 1,
-                                  "line": {"color": "#7F7F7F", "width": 1.2}}],
-        "xaxis": {**AXIS, **ticks, "type": "log", "range": [math.log10(least), math.log10(most)],
-                  "title": title("B / A")},
-        "yaxis": {**AXIS, "tickmode": "array", "tickvals": list(range(len(shown))), "ticktext": labels,
-                  "tickfont": {"size": 11}, "range": [len(shown) - 0.5, -0.5]}}},
-        [(name, colour) for name, colour in COLOURS.items() if any(row["verdict"] == name for row in shown)],
-        f"The {len(shown)} main differences of {len(ranked)}." * (len(shown) < len(ranked)))
+    ticks = (
+        {"tickmode": "array", "tickvals": [0.1, 0.2, 0.5, 1, 2, 5, 10], "tickformat": "~g"}
+        if 4 < most / least < 20
+        else panels.plain_scale([least, most])
+        if most / least >= 20
+        else {"nticks": 5}
+    )
+    return panels.panel(
+        "ratio B / A, with its 95 % confidence interval",
+        {
+            "data": data,
+            "layout": {
+                **layout(""),
+                "shapes": [
+                    {
+                        "type": "line",
+                        "yref": "paper",
+                        "y0": 0,
+                        "y1": 1,
+                        "x0": 1,
+                        "x1": 1,
+                        "line": {"color": "#7F7F7F", "width": 1.2},
+                    }
+                ],
+                "xaxis": {
+                    **AXIS,
+                    **ticks,
+                    "type": "log",
+                    "range": [math.log10(least), math.log10(most)],
+                    "title": title("B / A"),
+                },
+                "yaxis": {
+                    **AXIS,
+                    "tickmode": "array",
+                    "tickvals": list(range(len(shown))),
+                    "ticktext": labels,
+                    "tickfont": {"size": 11},
+                    "range": [len(shown) - 0.5, -0.5],
+                },
+            },
+        },
+        [
+            (name, colour)
+            for name, colour in COLOURS.items()
+            if any(row["verdict"] == name for row in shown)
+        ],
+        f"The {len(shown)} main differences of {len(ranked)}." * (len(shown) < len(ranked)),
+    )

@@ -18,8 +18,10 @@ MOST_NAMES = 3  # of quantities in an error
 MOST_DIFFERENCES = 12  # of the scenarios, that are printed
 MOST_ROWS = 200
 LONGEST = 60  # letters of a scenario's value
-SINGLE = ("untested: a single run has no confidence interval, so the difference may be due to chance.\n"
-          "To test it, run both scenarios with --set sweep.repetitions=5.")
+SINGLE = (
+    "untested: a single run has no confidence interval, so the difference may be due to chance.\n"
+    "To test it, run both scenarios with --set sweep.repetitions=5."
+)
 
 
 def some(names: pd.Series) -> str:
@@ -31,7 +33,9 @@ def some(names: pd.Series) -> str:
 def print_differences(differences: Mapping[str, tuple[str, str]], notes: Sequence[str]) -> None:
     """Prints a line for each key that the scenarios say otherwise, and for each note."""
     for key, values in list(differences.items())[:MOST_DIFFERENCES]:
-        first, second = (value if len(value) <= LONGEST else f"{value[:LONGEST]}…" for value in values)
+        first, second = (
+            value if len(value) <= LONGEST else f"{value[:LONGEST]}…" for value in values
+        )
         print(f"  {key}: {first} in A, {second} in B")
     if len(differences) > MOST_DIFFERENCES:
         print(f"  and {len(differences) - MOST_DIFFERENCES} more differences between the scenarios")
@@ -41,22 +45,39 @@ def print_differences(differences: Mapping[str, tuple[str, str]], notes: Sequenc
 
 def name_of(row: Mapping[str, Any]) -> str:
     """`pubcheck.latency p95`; a mean goes by the name of its quantity."""
-    return str(row["quantity"]) if row["statistic"] == "mean" else f"{row['quantity']} {row['statistic']}"
+    return (
+        str(row["quantity"])
+        if row["statistic"] == "mean"
+        else f"{row['quantity']} {row['statistic']}"
+    )
 
 
 def table_of(rows: pd.DataFrame, keys: Sequence[str]) -> tuple[list[str], list[list[str]]]:
     """The head and the cells of some rows of a comparison's table. @param keys that are swept"""
-    cells = [[*(row[key] for key in keys), name_of(row), tell_value(row, "a"), tell_value(row, "b"),
-              tell_ratio(row["ratio"]),
-              "" if math.isnan(row["low"]) else f"{tell_ratio(row['low'])} to {tell_ratio(row['high'])}",
-              row["verdict"]] for row in rows.to_dict("records")]
+    cells = [
+        [
+            *(row[key] for key in keys),
+            name_of(row),
+            tell_value(row, "a"),
+            tell_value(row, "b"),
+            tell_ratio(row["ratio"]),
+            ""
+            if math.isnan(row["low"])
+            else f"{tell_ratio(row['low'])} to {tell_ratio(row['high'])}",
+            row["verdict"],
+        ]
+        for row in rows.to_dict("records")
+    ]
     return [*short_names(keys).values(), "quantity", "A", "B", "B / A", "interval", "B is"], cells
 
 
 def print_rows(rows: pd.DataFrame, keys: Sequence[str]) -> None:
     """Prints some rows of a comparison's table. @param keys that are swept"""
-    print_table("B compared with A: means unless a statistic is named, and the 95 % confidence interval of B / A",
-                *table_of(rows.head(MOST_ROWS), keys), texts=("quantity", "B is"))
+    print_table(
+        "B compared with A: means unless a statistic is named, and the 95 % confidence interval of B / A",
+        *table_of(rows.head(MOST_ROWS), keys),
+        texts=("quantity", "B is"),
+    )
     if len(rows) > MOST_ROWS:
         print(f"and {len(rows) - MOST_ROWS} more rows: select a quantity or a statistic")
     if (rows["verdict"] == "untested").any():
@@ -65,7 +86,9 @@ def print_rows(rows: pd.DataFrame, keys: Sequence[str]) -> None:
 
 def tell_value(row: Mapping[str, Any], side: str) -> str:
     """The value of one side, `a` or `b`, with its unit."""
-    is_share = row["unit"] == "1" and row["quantity"].rpartition(".")[2] in SHARES and 0 <= row[side] <= 1
+    is_share = (
+        row["unit"] == "1" and row["quantity"].rpartition(".")[2] in SHARES and 0 <= row[side] <= 1
+    )
     return percent(row[side]) if is_share else human(row[side], row["unit"])
 
 

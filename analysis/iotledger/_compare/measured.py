@@ -57,8 +57,10 @@ class MeasuredComparison(Comparison):
         self.path, self.differences = Path(path), {}
         self._tables = tables = result._tables()
         if "caliper" not in tables and "blocks" not in tables:
-            raise ValueError(f"{path}: expected a finished result, got a file; {result.folder} has no Fabric network, "
-                             "so it cannot be compared with a Caliper report or a peer's log")
+            raise ValueError(
+                f"{path}: expected a finished result, got a file; {result.folder} has no Fabric network, "
+                "so it cannot be compared with a Caliper report or a peer's log"
+            )
         found = read_measurement(path)
         self._is_log = isinstance(found, PeerLog)
         self.notes = list(found.notes)
@@ -66,38 +68,63 @@ class MeasuredComparison(Comparison):
         if isinstance(found, PeerLog):
             log = found.application()
             if log.blocks.empty:
-                raise ValueError(f"{path}: expected blocks of the benchmark, found no line 'Committed block' after "
-                                 "the first call of an application chaincode")
+                raise ValueError(
+                    f"{path}: expected blocks of the benchmark, found no line 'Committed block' after "
+                    "the first call of an application chaincode"
+                )
             self.notes.append(_scope(log, len(found.blocks)))
-            if any(nodes.have_unequal_hosts(tables.scenario(point), own.get("peer", ()))
-                   for point, own in nodes.by_point(tables).items()):
-                unequal = ["the simulated peers have different hosts, but the simulated times are means over all "
-                           "peers, so they can differ from the log of any one peer"]
-            self._matches = {point: measured_rows.of_blocks(log, own)
-                             for point, own in blocks.of_workload(tables).groupby("point")}
+            if any(
+                nodes.have_unequal_hosts(tables.scenario(point), own.get("peer", ()))
+                for point, own in nodes.by_point(tables).items()
+            ):
+                unequal = [
+                    "the simulated peers have different hosts, but the simulated times are means over all "
+                    "peers, so they can differ from the log of any one peer"
+                ]
+            self._matches = {
+                point: measured_rows.of_blocks(log, own)
+                for point, own in blocks.of_workload(tables).groupby("point")
+            }
         else:
-            self._matches = {point: measured_rows.of_rounds(found, own)
-                             for point, own in tables.caliper.groupby("point")}
+            self._matches = {
+                point: measured_rows.of_rounds(found, own)
+                for point, own in tables.caliper.groupby("point")
+            }
         if not self._matches:
-            raise ValueError(f"{result.folder}: expected a result with {'blocks' if self._is_log else 'rounds'} of a "
-                             f"workload, to compare it with {path}")
-        self.point = int(min(self._matches, key=lambda point: measured_text.distance(self._matches[point])))
+            raise ValueError(
+                f"{result.folder}: expected a result with {'blocks' if self._is_log else 'rounds'} of a "
+                f"workload, to compare it with {path}"
+            )
+        self.point = int(
+            min(self._matches, key=lambda point: measured_text.distance(self._matches[point]))
+        )
         self._match = self._matches[self.point]
         self.notes += self._match.notes
         more = len(self._match.warnings[MOST_WARNINGS:])
-        self.warnings = self._match.warnings[:MOST_WARNINGS] + [f"the load differs in {more} more figures"] * bool(more)
+        self.warnings = self._match.warnings[:MOST_WARNINGS] + [
+            f"the load differs in {more} more figures"
+        ] * bool(more)
         self.warnings += unequal
         self._keys = tables.keys if len(tables.points) > 1 else []
         self._subject = "channel" if self._is_log else "round"
-        values = {point.number: [point.values[key] for key in self._keys] for point in tables.points}
-        self.table = pd.DataFrame([(point, *values[point], *row) for point, match in self._matches.items()
-                                   for row in match.rows],
-                                  columns=["point", *self._keys, self._subject, *Row._fields[1:]])
+        values = {
+            point.number: [point.values[key] for key in self._keys] for point in tables.points
+        }
+        self.table = pd.DataFrame(
+            [
+                (point, *values[point], *row)
+                for point, match in self._matches.items()
+                for row in match.rows
+            ],
+            columns=["point", *self._keys, self._subject, *Row._fields[1:]],
+        )
 
     @property
     def name(self) -> str:
         """The name of the comparison, built from the names of the folder and the file, such as `mine-vs-report`."""
-        return file_name(f"{self.a.folder.resolve().name}-vs-{Path(self.path.name.removesuffix('.gz')).stem}")
+        return file_name(
+            f"{self.a.folder.resolve().name}-vs-{Path(self.path.name.removesuffix('.gz')).stem}"
+        )
 
     @cached_property
     def trust(self) -> tuple[Trust, Trust]:
@@ -105,41 +132,64 @@ class MeasuredComparison(Comparison):
         own = trusts.of(self._tables)
         return own, own
 
-    def select(self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()) -> pd.DataFrame:
+    def select(
+        self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()
+    ) -> pd.DataFrame:
         """Returns the rows of `table` for some quantities (`avg_latency`) or ends of their names (`latency`).
 
         The default is all rows. The only statistic is the mean. An unknown name raises a ValueError.
         """
-        names, statistics = ([own] if isinstance(own, str) else list(own) for own in (quantity, statistic))
+        names, statistics = (
+            [own] if isinstance(own, str) else list(own) for own in (quantity, statistic)
+        )
         if wrong := [name for name in statistics if name != "mean"]:
-            raise ValueError(f"statistic: expected mean in a comparison with a measurement, got {wrong[0]!r}")
+            raise ValueError(
+                f"statistic: expected mean in a comparison with a measurement, got {wrong[0]!r}"
+            )
         quantities = "_" + self.table["quantity"]
         for name in names:
             if not quantities.str.endswith(f"_{name}").any():
-                raise ValueError(f"quantity: expected one of {', '.join(self.table['quantity'].unique())}, "
-                                 f"got {name!r}")
+                raise ValueError(
+                    f"quantity: expected one of {', '.join(self.table['quantity'].unique())}, "
+                    f"got {name!r}"
+                )
         return self.table[quantities.str.endswith(tuple(f"_{name}" for name in names) or "")]
 
-    def answer(self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()) -> Answer:
+    def answer(
+        self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()
+    ) -> Answer:
         """Returns the `question`, `verdict` and `sentences` for `point`. They do not depend on the selection."""
         closest = f"Of {len(self._matches)} points, the closest has {self._place()}."
-        return Answer(f"How close is the simulation {self.a.folder.resolve().name} to the measurement "
-                      f"{self.path.name}?", verdict_of(self._match),
-                      [closest] * bool(self._keys) + [measured_text.sentence_of(self._match)])
+        return Answer(
+            f"How close is the simulation {self.a.folder.resolve().name} to the measurement "
+            f"{self.path.name}?",
+            verdict_of(self._match),
+            [closest] * bool(self._keys) + [measured_text.sentence_of(self._match)],
+        )
 
-    def print(self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()) -> None:
+    def print(
+        self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()
+    ) -> None:
         """Prints the answer, the notes, and the selected rows of `point`. Warnings go to standard error."""
         rows, answer = self._rows(quantity, statistic), self.answer()
         for text in (answer.question, " ".join(answer.said)):
             print(textwrap.fill(text, WIDTH, break_long_words=False, break_on_hyphens=False))
         print(f"\nsimulated: {self.a.folder}\nmeasured:  {self.path}")
         for note in self.notes:
-            print(textwrap.fill(note, WIDTH, initial_indent="  ", subsequent_indent="  ", break_on_hyphens=False))
+            print(
+                textwrap.fill(
+                    note, WIDTH, initial_indent="  ", subsequent_indent="  ", break_on_hyphens=False
+                )
+            )
         if self._keys:
             head, cells = self._overview()
             print_table("points of the sweep", head, cells[:MOST_ROWS], texts=("verdict",))
-        print_table(self._title(), [self._subject, *HEAD], map(cells_of, rows[:MOST_ROWS]),
-                    texts=(self._subject, HEAD[0], HEAD[-1]))
+        print_table(
+            self._title(),
+            [self._subject, *HEAD],
+            map(cells_of, rows[:MOST_ROWS]),
+            texts=(self._subject, HEAD[0], HEAD[-1]),
+        )
         if len(rows) > MOST_ROWS:
             print(f"and {len(rows) - MOST_ROWS} more rows: select a quantity")
         for line in terminal.trust_lines(self.trust[0], "trust:", len("report:  ")):
@@ -148,40 +198,86 @@ class MeasuredComparison(Comparison):
         for warning in self.warnings:
             print(f"warning: {warning}", file=sys.stderr)
 
-    def plot(self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()) -> Figure:
+    def plot(
+        self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()
+    ) -> Figure:
         """Plots the measured and simulated values of `point` as bars. Returns a matplotlib Figure."""
-        return measured_figures.draw(self._drawn(quantity, statistic), f"{self.a.folder.resolve().name}"
-                                     f"{f' ({self._place()})' * bool(self._keys)} and {self.path.name}")
+        return measured_figures.draw(
+            self._drawn(quantity, statistic),
+            f"{self.a.folder.resolve().name}"
+            f"{f' ({self._place()})' * bool(self._keys)} and {self.path.name}",
+        )
 
-    def write_report(self, out: str | os.PathLike[str], quantity: str | Iterable[str] = (),
-                     statistic: str | Iterable[str] = ()) -> Path:
+    def write_report(
+        self,
+        out: str | os.PathLike[str],
+        quantity: str | Iterable[str] = (),
+        statistic: str | Iterable[str] = (),
+    ) -> Path:
         """Writes comparison.html, with the verdict, the network and the rows of `select`. Returns its path."""
-        quantity, statistic = ([own] if isinstance(own, str) else list(own) for own in (quantity, statistic))
+        quantity, statistic = (
+            [own] if isinstance(own, str) else list(own) for own in (quantity, statistic)
+        )
         answer, report = self.answer(), self.a.folder / "report.html"
-        facts = [*(Fact("Warning", report_page.sentence(warning)) for warning in self.warnings),
-                 *(Fact("Note", note) for note in self.notes)]
+        facts = [
+            *(Fact("Warning", report_page.sentence(warning)) for warning in self.warnings),
+            *(Fact("Note", note) for note in self.notes),
+        ]
         if report.is_file():
-            facts.append(Fact("Details", "Report of the simulation",
-                              quote(Path(os.path.relpath(report, out)).as_posix())))
-        picture = network.describe(self._tables, self.a.manifest["scenario"], "The simulated network")
-        opening = Opening(answer.question, answer.sentences, Verdict(answer.verdict, IS_GOOD.get(answer.verdict)),
-                          measured_figures.sections(self._drawn(quantity, statistic)), [picture] if picture else [],
-                          facts, [box] if (box := self.trust[0].table) else [])
+            facts.append(
+                Fact(
+                    "Details",
+                    "Report of the simulation",
+                    quote(Path(os.path.relpath(report, out)).as_posix()),
+                )
+            )
+        picture = network.describe(
+            self._tables, self.a.manifest["scenario"], "The simulated network"
+        )
+        opening = Opening(
+            answer.question,
+            answer.sentences,
+            Verdict(answer.verdict, IS_GOOD.get(answer.verdict)),
+            measured_figures.sections(self._drawn(quantity, statistic)),
+            [picture] if picture else [],
+            facts,
+            [box] if (box := self.trust[0].table) else [],
+        )
         cells = [cells_of(row) for row in self._rows(quantity, statistic)[:MAX_ROWS]]
-        sections = [Section("Figures", f"{report_page.sentence(self._title())} A figure is close if its error is at "
-                            f"most {percent(TOLERANCE)}, and unclear if the rounding of the measurement leaves that "
-                            "open.", tables=[Table([self._subject, *HEAD], cells, 2)])]
+        sections = [
+            Section(
+                "Figures",
+                f"{report_page.sentence(self._title())} A figure is close if its error is at "
+                f"most {percent(TOLERANCE)}, and unclear if the rounding of the measurement leaves that "
+                "open.",
+                tables=[Table([self._subject, *HEAD], cells, 2)],
+            )
+        ]
         if self._keys:
-            sections.append(Section("Points of the sweep", "comparison.csv has the figures of all points.",
-                                    tables=[Table(*self._overview(), len(self._keys))]))
+            sections.append(
+                Section(
+                    "Points of the sweep",
+                    "comparison.csv has the figures of all points.",
+                    tables=[Table(*self._overview(), len(self._keys))],
+                )
+            )
         Path(out).mkdir(parents=True, exist_ok=True)
-        return report_page.write(Path(out), comparison_report.NAME, swept="comparison", opening=opening, scenario="",
-                                 name=f"{self.a.folder.resolve().name} and {self.path.name}", chapters=[("", sections)])
+        return report_page.write(
+            Path(out),
+            comparison_report.NAME,
+            swept="comparison",
+            opening=opening,
+            scenario="",
+            name=f"{self.a.folder.resolve().name} and {self.path.name}",
+            chapters=[("", sections)],
+        )
 
     def _saved(self) -> pd.DataFrame:
         """A spreadsheet must not take the label of a round for a formula."""
         labels = self.table[self._subject]
-        return self.table.assign(**{self._subject: labels.mask(labels.str.match(r"[=+\-@\s]"), "round " + labels)})
+        return self.table.assign(
+            **{self._subject: labels.mask(labels.str.match(r"[=+\-@\s]"), "round " + labels)}
+        )
 
     def _rows(self, quantity: str | Iterable[str], statistic: str | Iterable[str]) -> list[Row]:
         chosen = set(self.select(quantity, statistic)["quantity"])
@@ -189,21 +285,32 @@ class MeasuredComparison(Comparison):
 
     def _drawn(self, quantity: str | Iterable[str], statistic: str | Iterable[str]) -> list[Row]:
         rows = self._rows(quantity, statistic)
-        return [row for row in rows if not quantity and row.quantity in measured_figures.MAIN] or rows
+        return [
+            row for row in rows if not quantity and row.quantity in measured_figures.MAIN
+        ] or rows
 
     def _place(self) -> str:
-        return listed([" ".join(own) for own in zip(self._tables.names, self._tables.values[self.point])])
+        return listed(
+            [" ".join(own) for own in zip(self._tables.names, self._tables.values[self.point])]
+        )
 
     def _title(self) -> str:
         runs = int((self._tables.blocks if self._is_log else self._tables.caliper)["run"].nunique())
-        return (f"measured and simulated {'means per block' if self._is_log else 'rounds'}"
-                + f", with {self._place()}" * bool(self._keys)
-                + f"; simulated values are means of {runs} runs ± 95 % confidence interval" * (runs > 1))
+        return (
+            f"measured and simulated {'means per block' if self._is_log else 'rounds'}"
+            + f", with {self._place()}" * bool(self._keys)
+            + f"; simulated values are means of {runs} runs ± 95 % confidence interval" * (runs > 1)
+        )
 
     def _overview(self) -> tuple[list[str], list[list[str]]]:
         return [*self._tables.names, "mean error", "verdict"], [
-            [*self._tables.values[point], f"{100 * error:.1f} %" if math.isfinite(error := mean_error(match)) else "",
-             verdict_of(match)] for point, match in self._matches.items()]
+            [
+                *self._tables.values[point],
+                f"{100 * error:.1f} %" if math.isfinite(error := mean_error(match)) else "",
+                verdict_of(match),
+            ]
+            for point, match in self._matches.items()
+        ]
 
     def __repr__(self) -> str:
         return f"<iotledger.Comparison of {str(self.a.folder)!r} and {str(self.path)!r}>"
@@ -212,6 +319,8 @@ class MeasuredComparison(Comparison):
 def _scope(log: PeerLog, logged: int) -> str:
     """Which blocks the means are of. @param logged the number of all blocks in the log"""
     count, peers = len(log.blocks), log.blocks["peer"].nunique()
-    return (f"The measured means are of {count:,} {noun(count, 'blocks')}{f', logged by {peers} peers' * (peers > 1)}"
-            f"{f' (without {logged - count:,} before the benchmark)' * (logged > count)}. A peer rounds its times down "
-            "to milliseconds, so 0.5 ms is added to their means.")
+    return (
+        f"The measured means are of {count:,} {noun(count, 'blocks')}{f', logged by {peers} peers' * (peers > 1)}"
+        f"{f' (without {logged - count:,} before the benchmark)' * (logged > count)}. A peer rounds its times down "
+        "to milliseconds, so 0.5 ms is added to their means."
+    )

@@ -19,8 +19,18 @@ if TYPE_CHECKING:
     from matplotlib.figure import Figure
 
 COLOURS = {"measured": "#E69F00", "simulated": "#0072B2"}
-MAIN = ("avg_latency", "throughput", "validation", "commit", "transactions")  # are drawn unless somebody chooses
-WIDTH, MARGINS, PAIR = 7.0, 0.75, 0.32  # [in]: of the figure, of what stands around a panel, and of a pair of bars
+MAIN = (
+    "avg_latency",
+    "throughput",
+    "validation",
+    "commit",
+    "transactions",
+)  # are drawn unless somebody chooses
+WIDTH, MARGINS, PAIR = (
+    7.0,
+    0.75,
+    0.32,
+)  # [in]: of the figure, of what stands around a panel, and of a pair of bars
 MOST_PAIRS = 40  # in a panel
 MOST_LETTERS = 40  # of a label
 
@@ -38,37 +48,80 @@ def draw(rows: Sequence[Row], title: str) -> Figure:
         figure.suptitle(plain(shortened(title, 3 * MOST_LETTERS)), fontsize=9)
         for number, (quantity, every) in enumerate(groups.items(), 1):
             axes, own = figure.add_subplot(len(groups), 1, number), every[:MOST_PAIRS]
-            sides = {"measured": [(row.measured, row.resolution / 2) for row in own],
-                     "simulated": [(row.simulated, row.ci95 if row.ci95 > 0 else 0.0) for row in own]}
-            ends = [max((value + half for value, half in pair if not math.isnan(value)), default=0.0)
-                    for pair in zip(*sides.values())]
+            sides = {
+                "measured": [(row.measured, row.resolution / 2) for row in own],
+                "simulated": [(row.simulated, row.ci95 if row.ci95 > 0 else 0.0) for row in own],
+            }
+            ends = [
+                max((value + half for value, half in pair if not math.isnan(value)), default=0.0)
+                for pair in zip(*sides.values())
+            ]
             factor, unit = scale_of(max(ends), own[0].unit)
             for shift, (side, bars) in zip((-0.2, 0.2), sides.items()):
-                known = [(place + shift, value / factor, half / factor) for place, (value, half) in enumerate(bars)
-                         if not math.isnan(value)]
+                known = [
+                    (place + shift, value / factor, half / factor)
+                    for place, (value, half) in enumerate(bars)
+                    if not math.isnan(value)
+                ]
                 if known:
                     places, values, halves = zip(*known)
-                    axes.barh(places, values, 0.38, color=COLOURS[side], label=side, xerr=halves, error_kw={"lw": 0.8})
+                    axes.barh(
+                        places,
+                        values,
+                        0.38,
+                        color=COLOURS[side],
+                        label=side,
+                        xerr=halves,
+                        error_kw={"lw": 0.8},
+                    )
             for place, (row, end) in enumerate(zip(own, ends)):
                 axes.text(end / factor, place, f"  {tell_error(row)}", va="center")
-            axes.set_yticks(range(len(own)), [plain(shortened(row.name, MOST_LETTERS)) for row in own])
-            axes.set(xlim=(0, 1.25 * max(ends) / factor or 1), ylim=(len(own) - 0.5, -0.5), xlabel=unit)
+            axes.set_yticks(
+                range(len(own)), [plain(shortened(row.name, MOST_LETTERS)) for row in own]
+            )
+            axes.set(
+                xlim=(0, 1.25 * max(ends) / factor or 1), ylim=(len(own) - 0.5, -0.5), xlabel=unit
+            )
             axes.yaxis.grid(False)
-            axes.set_title(KINDS[quantity].words.capitalize() + f" (the first {len(own)} of {len(every)})" * (
-                own != every), loc="left")
+            axes.set_title(
+                KINDS[quantity].words.capitalize()
+                + f" (the first {len(own)} of {len(every)})" * (own != every),
+                loc="left",
+            )
             if number == 1:
-                axes.legend(loc="lower right", bbox_to_anchor=(1, 1), ncol=2, frameon=False, borderpad=0)
+                axes.legend(
+                    loc="lower right", bbox_to_anchor=(1, 1), ncol=2, frameon=False, borderpad=0
+                )
     return figure
 
 
 def sections(rows: Sequence[Row]) -> list[Section]:
     """The same panels, for the first screen of the page."""
-    return [panels.bars(KINDS[quantity].words, [
-        panels.Series(side, {row.name: value for row in own if not math.isnan(value := getattr(row, side))},
-                      {row.name: half for row in own
-                       if (half := row.ci95 if side == "simulated" else row.resolution / 2) > 0}, colour)
-        for side, colour in COLOURS.items()], own[0].unit) for quantity, own in _by_quantity(rows).items()]
+    return [
+        panels.bars(
+            KINDS[quantity].words,
+            [
+                panels.Series(
+                    side,
+                    {row.name: value for row in own if not math.isnan(value := getattr(row, side))},
+                    {
+                        row.name: half
+                        for row in own
+                        if (half := row.ci95 if side == "simulated" else row.resolution / 2) > 0
+                    },
+                    colour,
+                )
+                for side, colour in COLOURS.items()
+            ],
+            own[0].unit,
+        )
+        for quantity, own in _by_quantity(rows).items()
+    ]
 
 
 def _by_quantity(rows: Sequence[Row]) -> dict[str, list[Row]]:
-    return {quantity: own for quantity in KINDS if (own := [row for row in rows if row.quantity == quantity])}
+    return {
+        quantity: own
+        for quantity in KINDS
+        if (own := [row for row in rows if row.quantity == quantity])
+    }

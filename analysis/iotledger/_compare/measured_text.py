@@ -17,7 +17,9 @@ COARSE = 0.05  # the resolution, as a share of the value, above which an error i
 
 def deciding(rows: Sequence[Row]) -> list[Row]:
     """The rows on which the verdict depends."""
-    return [row for row in rows if KINDS[row.quantity].decides and not row.verdict.startswith("only")]
+    return [
+        row for row in rows if KINDS[row.quantity].decides and not row.verdict.startswith("only")
+    ]
 
 
 def least_error(row: Row) -> float:
@@ -33,8 +35,11 @@ def mean_error(match: Match) -> float:
 
 def distance(match: Match) -> tuple[bool, float, float]:
     """Orders the points of a sweep: by whether the load differs, by the mean error, and then by the other figures."""
-    return (not match.is_same_load, mean_error(match),
-            math.fsum(least_error(row) for row in match.rows if not math.isnan(row.error_low)))
+    return (
+        not match.is_same_load,
+        mean_error(match),
+        math.fsum(least_error(row) for row in match.rows if not math.isnan(row.error_low)),
+    )
 
 
 def verdict_of(match: Match) -> str:
@@ -45,7 +50,9 @@ def verdict_of(match: Match) -> str:
     if _failures(match) or any(row.verdict in DIFFERENT for row in rows):
         return "differs"
     # Below saturation, a throughput merely repeats the send rate.
-    return "agrees" if any(row.verdict == "close" and row.unit == "s" for row in rows) else "unclear"
+    return (
+        "agrees" if any(row.verdict == "close" and row.unit == "s" for row in rows) else "unclear"
+    )
 
 
 def _failures(match: Match) -> list[Row]:
@@ -58,28 +65,44 @@ def sentence_of(match: Match) -> str:
     parts = []
     if rows:
         kinds = " and ".join(dict.fromkeys(KINDS[row.quantity].words for row in rows))
-        close, unclear = (sum(row.verdict == verdict for row in rows) for verdict in ("close", "unclear"))
-        parts.append(f"Of {len(rows)} {noun(len(rows), 'figures')} for {kinds}, {close} {'is' if close == 1 else 'are'}"
-                     f" within {percent(TOLERANCE)} of the measurement" + bool(unclear) * (
-                         f", and {unclear} {'is' if unclear == 1 else 'are'} rounded too coarsely to tell"))
+        close, unclear = (
+            sum(row.verdict == verdict for row in rows) for verdict in ("close", "unclear")
+        )
+        parts.append(
+            f"Of {len(rows)} {noun(len(rows), 'figures')} for {kinds}, {close} {'is' if close == 1 else 'are'}"
+            f" within {percent(TOLERANCE)} of the measurement"
+            + bool(unclear)
+            * (f", and {unclear} {'is' if unclear == 1 else 'are'} rounded too coarsely to tell")
+        )
         if least_error(worst := max(rows, key=least_error)) > 0:
-            parts.append(f"the largest error is {tell_error(worst)}, in the {KINDS[worst.quantity].words} of "
-                         f"{worst.name} ({amount(worst.simulated, worst.unit)} simulated, "
-                         f"{tell_measured(worst).replace('TPS', 'per second')} measured)")
+            parts.append(
+                f"the largest error is {tell_error(worst)}, in the {KINDS[worst.quantity].words} of "
+                f"{worst.name} ({amount(worst.simulated, worst.unit)} simulated, "
+                f"{tell_measured(worst).replace('TPS', 'per second')} measured)"
+            )
     else:
         parts.append("No latency, throughput or time per block is known on both sides")
     for row in _failures(match)[:1]:
-        parts.append(f"the failure rate of {row.name} is {row.verdict} in the simulation "
-                     f"({row.simulated:,.0f} failed, against {row.measured:,.0f} measured)")
+        parts.append(
+            f"the failure rate of {row.name} is {row.verdict} in the simulation "
+            f"({row.simulated:,.0f} failed, against {row.measured:,.0f} measured)"
+        )
     return f"{'; '.join(parts)}."
 
 
 def cells_of(row: Row) -> list[str]:
     """The name of the round or channel, and the cells below HEAD."""
     is_count = row.unit == "1" and not row.ci95 > 0 and not math.isnan(row.simulated)
-    return [row.name, KINDS[row.quantity].words, tell_measured(row),
-            amount(row.simulated, "1") if is_count else interval(row.simulated, row.ci95 or math.nan, row.unit),
-            tell_error(row), row.verdict]
+    return [
+        row.name,
+        KINDS[row.quantity].words,
+        tell_measured(row),
+        amount(row.simulated, "1")
+        if is_count
+        else interval(row.simulated, row.ci95 or math.nan, row.unit),
+        tell_error(row),
+        row.verdict,
+    ]
 
 
 def tell_measured(row: Row) -> str:

@@ -26,14 +26,18 @@ class Side(NamedTuple):
     @property
     def swept(self) -> dict[str, list[str]]:
         """The values of each swept key."""
-        return {key: list(dict.fromkeys(values[key] for values in self.points.values()))
-                for key in next(iter(self.points.values()))}
+        return {
+            key: list(dict.fromkeys(values[key] for values in self.points.values()))
+            for key in next(iter(self.points.values()))
+        }
 
     def fixed(self, key: str) -> str:
         """What the scenario says of a key that it does not sweep."""
         value: Any = self.manifest["scenario"]
         for name in key.split("."):
-            if isinstance(value, list) and len(value) == 1:  # of one group, which a key need not number
+            if (
+                isinstance(value, list) and len(value) == 1
+            ):  # of one group, which a key need not number
                 value = value[0]
             value = value.get(name) if isinstance(value, dict) else None
         return NOT_SET if value is None else yaml_text(value)
@@ -72,8 +76,17 @@ def match(a: Side, b: Side) -> tuple[list[Pair], list[str]]:
     Points agree in the keys that both sweep. If only one result has further keys, each of its points stands beside
     the other's one. If both have, a point has to agree with what the other scenario says of these keys.
     """
-    keys = [key for key in {**a.swept, **b.swept} if len(a.swept.get(key, ())) > 1 or len(b.swept.get(key, ())) > 1]
-    own = [(key, side, other) for side, other in ((a, b), (b, a)) for key in keys if key not in other.swept]
+    keys = [
+        key
+        for key in {**a.swept, **b.swept}
+        if len(a.swept.get(key, ())) > 1 or len(b.swept.get(key, ())) > 1
+    ]
+    own = [
+        (key, side, other)
+        for side, other in ((a, b), (b, a))
+        for key in keys
+        if key not in other.swept
+    ]
     is_one_sided = len({side.letter for _, side, _ in own}) < 2
     matched = [key for key in keys if not is_one_sided or key in a.swept and key in b.swept]
 
@@ -81,31 +94,50 @@ def match(a: Side, b: Side) -> tuple[list[Pair], list[str]]:
 
     def place(side: Side, point: int) -> tuple[Any, ...]:
         values = (side.points[point].get(key) or side.fixed(key) for key in matched)
-        return tuple(meaning(_file_name(value) if key in by_name else value) for key, value in zip(matched, values))
+        return tuple(
+            meaning(_file_name(value) if key in by_name else value)
+            for key, value in zip(matched, values)
+        )
 
     at: dict[tuple[Any, ...], list[int]] = {}
     for point in b.points:
         at.setdefault(place(b, point), []).append(point)
-    pairs = [Pair(point, other, {key: {**b.points[other], **values}[key] for key in keys})
-             for point, values in a.points.items() for other in at.get(place(a, point), ())]
+    pairs = [
+        Pair(point, other, {key: {**b.points[other], **values}[key] for key in keys})
+        for point, values in a.points.items()
+        for other in at.get(place(a, point), ())
+    ]
     if not pairs:
-        raise ValueError("expected points with the same values, got " + "; ".join(
-            f"{key} " + " and ".join(f"{', '.join(side.swept.get(key) or [side.fixed(key)])} in {side.letter}"
-                                     for side in (a, b)) for key in matched))
-    notes = [f"Only {side.letter} sweeps {key}; {other.letter} has {passwords.hide(other.fixed(key), key)}."
-             for key, side, other in own]
+        raise ValueError(
+            "expected points with the same values, got "
+            + "; ".join(
+                f"{key} "
+                + " and ".join(
+                    f"{', '.join(side.swept.get(key) or [side.fixed(key)])} in {side.letter}"
+                    for side in (a, b)
+                )
+                for key in matched
+            )
+        )
+    notes = [
+        f"Only {side.letter} sweeps {key}; {other.letter} has {passwords.hide(other.fixed(key), key)}."
+        for key, side, other in own
+    ]
     for side, paired in ((a, {pair.a for pair in pairs}), (b, {pair.b for pair in pairs})):
         if len(paired) < len(side.points):
-            notes.append(f"Omitted for lack of a matching point: {len(side.points) - len(paired)} of the "
-                         f"{len(side.points)} points of {side.letter}.")
+            notes.append(
+                f"Omitted for lack of a matching point: {len(side.points) - len(paired)} of the "
+                f"{len(side.points)} points of {side.letter}."
+            )
     return pairs, notes
 
 
 def _names_copies(a: Side, b: Side, key: str) -> bool:
     """Whether a key names the copies of files in a result, as in its rerun, and their names tell them apart."""
     values = [side.swept.get(key, []) for side in (a, b)]
-    return (any(PART.match(value) for own in values for value in own)
-            and all(len(set(map(_file_name, own))) == len(own) for own in values))
+    return any(PART.match(value) for own in values for value in own) and all(
+        len(set(map(_file_name, own))) == len(own) for own in values
+    )
 
 
 def _file_name(path: str) -> str:

@@ -21,14 +21,18 @@ class Mean(NamedTuple):
     """A mean of independent samples."""
 
     value: float
-    variance: float = math.nan  # of the mean: the square of its standard error; no number if nothing tells it
+    variance: float = (
+        math.nan
+    )  # of the mean: the square of its standard error; no number if nothing tells it
     samples: int = 1
 
     @staticmethod
     def of(samples: Sequence[float]) -> Mean:
         """Of one sample or more."""
         count = len(samples)
-        return Mean(mean_of(samples), stddev_of(samples) ** 2 / count if count > 1 else math.nan, count)
+        return Mean(
+            mean_of(samples), stddev_of(samples) ** 2 / count if count > 1 else math.nan, count
+        )
 
 
 class Ratio(NamedTuple):
@@ -43,7 +47,11 @@ class Ratio(NamedTuple):
 def of_pairs(a: Sequence[float], b: Sequence[float]) -> Ratio:
     """Of two or more pairs of samples. The two of a pair may have their random numbers in common."""
     first, second, count = Mean.of(a), Mean.of(b), len(a)
-    covariance = math.fsum((x - first.value) * (y - second.value) for x, y in zip(a, b)) / (count - 1) / count
+    covariance = (
+        math.fsum((x - first.value) * (y - second.value) for x, y in zip(a, b))
+        / (count - 1)
+        / count
+    )
     return _fieller(first, second, covariance, count - 1)
 
 
@@ -64,19 +72,43 @@ def _fieller(a: Mean, b: Mean, covariance: float, freedom: int) -> Ratio:
         return Ratio(ratio, math.nan, math.nan, "same" if is_same else "untested")
     t = student_t(freedom)
     is_certain = abs(difference) > t * math.sqrt(max(a.variance - 2 * covariance + b.variance, 0.0))
-    verdict = "same" if is_same else "unclear" if not is_certain else "higher" if difference > 0 else "lower"
-    size = max(abs(a.value), abs(b.value), math.sqrt(a.variance + b.variance)) or 1.0  # keeps the squares finite
+    verdict = (
+        "same"
+        if is_same
+        else "unclear"
+        if not is_certain
+        else "higher"
+        if difference > 0
+        else "lower"
+    )
+    size = (
+        max(abs(a.value), abs(b.value), math.sqrt(a.variance + b.variance)) or 1.0
+    )  # keeps the squares finite
     scale = (t / size) ** 2
-    low, high = _ends(a.value / size, b.value / size, a.variance * scale, covariance * scale, b.variance * scale, ratio)
+    low, high = _ends(
+        a.value / size,
+        b.value / size,
+        a.variance * scale,
+        covariance * scale,
+        b.variance * scale,
+        ratio,
+    )
     return Ratio(ratio, min(low, ratio), max(high, ratio), verdict)
 
 
-def _ends(a: float, b: float, of_a: float, of_both: float, of_b: float, ratio: float) -> tuple[float, float]:
+def _ends(
+    a: float, b: float, of_a: float, of_both: float, of_b: float, ratio: float
+) -> tuple[float, float]:
     """The stretch around a ratio in which (b - r a)² <= of_b - 2 r of_both + r² of_a: variances times t²."""
     square, linear, constant = a * a - of_a, a * b - of_both, b * b - of_b
     least = 0.0 if a >= 0 and b >= 0 else -math.inf  # what is never negative has no negative ratio
-    if math.isfinite(ratio) and of_b - 2 * ratio * of_both + ratio * ratio * of_a <= ROUNDING * of_b:
-        return (ratio, ratio) if square > 0 or ratio == 1 else (least, math.inf)  # every sample has this ratio
+    if (
+        math.isfinite(ratio)
+        and of_b - 2 * ratio * of_both + ratio * ratio * of_a <= ROUNDING * of_b
+    ):
+        return (
+            (ratio, ratio) if square > 0 or ratio == 1 else (least, math.inf)
+        )  # every sample has this ratio
     root = linear**2 - square * constant
     if square == 0:  # a is zero in every sample
         return (ratio, ratio) if constant > 0 else (least, math.inf)

@@ -19,7 +19,14 @@ from .._store import records
 from . import figures
 
 STATISTICS = tuple(column for column in COLUMNS if column != "ci95")
-SHARES = ("success", "delivery", "caught", "refused", "recovered", "cpu")  # last parts of quantities from 0 to 1
+SHARES = (
+    "success",
+    "delivery",
+    "caught",
+    "refused",
+    "recovered",
+    "cpu",
+)  # last parts of quantities from 0 to 1
 PERCENT = "%"  # the unit of these
 OWN_PART = re.compile(r"[\w./-]+:([^\W\d]\w*)")  # MODULE:NAME
 
@@ -63,12 +70,23 @@ class Chart:
     labels: list[str]  # of the series
 
 
-def make(runs: pd.DataFrame, points: Points, quantity: str | Iterable[str], statistic: str,
-         by: str | Iterable[str] | None, x: str | None) -> Chart:
+def make(
+    runs: pd.DataFrame,
+    points: Points,
+    quantity: str | Iterable[str],
+    statistic: str,
+    by: str | Iterable[str] | None,
+    x: str | None,
+) -> Chart:
     """The chart that `Result.plot` describes. @param runs as `summary.of_runs` has them @throws ValueError"""
     there = list(runs["quantity"].unique())
-    names = list(dict.fromkeys(found for name in _listed(quantity) or [""]
-                               for found in _matches("quantity", name, there)))
+    names = list(
+        dict.fromkeys(
+            found
+            for name in _listed(quantity) or [""]
+            for found in _matches("quantity", name, there)
+        )
+    )
     if statistic not in STATISTICS:
         raise ValueError(f"statistic: expected one of {', '.join(STATISTICS)}, got {statistic!r}")
     estimates = {name: _estimates(runs, name, statistic) for name in names}
@@ -76,24 +94,55 @@ def make(runs: pd.DataFrame, points: Points, quantity: str | Iterable[str], stat
     swept = pd.DataFrame(list(points.values()))
     x, lines, is_line = _arrange(swept, _listed(by), x)
     if x is None:
-        return Chart([_beside({name: estimates[name].get(next(iter(points)), Estimate())
-                               for name in names if units[name] == unit}, statistic, unit)
-                      for unit in dict.fromkeys(units.values())], "", [""])
+        return Chart(
+            [
+                _beside(
+                    {
+                        name: estimates[name].get(next(iter(points)), Estimate())
+                        for name in names
+                        if units[name] == unit
+                    },
+                    statistic,
+                    unit,
+                )
+                for unit in dict.fromkeys(units.values())
+            ],
+            "",
+            [""],
+        )
 
-    spoken = {key: figures.spoken(".".join(key.split(".")[-2:]) if name == "type" else name)  # of what
-              for key, name in short_names(list(swept)).items()}
+    spoken = {
+        key: figures.spoken(".".join(key.split(".")[-2:]) if name == "type" else name)  # of what
+        for key, name in short_names(list(swept)).items()
+    }
     shown = {key: _shown(swept[key].unique()) for key in swept}
     at = {tuple(values[key] for key in (*lines, x)): point for point, values in points.items()}
     order = {key: {value: place for place, value in enumerate(shown[key])} for key in lines}
-    series = sorted({place[:-1] for place in at},
-                    key=lambda values: [order[key][value] for key, value in zip(lines, values)])
+    series = sorted(
+        {place[:-1] for place in at},
+        key=lambda values: [order[key][value] for key, value in zip(lines, values)],
+    )
     across = _across(spoken[x], shown[x], is_line)
     return Chart(
-        [Panel(name.rpartition(".")[0], _name([name], statistic), units[name], across,
-               [[estimates[name].get(at.get((*values, value), 0), Estimate()) for value in shown[x]]
-                for values in series]) for name in names],
+        [
+            Panel(
+                name.rpartition(".")[0],
+                _name([name], statistic),
+                units[name],
+                across,
+                [
+                    [
+                        estimates[name].get(at.get((*values, value), 0), Estimate())
+                        for value in shown[x]
+                    ]
+                    for values in series
+                ],
+            )
+            for name in names
+        ],
         ", ".join(spoken[key] for key in lines),
-        [", ".join(shown[key][value] for key, value in zip(lines, values)) for values in series])
+        [", ".join(shown[key][value] for key, value in zip(lines, values)) for values in series],
+    )
 
 
 def _listed(names: str | Iterable[str] | None) -> list[str]:
@@ -111,15 +160,21 @@ def _matches(argument: str, name: str, there: Sequence[str]) -> list[str]:
 
 def _key(argument: str, name: str, keys: Sequence[str]) -> str:
     if not keys:
-        raise ValueError(f"{argument}: expected no key, because this result is not a sweep, got {name!r}")
+        raise ValueError(
+            f"{argument}: expected no key, because this result is not a sweep, got {name!r}"
+        )
     found = _matches(argument, name, keys)
     if len(found) > 1:
-        raise ValueError(f"{argument}: expected one of {', '.join(found)}, got {name!r}, which is a suffix of all of "
-                         "them")
+        raise ValueError(
+            f"{argument}: expected one of {', '.join(found)}, got {name!r}, which is a suffix of all of "
+            "them"
+        )
     return found[0]
 
 
-def _arrange(swept: pd.DataFrame, by: list[str], x: str | None) -> tuple[str | None, list[str], bool]:
+def _arrange(
+    swept: pd.DataFrame, by: list[str], x: str | None
+) -> tuple[str | None, list[str], bool]:
     """The key across, those that tell series apart, and whether a series may be a line."""
     keys = list(swept)
     lines = list(dict.fromkeys(_key("by", name, keys) for name in by))
@@ -136,9 +191,13 @@ def _estimates(runs: pd.DataFrame, name: str, statistic: str) -> dict[int, Estim
     """A quantity's statistic at each point that has it."""
     values = runs[runs["quantity"] == name].set_index(["point", "run"])[statistic]
     if statistic == "count":
-        values = values.reindex(pd.MultiIndex.from_frame(runs[["point", "run"]].drop_duplicates()), fill_value=0)
-    return {point: Estimate(mean_of(own.tolist()), half_width(own.tolist()))
-            for point, own in values.dropna().groupby(level="point")}
+        values = values.reindex(
+            pd.MultiIndex.from_frame(runs[["point", "run"]].drop_duplicates()), fill_value=0
+        )
+    return {
+        point: Estimate(mean_of(own.tolist()), half_width(own.tolist()))
+        for point, own in values.dropna().groupby(level="point")
+    }
 
 
 def _unit(rows: pd.DataFrame, statistic: str) -> str:
@@ -147,7 +206,9 @@ def _unit(rows: pd.DataFrame, statistic: str) -> str:
     if statistic == "count":
         return "1"
     is_share = unit == "1" and name.rpartition(".")[2] in SHARES and records.INFIX not in name
-    return PERCENT if is_share and rows["min"].min() >= 0 and rows["max"].max() <= 1 + 1e-9 else unit
+    return (
+        PERCENT if is_share and rows["min"].min() >= 0 and rows["max"].max() <= 1 + 1e-9 else unit
+    )
 
 
 def _name(quantities: Iterable[str], statistic: str) -> str:
@@ -161,7 +222,9 @@ def _name(quantities: Iterable[str], statistic: str) -> str:
 def _beside(estimates: Mapping[str, Estimate], statistic: str, unit: str) -> Panel:
     """Quantities of one unit beside each other."""
     name = _name(estimates, statistic)
-    texts = [quantity if name == statistic else quantity.rpartition(".")[0] for quantity in estimates]
+    texts = [
+        quantity if name == statistic else quantity.rpartition(".")[0] for quantity in estimates
+    ]
     return Panel("", name, unit, Across("", texts), [list(estimates.values())])
 
 
@@ -170,10 +233,15 @@ def _shown(written: Iterable[str]) -> dict[str, str]:
     values = list(written)
     if figures.is_numeric(values):
         values.sort(key=figures.number_of)
-    texts = [str(yaml_value(own)) if own.startswith(("'", '"')) else own for own in short_labels(values).values()]
+    texts = [
+        str(yaml_value(own)) if own.startswith(("'", '"')) else own
+        for own in short_labels(values).values()
+    ]
     short = [match[1] if (match := OWN_PART.fullmatch(text)) else text for text in texts]
     times = Counter(short)
-    return {value: name if times[name] == 1 else text for value, text, name in zip(values, texts, short)}
+    return {
+        value: name if times[name] == 1 else text for value, text, name in zip(values, texts, short)
+    }
 
 
 def _across(name: str, shown: Mapping[str, str], is_line: bool) -> Across:
@@ -182,5 +250,9 @@ def _across(name: str, shown: Mapping[str, str], is_line: bool) -> Across:
     if not is_line or len(quantities) < max(len(shown), 2) or len(units) > 1:
         return Across(name, list(shown.values()))
     is_share = name.endswith("loss") or any(PERCENT in value for value in shown)
-    return Across(name, list(shown.values()), [number for number, _ in quantities],
-                  units.pop() if units else PERCENT * is_share)
+    return Across(
+        name,
+        list(shown.values()),
+        [number for number, _ in quantities],
+        units.pop() if units else PERCENT * is_share,
+    )

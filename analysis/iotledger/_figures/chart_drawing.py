@@ -31,11 +31,27 @@ LEAST_GAP = 0.09  # between ticks at the swept values, as a share of the axis
 MARKERS = "os^Dv<>PXh*"
 DASHES = ("-", "--", ":", "-.", (0, (5, 1, 1, 1, 1, 1)), (0, (8, 2)), (0, (1, 3)))
 HATCHES = ("", "////", "....", "xxxx", "\\\\\\\\", "----", "oo")
-STYLE = {"font.size": 8, "axes.titlesize": 8, "axes.titleweight": "bold", "axes.titlepad": 4, "axes.grid": True,
-         "axes.axisbelow": True, "axes.spines.top": False, "axes.spines.right": False, "axes.linewidth": 0.6,
-         "grid.color": "#e3e3e3", "grid.linewidth": 0.5, "xtick.labelsize": 8, "ytick.labelsize": 8,
-         "text.usetex": False}
-AS_TEXT = {"pdf.fonttype": 42, "ps.fonttype": 42, "svg.fonttype": "none"}  # TrueType, or no outlines at all
+STYLE = {
+    "font.size": 8,
+    "axes.titlesize": 8,
+    "axes.titleweight": "bold",
+    "axes.titlepad": 4,
+    "axes.grid": True,
+    "axes.axisbelow": True,
+    "axes.spines.top": False,
+    "axes.spines.right": False,
+    "axes.linewidth": 0.6,
+    "grid.color": "#e3e3e3",
+    "grid.linewidth": 0.5,
+    "xtick.labelsize": 8,
+    "ytick.labelsize": 8,
+    "text.usetex": False,
+}
+AS_TEXT = {
+    "pdf.fonttype": 42,
+    "ps.fonttype": 42,
+    "svg.fonttype": "none",
+}  # TrueType, or no outlines at all
 
 
 def draw(chart: Chart, ax: Axes | Iterable[Axes] | None) -> Figure:
@@ -47,7 +63,9 @@ def draw(chart: Chart, ax: Axes | Iterable[Axes] | None) -> Figure:
         given = [ax] if isinstance(ax, Axes) else list(np.ravel(np.array(list(ax), dtype=object)))
         if len(given) != len(chart.panels):
             titles = ", ".join(panel.title or panel.name for panel in chart.panels)
-            raise ValueError(f"ax: expected axes for each of {len(chart.panels)} panels ({titles}), got {len(given)}")
+            raise ValueError(
+                f"ax: expected axes for each of {len(chart.panels)} panels ({titles}), got {len(given)}"
+            )
         handles = [_draw_panel(axes, panel) for axes, panel in zip(given, chart.panels)]
         if chart.legend:
             _legend(given[0], handles[0], chart)
@@ -95,9 +113,18 @@ def _new_figure(chart: Chart) -> Figure:
 
 
 def _legend(owner: Any, handles: list[Any], chart: Chart, **options: Any) -> Any:
-    legend = owner.legend(handles, ["-"] * len(handles), title=plain(chart.legend), frameon=False, handlelength=2.6,
-                          columnspacing=1.2, **options)
-    for text, label in zip(legend.get_texts(), chart.labels):  # matplotlib would drop one that begins with _
+    legend = owner.legend(
+        handles,
+        ["-"] * len(handles),
+        title=plain(chart.legend),
+        frameon=False,
+        handlelength=2.6,
+        columnspacing=1.2,
+        **options,
+    )
+    for text, label in zip(
+        legend.get_texts(), chart.labels
+    ):  # matplotlib would drop one that begins with _
         text.set_text(plain(label))
     return legend
 
@@ -105,14 +132,22 @@ def _legend(owner: Any, handles: list[Any], chart: Chart, **options: Any) -> Any
 def _legend_above(figure: Figure, handles: list[Any], chart: Chart) -> None:
     """Makes room above the panels for a legend in as few rows as fit."""
     for rows in range(1, len(handles) + 1):
-        legend = _legend(figure, handles, chart, loc="upper center", ncol=math.ceil(len(handles) / rows),
-                         borderaxespad=0.1)
+        legend = _legend(
+            figure,
+            handles,
+            chart,
+            loc="upper center",
+            ncol=math.ceil(len(handles) / rows),
+            borderaxespad=0.1,
+        )
         box = legend.get_window_extent(figure.canvas.get_renderer())
         if box.width <= figure.bbox.width or rows == len(handles):
             break
         legend.remove()
     height = figure.get_figheight()
-    figure.set_size_inches(max(figure.bbox.width, box.width) / figure.dpi, height + box.height / figure.dpi)
+    figure.set_size_inches(
+        max(figure.bbox.width, box.width) / figure.dpi, height + box.height / figure.dpi
+    )
     figure.get_layout_engine().set(rect=(0, 0, 1, height / figure.get_figheight()))
 
 
@@ -120,18 +155,27 @@ def _scale(name: str, values: Sequence[float], unit: str) -> tuple[float, str]:
     """What the values of an axis are divided by, and its title with the unit that is left."""
     sizes = [abs(value) for value in values if value] or [0.0]
     suited = math.sqrt(min(sizes) * max(sizes)) if figures.wide(sizes) else max(sizes)
-    factor, shown = (0.01, unit) if unit == PERCENT else scale_for(suited, "B" if unit == "B/s" else unit)
+    factor, shown = (
+        (0.01, unit) if unit == PERCENT else scale_for(suited, "B" if unit == "B/s" else unit)
+    )
     return factor, plain(f"{name} [{shown}{'/s' * (unit == 'B/s')}]" if shown else name)
 
 
 def _draw_panel(axes: Axes, panel: Panel) -> list[Any]:
     """@return what stands for each series in a legend"""
     estimates = np.array(panel.series, dtype=float)  # by series, place across, and mean or half
-    known = [estimate.mean for series in panel.series for estimate in series if not math.isnan(estimate.mean)]
+    known = [
+        estimate.mean
+        for series in panel.series
+        for estimate in series
+        if not math.isnan(estimate.mean)
+    ]
     factor, title = _scale(panel.name, known, panel.unit)
     means, halves = estimates[..., 0] / factor, estimates[..., 1] / factor
     is_log = figures.wide(known)
-    floor = min(known) / factor / 4 if is_log else -math.inf  # below the axis: a logarithm has no place for nothing
+    floor = (
+        min(known) / factor / 4 if is_log else -math.inf
+    )  # below the axis: a logarithm has no place for nothing
     places = np.array(_draw_across(axes, panel.across))
     width = 0.8 / len(means)
     handles = []
@@ -139,10 +183,19 @@ def _draw_panel(axes: Axes, panel: Panel) -> list[Any]:
         colour = figures.CURVE_COLOURS[number % len(figures.CURVE_COLOURS)]
         marks = {"color": colour, "marker": MARKERS[number % len(MARKERS)], "markersize": 4}
         if panel.across.numbers:
-            handles += axes.plot(places, mean, linestyle=DASHES[number % len(DASHES)], linewidth=1.2, **marks)
+            handles += axes.plot(
+                places, mean, linestyle=DASHES[number % len(DASHES)], linewidth=1.2, **marks
+            )
             beside, has_band = places, ~np.isnan(half)
             if has_band.any():
-                axes.fill_between(places, np.maximum(mean - half, floor), mean + half, color=colour, alpha=0.15, lw=0)
+                axes.fill_between(
+                    places,
+                    np.maximum(mean - half, floor),
+                    mean + half,
+                    color=colour,
+                    alpha=0.15,
+                    lw=0,
+                )
             around = np.pad(has_band, 1)
             has_bar = has_band & ~around[:-2] & ~around[2:]  # a band needs a neighbour
         else:
@@ -150,11 +203,28 @@ def _draw_panel(axes: Axes, panel: Panel) -> list[Any]:
             if is_log:  # a bar would have no beginning
                 handles += axes.plot(beside, mean, linestyle="none", **marks)
             else:
-                handles.append(axes.bar(beside, mean, 0.85 * width, color=(*matplotlib.colors.to_rgb(colour), 0.55),
-                                        edgecolor="#222222", linewidth=0.5, hatch=HATCHES[number % len(HATCHES)]))
+                handles.append(
+                    axes.bar(
+                        beside,
+                        mean,
+                        0.85 * width,
+                        color=(*matplotlib.colors.to_rgb(colour), 0.55),
+                        edgecolor="#222222",
+                        linewidth=0.5,
+                        hatch=HATCHES[number % len(HATCHES)],
+                    )
+                )
         if has_bar.any():
-            axes.errorbar(beside[has_bar], mean[has_bar], half[has_bar], fmt="none", ecolor="#222222", elinewidth=0.8,
-                          capsize=2, capthick=0.8)
+            axes.errorbar(
+                beside[has_bar],
+                mean[has_bar],
+                half[has_bar],
+                fmt="none",
+                ecolor="#222222",
+                elinewidth=0.8,
+                capsize=2,
+                capthick=0.8,
+            )
     axes.set_title(plain(panel.title))
     axes.set_ylabel(title)
     if known:
@@ -178,7 +248,9 @@ def _limit(axes: Axes, means: Any, halves: Any, is_log: bool, is_percent: bool) 
 
 def _write_numbers(axis: Any) -> None:
     """Has ticks be plain numbers, also on a logarithmic axis."""
-    axis.set_major_formatter(ticker.FuncFormatter(lambda value, _: f"{value:.9g}".replace("-", "\N{MINUS SIGN}")))
+    axis.set_major_formatter(
+        ticker.FuncFormatter(lambda value, _: f"{value:.9g}".replace("-", "\N{MINUS SIGN}"))
+    )
     axis.set_minor_formatter(ticker.NullFormatter())
 
 
@@ -188,8 +260,11 @@ def _draw_across(axes: Axes, across: Across) -> Sequence[float]:
     axes.set_xlabel(title)
     if not across.numbers:
         is_crowded = len(across.texts) * (max(map(len, across.texts)) + 1) > LETTERS
-        axes.set_xticks(range(len(across.texts)), [plain(text) for text in across.texts],
-                        **({"rotation": 30, "ha": "right", "rotation_mode": "anchor"} if is_crowded else {}))
+        axes.set_xticks(
+            range(len(across.texts)),
+            [plain(text) for text in across.texts],
+            **({"rotation": 30, "ha": "right", "rotation_mode": "anchor"} if is_crowded else {}),
+        )
         axes.set_xlim(-0.6, len(across.texts) - 0.4)
         axes.xaxis.grid(False)
         return range(len(across.texts))
@@ -200,12 +275,17 @@ def _draw_across(axes: Axes, across: Across) -> Sequence[float]:
         axes.set_xscale("symlog", linthresh=places[1], linscale=0.5)
     spots = axes.xaxis.get_transform().transform(places)
     margin = 0.04 * (spots[-1] - spots[0]) or 1.0
-    axes.set_xlim(axes.xaxis.get_transform().inverted().transform([spots[0] - margin, spots[-1] + margin]))
+    axes.set_xlim(
+        axes.xaxis.get_transform().inverted().transform([spots[0] - margin, spots[-1] + margin])
+    )
     if min(np.diff(spots)) >= LEAST_GAP * (spots[-1] - spots[0]):
         axes.set_xticks(places)
         axes.xaxis.set_minor_locator(ticker.NullLocator())
     elif axes.get_xscale() == "linear":
-        axes.xaxis.set_major_locator(ticker.MaxNLocator(6, steps=(1, 2, 5, 10),
-                                                        integer=all(place.is_integer() for place in places)))
+        axes.xaxis.set_major_locator(
+            ticker.MaxNLocator(
+                6, steps=(1, 2, 5, 10), integer=all(place.is_integer() for place in places)
+            )
+        )
     _write_numbers(axes.xaxis)
     return places

@@ -19,7 +19,6 @@ from typing import Iterable, Mapping, NamedTuple, Sequence
 
 from PIL import Image, ImageDraw, ImageFont
 
-
 DPI = 150
 # Lengths are in pixels.
 MARGIN, GAP, TICK, LINE_HEIGHT = 18, 8, 7, 26
@@ -123,29 +122,41 @@ def write(picture: Picture, path: Path) -> None:
     places, width, height = _lay_out(picture)
     lines = _legend_lines(picture.legend, width - 2 * MARGIN)
     width = max([width, *(_legend_width(line) + 2 * MARGIN for line in lines)])
-    image = Image.new("RGB", (width, height + LINE_HEIGHT * len(lines) + GAP * bool(lines)), "white")
+    image = Image.new(
+        "RGB", (width, height + LINE_HEIGHT * len(lines) + GAP * bool(lines)), "white"
+    )
     for panel, place in places:
         _draw_axes(image, panel, place)
         _draw_marks(image, panel, place)
     for number, line in enumerate(lines):
         left = (width - _legend_width(line)) // 2
         for label in line:
-            _draw_key(image, label, picture.legend[label], left, height + LINE_HEIGHT * number + GAP)
+            _draw_key(
+                image, label, picture.legend[label], left, height + LINE_HEIGHT * number + GAP
+            )
             left += _legend_width([label]) + KEY_GAP
     path.write_bytes(_encode(image))
 
 
 def _encode(image: Image.Image) -> bytes:
     """An RGB image as PNG. Pillow tries four filters on each row, which takes longer than all the drawing."""
-    rows = image.tobytes("raw", "RGB", 3 * image.width + 1)  # padded with a zero: the next row has no filter
+    rows = image.tobytes(
+        "raw", "RGB", 3 * image.width + 1
+    )  # padded with a zero: the next row has no filter
     packer = zlib.compressobj(2)
     packed = packer.compress(b"\0") + packer.compress(memoryview(rows)[:-1]) + packer.flush()
     per_meter = round(DPI / 0.0254)
-    chunks = (b"IHDR" + struct.pack(">IIBBBBB", *image.size, 8, 2, 0, 0, 0),  # 8 bits, RGB, no interlacing
-              b"pHYs" + struct.pack(">IIB", per_meter, per_meter, 1),
-              b"IDAT" + packed, b"IEND")
+    chunks = (
+        b"IHDR"
+        + struct.pack(">IIBBBBB", *image.size, 8, 2, 0, 0, 0),  # 8 bits, RGB, no interlacing
+        b"pHYs" + struct.pack(">IIB", per_meter, per_meter, 1),
+        b"IDAT" + packed,
+        b"IEND",
+    )
     return b"\x89PNG\r\n\x1a\n" + b"".join(
-        struct.pack(">I", len(chunk) - 4) + chunk + struct.pack(">I", zlib.crc32(chunk)) for chunk in chunks)
+        struct.pack(">I", len(chunk) - 4) + chunk + struct.pack(">I", zlib.crc32(chunk))
+        for chunk in chunks
+    )
 
 
 def _lay_out(picture: Picture) -> tuple[list[tuple[Panel, _Place]], int, int]:
@@ -155,25 +166,46 @@ def _lay_out(picture: Picture) -> tuple[list[tuple[Panel, _Place]], int, int]:
     lefts, right = [], 0
     for column in range(max(map(len, picture.rows))):
         axes = [row[column].y for row in picture.rows if column < len(row)]
-        lefts.append(right + MARGIN + max((LINE_HEIGHT + GAP) * bool(y.title) + _widest(y.ticks.values()) for y in axes)
-                     + TICK + GAP)
+        lefts.append(
+            right
+            + MARGIN
+            + max((LINE_HEIGHT + GAP) * bool(y.title) + _widest(y.ticks.values()) for y in axes)
+            + TICK
+            + GAP
+        )
         right = lefts[-1] + width
     places, bottom = [], 0
     for row in picture.rows:
         top = bottom + MARGIN + max(_heading_height(panel) for panel in row)
         places += [(panel, _Place(left, top, width, height)) for panel, left in zip(row, lefts)]
-        bottom = top + height + TICK + LINE_HEIGHT + (LINE_HEIGHT + GAP) * any(panel.x.title for panel in row)
-    overhang = max(_width(text) // 2 - round((1 - panel.x.share(value)) * width)
-                   for panel in panels for value, text in (*panel.x.ticks.items(), (panel.x.high, "")))
+        bottom = (
+            top
+            + height
+            + TICK
+            + LINE_HEIGHT
+            + (LINE_HEIGHT + GAP) * any(panel.x.title for panel in row)
+        )
+    overhang = max(
+        _width(text) // 2 - round((1 - panel.x.share(value)) * width)
+        for panel in panels
+        for value, text in (*panel.x.ticks.items(), (panel.x.high, ""))
+    )
     return places, right + overhang + MARGIN, bottom + MARGIN
 
 
 def _least_width(panel: Panel) -> int:
     """What a panel needs for its titles, and for the label and the note of each bar."""
-    each = 0 if panel.x.has_grid else max(_widest(panel.x.ticks.values()),
-                                          _widest((note for _, note in panel.notes), SMALL)) + GAP
-    return max(_width(panel.title, TITLE), _width(panel.x.title),
-               min(math.ceil(each * (panel.x.high - panel.x.low)), MOST_WIDTH))
+    each = (
+        0
+        if panel.x.has_grid
+        else max(_widest(panel.x.ticks.values()), _widest((note for _, note in panel.notes), SMALL))
+        + GAP
+    )
+    return max(
+        _width(panel.title, TITLE),
+        _width(panel.x.title),
+        min(math.ceil(each * (panel.x.high - panel.x.low)), MOST_WIDTH),
+    )
 
 
 def _heading_height(panel: Panel) -> int:
@@ -183,7 +215,12 @@ def _heading_height(panel: Panel) -> int:
 def _draw_axes(image: Image.Image, panel: Panel, place: _Place) -> None:
     """Draws the grid, and all that is outside the axes."""
     draw = ImageDraw.Draw(image)
-    left, top, right, bottom = place.left, place.top, place.left + place.width, place.top + place.height
+    left, top, right, bottom = (
+        place.left,
+        place.top,
+        place.left + place.width,
+        place.top + place.height,
+    )
 
     def across(value: float) -> int:
         return left + round(panel.x.share(value) * place.width)
@@ -198,23 +235,38 @@ def _draw_axes(image: Image.Image, panel: Panel, place: _Place) -> None:
         draw.line((x, bottom, x, bottom + TICK), PALE, 2)
     draw.line((left - 2, top, left - 2, bottom + 1), FRAME, 2)
     draw.line((left - 2, bottom, right, bottom), FRAME, 2)
-    _write_row(image, [(across(x), text) for x, text in panel.x.ticks.items()], bottom + TICK + LINE_HEIGHT - 3, TEXT)
+    _write_row(
+        image,
+        [(across(x), text) for x, text in panel.x.ticks.items()],
+        bottom + TICK + LINE_HEIGHT - 3,
+        TEXT,
+    )
     _write_row(image, [(across(x), text) for x, text in panel.notes], top - GAP, SMALL)
-    _write(image, ((left + right) // 2, top - _heading_height(panel)), panel.title, "ma", font=TITLE)
+    _write(
+        image, ((left + right) // 2, top - _heading_height(panel)), panel.title, "ma", font=TITLE
+    )
     _write(image, ((left + right) // 2, bottom + TICK + LINE_HEIGHT + GAP), panel.x.title, "ma")
     if panel.y.title:
         flat = Image.new("RGB", (_width(panel.y.title), LINE_HEIGHT), "white")
         _write(flat, (0, 0), panel.y.title, "la")
-        image.paste(flat.rotate(90, expand=True), (left - TICK - 2 * GAP - _widest(panel.y.ticks.values())
-                                                   - LINE_HEIGHT, (top + bottom - flat.width) // 2))
+        image.paste(
+            flat.rotate(90, expand=True),
+            (
+                left - TICK - 2 * GAP - _widest(panel.y.ticks.values()) - LINE_HEIGHT,
+                (top + bottom - flat.width) // 2,
+            ),
+        )
 
 
 def _draw_marks(image: Image.Image, panel: Panel, place: _Place) -> None:
     """Draws what is between the axes, and cuts off what reaches beyond them."""
     inside = image.crop((place.left, place.top, place.left + place.width, place.top + place.height))
     for mark in sorted(panel.marks, key=lambda mark: isinstance(mark, Line)):
-        points = [(panel.x.share(x) * place.width, (1 - panel.y.share(y)) * place.height)
-                  for x, y in zip(mark.x, mark.y) if math.isfinite(x + y)]
+        points = [
+            (panel.x.share(x) * place.width, (1 - panel.y.share(y)) * place.height)
+            for x, y in zip(mark.x, mark.y)
+            if math.isfinite(x + y)
+        ]
         if isinstance(mark, Box) and len(points) == 2:
             (left, bottom), (right, top) = points
             inside.paste(mark.colour, (round(left), round(top), round(right), round(bottom)))
@@ -223,7 +275,9 @@ def _draw_marks(image: Image.Image, panel: Panel, place: _Place) -> None:
     image.paste(inside, (place.left, place.top))
 
 
-def _mask(mark: Line | Area, points: Sequence[tuple[float, float]]) -> tuple[tuple[int, int], Image.Image]:
+def _mask(
+    mark: Line | Area, points: Sequence[tuple[float, float]]
+) -> tuple[tuple[int, int], Image.Image]:
     """@return the top left corner of a mark, and how much of each pixel from there it covers"""
     left, top = (math.floor(min(values)) - DOT for values in zip(*points))
     right, bottom = (math.ceil(max(values)) + DOT for values in zip(*points))
@@ -234,7 +288,9 @@ def _mask(mark: Line | Area, points: Sequence[tuple[float, float]]) -> tuple[tup
         draw.polygon([*fine, fine[0]], OPACITY)
     else:
         draw.line(fine, 255, mark.width * SAMPLES)
-        radius = DOT * SAMPLES if mark.has_dots else mark.width * SAMPLES // 2  # without dots, it rounds the corners
+        radius = (
+            DOT * SAMPLES if mark.has_dots else mark.width * SAMPLES // 2
+        )  # without dots, it rounds the corners
         for x, y in dict.fromkeys(fine):
             draw.ellipse((x - radius, y - radius, x + radius, y + radius), 255)
     return (left, top), mask.reduce(SAMPLES)
@@ -261,7 +317,9 @@ def _draw_key(image: Image.Image, label: str, mark: Mark, left: int, middle: int
     _write(image, (left + KEY_WIDTH + GAP, middle), label, "lm")
 
 
-def _write_row(image: Image.Image, texts: Iterable[tuple[int, str]], baseline: int, font: Font) -> None:
+def _write_row(
+    image: Image.Image, texts: Iterable[tuple[int, str]], baseline: int, font: Font
+) -> None:
     """Writes texts, each centered at its x, but none that would overlap the one before."""
     free = -math.inf
     for x, text in sorted(texts):
@@ -271,8 +329,14 @@ def _write_row(image: Image.Image, texts: Iterable[tuple[int, str]], baseline: i
             free = x + half + GAP // 2
 
 
-def _write(image: Image.Image, at: tuple[int, int], text: str, anchor: str, colour: str = "black",
-           font: Font = TEXT) -> None:
+def _write(
+    image: Image.Image,
+    at: tuple[int, int],
+    text: str,
+    anchor: str,
+    colour: str = "black",
+    font: Font = TEXT,
+) -> None:
     """@param anchor which point of the text is there, in Pillow's two letters"""
     if text:
         ImageDraw.Draw(image).text(at, _one_line(text), colour, _font_for(text, font), anchor)
@@ -304,8 +368,11 @@ def _font_for(text: str, font: Font) -> ImageFont.FreeTypeFont:
 
 @cache
 def _load(font: Font) -> ImageFont.FreeTypeFont:
-    return ImageFont.truetype(str(_matplotlib_data() / "fonts" / "ttf" / font.file), font.size,
-                              layout_engine=ImageFont.Layout.BASIC)  # type: ignore[attr-defined]
+    return ImageFont.truetype(
+        str(_matplotlib_data() / "fonts" / "ttf" / font.file),
+        font.size,
+        layout_engine=ImageFont.Layout.BASIC,
+    )  # type: ignore[attr-defined]
 
 
 def _matplotlib_data() -> Path:

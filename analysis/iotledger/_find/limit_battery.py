@@ -30,7 +30,10 @@ INTERVAL = re.compile(r"(traffic|platform|devices)\..*\.(interval|period)")
 SAVING = re.compile(r"mqtt\.keepAlive|traffic\.publishers.*\.batch|wifi\..*\.dtim")
 LONGEST = 7 * DAY  # interval that is tried
 AT_REST = 3600.0  # [s] an interval that is longer than any radio stays awake
-GROUPS = {"traffic": ("publishers", "publisher"), "platform": ("applications", "application")}  # key and role
+GROUPS = {
+    "traffic": ("publishers", "publisher"),
+    "platform": ("applications", "application"),
+}  # key and role
 
 
 def is_asked(clauses: Iterable[Clause]) -> bool:
@@ -51,12 +54,24 @@ def durations(tree: Tree, key: Key, value: float) -> dict[str, float]:
     found = {}
     for section, (name, role) in GROUPS.items():
         if role in hosts or any("nodes" in own for own in hosts.values()):
-            found[section] = max((_of_group(own, keep_alive * (section == "traffic"))
-                                  for own in groups_of(tree, section, name) if number(own["count"])), default=0.0)
+            found[section] = max(
+                (
+                    _of_group(own, keep_alive * (section == "traffic"))
+                    for own in groups_of(tree, section, name)
+                    if number(own["count"])
+                ),
+                default=0.0,
+            )
     if "subscriber" in hosts:
-        found["traffic"] = max(found.get("traffic", 0.0), battery.needed_duration(0.0, "", keep_alive))
-    if key.name.startswith("devices.") and INTERVAL.fullmatch(key.name):  # only the key tells a program's cycle
-        found["devices"] = battery.needed_duration(value, "irregular", 0.0) + number(tree["devices"]["startSpread"])
+        found["traffic"] = max(
+            found.get("traffic", 0.0), battery.needed_duration(0.0, "", keep_alive)
+        )
+    if key.name.startswith("devices.") and INTERVAL.fullmatch(
+        key.name
+    ):  # only the key tells a program's cycle
+        found["devices"] = battery.needed_duration(value, "irregular", 0.0) + number(
+            tree["devices"]["startSpread"]
+        )
     return {section: math.ceil(seconds) for section, seconds in found.items() if seconds}
 
 
@@ -66,16 +81,28 @@ def _of_group(group: Tree, keep_alive: float) -> float:
     if sleeps or (arrivals == "periodic" and number(group.get("qos"))):
         keep_alive = 0.0
     if arrivals == "periodic":
-        return battery.needed_duration(cycle, "irregular" if number(group["jitter"]) else "periodic", keep_alive)
+        return battery.needed_duration(
+            cycle, "irregular" if number(group["jitter"]) else "periodic", keep_alive
+        )
     if arrivals == "bursts":
         cycle = number(group["burstLength"]) + number(group["pause"])
-    return battery.needed_duration(cycle, "random", keep_alive) if arrivals in ("poisson", "bursts") else 0.0
+    return (
+        battery.needed_duration(cycle, "random", keep_alive)
+        if arrivals in ("poisson", "bursts")
+        else 0.0
+    )
 
 
 def drain(clauses: Sequence[Clause], trial: Trial) -> float:
     """A trial's power as a share of what the condition allows; 0 if it asks for no battery life."""
-    return max((clause.bound / life for clause, life in zip(clauses, trial.measured) if is_asked([clause]) and life),
-               default=0.0)
+    return max(
+        (
+            clause.bound / life
+            for clause, life in zip(clauses, trial.measured)
+            if is_asked([clause]) and life
+        ),
+        default=0.0,
+    )
 
 
 def tell_hopeless(key: Key, clauses: Sequence[Clause], trials: Iterable[Trial]) -> str:
@@ -86,10 +113,15 @@ def tell_hopeless(key: Key, clauses: Sequence[Clause], trials: Iterable[Trial]) 
     for clause, before, after in zip(clauses, others[0].measured, last.measured):
         if is_asked([clause]) and not clause.holds(after) and not clause.holds(before):
             # The line through both, at an infinite interval. Chance may have the longer one use a little more.
-            rest = min((last.value / after - others[0].value / before) / (last.value - others[0].value), 1 / after)
+            rest = min(
+                (last.value / after - others[0].value / before) / (last.value - others[0].value),
+                1 / after,
+            )
             if rest * clause.bound >= 1:
-                return (f"no interval can meet it: even without messages, the battery would last only about "
-                        f"{battery.tell_life(1 / rest)}")
+                return (
+                    f"no interval can meet it: even without messages, the battery would last only about "
+                    f"{battery.tell_life(1 / rest)}"
+                )
     return ""
 
 
@@ -101,8 +133,10 @@ def tell_loss(clauses: Sequence[Clause], best: Trial) -> list[str]:
     if not (loss := battery.tell_loss(tables)):
         return []
     why = offline.tell_timeouts(tables) or offline.tell_nat(tables)
-    return [f"note: this battery life comes with loss: {loss}{why and f' ({why})'}. To exclude that, add "
-            "'and loss = 0' to the condition"]
+    return [
+        f"note: this battery life comes with loss: {loss}{why and f' ({why})'}. To exclude that, add "
+        "'and loss = 0' to the condition"
+    ]
 
 
 def tell_cause(clause: Clause, outcome: Outcome) -> str:

@@ -31,7 +31,11 @@ REMEDIES = {
     "outbox": "twice mqtt.maxInflightMessages",
     "commit": "twice the core speed of the peer hosts",
 }
-KEYS = {"core": r"hosts\..*\.speed", "link": r"network\..*\.rate", "disk": r"hosts\..*Bandwidth"}  # that these change
+KEYS = {
+    "core": r"hosts\..*\.speed",
+    "link": r"network\..*\.rate",
+    "disk": r"hosts\..*Bandwidth",
+}  # that these change
 QUEUE, DROPPED = "mqtt.maxQueuedMessages", "dropped by the broker"
 # Of balance.csv; a timeout has a cause in turn.
 PLAIN_CAUSES = re.compile(f"{DROPPED}|refused|denied|down$|crashed|stopped")
@@ -49,8 +53,14 @@ class Cause(NamedTuple):
     use: Use | None = None
 
 
-def find(over: Outcome, under: Outcome | None, broken: Sequence[Clause], probe: Callable[[], Cause | None],
-         key: str, tree: Tree) -> Cause:
+def find(
+    over: Outcome,
+    under: Outcome | None,
+    broken: Sequence[Clause],
+    probe: Callable[[], Cause | None],
+    key: str,
+    tree: Tree,
+) -> Cause:
     """@param over the trial just beyond the limit @param under that just within it @param broken clauses, in `over`
     @param probe finds by further runs what holds a sender back @param key that is searched
     @param tree the scenario of `over`
@@ -64,17 +74,24 @@ def find(over: Outcome, under: Outcome | None, broken: Sequence[Clause], probe: 
     fails_more = over.answered < (under.answered if under else 1.0) - 0.005
     if over.uses and over.uses[0].busy >= FULL:
         cause = _of_use(over.uses[0])
-        is_sudden = under and all(use.busy < FULL * 0.8 for use in under.uses)  # those that gave up come back
+        is_sudden = under and all(
+            use.busy < FULL * 0.8 for use in under.uses
+        )  # those that gave up come back
         if failure and fails_more and is_sudden and failure.kind == "time-out":
-            return cause._replace(kind="time-out", text=f"{failure.text}; they wait for {cause.text}")
+            return cause._replace(
+                kind="time-out", text=f"{failure.text}; they wait for {cause.text}"
+            )
         return cause
     latency = max((flow.rows["latency_s"].max() for flow in over.main), default=0.0)
-    outbox = next((use for use in over.uses if use.kind == "outbox" and use.wait > latency / 4), None)
+    outbox = next(
+        (use for use in over.uses if use.kind == "outbox" and use.wait > latency / 4), None
+    )
     is_loss = fails_more or any(clause.quantity in ("loss", "success") for clause in broken)
     if exceeded := limit_rate.find(over, latency, is_loss):
         return Cause("queue", exceeded.text, f"twice {exceeded.key}")
     if len(cells := over.tables.wifi) and (
-            radio := (wifi.tell_out_of_range(cells) if is_loss else "") or wifi.tell_retry_drops(cells)):
+        radio := (wifi.tell_out_of_range(cells) if is_loss else "") or wifi.tell_retry_drops(cells)
+    ):
         return Cause("link", radio)
     if under and (cut_off := _of_offline(over, under)):
         return cut_off
@@ -93,32 +110,51 @@ def find(over: Outcome, under: Outcome | None, broken: Sequence[Clause], probe: 
     if failure and is_loss:
         return failure
     if over.sent < SENT:
-        return Cause("clients", f"the clients, which send only {percent(over.sent)} of the target rate",
-                     "twice workload.workers")
+        return Cause(
+            "clients",
+            f"the clients, which send only {percent(over.sent)} of the target rate",
+            "twice workload.workers",
+        )
     slowest = max(over.uses, key=lambda use: use.wait, default=None)
-    if slowest and slowest.wait > latency / 4 and not over.growth:  # full for a while only, as by a burst
+    if (
+        slowest and slowest.wait > latency / 4 and not over.growth
+    ):  # full for a while only, as by a burst
         same = [use for use in over.uses if (use.kind, use.role) == ("cpu", slowest.role)]
         use = same[0] if slowest.kind == "inbox" and same else slowest
-        return _of_use(use)._replace(text=f"{use.name}, with a queueing delay of up to {human(slowest.wait, 's')}")
+        return _of_use(use)._replace(
+            text=f"{use.name}, with a queueing delay of up to {human(slowest.wait, 's')}"
+        )
     if over.uses and over.uses[0].busy >= 0.5 and not over.growth:
         return _of_use(over.uses[0])
     for use in over.uses if not over.growth else ():
-        if use.peak >= FULL and use.kind in FAMILIES["link"]:  # a large message waits at its sender, not at the link
+        if (
+            use.peak >= FULL and use.kind in FAMILIES["link"]
+        ):  # a large message waits at its sender, not at the link
             return _of_use(use)._replace(
-                text=f"{use.name}, which is saturated intermittently (mean utilization {percent(use.busy)})")
+                text=f"{use.name}, which is saturated intermittently (mean utilization {percent(use.busy)})"
+            )
     return _of_parts(over, {clause.subject.lower() for clause in broken}, tree)
 
 
 def of_outbox(use: Use) -> Cause:
     """A broker's in-flight window towards a subscriber."""
-    return Cause("queue", f"{use.name}, where messages wait up to {human(use.wait, 's')} for a subscriber to "
-                 "acknowledge earlier ones: the in-flight window is full", REMEDIES["outbox"], use)
+    return Cause(
+        "queue",
+        f"{use.name}, where messages wait up to {human(use.wait, 's')} for a subscriber to "
+        "acknowledge earlier ones: the in-flight window is full",
+        REMEDIES["outbox"],
+        use,
+    )
 
 
 def _of_use(use: Use) -> Cause:
     kind = next((family for family, kinds in FAMILIES.items() if use.kind in kinds), "queue")
-    return Cause(kind, f"{use.name}, which is busy {percent(use.busy)} of the time",
-                 REMEDIES.get(use.kind, "").format(role=use.role, node=use.node), use)
+    return Cause(
+        kind,
+        f"{use.name}, which is busy {percent(use.busy)} of the time",
+        REMEDIES.get(use.kind, "").format(role=use.role, node=use.node),
+        use,
+    )
 
 
 def _of_offline(over: Outcome, under: Outcome | None) -> Cause | None:
@@ -131,12 +167,18 @@ def _of_offline(over: Outcome, under: Outcome | None) -> Cause | None:
 
 def _of_bft(outcome: Outcome) -> Cause | None:
     """SmartBFT decides one block at a time, so it can be saturated while all hosts and links are idle."""
-    for _, blocks in of_workload(outcome.tables).dropna(subset=["cut_s", "agreed_s"]).groupby("channel"):
+    for _, blocks in (
+        of_workload(outcome.tables).dropna(subset=["cut_s", "agreed_s"]).groupby("channel")
+    ):
         deciding = blocks["agreed_s"] - blocks["cut_s"]
         busy = deciding.sum() / (blocks["agreed_s"].max() - blocks["cut_s"].min())
         if busy >= DECIDING and (blocks["reason"] == "count").mean() > 0.5:
-            return Cause("queue", f"BFT ordering, which decides one block at a time: most blocks are full "
-                         f"({BLOCK}), and a decision takes {human(deciding.mean(), 's')}", f"twice {BLOCK}")
+            return Cause(
+                "queue",
+                f"BFT ordering, which decides one block at a time: most blocks are full "
+                f"({BLOCK}), and a decision takes {human(deciding.mean(), 's')}",
+                f"twice {BLOCK}",
+            )
     if (outcome.tables.events["event"] == "pool-full").any():
         return Cause("queue", f"the orderers' request pools, which are full ({POOL})")
     return None
@@ -144,22 +186,41 @@ def _of_bft(outcome: Outcome) -> Cause | None:
 
 def _of_balance(over: Outcome, under: Outcome | None, broken: Sequence[Clause]) -> Cause | None:
     """The cause in the message balance whose share has risen most, if it needs no further explanation."""
+
     def shares(outcome: Outcome) -> dict[str, float]:
         rows = outcome.tables.balance[outcome.tables.balance["group"] != "attacker"]
-        return {str(cause): own["count"].sum() / rows["count"].sum() for cause, own in rows.groupby("cause") if cause}
+        return {
+            str(cause): own["count"].sum() / rows["count"].sum()
+            for cause, own in rows.groupby("cause")
+            if cause
+        }
 
     before, after = shares(under) if under else {}, shares(over)
     cause = max(after, key=lambda own: after[own] - before.get(own, 0.0), default="")
-    is_of_telemetry = {clause.subject.lower() for clause in broken} == {"telemetry"}  # other failures do not matter
-    if not PLAIN_CAUSES.search(cause) or after[cause] <= before.get(cause, 0.0) or any(
-            not (is_of_telemetry or flow.activity.are_messages or flow.rows["good"].all()) for flow in over.main):
+    is_of_telemetry = {clause.subject.lower() for clause in broken} == {
+        "telemetry"
+    }  # other failures do not matter
+    if (
+        not PLAIN_CAUSES.search(cause)
+        or after[cause] <= before.get(cause, 0.0)
+        or any(
+            not (is_of_telemetry or flow.activity.are_messages or flow.rows["good"].all())
+            for flow in over.main
+        )
+    ):
         return None
     rows = over.tables.balance[over.tables.balance["cause"] == cause]
     node, count = rows.groupby("node")["count"].sum().idxmax(), f"{rows['count'].sum():,}"
     if cause == DROPPED:
-        return Cause("queue", f"a broker's queue for {node or 'a subscriber'}, which overflows ({QUEUE}); messages "
-                     f"{DROPPED}: {count}")  # no estimate: a burst need not grow in proportion to the load
-    return Cause("failure", f"failed messages with the cause '{cause}': {count}{node and f', most of them at {node}'}")
+        return Cause(
+            "queue",
+            f"a broker's queue for {node or 'a subscriber'}, which overflows ({QUEUE}); messages "
+            f"{DROPPED}: {count}",
+        )  # no estimate: a burst need not grow in proportion to the load
+    return Cause(
+        "failure",
+        f"failed messages with the cause '{cause}': {count}{node and f', most of them at {node}'}",
+    )
 
 
 def _of_failures(outcome: Outcome) -> Cause | None:
@@ -176,8 +237,14 @@ def _of_failures(outcome: Outcome) -> Cause | None:
     reason = clipped(" ".join(reasons.most_common(1)[0][0].split())) if reasons else ""
     is_late = re.search(r"(?i)time-?out|timed out|deadline|keep-alive", f"{end} {reason}")
     share = count / sum(len(flow.rows) for flow in outcome.main)
-    return Cause("time-out" if is_late else "queue" if re.search(r"(?i)limit|full|dropped", reason) else "failure",
-                 f"{'timeouts: ' if is_late else ''}{percent(share)} end as {end}{reason and f' ({reason})'}")
+    return Cause(
+        "time-out"
+        if is_late
+        else "queue"
+        if re.search(r"(?i)limit|full|dropped", reason)
+        else "failure",
+        f"{'timeouts: ' if is_late else ''}{percent(share)} end as {end}{reason and f' ({reason})'}",
+    )
 
 
 def _of_parts(outcome: Outcome, named: set[str], tree: Tree) -> Cause:
@@ -186,20 +253,33 @@ def _of_parts(outcome: Outcome, named: set[str], tree: Tree) -> Cause:
     flows = [flow for flow in outcome.flows if flow.name.lower() in named] or outcome.main
     names = tuple(f"{flow.name}." for flow in flows)
     times = rows[rows["unit"] == "s"]
-    parts = times.loc[[name for name in times.index if name.startswith(names) and not name.endswith(NO_PARTS)]]
-    parts = parts.drop([name.removesuffix("cut") + "commit" for name in parts.index if name.endswith(".cut")],
-                       errors="ignore")  # the sum of three stages
+    parts = times.loc[
+        [name for name in times.index if name.startswith(names) and not name.endswith(NO_PARTS)]
+    ]
+    parts = parts.drop(
+        [name.removesuffix("cut") + "commit" for name in parts.index if name.endswith(".cut")],
+        errors="ignore",
+    )  # the sum of three stages
     if parts.empty and outcome.growth:
         return Cause("queue", "no host or link is saturated, but a queue grows")
     if parts.empty:
-        return Cause("latency", "nothing is saturated: the latency comes from the links' rates, delays and losses")
+        return Cause(
+            "latency",
+            "nothing is saturated: the latency comes from the links' rates, delays and losses",
+        )
     part = parts["mean"].idxmax()
     text = f"{part} takes {human(parts['mean'].max(), 's')} on average"
     if outcome.growth:
         return Cause("queue", f"no host or link is saturated, but a queue grows: {text}")
     blocks = outcome.tables.blocks
-    if re.search(r"\.cut$|commit|order", part) and len(blocks) and (blocks["reason"] == "timeout").mean() > 0.5:
-        return Cause("time-out", f"the batch timeout ({batch_timer(tree)[0]}), for which blocks wait: {text}")
+    if (
+        re.search(r"\.cut$|commit|order", part)
+        and len(blocks)
+        and (blocks["reason"] == "timeout").mean() > 0.5
+    ):
+        return Cause(
+            "time-out", f"the batch timeout ({batch_timer(tree)[0]}), for which blocks wait: {text}"
+        )
     return Cause("latency", f"nothing is saturated: {text}")
 
 
@@ -207,7 +287,11 @@ def changes_key(cause: Cause, key: str) -> bool:
     """Whether the remedy is to change the very key that is searched."""
     if key in cause.remedy.split() or (key.endswith(".duty") and "duty" in cause.remedy):
         return True
-    return bool(cause.use and cause.use.kind in FAMILIES.get(cause.kind, ()) and re.fullmatch(KEYS[cause.kind], key))
+    return bool(
+        cause.use
+        and cause.use.kind in FAMILIES.get(cause.kind, ())
+        and re.fullmatch(KEYS[cause.kind], key)
+    )
 
 
 def next_full(cause: Cause, under: Outcome) -> tuple[float, str]:
@@ -215,10 +299,14 @@ def next_full(cause: Cause, under: Outcome) -> tuple[float, str]:
 
     The use of each thing grows as the load does: the utilisation law.
     """
+
     def is_same(use: Use) -> bool:
         own = cause.use
-        return bool(own and use.role == own.role and any(
-            {use.kind, own.kind} <= set(kinds) for kinds in FAMILIES.values()))
+        return bool(
+            own
+            and use.role == own.role
+            and any({use.kind, own.kind} <= set(kinds) for kinds in FAMILIES.values())
+        )
 
     full = max((use.busy for use in under.uses if is_same(use)), default=1.0)
     for use in under.uses:

@@ -25,7 +25,9 @@ from .._runs.scenario import Scenario
 NODE = {"packet": (1e-3, 100e3), "message": (100e-6, 10e3)}
 EVENT_SECONDS, PACKET_SECONDS, PACKET_BYTES = 2e-6, 40e-6, 1500
 MESSAGE_BYTES, TRANSACTION_BYTES = 150, 50e3
-CALL_SECONDS = 2e-3  # of a real chaincode and the simulator together, rounded up from doc/real-chaincode.rst
+CALL_SECONDS = (
+    2e-3  # of a real chaincode and the simulator together, rounded up from doc/real-chaincode.rst
+)
 MUCH_MEMORY = 1 << 30  # [B]
 APART = 1.5  # the ratio of two loads from which their trials tell a slope
 FIRST_LINE = 5.0  # [s] after which a log gets a line of progress
@@ -57,7 +59,9 @@ class Cost(NamedTuple):
         return f"about {human_time(float(f'{self.seconds:.1g}'))}{memory}"
 
 
-def expect(scenario: Scenario, load: float, earlier: Sequence[Measured], is_parameter: bool = False) -> Cost:
+def expect(
+    scenario: Scenario, load: float, earlier: Sequence[Measured], is_parameter: bool = False
+) -> Cost:
     """By the scenario's size, or by the nearest earlier trials where they took more: what programs send, and how large
     messages are, shows only in a run.
 
@@ -66,7 +70,11 @@ def expect(scenario: Scenario, load: float, earlier: Sequence[Measured], is_para
     core = scenario.core
     fidelity, nodes = core.get("network.fidelity"), len(core.nodes)
     seconds = points.expected_seconds(core) + nodes * NODE[fidelity][0]
-    memory = nodes * NODE[fidelity][1] + core.messages * MESSAGE_BYTES + core.transactions * TRANSACTION_BYTES
+    memory = (
+        nodes * NODE[fidelity][1]
+        + core.messages * MESSAGE_BYTES
+        + core.transactions * TRANSACTION_BYTES
+    )
     if earlier:
         last, *others = sorted(earlier, key=lambda own: abs(math.log(own.load / load)))
         scale = _work(scenario) / _work(last.scenario)
@@ -75,11 +83,22 @@ def expect(scenario: Scenario, load: float, earlier: Sequence[Measured], is_para
             scale = max(scale, load / last.load)
         events, traffic = last.events * scale, last.traffic * scale
         if before:
-            events = max(events, _extrapolate(before.load, before.events, last.load, last.events, load))
-            traffic = max(traffic, _extrapolate(before.load, before.traffic, last.load, last.traffic, load))
-        gain = points.expected_gain(core) if fidelity != last.scenario.core.get("network.fidelity") else 1.0
-        seconds = max(seconds, events * EVENT_SECONDS * (gain if fidelity == "packet" else 1 / gain),
-                      traffic / PACKET_BYTES * PACKET_SECONDS if fidelity == "packet" else 0.0)
+            events = max(
+                events, _extrapolate(before.load, before.events, last.load, last.events, load)
+            )
+            traffic = max(
+                traffic, _extrapolate(before.load, before.traffic, last.load, last.traffic, load)
+            )
+        gain = (
+            points.expected_gain(core)
+            if fidelity != last.scenario.core.get("network.fidelity")
+            else 1.0
+        )
+        seconds = max(
+            seconds,
+            events * EVENT_SECONDS * (gain if fidelity == "packet" else 1 / gain),
+            traffic / PACKET_BYTES * PACKET_SECONDS if fidelity == "packet" else 0.0,
+        )
         seconds += last.calls * scale * CALL_SECONDS
     return Cost(seconds, memory)
 
@@ -92,12 +111,23 @@ def count_calls(run: Path) -> int:
 
 def _work(scenario: Scenario) -> float:
     of_message, of_transaction = points.SECONDS["message"]
-    return float(max(scenario.core.messages * of_message + scenario.core.transactions * of_transaction, of_message))
+    return float(
+        max(
+            scenario.core.messages * of_message + scenario.core.transactions * of_transaction,
+            of_message,
+        )
+    )
 
 
-def _extrapolate(first: float, at_first: float, second: float, at_second: float, load: float) -> float:
+def _extrapolate(
+    first: float, at_first: float, second: float, at_second: float, load: float
+) -> float:
     """On the line through two trials. Trials that are close together tell no slope."""
-    return at_second + (at_second - at_first) * (load - second) / (second - first) if second > APART * first else 0.0
+    return (
+        at_second + (at_second - at_first) * (load - second) / (second - first)
+        if second > APART * first
+        else 0.0
+    )
 
 
 class TrialProgress:
@@ -105,7 +135,9 @@ class TrialProgress:
 
     def __init__(self, display: Progress, values: str, length: float):
         """@param values as they were announced @param length of the simulated time [s]; 0: unknown"""
-        self._display = None if isinstance(display, PlainLines) else display  # a log has the announcement
+        self._display = (
+            None if isinstance(display, PlainLines) else display
+        )  # a log has the announcement
         self._values, self._length = values, length
         self._began = time.monotonic()
         self._next = FIRST_LINE
@@ -114,7 +146,9 @@ class TrialProgress:
         if self._display:
             self._display.begin(total, kept, jobs)
 
-    def update(self, done: int, failed: int, left: float | None, share: float, simulated: float = 0.0) -> None:
+    def update(
+        self, done: int, failed: int, left: float | None, share: float, simulated: float = 0.0
+    ) -> None:
         elapsed = time.monotonic() - self._began
         if 0 < simulated < self._length:
             share = simulated / self._length
@@ -123,7 +157,11 @@ class TrialProgress:
             self._display.update(done, failed, left, share, simulated)
         elif elapsed >= self._next and share < 1:
             self._next = elapsed + min(elapsed, QUIET_SECONDS)
-            print(f"still running {self._values}{outlook(left, simulated)}", file=sys.stderr, flush=True)
+            print(
+                f"still running {self._values}{outlook(left, simulated)}",
+                file=sys.stderr,
+                flush=True,
+            )
 
     def end(self) -> None:
         if self._display:

@@ -23,22 +23,43 @@ from .._runs.scenario import Scenario
 Steps = tuple[str | int, ...]  # as a `Place` has them
 
 # The units in which values are written, by base unit, the greatest first.
-UNITS = {"s": ((1.0, "s"), (1e-3, "ms"), (1e-6, "us"), (1e-9, "ns")), "": ((1.0, ""),), "B": ((1.0, "B"),),
-         "bit/s": ((1e9, "Gbps"), (1e6, "Mbps"), (1e3, "kbps"), (1.0, "bps")),
-         "mAh": ((1.0, "mAh"),), "Wh": ((1.0, "Wh"),)}
+UNITS = {
+    "s": ((1.0, "s"), (1e-3, "ms"), (1e-6, "us"), (1e-9, "ns")),
+    "": ((1.0, ""),),
+    "B": ((1.0, "B"),),
+    "bit/s": ((1e9, "Gbps"), (1e6, "Mbps"), (1e3, "kbps"), (1.0, "bps")),
+    "mAh": ((1.0, "mAh"),),
+    "Wh": ((1.0, "Wh"),),
+}
 CAPACITY = re.compile(r"hosts\.[^.]+\.battery\.capacity")
 # The units of a battery's capacity, in lower case, each with its factor to a base unit.
-CAPACITIES = {"mah": (1.0, "mAh"), "ah": (1e3, "mAh"), "mwh": (1e-3, "Wh"), "wh": (1.0, "Wh"), "kwh": (1e3, "Wh"),
-              "j": (1 / 3600, "Wh"), "kj": (1 / 3.6, "Wh")}
+CAPACITIES = {
+    "mah": (1.0, "mAh"),
+    "ah": (1e3, "mAh"),
+    "mwh": (1e-3, "Wh"),
+    "wh": (1.0, "Wh"),
+    "kwh": (1e3, "Wh"),
+    "j": (1 / 3600, "Wh"),
+    "kj": (1 / 3.6, "Wh"),
+}
 LONG_TIMES = ((86400.0, "d"), (3600.0, "h"), (60.0, "min"), *UNITS["s"])
 BASES = {"time": "s", "size": "B", "rate": "bit/s", "count": "", "number": ""}  # by type of a key
 # Keys of which more makes things easier, so that one asks for the least that will do.
-RELIEVING = re.compile(r".*\.(interval|period|pause|(?<!background\.)rate|downRate|cores|speed|threads|workers"
-                       r"|\w+Bandwidth|queue|\w+Buffer|max(Inflight|Queued|Connections)\w*|bridgedBrokers"
-                       r"|rateLimit\.\w+|battery\.(capacity|usable)|natTimeout|activeTimer|awakeTimeout"
-                       r"|maxKeepAlive|txPower|anchorEvery)")
+RELIEVING = re.compile(
+    r".*\.(interval|period|pause|(?<!background\.)rate|downRate|cores|speed|threads|workers"
+    r"|\w+Bandwidth|queue|\w+Buffer|max(Inflight|Queued|Connections)\w*|bridgedBrokers"
+    r"|rateLimit\.\w+|battery\.(capacity|usable)|natTimeout|activeTimer|awakeTimeout"
+    r"|maxKeepAlive|txPower|anchorEvery)"
+)
 WIFI_RATE = re.compile(r"wifi\.[^.]+\.rate")  # takes only the few rates of its standard
-FIRST = {"s": 1e-3, "B": 1024.0, "bit/s": 1e6, "": 1e-3, "mAh": 1.0, "Wh": 1e-3}  # the first value if the key is 0
+FIRST = {
+    "s": 1e-3,
+    "B": 1024.0,
+    "bit/s": 1e6,
+    "": 1e-3,
+    "mAh": 1.0,
+    "Wh": 1e-3,
+}  # the first value if the key is 0
 # For the number of organizations. Each adds an endorsement that all others check, so the cost grows with its square.
 COUNT_STRIDE = 2.0
 
@@ -52,7 +73,8 @@ def tree_of(scenario: Scenario) -> dict[str, Any]:
 @dataclass(frozen=True)
 class Key:
     """A key that holds a number. It may stand for the same field of several entries or groups, which keep their
-    proportions. Its value is then the total of their counts, or the greatest of their other values."""
+    proportions. Its value is then the total of their counts, or the greatest of their other values.
+    """
 
     name: str
     places: tuple[Steps, ...]
@@ -74,37 +96,65 @@ class Key:
         written += ".capacity" * (written.lower().rpartition(".")[2] == "battery")
         scaled = _scaled(key_places.match(tree, written, scenario.core.written), written)
         found = scaled or key_places.find(tree, written, scenario.core.written)
-        if cell := next(filter(WIFI_RATE.fullmatch, (written, *(place.key for place in found))), None):
-            raise ValueError(f"{cell}: expected a key with a continuous range, but a Wi-Fi standard has only a few "
-                             "rates; compare them with a sweep instead")
+        if cell := next(
+            filter(WIFI_RATE.fullmatch, (written, *(place.key for place in found))), None
+        ):
+            raise ValueError(
+                f"{cell}: expected a key with a continuous range, but a Wi-Fi standard has only a few "
+                "rates; compare them with a sweep instead"
+            )
         if not found:
             plain = re.sub(r"\[.*?\]", "", written)
             if key_places.match(tree, written, scenario.core.written, is_single=False):
-                raise ValueError(f"{written}: expected a key with a numeric value, got a map or a list")
+                raise ValueError(
+                    f"{written}: expected a key with a numeric value, got a map or a list"
+                )
             if plain.lower().endswith("battery.capacity"):
-                raise ValueError(f"{written}: expected a host with a battery to start from, such as "
-                                 "hosts.publisher.battery: 2400mAh")
+                raise ValueError(
+                    f"{written}: expected a host with a battery to start from, such as "
+                    "hosts.publisher.battery: 2400mAh"
+                )
             if "*" not in plain:
-                scenario.copy().core.set(plain, "1", "Scenario.set")  # it knows which key may have been meant
-            raise ValueError(f"{written}: expected a key that has a value in this scenario; set a starting value")
+                scenario.copy().core.set(
+                    plain, "1", "Scenario.set"
+                )  # it knows which key may have been meant
+            raise ValueError(
+                f"{written}: expected a key that has a value in this scenario; set a starting value"
+            )
         if found[0].key in key_places.singles():
             _check_single(scenario, tree, found[0])
         each = [cls._at(place, key_places.spell(place, tree)) for place in found]
         if len(each) == 1:
             return each[0]
-        key = replace(each[0], name=found[0].key, places=tuple(place.steps for place in found),
-                      groups=tuple(own.name for own in each))
+        key = replace(
+            each[0],
+            name=found[0].key,
+            places=tuple(place.steps for place in found),
+            groups=tuple(own.name for own in each),
+        )
         if not scaled:
             return key
         if len({own.unit for own in each}) > 1:
-            raise ValueError(f"{written}: expected values of one unit, got {', '.join(str(own.text) for own in found)}")
+            raise ValueError(
+                f"{written}: expected values of one unit, got {', '.join(str(own.text) for own in found)}"
+            )
         values = tuple(own.value for own in each)
-        key = replace(key, name=_pattern(found) or written, is_whole=all(own.is_whole for own in each),
-                      value=max(values), weights=values if any(values) else (1.0,) * len(values))
+        key = replace(
+            key,
+            name=_pattern(found) or written,
+            is_whole=all(own.is_whole for own in each),
+            value=max(values),
+            weights=values if any(values) else (1.0,) * len(values),
+        )
         if not all(map(_is_count, found)):
             return key
-        return replace(key, is_total=True, value=sum(values), least=sum(map(bool, key.weights)),
-                       greatest=key.greatest * sum(key.weights) // max(key.weights))
+        return replace(
+            key,
+            is_total=True,
+            value=sum(values),
+            least=sum(map(bool, key.weights)),
+            greatest=key.greatest * sum(key.weights) // max(key.weights),
+        )
 
     @classmethod
     def _at(cls, place: Place, name: str) -> Key:
@@ -114,13 +164,23 @@ class Key:
         if quantity is None or kind not in (*BASES, "", "text"):
             raise ValueError(f"{name}: expected a key with a numeric value, got '{text}'")
         unit = BASES.get(kind, quantity[1])
-        is_whole = unit == "B" or kind == "count" or (
-            kind not in BASES and text.isdecimal() and not name.lower().endswith("tps"))
+        is_whole = (
+            unit == "B"
+            or kind == "count"
+            or (kind not in BASES and text.isdecimal() and not name.lower().endswith("tps"))
+        )
         ends = [number[0] for word in row["range"].split() if (number := parse_quantity(word))]
         least = max(ends[0] if ends else 0.0, 1.0 if is_whole or unit == "bit/s" else 1e-9)
-        return cls(name, (place.steps,), unit, is_whole, least,
-                   ends[1] if len(ends) > 1 else 1e9 if unit != "bit/s" else 1e13, quantity[0],
-                   stride=COUNT_STRIDE if row.get("single") == "count" else math.inf)
+        return cls(
+            name,
+            (place.steps,),
+            unit,
+            is_whole,
+            least,
+            ends[1] if len(ends) > 1 else 1e9 if unit != "bit/s" else 1e13,
+            quantity[0],
+            stride=COUNT_STRIDE if row.get("single") == "count" else math.inf,
+        )
 
     @property
     def is_relieving(self) -> bool:
@@ -131,14 +191,20 @@ class Key:
         """A value that a user has written, in the base unit. @throws ValueError"""
         quantity = parse_quantity(str(text)) or _parse_capacity(str(text))
         if quantity is None or quantity[1] not in ("", self.unit) or quantity[0] < 0:
-            raise ValueError(f"{self.name}: expected a value such as {self.write(self.near(self.value))}, got '{text}'")
+            raise ValueError(
+                f"{self.name}: expected a value such as {self.write(self.near(self.value))}, got '{text}'"
+            )
         return quantity[0]
 
     def near(self, value: float) -> float:
         """The nearest value that the key takes and that has three digits."""
         value = min(max(value or FIRST[self.unit], self.least), self.greatest)
         factor = self._unit_for(value)[0] if self.is_long else 1.0
-        value = round(float(f"{value / factor:.3g}") * factor, 6) if factor > 1 else float(f"{value:.3g}")
+        value = (
+            round(float(f"{value / factor:.3g}") * factor, 6)
+            if factor > 1
+            else float(f"{value:.3g}")
+        )
         return min(max(round(value) if self.is_whole else value, self.least), self.greatest)
 
     def write(self, value: float) -> str:
@@ -157,7 +223,10 @@ class Key:
             return list(apportion(round(value), self.weights))
         if not self.weights:
             return [value] * len(self.places)
-        return [self.near(value * weight / max(self.weights)) if weight else 0.0 for weight in self.weights]
+        return [
+            self.near(value * weight / max(self.weights)) if weight else 0.0
+            for weight in self.weights
+        ]
 
     def by_group(self, value: float) -> dict[str, float]:
         """The value of each entry or group, by its own key. Empty if the key has a single place."""
@@ -169,7 +238,10 @@ class Key:
             return self.write(value)
         words = zip(*(name.split(".") for name in self.groups))
         first = next(number for number, own in enumerate(words) if len(set(own)) > 1)
-        each = ", ".join(f"{name.split('.')[first]} {self.write(own)}" for name, own in self.by_group(value).items())
+        each = ", ".join(
+            f"{name.split('.')[first]} {self.write(own)}"
+            for name, own in self.by_group(value).items()
+        )
         if self.weights:
             return f"{self.write(value)}{' in total' * self.is_total} ({each})"
         return f"{self.write(value)} ({each}; {self.write(value * len(self.places))} in total)"
@@ -184,11 +256,19 @@ class Key:
     def settings(self, tree: Mapping[str, Any]) -> dict[str, Any]:
         """What to set in a scenario for it to have the value that a resolved one has."""
         found = {}
-        for steps in self.places:  # a list is set as a whole; rounds with what a file of Caliper's has set
+        for (
+            steps
+        ) in self.places:  # a list is set as a whole; rounds with what a file of Caliper's has set
             names = [str(step) for step in takewhile(lambda step: isinstance(step, str), steps)]
-            length = next((own for own in range(1, len(names)) if ".".join(names[:own]) in key_places.lists()),
-                          len(names))
-            names = names[:1 if names == ["workload", "rounds"] else length]
+            length = next(
+                (
+                    own
+                    for own in range(1, len(names))
+                    if ".".join(names[:own]) in key_places.lists()
+                ),
+                len(names),
+            )
+            names = names[: 1 if names == ["workload", "rounds"] else length]
             found[".".join(names)] = at(tree, names)
         return found
 
@@ -217,13 +297,21 @@ def _parse_capacity(text: str) -> tuple[float, str] | None:
 @cache
 def _row(key: str) -> Mapping[str, Any]:
     """What the schema says of a key. It does not know the parameters of plug-ins and the options of rounds."""
-    return next((row for row in _core.schema() if re.fullmatch(
-        re.escape(row["key"].replace("[]", "")).replace(r"\*", "[^.]+"), key)), {"type": "", "range": ""})
+    return next(
+        (
+            row
+            for row in _core.schema()
+            if re.fullmatch(re.escape(row["key"].replace("[]", "")).replace(r"\*", "[^.]+"), key)
+        ),
+        {"type": "", "range": ""},
+    )
 
 
 def _is_count(place: Place) -> bool:
     """Whether it is the number of nodes in a group."""
-    return place.steps[-1] == "count" and bool(_row(place.key).get("key", "").endswith(("[].count", "*.count")))
+    return place.steps[-1] == "count" and bool(
+        _row(place.key).get("key", "").endswith(("[].count", "*.count"))
+    )
 
 
 def _scaled(found: list[Place], written: str) -> list[Place]:
@@ -235,7 +323,13 @@ def _scaled(found: list[Place], written: str) -> list[Place]:
     if "*" in written:
         return counts if counts and "parameters" not in written.lower() else found
     is_shared = len({(place.key, place.text) for place in found}) == 1
-    return found if counts == found and len({_row(place.key)["key"] for place in found}) == 1 and not is_shared else []
+    return (
+        found
+        if counts == found
+        and len({_row(place.key)["key"] for place in found}) == 1
+        and not is_shared
+        else []
+    )
 
 
 def _pattern(found: Sequence[Place]) -> str:
@@ -243,17 +337,23 @@ def _pattern(found: Sequence[Place]) -> str:
     if len({tuple(map(type, place.steps)) for place in found}) > 1:
         return ""
     steps = zip(*(place.steps for place in found))
-    return "".join(("[{}]" if isinstance(own[0], int) else ".{}").format(own[0] if len(set(own)) == 1 else "*")
-                   for own in steps)[1:]
+    return "".join(
+        ("[{}]" if isinstance(own[0], int) else ".{}").format(own[0] if len(set(own)) == 1 else "*")
+        for own in steps
+    )[1:]
 
 
 def _check_single(scenario: Scenario, tree: Mapping[str, Any], place: Place) -> None:
     """Refuses a list that has more to it than one value can say: the search would drop that. @throws ValueError"""
     with contextlib.suppress(ValueError):  # other keys name its entries
-        if at(tree_of(scenario.at_point({place.key: place.text})), place.steps) == at(tree, place.steps):
+        if at(tree_of(scenario.at_point({place.key: place.text})), place.steps) == at(
+            tree, place.steps
+        ):
             return
-    raise ValueError(f"{place.key}: expected one value to search from, got a list that no single value represents; "
-                     f"replace it, for example with --set {place.key}={place.text}")
+    raise ValueError(
+        f"{place.key}: expected one value to search from, got a list that no single value represents; "
+        f"replace it, for example with --set {place.key}={place.text}"
+    )
 
 
 def at(tree: Any, steps: Sequence[str | int]) -> Any:

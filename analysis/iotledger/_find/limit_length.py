@@ -23,7 +23,13 @@ SETTLING, MOST_TRANSACTIONS = 25, 30_000
 # A group of publishers cannot move a percentile if its shares of the messages and of the bytes are both this small
 # a part of the share that lies beyond the percentile.
 NEGLIGIBLE = 0.1
-OTHER_LOADS = ("devices", "keyVerification", "fabric", "platform", "serve")  # sections with a timing of their own
+OTHER_LOADS = (
+    "devices",
+    "keyVerification",
+    "fabric",
+    "platform",
+    "serve",
+)  # sections with a timing of their own
 
 
 def number(text: Any) -> float:
@@ -41,7 +47,9 @@ def batch_timer(tree: Tree) -> tuple[str, float]:
     """The key of the timer that cuts a ledger's blocks, and its value [s]."""
     fabric = tree["fabric"]
     if fabric.get("OrdererType") == "BFT":
-        return "fabric.SmartBFT.RequestBatchMaxInterval", number(fabric["SmartBFT"]["RequestBatchMaxInterval"])
+        return "fabric.SmartBFT.RequestBatchMaxInterval", number(
+            fabric["SmartBFT"]["RequestBatchMaxInterval"]
+        )
     return "fabric.BatchTimeout", number(fabric["BatchTimeout"])
 
 
@@ -55,33 +63,61 @@ class _Group(NamedTuple):
 
 
 def _groups(tree: Tree) -> list[_Group]:
-    filters = [own for group in groups_of(tree, "traffic", "subscribers") if number(group["count"])
-               for own in group.get("topics") or ["#"]]
+    filters = [
+        own
+        for group in groups_of(tree, "traffic", "subscribers")
+        if number(group["count"])
+        for own in group.get("topics") or ["#"]
+    ]
     found = []
     for group in groups_of(tree, "traffic", "publishers"):
         interval = number(group.get("interval"))
         rate = number(group["count"]) / interval if interval else 0.0
-        found.append(_Group(max(interval, number(group.get("jitter"))), rate, rate * number(group["payload"]),
-                            any(_matches(own, group["topic"]) for own in filters)))
+        found.append(
+            _Group(
+                max(interval, number(group.get("jitter"))),
+                rate,
+                rate * number(group["payload"]),
+                any(_matches(own, group["topic"]) for own in filters),
+            )
+        )
     return found
 
 
 def _matches(topic_filter: str, topic: str) -> bool:
     """MQTT 5.0, section 4.7."""
-    pattern = re.escape(topic_filter).replace(r"\+", "[^/]*").replace(r"/\#", "(/.*)?").replace(r"\#", ".*")
+    pattern = (
+        re.escape(topic_filter)
+        .replace(r"\+", "[^/]*")
+        .replace(r"/\#", "(/.*)?")
+        .replace(r"\#", ".*")
+    )
     return re.fullmatch(pattern, topic) is not None
 
 
 def of_traffic(tree: Tree, demand: Demand) -> float:
     """For how long publishers have to go on to show all that the condition asks [s]; infinite: as written."""
     groups = _groups(tree)
-    received, payload = sum(own.messages for own in groups if own.is_received), sum(own.payload for own in groups)
-    if (not received or not demand.is_steady or has_faults(tree) or any(name in tree for name in OTHER_LOADS)
-            or any(own["arrivals"] not in ("periodic", "poisson") for own in groups_of(tree, "traffic", "publishers"))):
+    received, payload = sum(own.messages for own in groups if own.is_received), sum(
+        own.payload for own in groups
+    )
+    if (
+        not received
+        or not demand.is_steady
+        or has_faults(tree)
+        or any(name in tree for name in OTHER_LOADS)
+        or any(
+            own["arrivals"] not in ("periodic", "poisson")
+            for own in groups_of(tree, "traffic", "publishers")
+        )
+    ):
         return math.inf
     least = 0.0 if demand.loss else NEGLIGIBLE * demand.tail  # each group has a loss of its own
-    periods = [own.period for own in groups
-               if own.messages and (own.messages >= least * received or own.payload >= least * payload)]
+    periods = [
+        own.period
+        for own in groups
+        if own.messages and (own.messages >= least * received or own.payload >= least * payload)
+    ]
     if tree["mqtt"].get("persistence") == "true":
         periods.append(number(tree["mqtt"].get("autosaveInterval")))
     return max(SHORTEST, PERIODS * max(periods, default=0.0), demand.samples / received)
@@ -89,15 +125,25 @@ def of_traffic(tree: Tree, demand: Demand) -> float:
 
 def left_out(tree: Tree) -> list[str]:
     """The groups of publishers that may send nothing within `traffic.duration`."""
-    return [f"traffic.publishers[{place}]" for place, own in enumerate(_groups(tree))
-            if own.messages and own.period > number(tree["traffic"]["duration"])]
+    return [
+        f"traffic.publishers[{place}]"
+        for place, own in enumerate(_groups(tree))
+        if own.messages and own.period > number(tree["traffic"]["duration"])
+    ]
 
 
 def of_round(tree: Tree, rate: float, written: float, demand: Demand) -> float:
     """For how long a round has to send [s]. @param rate [1/s] @param written its length in the scenario [s]"""
-    settled = max(SHORTEST, PERIODS * batch_timer(tree)[1],
-                  min(SETTLING * demand.latency, MOST_TRANSACTIONS / rate))
-    is_whole = has_faults(tree) or not demand.is_steady or any(name in tree for name in ("traffic", "devices"))
+    settled = max(
+        SHORTEST,
+        PERIODS * batch_timer(tree)[1],
+        min(SETTLING * demand.latency, MOST_TRANSACTIONS / rate),
+    )
+    is_whole = (
+        has_faults(tree)
+        or not demand.is_steady
+        or any(name in tree for name in ("traffic", "devices"))
+    )
     return max(settled, written if is_whole else min(demand.samples / rate, written))
 
 
@@ -109,5 +155,10 @@ def written_round(own: Tree) -> float:
 
 def of_run(tree: Tree) -> float:
     """About how much time a run simulates [s]; 0 if the scenario does not tell."""
-    return max(sum(map(written_round, tree.get("workload", {}).get("rounds") or ())),
-               *(number(tree.get(name, {}).get("duration")) for name in ("traffic", "devices", "platform")))
+    return max(
+        sum(map(written_round, tree.get("workload", {}).get("rounds") or ())),
+        *(
+            number(tree.get(name, {}).get("duration"))
+            for name in ("traffic", "devices", "platform")
+        ),
+    )

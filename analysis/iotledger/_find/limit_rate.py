@@ -30,8 +30,10 @@ def find(over: Outcome, latency: float, is_loss: bool) -> Exceeded | None:
     rows = over.tables.events[over.tables.events["event"] == RATE_LIMITED]
     wait = max((use.wait for use in over.uses if use.kind == "throttle"), default=0.0)
     is_delay = rows["cause"].astype(str).str.startswith("delayed")
-    rows = rows[is_delay & (wait > latency / 4 or bool(wait and over.growth))
-                | ~is_delay & (is_loss or bool(over.growth))]
+    rows = rows[
+        is_delay & (wait > latency / 4 or bool(wait and over.growth))
+        | ~is_delay & (is_loss or bool(over.growth))
+    ]
     if rows.empty:
         return None
     return Exceeded(*restrictions.tell_exceeded(rows, wait))
@@ -41,5 +43,7 @@ def tell_of_burst(tree: Tree) -> list[str]:
     """The caveat of a limit that a rate limit sets, as its token bucket is full at the start of each run."""
     if not number(tree["mqtt"]["rateLimit"].get("burst", "1s")):
         return []
-    return [f"caveat: the burst allowance ({SECTION}burst) absorbs a small excess in a short run, so a sustained load "
-            "reaches the rate limit earlier; a longer duration makes the result more exact"]
+    return [
+        f"caveat: the burst allowance ({SECTION}burst) absorbs a small excess in a short run, so a sustained load "
+        "reaches the rate limit earlier; a longer duration makes the result more exact"
+    ]

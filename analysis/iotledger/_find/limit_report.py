@@ -41,43 +41,98 @@ class Finding(NamedTuple):
     is_confirmed: bool
 
 
-def write(out: Path, key: Key, clauses: Sequence[Clause], finding: Finding,
-          trials: Sequence[tuple[Trial, bool]]) -> None:
+def write(
+    out: Path,
+    key: Key,
+    clauses: Sequence[Clause],
+    finding: Finding,
+    trials: Sequence[tuple[Trial, bool]],
+) -> None:
     """Writes the page. @param trials that decide each value, in the order tried, and whether it was run as written"""
     best, tried = finding.best, [trial for trial, _ in trials]
     shown = best or finding.over or tried[-1]
     scenario = shown.variant.tree
-    plots = [_of_clause(key, clause, [own.measured[place] for own in tried], tried, best)
-             for place, clause in enumerate(clauses)]
-    plots.append(_panel("utilization of the busiest resource", key, tried, best, "percent",
-                        [100 * own.outcome.uses[0].busy if own.outcome.uses else 0.0 for own in tried]))
+    plots = [
+        _of_clause(key, clause, [own.measured[place] for own in tried], tried, best)
+        for place, clause in enumerate(clauses)
+    ]
+    plots.append(
+        _panel(
+            "utilization of the busiest resource",
+            key,
+            tried,
+            best,
+            "percent",
+            [100 * own.outcome.uses[0].busy if own.outcome.uses else 0.0 for own in tried],
+        )
+    )
     facts = [] if best and finding.over else [Fact("Search", sentence(finding.limit))]
     if best:
-        facts.append(Fact("Check", f"The unmodified scenario meets the condition with {key.write(best.value)}."
-                          if finding.is_confirmed and not best.variant.extended else sentence(finding.check)))
+        facts.append(
+            Fact(
+                "Check",
+                f"The unmodified scenario meets the condition with {key.write(best.value)}."
+                if finding.is_confirmed and not best.variant.extended
+                else sentence(finding.check),
+            )
+        )
     facts += [Fact("Estimate", sentence(line)) for line in finding.outlook]
     if best:
-        facts.append(Fact("Details", f"Report of the run with {key.name} {key.write(best.value)}",
-                          quote((best.plan.out.relative_to(out) / "report.html").as_posix())))
-    picture = network.describe(shown.outcome.tables, scenario, f"Network of the trial with {key.write(shown.value)}")
+        facts.append(
+            Fact(
+                "Details",
+                f"Report of the run with {key.name} {key.write(best.value)}",
+                quote((best.plan.out.relative_to(out) / "report.html").as_posix()),
+            )
+        )
+    picture = network.describe(
+        shown.outcome.tables, scenario, f"Network of the trial with {key.write(shown.value)}"
+    )
     box = trust.of(shown.outcome.tables).table
     opening = Opening(
         f"What is the {'minimum' if finding.is_least else 'maximum'} {key.name} that meets {finding.condition}?",
         [_tell(key, finding), *[f"The cause is {finding.cause}."] * bool(finding.cause)],
-        Verdict("confirmed" if finding.is_confirmed else "not confirmed" if best else "never met",
-                finding.is_confirmed),
-        plots[:2], [picture] if picture else [], facts, [box] if box else [])
-    sections = [Section("Trials", "Each row shows one value that the search tried, and the run that decided whether "
-                        "the value passes. Even if it meets the condition, a value fails if a queue is still growing "
-                        "at the end of the run. limit.csv has the same figures.",
-                        tables=[_table(key, clauses, trials)])]
+        Verdict(
+            "confirmed" if finding.is_confirmed else "not confirmed" if best else "never met",
+            finding.is_confirmed,
+        ),
+        plots[:2],
+        [picture] if picture else [],
+        facts,
+        [box] if box else [],
+    )
+    sections = [
+        Section(
+            "Trials",
+            "Each row shows one value that the search tried, and the run that decided whether "
+            "the value passes. Even if it meets the condition, a value fails if a queue is still growing "
+            "at the end of the run. limit.csv has the same figures.",
+            tables=[_table(key, clauses, trials)],
+        )
+    ]
     if plots[2:]:
-        sections.append(Section("More plots", legend=list(COLOURS.items()), plots={
-            f"trials-{number}": {**figure, "layout": {**figure["layout"], **layout(own.heading)}}
-            for number, own in enumerate(plots[2:], 1) for figure in (own.plots or {}).values()}))
-    report_page.write(out, name=scenario.get("name", "search"), opening=opening, chapters=[("", sections)],
-                      swept=f"search with {len(trials)} {noun(len(trials), 'trials')}",
-                      scenario=yaml.safe_dump(scenario, allow_unicode=True).strip())
+        sections.append(
+            Section(
+                "More plots",
+                legend=list(COLOURS.items()),
+                plots={
+                    f"trials-{number}": {
+                        **figure,
+                        "layout": {**figure["layout"], **layout(own.heading)},
+                    }
+                    for number, own in enumerate(plots[2:], 1)
+                    for figure in (own.plots or {}).values()
+                },
+            )
+        )
+    report_page.write(
+        out,
+        name=scenario.get("name", "search"),
+        opening=opening,
+        chapters=[("", sections)],
+        swept=f"search with {len(trials)} {noun(len(trials), 'trials')}",
+        scenario=yaml.safe_dump(scenario, allow_unicode=True).strip(),
+    )
 
 
 def _tell(key: Key, finding: Finding) -> str:
@@ -85,57 +140,138 @@ def _tell(key: Key, finding: Finding) -> str:
     if not best:
         return "None of the values that were tried meets the condition."
     reach = f"condition is met {'down' if finding.is_least else 'up'} to {key.write(best.value)}"
-    return f"The {reach}, and fails with {key.write(over.value)}." if over else f"No limit was found: the {reach}."
+    return (
+        f"The {reach}, and fails with {key.write(over.value)}."
+        if over
+        else f"No limit was found: the {reach}."
+    )
 
 
 def _table(key: Key, clauses: Sequence[Clause], trials: Sequence[tuple[Trial, bool]]) -> Table:
-    rows = [[number, key.write(own.value), _result(own), "unmodified" if is_as_written else "modified",
-             own.overload, "".join(f"{use.name}: {percent(use.busy)}" for use in own.outcome.uses[:1]),
-             *(clause.tell(value) for clause, value in zip(clauses, own.measured))]
-            for number, (own, is_as_written) in enumerate(trials, 1)]
-    return Table(["trial", key.name, "result", "scenario", "overload", "highest utilization",
-                  *(clause.text for clause in clauses)], rows, 6)
+    rows = [
+        [
+            number,
+            key.write(own.value),
+            _result(own),
+            "unmodified" if is_as_written else "modified",
+            own.overload,
+            "".join(f"{use.name}: {percent(use.busy)}" for use in own.outcome.uses[:1]),
+            *(clause.tell(value) for clause, value in zip(clauses, own.measured)),
+        ]
+        for number, (own, is_as_written) in enumerate(trials, 1)
+    ]
+    return Table(
+        [
+            "trial",
+            key.name,
+            "result",
+            "scenario",
+            "overload",
+            "highest utilization",
+            *(clause.text for clause in clauses),
+        ],
+        rows,
+        6,
+    )
 
 
 def _result(trial: Trial) -> str:
     return "passed" if trial.holds else "failed"
 
 
-def _of_clause(key: Key, clause: Clause, values: Sequence[float], trials: Sequence[Trial],
-               best: Trial | None) -> Section:
-    size = clause.bound or max((abs(value) for value in values if math.isfinite(value)), default=0.0)
+def _of_clause(
+    key: Key, clause: Clause, values: Sequence[float], trials: Sequence[Trial], best: Trial | None
+) -> Section:
+    size = clause.bound or max(
+        (abs(value) for value in values if math.isfinite(value)), default=0.0
+    )
     factor, unit = scale_of(size, clause.unit, clause.is_share)
-    return _panel(f"{clause.text} {clause.sign} {clause.tell(clause.bound)}", key, trials, best,
-                  panels.UNITS.get(unit, unit), [value / factor for value in values], clause.bound / factor)
+    return _panel(
+        f"{clause.text} {clause.sign} {clause.tell(clause.bound)}",
+        key,
+        trials,
+        best,
+        panels.UNITS.get(unit, unit),
+        [value / factor for value in values],
+        clause.bound / factor,
+    )
 
 
-def _panel(heading: str, key: Key, trials: Sequence[Trial], best: Trial | None, unit: str, values: Sequence[float],
-           bound: float | None = None) -> Section:
+def _panel(
+    heading: str,
+    key: Key,
+    trials: Sequence[Trial],
+    best: Trial | None,
+    unit: str,
+    values: Sequence[float],
+    bound: float | None = None,
+) -> Section:
     """A mark for each trial, with dashed lines at the bound and the limit. An infinite value is a triangle on top."""
     factor, name = scale_for(max(own.value for own in trials), key.unit or "1")
     finite = [value for value in (*values, bound) if value is not None and math.isfinite(value)]
     top = 1.3 * max(finite, default=0.0) or 1.0
     data: list[Figure] = []
     for result, colour in COLOURS.items():
-        own = [(trial, value) for trial, value in zip(trials, values)
-               if _result(trial) == result and not math.isnan(value) and value != -math.inf]
-        data.append({"type": "scatter", "mode": "markers", "name": result, "legendgroup": result, "cliponaxis": False,
-                     "x": [trial.value / factor for trial, _ in own], "y": [min(value, top) for _, value in own],
-                     "marker": {"color": colour, "size": 10,
-                                "symbol": [MARKS[result] if value <= top else "triangle-up" for _, value in own]},
-                     "text": [literal(f"{key.write(trial.value)}: {value:.3g} {unit}") for trial, value in own],
-                     "hovertemplate": "%{text}<extra></extra>"})
+        own = [
+            (trial, value)
+            for trial, value in zip(trials, values)
+            if _result(trial) == result and not math.isnan(value) and value != -math.inf
+        ]
+        data.append(
+            {
+                "type": "scatter",
+                "mode": "markers",
+                "name": result,
+                "legendgroup": result,
+                "cliponaxis": False,
+                "x": [trial.value / factor for trial, _ in own],
+                "y": [min(value, top) for _, value in own],
+                "marker": {
+                    "color": colour,
+                    "size": 10,
+                    "symbol": [
+                        MARKS[result] if value <= top else "triangle-up" for _, value in own
+                    ],
+                },
+                "text": [
+                    literal(f"{key.write(trial.value)}: {value:.3g} {unit}") for trial, value in own
+                ],
+                "hovertemplate": "%{text}<extra></extra>",
+            }
+        )
     across = panels.plain_scale([own.value / factor for own in trials])
-    shapes = [{"type": "line", "xref": "paper", "x0": 0, "x1": 1, "y0": bound, "y1": bound, "line": GUIDE}
-              ] * (bound is not None)
+    shapes = [
+        {"type": "line", "xref": "paper", "x0": 0, "x1": 1, "y0": bound, "y1": bound, "line": GUIDE}
+    ] * (bound is not None)
     notes = []
     if best:
         x = best.value / factor
-        shapes.append({"type": "line", "yref": "paper", "y0": 0, "y1": 1, "x0": x, "x1": x, "line": GUIDE})
-        notes.append({"x": math.log10(x) if "type" in across else x, "yref": "paper", "y": 1, "yanchor": "bottom",
-                      "xanchor": "right", "text": literal(key.write(best.value)), "showarrow": False})
-    return panels.panel(heading, {"data": data, "layout": {
-        **layout(""), "shapes": shapes, "annotations": notes,
-        "xaxis": {**AXIS, **across, "title": title(f"{key.name}{name and f' [{name}]'}")},
-        "yaxis": {**AXIS, **panels.plain_scale([*finite, top]), "title": title(unit)}}}, list(COLOURS.items()),
-        "A triangle marks an infinite value." * (math.inf in values))
+        shapes.append(
+            {"type": "line", "yref": "paper", "y0": 0, "y1": 1, "x0": x, "x1": x, "line": GUIDE}
+        )
+        notes.append(
+            {
+                "x": math.log10(x) if "type" in across else x,
+                "yref": "paper",
+                "y": 1,
+                "yanchor": "bottom",
+                "xanchor": "right",
+                "text": literal(key.write(best.value)),
+                "showarrow": False,
+            }
+        )
+    return panels.panel(
+        heading,
+        {
+            "data": data,
+            "layout": {
+                **layout(""),
+                "shapes": shapes,
+                "annotations": notes,
+                "xaxis": {**AXIS, **across, "title": title(f"{key.name}{name and f' [{name}]'}")},
+                "yaxis": {**AXIS, **panels.plain_scale([*finite, top]), "title": title(unit)},
+            },
+        },
+        list(COLOURS.items()),
+        "A triangle marks an infinite value." * (math.inf in values),
+    )

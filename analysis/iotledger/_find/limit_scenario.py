@@ -33,7 +33,9 @@ class Variant(NamedTuple):
     written: float  # [s] the length as written, if this is shorter; else 0
     is_prolonged: bool  # a round lasts longer than written
     label: str = ""  # tells the folders of one value apart
-    extended: Mapping[str, str] = {}  # durations that are too short as written to tell a battery life with this value
+    extended: Mapping[
+        str, str
+    ] = {}  # durations that are too short as written to tell a battery life with this value
 
     @property
     def is_as_written(self) -> bool:
@@ -42,15 +44,24 @@ class Variant(NamedTuple):
 
     def with_settings(self, settings: Mapping[str, Any], label: str) -> Variant:
         """The same with further keys set. @throws ScenarioError if they do not fit"""
-        return self._replace(scenario=self.scenario.at_point(settings), label=label,
-                             changes={**self.changes, **{key: str(value) for key, value in settings.items()}})
+        return self._replace(
+            scenario=self.scenario.at_point(settings),
+            label=label,
+            changes={**self.changes, **{key: str(value) for key, value in settings.items()}},
+        )
 
 
 class Variants:
     """Makes the scenarios of each value. Each method throws ScenarioError if the value does not fit."""
 
-    def __init__(self, scenario: Scenario, key: Key, fixed: Collection[str] | None, demand: Demand,
-                 of_battery: bool = False):
+    def __init__(
+        self,
+        scenario: Scenario,
+        key: Key,
+        fixed: Collection[str] | None,
+        demand: Demand,
+        of_battery: bool = False,
+    ):
         """@param scenario without a sweep @param fixed keys that stay as they are; None: all but the searched one
         @param of_battery whether each run has to tell the battery life, also with a fixed duration
         """
@@ -78,39 +89,71 @@ class Variants:
             if seconds(written) <= WHOLE_CHECK:
                 return [quick, written] if quick.is_prolonged else [written]
         stretch = PARTIAL_CHECK / seconds(quick)
-        found = [self._make(value, stretch, False, "longer") if stretch >= 2 and quick.written else quick]
-        if FIDELITY in quick.changes and (cost := seconds(self._make(value, 1.0, True, ""))) <= WHOLE_CHECK:
-            found.append(self._make(value, min(max(PARTIAL_CHECK / cost, 1.0), PACKET_STRETCH), True, "packets"))
+        found = [
+            self._make(value, stretch, False, "longer") if stretch >= 2 and quick.written else quick
+        ]
+        if (
+            FIDELITY in quick.changes
+            and (cost := seconds(self._make(value, 1.0, True, ""))) <= WHOLE_CHECK
+        ):
+            found.append(
+                self._make(
+                    value, min(max(PARTIAL_CHECK / cost, 1.0), PACKET_STRETCH), True, "packets"
+                )
+            )
         return found
 
-    def _make(self, value: float, stretch: float | None, keeps_fidelity: bool, label: str) -> Variant:
+    def _make(
+        self, value: float, stretch: float | None, keeps_fidelity: bool, label: str
+    ) -> Variant:
         """@param stretch times the length that the condition needs, up to the written one; None: the written one"""
         tree = self._key.put(self._tree, value)
         needed = limit_battery.durations(tree, self._key, value) if self._of_battery else {}
         extended = {}
         for section, seconds in needed.items():
-            if seconds > number(tree[section]["duration"]) and self._key.name != f"{section}.duration":
+            if (
+                seconds > number(tree[section]["duration"])
+                and self._key.name != f"{section}.duration"
+            ):
                 extended[f"{section}.duration"] = tree[section]["duration"] = f"{seconds}s"
         written = limit_length.of_run(tree)
         changes = {}
         if tree.get("crypto", {}).get("execution") == "real" and self._is_free(CRYPTO):
             changes[CRYPTO] = "modelled"
-        if (not keeps_fidelity and FIDELITY not in self._scenario.core.written and self._is_free(FIDELITY)
-                and not self._needs_packets(tree)):
+        if (
+            not keeps_fidelity
+            and FIDELITY not in self._scenario.core.written
+            and self._is_free(FIDELITY)
+            and not self._needs_packets(tree)
+        ):
             changes[FIDELITY] = "message"
         if stretch and "traffic" in tree and self._is_free(DURATION):
-            duration = stretch * max(limit_length.of_traffic(tree, self._demand), needed.get("traffic", 0.0))
+            duration = stretch * max(
+                limit_length.of_traffic(tree, self._demand), needed.get("traffic", 0.0)
+            )
             if duration + 1 <= number(tree["traffic"]["duration"]):
                 changes[DURATION] = tree["traffic"]["duration"] = f"{math.ceil(duration)}s"
         settings: dict[str, Any] = {**extended, **changes}
         before = [limit_length.written_round(own) for own in self._rounds(tree)]
-        if stretch and all(self._is_free(f"workload.rounds{field}") for field in ("", ".txNumber", ".txDuration")):
+        if stretch and all(
+            self._is_free(f"workload.rounds{field}") for field in ("", ".txNumber", ".txDuration")
+        ):
             changes.update(self._fit_rounds(tree, stretch))
-        gains = [limit_length.written_round(own) - length for own, length in zip(self._rounds(tree), before)]
+        gains = [
+            limit_length.written_round(own) - length
+            for own, length in zip(self._rounds(tree), before)
+        ]
         settings.update(self._key.settings(tree))
-        return Variant(value, self._scenario.at_point(settings), changes, tree,
-                       written if DURATION in changes or min(gains, default=0.0) < 0 else 0.0,
-                       max(gains, default=0.0) > 0, label, extended)
+        return Variant(
+            value,
+            self._scenario.at_point(settings),
+            changes,
+            tree,
+            written if DURATION in changes or min(gains, default=0.0) < 0 else 0.0,
+            max(gains, default=0.0) > 0,
+            label,
+            extended,
+        )
 
     def _is_free(self, key: str) -> bool:
         return self._fixed is not None and key not in (*self._fixed, self._key.name)
@@ -121,16 +164,31 @@ class Variants:
         With a Wi-Fi cell, it would save little.
         """
         network = tree["network"]
-        is_lossy = any(number(link.get("loss")) > 0 for link in (network["link"], network["trunk"], *network["links"]))
+        is_lossy = any(
+            number(link.get("loss")) > 0
+            for link in (network["link"], network["trunk"], *network["links"])
+        )
         sizes = [number(group["payload"]) for group in groups_of(tree, "traffic", "publishers")]
-        is_small = bool(sizes) and max(sizes) <= SEGMENT and not {"fabric", "keyVerification", "devices"} & set(tree)
+        is_small = (
+            bool(sizes)
+            and max(sizes) <= SEGMENT
+            and not {"fabric", "keyVerification", "devices"} & set(tree)
+        )
         name = self._key.name
-        return "wifi" in tree or name.startswith("network.tcp.") or name.endswith((".mtu", ".loss", ".queue")) or (
-            is_lossy and not is_small)
+        return (
+            "wifi" in tree
+            or name.startswith("network.tcp.")
+            or name.endswith((".mtu", ".loss", ".queue"))
+            or (is_lossy and not is_small)
+        )
 
     def _round_places(self) -> list[tuple[str | int, ...]]:
         """Where the key is the rate of a round."""
-        return [steps for steps in self._key.places if steps[:2] == ("workload", "rounds") and "rateControl" in steps]
+        return [
+            steps
+            for steps in self._key.places
+            if steps[:2] == ("workload", "rounds") and "rateControl" in steps
+        ]
 
     def _rounds(self, tree: Tree) -> list[Tree]:
         return [at(tree, steps[:3]) for steps in self._round_places()]
@@ -138,7 +196,11 @@ class Variants:
     def _fit_rounds(self, tree: Tree, stretch: float) -> Iterator[tuple[str, str]]:
         """Has rounds whose rate is searched last for some time: a few transactions at a high rate are only a burst."""
         for steps in self._round_places():
-            rounds, place, value = tree["workload"]["rounds"], int(steps[2]), number(at(tree, steps))
+            rounds, place, value = (
+                tree["workload"]["rounds"],
+                int(steps[2]),
+                number(at(tree, steps)),
+            )
             if not value:  # of several rounds that are scaled together
                 continue
             written = limit_length.written_round(rounds[place])
@@ -151,7 +213,7 @@ class Variants:
                 rounds[place].pop("txNumber", None)
                 changed, field, text = [rounds[place]], "txDuration", str(seconds)
             else:  # earlier rounds of the same length may create what this one reads
-                changed = [own for own in rounds[:place + 1] if own.get("txNumber") == count]
+                changed = [own for own in rounds[: place + 1] if own.get("txNumber") == count]
                 field, text = "txNumber", str(math.ceil(seconds * value))
             for own in changed:
                 own[field] = text

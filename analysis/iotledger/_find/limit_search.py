@@ -14,8 +14,19 @@ from typing import Callable, Mapping, NamedTuple, Sequence
 
 CLOSE = 1.05  # the ratio of two loads that enclose the limit closely enough
 BESIDE = 1.02  # two tries beside a guess enclose it closely, also when they are rounded
-LEAPS = (1.2, 1.2, 1.5, 3, 10, 30)  # by how much the load grows at least, by the number of tries that have held
-BESIDE_REFUTED = (1.04, 1.2, 2)  # steps away from a load that a check has refuted: the limit is often next to it
+LEAPS = (
+    1.2,
+    1.2,
+    1.5,
+    3,
+    10,
+    30,
+)  # by how much the load grows at least, by the number of tries that have held
+BESIDE_REFUTED = (
+    1.04,
+    1.2,
+    2,
+)  # steps away from a load that a check has refuted: the limit is often next to it
 FARTHEST = 3000  # times a load that has held, to which a guess may lead
 FARTHEST_DOWN = 30  # the same below a load that has failed: long intervals make long trials
 
@@ -37,8 +48,9 @@ def enclosing(tries: Sequence[Try]) -> tuple[Try | None, Try | None]:
     return max(below, key=lambda own: own.load) if below else None, over
 
 
-def next_loads(tries: Sequence[Try], left: int, near: Callable[[float], float],
-               misses: int | None = None) -> list[float]:
+def next_loads(
+    tries: Sequence[Try], left: int, near: Callable[[float], float], misses: int | None = None
+) -> list[float]:
     """One or two loads to try, side by side; none if the search is over.
 
     @param left tries that may still be made @param near the nearest load that can be tried
@@ -49,24 +61,53 @@ def next_loads(tries: Sequence[Try], left: int, near: Callable[[float], float],
     if under and over:
         plans = _between(under.load, over.load, _guess(tries, under, over), left)
     elif under:
-        line, power = (min(max(_extrapolate(tries, under, scale) or 8 * under.load, leap * under.load),
-                           FARTHEST * under.load) for scale in (_same, _log))
+        line, power = (
+            min(
+                max(_extrapolate(tries, under, scale) or 8 * under.load, leap * under.load),
+                FARTHEST * under.load,
+            )
+            for scale in (_same, _log)
+        )
         far = min(max(power, line) * 1.1, 4 * line)
-        plans = [[line] if len(tries) == 1 else [far] if far > 1.5 * line else [line / BESIDE, far], [2 * under.load]]
+        plans = [
+            [line] if len(tries) == 1 else [far] if far > 1.5 * line else [line / BESIDE, far],
+            [2 * under.load],
+        ]
     else:
         assert over
         load = over.load * (over.served / 1.1 if 0 < over.served < 0.98 else 1 / max(leap, 4))
         plans = [[load if len(tries) < 3 else load / leap], [over.load / 2]]
-        if over.drain > 1 and (root := _solve(over, min((own for own in tries if own.load > over.load),
-                                                        key=lambda own: own.load, default=Try(0.0, False)))):
+        if over.drain > 1 and (
+            root := _solve(
+                over,
+                min(
+                    (own for own in tries if own.load > over.load),
+                    key=lambda own: own.load,
+                    default=Try(0.0, False),
+                ),
+            )
+        ):
             root = max(root, over.load / FARTHEST_DOWN)
-            plans.insert(0, [root / BESIDE, root * BESIDE] if len(tries) > 1 and over.drain < 2 else [root / BESIDE])
+            plans.insert(
+                0,
+                [root / BESIDE, root * BESIDE]
+                if len(tries) > 1 and over.drain < 2
+                else [root / BESIDE],
+            )
     if misses is not None and not (under and over):
         known = under.load if under else over.load if over else 0.0
-        plans = [*([known * step if under else known / step] for step in BESIDE_REFUTED[misses:]), *plans]
+        plans = [
+            *([known * step if under else known / step] for step in BESIDE_REFUTED[misses:]),
+            *plans,
+        ]
     for plan in plans:
-        loads = sorted({load for load in map(near, plan)
-                        if (not under or load > under.load) and (not over or load < over.load)})
+        loads = sorted(
+            {
+                load
+                for load in map(near, plan)
+                if (not under or load > under.load) and (not over or load < over.load)
+            }
+        )
         if loads:
             return loads[:left]
     return []
@@ -76,13 +117,20 @@ def _between(low: float, high: float, guess: float | None, left: int) -> list[li
     """Ways to narrow an interval, the best first."""
     if high / low <= CLOSE:
         return []
-    plans = [[low * (high / low) ** (part / 3) for part in (1, 2)]] if high / low > CLOSE**2 else []
+    plans = (
+        [[low * (high / low) ** (part / 3) for part in (1, 2)]] if high / low > CLOSE**2 else []
+    )
     if guess and plans:
         guess = min(max(guess, low * BESIDE * 1.04), high / BESIDE / 1.04)
-        beyond = guess * (1.08 if guess * guess < low * high else 1 / 1.08)  # cuts off the greater part
+        beyond = guess * (
+            1.08 if guess * guess < low * high else 1 / 1.08
+        )  # cuts off the greater part
         plans = [[guess / BESIDE, guess * BESIDE], [beyond]] if high / low < 1.5 else [[beyond]]
-    safe = [plan for plan in plans
-            if all(_halvings(a, b) <= left - len(plan) for a, b in zip([low, *plan], [*plan, high]))]
+    safe = [
+        plan
+        for plan in plans
+        if all(_halvings(a, b) <= left - len(plan) for a, b in zip([low, *plan], [*plan, high]))
+    ]
     is_lost = guess and _halvings(low, high) > left  # only the guess can still do it
     return [*(plans if is_lost else safe), [math.sqrt(low * high)]]
 
@@ -93,9 +141,15 @@ def _halvings(low: float, high: float) -> int:
 
 
 def _guess(tries: Sequence[Try], under: Try, over: Try) -> float | None:
-    guesses = [_solve(under, over) if over.drain > 1 else None, over.load * over.served if over.served < 1 else None,
-               _extrapolate(tries, under, _same)]
-    return next((guess for guess in guesses if guess and under.load / CLOSE < guess < over.load * CLOSE), None)
+    guesses = [
+        _solve(under, over) if over.drain > 1 else None,
+        over.load * over.served if over.served < 1 else None,
+        _extrapolate(tries, under, _same),
+    ]
+    return next(
+        (guess for guess in guesses if guess and under.load / CLOSE < guess < over.load * CLOSE),
+        None,
+    )
 
 
 def _solve(one: Try, other: Try) -> float | None:
@@ -118,7 +172,11 @@ def _extrapolate(tries: Sequence[Try], last: Try, scale: Callable[[float], float
 
     @param scale of both axes: `_same`, or `_log` for pressures that rise ever more slowly, as batches make work cheaper
     """
-    before = max((own for own in tries if own.load < last.load), key=lambda own: own.load, default=Try(0.0, False))
+    before = max(
+        (own for own in tries if own.load < last.load),
+        key=lambda own: own.load,
+        default=Try(0.0, False),
+    )
     places = []
     for name, pressure in last.pressures.items():
         earlier = before.pressures.get(name, 0.0)

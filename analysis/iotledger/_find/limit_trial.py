@@ -20,14 +20,19 @@ from .._results.conditions import Clause
 from .._results.outcome import GROWING, SENT, Outcome
 from .._runs import sweeps
 from .._store import manifest
-from .._subjects.tables import Tables
 from .._subjects.failures import groups_of
+from .._subjects.tables import Tables
 from . import limit_cost, limit_length
 from .limit_key import Key
 from .limit_scenario import Variant
 
 SATURATED = 0.97  # utilization at which a growing queue needs no longer run to be believed
-WORST = {"latency": math.inf, "loss": 1.0, "success": 0.0, "throughput": 0.0}  # of a flow without operations
+WORST = {
+    "latency": math.inf,
+    "loss": 1.0,
+    "success": 0.0,
+    "throughput": 0.0,
+}  # of a flow without operations
 
 
 @dataclass(frozen=True)
@@ -55,8 +60,10 @@ class Trial:
     def fails_surely(self) -> bool:
         """Whether no run of the scenario as written could make its value pass."""
         uses = self.outcome.uses
-        return not self.holds and (self.variant.is_prolonged or (
-            self.outcome.growth >= GROWING and bool(uses) and uses[0].busy >= SATURATED))
+        return not self.holds and (
+            self.variant.is_prolonged
+            or (self.outcome.growth >= GROWING and bool(uses) and uses[0].busy >= SATURATED)
+        )
 
 
 @dataclass
@@ -79,8 +86,12 @@ class Runner:
 
     def expect(self, variant: Variant) -> limit_cost.Cost:
         """What a run will cost."""
-        return limit_cost.expect(variant.scenario, self.load(variant.value), self._measured,
-                                 ".parameters." in self.key.name)
+        return limit_cost.expect(
+            variant.scenario,
+            self.load(variant.value),
+            self._measured,
+            ".parameters." in self.key.name,
+        )
 
     def run(self, variants: Sequence[Variant], doing: str) -> list[Trial]:
         """Runs side by side those that are new. @param doing the announcement, with {} for their values
@@ -91,7 +102,9 @@ class Runner:
         if new:
             values = " and ".join(dict.fromkeys(self.key.write(own.value) for own in new.values()))
             self._announce(doing.replace("{}", values), list(new.values()))
-            for (identity, variant), plan in zip(new.items(), self._make(list(new.values()), values)):
+            for (identity, variant), plan in zip(
+                new.items(), self._make(list(new.values()), values)
+            ):
                 self._made[identity] = self._judge(variant, plan)
         return [self._made[_identify(own)] for own in variants]
 
@@ -99,7 +112,11 @@ class Runner:
         costs = [self.expect(own) for own in variants]
         cost = limit_cost.Cost(max(own.seconds for own in costs), sum(own.memory for own in costs))
         if self.say:
-            self.say(f"{text}: this takes {cost}; Ctrl-C keeps the finished trials" if cost.is_high else text)
+            self.say(
+                f"{text}: this takes {cost}; Ctrl-C keeps the finished trials"
+                if cost.is_high
+                else text
+            )
         elif cost.is_high:
             warnings.warn(f"find is {text} for {self.key.name}: this takes {cost}", stacklevel=2)
 
@@ -109,7 +126,9 @@ class Runner:
         for own in variants:
             scenario = own.scenario.copy().set("sweep", None)
             name = file_name(f"{self.key.write(own.value)}{own.label and f'-{own.label}'}")
-            plans.append(sweeps.make_plan(scenario.core, self.out / "tries" / name, objects=scenario.objects))
+            plans.append(
+                sweeps.make_plan(scenario.core, self.out / "tries" / name, objects=scenario.objects)
+            )
             self._check_inputs(plans[-1], values)
         with contextlib.ExitStack() as locks:
             for plan in plans:
@@ -118,40 +137,75 @@ class Runner:
             costs = {task: cost for plan in plans for task, cost in plan.costs.items()}
             length = max(limit_length.of_run(own.tree) for own in variants)
             display = self.progress()
-            sweeps.make_runs(sweeps.Plan(self.out, [], 1, costs), waiting, self.jobs,
-                             progress=limit_cost.TrialProgress(display, values, length) if display else None)
+            sweeps.make_runs(
+                sweeps.Plan(self.out, [], 1, costs),
+                waiting,
+                self.jobs,
+                progress=limit_cost.TrialProgress(display, values, length) if display else None,
+            )
         return plans
 
     def _check_inputs(self, plan: sweeps.Plan, values: str) -> None:
         """Warns if a file that the scenario names, such as a chaincode, has been edited since an earlier trial."""
-        for own in (file for text in plan.resolved.values() for file in plan.inputs.of(text).values()):
+        for own in (
+            file for text in plan.resolved.values() for file in plan.inputs.of(text).values()
+        ):
             if self._digests.get(own.resolved, own.digest) != own.digest:
-                warnings.warn(f"{own.source} has changed during the search, before the trial of {values}; run find "
-                              "again to repeat the earlier trials", stacklevel=2)
+                warnings.warn(
+                    f"{own.source} has changed during the search, before the trial of {values}; run find "
+                    "again to repeat the earlier trials",
+                    stacklevel=2,
+                )
             self._digests[own.resolved] = own.digest
 
     def _judge(self, variant: Variant, plan: sweeps.Plan) -> Trial:
         folder, demand = Path(plan.tasks[0].folder), conditions.demand(self.clauses)
         publishers = [int(own["count"]) for own in groups_of(variant.tree, "traffic", "publishers")]
-        outcome = Outcome(Tables(folder, plan.points), demand.fatal_growth(variant.written), demand.tail, publishers)
+        outcome = Outcome(
+            Tables(folder, plan.points),
+            demand.fatal_growth(variant.written),
+            demand.tail,
+            publishers,
+        )
         measured = [self._measure(clause, outcome) for clause in self.clauses]
-        overload = (str(outcome.backlog) if outcome.backlog else
-                    f"a queue grows by {human(outcome.growth, 's')} per second" if outcome.growth else
-                    f"the clients send only {percent(outcome.sent)}" if outcome.sent < SENT else "")
+        overload = (
+            str(outcome.backlog)
+            if outcome.backlog
+            else f"a queue grows by {human(outcome.growth, 's')} per second"
+            if outcome.growth
+            else f"the clients send only {percent(outcome.sent)}"
+            if outcome.sent < SENT
+            else ""
+        )
         load = self.load(variant.value)
         if all(own.load != load for own in self._measured):
             traffic = float(outcome.tables.resources[["rx_bytes", "tx_bytes"]].sum().sum()) / 2
-            self._measured.append(limit_cost.Measured(variant.scenario, load, manifest.load(folder)["eventsExecuted"],
-                                                      traffic, limit_cost.count_calls(folder)))
-        return Trial(variant, plan, outcome, measured,
-                     [clause for clause, own in zip(self.clauses, measured) if not clause.holds(own)], overload)
+            self._measured.append(
+                limit_cost.Measured(
+                    variant.scenario,
+                    load,
+                    manifest.load(folder)["eventsExecuted"],
+                    traffic,
+                    limit_cost.count_calls(folder),
+                )
+            )
+        return Trial(
+            variant,
+            plan,
+            outcome,
+            measured,
+            [clause for clause, own in zip(self.clauses, measured) if not clause.holds(own)],
+            overload,
+        )
 
     def _measure(self, clause: Clause, outcome: Outcome) -> float:
         """A value with which a flow does not even begin, as when no client can connect, has the worst result."""
         try:
             value = conditions.measure(clause, outcome, self.clauses)
         except ValueError:
-            is_expected = clause in self._valid or ("telemetry" in outcome.tables and not outcome.flows)
+            is_expected = clause in self._valid or (
+                "telemetry" in outcome.tables and not outcome.flows
+            )
             if is_expected and clause.quantity in WORST:
                 return WORST[clause.quantity]
             raise

@@ -27,7 +27,15 @@ from .._runs.scenario import Scenario, ScenarioLike
 from .._subjects import load
 from .._trust import trust as trusts
 from .._trust.trust import Trust
-from . import limit_battery, limit_cause, limit_length, limit_probe, limit_rate, limit_report, limit_search
+from . import (
+    limit_battery,
+    limit_cause,
+    limit_length,
+    limit_probe,
+    limit_rate,
+    limit_report,
+    limit_search,
+)
 from .limit_key import Key, tree_of
 from .limit_scenario import CRYPTO, DURATION, Variant, Variants
 from .limit_trial import Runner, Trial
@@ -79,7 +87,9 @@ class _Verdict(NamedTuple):
     """What is known of a value."""
 
     trial: Trial  # that decides: one that failed, or the longest
-    checks: Sequence[Variant] = ()  # the runs that have checked it; none: it had only its quick trial
+    checks: Sequence[
+        Variant
+    ] = ()  # the runs that have checked it; none: it had only its quick trial
 
     @property
     def is_as_written(self) -> bool:
@@ -90,8 +100,15 @@ class _Verdict(NamedTuple):
 class Search:
     """Encloses a limit by quick trials, and then checks it in the scenario as written."""
 
-    def __init__(self, scenario: Scenario, key: str, condition: str, start: object = None, least: bool | None = None,
-                 fixed: Collection[str] | None = ()):
+    def __init__(
+        self,
+        scenario: Scenario,
+        key: str,
+        condition: str,
+        start: object = None,
+        least: bool | None = None,
+        fixed: Collection[str] | None = (),
+    ):
         """Checks what is asked. @param fixed as `Variants` has it @throws ValueError"""
         if scenario.axes:
             warnings.warn(f"find ignores the sweep over {', '.join(scenario.axes)}", stacklevel=3)
@@ -104,18 +121,30 @@ class Search:
             if missing := conditions.missing_battery(clause, tree_of(scenario)):
                 raise ValueError(f"condition: {missing}")
         self.key = limit_battery.adapt(self.key) if of_battery else self.key
-        saves = limit_battery.is_asked(self.clauses) and bool(limit_battery.SAVING.fullmatch(self.key.name))
+        saves = limit_battery.is_asked(self.clauses) and bool(
+            limit_battery.SAVING.fullmatch(self.key.name)
+        )
         self._is_least = (self.key.is_relieving or saves) if least is None else least
-        self._variants = Variants(scenario, self.key, fixed, conditions.demand(self.clauses), bool(of_battery))
+        self._variants = Variants(
+            scenario, self.key, fixed, conditions.demand(self.clauses), bool(of_battery)
+        )
         self._start = self.key.near(self.key.value if start is None else self.key.read(start))
         first = self._variants.quick(self._start)
         self.changes = {**first.extended, **first.changes}
         self._quick: dict[float, Trial] = {}  # by value
-        self._verdicts: dict[float, _Verdict] = {}  # by value, in the order in which they were first tried
+        self._verdicts: dict[
+            float, _Verdict
+        ] = {}  # by value, in the order in which they were first tried
         self._refusal = ""  # why the scenario takes no further value
 
-    def run(self, out: Path, most: int, jobs: int | None, progress: Callable[[], Progress | None],
-            say: Callable[[str], None] | None) -> Limit:
+    def run(
+        self,
+        out: Path,
+        most: int,
+        jobs: int | None,
+        progress: Callable[[], Progress | None],
+        say: Callable[[str], None] | None,
+    ) -> Limit:
         """Tries values, and writes limit.csv. @param say gets a line before and after each trial
 
         @throws FileExistsError if the folder has other results, and what `Runner.run` does
@@ -123,7 +152,9 @@ class Search:
         runner = Runner(self.key, self.clauses, self._load, out, jobs, progress, say)
         with sweeps.locked(out), SERVERS.kept():
             if (out / "scenario.yaml").exists():
-                raise FileExistsError(f"{out}: expected a folder for a search, found the results of a scenario")
+                raise FileExistsError(
+                    f"{out}: expected a folder for a search, found the results of a scenario"
+                )
             variants = self._fitting([self._start], runner)
             while variants:
                 for trial in runner.run(variants, "trying {}"):
@@ -139,15 +170,20 @@ class Search:
         @return the trials that the limit rests on
         """
         under, over = self._enclosing(list(self._quick.values()))
-        trusted = {own.value for own in self._quick.values()
-                   if own.fails_surely or (own is under and not own.holds)}  # too little throughput is no limit
+        trusted = {
+            own.value
+            for own in self._quick.values()
+            if own.fails_surely or (own is under and not own.holds)
+        }  # too little throughput is no limit
         values = [own.value for own in (under, over) if own and own.value not in trusted]
         self._check(values, runner)
         trusted.update(values)
         if any(self._verdicts[value].trial.holds != self._quick[value].holds for value in values):
             self._refusal, most = "", most - 1 + len(trusted)
             for misses in range(most):
-                values = self._next([self._verdicts[value].trial for value in trusted], most - len(trusted), misses)
+                values = self._next(
+                    [self._verdicts[value].trial for value in trusted], most - len(trusted), misses
+                )
                 values = [own.value for own in self._fitting(values, runner)]
                 if not values:
                     break
@@ -156,15 +192,26 @@ class Search:
         return [own.trial for value, own in self._verdicts.items() if value in trusted]
 
     def _check(self, values: Sequence[float], runner: Runner) -> None:
-        checks = {value: self._variants.checks(value, lambda own: runner.expect(own).seconds) for value in values}
+        checks = {
+            value: self._variants.checks(value, lambda own: runner.expect(own).seconds)
+            for value in values
+        }
         is_whole = all(any(own.is_as_written for own in variants) for variants in checks.values())
-        trials = runner.run([own for variants in checks.values() for own in variants],
-                            f"checking {{}} {'in' if is_whole else 'closer to'} the unmodified scenario")
+        trials = runner.run(
+            [own for variants in checks.values() for own in variants],
+            f"checking {{}} {'in' if is_whole else 'closer to'} the unmodified scenario",
+        )
         for value, variants in checks.items():
             first, *others = (own for own in trials if own.value == value)
-            if first.variant.is_prolonged:  # as written the round is a burst, in which queues may grow
-                others = [own if own.variant.is_prolonged else replace(own, overload="") for own in others]
-            verdict = _Verdict(next((own for own in (first, *others) if not own.holds), first), variants)
+            if (
+                first.variant.is_prolonged
+            ):  # as written the round is a burst, in which queues may grow
+                others = [
+                    own if own.variant.is_prolonged else replace(own, overload="") for own in others
+                ]
+            verdict = _Verdict(
+                next((own for own in (first, *others) if not own.holds), first), variants
+            )
             self._note(verdict, runner, next((own for own in others if verdict.trial.holds), None))
 
     def _note(self, verdict: _Verdict, runner: Runner, shown: Trial | None = None) -> None:
@@ -184,8 +231,12 @@ class Search:
         if self._is_least and limit_battery.tell_hopeless(self.key, self.clauses, trials):
             return []
         farthest = self.key.stride * max(map(self._load, self._verdicts))
-        loads = limit_search.next_loads([self._for_search(own) for own in trials], max(left, 0),
-                                        lambda load: self._load(self.key.near(self._load(min(load, farthest)))), misses)
+        loads = limit_search.next_loads(
+            [self._for_search(own) for own in trials],
+            max(left, 0),
+            lambda load: self._load(self.key.near(self._load(min(load, farthest)))),
+            misses,
+        )
         return [] if self._refusal else [self.key.near(self._load(load)) for load in loads]
 
     def _fitting(self, values: Sequence[float], runner: Runner) -> list[Variant]:
@@ -201,8 +252,11 @@ class Search:
     def _shorten_leap(self, variants: list[Variant], runner: Runner) -> list[Variant]:
         """Goes half of a long way to a slow trial first: a window may be full long before any core or link is."""
         known = max(map(self._load, self._quick))
-        if not variants or self._load(variants[0].value) < LONG_LEAP * known or (
-                runner.expect(variants[0]).seconds < SLOW_TRIAL):
+        if (
+            not variants
+            or self._load(variants[0].value) < LONG_LEAP * known
+            or (runner.expect(variants[0]).seconds < SLOW_TRIAL)
+        ):
             return variants
         halfway = self.key.near(self._load(math.sqrt(known * self._load(variants[0].value))))
         return self._shorten_leap(self._fitting([halfway], runner), runner)
@@ -215,7 +269,9 @@ class Search:
     def _for_search(self, own: Trial) -> limit_search.Try:
         outcome = own.outcome
         pressures = {f"{use.kind} {use.role}": use.busy for use in outcome.uses}
-        has_slope = sum(each.trial.holds for each in self._verdicts.values()) > 1  # a latency does not begin at 0
+        has_slope = (
+            sum(each.trial.holds for each in self._verdicts.values()) > 1
+        )  # a latency does not begin at 0
         for clause, value in zip(self.clauses, own.measured):
             if clause.is_upper and clause.bound > 0 and (clause.quantity in USED or has_slope):
                 pressures[clause.text] = value / clause.bound
@@ -223,14 +279,26 @@ class Search:
             pressures[conditions.BATTERY] = drain
         served = outcome.answered * outcome.sent / (1 + outcome.growth)
         # Too little throughput of a system that has room asks for more load, not for less.
-        is_idle = served > 0.98 and all((each.quantity, each.is_upper) == ("throughput", False) for each in own.broken)
-        return limit_search.Try(self._load(own.value), bool(own.overload or (own.broken and not is_idle)), pressures,
-                                served, drain)
+        is_idle = served > 0.98 and all(
+            (each.quantity, each.is_upper) == ("throughput", False) for each in own.broken
+        )
+        return limit_search.Try(
+            self._load(own.value),
+            bool(own.overload or (own.broken and not is_idle)),
+            pressures,
+            served,
+            drain,
+        )
 
     def _tell_try(self, own: Trial, again: str) -> str:
-        said = [f"{clause.text} {clause.tell(value)}" for clause, value in zip(self.clauses, own.measured)]
+        said = [
+            f"{clause.text} {clause.tell(value)}"
+            for clause, value in zip(self.clauses, own.measured)
+        ]
         said += [own.overload] if own.overload else []
-        said += [f"{use.name.removeprefix('the ')} {percent(use.busy)}" for use in own.outcome.uses[:1]]
+        said += [
+            f"{use.name.removeprefix('the ')} {percent(use.busy)}" for use in own.outcome.uses[:1]
+        ]
         return f"{self.key.write(own.value):>10}  {again}{'passes' if own.holds else 'fails '}  {', '.join(said)}"
 
     def _table(self, out: Path) -> str:
@@ -239,7 +307,9 @@ class Search:
             own = verdict.trial
             row: dict[str, Any] = {"try": number, self.key.name: self.key.write(own.value)}
             if self.key.unit:
-                row[f"{self.key.name}_{ENDINGS.get(self.key.unit, self.key.unit.lower())}"] = f"{own.value:.12g}"
+                row[
+                    f"{self.key.name}_{ENDINGS.get(self.key.unit, self.key.unit.lower())}"
+                ] = f"{own.value:.12g}"
             row["holds"] = int(own.holds)
             for clause, value in zip(self.clauses, own.measured):
                 ending = f"_{ENDINGS[clause.unit]}" if clause.unit in ENDINGS else ""
@@ -247,10 +317,26 @@ class Search:
             row["growth"] = f"{own.outcome.growth:.3g}"
             for family in load.FAMILIES:
                 use = load.fullest(own.outcome.uses, family)
-                row.update({f"fullest_{family}": use and use.node, f"{family}_busy": use and f"{use.busy:.4g}"})
-            rows.append({**row, "folder": own.plan.out.relative_to(out), "as_written": int(verdict.is_as_written)})
+                row.update(
+                    {
+                        f"fullest_{family}": use and use.node,
+                        f"{family}_busy": use and f"{use.busy:.4g}",
+                    }
+                )
+            rows.append(
+                {
+                    **row,
+                    "folder": own.plan.out.relative_to(out),
+                    "as_written": int(verdict.is_as_written),
+                }
+            )
             if self.key.weights:
-                rows[-1].update({name: self.key.write(each) for name, each in self.key.by_group(own.value).items()})
+                rows[-1].update(
+                    {
+                        name: self.key.write(each)
+                        for name, each in self.key.by_group(own.value).items()
+                    }
+                )
         text = io.StringIO()
         writer = csv.DictWriter(text, list(rows[0]), lineterminator="\n")
         writer.writeheader()
@@ -275,33 +361,77 @@ class Search:
             outlook += limit_battery.tell_loss(self.clauses, best)
             sweeps.execute(best.plan, replace=True)  # its run is there: this makes the report
         is_confirmed = bool(best and self._verdicts[best.value].is_as_written)
-        limit_report.write(runner.out, self.key, self.clauses, limit_report.Finding(
-            self._condition, self._is_least, best, over, limit, cause.text, check, outlook, is_confirmed),
-            [(own.trial, own.is_as_written) for own in self._verdicts.values()])
-        lines = [limit, *filter(None, [check]), *([f"bottleneck: {cause.text}"] if over else []), *outlook]
-        return Limit(self.key.name, best.value if best else None, over.value if over else None, cause.kind, cause.text,
-                     raised, columns.read(runner.out / TABLE), Result(best.plan.out) if best else None,
-                     "\n".join(lines), is_confirmed, self.key.by_group(best.value) if best else {},
-                     trusts.of((best or over or list(self._verdicts.values())[-1].trial).outcome.tables))
+        limit_report.write(
+            runner.out,
+            self.key,
+            self.clauses,
+            limit_report.Finding(
+                self._condition,
+                self._is_least,
+                best,
+                over,
+                limit,
+                cause.text,
+                check,
+                outlook,
+                is_confirmed,
+            ),
+            [(own.trial, own.is_as_written) for own in self._verdicts.values()],
+        )
+        lines = [
+            limit,
+            *filter(None, [check]),
+            *([f"bottleneck: {cause.text}"] if over else []),
+            *outlook,
+        ]
+        return Limit(
+            self.key.name,
+            best.value if best else None,
+            over.value if over else None,
+            cause.kind,
+            cause.text,
+            raised,
+            columns.read(runner.out / TABLE),
+            Result(best.plan.out) if best else None,
+            "\n".join(lines),
+            is_confirmed,
+            self.key.by_group(best.value) if best else {},
+            trusts.of((best or over or list(self._verdicts.values())[-1].trial).outcome.tables),
+        )
 
     def _explain(self, over: Trial, under: Trial | None, runner: Runner) -> limit_cause.Cause:
         quick = self._quick.get(over.value, over)
-        return limit_cause.find(over.outcome, under.outcome if under else None, over.broken, lambda: limit_probe.find(
-            over if quick.holds else quick, self.clauses,
-            lambda variant, name: runner.run([variant], f"trying {{}} without {name}")[0]), self.key.name,
-            over.variant.tree)
+        return limit_cause.find(
+            over.outcome,
+            under.outcome if under else None,
+            over.broken,
+            lambda: limit_probe.find(
+                over if quick.holds else quick,
+                self.clauses,
+                lambda variant, name: runner.run([variant], f"trying {{}} without {name}")[0],
+            ),
+            self.key.name,
+            over.variant.tree,
+        )
 
     def _tell_check(self, best: Trial, runner: Runner) -> str:
         verdict, value = self._verdicts[best.value], self.key.write(best.value)
         if verdict.is_as_written and (extended := best.variant.extended):
-            return (f"confirmed: the scenario meets the condition with {value}, and with "
-                    + " and ".join(f"{key} {text}" for key, text in extended.items()) + " to cover enough cycles")
+            return (
+                f"confirmed: the scenario meets the condition with {value}, and with "
+                + " and ".join(f"{key} {text}" for key, text in extended.items())
+                + " to cover enough cycles"
+            )
         if verdict.is_as_written:
             return f"confirmed: the unmodified scenario meets the condition with {value}"
-        runs = ", and with ".join(" and ".join(f"{key} {text}" for key, text in own.changes.items() if key != CRYPTO)
-                                  for own in verdict.checks)
+        runs = ", and with ".join(
+            " and ".join(f"{key} {text}" for key, text in own.changes.items() if key != CRYPTO)
+            for own in verdict.checks
+        )
         longest = max(verdict.checks, key=lambda own: limit_length.of_run(own.tree))
-        missed = ", ".join(limit_length.left_out(longest.tree)) if DURATION in longest.changes else ""
+        missed = (
+            ", ".join(limit_length.left_out(longest.tree)) if DURATION in longest.changes else ""
+        )
         try:
             cost = runner.expect(self._variants.written(best.value))
             why = f"The unmodified scenario takes {cost}; use --as-written to run it"
@@ -314,48 +444,81 @@ class Search:
         factor, then = limit_cause.next_full(cause, best.outcome)
         raised = float(f"{self._load(self._load(best.value) * factor):.2g}")
         raised = max(round(raised), 1) if self.key.is_whole else raised
-        if factor <= limit_search.CLOSE or self._load(raised) <= self._load(best.value):  # too near to tell
-            return best.value, f"would not help{then and f': {then} saturates next, at about the same load'}"
+        if factor <= limit_search.CLOSE or self._load(raised) <= self._load(
+            best.value
+        ):  # too near to tell
+            return (
+                best.value,
+                f"would not help{then and f': {then} saturates next, at about the same load'}",
+            )
         then = then and f"; the next bottleneck is {then}"
         return raised, f"would move the limit to about {self.key.write(raised)}{then}"
 
     def _foretell(self, last: Trial) -> list[str]:
         """What would be full first beyond the last trial: of what has grown since the one before, the fullest."""
-        before = sorted((own.trial for own in self._verdicts.values()), key=lambda own: self._load(own.value))[-2:][0]
+        before = sorted(
+            (own.trial for own in self._verdicts.values()), key=lambda own: self._load(own.value)
+        )[-2:][0]
         earlier = {(use.kind, use.role): use.busy for use in before.outcome.uses}
-        return [f"{use.name} is busy {percent(use.busy)} of the time there, and would saturate at about "
-                f"{self.key.write(float(f'{self._load(self._load(last.value) / use.busy):.2g}'))}"
-                for use in last.outcome.uses if use.busy > 1.1 * earlier.get((use.kind, use.role), 1.0)][:1]
+        return [
+            f"{use.name} is busy {percent(use.busy)} of the time there, and would saturate at about "
+            f"{self.key.write(float(f'{self._load(self._load(last.value) / use.busy):.2g}'))}"
+            for use in last.outcome.uses
+            if use.busy > 1.1 * earlier.get((use.kind, use.role), 1.0)
+        ][:1]
 
     def _tell_limit(self, best: Trial | None, over: Trial | None) -> str:
         name, write = self.key.name, self.key.write
         if not best:
             values = [value for value, own in self._verdicts.items() if not own.trial.holds]
             span = f"from {write(min(values))} to {write(max(values))}"
-            more = "; a higher --tries may find one" if over and self._can_scale(over.value, 0.5) else ""
+            more = (
+                "; a higher --tries may find one"
+                if over and self._can_scale(over.value, 0.5)
+                else ""
+            )
             hopeless = self._is_least and limit_battery.tell_hopeless(
-                self.key, self.clauses, [own.trial for own in self._verdicts.values()])
+                self.key, self.clauses, [own.trial for own in self._verdicts.values()]
+            )
             more = f"; {hopeless}" if hopeless else "" if self._refusal else more
             return f"no limit: {self._condition} is not met by any {name} {span}{more}"
         holds = f"{self._condition} is met {'down' if self._is_least else 'up'} to {name} {self.key.tell(best.value)}"
         if not over:
-            why = "a higher --tries may find one" if self._can_scale(best.value, 2) else "the key's range ends there"
+            why = (
+                "a higher --tries may find one"
+                if self._can_scale(best.value, 2)
+                else "the key's range ends there"
+            )
             return f"no limit: {holds}; {self._refusal or why}"
         ratio = self._load(over.value) / self._load(best.value)
-        is_close = ratio <= limit_search.CLOSE or (self.key.is_whole and abs(over.value - best.value) == 1)
+        is_close = ratio <= limit_search.CLOSE or (
+            self.key.is_whole and abs(over.value - best.value) == 1
+        )
         more = "" if is_close else "; a higher --tries would narrow this down"
-        return (f"limit: {self.key.tell(best.value)} meets {self._condition}, but {write(over.value)} does not{more}\n"
-                f"key: {name}")
+        return (
+            f"limit: {self.key.tell(best.value)} meets {self._condition}, but {write(over.value)} does not{more}\n"
+            f"key: {name}"
+        )
 
     def _can_scale(self, value: float, factor: float) -> bool:
         """Whether the key has a value beyond this one, towards some times its load."""
         return self.key.near(self._load(self._load(value) * factor)) != value
 
 
-def find(scenario: ScenarioLike, key: str, condition: str, *, start: float | str | None = None,
-         least: bool | None = None, tries: int = MOST_TRIES, as_written: bool = False, jobs: int | None = None,
-         out: str | os.PathLike[str] | None = None, devices: Mapping[str, Any] | None = None,
-         progress: bool = False) -> Limit:
+def find(
+    scenario: ScenarioLike,
+    key: str,
+    condition: str,
+    *,
+    start: float | str | None = None,
+    least: bool | None = None,
+    tries: int = MOST_TRIES,
+    as_written: bool = False,
+    jobs: int | None = None,
+    out: str | os.PathLike[str] | None = None,
+    devices: Mapping[str, Any] | None = None,
+    progress: bool = False,
+) -> Limit:
     """Searches for the maximum value of a key that meets a condition, to within 5 %, and names the bottleneck.
 
         limit = il.find("scenarios/telemetry.yaml", "traffic.publishers.count", "p95 latency < 1s")
@@ -388,11 +551,17 @@ def find(scenario: ScenarioLike, key: str, condition: str, *, start: float | str
         ValueError: The key or the condition does not fit the scenario.
         SweepError: A run failed.
     """
-    search = Search(Scenario.of(scenario, devices), key, condition, start, least, None if as_written else ())
+    search = Search(
+        Scenario.of(scenario, devices), key, condition, start, least, None if as_written else ()
+    )
     temporary = tempfile.TemporaryDirectory(prefix="iot-ledger-") if out is None else None
-    limit = search.run(Path(temporary.name if temporary else out or ""), tries, jobs,
-                       lambda: for_caller() if progress else None,
-                       (lambda line: print(line, flush=True)) if progress else None)
+    limit = search.run(
+        Path(temporary.name if temporary else out or ""),
+        tries,
+        jobs,
+        lambda: for_caller() if progress else None,
+        (lambda line: print(line, flush=True)) if progress else None,
+    )
     if limit.result:
         limit.result.temporary_folder = temporary
     return limit

@@ -21,25 +21,40 @@ from typing import Iterable, Sequence
 from . import log_lines
 from .text_file import TextFile
 
-MOST_PAGE = 64 * 2**20  # characters of a page; a round with the charts of 20 containers takes about 30,000
+MOST_PAGE = (
+    64 * 2**20
+)  # characters of a page; a round with the charts of 20 containers takes about 30,000
 MOST_ROWS = 100_000  # of all tables
 LONGEST = 2**13  # characters of a row
 FEWEST_COLUMNS = 3  # that make a header Caliper's
 _LATENCY = r"\.? ?(?:latency|delay)"
-SPELLINGS = {"name": "name|label|round name", "succ": "succ(?:ess(?:es|ful)?|eeded)?", "fail": "fail(?:ed|ures|s)?",
-             "send_rate": "send ?rate", "max_latency": f"max(?:imum)?{_LATENCY}",
-             "min_latency": f"min(?:imum)?{_LATENCY}", "avg_latency": f"(?:avg|average|mean){_LATENCY}",
-             "throughput": "throughput"}
-HEADING = re.compile(rf"(?:{'|'.join(f'(?P<{name}>{words})' for name, words in SPELLINGS.items())})"
-                     r"(?P<unit> ?[(\[][^()\[\]]*[)\]])?(?!\w)", re.IGNORECASE)
+SPELLINGS = {
+    "name": "name|label|round name",
+    "succ": "succ(?:ess(?:es|ful)?|eeded)?",
+    "fail": "fail(?:ed|ures|s)?",
+    "send_rate": "send ?rate",
+    "max_latency": f"max(?:imum)?{_LATENCY}",
+    "min_latency": f"min(?:imum)?{_LATENCY}",
+    "avg_latency": f"(?:avg|average|mean){_LATENCY}",
+    "throughput": "throughput",
+}
+HEADING = re.compile(
+    rf"(?:{'|'.join(f'(?P<{name}>{words})' for name, words in SPELLINGS.items())})"
+    r"(?P<unit> ?[(\[][^()\[\]]*[)\]])?(?!\w)",
+    re.IGNORECASE,
+)
 HINT = re.compile("succ|throughput|latency")  # in a header, in small letters
 SUMMARY = re.compile("summary of performance metrics|all test results")
 ROUND = re.compile("performance metrics for|# ?test result")
-PAGE = re.compile(r"\s*(?:<\?xml[^>]*>\s*|<!--[^>]*>\s*)*<(?:!doctype html|html|head|body|meta|table|script|div)\b",
-                  re.IGNORECASE)
+PAGE = re.compile(
+    r"\s*(?:<\?xml[^>]*>\s*|<!--[^>]*>\s*)*<(?:!doctype html|html|head|body|meta|table|script|div)\b",
+    re.IGNORECASE,
+)
 BARS = str.maketrans("│┃║", "|||")
 RULE = re.compile(r"[-─━═=:]{3,} ?[|+┼╇╪╋]")  # a line of a frame
-VALUE = re.compile(r"[-+]?[.,]?\d[\d.,'\u2019\s]*(?:[eE][-+]?\d+)?\s*[a-zA-Zµ/]{0,7}|-|N/A|NaN|Infinity")
+VALUE = re.compile(
+    r"[-+]?[.,]?\d[\d.,'\u2019\s]*(?:[eE][-+]?\d+)?\s*[a-zA-Zµ/]{0,7}|-|N/A|NaN|Infinity"
+)
 
 Line = tuple[int, str]  # its number in the file, and its text
 
@@ -64,16 +79,23 @@ def is_page(head: str) -> bool:
 
 def has_header(head: str) -> bool:
     """Whether some text has the header of a table of performance."""
-    return any(_header(0, log_lines.without_colours(line)) for line in head.split("\n")
-               if len(line) < LONGEST and HINT.search(line.lower()))
+    return any(
+        _header(0, log_lines.without_colours(line))
+        for line in head.split("\n")
+        if len(line) < LONGEST and HINT.search(line.lower())
+    )
 
 
 def find(file: TextFile) -> list[Table]:
     """The tables that together have each round once; none if the file has none. @throws MeasurementError"""
-    tables = _tables(file, _page_lines(file) if is_page(file.head) else log_lines.unwrapped(file.lines()))
+    tables = _tables(
+        file, _page_lines(file) if is_page(file.head) else log_lines.unwrapped(file.lines())
+    )
     if summaries := [table for table in tables if table.is_summary]:
         if len(different := {tuple(cells for _, cells in table.rows) for table in summaries}) > 1:
-            file.notes.append(f"The file has the results of {len(different)} benchmarks. Only the last is used.")
+            file.notes.append(
+                f"The file has the results of {len(different)} benchmarks. Only the last is used."
+            )
         return summaries[-1:]
     for summary, others in ((tables[:1], tables[1:]), (tables[-1:], tables[:-1])):
         if others and _count(summary) == _count(others):
@@ -98,10 +120,16 @@ def _tables(file: TextFile, lines: Iterable[Line]) -> list[Table]:
             table, found.is_summary, is_summary = found, is_summary, False
         elif table and table.separator in line and not RULE.search(line):
             cells = _cells(line, table)
-            filled, values = sum(map(bool, cells)), sum(bool(VALUE.fullmatch(cell)) for cell in cells)
+            filled, values = sum(map(bool, cells)), sum(
+                bool(VALUE.fullmatch(cell)) for cell in cells
+            )
             if not values:
                 table = None if filled >= FEWEST_COLUMNS else table
-            elif table.is_framed and len(cells) < len(table.headings) and not line.rstrip().endswith("|"):
+            elif (
+                table.is_framed
+                and len(cells) < len(table.headings)
+                and not line.rstrip().endswith("|")
+            ):
                 file.notes.append(f"Ignored an incomplete row: line {number}.")
             elif filled > 1 and (values > 1 or not cells[0].startswith("#")):
                 tables += [table] * (not table.rows)
@@ -113,38 +141,75 @@ def _tables(file: TextFile, lines: Iterable[Line]) -> list[Table]:
 
 def _header(number: int, line: str) -> Table | None:
     """The table that a line begins, if it is a header."""
-    line = line.replace("\N{FULLWIDTH LEFT PARENTHESIS}", "(").replace("\N{FULLWIDTH RIGHT PARENTHESIS}", ")")
+    line = line.replace("\N{FULLWIDTH LEFT PARENTHESIS}", "(").replace(
+        "\N{FULLWIDTH RIGHT PARENTHESIS}", ")"
+    )
     for separator in "|\t;, ":
-        cells = ([match[0] for match in HEADING.finditer(line)] if separator == " " else _split(line, separator))
-        matches = [HEADING.fullmatch(" ".join(cell.strip("*").replace("_", " ").split())) for cell in cells]
-        if sum(map(bool, matches)) < FEWEST_COLUMNS or separator == " " and HEADING.sub("", line).strip():
+        cells = (
+            [match[0] for match in HEADING.finditer(line)]
+            if separator == " "
+            else _split(line, separator)
+        )
+        matches = [
+            HEADING.fullmatch(" ".join(cell.strip("*").replace("_", " ").split())) for cell in cells
+        ]
+        if (
+            sum(map(bool, matches)) < FEWEST_COLUMNS
+            or separator == " "
+            and HEADING.sub("", line).strip()
+        ):
             continue
-        headings = [next(name for name in SPELLINGS if match[name]) + (match["unit"] or "").lower() if match else cell
-                    for cell, match in zip(cells, matches)]
-        skipped = next(place for place, match in enumerate(matches) if match) if separator == "|" else 0
+        headings = [
+            next(name for name in SPELLINGS if match[name]) + (match["unit"] or "").lower()
+            if match
+            else cell
+            for cell, match in zip(cells, matches)
+        ]
+        skipped = (
+            next(place for place, match in enumerate(matches) if match) if separator == "|" else 0
+        )
         is_framed = separator == "|" and not cells[-1]
-        return Table(number, headings[skipped:len(headings) - is_framed], separator, skipped, is_framed)
+        return Table(
+            number, headings[skipped : len(headings) - is_framed], separator, skipped, is_framed
+        )
     return None
 
 
 def _cells(line: str, table: Table) -> list[str]:
     """The cells of a line. Where nothing quotes a name, the name gets the cells that are too many."""
     if table.separator == " ":
-        cells = re.sub(r"(?<=\d) (?=(?:tps|TPS|m?s)\b)", "", line).strip().rsplit(None, len(table.headings) - 1)
-        return cells if len(cells) == len(table.headings) and all(map(VALUE.fullmatch, cells[1:])) else []
-    cells = _split(line, table.separator)[table.skipped:]
+        cells = (
+            re.sub(r"(?<=\d) (?=(?:tps|TPS|m?s)\b)", "", line)
+            .strip()
+            .rsplit(None, len(table.headings) - 1)
+        )
+        return (
+            cells
+            if len(cells) == len(table.headings) and all(map(VALUE.fullmatch, cells[1:]))
+            else []
+        )
+    cells = _split(line, table.separator)[table.skipped :]
     if table.separator != "|":
         return cells
     cells = cells[:-1] if table.is_framed else cells
     more = max(len(cells) - len(table.headings), 0) if table.headings[0] == "name" else 0
-    return [cell.removeprefix("**").removesuffix("**") for cell in ("|".join(cells[:more + 1]), *cells[more + 1:])]
+    return [
+        cell.removeprefix("**").removesuffix("**")
+        for cell in ("|".join(cells[: more + 1]), *cells[more + 1 :])
+    ]
 
 
 def _split(line: str, separator: str) -> list[str]:
     if separator == "|":
-        return [cell.replace("&nbsp;", " ").strip().replace("\\|", "|") for cell in re.split(r"(?<!\\)\|", line)]
+        return [
+            cell.replace("&nbsp;", " ").strip().replace("\\|", "|")
+            for cell in re.split(r"(?<!\\)\|", line)
+        ]
     try:
-        return [cell.strip() for cell in next(csv.reader([line], delimiter=separator, skipinitialspace=True), [])]
+        return [
+            cell.strip()
+            for cell in next(csv.reader([line], delimiter=separator, skipinitialspace=True), [])
+        ]
     except csv.Error:
         return []
 
@@ -157,7 +222,9 @@ def _page_lines(file: TextFile) -> list[Line]:
         try:
             page.feed(chunk)
         except AssertionError:  # how html.parser refuses a declaration such as <![x
-            raise file.error(f"line {page.getpos()[0]}: expected HTML, got a damaged declaration") from None
+            raise file.error(
+                f"line {page.getpos()[0]}: expected HTML, got a damaged declaration"
+            ) from None
     return page.lines
 
 
@@ -196,7 +263,9 @@ class _Page(HTMLParser):
 
     def _end_row(self) -> None:
         if self._cells:
-            self.lines.append((self._line, quoted([" ".join(cell.split()) for cell in self._cells], "\t")))
+            self.lines.append(
+                (self._line, quoted([" ".join(cell.split()) for cell in self._cells], "\t"))
+            )
         self._cells, self._is_open = [], False
 
 

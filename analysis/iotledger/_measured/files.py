@@ -15,7 +15,9 @@ from .text_file import MeasurementError, opened
 
 __all__ = ["MeasurementError", "read_measurement"]
 
-CALIPER_LOG = re.compile(r'\[caliper\]|"label\\?": ?\\?"caliper')  # the label of each line that Caliper logs
+CALIPER_LOG = re.compile(
+    r'\[caliper\]|"label\\?": ?\\?"caliper'
+)  # the label of each line that Caliper logs
 
 
 def read_measurement(path: str | os.PathLike[str]) -> PeerLog | CaliperReport:
@@ -24,7 +26,10 @@ def read_measurement(path: str | os.PathLike[str]) -> PeerLog | CaliperReport:
     @throws MeasurementError
     """
     with opened(path) as file:
-        if caliper_tables.is_page(file.head) or "Committed block [" not in file.head and (
-                CALIPER_LOG.search(file.head) or caliper_tables.has_header(file.head)):
+        if (
+            caliper_tables.is_page(file.head)
+            or "Committed block [" not in file.head
+            and (CALIPER_LOG.search(file.head) or caliper_tables.has_header(file.head))
+        ):
             return caliper_report.parse(file)
         return peer_log.parse(file, "a Fabric peer's log or a Caliper report")

@@ -23,24 +23,53 @@ from typing import Any, Iterable, Iterator
 MOST_PARTS = 2**20  # characters of a line that is joined from parts
 LONGEST_PREFIX = 500  # characters that are searched for a name; that of a pod has at most 253
 # The escape character may have been spelled out, replaced or removed.
-COLOUR = re.compile(r"(?:\x1b|\\u001[bB]|\\x1[bB]|\\033|\\e|\^\[|#033|[\u2190\u241b\ufffd])\[[\d;]*[mK]"
-                    r"|\[\d\d?(?:;\d{1,3})*m|\ufeff")
+COLOUR = re.compile(
+    r"(?:\x1b|\\u001[bB]|\\x1[bB]|\\033|\\e|\^\[|#033|[\u2190\u241b\ufffd])\[[\d;]*[mK]"
+    r"|\[\d\d?(?:;\d{1,3})*m|\ufeff"
+)
 ESCAPED = re.compile(r"\x1b\[[\d;]*[mK]")  # the usual case, which is found ten times as fast
 CRI = re.compile(r"(\d{4}-\S+ (std(?:out|err))) ([PF]) ")
 ENVELOPE = re.compile(r'"(?:log|MESSAGE|message)" ?:')
-STAMP = re.compile(r"(\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d):(\d\d(?:\.\d+)?)"
-                   r"(?: ?(UTC|[A-Z]{1,4}T|MSK|WIB|Z|[+-]\d\d(?::?\d\d)?)\b)?")
+STAMP = re.compile(
+    r"(\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d):(\d\d(?:\.\d+)?)"
+    r"(?: ?(UTC|[A-Z]{1,4}T|MSK|WIB|Z|[+-]\d\d(?::?\d\d)?)\b)?"
+)
 # Hours east of UTC, for the abbreviations that mean one thing. CST, IST and BST each name several zones.
-ZONES = {"": 0, "Z": 0, "UTC": 0, "GMT": 0, "WET": 0, "WEST": 1, "CET": 1, "CEST": 2, "EET": 2, "EEST": 3, "MSK": 3,
-         "WIB": 7, "HKT": 8, "JST": 9, "KST": 9, "AEST": 10, "AEDT": 11, "EST": -5, "EDT": -4, "MST": -7, "MDT": -6,
-         "PST": -8, "PDT": -7}
-SOURCES = tuple(re.compile(pattern) for pattern in (
-    r"\[pod/(?P<name>[^/\s]+)/[^\]\s]+\] ",  # kubectl
-    r"(?<!\S)(?P<name>[^\s|]+) *\|",  # docker compose, docker service, logspout
-    r"^<\d+>1 \S+ (?P<host>\S+) (?P<name>\S+) ",  # syslog, RFC 5424
-    r":\d\d\S* (?:[A-Z]{3,5} )?(?P<host>[\w.-]+) (?P<name>[\w./@-]+)(?:\[\d+\])?: ",  # journalctl, traditional syslog
-    r"^(?P<name>[\w./-]+\.(?:log|txt)):",  # grep in several files
-))
+ZONES = {
+    "": 0,
+    "Z": 0,
+    "UTC": 0,
+    "GMT": 0,
+    "WET": 0,
+    "WEST": 1,
+    "CET": 1,
+    "CEST": 2,
+    "EET": 2,
+    "EEST": 3,
+    "MSK": 3,
+    "WIB": 7,
+    "HKT": 8,
+    "JST": 9,
+    "KST": 9,
+    "AEST": 10,
+    "AEDT": 11,
+    "EST": -5,
+    "EDT": -4,
+    "MST": -7,
+    "MDT": -6,
+    "PST": -8,
+    "PDT": -7,
+}
+SOURCES = tuple(
+    re.compile(pattern)
+    for pattern in (
+        r"\[pod/(?P<name>[^/\s]+)/[^\]\s]+\] ",  # kubectl
+        r"(?<!\S)(?P<name>[^\s|]+) *\|",  # docker compose, docker service, logspout
+        r"^<\d+>1 \S+ (?P<host>\S+) (?P<name>\S+) ",  # syslog, RFC 5424
+        r":\d\d\S* (?:[A-Z]{3,5} )?(?P<host>[\w.-]+) (?P<name>[\w./@-]+)(?:\[\d+\])?: ",  # journalctl, traditional syslog
+        r"^(?P<name>[\w./-]+\.(?:log|txt)):",  # grep in several files
+    )
+)
 
 
 def unwrapped(lines: Iterable[str]) -> Iterator[tuple[int, str]]:
@@ -54,7 +83,7 @@ def unwrapped(lines: Iterable[str]) -> Iterator[tuple[int, str]]:
             stream, prefix, text, is_whole = envelope
         elif (parts or " P " in line) and (match := CRI.match(line)):
             stream, prefix, is_whole = match[2], f"{match[1]} F ", match[3] == "F"
-            text = line[match.end():] if is_whole else line[match.end():].rstrip("\n")
+            text = line[match.end() :] if is_whole else line[match.end() :].rstrip("\n")
         else:
             yield number, line
             continue
@@ -76,7 +105,11 @@ def _envelope(line: str) -> tuple[str, str, str, bool] | None:
         return None
     if not isinstance(text, str):
         return None
-    name = fields.get("CONTAINER_NAME") or _inner(fields, "kubernetes", "pod_name") or _inner(fields, "attrs", "tag")
+    name = (
+        fields.get("CONTAINER_NAME")
+        or _inner(fields, "kubernetes", "pod_name")
+        or _inner(fields, "attrs", "tag")
+    )
     prefix = (f"{name} | " if name else "") + (f"{fields['time']} " if "time" in fields else "")
     is_docker = fields.keys() - {"attrs"} == {"log", "stream", "time"}
     return f"{name} {fields.get('stream')}", prefix, text, text.endswith("\n") or not is_docker
@@ -90,7 +123,9 @@ def without_colours(line: str) -> str:
     """A line without ANSI colour codes."""
     if "\x1b" in line:
         return ESCAPED.sub("", line).lstrip("\ufeff")
-    return COLOUR.sub("", line) if "0m" in line or "9m" in line else line.lstrip("\ufeff")  # codes that end a colour
+    return (
+        COLOUR.sub("", line) if "0m" in line or "9m" in line else line.lstrip("\ufeff")
+    )  # codes that end a colour
 
 
 def source_of(prefix: str) -> tuple[str, str]:
@@ -114,9 +149,15 @@ def is_known(zone: str) -> bool:
 @functools.lru_cache(maxsize=1024)
 def _start_of_minute(minute: str, zone: str) -> float:
     try:
-        start = datetime.fromisoformat(minute.replace("/", "-")).replace(tzinfo=timezone.utc).timestamp()
+        start = (
+            datetime.fromisoformat(minute.replace("/", "-"))
+            .replace(tzinfo=timezone.utc)
+            .timestamp()
+        )
     except ValueError:
         return math.nan
     if zone.startswith(("+", "-")):
-        return start - int(f"{zone[0]}1") * (int(zone[1:3]) * 3600 + int(zone[3:].lstrip(":") or 0) * 60)
+        return start - int(f"{zone[0]}1") * (
+            int(zone[1:3]) * 3600 + int(zone[3:].lstrip(":") or 0) * 60
+        )
     return start - ZONES.get(zone, 0) * 3600

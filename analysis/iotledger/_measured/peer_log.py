@@ -24,11 +24,23 @@ SYSTEM_CHAINCODES = ("_lifecycle", "cscc", "qscc", "lscc")
 PROPOSALS = ("ProcessProposal", "Evaluate", "Endorse")  # the calls that run a chaincode
 TICK = 0.001  # [s]: the resolution of timestamps, and of the durations of blocks and chaincodes
 MOST_BETWEEN = 100  # calls that may end between a chaincode and the call that ran it
-BLOCK_COLUMNS = {"peer": object, "time_s": float, "channel": object, "number": int, "transactions": float,
-                 "validation_s": float, "commit_s": float, "line": int}
-LEVEL = re.compile(r'(?:\b[0-9a-f]{3,} (?=\w{4} \[)|-> |"level" ?: ?"|\blevel=)((?i:debu|info|warn|erro|pani|fata))')
+BLOCK_COLUMNS = {
+    "peer": object,
+    "time_s": float,
+    "channel": object,
+    "number": int,
+    "transactions": float,
+    "validation_s": float,
+    "commit_s": float,
+    "line": int,
+}
+LEVEL = re.compile(
+    r'(?:\b[0-9a-f]{3,} (?=\w{4} \[)|-> |"level" ?: ?"|\blevel=)((?i:debu|info|warn|erro|pani|fata))'
+)
 ORDERER = re.compile(r'(?:\[|"name" ?: ?"|\bname=)orderer\.')
-PEER = re.compile(r'(?:\[|"name" ?: ?"|\bname=)(?:nodeCmd|gossip\.|kvledger|endorser|gateway|peer\.)')
+PEER = re.compile(
+    r'(?:\[|"name" ?: ?"|\bname=)(?:nodeCmd|gossip\.|kvledger|endorser|gateway|peer\.)'
+)
 
 
 @dataclass(frozen=True, eq=False)
@@ -60,14 +72,20 @@ class PeerLog:
         call of an application chaincode on their channel, if there is such a call.
         """
         is_system = self.chaincode["chaincode"].isin(SYSTEM_CHAINCODES)
-        has_times = not any(table["time_s"].isna().any() for table in (self.blocks, self.chaincode, self.calls))
+        has_times = not any(
+            table["time_s"].isna().any() for table in (self.blocks, self.chaincode, self.calls)
+        )
         clock = "time_s" if has_times else "line"
         chaincode = self.chaincode[~is_system]
         first = self.blocks["channel"].map(chaincode.groupby("channel")[clock].min())
         blocks = self.blocks[(self.blocks["number"] > 0) & ~(self.blocks[clock] <= first)]
         calls = self.calls.drop(index=list(_callers(self.chaincode[is_system], self.calls, clock)))
-        return replace(self, blocks=blocks.reset_index(drop=True), chaincode=chaincode.reset_index(drop=True),
-                       calls=calls[calls["code"] == "OK"].reset_index(drop=True))
+        return replace(
+            self,
+            blocks=blocks.reset_index(drop=True),
+            chaincode=chaincode.reset_index(drop=True),
+            calls=calls[calls["code"] == "OK"].reset_index(drop=True),
+        )
 
 
 def read_peer_log(path: str | os.PathLike[str]) -> PeerLog:
@@ -81,7 +99,9 @@ def parse(file: TextFile, expected: str) -> PeerLog:
     messages = Messages()
     rows = messages.read(file.lines())
     if (rows["kind"] == START).all():
-        raise file.error(_why_empty(log_lines.without_colours(file.head).replace('\\"', '"'), messages, expected))
+        raise file.error(
+            _why_empty(log_lines.without_colours(file.head).replace('\\"', '"'), messages, expected)
+        )
     is_copy = rows.pop("digest").duplicated() & rows["time_s"].notna()
     if is_copy.any():
         rows = rows[~is_copy]
@@ -89,13 +109,28 @@ def parse(file: TextFile, expected: str) -> PeerLog:
         rows = rows.sort_values("time_s", kind="stable")
 
     def table(kind: int, subject: str, name: str) -> pd.DataFrame:
-        names = {"peer": "peer", "time_s": "time_s", subject: "subject", name: "name", "duration_s": "duration_s",
-                 "line": "line"}
-        return pd.DataFrame({new: rows[old][rows["kind"] == kind].to_numpy() for new, old in names.items()}, copy=False)
+        names = {
+            "peer": "peer",
+            "time_s": "time_s",
+            subject: "subject",
+            name: "name",
+            "duration_s": "duration_s",
+            "line": "line",
+        }
+        return pd.DataFrame(
+            {new: rows[old][rows["kind"] == kind].to_numpy() for new, old in names.items()},
+            copy=False,
+        )
 
     blocks = _blocks(rows[rows["kind"].isin((VALIDATED, COMMITTED))])
-    return PeerLog(file.path, [*file.notes, *_notes(messages, rows, blocks, int(is_copy.sum()))], blocks,
-                   table(CHAINCODE, "channel", "chaincode"), table(CALL, "method", "code"), messages.is_rounded)
+    return PeerLog(
+        file.path,
+        [*file.notes, *_notes(messages, rows, blocks, int(is_copy.sum()))],
+        blocks,
+        table(CHAINCODE, "channel", "chaincode"),
+        table(CALL, "method", "code"),
+        messages.is_rounded,
+    )
 
 
 def _blocks(rows: pd.DataFrame) -> pd.DataFrame:
@@ -106,54 +141,96 @@ def _blocks(rows: pd.DataFrame) -> pd.DataFrame:
     blocks: list[tuple[Any, ...]] = []
     waiting: dict[tuple[str, str, int], list[tuple[float, float, int]]] = {}
     interrupted = set()
-    for kind, peer, time, channel, number, transactions, duration, line in zip(*(rows[name] for name in (
-            "kind", "peer", "time_s", "subject", "number", "transactions", "duration_s", "line"))):
+    for kind, peer, time, channel, number, transactions, duration, line in zip(
+        *(
+            rows[name]
+            for name in (
+                "kind",
+                "peer",
+                "time_s",
+                "subject",
+                "number",
+                "transactions",
+                "duration_s",
+                "line",
+            )
+        )
+    ):
         key = peer, channel, number
         if kind == VALIDATED:
             waiting.setdefault(key, []).append((time, duration, line))
             continue
         validations = waiting.pop(key, [])
-        blocks.append((peer, time, channel, number, transactions, validations.pop()[1] if validations else math.nan,
-                       duration, line))
+        blocks.append(
+            (
+                peer,
+                time,
+                channel,
+                number,
+                transactions,
+                validations.pop()[1] if validations else math.nan,
+                duration,
+                line,
+            )
+        )
         if validations:  # before a restart, or by another peer that has no name either
             waiting[key] = validations
             interrupted.add(key)
-    blocks += [(key[0], time, *key[1:], math.nan, duration, math.nan, line)
-               for key, (*_, (time, duration, line)) in waiting.items() if key not in interrupted]
+    blocks += [
+        (key[0], time, *key[1:], math.nan, duration, math.nan, line)
+        for key, (*_, (time, duration, line)) in waiting.items()
+        if key not in interrupted
+    ]
     table = pd.DataFrame(blocks, columns=list(BLOCK_COLUMNS)).astype(BLOCK_COLUMNS)
     return table.sort_values("time_s" if has_times else "line", kind="stable", ignore_index=True)
 
 
 def _callers(chaincodes: pd.DataFrame, calls: pd.DataFrame, clock: str) -> Iterator[int]:
     """The index of the call that ran each chaincode. A call does not name its chaincode, so this is the first call of
-    the same peer that began before the chaincode and ended after it. @param clock the column that orders the rows"""
+    the same peer that began before the chaincode and ended after it. @param clock the column that orders the rows
+    """
     for peer, own in chaincodes.groupby("peer"):
         candidates = calls[(calls["peer"] == peer) & calls["method"].isin(PROPOSALS)]
-        ends, lines, durations = (candidates[name].to_numpy() for name in (clock, "line", "duration_s"))
+        ends, lines, durations = (
+            candidates[name].to_numpy() for name in (clock, "line", "duration_s")
+        )
         taken = set()
         for end, line, duration in zip(own[clock], own["line"], own["duration_s"]):
             first = int(np.searchsorted(ends, end))
             for place in range(first, min(first + MOST_BETWEEN, len(ends))):
                 later = max(ends[place] - end - TICK, 0) if clock == "time_s" else 0
                 is_after = ends[place] > end or lines[place] > line
-                if place not in taken and is_after and durations[place] >= duration + later - TICK / 2:
+                if (
+                    place not in taken
+                    and is_after
+                    and durations[place] >= duration + later - TICK / 2
+                ):
                     taken.add(place)
                     yield candidates.index[place]
                     break
 
 
-def _notes(messages: Messages, rows: pd.DataFrame, blocks: pd.DataFrame, copies: int) -> Iterator[str]:
+def _notes(
+    messages: Messages, rows: pd.DataFrame, blocks: pd.DataFrame, copies: int
+) -> Iterator[str]:
     if messages.damaged:
-        yield (f"Ignored {messages.damaged:,} incomplete {noun(messages.damaged, 'lines')}"
-               f"{', starting with' if messages.damaged > 1 else ':'} line {messages.first_damaged}.")
+        yield (
+            f"Ignored {messages.damaged:,} incomplete {noun(messages.damaged, 'lines')}"
+            f"{', starting with' if messages.damaged > 1 else ':'} line {messages.first_damaged}."
+        )
     if copies:
         yield f"Ignored {copies:,} duplicate {noun(copies, 'lines')}."
     if (rows["kind"] == START).any():
         restarted = rows.loc[(rows["kind"] == START) & rows["peer"].duplicated(), "peer"].unique()
-        yield from (f"{peer or 'The peer'} restarted, so its times may include catching up." for peer in restarted)
+        yield from (
+            f"{peer or 'The peer'} restarted, so its times may include catching up."
+            for peer in restarted
+        )
     if again := int(blocks.duplicated(["peer", "channel", "number"]).sum()):
-        yield (f"{again:,} block {noun(again, 'numbers')} {'occur' if again > 1 else 'occurs'} again at another time, "
-               "so the file has the logs of several peers or networks. All of them are used.")
+        yield (
+            f"{again:,} block {noun(again, 'numbers')} {'occur' if again > 1 else 'occurs'} again at another time, "
+            "so the file has the logs of several peers or networks. All of them are used."
+        )
     if unknown := sorted(zone for zone in messages.zones if not log_lines.is_known(zone)):
         yield f"Times in {listed(unknown)} are read as UTC. This does not affect durations."
 
@@ -162,14 +239,22 @@ def _why_empty(head: str, messages: Messages, expected: str) -> str:
     """Why a file has no durations, judging by its start."""
     levels = {level.upper() for level in LEVEL.findall(head)}
     if messages.damaged:
-        return (f"line {messages.first_damaged}: expected a whole message of a peer, got an incomplete one, and there "
-                "is no other; save the log without wrapping or cutting its lines")
+        return (
+            f"line {messages.first_damaged}: expected a whole message of a peer, got an incomplete one, and there "
+            "is no other; save the log without wrapping or cutting its lines"
+        )
     if ORDERER.search(head) and not PEER.search(head):
-        return "expected a peer's log, got an orderer's log, which has no validation or commit times"
+        return (
+            "expected a peer's log, got an orderer's log, which has no validation or commit times"
+        )
     if levels and not levels & {"INFO", "DEBU"}:
-        return ("the log is at level WARN or above, but a peer logs its durations at level INFO; "
-                "set FABRIC_LOGGING_SPEC=info and measure again")
+        return (
+            "the log is at level WARN or above, but a peer logs its durations at level INFO; "
+            "set FABRIC_LOGGING_SPEC=info and measure again"
+        )
     if levels:
-        return ("the log has no blocks or calls; expected lines such as 'Committed block' or 'finished chaincode', "
-                "which a peer logs at level INFO while it processes transactions")
+        return (
+            "the log has no blocks or calls; expected lines such as 'Committed block' or 'finished chaincode', "
+            "which a peer logs at level INFO while it processes transactions"
+        )
     return f"expected {expected}, got other text"

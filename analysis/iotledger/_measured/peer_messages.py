@@ -33,30 +33,59 @@ from . import log_lines
 VALIDATED, COMMITTED, CHAINCODE, CALL, START = range(5)  # kinds of message
 METHODS = ("Endorse", "Submit", "Evaluate", "CommitStatus", "ProcessProposal")
 # `subject` is a channel or a method, and `name` a chaincode or a code. `digest` tells a line from all but its copies.
-COLUMNS = {"line": "int64", "peer": "int32", "time_s": "float64", "digest": "int64", "kind": "int8", "subject": "int32",
-           "name": "int32", "number": "int64", "transactions": "int32", "duration_s": "float64"}
-LONGEST = 2**12  # characters that are searched for a block or a chaincode, whose lines have about 300
+COLUMNS = {
+    "line": "int64",
+    "peer": "int32",
+    "time_s": "float64",
+    "digest": "int64",
+    "kind": "int8",
+    "subject": "int32",
+    "name": "int32",
+    "number": "int64",
+    "transactions": "int32",
+    "duration_s": "float64",
+}
+LONGEST = (
+    2**12
+)  # characters that are searched for a block or a chaincode, whose lines have about 300
 HEADER = 100  # characters from the timestamp within which a line has its sequence number
-DIGEST = 2**53 - 1  # the bits of a hash that a double holds; among 4 million lines, two collide once in 1,000 logs
+DIGEST = (
+    2**53 - 1
+)  # the bits of a hash that a double holds; among 4 million lines, two collide once in 1,000 logs
 
 
 def _field(key: str, value: str) -> re.Pattern[str]:
     return re.compile(rf'{re.escape(key)}(?:=|" ?: ?)"?{value}')
 
 
-BLOCK = re.compile(r"\[([^\[\]\s]+)\] (?:Validated block \[(\d{1,15})\]|"
-                   r"Committed block \[(\d{1,15})\] with (\d{1,9}) transaction\(s\)) in (\d{1,12})ms")
+BLOCK = re.compile(
+    r"\[([^\[\]\s]+)\] (?:Validated block \[(\d{1,15})\]|"
+    r"Committed block \[(\d{1,15})\] with (\d{1,9}) transaction\(s\)) in (\d{1,12})ms"
+)
 # At the level DEBUG, gossip/state reports each block again, without a duration.
 NO_DURATION = re.compile(r'Committed block \[\d+\] with \d+ transaction\(s\)(?:"|\s*$)')
 FINISHED = re.compile(r"finished chaincode: (\S+) duration: (\d{1,12})ms")
-EXIT = re.compile(r'\[([^\[\]\s]*)\]\[\w*\] Exit chaincode: (?:path:\S+ )?name:\\?"([\w+-]+)\\?"[^(]*\((\d{1,12})ms\)')
-CHANNEL, METHOD, CODE = _field("channel", r"([\w.-]*)"), _field("grpc.method", r"(\w+)"), _field("grpc.code", r"(\w+)")
+EXIT = re.compile(
+    r'\[([^\[\]\s]*)\]\[\w*\] Exit chaincode: (?:path:\S+ )?name:\\?"([\w+-]+)\\?"[^(]*\((\d{1,12})ms\)'
+)
+CHANNEL, METHOD, CODE = (
+    _field("channel", r"([\w.-]*)"),
+    _field("grpc.method", r"(\w+)"),
+    _field("grpc.code", r"(\w+)"),
+)
 # Go writes 1h2m3.5s, 6.08ms, 850µs or 90ns. The letter µ rarely survives a change of encoding.
-DURATION = _field("grpc.call_duration", r"(?:(\d{1,6})h)?(?:(\d{1,2})m)?(\d{1,12}(?:\.\d+)?(?:[eE][-+]?\d\d?)?)"
-                  r'(?:(m|n|u|[^\0-\x7f]+|\\u00[bB]5|M-BM-5|\?+)?(s))?(?=[\s",}]|$)')
+DURATION = _field(
+    "grpc.call_duration",
+    r"(?:(\d{1,6})h)?(?:(\d{1,2})m)?(\d{1,12}(?:\.\d+)?(?:[eE][-+]?\d\d?)?)"
+    r'(?:(m|n|u|[^\0-\x7f]+|\\u00[bB]5|M-BM-5|\?+)?(s))?(?=[\s",}]|$)',
+)
 SCALES = {None: 1.0, "m": 1e-3, "n": 1e-9}  # of a second; any other prefix is µ
-SEQUENCE = re.compile(r" [0-9a-f]{3,} INFO | INFO [0-9a-f]{3,} ")  # the number of a line, in the default formats
-STRUCTURED = re.compile(r'(?:"ts" ?: ?|ts=(?<!\wts=))(\d{1,12}(?:\.\d+)?(?:[eE]\+?\d\d?)?)(?=[\s,}])')
+SEQUENCE = re.compile(
+    r" [0-9a-f]{3,} INFO | INFO [0-9a-f]{3,} "
+)  # the number of a line, in the default formats
+STRUCTURED = re.compile(
+    r'(?:"ts" ?: ?|ts=(?<!\wts=))(\d{1,12}(?:\.\d+)?(?:[eE]\+?\d\d?)?)(?=[\s,}])'
+)
 
 
 class Messages:
@@ -66,9 +95,13 @@ class Messages:
         self.damaged = 0  # lines that begin such a message, but do not complete it
         self.first_damaged = 0  # the number of the first
         self.zones: set[str] = set()
-        self.is_rounded = False  # whether chaincode durations are rounded to the nearest millisecond, as in 1.4
+        self.is_rounded = (
+            False  # whether chaincode durations are rounded to the nearest millisecond, as in 1.4
+        )
         self._cells = array("d")
-        self._moments: dict[int, tuple[float, dict[int, int]]] = {}  # the last time of each source, and its lines
+        self._moments: dict[
+            int, tuple[float, dict[int, int]]
+        ] = {}  # the last time of each source, and its lines
         self._texts: dict[str, int] = defaultdict(count().__next__)
         self._sources: dict[tuple[str, str], int] = defaultdict(count().__next__)
 
@@ -83,7 +116,9 @@ class Messages:
                 is_read = self._block(number, log_lines.without_colours(line[:LONGEST]))
             elif "Starting peer with ID=" in line:
                 line = log_lines.without_colours(line)
-                is_read = self._add(number, line, line.find("Starting peer"), START, "", "", math.nan)
+                is_read = self._add(
+                    number, line, line.find("Starting peer"), START, "", "", math.nan
+                )
             else:
                 continue
             if not is_read:
@@ -95,45 +130,88 @@ class Messages:
         if not (match := BLOCK.search(line)):
             return bool(NO_DURATION.search(line))
         channel, validated, committed, transactions, duration = match.groups()
-        return self._add(number, line, match.start(), VALIDATED if validated else COMMITTED, channel, "",
-                         int(duration) / 1000, int(validated or committed), int(transactions or 0))
+        return self._add(
+            number,
+            line,
+            match.start(),
+            VALIDATED if validated else COMMITTED,
+            channel,
+            "",
+            int(duration) / 1000,
+            int(validated or committed),
+            int(transactions or 0),
+        )
 
     def _chaincode(self, number: int, line: str) -> bool:
         if match := FINISHED.search(line):
-            if not line.endswith("\n") and "txID" not in line:  # the file may end within the name of the channel
+            if (
+                not line.endswith("\n") and "txID" not in line
+            ):  # the file may end within the name of the channel
                 return False
             channel = CHANNEL.search(line, match.end()) or CHANNEL.search(line)
-            return self._add(number, line, match.start(), CHAINCODE, channel[1] if channel else "", match[1],
-                             int(match[2]) / 1000)
+            return self._add(
+                number,
+                line,
+                match.start(),
+                CHAINCODE,
+                channel[1] if channel else "",
+                match[1],
+                int(match[2]) / 1000,
+            )
         if match := EXIT.search(line):
             self.is_rounded = True
-            return self._add(number, line, match.start(), CHAINCODE, match[1], match[2], int(match[3]) / 1000)
+            return self._add(
+                number, line, match.start(), CHAINCODE, match[1], match[2], int(match[3]) / 1000
+            )
         return False
 
     def _call(self, number: int, line: str) -> bool:
-        start = line.rfind("unary call completed")  # the last: a line that was cut off may precede it
-        begin = start if line.find("grpc.method", start) >= 0 else 0  # a collector may have sorted the fields
-        method, code, duration = METHOD.search(line, begin), CODE.search(line, begin), DURATION.search(line, begin)
+        start = line.rfind(
+            "unary call completed"
+        )  # the last: a line that was cut off may precede it
+        begin = (
+            start if line.find("grpc.method", start) >= 0 else 0
+        )  # a collector may have sorted the fields
+        method, code, duration = (
+            METHOD.search(line, begin),
+            CODE.search(line, begin),
+            DURATION.search(line, begin),
+        )
         if method and code and method[1] not in METHODS:
             return True
         if not method or not code or not duration:
             return False
         hours, minutes, digits, prefix, unit = duration.groups()
-        if not unit and (duration.end() == len(line) or not STRUCTURED.search(line)):  # it is cut off
+        if not unit and (
+            duration.end() == len(line) or not STRUCTURED.search(line)
+        ):  # it is cut off
             return False
         seconds = float(digits) * SCALES.get(prefix, 1e-6)
         if minutes:
             seconds += int(hours or 0) * 3600 + int(minutes) * 60
         return self._add(number, line, start, CALL, method[1], code[1], seconds)
 
-    def _add(self, number: int, line: str, start: int, kind: int, subject: str, name: str, duration: float,
-             block: int = 0, transactions: int = 0) -> bool:
+    def _add(
+        self,
+        number: int,
+        line: str,
+        start: int,
+        kind: int,
+        subject: str,
+        name: str,
+        duration: float,
+        block: int = 0,
+        transactions: int = 0,
+    ) -> bool:
         """Adds a row. @param start of the message in the line"""
         field = STRUCTURED.search(line) if '"ts"' in line or "ts=" in line else None
         if field:
             time, start = float(field[1]), line.find("{") if field[0][0] == '"' else field.start()
         elif stamps := list(log_lines.STAMP.finditer(line, 0, start)):
-            time, start = log_lines.seconds_of(stamps[-1]), stamps[-1].start()  # earlier ones are not the peer's own
+            time, start = (
+                log_lines.seconds_of(stamps[-1]),
+                stamps[-1].start(),
+            )  # earlier ones are not the peer's own
             self.zones.add(stamps[-1][3] or "")
         else:
             time = math.nan
@@ -141,8 +219,20 @@ class Messages:
         digest = hash((source, line[start:].rstrip()))  # the timestamp is part of this text
         if kind == CALL and not field and not SEQUENCE.search(line, start, start + HEADER):
             digest = hash((digest, self._repeats(source, time, digest)))
-        self._cells.extend((number, source, time, digest & DIGEST, kind, self._texts[subject], self._texts[name], block,
-                            transactions, duration))
+        self._cells.extend(
+            (
+                number,
+                source,
+                time,
+                digest & DIGEST,
+                kind,
+                self._texts[subject],
+                self._texts[name],
+                block,
+                transactions,
+                duration,
+            )
+        )
         return True
 
     def _repeats(self, source: int, time: float, digest: int) -> int:
@@ -157,10 +247,18 @@ class Messages:
     def _table(self) -> pd.DataFrame:
         """Texts are categories, and numbers are as narrow as they can be: a log may have millions of rows."""
         cells, self._cells = np.frombuffer(self._cells).reshape(-1, len(COLUMNS)), array("d")
-        columns = {name: cells[:, place].astype(kind) for place, (name, kind) in enumerate(COLUMNS.items())}
+        columns = {
+            name: cells[:, place].astype(kind) for place, (name, kind) in enumerate(COLUMNS.items())
+        }
         del cells
         hosts = Counter(name for _, name in self._sources)
-        peers = [f"{host}/{name}" if host and hosts[name] > 1 else name for host, name in self._sources]
-        for name, texts in (("peer", peers), ("subject", list(self._texts)), ("name", list(self._texts))):
+        peers = [
+            f"{host}/{name}" if host and hosts[name] > 1 else name for host, name in self._sources
+        ]
+        for name, texts in (
+            ("peer", peers),
+            ("subject", list(self._texts)),
+            ("name", list(self._texts)),
+        ):
             columns[name] = pd.Categorical(texts).take(columns[name])
         return pd.DataFrame(columns)

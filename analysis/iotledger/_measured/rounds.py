@@ -21,12 +21,18 @@ def pair_rounds(report: CaliperReport, labels: Sequence[str]) -> tuple[dict[str,
     notes = []
     if not pairs:
         pairs = dict(zip(measured, labels))
-        notes.append("No round has the same label on both sides, so rounds are matched by position: "
-                     f"{list_some([f'{label} (measured) with {own}' for label, own in pairs.items()])}.")
-    for side, others in (("report", [label for label in measured if label not in pairs]),
-                         ("simulation", [label for label in labels if label not in pairs.values()])):
+        notes.append(
+            "No round has the same label on both sides, so rounds are matched by position: "
+            f"{list_some([f'{label} (measured) with {own}' for label, own in pairs.items()])}."
+        )
+    for side, others in (
+        ("report", [label for label in measured if label not in pairs]),
+        ("simulation", [label for label in labels if label not in pairs.values()]),
+    ):
         if others:
-            notes.append(f"Only the {side} has the {noun(len(others), 'rounds')} {list_some(others)}.")
+            notes.append(
+                f"Only the {side} has the {noun(len(others), 'rounds')} {list_some(others)}."
+            )
     return {simulated: measured[label] for label, simulated in pairs.items()}, notes
 
 

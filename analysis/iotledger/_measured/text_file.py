@@ -19,12 +19,18 @@ from typing import Iterator
 CHUNK = 2**20  # [B] that are read at a time, and by which the kind of a file is recognized
 SAMPLE = 2**16  # characters by which text is told from binary data
 MOST_BYTES = 4 * 2**30  # of text: about 16 million lines of a log, which take minutes to read
-MOST_UNPRINTABLE = 0.2  # share of the characters of a text; random bytes have about a half, or a ninth in cp1252
+MOST_UNPRINTABLE = (
+    0.2  # share of the characters of a text; random bytes have about a half, or a ninth in cp1252
+)
 GZIP = b"\x1f\x8b"
-ARCHIVES = {b"PK\x03\x04": "a zip archive or a workbook; unpack it, or save the sheet as CSV",
-            b"\xfd7zXZ": "an xz archive; unpack it", b"\x28\xb5\x2f\xfd": "a zstd archive; unpack it",
-            b"BZh91AY": "a bzip2 archive; unpack it", b"%PDF-": "a PDF document; copy its table into a text file",
-            b"LPKSHHRH": "a binary journal; export it with journalctl --file"}
+ARCHIVES = {
+    b"PK\x03\x04": "a zip archive or a workbook; unpack it, or save the sheet as CSV",
+    b"\xfd7zXZ": "an xz archive; unpack it",
+    b"\x28\xb5\x2f\xfd": "a zstd archive; unpack it",
+    b"BZh91AY": "a bzip2 archive; unpack it",
+    b"%PDF-": "a PDF document; copy its table into a text file",
+    b"LPKSHHRH": "a binary journal; export it with journalctl --file",
+}
 
 
 class MeasurementError(ValueError):
@@ -48,7 +54,9 @@ class TextFile:
         self._decoder = io.IncrementalNewlineDecoder(decoder, translate=True)
         self.head = self._decoder.decode(first)
         if not self.head.strip():
-            raise self.error("the file is empty; a peer logs to standard error, so save its log with 2>&1")
+            raise self.error(
+                "the file is empty; a peer logs to standard error, so save its log with 2>&1"
+            )
         if _is_binary(first):
             raise self.error("expected text, got binary data")
 
@@ -96,18 +104,24 @@ def opened(path: str | os.PathLike[str]) -> Iterator[TextFile]:
     path = Path(path)
     try:
         if path.is_dir():
-            raise MeasurementError(f"{path}: expected a peer's log or a Caliper report, got a folder")
+            raise MeasurementError(
+                f"{path}: expected a peer's log or a Caliper report, got a folder"
+            )
         with path.open("rb") as stream:
             if os.fstat(stream.fileno()).st_size > MOST_BYTES:
                 raise _too_large(path)
-            yield TextFile(path, gzip.GzipFile(fileobj=stream) if stream.peek(2).startswith(GZIP) else stream)
+            yield TextFile(
+                path, gzip.GzipFile(fileobj=stream) if stream.peek(2).startswith(GZIP) else stream
+            )
     except OSError as error:
         raise MeasurementError(f"{path}: {error.strerror or error}") from None
 
 
 def _too_large(path: Path) -> MeasurementError:
-    return MeasurementError(f"{path}: the file is too large: expected at most {MOST_BYTES // 2**30} GB of text; "
-                            "keep only the time of the benchmark")
+    return MeasurementError(
+        f"{path}: the file is too large: expected at most {MOST_BYTES // 2**30} GB of text; "
+        "keep only the time of the benchmark"
+    )
 
 
 def _encoding(head: bytes) -> str:
@@ -127,4 +141,6 @@ def _is_binary(head: bytes) -> bool:
     """Zeros at the start do not count."""
     encoding = _encoding(head).replace("cp1252", "utf-8")
     text = head.decode(encoding, errors="replace").lstrip("\0")[:SAMPLE]
-    return len(re.findall("[\0-\x08\x0e-\x1a\x1c-\x1f\ufffd]", text)) >= MOST_UNPRINTABLE * len(text)
+    return len(re.findall("[\0-\x08\x0e-\x1a\x1c-\x1f\ufffd]", text)) >= MOST_UNPRINTABLE * len(
+        text
+    )

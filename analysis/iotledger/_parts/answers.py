@@ -77,10 +77,17 @@ class Verdict(NamedTuple):
         return self.ok
 
 
-def make_verdict(outcome: int, replies: int, errors: list[int], missing: list[int], finding: str) -> Verdict:
+def make_verdict(
+    outcome: int, replies: int, errors: list[int], missing: list[int], finding: str
+) -> Verdict:
     """A verdict of what the simulator says."""
-    return Verdict(VERDICTS[outcome], replies, tuple(f"device{number}" for number in errors),
-                   tuple(f"device{number}" for number in missing), finding)
+    return Verdict(
+        VERDICTS[outcome],
+        replies,
+        tuple(f"device{number}" for number in errors),
+        tuple(f"device{number}" for number in missing),
+        finding,
+    )
 
 
 class Transaction(NamedTuple):

@@ -92,10 +92,12 @@ class _Keys:
         self._collection = collection  # empty: the public state
 
     @overload
-    def get(self, key: str) -> str | None: ...
+    def get(self, key: str) -> str | None:
+        ...
 
     @overload
-    def get(self, key: str, default: T) -> str | T: ...
+    def get(self, key: str, default: T) -> str | T:
+        ...
 
     def get(self, key: str, default: Any = None) -> Any:
         """Returns the value of a key, or `default` if the key does not exist."""
@@ -159,7 +161,9 @@ class _Keys:
         `query` is a selector or a whole CouchDB query, as a dict or as JSON. `options` are added to the query. The
         query is not repeated at validation, so a change of its results does not invalidate the transaction.
         """
-        return list(self._fetch(self._stub.query(self._collection, _rich(query, options), 0, "")[0]))
+        return list(
+            self._fetch(self._stub.query(self._collection, _rich(query, options), 0, "")[0])
+        )
 
     def policy(self, key: str) -> str | None:
         """Returns the endorsement policy of a key, such as `AND('Org1MSP.peer')`, or None if it has none."""
@@ -176,17 +180,25 @@ class _Keys:
             policy = "AND(" + ", ".join(f"'{name}.peer'" for name in names) + ")" if names else ""
         self._stub.set_policy(self._collection, _key(key), policy)
 
-    def _open(self, start: str, end: str, prefix: str, size: int = 0, bookmark: str = "") -> tuple[int, str]:
+    def _open(
+        self, start: str, end: str, prefix: str, size: int = 0, bookmark: str = ""
+    ) -> tuple[int, str]:
         """Starts a range query. Returns the index of its results and the next bookmark."""
         start, end, prefix = _key(start), _key(end), _key(prefix)
         if prefix and (start or end):
             raise ValueError("expected either a prefix, or a start and an end")
         parts = prefix.split(SEPARATOR)
         if not parts[0] and len(parts) >= 3:
-            if size and parts[-1]:  # the range is that of the whole attributes, but a bookmark is where a page begins
+            if (
+                size and parts[-1]
+            ):  # the range is that of the whole attributes, but a bookmark is where a page begins
                 bookmark = bookmark or prefix
-            return self._stub.composite_range(self._collection, parts[1], parts[2:-1], size, bookmark)
-        return self._stub.range(self._collection, prefix or start, prefix + LAST if prefix else end, size, bookmark)
+            return self._stub.composite_range(
+                self._collection, parts[1], parts[2:-1], size, bookmark
+            )
+        return self._stub.range(
+            self._collection, prefix or start, prefix + LAST if prefix else end, size, bookmark
+        )
 
     def _fetch(self, index: int, prefix: str = "") -> Items:
         try:
@@ -231,8 +243,16 @@ class State(_Keys):
         """Only the simulation creates a State."""
         super().__init__(stub, "")
 
-    def page(self, size: int, bookmark: str = "", *, start: str = "", end: str = "", prefix: str = "",
-             query: Query | None = None) -> Page:
+    def page(
+        self,
+        size: int,
+        bookmark: str = "",
+        *,
+        start: str = "",
+        end: str = "",
+        prefix: str = "",
+        query: Query | None = None,
+    ) -> Page:
         """Returns one page of at most `size` results of a key range, a key `prefix` or a rich `query`.
 
             first = state.page(20, prefix="meter")
@@ -256,17 +276,23 @@ class State(_Keys):
             raise Refused("collection must not be an empty string")
         return Collection(self._stub, name)
 
-    def invoke(self, chaincode: str, function: str, *arguments: Any, channel: str = "") -> ChaincodeResponse:
+    def invoke(
+        self, chaincode: str, function: str, *arguments: Any, channel: str = ""
+    ) -> ChaincodeResponse:
         """Calls another chaincode of `fabric.chaincodes`: `if state.invoke("token", "pay", owner, 5): ...`.
 
         The called chaincode's reads and writes become part of this transaction, which must then also meet that
         chaincode's endorsement policy. A call to another `channel` of the peer is only a query: its reads are not
         validated, and its writes are discarded.
         """
-        status, message, payload = self._stub.invoke(f"{chaincode}/{channel}" if channel else chaincode,
-                                                     [to_bytes(part) for part in (function, *arguments)])
+        status, message, payload = self._stub.invoke(
+            f"{chaincode}/{channel}" if channel else chaincode,
+            [to_bytes(part) for part in (function, *arguments)],
+        )
         # The peer's own errors come as the payload.
-        return ChaincodeResponse(status, payload, to_text(message or (payload if status >= ERROR_THRESHOLD else b"")))
+        return ChaincodeResponse(
+            status, payload, to_text(message or (payload if status >= ERROR_THRESHOLD else b""))
+        )
 
     def start_write_batch(self) -> None:
         """Buffers subsequent writes, to send them to the peer in one batch instead of one by one (Fabric 3.1 on)."""
@@ -281,7 +307,9 @@ class State(_Keys):
 
         The invocation is refused if the type or an attribute contains the character U+0000 or U+10FFFF.
         """
-        return self._stub.composite_key(_key(object_type), [_key(attribute) for attribute in attributes])
+        return self._stub.composite_key(
+            _key(object_type), [_key(attribute) for attribute in attributes]
+        )
 
     @staticmethod
     def split_key(key: str) -> list[str]:
@@ -297,8 +325,10 @@ class State(_Keys):
 
     def modifications(self, key: str) -> list[KeyModification]:
         """Returns the `history` of a key with the ID and the time of each transaction."""
-        return [KeyModification(transaction, time, None if value is None else to_text(value))
-                for transaction, time, value in self._stub.history(_key(key))]
+        return [
+            KeyModification(transaction, time, None if value is None else to_text(value))
+            for transaction, time, value in self._stub.history(_key(key))
+        ]
 
     def set_event(self, name: str, payload: Any = b"") -> None:
         """Sets the transaction's chaincode event. A transaction has at most one event."""
@@ -346,7 +376,9 @@ def _rich(query: Query, options: Mapping[str, Any]) -> str:
         found = json.loads(query) if isinstance(query, str) else dict(query)
     except ValueError:
         found = None
-    if not isinstance(found, dict) or (isinstance(query, str) and "selector" in found and not options):
+    if not isinstance(found, dict) or (
+        isinstance(query, str) and "selector" in found and not options
+    ):
         return str(query)
     return to_text(to_bytes({**(found if "selector" in found else {"selector": found}), **options}))
 
@@ -357,8 +389,9 @@ def _key(key: Any) -> str:
     raise TypeError(f"expected a string or a whole number as key, got {key!r}")
 
 
-def invoke(find: Callable[[str], Callable[..., Any] | None], stub: _core.Stub,
-           arguments: list[str]) -> tuple[int, str, bytes]:
+def invoke(
+    find: Callable[[str], Callable[..., Any] | None], stub: _core.Stub, arguments: list[str]
+) -> tuple[int, str, bytes]:
     """Calls a function of a chaincode. A caller's mistake is an answer, as with Fabric's contract API.
 
     @param find returns the function of a name @param arguments the name first

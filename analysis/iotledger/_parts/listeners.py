@@ -29,11 +29,15 @@ def trace_sources() -> dict[str, list[str]]:
     return {name: fields.split() for name, fields in _core.trace_sources()}
 
 
-def listen(stage: Stage, source: str, callback: Callable[[Trace], Any], nodes: str | Iterable[str]) -> None:
+def listen(
+    stage: Stage, source: str, callback: Callable[[Trace], Any], nodes: str | Iterable[str]
+) -> None:
     """Connects a callback to a source. @throws ValueError if no node has it"""
     sources = trace_sources()
     if source not in sources:
-        hint = "".join(f" (did you mean {near!r}?)" for near in difflib.get_close_matches(source, sources, 1))
+        hint = "".join(
+            f" (did you mean {near!r}?)" for near in difflib.get_close_matches(source, sources, 1)
+        )
         raise ValueError(f"expected one of iotledger.trace_sources(), got {source!r}{hint}")
     if not callable(callback) or inspect.iscoroutinefunction(callback):
         raise TypeError(f"{source}: expected a plain function as callback, got {callback!r}")
@@ -47,4 +51,6 @@ def listen(stage: Stage, source: str, callback: Callable[[Trace], Any], nodes: s
 
     globs = [nodes] if isinstance(nodes, str) else list(nodes)
     if not stage.run.listen(source, globs, tell):
-        raise ValueError(f"{source}: expected nodes that have this trace source, got none among {', '.join(globs)}")
+        raise ValueError(
+            f"{source}: expected nodes that have this trace source, got none among {', '.join(globs)}"
+        )

@@ -56,15 +56,25 @@ class Node(Participant):
         self._connection: Future[None] | None = None
         self._loss: Future[str] | None = None
         self._attempts: tuple[Future[bool], ...] = ()  # of `connect`
-        self._waking: Future[None] | None = None  # from the call of `deep_sleep` until the board has booted
+        self._waking: Future[
+            None
+        ] | None = None  # from the call of `deep_sleep` until the board has booted
 
     @property
     def is_connected(self) -> bool:
         """Whether the device is connected to its broker. It stays true until the device detects a lost connection."""
         return self._device.is_connected()
 
-    def publish(self, topic: str, payload: Any = b"", qos: int | None = None, *, size: Size = 0,
-                retain: bool = False, timeout: Duration | None = None) -> Future[Ack]:
+    def publish(
+        self,
+        topic: str,
+        payload: Any = b"",
+        qos: int | None = None,
+        *,
+        size: Size = 0,
+        retain: bool = False,
+        timeout: Duration | None = None,
+    ) -> Future[Ack]:
         """Publishes a message: `ack = await node.publish("plant/oven", 200, qos=1)`.
 
         `payload` is bytes, a string, a number or any JSON-serializable value. It is padded with zeros up to `size`.
@@ -96,14 +106,18 @@ class Node(Participant):
             raise ValueError(f"expected qos 0, 1 or 2, got {qos!r}")
         future: Future[bool] = Future()
         self._count_instant()
-        self._device.subscribe(_text(topic, "topic"), self._qos if qos is None else qos, future._finish)
+        self._device.subscribe(
+            _text(topic, "topic"), self._qos if qos is None else qos, future._finish
+        )
         return future
 
     def unsubscribe(self, topic: str) -> None:
         """Unsubscribes from a topic or filter."""
         self._device.unsubscribe(_text(topic, "topic"))
 
-    def receive(self, timeout: Duration | None = None, *, topic: str | None = None) -> Future[Message | None]:
+    def receive(
+        self, timeout: Duration | None = None, *, topic: str | None = None
+    ) -> Future[Message | None]:
         """Waits for the next message, or returns None after `timeout`: `message = await node.receive("5s")`.
 
         Messages are queued in order until a task receives them. With `topic`, a topic name or filter, only matching
@@ -118,7 +132,9 @@ class Node(Participant):
                 future._give_back = partial(self._deliver, message, place)
                 future._finish(message)
                 return future
-        if len(self._receivers).bit_count() == 1:  # only at powers of two, so that many do not take quadratic time
+        if (
+            len(self._receivers).bit_count() == 1
+        ):  # only at powers of two, so that many do not take quadratic time
             self._receivers = [other for other in self._receivers if not other.done]
         if (is_step := time is not None and time < 1e-9) or self._receivers:
             self._count_instant(is_step)
@@ -214,8 +230,14 @@ class Node(Participant):
         """
         return self._verify(owner, to_bytes(payload), size_of(size))
 
-    def submit(self, function: str, *arguments: Any, transient: Mapping[str, Any] | None = None,
-               endorsers: Iterable[str] = (), chaincode: str = "") -> Future[Transaction]:
+    def submit(
+        self,
+        function: str,
+        *arguments: Any,
+        transient: Mapping[str, Any] | None = None,
+        endorsers: Iterable[str] = (),
+        chaincode: str = "",
+    ) -> Future[Transaction]:
         """Submits a transaction to be endorsed, ordered and committed: `await node.submit("report", node.name, 7)`.
 
         The chaincode receives each argument as a string. `transient` is data that the endorsers see, but that is not
@@ -224,8 +246,14 @@ class Node(Participant):
         """
         return self._invoke(function, arguments, False, transient, endorsers, chaincode)
 
-    def evaluate(self, function: str, *arguments: Any, transient: Mapping[str, Any] | None = None,
-                 endorsers: Iterable[str] = (), chaincode: str = "") -> Future[Transaction]:
+    def evaluate(
+        self,
+        function: str,
+        *arguments: Any,
+        transient: Mapping[str, Any] | None = None,
+        endorsers: Iterable[str] = (),
+        chaincode: str = "",
+    ) -> Future[Transaction]:
         """Evaluates a chaincode function on one peer, as a query. Nothing is written to the ledger.
 
         The options are those of `submit`. If you give `endorsers`, a peer of one of these organizations is queried.
@@ -237,9 +265,12 @@ class Node(Participant):
         strings."""
         future: Future[Reply] = Future()
         self._count_instant()
-        self._device.call(_text(service, "service"), _text(method, "method"),
-                          [to_bytes(argument).decode() for argument in arguments],
-                          lambda *values: future._finish(Reply(*values)))
+        self._device.call(
+            _text(service, "service"),
+            _text(method, "method"),
+            [to_bytes(argument).decode() for argument in arguments],
+            lambda *values: future._finish(Reply(*values)),
+        )
         return future
 
     def record(self, /, **cells: Any) -> None:
@@ -254,21 +285,40 @@ class Node(Participant):
     def _verify(self, owner: str, data: bytes | None, size: int) -> Future[Verdict]:
         future: Future[Verdict] = Future()
         self._count_instant(True)
-        self._device.verify(_text(owner, "owner"), data, size, lambda *values: future._finish(make_verdict(*values)))
+        self._device.verify(
+            _text(owner, "owner"), data, size, lambda *values: future._finish(make_verdict(*values))
+        )
         return future
 
-    def _invoke(self, function: str, arguments: tuple[Any, ...], is_read_only: bool,
-                transient: Mapping[str, Any] | None, endorsers: Iterable[str], chaincode: str) -> Future[Transaction]:
+    def _invoke(
+        self,
+        function: str,
+        arguments: tuple[Any, ...],
+        is_read_only: bool,
+        transient: Mapping[str, Any] | None,
+        endorsers: Iterable[str],
+        chaincode: str,
+    ) -> Future[Transaction]:
         future: Future[Transaction] = Future()
         self._count_instant()
 
         def take(ok: bool, code: str, value: bytes, *others: Any) -> None:
             future._finish(Transaction(ok, code, to_text(value), *others))
 
-        self._device.invoke([to_bytes(part) for part in (_text(function, "function"), *arguments)], is_read_only,
-                            {_text(name, "transient"): to_bytes(value) for name, value in (transient or {}).items()},
-                            [_text(own, "endorsers") for own in ([endorsers] if type(endorsers) is str else endorsers)],
-                            _text(chaincode, "chaincode"), take)
+        self._device.invoke(
+            [to_bytes(part) for part in (_text(function, "function"), *arguments)],
+            is_read_only,
+            {
+                _text(name, "transient"): to_bytes(value)
+                for name, value in (transient or {}).items()
+            },
+            [
+                _text(own, "endorsers")
+                for own in ([endorsers] if type(endorsers) is str else endorsers)
+            ],
+            _text(chaincode, "chaincode"),
+            take,
+        )
         return future
 
     def _deliver(self, message: Message, place: int | None = None) -> None:
@@ -318,8 +368,10 @@ def _fits(topic_filter: str | None, message: Message) -> bool:
     wanted, levels = topic_filter.split("/"), message.topic.split("/")
     if wanted[-1] == "#":
         wanted.pop()
-        levels = levels[:len(wanted)]
-    return len(wanted) == len(levels) and all(want in ("+", level) for want, level in zip(wanted, levels))
+        levels = levels[: len(wanted)]
+    return len(wanted) == len(levels) and all(
+        want in ("+", level) for want, level in zip(wanted, levels)
+    )
 
 
 class Firmware:

@@ -68,20 +68,37 @@ class OwnCode:
         """@param objects of a script, which the scenario names"""
         self.sources: dict[str, bytes] = {}  # of the modules that were read, by path
         self._objects = objects
-        self._files = {use.name: locate(use.name) for use in uses if use.name and use.name not in objects}
-        self._roots = list(dict.fromkeys(str(found.root) for found in self._files.values() if found))
+        self._files = {
+            use.name: locate(use.name) for use in uses if use.name and use.name not in objects
+        }
+        self._roots = list(
+            dict.fromkeys(str(found.root) for found in self._files.values() if found)
+        )
         # The current folder does not come first in `sys.path` merely because a named module was found there.
-        self._first = list(dict.fromkeys(str(found.root) for name, found in self._files.items()
-                                         if found and (found.root != Path.cwd() or locate(name, sys.path))))
-        self._tops = {found.module.partition(".")[0]: [str(found.root)] for found in self._files.values() if found}
+        self._first = list(
+            dict.fromkeys(
+                str(found.root)
+                for name, found in self._files.items()
+                if found and (found.root != Path.cwd() or locate(name, sys.path))
+            )
+        )
+        self._tops = {
+            found.module.partition(".")[0]: [str(found.root)]
+            for found in self._files.values()
+            if found
+        }
         self._modules: dict[str, ModuleType] = {}
         self._names: list[str] = []  # of the modules that are ours, or are to be
         self._used: list[Any] = []  # of the objects
         roots = tuple(os.path.join(root, "") for root in self._roots)
         for name, module in list(sys.modules.items()) if roots else ():
             path = vars(module).get("__file__") if isinstance(module, ModuleType) else None
-            if name != "__main__" and (name.partition(".")[0] in self._tops or path and path.startswith(roots)
-                                       and is_users(path)):
+            if name != "__main__" and (
+                name.partition(".")[0] in self._tops
+                or path
+                and path.startswith(roots)
+                and is_users(path)
+            ):
                 self._names.append(name)
 
     @contextlib.contextmanager
@@ -111,10 +128,14 @@ class OwnCode:
             for root in self._first:
                 with contextlib.suppress(ValueError):
                     sys.path.remove(root)
-            self._modules = {name: sys.modules.pop(name) for name in self._names if name in sys.modules}
+            self._modules = {
+                name: sys.modules.pop(name) for name in self._names if name in sys.modules
+            }
             sys.modules.update(others)
 
-    def find_spec(self, name: str, path: Sequence[str] | None, target: ModuleType | None = None) -> ModuleSpec | None:
+    def find_spec(
+        self, name: str, path: Sequence[str] | None, target: ModuleType | None = None
+    ) -> ModuleSpec | None:
         """Called by `import`."""
         spec = PathFinder.find_spec(name, self._tops.get(name, path), target)
         if spec and spec.origin and is_users(spec.origin):
@@ -147,16 +168,25 @@ class OwnCode:
         name, _, attribute = use.name.rpartition(":")
         found = self._files[use.name]
         if name == "python":
-            raise _refusal(use, "MODULE:NAME", hint="this name refers to an object that exists only in its script")
+            raise _refusal(
+                use,
+                "MODULE:NAME",
+                hint="this name refers to an object that exists only in its script",
+            )
         outer, OwnCode.importer = OwnCode.importer, threading.get_ident()
         try:
             importlib.invalidate_caches()
             part: Any = importlib.import_module(found.module if found else name)
         except BaseException as error:
             missing = error.name if isinstance(error, ModuleNotFoundError) else None
-            if not found and (name.endswith(".py") or missing and f"{name}.".startswith(f"{missing}.")):
-                raise _refusal(use, "a module next to the scenario or on Python's path",
-                               hint=f"there is no {name if name.endswith('.py') else name + '.py'}") from None
+            if not found and (
+                name.endswith(".py") or missing and f"{name}.".startswith(f"{missing}.")
+            ):
+                raise _refusal(
+                    use,
+                    "a module next to the scenario or on Python's path",
+                    hint=f"there is no {name if name.endswith('.py') else name + '.py'}",
+                ) from None
             if not isinstance(error, KeyboardInterrupt):
                 blame(error, f"while {use.name} was loaded for {use.key}")
             raise
@@ -169,9 +199,17 @@ class OwnCode:
             self.sources[path] = Path(path).read_bytes()
         for step in attribute.split("."):
             if not hasattr(part, step):
-                known = [own for own, value in vars(part).items() if not own.startswith("_")
-                         and getattr(value, "__module__", None) == getattr(part, "__name__", "")]
-                raise _refusal(use, "a function or class of that module", hint=f"it has {', '.join(known) or 'none'}")
+                known = [
+                    own
+                    for own, value in vars(part).items()
+                    if not own.startswith("_")
+                    and getattr(value, "__module__", None) == getattr(part, "__name__", "")
+                ]
+                raise _refusal(
+                    use,
+                    "a function or class of that module",
+                    hint=f"it has {', '.join(known) or 'none'}",
+                )
             part = getattr(part, step)
         return part
 
@@ -181,8 +219,11 @@ class OwnCode:
 
     def keep(self, folder: Path) -> dict[str, str]:
         """Writes the sources into a run's results. @return SHA-256 of the modules that were read, by `name_of`"""
-        scripts = {name_of(path, self._roots): text.encode()
-                   for part in self._used for path, text in sources_of(part).items()}
+        scripts = {
+            name_of(path, self._roots): text.encode()
+            for part in self._used
+            for path, text in sources_of(part).items()
+        }
         modules = self.modules()
         for name, source in {**scripts, **modules}.items():
             target = folder / FOLDER / name
@@ -193,7 +234,9 @@ class OwnCode:
 
 def _refusal(use: Use, expected: str, got: str = "", hint: str = "") -> _core.ScenarioError:
     got = got or repr(use.name.rpartition("/")[2].replace(".py:", ":"))
-    return _core.ScenarioError(f"{use.place}: {use.key}: expected {expected}, got {got}{f' ({hint})' if hint else ''}")
+    return _core.ScenarioError(
+        f"{use.place}: {use.key}: expected {expected}, got {got}{f' ({hint})' if hint else ''}"
+    )
 
 
 def with_script(uses: Sequence[Use], objects: Objects) -> Objects:
@@ -202,8 +245,10 @@ def with_script(uses: Sequence[Use], objects: Objects) -> Objects:
     @throws RuntimeError within the import of a module that a scenario names
     """
     if OwnCode.importer == threading.get_ident():
-        raise RuntimeError("a module that a scenario names starts a run when it is imported; move that call under 'if "
-                           "__name__ == \"__main__\":'")
+        raise RuntimeError(
+            "a module that a scenario names starts a run when it is imported; move that call under 'if "
+            '__name__ == "__main__":\''
+        )
     script = sys.modules["__main__"]
     path = os.path.realpath(getattr(script, "__file__", None) or "")
     found = Objects(objects)
@@ -220,8 +265,14 @@ def sources_of(part: Any) -> Mapping[str, str]:
     """The text of the script or of the notebook's cell in which an object was written, by the name of its file."""
     while isinstance(part, partial):
         part = part.func
-    members = [part] if inspect.isroutine(part) else vars(part if inspect.isclass(part) else type(part)).values()
-    paths = dict.fromkeys(member.__code__.co_filename for member in members if hasattr(member, "__code__"))
+    members = (
+        [part]
+        if inspect.isroutine(part)
+        else vars(part if inspect.isclass(part) else type(part)).values()
+    )
+    paths = dict.fromkeys(
+        member.__code__.co_filename for member in members if hasattr(member, "__code__")
+    )
     for path in paths:
         linecache.checkcache(path)
     return {path: text for path in paths if (text := "".join(linecache.getlines(path)))}

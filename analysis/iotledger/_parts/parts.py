@@ -72,17 +72,28 @@ class Recipe:
     def __init__(self, kind: str, part: Any):
         self.kind = KINDS[kind]
         self.part = part
-        self.is_function = not inspect.isclass(part) and callable(part) and not hasattr(part, self.kind.method)
-        self._wants: dict[str, bool] = {}  # whether a method has the parameter NODE, by name; "": the part itself
+        self.is_function = (
+            not inspect.isclass(part) and callable(part) and not hasattr(part, self.kind.method)
+        )
+        self._wants: dict[
+            str, bool
+        ] = {}  # whether a method has the parameter NODE, by name; "": the part itself
 
     def check(self, parameters: Parameters) -> None:
         """@throws TypeError, in words that follow "expected", if it cannot be called with these parameters"""
         method, arguments, may_await = self.kind
-        if not self.is_function and (not hasattr(self.part, method) if method else not _functions(self.part)):
-            raise TypeError(f"a function, or a class with {f'the method {method}' if method else 'public methods'}")
+        if not self.is_function and (
+            not hasattr(self.part, method) if method else not _functions(self.part)
+        ):
+            raise TypeError(
+                f"a function, or a class with {f'the method {method}' if method else 'public methods'}"
+            )
         if self.is_function or method:
-            mistakes.check_form(self.part if self.is_function else getattr(self.part, method), may_await,
-                                may_yield=method == "__iter__")
+            mistakes.check_form(
+                self.part if self.is_function else getattr(self.part, method),
+                may_await,
+                may_yield=method == "__iter__",
+            )
         if self.is_function or inspect.isclass(self.part):
             given = arguments if self.is_function else ()
             _bind(self.part, given, {**parameters, **self._offer("", self.part, given, None)})
@@ -100,7 +111,9 @@ class Recipe:
     def build(self, parameters: Parameters, node: Participant) -> Any:
         """A participant's object, or its function with the parameters."""
         if self.is_function:
-            return partial(self.part, **parameters, **self._offer("", self.part, self.kind.arguments, node))
+            return partial(
+                self.part, **parameters, **self._offer("", self.part, self.kind.arguments, node)
+            )
         if inspect.isclass(self.part):
             return self.part(**parameters, **self._offer("", self.part, (), node))
         return self.part
@@ -108,17 +121,29 @@ class Recipe:
     def find(self, built: Any, method: str, node: Participant) -> Callable[..., Any]:
         """A method of what `build` has returned."""
         function: Callable[..., Any] = built if self.is_function else getattr(built, method)
-        if self.is_function or not self.kind.method:  # all parameters of a chaincode's method are the caller's
+        if (
+            self.is_function or not self.kind.method
+        ):  # all parameters of a chaincode's method are the caller's
             return function
         return partial(function, **self._offer(method, function, self.kind.arguments, node))
 
-    def _offer(self, name: str, function: Any, given: tuple[str, ...], node: Participant | None,
-               remember: bool = True) -> dict[str, Any]:
+    def _offer(
+        self,
+        name: str,
+        function: Any,
+        given: tuple[str, ...],
+        node: Participant | None,
+        remember: bool = True,
+    ) -> dict[str, Any]:
         wants = self._wants.get(name)
         if wants is None:
             found = _signature(function)
-            names = [own.name for own in found.parameters.values() if own.kind != own.VAR_KEYWORD] if found else []
-            wants = NODE in names[len(given):]
+            names = (
+                [own.name for own in found.parameters.values() if own.kind != own.VAR_KEYWORD]
+                if found
+                else []
+            )
+            wants = NODE in names[len(given) :]
             if remember:
                 self._wants[name] = wants
         return {NODE: node} if wants else {}
@@ -146,8 +171,11 @@ def _needs_self(part: Any, method: str) -> bool:
 
 
 def _functions(contract: Any) -> list[str]:
-    return [name for name in dir(contract)
-            if not name.startswith("_") and inspect.isroutine(inspect.getattr_static(contract, name))]
+    return [
+        name
+        for name in dir(contract)
+        if not name.startswith("_") and inspect.isroutine(inspect.getattr_static(contract, name))
+    ]
 
 
 class Handler:
@@ -159,8 +187,11 @@ class Handler:
         self.make = make
         self.function: Callable[[Request], Any] | None = None
 
-    def handle(self, service: str, method: str, arguments: list[str], response: _core.Response) -> None:
+    def handle(
+        self, service: str, method: str, arguments: list[str], response: _core.Response
+    ) -> None:
         """Begins to answer a request."""
+
         async def answer() -> tuple[int, str]:
             self.function = self.function or self.make()
             try:
@@ -190,29 +221,48 @@ class Cast:
     def add(self, kind: str, name: str, recipe: Recipe) -> None:
         """Has the simulator make the part that scenarios call @p name by a recipe."""
         makers: dict[str, Callable[..., Any]] = {
-            "device": self._device, "chaincode": self._chaincode, "strategy": self._strategy, "handler": self._handler,
-            "source of arrivals": self._arrivals, "rate controller": self._controller, "fault schedule": self._schedule}
+            "device": self._device,
+            "chaincode": self._chaincode,
+            "strategy": self._strategy,
+            "handler": self._handler,
+            "source of arrivals": self._arrivals,
+            "rate controller": self._controller,
+            "fault schedule": self._schedule,
+        }
         make = makers[kind]
         _core.load_component("python")
-        self.stage.run.register(kind, name, lambda parameters, *others: make(recipe, parameters or {}, *others))
+        self.stage.run.register(
+            kind, name, lambda parameters, *others: make(recipe, parameters or {}, *others)
+        )
 
-    def _lazily(self, recipe: Recipe, parameters: Parameters, node: Participant) -> Callable[[], Callable[..., Any]]:
+    def _lazily(
+        self, recipe: Recipe, parameters: Parameters, node: Participant
+    ) -> Callable[[], Callable[..., Any]]:
         return lambda: recipe.make(self._restore(parameters), node)
 
-    def _participant(self, kind: str, name: str, processor: _core.Processor | None = None) -> Participant:
+    def _participant(
+        self, kind: str, name: str, processor: _core.Processor | None = None
+    ) -> Participant:
         digits = re.search("[0-9]+", name)
         return Participant(self.stage, kind, name, int(digits[0]) if digits else 1, processor)
 
-    def _device(self, recipe: Recipe, parameters: Parameters, name: str, number: int, device: _core.Device) -> Firmware:
-        node = self.devices[name] = Node(self.stage, name, number, device, int(self.scenario.get("mqtt.qos")))
+    def _device(
+        self, recipe: Recipe, parameters: Parameters, name: str, number: int, device: _core.Device
+    ) -> Firmware:
+        node = self.devices[name] = Node(
+            self.stage, name, number, device, int(self.scenario.get("mqtt.qos"))
+        )
         return Firmware(node, self._lazily(recipe, parameters, node))
 
-    def _strategy(self, recipe: Recipe, parameters: Parameters, name: str, number: int,
-                  device: _core.Verifier) -> Strategy:
+    def _strategy(
+        self, recipe: Recipe, parameters: Parameters, name: str, number: int, device: _core.Verifier
+    ) -> Strategy:
         node = Verifier(self.stage, name, number, device)
         return Strategy(node, self._lazily(recipe, parameters, node))
 
-    def _handler(self, recipe: Recipe, parameters: Parameters, name: str, processor: _core.Processor) -> Handler:
+    def _handler(
+        self, recipe: Recipe, parameters: Parameters, name: str, processor: _core.Processor
+    ) -> Handler:
         node = self._participant("handler", name, processor)
         return Handler(node, self._lazily(recipe, parameters, node))
 
@@ -237,28 +287,37 @@ class Cast:
                 time = _checked(gap)
                 at_once = at_once + 1 if time < 1e-9 else 0
                 if at_once > MOST_AT_ONCE:
-                    raise RuntimeError(f"expected simulated time to pass, got {MOST_AT_ONCE:,} gaps of 0 in a row")
+                    raise RuntimeError(
+                        f"expected simulated time to pass, got {MOST_AT_ONCE:,} gaps of 0 in a row"
+                    )
                 yield time
 
         return _guarded(node, partial(next, gaps(), None))
 
-    def _controller(self, recipe: Recipe, parameters: Parameters, worker: int, workers: int,
-                    round_number: int) -> Callable[..., Any]:
-        node = self._participant(f"rate controller in round {round_number + 1}", f"worker{worker + 1}")
+    def _controller(
+        self, recipe: Recipe, parameters: Parameters, worker: int, workers: int, round_number: int
+    ) -> Callable[..., Any]:
+        node = self._participant(
+            f"rate controller in round {round_number + 1}", f"worker{worker + 1}"
+        )
         function = _guarded(node, self._lazily(recipe, parameters, node))()
 
         def decide(*counts: Any) -> float | None:
             load = Load._make((*counts, workers))
             wait = function(load)
             if wait is None and load.unfinished <= 0:
-                raise ValueError("expected a time to wait, because there is no pending transaction to wait for")
+                raise ValueError(
+                    "expected a time to wait, because there is no pending transaction to wait for"
+                )
             return None if wait is None else _checked(max(seconds(wait), 0.0))
 
         return _guarded(node, decide)
 
     def _schedule(self, recipe: Recipe, parameters: Parameters) -> None:
         world = World(self.stage, self.scenario, self.devices)
-        world._perform(lambda: self._lazily(recipe, parameters, world)()(world), then=lambda _: None)
+        world._perform(
+            lambda: self._lazily(recipe, parameters, world)()(world), then=lambda _: None
+        )
 
 
 def _checked(duration: Any) -> float:
@@ -270,6 +329,7 @@ def _checked(duration: Any) -> float:
 
 def _guarded(node: Participant, function: Callable[..., Any]) -> Callable[..., Any]:
     """The same function, whose exception ends the run as one of this participant. It returns None then."""
+
     def call(*arguments: Any) -> Any:
         try:
             return function(*arguments)

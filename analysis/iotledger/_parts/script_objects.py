@@ -15,7 +15,9 @@ import sys
 from functools import partial
 from typing import Any, Collection, Mapping
 
-MODULE = "python"  # what stands before the colon of their names; the simulator looks for no such file
+MODULE = (
+    "python"  # what stands before the colon of their names; the simulator looks for no such file
+)
 PLAIN = (str, bytes, int, float, type(None), set, datetime.date)
 
 
@@ -33,7 +35,9 @@ class Objects(dict[str, Any]):
         if isinstance(value, PLAIN) or hasattr(value, "tolist") and not inspect.isclass(value):
             return value
         named = value.func if isinstance(value, partial) else value
-        word = re.sub(r"[^A-Za-z0-9_]", "", getattr(named, "__name__", type(named).__name__)).lstrip("0123456789")
+        word = re.sub(
+            r"[^A-Za-z0-9_]", "", getattr(named, "__name__", type(named).__name__)
+        ).lstrip("0123456789")
         name, number = f"{MODULE}:{word or 'part'}", 1
         while self.setdefault(name, value) is not value:
             number += 1
@@ -46,12 +50,19 @@ class Objects(dict[str, Any]):
             return {key: self.restore(own) for key, own in value.items()}
         if isinstance(value, list):
             return [self.restore(own) for own in value]
-        return self.get(value, value) if isinstance(value, str) and value.startswith(f"{MODULE}:") else value
+        return (
+            self.get(value, value)
+            if isinstance(value, str) and value.startswith(f"{MODULE}:")
+            else value
+        )
 
     def named_in(self, scenario_yaml: str, parts: Collection[str]) -> tuple[str, ...]:
         """The names of those that a scenario has: as one of its @p parts, or in their parameters."""
-        return tuple(name for name in sorted(self)
-                     if name in parts or re.search(rf"{re.escape(name)}(?![\w-])", scenario_yaml))
+        return tuple(
+            name
+            for name in sorted(self)
+            if name in parts or re.search(rf"{re.escape(name)}(?![\w-])", scenario_yaml)
+        )
 
     def pickle(self) -> tuple[bytes, str, str]:
         """The objects for another process, a digest that changes with them, and the digest of earlier releases,
@@ -68,9 +79,14 @@ class Objects(dict[str, Any]):
             """Leaves out the random number by which cloudpickle tells classes apart."""
 
             def reducer_override(self, own: Any) -> Any:
-                if inspect.isclass(own) and (own.__module__ == "__main__" or "<locals>" in own.__qualname__):
-                    members = {name: value for name, value in vars(own).items()
-                               if name not in ("__dict__", "__weakref__", "_abc_impl")}
+                if inspect.isclass(own) and (
+                    own.__module__ == "__main__" or "<locals>" in own.__qualname__
+                ):
+                    members = {
+                        name: value
+                        for name, value in vars(own).items()
+                        if name not in ("__dict__", "__weakref__", "_abc_impl")
+                    }
                     return list, ((own.__qualname__, own.__bases__),), members
                 return super().reducer_override(own)
 
@@ -80,7 +96,11 @@ class Objects(dict[str, Any]):
             """Leaves out the folder of the script, too."""
 
             def persistent_id(self, own: Any) -> str | None:
-                is_path = script and isinstance(own, str) and (own == script or own.startswith(f"{script}:"))
+                is_path = (
+                    script
+                    and isinstance(own, str)
+                    and (own == script or own.startswith(f"{script}:"))
+                )
                 return os.path.basename(own) if is_path else None
 
         steady, movable = io.BytesIO(), io.BytesIO()
@@ -89,7 +109,9 @@ class Objects(dict[str, Any]):
                 Steady(steady).dump((name, value))
                 Movable(movable).dump((name, value))
             except Exception as error:  # whatever its own way to be pickled raises
-                raise ValueError(f"{name}: expected an object that can be pickled for the processes of a sweep, "
-                                 f"got one that cannot ({error})") from None
+                raise ValueError(
+                    f"{name}: expected an object that can be pickled for the processes of a sweep, "
+                    f"got one that cannot ({error})"
+                ) from None
         digest, older = (hashlib.sha256(own.getvalue()).hexdigest() for own in (movable, steady))
         return cloudpickle.dumps(dict(self)), digest, older

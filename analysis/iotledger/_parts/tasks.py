@@ -8,7 +8,17 @@ from __future__ import annotations
 import contextlib
 import sys
 from functools import cached_property, lru_cache
-from typing import TYPE_CHECKING, Any, Callable, Coroutine, Generator, Generic, Protocol, TypeVar, cast
+from typing import (
+    TYPE_CHECKING,
+    Any,
+    Callable,
+    Coroutine,
+    Generator,
+    Generic,
+    Protocol,
+    TypeVar,
+    cast,
+)
 
 from .. import _core
 from .._base.blame import blame
@@ -19,7 +29,9 @@ if TYPE_CHECKING:
     import numpy
 
 T = TypeVar("T")
-MOST_AT_ONCE = 100_000  # steps of one participant in which no simulated time passes; more are an endless loop
+MOST_AT_ONCE = (
+    100_000  # steps of one participant in which no simulated time passes; more are an endless loop
+)
 MOST_CALLS_AT_ONCE = 5_000_000  # the same of any calls, of which a finite program may make many; each may take memory
 MOST_AFTER_FAILURE = 1_000  # the same once the run has failed; `finally` blocks take a few
 _cached_seconds = lru_cache(maxsize=1024, typed=True)(seconds)  # a hit runs no Python
@@ -40,12 +52,15 @@ class Future(_core.Future, Generic[T]):
     if TYPE_CHECKING:
         done: bool
 
-        def __await__(self) -> Generator[Any, None, T]: ...
+        def __await__(self) -> Generator[Any, None, T]:
+            ...
 
     def __bool__(self) -> bool:
         """Always True. Testing a call without `await`, as in `if node.receive():`, raises TypeError."""
         if not isinstance(self, Task):
-            mistakes.check_truth_test(sys._getframe(1), (Participant, *Participant.__subclasses__()))
+            mistakes.check_truth_test(
+                sys._getframe(1), (Participant, *Participant.__subclasses__())
+            )
         return True
 
     def _abandon(self) -> None:
@@ -61,7 +76,9 @@ class Task(Future[T]):
         """Use `spawn` to create a task."""
         self._owner = owner
         self._coroutine = coroutine
-        self._paused: Coroutine[Any, Any, T] | None = None  # the coroutine, while `_step` must not find it
+        self._paused: Coroutine[
+            Any, Any, T
+        ] | None = None  # the coroutine, while `_step` must not find it
         owner._tasks[self] = None
 
     def cancel(self) -> None:
@@ -128,7 +145,9 @@ class Stage:
     def __init__(self, run: _core.Run, seed: int, number: int):
         """@param number of the run"""
         self.run = run
-        self.sleep = cast(Callable[[Duration, Participant, Future[None]], bool], run.make_sleep(_cached_seconds))
+        self.sleep = cast(
+            Callable[[Duration, Participant, Future[None]], bool], run.make_sleep(_cached_seconds)
+        )
         self.seeds = (seed, number)
         self.busy: dict[Participant, None] = {}  # that have tasks
 
@@ -153,7 +172,9 @@ class Participant:
     number: int
     """The number in its name, from 1."""
 
-    def __init__(self, stage: Stage, kind: str, name: str, number: int, processor: Processor | None = None):
+    def __init__(
+        self, stage: Stage, kind: str, name: str, number: int, processor: Processor | None = None
+    ):
         """Only the simulation creates participants."""
         self.name = name
         self.number = number
@@ -219,15 +240,22 @@ class Participant:
 
     def _add(self, coroutine: Coroutine[Any, Any, T]) -> Task[T]:
         if isinstance(cast(object, coroutine), Future):
-            raise TypeError("expected a coroutine (the result of calling an 'async def'), got an operation that has "
-                            "already started; await it, or call it without spawn")
+            raise TypeError(
+                "expected a coroutine (the result of calling an 'async def'), got an operation that has "
+                "already started; await it, or call it without spawn"
+            )
         if not isinstance(coroutine, Coroutine):
-            raise TypeError(f"expected a coroutine (the result of calling an 'async def'), got {coroutine!r}")
+            raise TypeError(
+                f"expected a coroutine (the result of calling an 'async def'), got {coroutine!r}"
+            )
         self._stage.busy[self] = None
         return Task(self, coroutine)
 
-    def _perform(self, function: Callable[..., Any], *arguments: Any, then: Callable[[Any], None]) -> None:
+    def _perform(
+        self, function: Callable[..., Any], *arguments: Any, then: Callable[[Any], None]
+    ) -> None:
         """Calls a function of the user's, which may be async, and passes its result on unless it is stopped."""
+
         async def follow() -> None:
             result = function(*arguments)
             then(await result if isinstance(result, (Coroutine, Future)) else result)
@@ -248,13 +276,19 @@ class Participant:
         self._stage.busy.pop(self, None)
 
     def _fail(self, error: BaseException) -> None:
-        self._stage.fail(error, self.name if self._kind == "device" else f"the {self._kind} of {self.name}")
+        self._stage.fail(
+            error, self.name if self._kind == "device" else f"the {self._kind} of {self.name}"
+        )
 
     def _drop_sleep(self) -> None:
         """Called by the simulator when the future of the latest `sleep` is freed before anybody has awaited it."""
         frame = sys._getframe(1)
         if mistakes.is_discarding(frame):
-            self._fail(mistakes.missing_await(frame, "world.sleep" if self._kind == "fault schedule" else "node.sleep"))
+            self._fail(
+                mistakes.missing_await(
+                    frame, "world.sleep" if self._kind == "fault schedule" else "node.sleep"
+                )
+            )
 
     def _count_instant(self, is_step: bool = False) -> None:
         """Counts a call at the present simulated time. @throws RuntimeError if there are too many
@@ -267,11 +301,21 @@ class Participant:
         self._instant = (now, calls, steps)
         if calls > MOST_AFTER_FAILURE and self._run.error() is not None:
             raise GeneratorExit  # which `except Exception` does not catch
-        if calls == 2 * MOST_AT_ONCE and steps <= MOST_AT_ONCE:  # long before it has taken the memory
+        if (
+            calls == 2 * MOST_AT_ONCE and steps <= MOST_AT_ONCE
+        ):  # long before it has taken the memory
             mistakes.warn_of_loop(sys._getframe(1), calls)
         if steps > MOST_AT_ONCE or calls > MOST_CALLS_AT_ONCE:
-            many = f"{MOST_AT_ONCE:,} steps" if steps > MOST_AT_ONCE else f"{MOST_CALLS_AT_ONCE:,} calls"
-            text = (f"expected simulated time to pass, got {many} in a row that take none; "
-                    "a loop has to await something that takes time, such as 'await node.sleep(1)'")
-            self._fail(mistakes.raised_in(sys._getframe(1), RuntimeError(text)))  # even if the loop catches it
+            many = (
+                f"{MOST_AT_ONCE:,} steps"
+                if steps > MOST_AT_ONCE
+                else f"{MOST_CALLS_AT_ONCE:,} calls"
+            )
+            text = (
+                f"expected simulated time to pass, got {many} in a row that take none; "
+                "a loop has to await something that takes time, such as 'await node.sleep(1)'"
+            )
+            self._fail(
+                mistakes.raised_in(sys._getframe(1), RuntimeError(text))
+            )  # even if the loop catches it
             raise RuntimeError(text)

@@ -52,12 +52,16 @@ def to_bytes(value: Any) -> bytes:
         return bytes(value)
     if isinstance(value, numbers.Number):  # numpy's
         return str(value).encode()
-    return b"" if value is None else json.dumps(value, separators=(",", ":"), default=_plain).encode()
+    return (
+        b"" if value is None else json.dumps(value, separators=(",", ":"), default=_plain).encode()
+    )
 
 
 def _plain(value: Any) -> Any:
     if not hasattr(value, "tolist"):
-        raise TypeError(f"expected bytes, a string, a number or a JSON-serializable value, got {type(value).__name__}")
+        raise TypeError(
+            f"expected bytes, a string, a number or a JSON-serializable value, got {type(value).__name__}"
+        )
     return value.tolist()
 
 
@@ -76,5 +80,7 @@ def to_cell(value: Any) -> str:
     if hasattr(value, "tolist"):  # numpy's
         value = value.tolist()
     if isinstance(value, (int, float)):
-        return repr(float(value)).removesuffix(".0") if isinstance(value, float) else str(int(value))
+        return (
+            repr(float(value)).removesuffix(".0") if isinstance(value, float) else str(int(value))
+        )
     return "" if value is None else to_line(value)

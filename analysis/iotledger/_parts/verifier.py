@@ -64,7 +64,10 @@ class Verifier(Participant):
     def _choose(self, witnesses: int | Iterable[str]) -> list[int]:
         others = self._device.others()
         if isinstance(witnesses, (int, numbers.Integral)):
-            return [int(number) for number in self.random.choice(others, min(witnesses, len(others)), replace=False)]
+            return [
+                int(number)
+                for number in self.random.choice(others, min(witnesses, len(others)), replace=False)
+            ]
         known = {f"device{number}": number for number in others}
         names = [witnesses] if isinstance(witnesses, str) else list(dict.fromkeys(witnesses))
         for name in names:
@@ -109,6 +112,8 @@ class Strategy:
             outcome = "ok" if answer else "mismatch"
             finding = "" if answer or self.node._has_heard_errors else "the strategy refuses it"
         else:
-            raise TypeError("expected verify to return True, False, a string or the result of node.ask, got "
-                            f"{answer!r}")
+            raise TypeError(
+                "expected verify to return True, False, a string or the result of node.ask, got "
+                f"{answer!r}"
+            )
         self.node._device.end(VERDICTS.index(outcome), to_line(finding))

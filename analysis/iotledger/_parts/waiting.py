@@ -153,14 +153,22 @@ class First(Future[tuple[int, Any]]):
             raise ValueError("expected at least one thing to wait for")
         for thing in things:
             if not isinstance(thing, (Future, Coroutine)):
-                raise TypeError("expected calls without 'await', such as node.first(node.receive(), node.sleep(5)), "
-                                f"got {thing!r}")
+                raise TypeError(
+                    "expected calls without 'await', such as node.first(node.receive(), node.sleep(5)), "
+                    f"got {thing!r}"
+                )
             if isinstance(thing, Claim) and thing._is_withdrawn:
-                raise ValueError("expected a new call of receive, get or put; an earlier node.first has withdrawn it")
-        self._tasks: dict[int, list[Task[Any]]] = {place: [] for place in range(len(things))}  # that it has started
+                raise ValueError(
+                    "expected a new call of receive, get or put; an earlier node.first has withdrawn it"
+                )
+        self._tasks: dict[int, list[Task[Any]]] = {
+            place: [] for place in range(len(things))
+        }  # that it has started
         self._choices = list(things)
         self._node = node
-        ready = [place for place, thing in enumerate(things) if isinstance(thing, Future) and thing.done]
+        ready = [
+            place for place, thing in enumerate(things) if isinstance(thing, Future) and thing.done
+        ]
         node._count_instant()
         for place, thing in enumerate(things):
             if isinstance(thing, Coroutine):
@@ -192,7 +200,9 @@ class First(Future[tuple[int, Any]]):
         for place, choice in reversed(list(enumerate(choices))):
             if place != winner:
                 for task in tasks.get(place, ()):
-                    if task is not choice or not self._node._is_stopping:  # a node that stops tells its tasks why
+                    if (
+                        task is not choice or not self._node._is_stopping
+                    ):  # a node that stops tells its tasks why
                         task.cancel()
                 if isinstance(choice, (Claim, First)):
                     choice._withdraw()

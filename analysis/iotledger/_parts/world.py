@@ -56,35 +56,69 @@ class Controls:
         """Stops the programs of nodes, as SIGSTOP does. They continue after `duration`; without it, they never do."""
         self._add_fault("freeze", nodes, duration)
 
-    def partition(self, nodes: str, duration: Duration | None = None, *, others: str | Sequence[str] = (),
-                  one_way: bool = False) -> None:
+    def partition(
+        self,
+        nodes: str,
+        duration: Duration | None = None,
+        *,
+        others: str | Sequence[str] = (),
+        one_way: bool = False,
+    ) -> None:
         """Separates nodes, or a site, from `others` (default: all). The partition ends after `duration`, or else never.
         With `one_way`, only what `nodes` send is dropped."""
         self._add_fault("partition", nodes, duration, others, oneWay="true" if one_way else "false")
 
-    def degrade(self, nodes: str, duration: Duration | None = None, *, delay: Duration | None = None,
-                loss: float | str | None = None, max_rate: str | None = None, others: str | Sequence[str] = ()) -> None:
+    def degrade(
+        self,
+        nodes: str,
+        duration: Duration | None = None,
+        *,
+        delay: Duration | None = None,
+        loss: float | str | None = None,
+        max_rate: str | None = None,
+        others: str | Sequence[str] = (),
+    ) -> None:
         """Adds delay and loss to the links of nodes, or limits their rate, for `duration`; without it, permanently.
-        If `nodes` is a site, the fault affects its links to the sites in `others` (default: all)."""
-        fields = {"delay": None if delay is None else f"{seconds(delay):.9f}s", "loss": loss, "maxRate": max_rate}
-        self._add_fault("degrade", nodes, duration, others,
-                        **{name: str(value) for name, value in fields.items() if value is not None})
+        If `nodes` is a site, the fault affects its links to the sites in `others` (default: all).
+        """
+        fields = {
+            "delay": None if delay is None else f"{seconds(delay):.9f}s",
+            "loss": loss,
+            "maxRate": max_rate,
+        }
+        self._add_fault(
+            "degrade",
+            nodes,
+            duration,
+            others,
+            **{name: str(value) for name, value in fields.items() if value is not None},
+        )
 
-    def _add_fault(self, kind: str, nodes: str, duration: Duration | None, others: str | Sequence[str] = (),
-                   **fields: str) -> None:
+    def _add_fault(
+        self,
+        kind: str,
+        nodes: str,
+        duration: Duration | None,
+        others: str | Sequence[str] = (),
+        **fields: str,
+    ) -> None:
         if not isinstance(nodes, str):
             raise TypeError(f"expected one name, glob, role or site as a string, got {nodes!r}")
         time = 0.0 if duration is None else seconds(duration)
         if duration is not None and time < 1e-9:
             raise ValueError(f"expected a duration above 0, got {duration!r}")
         if others:
-            fields["from"] = "".join(f"{name}\n" for name in ([others] if isinstance(others, str) else others))
+            fields["from"] = "".join(
+                f"{name}\n" for name in ([others] if isinstance(others, str) else others)
+            )
         try:
             self._run.add_fault(kind, nodes, time, fields)
         except _core.ScenarioError as error:
             if "faults[].node: expected a node" not in str(error):
                 raise ValueError("expected " + str(error).partition(": expected ")[2]) from None
-            raise ValueError(f"expected a node of the scenario or a glob that matches one, got {nodes!r}") from None
+            raise ValueError(
+                f"expected a node of the scenario or a glob that matches one, got {nodes!r}"
+            ) from None
 
 
 class World(Participant, Controls):

@@ -28,10 +28,18 @@ from .conditions import check
 
 __all__ = ["Answer", "Figure", "check", "of"]
 
-WITH_FAULTS = (conditions.ATTACKS, "loss", "mean latency", "p95 latency")  # what is chosen without `answer`
+WITH_FAULTS = (
+    conditions.ATTACKS,
+    "loss",
+    "mean latency",
+    "p95 latency",
+)  # what is chosen without `answer`
 WITHOUT_FAULTS = ("mean latency", "throughput", "p95 latency")
 WITHOUT_LATENCY = ("loss", "balance.delivered", "balance.lost", "cpu")
-OF_BATTERIES = ("mean battery life", "shortest battery life")  # added unless `answer` has a battery life
+OF_BATTERIES = (
+    "mean battery life",
+    "shortest battery life",
+)  # added unless `answer` has a battery life
 MOST_RECORDED = 4  # quantities of programmed devices that are added to these
 MOST_FAILURES = 10  # kinds that are listed
 
@@ -84,7 +92,9 @@ class Answer:
     @property
     def failed(self) -> list[int]:
         """The points at which a run breaks the requirement."""
-        return [point for point, every in self.checks.items() if not all(own.passed for own in every)]
+        return [
+            point for point, every in self.checks.items() if not all(own.passed for own in every)
+        ]
 
     @property
     def is_met(self) -> bool | None:
@@ -96,8 +106,11 @@ class Answer:
         """The same in words, such as `failed at 1 of 4 points`; empty without a requirement."""
         count = len(self.checks)
         if self.failed:
-            return "failed" + f" at {len(self.failed)} of {count} points" * (count > 1) + " so far" * bool(
-                self.unfinished)
+            return (
+                "failed"
+                + f" at {len(self.failed)} of {count} points" * (count > 1)
+                + " so far" * bool(self.unfinished)
+            )
         if count and self.unfinished:
             return f"undecided, as only {self.unfinished}"
         return "passed" * bool(count) + f" at all {count} points" * (count > 1)
@@ -105,21 +118,51 @@ class Answer:
     def to_dict(self) -> dict[str, Any]:
         """What `run --json` prints of the answer. A number that is not finite is None."""
         return {
-            "question": self.question, "answer": list(self.sentences), "bottleneck": self.bottleneck,
-            "failures": list(self.failures), "warnings": list(self.warnings), "repetitions": self.repetitions,
-            "requirement": self.requirement or None, "passed": self.is_met,
-            "points": [{
-                "point": point, "values": dict(values),
-                "passed": None if self.unfinished and point not in self.failed else self.passed.get(point),
-                "figures": [{"label": own.label, "quantity": own.quantity or None, "statistic": own.statistic,
-                             "unit": own.unit, "value": own.values.get(point), "ci95": own.ci95.get(point),
-                             "name": own.names.get(point, own.unended.get(point))} for own in self.figures],
-                "checks": [{"label": own.clause.text, "sign": own.clause.sign, "bound": own.clause.bound,
-                            "unit": own.clause.unit, "value": own.value if math.isfinite(own.value) else None,
-                            "run": own.run, "flow": own.flow or None, "passed": own.passed}
-                           for own in self.checks.get(point, ())],
-            } for point, values in self.points.items()],
-            "trust": self.trust.to_dict()}
+            "question": self.question,
+            "answer": list(self.sentences),
+            "bottleneck": self.bottleneck,
+            "failures": list(self.failures),
+            "warnings": list(self.warnings),
+            "repetitions": self.repetitions,
+            "requirement": self.requirement or None,
+            "passed": self.is_met,
+            "points": [
+                {
+                    "point": point,
+                    "values": dict(values),
+                    "passed": None
+                    if self.unfinished and point not in self.failed
+                    else self.passed.get(point),
+                    "figures": [
+                        {
+                            "label": own.label,
+                            "quantity": own.quantity or None,
+                            "statistic": own.statistic,
+                            "unit": own.unit,
+                            "value": own.values.get(point),
+                            "ci95": own.ci95.get(point),
+                            "name": own.names.get(point, own.unended.get(point)),
+                        }
+                        for own in self.figures
+                    ],
+                    "checks": [
+                        {
+                            "label": own.clause.text,
+                            "sign": own.clause.sign,
+                            "bound": own.clause.bound,
+                            "unit": own.clause.unit,
+                            "value": own.value if math.isfinite(own.value) else None,
+                            "run": own.run,
+                            "flow": own.flow or None,
+                            "passed": own.passed,
+                        }
+                        for own in self.checks.get(point, ())
+                    ],
+                }
+                for point, values in self.points.items()
+            ],
+            "trust": self.trust.to_dict(),
+        }
 
     def __str__(self) -> str:
         return "\n".join(terminal.lines(self))
@@ -136,7 +179,9 @@ def of(tables: Tables, summary: pd.DataFrame, scenario: Mapping[str, Any]) -> An
 def _make(tables: Tables, summary: pd.DataFrame, scenario: Mapping[str, Any]) -> Answer:
     runs, places = gate.Runs(tables, scenario), Places(tables)
     reader = Reader(runs, summary)
-    named = {text: reader.read(conditions.parse_term(text)) for text in conditions.terms_of(scenario)}
+    named = {
+        text: reader.read(conditions.parse_term(text)) for text in conditions.terms_of(scenario)
+    }
     entries = [own for own in named.values() if own] or _choose(reader, scenario, tables)
     if not any(conditions.parse_term(text).quantity == conditions.BATTERY for text in named):
         lives = [own for text in OF_BATTERIES if (own := reader.read(conditions.parse_term(text)))]
@@ -151,46 +196,86 @@ def _make(tables: Tables, summary: pd.DataFrame, scenario: Mapping[str, Any]) ->
         figures.sort(key=lambda own: own is not main)
     requirement = conditions.requirement_of(scenario)
     checks = gate.judge(runs, requirement) if requirement else {}
-    warnings = [*[f"Only {tables.unfinished}. The results cover only the finished runs."] * bool(tables.unfinished),
-                *(f"answer: this result has no '{text}'" for text, own in named.items() if not own),
-                *dict.fromkeys(f"require: {own.error}" for every in checks.values() for own in every if own.error),
-                *_worst_flows(checks), *transactions.tell_of_default_chaincode(tables, scenario),
-                *(line for subject in tables.subjects for line in subject.warnings(tables)), *offline.notes(tables)]
-    asked = {*(own.label for own in figures), *(conditions.parse_term(text).quantity for text in named)}
+    warnings = [
+        *[f"Only {tables.unfinished}. The results cover only the finished runs."]
+        * bool(tables.unfinished),
+        *(f"answer: this result has no '{text}'" for text, own in named.items() if not own),
+        *dict.fromkeys(
+            f"require: {own.error}" for every in checks.values() for own in every if own.error
+        ),
+        *_worst_flows(checks),
+        *transactions.tell_of_default_chaincode(tables, scenario),
+        *(line for subject in tables.subjects for line in subject.warnings(tables)),
+        *offline.notes(tables),
+    ]
+    asked = {
+        *(own.label for own in figures),
+        *(conditions.parse_term(text).quantity for text in named),
+    }
     if conditions.ATTACKS in asked and reader.unjudged:
-        warnings.append(f"'{conditions.ATTACKS}' does not cover {listed(reader.unjudged)}; see the report's events for "
-                        "the outcome.")
-    if any(own.quantity == f"{prefix}.throughput" for own in figures for prefix in reader.failing_rounds):
-        warnings.append("As in Caliper, this throughput counts failed transactions too. In the conditions of --require "
-                        "and iot-ledger find, throughput counts only successes.")
+        warnings.append(
+            f"'{conditions.ATTACKS}' does not cover {listed(reader.unjudged)}; see the report's events for "
+            "the outcome."
+        )
+    if any(
+        own.quantity == f"{prefix}.throughput"
+        for own in figures
+        for prefix in reader.failing_rounds
+    ):
+        warnings.append(
+            "As in Caliper, this throughput counts failed transactions too. In the conditions of --require "
+            "and iot-ledger find, throughput counts only successes."
+        )
     warnings += _tell_stalled(figures, runs, tables)
     if any(own.quantity.startswith("energy.") for own in figures):
-        warnings += [line for activity in tables.activities for line in activity.energy_notes(tables)]
+        warnings += [
+            line for activity in tables.activities for line in activity.energy_notes(tables)
+        ]
     return Answer(
-        " ".join(str(scenario.get("question", "")).split()) or _ask(entries, tables), figures,
+        " ".join(str(scenario.get("question", "")).split()) or _ask(entries, tables),
+        figures,
         sentences or ["No latency, loss or utilization was measured."],
         answer_table.of_figures(entries, tables, sentences),
-        _bottleneck(reader, places, tables), _failures(reader, places, tables), requirement,
-        {point: not tables.unfinished and all(own.passed for own in every) for point, every in checks.items()},
-        [*warnings, *filter(None, [tables.tell_shares()])], checks,
+        _bottleneck(reader, places, tables),
+        _failures(reader, places, tables),
+        requirement,
+        {
+            point: not tables.unfinished and all(own.passed for own in every)
+            for point, every in checks.items()
+        },
+        [*warnings, *filter(None, [tables.tell_shares()])],
+        checks,
         answer_table.of_checks(checks, tables) if checks else None,
-        {point.number: dict(point.values) for point in tables.points}, max(map(len, runs.numbers.values())),
-        tables.unfinished, [own[0] for own in reader.failures if len(tables.points) == 1], trusts.of(tables))
+        {point.number: dict(point.values) for point in tables.points},
+        max(map(len, runs.numbers.values())),
+        tables.unfinished,
+        [own[0] for own in reader.failures if len(tables.points) == 1],
+        trusts.of(tables),
+    )
 
 
 def _worst_flows(checks: Mapping[int, Sequence[gate.Check]]) -> list[str]:
     """For each clause that fails in one of several flows, which that is."""
-    return [f"require: {own[0].clause.text} is checked separately for each kind of traffic; the worst is "
-            f"{listed(flows)}"
-            for own in zip(*checks.values()) if (flows := list(dict.fromkeys(each.flow for each in own if each.flow)))]
+    return [
+        f"require: {own[0].clause.text} is checked separately for each kind of traffic; the worst is "
+        f"{listed(flows)}"
+        for own in zip(*checks.values())
+        if (flows := list(dict.fromkeys(each.flow for each in own if each.flow)))
+    ]
 
 
 def _choose(reader: Reader, scenario: Mapping[str, Any], tables: Tables) -> list[list[Figure]]:
     """The figures of a scenario that names none that it has."""
     has_faults = scenario.get("faults") or "faults" in tables.keys or reader.failing_rounds
-    is_lossy = battery.tell_loss(tables) or offline.tell_timeouts(tables)  # saving energy can cost messages
+    is_lossy = battery.tell_loss(tables) or offline.tell_timeouts(
+        tables
+    )  # saving energy can cost messages
     for texts in (WITH_FAULTS if has_faults or is_lossy else WITHOUT_FAULTS, WITHOUT_LATENCY):
-        found = [own for text in texts if (own := reader.read(conditions.parse_term(text), is_default=True))]
+        found = [
+            own
+            for text in texts
+            if (own := reader.read(conditions.parse_term(text), is_default=True))
+        ]
         if found := found + [[own] for own in reader.recorded()[:MOST_RECORDED]]:
             return found
     return []
@@ -212,35 +297,63 @@ def _bottleneck(reader: Reader, places: Places, tables: Tables) -> str:
     point = max(busiest, key=lambda own: busiest[own].busy)
     use, place = busiest[point], places.one(point)
     if use.busy < load.FULL:
-        return (_other_bottleneck(reader, places, tables)
-                or f"none; the busiest resource is {use.name} ({percent(use.busy)} utilization)")
+        return (
+            _other_bottleneck(reader, places, tables)
+            or f"none; the busiest resource is {use.name} ({percent(use.busy)} utilization)"
+        )
     others = sum(own.busy >= load.FULL for own in busiest.values()) - 1
-    more = f"; {others} more {noun(others, 'points')} {'has' if others == 1 else 'have'} one" * bool(others)
+    more = (
+        f"; {others} more {noun(others, 'points')} {'has' if others == 1 else 'have'} one"
+        * bool(others)
+    )
     return f"{use.name} is busy {percent(use.busy)} of the time{place and f' with {place}'}{more}"
 
 
 def _other_bottleneck(reader: Reader, places: Places, tables: Tables) -> str:
     """What holds traffic back although nothing is saturated, at the first point that has such a thing."""
     limited = tables.events[tables.events["event"] == restrictions.RATE_LIMITED]
-    found = {int(point): text for point, rows in tables.wifi.groupby("point") if (text := wifi.tell_retry_drops(rows))}
+    found = {
+        int(point): text
+        for point, rows in tables.wifi.groupby("point")
+        if (text := wifi.tell_retry_drops(rows))
+    }
     for point, rows in limited.groupby("point"):
-        wait = max((use.wait for use in reader.uses.get(int(point), ()) if use.kind == "throttle"), default=0.0)
+        wait = max(
+            (use.wait for use in reader.uses.get(int(point), ()) if use.kind == "throttle"),
+            default=0.0,
+        )
         found[int(point)] = restrictions.tell_exceeded(rows, wait)[1]
     if not found:
         return ""
     place, others = places.one(min(found)), len(found) - 1
-    more = f"; {others} more {noun(others, 'points')} {'has' if others == 1 else 'have'} one" * bool(others)
+    more = (
+        f"; {others} more {noun(others, 'points')} {'has' if others == 1 else 'have'} one"
+        * bool(others)
+    )
     return f"{found[min(found)]}{place and f' (with {place})'}{more}"
 
 
 def _tell_stalled(figures: Sequence[Figure], runs: gate.Runs, tables: Tables) -> list[str]:
     """Explains a throughput of 0 in a run in which something succeeded."""
-    zeros = {point for own in figures if own.unit == "1/s" for point, value in own.values.items() if value == 0}
-    if not any(flow.rows["good"].any() and not flow.throughput for point in tables.points if point.number in zeros
-               for run in runs.numbers[point.number] for flow in runs.outcome(point, run).main):
+    zeros = {
+        point
+        for own in figures
+        if own.unit == "1/s"
+        for point, value in own.values.items()
+        if value == 0
+    }
+    if not any(
+        flow.rows["good"].any() and not flow.throughput
+        for point in tables.points
+        if point.number in zeros
+        for run in runs.numbers[point.number]
+        for flow in runs.outcome(point, run).main
+    ):
         return []
-    return [f"A throughput of 0 means that nothing succeeded after the warm-up (the first {percent(SETTLING)} of the "
-            "traffic), which the throughput leaves out."]
+    return [
+        f"A throughput of 0 means that nothing succeeded after the warm-up (the first {percent(SETTLING)} of the "
+        "traffic), which the throughput leaves out."
+    ]
 
 
 def _failures(reader: Reader, places: Places, tables: Tables) -> list[str]:
@@ -255,6 +368,8 @@ def _failures(reader: Reader, places: Places, tables: Tables) -> list[str]:
         whom = failures.name_all(nodes, failures.organizations_of(tables, point))
         why = failures.explain(tables, point, kind, how)
         what = re.sub(r"^\w+(?= of | from |$)", lambda nouns: noun(count, nouns[0]), kind)
-        lines.append(f"{count:,} {what}: {how}{why and ', '}{why}{place and f' ({place}{more})'}"
-                     f"{whom and terminal.AFFECTED}{whom}")
+        lines.append(
+            f"{count:,} {what}: {how}{why and ', '}{why}{place and f' ({place}{more})'}"
+            f"{whom and terminal.AFFECTED}{whom}"
+        )
     return lines

@@ -30,8 +30,11 @@ def draw(answer: Answer, tables: Tables, summary: pd.DataFrame) -> list[Section]
         if figure.values:  # else it is a pause that never ended
             entries.setdefault(figure.entry, []).append(figure)
     frame = figures.layout(summary, tables.keys)
-    found = (_of_one_point(list(entries.values()), tables) if frame.x_key is None else
-             (_of_sweep(entry, tables, frame) for entry in entries.values()))
+    found = (
+        _of_one_point(list(entries.values()), tables)
+        if frame.x_key is None
+        else (_of_sweep(entry, tables, frame) for entry in entries.values())
+    )
     return list(islice(found, MOST_PANELS))
 
 
@@ -40,21 +43,32 @@ def _of_sweep(entry: Sequence[Figure], tables: Tables, frame: Frame) -> Section:
     if any(main.parts.values()):
         return _of_parts(main, tables.labels(pd.DataFrame({"point": list(main.parts)})))
     swept = {point: dict(zip(tables.keys, values)) for point, values in tables.values.items()}
-    curves = {point: figures.label_of(frame, [own[key] for key in frame.curve_keys]) for point, own in swept.items()}
+    curves = {
+        point: figures.label_of(frame, [own[key] for key in frame.curve_keys])
+        for point, own in swept.items()
+    }
     shown = [main] if frame.curve_keys else [own for own in entry if own.unit == main.unit]
     series = []
     for figure in shown:
         for curve in dict.fromkeys(curves.values()):
-            texts = {point: swept[point][frame.x_key or ""] for point in figure.values if curves[point] == curve}
+            texts = {
+                point: swept[point][frame.x_key or ""]
+                for point in figure.values
+                if curves[point] == curve
+            }
             if texts:
-                series.append(Series(curve or figure.subject * (len(shown) > 1),
-                                     {text: figure.values[point] for point, text in texts.items()},
-                                     {text: figure.ci95.get(point, 0.0) for point, text in texts.items()}))
+                series.append(
+                    Series(
+                        curve or figure.subject * (len(shown) > 1),
+                        {text: figure.values[point] for point, text in texts.items()},
+                        {text: figure.ci95.get(point, 0.0) for point, text in texts.items()},
+                    )
+                )
     heading = main.measure if len(shown) > 1 else main.label
     heading += " (pauses that ended)" * bool(main.unended)
     if len(series) > len(CURVE_COLOURS):
         heading += f" ({len(CURVE_COLOURS)} of {len(series)} series)"
-    series = series[:len(CURVE_COLOURS)]
+    series = series[: len(CURVE_COLOURS)]
     if frame.numeric:
         return panels.lines(heading, series, frame, main.unit, main.is_share)
     return panels.bars(heading, series, main.unit, main.is_share, across=frame.title)
@@ -63,19 +77,44 @@ def _of_sweep(entry: Sequence[Figure], tables: Tables, frame: Frame) -> Section:
 def _of_parts(figure: Figure, labels: dict[int, str]) -> Section:
     """Stages, causes or attacks. The first two add up, and are stacked if there are several points."""
     is_sum, is_time = figure.statistic != "count", figure.unit == "s"
-    heading = (f"mean latency{figure.subject and f' of {figure.subject}'} by stage" if is_time else
-               "failures by cause" if is_sum else "accepted attempts of each attack")
+    heading = (
+        f"mean latency{figure.subject and f' of {figure.subject}'} by stage"
+        if is_time
+        else "failures by cause"
+        if is_sum
+        else "accepted attempts of each attack"
+    )
     if len(labels) == 1 or not is_sum:
-        return panels.bars(heading, [Series(label if len(labels) > 1 else "", figure.parts[point])
-                                     for point, label in labels.items()], figure.unit, not is_time)
+        return panels.bars(
+            heading,
+            [
+                Series(label if len(labels) > 1 else "", figure.parts[point])
+                for point, label in labels.items()
+            ],
+            figure.unit,
+            not is_time,
+        )
     top = max(sum(parts.values()) for parts in figure.parts.values())
-    names = list(dict.fromkeys(name for parts in figure.parts.values() for name, value in parts.items()
-                               if value and (not is_time or value >= SHORT_STAGE * top)))
-    series = [Series(name, {label: figure.parts[point].get(name, 0.0) for point, label in labels.items()},
-                     colour=COLOURS.get(name, "") if is_time else "")
-              for name in ([own for own in COLOURS if own in names] if is_time else names)]
-    rest = {label: sum(value for name, value in figure.parts[point].items() if name not in names)
-            for point, label in labels.items()}
+    names = list(
+        dict.fromkeys(
+            name
+            for parts in figure.parts.values()
+            for name, value in parts.items()
+            if value and (not is_time or value >= SHORT_STAGE * top)
+        )
+    )
+    series = [
+        Series(
+            name,
+            {label: figure.parts[point].get(name, 0.0) for point, label in labels.items()},
+            colour=COLOURS.get(name, "") if is_time else "",
+        )
+        for name in ([own for own in COLOURS if own in names] if is_time else names)
+    ]
+    rest = {
+        label: sum(value for name, value in figure.parts[point].items() if name not in names)
+        for point, label in labels.items()
+    }
     series += [Series("shorter stages", rest, colour="#BBBBBB")] * any(rest.values())
     return panels.bars(heading, series, figure.unit, not is_time, True)
 
@@ -83,7 +122,9 @@ def _of_parts(figure: Figure, labels: dict[int, str]) -> Section:
 def _of_one_point(entries: Sequence[Sequence[Figure]], tables: Tables) -> Iterator[Section]:
     """Bars where there is something to compare; else the run over time, and the distribution of latency."""
     point, has_faults = min(entries[0][0].values) if entries else 0, bool(events.faults(tables))
-    entries = [found for entry in entries if (found := [own for own in entry if point in own.values])]
+    entries = [
+        found for entry in entries if (found := [own for own in entry if point in own.values])
+    ]
     quantities = [figure.quantity for entry in entries for figure in entry]
     is_of_latency = bool(entries) and len(entries[0]) == 1 and quantities[0].endswith(".latency")
     context = _context(tables, quantities, has_faults and not is_of_latency)
@@ -92,11 +133,19 @@ def _of_one_point(entries: Sequence[Sequence[Figure]], tables: Tables) -> Iterat
         if main.parts.get(point):
             yield _of_parts(main, {point: ""})
         elif len(entry) > 1:
-            yield _beside(main.measure, {own.subject or own.label: own for own in entry if own.unit == main.unit},
-                          point)
+            yield _beside(
+                main.measure,
+                {own.subject or own.label: own for own in entry if own.unit == main.unit},
+                point,
+            )
         elif place == 0 and not is_of_latency:
-            alike = {own[0].label: own[0] for own in entries if len(own) == 1 and not own[0].names
-                     and (own[0].unit, own[0].is_share) == (main.unit, main.is_share)}
+            alike = {
+                own[0].label: own[0]
+                for own in entries
+                if len(own) == 1
+                and not own[0].names
+                and (own[0].unit, own[0].is_share) == (main.unit, main.is_share)
+            }
             if any(own.values[point] for own in alike.values()):
                 yield _beside("key figures", alike, point)
         if place == 0 and (has_faults or is_of_latency):
@@ -107,23 +156,44 @@ def _of_one_point(entries: Sequence[Sequence[Figure]], tables: Tables) -> Iterat
 def _beside(heading: str, named: Mapping[str, Figure], point: int) -> Section:
     """A bar for each of some figures of one unit."""
     first = next(iter(named.values()))
-    return panels.bars(heading, [Series("", {name: own.values[point] for name, own in named.items()},
-                                        {name: own.ci95.get(point, 0.0) for name, own in named.items()})],
-                       first.unit, first.is_share)
+    return panels.bars(
+        heading,
+        [
+            Series(
+                "",
+                {name: own.values[point] for name, own in named.items()},
+                {name: own.ci95.get(point, 0.0) for name, own in named.items()},
+            )
+        ],
+        first.unit,
+        first.is_share,
+    )
 
 
 def _context(tables: Tables, quantities: Sequence[str], is_course_first: bool) -> Iterator[Section]:
     """The distribution of latency and the rate over time."""
     latencies = {activity: activity.latencies(tables) for activity in tables.activities}
-    named = {activity: {name: values for name, values in own.items() if f"{name}.latency" in quantities}
-             for activity, own in latencies.items()}
-    activities = sorted((own for own in latencies if len(tables.rows(own))), key=lambda own: not named[own])
+    named = {
+        activity: {name: values for name, values in own.items() if f"{name}.latency" in quantities}
+        for activity, own in latencies.items()
+    }
+    activities = sorted(
+        (own for own in latencies if len(tables.rows(own))), key=lambda own: not named[own]
+    )
     found = []
     for activity in activities[:1]:
         if shown := named[activity] or latencies[activity]:
-            found.append(panels.panel(f"latency distribution of {activity.nouns}",
-                                      report_figures.distribution(shown, activity.nouns),
-                                      list(zip(shown, CURVE_COLOURS)) if activity.group else ()))
+            found.append(
+                panels.panel(
+                    f"latency distribution of {activity.nouns}",
+                    report_figures.distribution(shown, activity.nouns),
+                    list(zip(shown, CURVE_COLOURS)) if activity.group else (),
+                )
+            )
         for section in course.over_time(tables, activity, report_figures.A_THIRD):
-            found.append(panels.panel(section.heading, next(iter((section.plots or {}).values())), section.legend))
+            found.append(
+                panels.panel(
+                    section.heading, next(iter((section.plots or {}).values())), section.legend
+                )
+            )
     yield from reversed(found) if is_course_first else found

@@ -18,7 +18,15 @@ from .._subjects.tables import Tables
 from .answer_figures import NEVER_ENDED, ONLY_DELIVERED, Figure
 from .conditions import ATTACKS, STAGE
 
-COUNTED = ("devices", "clients", "orderers", "organizations", "peers", "cores", "bridgedBrokers")  # as in "10 devices"
+COUNTED = (
+    "devices",
+    "clients",
+    "orderers",
+    "organizations",
+    "peers",
+    "cores",
+    "bridgedBrokers",
+)  # as in "10 devices"
 MOST_NAMED = 3  # points, flows or groups of them in one sentence
 MOST_LETTERS = 40  # of a swept value
 TRIVIAL = 0.02  # a relative difference that is not called one without confidence intervals
@@ -39,14 +47,20 @@ class Places:
         self._names, self._values = tables.names, tables.values
         self._texts = {point.number: list(point.values.values()) for point in tables.points}
         self.points = list(self._texts)
-        self.axes = [axis for axis in range(len(tables.keys)) if len({own[axis] for own in self._texts.values()}) > 1]
+        self.axes = [
+            axis
+            for axis in range(len(tables.keys))
+            if len({own[axis] for own in self._texts.values()}) > 1
+        ]
 
     def one(self, point: int, axes: Iterable[int] | None = None) -> str:
         """`10 devices and delay 5ms`."""
         return listed([self._value(point, axis) for axis in (self.axes if axes is None else axes)])
 
     def _value(self, point: int, axis: int) -> str:
-        name, value = self._names[axis].removesuffix(".count"), shortened(self._values[point][axis], MOST_LETTERS)
+        name, value = self._names[axis].removesuffix(".count"), shortened(
+            self._values[point][axis], MOST_LETTERS
+        )
         if value.isdecimal() and (name in COUNTED or name != self._names[axis]):
             return f"{value} {noun(value, name)}"
         return f"{name} {value}"
@@ -56,14 +70,20 @@ class Places:
         first = min(points)
         for length in range(1, len(self.axes) + 1):
             for axes in itertools.combinations(self.axes, length):
-                if set(points) == {point for point, own in self._texts.items()
-                                   if all(own[axis] == self._texts[first][axis] for axis in axes)}:
+                if set(points) == {
+                    point
+                    for point, own in self._texts.items()
+                    if all(own[axis] == self._texts[first][axis] for axis in axes)
+                }:
                     return self.one(first, axes)
         for axis in self.axes:
             chosen = {self._texts[point][axis]: point for point in sorted(points)}
             if len(chosen) <= MOST_NAMED + 1 and set(points) == {
-                    point for point, own in self._texts.items() if own[axis] in chosen}:
-                values = [shortened(self._values[point][axis], MOST_LETTERS) for point in chosen.values()]
+                point for point, own in self._texts.items() if own[axis] in chosen
+            }:
+                values = [
+                    shortened(self._values[point][axis], MOST_LETTERS) for point in chosen.values()
+                ]
                 return f"{self._names[axis]} {listed(values, 'or')}"
         return ""
 
@@ -71,15 +91,25 @@ class Places:
         """Some points in the order of the only swept key; none unless its values are quantities of one unit."""
         if len(self.axes) != 1:
             return []
-        numbers = {point: own for point in points if (own := parse_quantity(self._texts[point][self.axes[0]]))}
-        is_numeric = len(numbers) == len(points) and len({unit for size, unit in numbers.values() if size}) == 1
+        numbers = {
+            point: own
+            for point in points
+            if (own := parse_quantity(self._texts[point][self.axes[0]]))
+        }
+        is_numeric = (
+            len(numbers) == len(points)
+            and len({unit for size, unit in numbers.values() if size}) == 1
+        )
         return sorted(points, key=numbers.__getitem__) if is_numeric else []
 
 
 def lead(figures: Sequence[Figure]) -> Figure:
     """The worst of the figures of one entry, which is the one that a condition would judge."""
     sign = -1 if figures[0].better == "higher" else 1
-    return max(figures, key=lambda own: max((sign * value for value in own.values.values()), default=math.inf))
+    return max(
+        figures,
+        key=lambda own: max((sign * value for value in own.values.values()), default=math.inf),
+    )
 
 
 def write(entries: Sequence[Sequence[Figure]], places: Places) -> list[str]:
@@ -88,7 +118,9 @@ def write(entries: Sequence[Sequence[Figure]], places: Places) -> list[str]:
         clauses = [_of_one_point(figures, places.points[0]) for figures in entries[:MOST_NAMED]]
         plain = [clause for clause, own in zip(clauses, entries) if not own[0].names]
         if plain and all(len(own) == 1 for own in entries[:MOST_NAMED]):  # these share a sentence
-            clauses = list(dict.fromkeys(listed(plain) if clause in plain else clause for clause in clauses))
+            clauses = list(
+                dict.fromkeys(listed(plain) if clause in plain else clause for clause in clauses)
+            )
     else:
         told = [lead(own) for own in entries[:1]]
         for figures in entries[1:2]:
@@ -107,18 +139,28 @@ def _of_one_point(figures: Sequence[Figure], point: int) -> str:
         return f"the {first.wording}{' is' * (point in first.values)} {tell(first, point)}"
     measure = figures[0].measure + ONLY_DELIVERED * any(own.is_of_delivered for own in figures)
     ordered = sorted(figures, key=lambda own: own.values.get(point, math.inf))
-    groups = [(value, [own.subject for own in equal])
-              for value, equal in itertools.groupby(ordered, lambda own: tell(own, point))]
+    groups = [
+        (value, [own.subject for own in equal])
+        for value, equal in itertools.groupby(ordered, lambda own: tell(own, point))
+    ]
     if len(groups) == 1:
         return f"the {measure} is {groups[0][0]} for {_some(groups[0][1])}"
     if len(groups) <= MOST_NAMED:
-        return f"the {measure} is " + listed([f"{value} for {_some(subjects)}" for value, subjects in groups])
-    return (f"the {measure} ranges from {groups[0][0]} for {_some(groups[0][1])} "
-            f"to {groups[-1][0]} for {_some(groups[-1][1])}")
+        return f"the {measure} is " + listed(
+            [f"{value} for {_some(subjects)}" for value, subjects in groups]
+        )
+    return (
+        f"the {measure} ranges from {groups[0][0]} for {_some(groups[0][1])} "
+        f"to {groups[-1][0]} for {_some(groups[-1][1])}"
+    )
 
 
 def _some(names: Sequence[str]) -> str:
-    return listed(names) if len(names) <= MOST_NAMED else f"{', '.join(names[:2])} and {len(names) - 2} more"
+    return (
+        listed(names)
+        if len(names) <= MOST_NAMED
+        else f"{', '.join(names[:2])} and {len(names) - 2} more"
+    )
 
 
 def _naming(figure: Figure, point: int) -> str:
@@ -150,16 +192,25 @@ def _of_names(figure: Figure, places: Places) -> str:
     if figure.label == ATTACKS:  # the most and the fewest
         told = ordered if len(ordered) <= 2 else [ordered[0], ordered[-1]]
         return "; ".join(f"{_naming(figure, own[0])} {_where(own, places)}" for own in told)
-    told = sorted((own for name, own in groups.items() if name != "none"), key=lambda own: (-len(own), min(own)))
+    told = sorted(
+        (own for name, own in groups.items() if name != "none"),
+        key=lambda own: (-len(own), min(own)),
+    )
     parts = [f"'{figure.names[own[0]]}' {_where(own, places)}" for own in told[:MOST_NAMED]]
-    return f"the {figure.label} is {', '.join(parts)}" if parts else f"nothing is lost {_where(ordered[0], places)}"
+    return (
+        f"the {figure.label} is {', '.join(parts)}"
+        if parts
+        else f"nothing is lost {_where(ordered[0], places)}"
+    )
 
 
 def _where(points: Sequence[int], places: Places) -> str:
     """Names some points, or else the first of them."""
     if name := places.some(points):
         return f"with {name}"
-    return f"with {places.one(points[0])} and at {len(points) - 1} more point{'s' * (len(points) > 2)}"
+    return (
+        f"with {places.one(points[0])} and at {len(points) - 1} more point{'s' * (len(points) > 2)}"
+    )
 
 
 def _of_sweep(figure: Figure, places: Places) -> str:
@@ -169,54 +220,90 @@ def _of_sweep(figure: Figure, places: Places) -> str:
     some = " in some runs" * (set(figure.unended.values()) != {NEVER_ENDED})
     everywhere = "of every configuration" if some else "in any configuration"
     text = f"{subject} {NEVER_ENDED}{some} {everywhere if points == places.points else _where(points, places)}"
-    return f"{text}; otherwise it{_of_values(figure, places).removeprefix(subject)}" if figure.values else text
+    return (
+        f"{text}; otherwise it{_of_values(figure, places).removeprefix(subject)}"
+        if figure.values
+        else text
+    )
 
 
 def _of_values(figure: Figure, places: Places) -> str:
     values = figure.values
     lacking = len(places.points) - len(values) - len(figure.unended)
-    rest = f"; {lacking} of {len(places.points)} points {'has' if lacking == 1 else 'have'} no value" * bool(lacking)
+    rest = (
+        f"; {lacking} of {len(places.points)} points {'has' if lacking == 1 else 'have'} no value"
+        * bool(lacking)
+    )
 
     def differ(one: int, other: int) -> bool:
         halves = figure.ci95.get(one, 0.0) + figure.ci95.get(other, 0.0)
-        return tell(figure, one) != tell(figure, other) and abs(values[one] - values[other]) > halves
+        return (
+            tell(figure, one) != tell(figure, other) and abs(values[one] - values[other]) > halves
+        )
 
     ordered = sorted(values, key=values.__getitem__)
     low, high = ordered[0], ordered[-1]
     if tell(figure, low) == tell(figure, high):
         where = _where(ordered, places) if lacking or figure.unended else "in every configuration"
         return f"the {figure.wording} is {tell(figure, low)} {where}{rest}"
-    if not figure.ci95 and not figure.is_share and values[high] - values[low] < TRIVIAL * abs(values[low]):
+    if (
+        not figure.ci95
+        and not figure.is_share
+        and values[high] - values[low] < TRIVIAL * abs(values[low])
+    ):
         where = _where(ordered, places) if lacking or figure.unended else "in every configuration"
         return f"the {figure.wording} is about the same {where} ({_range(figure, ordered)}){rest}"
     if not differ(low, high):
         is_flat = not any(differ(*pair) for pair in itertools.combinations(ordered, 2))
-        return (f"the {figure.wording} is {_range(figure, ordered)}; the "
-                f"{'differences are' if is_flat else 'difference between these two is'} within the 95 % confidence "
-                f"intervals{rest}")
+        return (
+            f"the {figure.wording} is {_range(figure, ordered)}; the "
+            f"{'differences are' if is_flat else 'difference between these two is'} within the 95 % confidence "
+            f"intervals{rest}"
+        )
     if trend := _trend(figure, places.along_axis(values), differ):
         verb, first, last = trend
-        return (f"the {figure.wording} {verb} from {tell(figure, first)} with {places.one(first)} "
-                f"to {tell(figure, last)} with {places.one(last)}{rest}")
-    lows = [point for point in ordered if not differ(point, low) and (point == low or differ(point, high))]
-    highs = [point for point in reversed(ordered) if not differ(point, high) and (point == high or differ(point, low))]
+        return (
+            f"the {figure.wording} {verb} from {tell(figure, first)} with {places.one(first)} "
+            f"to {tell(figure, last)} with {places.one(last)}{rest}"
+        )
+    lows = [
+        point
+        for point in ordered
+        if not differ(point, low) and (point == low or differ(point, high))
+    ]
+    highs = [
+        point
+        for point in reversed(ordered)
+        if not differ(point, high) and (point == high or differ(point, low))
+    ]
     wheres = [_where(own, places) for own in (lows, highs)]
-    if len(lows) + len(highs) == len(places.points) and bool(places.some(lows)) != bool(places.some(highs)):
-        wheres = [where if places.some(own) else f"at the other {len(own)} points"
-                  for where, own in zip(wheres, (lows, highs))]
-    ends = [f"{word} {where} ({_range(figure, own)}{_tie(figure, own)})"
-            for word, where, own in zip(("lowest", "highest"), wheres, (lows, highs))]
+    if len(lows) + len(highs) == len(places.points) and bool(places.some(lows)) != bool(
+        places.some(highs)
+    ):
+        wheres = [
+            where if places.some(own) else f"at the other {len(own)} points"
+            for where, own in zip(wheres, (lows, highs))
+        ]
+    ends = [
+        f"{word} {where} ({_range(figure, own)}{_tie(figure, own)})"
+        for word, where, own in zip(("lowest", "highest"), wheres, (lows, highs))
+    ]
     if wheres[0].startswith("at") or (figure.better == "higher" and not wheres[1].startswith("at")):
         ends.reverse()  # the best comes first, and the others come last
     return f"the {figure.wording} is {', and '.join(ends)}{rest}"
 
 
-def _trend(figure: Figure, points: Sequence[int], differ: Callable[[int, int], bool]) -> tuple[str, int, int] | None:
+def _trend(
+    figure: Figure, points: Sequence[int], differ: Callable[[int, int], bool]
+) -> tuple[str, int, int] | None:
     """The verb and both ends, if all differences along a numeric axis go the same way."""
     if not points or not differ(points[0], points[-1]):
         return None
-    rises = {figure.values[later] > figure.values[earlier]
-             for earlier, later in itertools.combinations(points, 2) if differ(earlier, later)}
+    rises = {
+        figure.values[later] > figure.values[earlier]
+        for earlier, later in itertools.combinations(points, 2)
+        if differ(earlier, later)
+    }
     return ("rises" if rises.pop() else "falls", points[0], points[-1]) if len(rises) == 1 else None
 
 

@@ -27,48 +27,85 @@ SMALL_PART = 0.01  # share of the latency below which stages are shown together
 Cell = tuple[Figure, int] | None  # a figure at a point
 
 
-def of_figures(entries: Sequence[Sequence[Figure]], tables: Tables, sentences: Sequence[str]) -> Table:
+def of_figures(
+    entries: Sequence[Sequence[Figure]], tables: Tables, sentences: Sequence[str]
+) -> Table:
     """A row for each point. Of a single point a row for each flow; or else for each stage, cause or attack, if the
     sentences have all other figures."""
     figures = [own for entry in entries for own in entry]
     points = [point.number for point in tables.points]
-    if len(points) == 1 and (named := [own for own in figures if own.names and len(own.parts[points[0]]) > 1]):
+    if len(points) == 1 and (
+        named := [own for own in figures if own.names and len(own.parts[points[0]]) > 1]
+    ):
         if all(len(entry) == 1 for entry in entries) and all(
-                f"he {own.wording} is " in " ".join(sentences) for own in figures if own is not named[0]):
+            f"he {own.wording} is " in " ".join(sentences) for own in figures if own is not named[0]
+        ):
             return _of_parts(named[0], points[0])
     subjects = list(dict.fromkeys(own.subject for own in figures))
     if len(points) == 1 and all(subjects) and len({own.measure for own in figures}) < len(figures):
         by_measure: dict[str, dict[str, Figure]] = {}
         for own in figures:
             by_measure.setdefault(own.measure, {})[own.subject] = own
-        return _table([("", subjects)], [
-            (measure, [(own[subject], points[0]) if subject in own else None for subject in subjects])
-            for measure, own in by_measure.items()])
-    if len(figures) > MOST_COLUMNS:  # the terminal shows the first, which are then of the flow that the sentences name
+        return _table(
+            [("", subjects)],
+            [
+                (
+                    measure,
+                    [(own[subject], points[0]) if subject in own else None for subject in subjects],
+                )
+                for measure, own in by_measure.items()
+            ],
+        )
+    if (
+        len(figures) > MOST_COLUMNS
+    ):  # the terminal shows the first, which are then of the flow that the sentences name
         main = lead(entries[0]).subject
         figures.sort(key=lambda own: (own.subject != main, subjects.index(own.subject)))
-    return _table(_swept(tables), [(own.label, [(own, point) if point in own.values or point in own.unended else None
-                                                for point in points]) for own in figures])
+    return _table(
+        _swept(tables),
+        [
+            (
+                own.label,
+                [
+                    (own, point) if point in own.values or point in own.unended else None
+                    for point in points
+                ],
+            )
+            for own in figures
+        ],
+    )
 
 
 def of_checks(checks: Mapping[int, Sequence[Check]], tables: Tables) -> Table:
     """A row for each point: whether it passes, and the measured value of each clause."""
     good = UNDECIDED if tables.unfinished else PASSED
-    texts = [*_swept(tables), ("result", [good if all(check.passed for check in own) else FAILED
-                                          for own in checks.values()])]
+    texts = [
+        *_swept(tables),
+        (
+            "result",
+            [good if all(check.passed for check in own) else FAILED for own in checks.values()],
+        ),
+    ]
     columns = []
     for own in zip(*checks.values()):
         clause = own[0].clause
         factor, unit = _scale([clause.bound or 1.0], clause.unit, clause.is_share)
-        columns.append((f"{clause.text} {clause.sign} {clause.bound / factor:.10g} {unit}".strip(),
-                        [_measured(check, factor, unit) for check in own]))
+        columns.append(
+            (
+                f"{clause.text} {clause.sign} {clause.bound / factor:.10g} {unit}".strip(),
+                [_measured(check, factor, unit) for check in own],
+            )
+        )
     return _joined(texts, columns)
 
 
 def notes_on(checks: Mapping[int, Sequence[Check]]) -> list[str]:
     """What the table of `of_checks` needs explained."""
-    is_infinite = any(check.value == math.inf and check.clause.quantity == "latency"
-                      for own in checks.values() for check in own)
+    is_infinite = any(
+        check.value == math.inf and check.clause.quantity == "latency"
+        for own in checks.values()
+        for check in own
+    )
     return [INFINITE] * is_infinite
 
 
@@ -78,34 +115,58 @@ def _measured(check: Check, factor: float, unit: str) -> str:
     if not math.isfinite(value):
         text = "not measured" if math.isnan(value) else "infinite"
     else:
-        count = next((own for own in range(3, 12)
-                      if digits(value / factor, 0.0, own) != digits(clause.bound / factor, 0.0, own)), 3)
+        count = next(
+            (
+                own
+                for own in range(3, 12)
+                if digits(value / factor, 0.0, own) != digits(clause.bound / factor, 0.0, own)
+            ),
+            3,
+        )
         text = f"{digits(value / factor, 0.0, count)} {unit}".strip()
     return text if check.passed else f"{FAILED} {text}"
 
 
 def _swept(tables: Tables) -> list[tuple[str, list[str]]]:
-    return [(name, [shortened(tables.values[point.number][axis], MOST_LETTERS) for point in tables.points])
-            for axis, name in enumerate(tables.names)]
+    return [
+        (
+            name,
+            [shortened(tables.values[point.number][axis], MOST_LETTERS) for point in tables.points],
+        )
+        for axis, name in enumerate(tables.names)
+    ]
 
 
 def _of_parts(figure: Figure, point: int) -> Table:
     parts = figure.parts[point]
     shares = {name: digits(100 * value) for name, value in parts.items()}
     if figure.measure != STAGE:
-        text, head = ("attack", "accepted [%]") if figure.label == ATTACKS else ("cause", "share of failures [%]")
+        text, head = (
+            ("attack", "accepted [%]")
+            if figure.label == ATTACKS
+            else ("cause", "share of failures [%]")
+        )
         return _joined([(text, list(parts))], [(head, list(shares.values()))])
     total = sum(parts.values()) or 1.0
     small = [name for name, value in parts.items() if value < SMALL_PART * total]
     if len(small) > 1:
-        parts = {**{name: value for name, value in parts.items() if name not in small},
-                 f"{len(small)} shorter stages": sum(parts[name] for name in small)}
+        parts = {
+            **{name: value for name, value in parts.items() if name not in small},
+            f"{len(small)} shorter stages": sum(parts[name] for name in small),
+        }
     factor, unit = _scale(parts.values(), figure.unit, False)
-    return _joined([("stage", list(parts))], [(f"mean [{unit}]", [digits(own / factor) for own in parts.values()]),
-                                              ("share [%]", [f"{100 * own / total:.1f}" for own in parts.values()])])
+    return _joined(
+        [("stage", list(parts))],
+        [
+            (f"mean [{unit}]", [digits(own / factor) for own in parts.values()]),
+            ("share [%]", [f"{100 * own / total:.1f}" for own in parts.values()]),
+        ],
+    )
 
 
-def _table(texts: Sequence[tuple[str, Sequence[str]]], columns: Sequence[tuple[str, Sequence[Cell]]]) -> Table:
+def _table(
+    texts: Sequence[tuple[str, Sequence[str]]], columns: Sequence[tuple[str, Sequence[Cell]]]
+) -> Table:
     return _joined(texts, [_column(label, cells) for label, cells in columns])
 
 
@@ -116,7 +177,9 @@ def _column(label: str, cells: Sequence[Cell]) -> tuple[str, list[str]]:
         return label, [cell[0].names[cell[1]] if cell else NO_VALUE for cell in cells]
     known = [(own, point) for own, point in known if point in own.values]
     factor, unit = _scale([own.values[point] for own, point in known], first.unit, first.is_share)
-    is_count = not unit and all(own.values[point].is_integer() and not own.ci95.get(point) for own, point in known)
+    is_count = not unit and all(
+        own.values[point].is_integer() and not own.ci95.get(point) for own, point in known
+    )
 
     def write(figure: Figure, point: int) -> str:
         if point in figure.unended:
@@ -124,15 +187,29 @@ def _column(label: str, cells: Sequence[Cell]) -> tuple[str, list[str]]:
         value = figure.values[point] / factor
         if is_count:
             return f"{value:,.0f}"
-        return digits(value, figure.ci95.get(point, 0.0) / factor, whole=100.0 if figure.is_share else math.nan)
+        return digits(
+            value,
+            figure.ci95.get(point, 0.0) / factor,
+            whole=100.0 if figure.is_share else math.nan,
+        )
 
-    return f"{label} [{unit}]" if unit and known else label, [write(*cell) if cell else NO_VALUE for cell in cells]
+    return f"{label} [{unit}]" if unit and known else label, [
+        write(*cell) if cell else NO_VALUE for cell in cells
+    ]
 
 
 def _scale(values: Iterable[float], unit: str, is_share: bool) -> tuple[float, str]:
-    return scale_of(statistics.median_high([abs(own) for own in values if own] or [0.0]), unit, is_share)
+    return scale_of(
+        statistics.median_high([abs(own) for own in values if own] or [0.0]), unit, is_share
+    )
 
 
-def _joined(texts: Sequence[tuple[str, Sequence[str]]], columns: Sequence[tuple[str, Sequence[str]]]) -> Table:
+def _joined(
+    texts: Sequence[tuple[str, Sequence[str]]], columns: Sequence[tuple[str, Sequence[str]]]
+) -> Table:
     every = [*texts, *columns]
-    return Table([head for head, _ in every], [list(row) for row in zip(*(cells for _, cells in every))], len(texts))
+    return Table(
+        [head for head, _ in every],
+        [list(row) for row in zip(*(cells for _, cells in every))],
+        len(texts),
+    )

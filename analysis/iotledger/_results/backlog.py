@@ -30,7 +30,9 @@ class Backlog(NamedTuple):
         return f"{self.waiting:,} of {self.sent:,} messages are still in flight at the end"
 
 
-def of_rows(rows: pd.DataFrame, share: float, end: float, settling: float, tail: float) -> Backlog | None:
+def of_rows(
+    rows: pd.DataFrame, share: float, end: float, settling: float, tail: float
+) -> Backlog | None:
     """The backlog, if it grows or is old.
 
     @param rows of telemetry.csv or deliveries.csv @param share of all rows that these are @param end of the run [s]
@@ -53,9 +55,15 @@ def _growth(sent: NDArray[np.float64], ended: NDArray[np.float64], settling: flo
     edges = np.linspace(sent[0] + settling * (sent[-1] - sent[0]), sent[-1], 5)
     times = np.union1d(edges, sent)
     counts = np.searchsorted(sent, times) - np.searchsorted(ended, times)  # just before each time
-    steps = np.array([counts[(times >= begin) & (times <= end)].min() for begin, end in zip(edges, edges[1:])])
+    steps = np.array(
+        [counts[(times >= begin) & (times <= end)].min() for begin, end in zip(edges, edges[1:])]
+    )
     rises = np.diff(steps)
-    if rises.min() <= rises.max() / 3 or rises.min() <= 0 or rises.sum() <= CHANCE * math.sqrt(max(steps[0], 1)):
+    if (
+        rises.min() <= rises.max() / 3
+        or rises.min() <= 0
+        or rises.sum() <= CHANCE * math.sqrt(max(steps[0], 1))
+    ):
         return 0.0
     served = np.diff(np.searchsorted(ended, edges[[0, 3]]))[0]
     return float(rises.sum() / max(served, 1))

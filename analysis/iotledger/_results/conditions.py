@@ -26,45 +26,141 @@ if TYPE_CHECKING:
     from .._subjects.outcomes import Activity
     from .outcome import Flow, Outcome
 
-SIGNS = {"<=": operator.le, "≤": operator.le, ">=": operator.ge, "≥": operator.ge, "<": operator.lt, ">": operator.gt,
-         "==": operator.le, "=": operator.le}  # the last two only with 0
+SIGNS = {
+    "<=": operator.le,
+    "≤": operator.le,
+    ">=": operator.ge,
+    "≥": operator.ge,
+    "<": operator.lt,
+    ">": operator.gt,
+    "==": operator.le,
+    "=": operator.le,
+}  # the last two only with 0
 CLAUSE = re.compile(rf"(.*?)({'|'.join(SIGNS)})(.*)", re.DOTALL)
-STATISTICS = {"mean": "mean", "average": "mean", "avg": "mean", "median": "p50", "min": "min", "max": "max"}
+STATISTICS = {
+    "mean": "mean",
+    "average": "mean",
+    "avg": "mean",
+    "median": "p50",
+    "min": "min",
+    "max": "max",
+}
 PERCENTILE = re.compile(r"p\d\d?(\.\d+)?")
 BATTERY = "battery life"
 # As in `mean publisher battery life`, or as the summary names it. One word alone may be what a program records.
-OF_BATTERY = re.compile(r"(?i)\bbattery[ -]life(?:time)?\b|\bbattery\.(\S+)\.(?:shortest-)?life(?!\S)")
+OF_BATTERY = re.compile(
+    r"(?i)\bbattery[ -]life(?:time)?\b|\bbattery\.(\S+)\.(?:shortest-)?life(?!\S)"
+)
 LIFE_STATISTICS = {**STATISTICS, "shortest": "min", "longest": "max"}
-LIFE_UNITS = {name: seconds / DAY for names, seconds in (  # [d]
-    ("h hour hours", 3600), ("d day days", DAY), ("w week weeks", 7 * DAY), ("month months", YEAR / 12),
-    ("y yr year years", YEAR)) for name in names.split()}
+LIFE_UNITS = {
+    name: seconds / DAY
+    for names, seconds in (  # [d]
+        ("h hour hours", 3600),
+        ("d day days", DAY),
+        ("w week weeks", 7 * DAY),
+        ("month months", YEAR / 12),
+        ("y yr year years", YEAR),
+    )
+    for name in names.split()
+}
 # What can be asked of, by its names: unit, and for the use of things their kinds in load.csv.
-QUANTITIES = {"latency": "s", "loss": "1", "success": "1", "throughput": "1/s", "cpu": "1", "link": "1", "disk": "1",
-              "memory": "B", BATTERY: "d"}
-SYNONYMS = {"failures": "loss", "failure": "loss", "failed": "loss", "lost": "loss", "errors": "loss",
-            "delay": "latency", "delivery": "success", "delivered": "success", "tps": "throughput", "core": "cpu",
-            "cores": "cpu", "links": "link", "use": "cpu", "utilisation": "cpu", "utilization": "cpu"}
+QUANTITIES = {
+    "latency": "s",
+    "loss": "1",
+    "success": "1",
+    "throughput": "1/s",
+    "cpu": "1",
+    "link": "1",
+    "disk": "1",
+    "memory": "B",
+    BATTERY: "d",
+}
+SYNONYMS = {
+    "failures": "loss",
+    "failure": "loss",
+    "failed": "loss",
+    "lost": "loss",
+    "errors": "loss",
+    "delay": "latency",
+    "delivery": "success",
+    "delivered": "success",
+    "tps": "throughput",
+    "core": "cpu",
+    "cores": "cpu",
+    "links": "link",
+    "use": "cpu",
+    "utilisation": "cpu",
+    "utilization": "cpu",
+}
 USED = {"cpu": ("cpu",), "link": ("sending", "receiving", "trunk", "channel"), "disk": ("disk",)}
 # Quantities of the summary that are no shares.
-COUNTS = re.compile(r"(?i)(balance|outage|failover|ordering|handshake)\..*(lost|delivered|failed|misreported)")
-HIGH_SHARES = ("success", "delivery", "caught", "refused", "recovered", "resumed")  # ends of names in the summary
+COUNTS = re.compile(
+    r"(?i)(balance|outage|failover|ordering|handshake)\..*(lost|delivered|failed|misreported)"
+)
+HIGH_SHARES = (
+    "success",
+    "delivery",
+    "caught",
+    "refused",
+    "recovered",
+    "resumed",
+)  # ends of names in the summary
 LOW_SHARES = ("loss", "cpu", "halted", "forked")
 OF_FLOWS = ("latency", "loss", "success", "throughput")
 # What these can be of, in addition to the rounds and groups that a scenario names: by section, and less usual ones.
-FLOWS = {"traffic": ("telemetry",), "platform": ("request", "stream"), "fabric": ("transaction",),
-         "keyVerification": ("register", "pubcheck", "datasend", "topic-register", "topic-subscribe", "topic-send")}
-OTHER_FLOWS = (*TABLES, "message", "operation", "viewing", "balance", "reconnect", "handshake", "platform", "anchor",
-               "keyverification", "publisher", "subscriber", "device", "broker", "bridge", "gateway", "provider",
-               "application", "attacker", "guest")
+FLOWS = {
+    "traffic": ("telemetry",),
+    "platform": ("request", "stream"),
+    "fabric": ("transaction",),
+    "keyVerification": (
+        "register",
+        "pubcheck",
+        "datasend",
+        "topic-register",
+        "topic-subscribe",
+        "topic-send",
+    ),
+}
+OTHER_FLOWS = (
+    *TABLES,
+    "message",
+    "operation",
+    "viewing",
+    "balance",
+    "reconnect",
+    "handshake",
+    "platform",
+    "anchor",
+    "keyverification",
+    "publisher",
+    "subscriber",
+    "device",
+    "broker",
+    "bridge",
+    "gateway",
+    "provider",
+    "application",
+    "attacker",
+    "guest",
+)
 OF_EVENTS = "events"  # as in `forked events`: how many a run has
-STAGE, CAUSE, ATTACKS = "slowest stage", "cause of loss", "successful attacks"  # only in `answer`: they name something
+STAGE, CAUSE, ATTACKS = (
+    "slowest stage",
+    "cause of loss",
+    "successful attacks",
+)  # only in `answer`: they name something
 NAMING = re.compile(rf"(?i)(?:the )?(?:main )?({STAGE}|{CAUSE}|{ATTACKS})(?: of (.+))?")
 NO_CONDITION = "none"  # as the value of `require`
 FILLERS = ("of", "the", "rate", "ratio", "usage")
 EXAMPLE = "such as 'p95 latency < 1s and loss < 1%'"
-PAUSE, HALTED = "ordering.pause", "ordering.halted"  # in a run that has halted, the pause is only a lower bound
+PAUSE, HALTED = (
+    "ordering.pause",
+    "ordering.halted",
+)  # in a run that has halted, the pause is only a lower bound
 UNANSWERED = 0.05  # above this share a mean counts as infinite, as a 95th percentile does
-BEYOND = 20  # operations beyond a percentile, or failed ones at the allowed share, that a trial needs
+BEYOND = (
+    20  # operations beyond a percentile, or failed ones at the allowed share, that a trial needs
+)
 # The share of operations that a trial resolves at least, and in place of a single one, which only a full run can show.
 WIDEST_TAIL, EXTREME_TAIL = 0.01, 0.001
 
@@ -145,16 +241,24 @@ class Demand(NamedTuple):
 
     def fatal_growth(self, length: float) -> float:
         """How fast a queue has to grow to break the condition within some time [s/s]. @param length [s]; 0: never"""
-        return min(filter(None, (self.latency / length, self.loss)), default=math.inf) if length else math.inf
+        return (
+            min(filter(None, (self.latency / length, self.loss)), default=math.inf)
+            if length
+            else math.inf
+        )
 
 
 def demand(clauses: Sequence[Clause]) -> Demand:
     """Of all clauses together."""
     latencies = [own.bound for own in clauses if own.quantity == "latency" and own.is_upper]
     losses = [_tail(own) for own in clauses if own.limits_loss]
-    return Demand(min(latencies, default=0.0), min(filter(None, losses), default=0.0), min(map(_tail, clauses)),
-                  all(own.quantity in QUANTITIES and own.quantity != "memory" for own in clauses),
-                  max(round(BEYOND / min(_tail(own) or EXTREME_TAIL, WIDEST_TAIL)) for own in clauses))
+    return Demand(
+        min(latencies, default=0.0),
+        min(filter(None, losses), default=0.0),
+        min(map(_tail, clauses)),
+        all(own.quantity in QUANTITIES and own.quantity != "memory" for own in clauses),
+        max(round(BEYOND / min(_tail(own) or EXTREME_TAIL, WIDEST_TAIL)) for own in clauses),
+    )
 
 
 def _tail(clause: Clause) -> float:
@@ -162,8 +266,13 @@ def _tail(clause: Clause) -> float:
         return WIDEST_TAIL
     if clause.statistic in ("min", "max"):
         return 0.0
-    share = (clause.bound if clause.quantity in ("loss", "success") else
-             float(clause.statistic[1:]) / 100 if PERCENTILE.fullmatch(clause.statistic) else WIDEST_TAIL)
+    share = (
+        clause.bound
+        if clause.quantity in ("loss", "success")
+        else float(clause.statistic[1:]) / 100
+        if PERCENTILE.fullmatch(clause.statistic)
+        else WIDEST_TAIL
+    )
     return min(share, 1 - share)
 
 
@@ -177,23 +286,44 @@ def parse(condition: str) -> list[Clause]:
 def _parse_clause(text: str) -> Clause:
     match = CLAUSE.fullmatch(text)
     if not match or not match[1].strip():
-        raise ValueError(f"condition: expected a quantity, < or >, and a value, {EXAMPLE}; got '{text}'")
+        raise ValueError(
+            f"condition: expected a quantity, < or >, and a value, {EXAMPLE}; got '{text}'"
+        )
     term = _parse_term(match[1])
     quantity = term.quantity if term else ""
     unit = QUANTITIES.get(quantity)
-    bound = parse_quantity(re.sub(r"(?i)\s*(tps|/\s*s)$", "", match[3].strip()) if unit == "1/s" else match[3])
+    bound = parse_quantity(
+        re.sub(r"(?i)\s*(tps|/\s*s)$", "", match[3].strip()) if unit == "1/s" else match[3]
+    )
     bound = _parse_life(match[3]) if unit == "d" else bound
-    if bound is None or (unit and bound[0] != 0 and (
-            bound[1] != (unit if unit in ("s", "B", "d") else "") or (unit == "1" and bound[0] > 1)
-            or (unit == "1/s" and "%" in match[3]))):
-        example = {"s": "250ms", "1": "1%", "1/s": "100", "B": "500MB",
-                   "d": "5 years or 90 days"}.get(unit or "", "3 or 250ms")
-        raise ValueError(f"condition: {match[1].strip()}: expected a value such as {example}, got '{match[3].strip()}'")
+    if bound is None or (
+        unit
+        and bound[0] != 0
+        and (
+            bound[1] != (unit if unit in ("s", "B", "d") else "")
+            or (unit == "1" and bound[0] > 1)
+            or (unit == "1/s" and "%" in match[3])
+        )
+    ):
+        example = {
+            "s": "250ms",
+            "1": "1%",
+            "1/s": "100",
+            "B": "500MB",
+            "d": "5 years or 90 days",
+        }.get(unit or "", "3 or 250ms")
+        raise ValueError(
+            f"condition: {match[1].strip()}: expected a value such as {example}, got '{match[3].strip()}'"
+        )
     if match[2] in ("=", "==") and bound[0] != 0:
-        raise ValueError(f"condition: {match[1].strip()}: expected < or >; only 0 can be met exactly")
+        raise ValueError(
+            f"condition: {match[1].strip()}: expected < or >; only 0 can be met exactly"
+        )
     if not term:
         raise ValueError(f"condition: expected a clause {EXAMPLE}; got '{text}'")
-    clause = Clause(*term, match[2], bound[0], unit or bound[1] or "1", "%" in match[3] and bound[0] != 0)
+    clause = Clause(
+        *term, match[2], bound[0], unit or bound[1] or "1", "%" in match[3] and bound[0] != 0
+    )
     if quantity == OF_EVENTS or COUNTS.match(f"{term.subject}.{quantity}"):
         _check_share(clause)
     return clause
@@ -208,14 +338,19 @@ def _parse_life(text: str) -> tuple[float, str] | None:
 def _check_share(clause: Clause) -> None:
     """Refuses a percentage of one of the simulator's quantities that is not a share."""
     if clause.is_percentage and clause.quantity.lower() not in (*QUANTITIES, *HIGH_SHARES):
-        raise ValueError(f"condition: {clause.text}: expected a value without %, as this is not a share "
-                         "like 'loss' or 'success'")
+        raise ValueError(
+            f"condition: {clause.text}: expected a value without %, as this is not a share "
+            "like 'loss' or 'success'"
+        )
 
 
 def _parse_battery(text: str, match: re.Match[str]) -> Term | None:
     rest = re.sub(r"[()]", " ", text.replace(match[0], f" {match[1] or ''} ")).split()
-    named = {word: LIFE_STATISTICS.get(word.lower(), word.lower()) for word in rest
-             if word.lower() in LIFE_STATISTICS or PERCENTILE.fullmatch(word.lower())}
+    named = {
+        word: LIFE_STATISTICS.get(word.lower(), word.lower())
+        for word in rest
+        if word.lower() in LIFE_STATISTICS or PERCENTILE.fullmatch(word.lower())
+    }
     hosts = [word for word in rest if word not in named and word.lower() not in FILLERS]
     if len(named) > 1 or len(hosts) > 1:
         return None
@@ -231,17 +366,31 @@ def _parse_term(text: str) -> Term | None:
             statistic = STATISTICS.get(word.lower(), word.lower())
         elif word.lower() not in FILLERS:
             words.append(word)
-    if len(words) > 1 and words[-1].lower() in ("use", "utilisation", "utilization") and _known(words[-2]):
+    if (
+        len(words) > 1
+        and words[-1].lower() in ("use", "utilisation", "utilization")
+        and _known(words[-2])
+    ):
         words.pop()
-    if len(words) > 1 and _known(words[0]) and not _known(words[-1]) and words[-1] != OF_EVENTS:  # latency of create
+    if (
+        len(words) > 1 and _known(words[0]) and not _known(words[-1]) and words[-1] != OF_EVENTS
+    ):  # latency of create
         words.append(words.pop(0))
-    if len(words) > 2 and any(_known(word) or word[0].isdigit() for word in words[:-1]):  # else a label with spaces
+    if len(words) > 2 and any(
+        _known(word) or word[0].isdigit() for word in words[:-1]
+    ):  # else a label with spaces
         return None
-    name = f"{' '.join(words[:-1])}.{words[-1]}".removeprefix(".") if words else "latency"  # p95 < 1s
+    name = (
+        f"{' '.join(words[:-1])}.{words[-1]}".removeprefix(".") if words else "latency"
+    )  # p95 < 1s
     subject, _, quantity = name.rpartition(".")
     quantity = quantity if COUNTS.fullmatch(name) else _known(quantity) or quantity
-    if (statistic not in ("", "mean") and quantity in QUANTITIES and quantity not in ("latency", "memory")
-            and (statistic, quantity in USED) != ("max", True)):
+    if (
+        statistic not in ("", "mean")
+        and quantity in QUANTITIES
+        and quantity not in ("latency", "memory")
+        and (statistic, quantity in USED) != ("max", True)
+    ):
         return None
     return Term(" ".join(text.split()), statistic, subject, quantity)
 
@@ -251,9 +400,15 @@ def parse_term(text: str) -> Term:
     text = " ".join(text.split())
     if naming := NAMING.fullmatch(text):
         return Term(text, "", naming[2] or "", naming[1].lower())
-    term = _parse_term(text) if text and not CLAUSE.fullmatch(text) and not re.search(r"(?i),|\band\b", text) else None
+    term = (
+        _parse_term(text)
+        if text and not CLAUSE.fullmatch(text) and not re.search(r"(?i),|\band\b", text)
+        else None
+    )
     if not term:
-        raise ValueError(f"expected one quantity, such as 'p95 latency', 'loss' or 'broker cpu'; got '{text}'")
+        raise ValueError(
+            f"expected one quantity, such as 'p95 latency', 'loss' or 'broker cpu'; got '{text}'"
+        )
     return term
 
 
@@ -276,7 +431,10 @@ def check(scenario: Any) -> list[str]:
     tree = yaml_value(scenario.to_yaml()) or {}
     requirement = requirement_of(tree)
     errors = []
-    for key, text in [*(("answer", own) for own in terms_of(tree)), *([("require", requirement)] * bool(requirement))]:
+    for key, text in [
+        *(("answer", own) for own in terms_of(tree)),
+        *([("require", requirement)] * bool(requirement)),
+    ]:
         try:
             if key == "answer":
                 _check_name(parse_term(text), tree)
@@ -298,8 +456,11 @@ def warnings_of(scenario: Any) -> list[str]:
     Such a scenario runs, and its answer leaves the entry out.
     """
     tree = yaml_value(scenario.to_yaml()) or {}
-    return [f"{getattr(scenario, 'core', scenario).locate('answer')}: answer: {unknown}"
-            for text in terms_of(tree) if (unknown := _unknown_flow(parse_term(text), tree))]
+    return [
+        f"{getattr(scenario, 'core', scenario).locate('answer')}: answer: {unknown}"
+        for text in terms_of(tree)
+        if (unknown := _unknown_flow(parse_term(text), tree))
+    ]
 
 
 def refuse_errors(scenario: Any) -> None:
@@ -312,12 +473,20 @@ def refuse_errors(scenario: Any) -> None:
 
 def _check_name(term: Term | Clause, tree: Mapping[str, Any]) -> None:
     """Refuses a misspelled name. Device programs may record quantities of any name. @param tree resolved scenario"""
-    if "devices" in tree or term.quantity in (*QUANTITIES, STAGE, CAUSE, ATTACKS) or COUNTS.fullmatch(
-            f"{term.subject}.{term.quantity}"):
+    if (
+        "devices" in tree
+        or term.quantity in (*QUANTITIES, STAGE, CAUSE, ATTACKS)
+        or COUNTS.fullmatch(f"{term.subject}.{term.quantity}")
+    ):
         return
     if term.quantity == OF_EVENTS and term.subject not in EVENTS:
-        near = "".join(f"; did you mean '{own}'?" for own in difflib.get_close_matches(term.subject, list(EVENTS), 1))
-        raise ValueError(f"expected the name of an event before 'events', got '{term.subject}'{near}")
+        near = "".join(
+            f"; did you mean '{own}'?"
+            for own in difflib.get_close_matches(term.subject, list(EVENTS), 1)
+        )
+        raise ValueError(
+            f"expected the name of an event before 'events', got '{term.subject}'{near}"
+        )
     for near in difflib.get_close_matches(term.quantity.lower(), list(QUANTITIES), 1, 0.8):
         raise ValueError(f"expected a quantity, got '{term.quantity}'; did you mean '{near}'?")
 
@@ -326,18 +495,33 @@ def _unknown_flow(term: Term | Clause, tree: Mapping[str, Any]) -> str:
     """What is wrong if a term is about a flow or a battery that a resolved scenario cannot have; else nothing."""
     if term.quantity == BATTERY:
         return missing_battery(term, tree)
-    renames = any(re.search(r"^(devices(\.[^.]+)?|workload(\.(rounds|caliper))?)$|\.(label|operation)$", str(key))
-                  for key in tree.get("sweep") or ())
+    renames = any(
+        re.search(
+            r"^(devices(\.[^.]+)?|workload(\.(rounds|caliper))?)$|\.(label|operation)$", str(key)
+        )
+        for key in tree.get("sweep") or ()
+    )
     if term.quantity not in OF_FLOWS or not term.subject or renames:
         return ""
-    own = [*(str(entry.get("label")) for entry in (tree.get("workload") or {}).get("rounds") or ()),
-           *(name for name, group in (tree.get("devices") or {}).items() if isinstance(group, Mapping)),
-           *(name for section, names in FLOWS.items() if section in tree for name in names)]
-    known = {name.lower() for name in (*own, *OTHER_FLOWS, *(name for names in FLOWS.values() for name in names))}
+    own = [
+        *(str(entry.get("label")) for entry in (tree.get("workload") or {}).get("rounds") or ()),
+        *(
+            name
+            for name, group in (tree.get("devices") or {}).items()
+            if isinstance(group, Mapping)
+        ),
+        *(name for section, names in FLOWS.items() if section in tree for name in names),
+    ]
+    known = {
+        name.lower()
+        for name in (*own, *OTHER_FLOWS, *(name for names in FLOWS.values() for name in names))
+    }
     if known & {term.subject.lower(), term.subject.lower().partition(".")[0]}:
         return ""
-    return (f"{term.text}: expected the {term.quantity} of {listed(own, 'or') if own else 'a flow'}, "
-            f"got '{term.subject}'")
+    return (
+        f"{term.text}: expected the {term.quantity} of {listed(own, 'or') if own else 'a flow'}, "
+        f"got '{term.subject}'"
+    )
 
 
 def missing_battery(term: Term | Clause, tree: Mapping[str, Any]) -> str:
@@ -348,7 +532,9 @@ def missing_battery(term: Term | Clause, tree: Mapping[str, Any]) -> str:
     if not hosts:
         return f"{term.text}: expected a scenario with a battery, such as hosts.publisher.battery: 2400mAh"
     if term.subject and not any(is_host(name, term) for name in hosts):
-        return f"{term.text}: expected the battery life of {listed(hosts, 'or')}, got '{term.subject}'"
+        return (
+            f"{term.text}: expected the battery life of {listed(hosts, 'or')}, got '{term.subject}'"
+        )
     return ""
 
 
@@ -360,17 +546,24 @@ def is_host(name: str, term: Term | Clause) -> bool:
 def batteries_of(clause: Clause, outcome: Outcome) -> pd.DataFrame:
     """The rows of battery.csv that a clause is about, without nodes that were down."""
     rows = outcome.tables.battery
-    return rows[rows["host"].isin([name for name in rows["host"].unique() if is_host(name, clause)])
-                & ~rows["is_down"]]
+    return rows[
+        rows["host"].isin([name for name in rows["host"].unique() if is_host(name, clause)])
+        & ~rows["is_down"]
+    ]
 
 
 def _battery_lives(clause: Clause, outcome: Outcome) -> list[float]:
     """The clause's statistic for each host. A battery that is never drained lasts for ever."""
     rows = batteries_of(clause, outcome)
     if rows.empty or rows["is_short"].any():
-        raise ValueError(f"condition: {clause.text}: expected " + (
-            "a node that has such a battery and stays up" if rows.empty else
-            "a run that lasts at least two cycles of each node"))
+        raise ValueError(
+            f"condition: {clause.text}: expected "
+            + (
+                "a node that has such a battery and stays up"
+                if rows.empty
+                else "a run that lasts at least two cycles of each node"
+            )
+        )
     lives = rows["life_d"].fillna(math.inf)
     return [_statistic(own, clause.statistic or "min") for _, own in lives.groupby(rows["host"])]
 
@@ -386,16 +579,31 @@ def measure(clause: Clause, outcome: Outcome, clauses: Sequence[Clause]) -> floa
     flows = named(outcome.flows, subject) if subject else outcome.main
     values: list[float] = []
     if quantity in USED:
-        values = [use.peak if clause.statistic == "max" else use.busy for use in used_by(clause, outcome)]
+        values = [
+            use.peak if clause.statistic == "max" else use.busy for use in used_by(clause, outcome)
+        ]
     elif quantity == "latency":
-        values = [_latency(flow, clause.statistic, not any(_limits_loss_of(own, flow, outcome) for own in clauses))
-                  for flow in flows]
+        values = [
+            _latency(
+                flow,
+                clause.statistic,
+                not any(_limits_loss_of(own, flow, outcome) for own in clauses),
+            )
+            for flow in flows
+        ]
         if clause.statistic == "max":  # the slowest may not be among the rows that were kept
-            values = [max(value, outcome.slowest(flow)) if flow.share < 1 else value
-                      for value, flow in zip(values, flows)]
+            values = [
+                max(value, outcome.slowest(flow)) if flow.share < 1 else value
+                for value, flow in zip(values, flows)
+            ]
     elif quantity in ("loss", "success"):
-        has_traffic = subject == "publisher" or any(flow.name in ("telemetry", "publisher") for flow in flows)
-        losses = [*outcome.losses(flows, subject), *(outcome.entry_losses.values() if has_traffic else ())]
+        has_traffic = subject == "publisher" or any(
+            flow.name in ("telemetry", "publisher") for flow in flows
+        )
+        losses = [
+            *outcome.losses(flows, subject),
+            *(outcome.entry_losses.values() if has_traffic else ()),
+        ]
         values = [loss if quantity == "loss" else 1 - loss for loss in losses]
     elif quantity == "throughput":
         values = [flow.throughput for flow in flows]
@@ -403,15 +611,23 @@ def measure(clause: Clause, outcome: Outcome, clauses: Sequence[Clause]) -> floa
         values = _battery_lives(clause, outcome)
     elif quantity == OF_EVENTS and subject in EVENTS:
         values = [float(event_counts(outcome.tables.events, subject).sum())]
-    if not values and (subject or quantity not in QUANTITIES or quantity == "memory"):  # also reconnect.success
+    if not values and (
+        subject or quantity not in QUANTITIES or quantity == "memory"
+    ):  # also reconnect.success
         values = _from_summary(clause, outcome)
     if not values:
-        names = ([use.role for use in outcome.uses if use.kind in USED[quantity]] if quantity in USED else
-                 [flow.name for flow in outcome.flows] if quantity in QUANTITIES and quantity != "memory" else
-                 [*QUANTITIES, "a name from summary.csv"])
-        raise ValueError(f"condition: {clause.text}: expected a quantity that this scenario has"
-                         f"{''.join(f' ({own})' for own in [', '.join(dict.fromkeys(names))] if own)}, "
-                         f"got '{clause.subject if quantity in QUANTITIES and clause.subject else clause.quantity}'")
+        names = (
+            [use.role for use in outcome.uses if use.kind in USED[quantity]]
+            if quantity in USED
+            else [flow.name for flow in outcome.flows]
+            if quantity in QUANTITIES and quantity != "memory"
+            else [*QUANTITIES, "a name from summary.csv"]
+        )
+        raise ValueError(
+            f"condition: {clause.text}: expected a quantity that this scenario has"
+            f"{''.join(f' ({own})' for own in [', '.join(dict.fromkeys(names))] if own)}, "
+            f"got '{clause.subject if quantity in QUANTITIES and clause.subject else clause.quantity}'"
+        )
     return max(values) if clause.is_upper else min(values)
 
 
@@ -421,14 +637,18 @@ def _limits_loss_of(clause: Clause, flow: Flow, outcome: Outcome) -> bool:
     group = flow.activity.balance_group(flow.name).lower().removesuffix(".publish")
     return clause.limits_loss and (
         any(own is flow for own in (named(outcome.flows, subject) if subject else outcome.main))
-        or (group == subject if subject else group not in ("", "attacker")))
+        or (group == subject if subject else group not in ("", "attacker"))
+    )
 
 
 def named(flows: Sequence[AnyFlow], subject: str) -> list[AnyFlow]:
     """The flows that a subject in lower case stands for: one by its name, or all of a table or kind of rows."""
-    return ([flow for flow in flows if subject == flow.name.lower()] or
-            [flow for flow in flows if re.sub(r"\.(publish|message)$", "", subject) in (
-                flow.name.lower(), flow.activity.name, flow.activity.nouns.removesuffix("s"))])
+    return [flow for flow in flows if subject == flow.name.lower()] or [
+        flow
+        for flow in flows
+        if re.sub(r"\.(publish|message)$", "", subject)
+        in (flow.name.lower(), flow.activity.name, flow.activity.nouns.removesuffix("s"))
+    ]
 
 
 def event_counts(events: pd.DataFrame, name: str) -> pd.Series[float]:
@@ -444,13 +664,19 @@ def used_by(clause: Clause, outcome: Outcome) -> list[Use]:
 def among(uses: Sequence[Use], term: Term | Clause) -> list[Use]:
     """Those of some uses that a term names."""
     subject = term.subject.lower()
-    return [use for use in uses if use.kind in USED[term.quantity]
-            and (not subject or subject in (use.role.lower(), f"{use.role.lower()}s", use.node.lower()))]
+    return [
+        use
+        for use in uses
+        if use.kind in USED[term.quantity]
+        and (not subject or subject in (use.role.lower(), f"{use.role.lower()}s", use.node.lower()))
+    ]
 
 
 def is_named(name: str, term: Term | Clause) -> bool:
     """Whether a term is the end of a name in the summary."""
-    return f".{name}".lower().endswith(f".{term.subject}.{term.quantity}".replace("..", ".").lower())
+    return f".{name}".lower().endswith(
+        f".{term.subject}.{term.quantity}".replace("..", ".").lower()
+    )
 
 
 def _latency(flow: Flow, statistic: str, counts_lost: bool) -> float:
@@ -464,14 +690,20 @@ def _latency(flow: Flow, statistic: str, counts_lost: bool) -> float:
             return math.inf
         times = times[rows["answered"]]
     # A message in flight will take at least as long as it has so far.
-    return max(_statistic(times, statistic), _statistic(flow.ages.combine_first(times.dropna()), statistic))
+    return max(
+        _statistic(times, statistic), _statistic(flow.ages.combine_first(times.dropna()), statistic)
+    )
 
 
 def _statistic(times: pd.Series[float], statistic: str) -> float:
     if statistic in ("", "mean"):
         return float(times.mean())
     share = {"min": 0.0, "max": 1.0}.get(statistic)
-    return float(times.quantile(float(statistic[1:]) / 100 if share is None else share, interpolation="nearest"))
+    return float(
+        times.quantile(
+            float(statistic[1:]) / 100 if share is None else share, interpolation="nearest"
+        )
+    )
 
 
 def _from_summary(clause: Clause, outcome: Outcome) -> list[float]:
@@ -480,12 +712,24 @@ def _from_summary(clause: Clause, outcome: Outcome) -> list[float]:
         return []
     statistic = clause.statistic or ("max" if clause.quantity == "memory" else "mean")
     if statistic not in rows:
-        raise ValueError(f"condition: {clause.text}: expected mean, min, p50, p95, p99 or max, got '{statistic}'")
+        raise ValueError(
+            f"condition: {clause.text}: expected mean, min, p50, p95, p99 or max, got '{statistic}'"
+        )
     is_fraction = rows["min"].min() >= 0 and rows["max"].max() <= 1
-    if not (is_fraction and clause.quantity.lower() in map(str.lower, outcome.tables.recorded(texts=False))):
+    if not (
+        is_fraction
+        and clause.quantity.lower() in map(str.lower, outcome.tables.recorded(texts=False))
+    ):
         _check_share(clause)
     units = set(rows["unit"]) - {clause.unit}
     if clause.bound and units and (clause.unit != "1" or units & {"s", "B"}):
-        raise ValueError(f"condition: {clause.text}: expected a value with a unit that fits '{units.pop()}'")
-    is_halted = outcome.summary["max"].get(HALTED, 0) > 0  # a pause that never ended exceeds every bound
-    return [math.inf if name == PAUSE and is_halted else float(value) for name, value in rows[statistic].items()]
+        raise ValueError(
+            f"condition: {clause.text}: expected a value with a unit that fits '{units.pop()}'"
+        )
+    is_halted = (
+        outcome.summary["max"].get(HALTED, 0) > 0
+    )  # a pause that never ended exceeds every bound
+    return [
+        math.inf if name == PAUSE and is_halted else float(value)
+        for name, value in rows[statistic].items()
+    ]

@@ -53,7 +53,11 @@ class Runs:
     def numbers(self) -> dict[int, list[int]]:
         """The runs of each point."""
         found: dict[int, set[int]] = {point.number: set() for point in self.tables.points}
-        for rows in (self.tables.resources, self.tables.all_events, *map(self.tables.rows, self.tables.activities)):
+        for rows in (
+            self.tables.resources,
+            self.tables.all_events,
+            *map(self.tables.rows, self.tables.activities),
+        ):
             for point, run in places(rows["point"], rows["run"]):
                 found[point].add(int(run))
         return {point: sorted(runs) or [1] for point, runs in found.items()}
@@ -80,8 +84,12 @@ class Runs:
         """What a run has shown."""
         swept = point.values.get(PUBLISHERS)
         tree = {"traffic": {"publishers": yaml_value(swept)}} if swept else self._scenario
-        return _OutcomeOfRun(self, point, run, [int(own.get("count", 1))
-                                                for own in groups_of(tree, *PUBLISHERS.split("."))])
+        return _OutcomeOfRun(
+            self,
+            point,
+            run,
+            [int(own.get("count", 1)) for own in groups_of(tree, *PUBLISHERS.split("."))],
+        )
 
 
 class _TablesOfRun(Tables):
@@ -135,7 +143,12 @@ def _check(clause: Clause, outcome: Outcome, clauses: Sequence[Clause], run: int
         value = conditions.measure(clause, outcome, clauses)
     except ValueError as error:
         return Check(clause, math.nan, run, str(error).removeprefix("condition: "))
-    return Check(clause, value, run, flow="" if clause.holds(value) else _flow_with(value, clause, outcome, clauses))
+    return Check(
+        clause,
+        value,
+        run,
+        flow="" if clause.holds(value) else _flow_with(value, clause, outcome, clauses),
+    )
 
 
 def _flow_with(value: float, clause: Clause, outcome: Outcome, clauses: Sequence[Clause]) -> str:
@@ -146,9 +159,19 @@ def _flow_with(value: float, clause: Clause, outcome: Outcome, clauses: Sequence
                 return entry
     if clause.subject or clause.quantity not in conditions.OF_FLOWS or len(outcome.main) < 2:
         return ""
-    return next((flow.activity.spoken(flow.name) for flow in outcome.main
-                 if conditions.measure(replace(clause, subject=flow.name), outcome, clauses) == value), "")
+    return next(
+        (
+            flow.activity.spoken(flow.name)
+            for flow in outcome.main
+            if conditions.measure(replace(clause, subject=flow.name), outcome, clauses) == value
+        ),
+        "",
+    )
 
 
 def _badness(check: Check) -> tuple[bool, float]:
-    return (True, 0.0) if math.isnan(check.value) else (False, check.value if check.clause.is_upper else -check.value)
+    return (
+        (True, 0.0)
+        if math.isnan(check.value)
+        else (False, check.value if check.clause.is_upper else -check.value)
+    )

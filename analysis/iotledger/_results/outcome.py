@@ -15,15 +15,20 @@ import pandas as pd
 
 from .._base.frames import extended, groups
 from .._store.measures import IN_FLIGHT, OK, is_pending
-from .._subjects.tables import Tables
 from .._subjects import balance, load
 from .._subjects.outcomes import Activity
 from .._subjects.publishes import ACKS
 from .._subjects.steady import OVERDUE, SETTLING, judged
-from . import backlog as backlogs, summary
+from .._subjects.tables import Tables
+from . import backlog as backlogs
+from . import summary
 
 GROWING = 0.01  # [s/s] by which latency rises if a queue gets 1 % more than it serves
-PERCENTILES = (0.1, 0.5, 0.9)  # in which that is looked for: a queue may hold up all operations, or only some
+PERCENTILES = (
+    0.1,
+    0.5,
+    0.9,
+)  # in which that is looked for: a queue may hold up all operations, or only some
 SENT = 0.97  # of the rate that was asked for: clients that send less do not keep up
 ERRORS = 4  # standard errors of the first quarter's mean, by which a rise has to exceed chance
 FEWEST = 40  # operations that show a trend
@@ -44,7 +49,11 @@ class Flow:
     @property
     def end(self) -> float:
         """When its work ended [s]. Waiting for what gets no answer is no work."""
-        return float((self.rows["begin"] + self.rows["latency_s"].where(self.rows["answered"]).fillna(0.0)).max())
+        return float(
+            (
+                self.rows["begin"] + self.rows["latency_s"].where(self.rows["answered"]).fillna(0.0)
+            ).max()
+        )
 
     @cached_property
     def span(self) -> tuple[float, float]:
@@ -60,16 +69,24 @@ class Flow:
         @param fatal, tail as `Outcome` has them
         """
         begin, end = self.span
-        rows = self.rows.loc[self.rows["answered"] & (self.rows["begin"] >= begin), ["begin", "latency_s"]]
+        rows = self.rows.loc[
+            self.rows["answered"] & (self.rows["begin"] >= begin), ["begin", "latency_s"]
+        ]
         if self.activity.are_sequential or len(rows) < FEWEST or end <= begin:
             return 0.0
-        quarters = rows["latency_s"].groupby(np.minimum((4 * (rows["begin"] - begin) / (end - begin)) // 1, 3))
+        quarters = rows["latency_s"].groupby(
+            np.minimum((4 * (rows["begin"] - begin) / (end - begin)) // 1, 3)
+        )
         slopes, chance = [0.0], ERRORS * quarters.sem().iloc[0]
         for share in (*PERCENTILES, 1 - tail):
             steps = quarters.quantile(share).to_numpy()
             rises = np.diff(steps)  # a queue that only settles rises less and less
-            if (len(steps) == 4 and (rises > 0).all() and rises[2] > rises[0] / 3
-                    and steps[3] - steps[0] > max(0.1 * steps[0], chance)):
+            if (
+                len(steps) == 4
+                and (rises > 0).all()
+                and rises[2] > rises[0] / 3
+                and steps[3] - steps[0] > max(0.1 * steps[0], chance)
+            ):
                 slope = (steps[3] - steps[0]) / (0.75 * (end - begin))
                 is_straight = rises.min() > rises.max() / 3  # chance seldom draws a line
                 if (share in PERCENTILES and slope >= GROWING) or (is_straight and slope >= fatal):
@@ -84,24 +101,38 @@ class Flow:
         if end <= begin or ends.empty:
             return 0.0
         shift = ends.min() - self.rows["begin"].min()  # until the first has ended, none can
-        return float(ends.between(begin + shift, end + shift).sum() / (end - begin) / self.share) * (1 - self.discarded)
+        return float(
+            ends.between(begin + shift, end + shift).sum() / (end - begin) / self.share
+        ) * (1 - self.discarded)
 
 
 def count_by_publisher(tables: Tables, name: str) -> pd.DataFrame:
     """Of all messages in a table that arrived or failed: `count` and `bad` by `point`, `run` and `publisher`."""
-    return pd.concat(map(_by_publisher, tables.pieces(name, ["publisher", "outcome", "cause"])), ignore_index=True)
+    return pd.concat(
+        map(_by_publisher, tables.pieces(name, ["publisher", "outcome", "cause"])),
+        ignore_index=True,
+    )
 
 
 def _by_publisher(rows: pd.DataFrame) -> pd.DataFrame:
     rows = rows[~is_pending(rows)]
-    return rows.assign(count=1, bad=rows["outcome"] != OK).groupby(
-        ["point", "run", "publisher"], as_index=False)[["count", "bad"]].sum()
+    return (
+        rows.assign(count=1, bad=rows["outcome"] != OK)
+        .groupby(["point", "run", "publisher"], as_index=False)[["count", "bad"]]
+        .sum()
+    )
 
 
 class Outcome:
     """The tables of one run, as a condition reads them."""
 
-    def __init__(self, tables: Tables, fatal: float = math.inf, tail: float = 0.0, publishers: Sequence[int] = ()):
+    def __init__(
+        self,
+        tables: Tables,
+        fatal: float = math.inf,
+        tail: float = 0.0,
+        publishers: Sequence[int] = (),
+    ):
         """@param fatal growth of latency [s/s] that counts although it is below GROWING, as this run was shortened
         @param tail share of the slowest operations that the condition leaves out
         @param publishers how many each entry of `traffic.publishers` has
@@ -111,7 +142,9 @@ class Outcome:
         self._fatal, self._tail = fatal, tail
         self.flows = list(self._flows())
         meant = [flow for flow in self.flows if flow.name not in flow.activity.preparing]
-        self.main = [flow for flow in meant if not flow.name.endswith(ACKS)] if meant else self.flows
+        self.main = (
+            [flow for flow in meant if not flow.name.endswith(ACKS)] if meant else self.flows
+        )
         self.main = [flow for flow in self.main if not self._has_just_begun(flow)] or self.main
 
     def _has_just_begun(self, flow: Flow) -> bool:
@@ -127,15 +160,31 @@ class Outcome:
             if not len(rows):
                 continue
             waits = is_pending(rows)
-            pending = pd.DataFrame({name: rows[name][waits] for name in (kind.begin, kind.group) if name})
-            ages = np.fmax(self.tables.resources["time_s"].max(), rows[kind.begin].max()) - pending[kind.begin]
+            pending = pd.DataFrame(
+                {name: rows[name][waits] for name in (kind.begin, kind.group) if name}
+            )
+            ages = (
+                np.fmax(self.tables.resources["time_s"].max(), rows[kind.begin].max())
+                - pending[kind.begin]
+            )
             rows = judged(kind, rows)
-            rows = extended(rows, begin=rows[kind.begin], good=kind.is_good(rows), answered=kind.is_answered(rows))
+            rows = extended(
+                rows,
+                begin=rows[kind.begin],
+                good=kind.is_good(rows),
+                answered=kind.is_answered(rows),
+            )
             for name, own in kind.flows(rows):
                 own_ages = ages[pending[kind.group] == name] if kind.group else ages
-                yield Flow(kind.flow_name(self.tables, name), kind, own, self.tables.shares.get(kind.name, 1.0),
-                           own_ages, self.tables.resources["time_s"].max() if kind.is_stalled(own) else 0.0,
-                           kind.discarded(self.tables, name, own))
+                yield Flow(
+                    kind.flow_name(self.tables, name),
+                    kind,
+                    own,
+                    self.tables.shares.get(kind.name, 1.0),
+                    own_ages,
+                    self.tables.resources["time_s"].max() if kind.is_stalled(own) else 0.0,
+                    kind.discarded(self.tables, name, own),
+                )
 
     def losses(self, flows: list[Flow], subject: str) -> list[float]:
         """The share that failed of each flow. Of MQTT messages it is the message balance's.
@@ -146,19 +195,31 @@ class Outcome:
         """
         every = balance.losses(self.tables)
         known = {group: loss for group, loss in every.items() if not math.isnan(loss)}
-        asked = [group for group in every if (group.lower() == subject if subject else group != "attacker")]
+        asked = [
+            group
+            for group in every
+            if (group.lower() == subject if subject else group != "attacker")
+        ]
         found = {group: known[group] for group in asked if group in known}
         shares = {(flow.activity, flow.name): float((~flow.rows["good"]).mean()) for flow in flows}
         for kind in (own for own in self.tables.activities if own.name in self.tables.shares):
             drawn = {flow.name for flow in self.flows if flow.activity is kind}
             for group, ends in kind.flows(kind.counted(self._ends(kind))):
                 name = kind.flow_name(self.tables, group)
-                is_meant = (subject in (name.lower(), kind.name) if subject else
-                            name not in kind.preparing and not name.endswith(ACKS))
-                if (kind, name) in shares or (is_meant and name not in drawn):  # a sample may lack a rare flow
+                is_meant = (
+                    subject in (name.lower(), kind.name)
+                    if subject
+                    else name not in kind.preparing and not name.endswith(ACKS)
+                )
+                if (kind, name) in shares or (
+                    is_meant and name not in drawn
+                ):  # a sample may lack a rare flow
                     ends = ends[ends["outcome"] != IN_FLIGHT] if kind.are_messages else ends
                     shares[kind, name] = (
-                        float(ends.loc[~ends["is_good"], "count"].sum() / ends["count"].sum()) if len(ends) else 1.0)
+                        float(ends.loc[~ends["is_good"], "count"].sum() / ends["count"].sum())
+                        if len(ends)
+                        else 1.0
+                    )
         for (kind, name), share in shares.items():
             group = kind.balance_group(name)
             found[group or f"{kind.name}.{name}"] = known.get(group, share)
@@ -183,7 +244,9 @@ class Outcome:
             return [rows]
         places = np.repeat(np.arange(len(self._publishers)), self._publishers)
         entries = {f"publisher{number}": place for number, place in enumerate(places, 1)}
-        named = {name: entries.get(name.partition(".")[0]) for name in rows["publisher"].unique()}  # publisher7.de
+        named = {
+            name: entries.get(name.partition(".")[0]) for name in rows["publisher"].unique()
+        }  # publisher7.de
         return [own for _, own in rows.groupby(rows["publisher"].map(named))]
 
     @cached_property
@@ -192,8 +255,11 @@ class Outcome:
         if len(self._publishers) < 2:
             return {}
         tables = {"telemetry": self.tables.telemetry, "deliveries": self.tables.deliveries}
-        counts = [self._counts(name) if name in self.tables.shares else _by_publisher(rows)
-                  for name, rows in tables.items() if name in self.tables]
+        counts = [
+            self._counts(name) if name in self.tables.shares else _by_publisher(rows)
+            for name, rows in tables.items()
+            if name in self.tables
+        ]
         found: dict[str, float] = {}
         for own in (own for rows in counts for own in self._by_entry(rows) if len(own)):
             number = int(own["publisher"].iloc[0].removeprefix("publisher").partition(".")[0])
@@ -216,7 +282,11 @@ class Outcome:
         """The least share of the rate that was asked for that a round's clients sent."""
         rounds = self.tables.caliper
         rounds = rounds[rounds["Succ"] + rounds["Fail"] >= FEWEST]
-        share = (rounds["Send Rate (TPS)"] / rounds["Asked Rate (TPS)"]).min() if len(rounds) else math.nan
+        share = (
+            (rounds["Send Rate (TPS)"] / rounds["Asked Rate (TPS)"]).min()
+            if len(rounds)
+            else math.nan
+        )
         return 1.0 if math.isnan(share) else min(float(share), 1.0)
 
     @cached_property
@@ -229,11 +299,24 @@ class Outcome:
     def backlog(self) -> backlogs.Backlog | None:
         """The worst of any group of publishers, if one grows or is old."""
         tables = self.tables
-        senders = [*(("telemetry", rows) for rows in self._by_entry(tables.telemetry)),
-                   *(("deliveries", rows) for (name,), rows in groups(tables.deliveries, "group")
-                     if name != "attacker")]
-        found = [backlogs.of_rows(rows, tables.shares.get(table, 1.0), tables.resources["time_s"].max(), SETTLING,
-                                  self._tail) for table, rows in senders]
+        senders = [
+            *(("telemetry", rows) for rows in self._by_entry(tables.telemetry)),
+            *(
+                ("deliveries", rows)
+                for (name,), rows in groups(tables.deliveries, "group")
+                if name != "attacker"
+            ),
+        ]
+        found = [
+            backlogs.of_rows(
+                rows,
+                tables.shares.get(table, 1.0),
+                tables.resources["time_s"].max(),
+                SETTLING,
+                self._tail,
+            )
+            for table, rows in senders
+        ]
         return max(filter(None, (*found, *backlogs.without_subscriber(tables))), default=None)
 
     @property

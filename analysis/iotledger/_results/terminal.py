@@ -48,12 +48,17 @@ def lines(answer: Answer) -> list[str]:
     if len(table) > room:  # it is down to its fewest rows
         trust = trust_lines(answer.trust, is_brief=True)
         bottom = [line for line in bottom if line not in trust[1:]]
-        bottom = [shortened(f"{line} …", WIDTH) if trust[1:] and line == trust[0] else line for line in bottom]
+        bottom = [
+            shortened(f"{line} …", WIDTH) if trust[1:] and line == trust[0] else line
+            for line in bottom
+        ]
     gap = [""] * (len(table) + 2 <= room)
     return [*top, *gap, *table, *gap, *bottom, *_requirement(answer)]
 
 
-def trust_lines(trust: Trust, label: str = "trust:", indent: int = INDENT, is_brief: bool = False) -> list[str]:
+def trust_lines(
+    trust: Trust, label: str = "trust:", indent: int = INDENT, is_brief: bool = False
+) -> list[str]:
     """The entry that says how far to trust a result, if anything is known. @param is_brief whether room is short"""
     return _wrap(trust.brief if is_brief else trust.text, label, indent)
 
@@ -63,10 +68,15 @@ def _bottom(answer: Answer, most: int, is_brief: bool, is_clipped: bool = False)
     said = _wrap(answer.bottleneck, "bottleneck:") if answer.bottleneck else []
     for place, line in enumerate(answer.failures[:most] or ["nothing"], 1):
         rest = sum(answer.failure_counts[place:])
-        more = f"; {f'{rest:,} ' * bool(rest)}more in the report" * (place == most < len(answer.failures))
+        more = f"; {f'{rest:,} ' * bool(rest)}more in the report" * (
+            place == most < len(answer.failures)
+        )
         room = WIDTH - INDENT - len(more)
         line = line if len(line) <= room else line.partition(AFFECTED)[0]
-        said += _wrap(shortened(line, room if is_clipped else MOST_LETTERS) + more, "failed:" if place == 1 else " ")
+        said += _wrap(
+            shortened(line, room if is_clipped else MOST_LETTERS) + more,
+            "failed:" if place == 1 else " ",
+        )
     said += trust_lines(answer.trust, is_brief=is_brief)
     return [*said, *(line for warning in answer.warnings for line in _wrap(warning, "note:"))]
 
@@ -75,12 +85,19 @@ def _requirement(answer: Answer) -> list[str]:
     if not answer.verdicts:
         return []
     table, failed = answer.verdicts, set(answer.failed)
-    passed, verdict = [point not in failed for point in answer.checks], answer.verdict.replace("failed", "FAILED")
-    shown = sorted(sorted(range(len(passed)), key=passed.__getitem__)[:MOST_VERDICTS])  # those that fail come first
+    passed, verdict = [point not in failed for point in answer.checks], answer.verdict.replace(
+        "failed", "FAILED"
+    )
+    shown = sorted(
+        sorted(range(len(passed)), key=passed.__getitem__)[:MOST_VERDICTS]
+    )  # those that fail come first
     notes = [f"the worst of {answer.repetitions} runs"] * (answer.repetitions > 1)
     notes += [f"{len(shown)} of {len(passed)} points; --json has all"] * (len(shown) < len(passed))
     notes += notes_on(answer.checks)
-    head, rows = _draw(Table(table.head, [table.rows[place] for place in shown], table.text_columns), len(table.head))
+    head, rows = _draw(
+        Table(table.head, [table.rows[place] for place in shown], table.text_columns),
+        len(table.head),
+    )
     return ["", *head, *rows, *_note(notes), *_wrap(f"{verdict}: {answer.requirement}", "require:")]
 
 
@@ -98,21 +115,34 @@ def _table(answer: Answer, table: Table, room: int | None = None, rest: str = ""
     count = len(rows) if room is None else min(max(room - len(head) - 1, FEWEST_ROWS), len(rows))
     failing = _failing_rows(answer, table)[:MOST_FAILING]
     count = max(count, len(failing))
-    shown = (sorted(list(dict.fromkeys([*failing, *range(len(rows))]))[:count]) if failing
-             else [round(place * (len(rows) - 1) / max(count - 1, 1)) for place in range(count)])
-    left_out = [f"{number} more {noun(number, nouns)}" for number, nouns in (
-        (len(rows) - count, "rows"), (len(table.head) - columns, "columns")) if number] + [rest] * bool(rest)
+    shown = (
+        sorted(list(dict.fromkeys([*failing, *range(len(rows))]))[:count])
+        if failing
+        else [round(place * (len(rows) - 1) / max(count - 1, 1)) for place in range(count)]
+    )
+    left_out = [
+        f"{number} more {noun(number, nouns)}"
+        for number, nouns in ((len(rows) - count, "rows"), (len(table.head) - columns, "columns"))
+        if number
+    ] + [rest] * bool(rest)
     rows = [rows[place] for place in shown]
-    notes = [f"{answer.repetitions} runs{' each' * (len(answer.points) > 1)}"] * (answer.repetitions > 1)
+    notes = [f"{answer.repetitions} runs{' each' * (len(answer.points) > 1)}"] * (
+        answer.repetitions > 1
+    )
     notes += ["±: 95 % confidence interval"] * any(" ± " in row for row in rows)
     return [*head, *rows, *_note([*notes, *[f"{listed(left_out)} in the report"] * bool(left_out)])]
 
 
 def _failing_rows(answer: Answer, table: Table) -> list[int]:
     """The places of the rows that are of flows with failures, the highest share first; none in a sweep."""
-    shares = {own.subject: max(own.values.values(), default=0.0) for own in answer.figures
-              if own.measure in ("loss", "failure rate") and len(answer.points) == 1}
-    failing = {place: share for place, row in enumerate(table.rows) if (share := shares.get(row[0]))}
+    shares = {
+        own.subject: max(own.values.values(), default=0.0)
+        for own in answer.figures
+        if own.measure in ("loss", "failure rate") and len(answer.points) == 1
+    }
+    failing = {
+        place: share for place, row in enumerate(table.rows) if (share := shares.get(row[0]))
+    }
     return sorted(failing, key=lambda place: -failing[place])
 
 
@@ -121,19 +151,32 @@ def _grid(answer: Answer) -> list[str]:
     table, keys = answer.table, answer.table.text_columns
     if keys < 2 or len(answer.points) < 2 or not answer.figures:
         return []
-    main = next(place for place, head in enumerate(table.head)
-                if place >= keys and head.partition(" [")[0] == answer.figures[0].label.partition(" [")[0])
+    main = next(
+        place
+        for place, head in enumerate(table.head)
+        if place >= keys and head.partition(" [")[0] == answer.figures[0].label.partition(" [")[0]
+    )
     axes = [list(dict.fromkeys(row[key] for row in table.rows)) for key in range(keys)]
     for key in sorted(range(keys), key=lambda own: (-len(axes[own]), -own)):
         cells: dict[tuple[str, ...], dict[str, str]] = {}
         for row in table.rows:
-            cells.setdefault((*row[:key], *row[key + 1:keys]), {})[row[key]] = row[main]
-        grid = Table([*table.head[:key], *table.head[key + 1:keys], *axes[key]],
-                     [[*others, *(own.get(value, "") for value in axes[key])] for others, own in cells.items()],
-                     keys - 1)
-        if sum(map(len, cells.values())) == len(table.rows) and max(map(len, _draw(grid, len(grid.head))[0])) <= WIDTH:
-            return [*_wrap(f"{table.head[main]}, with a column for each value of {table.head[key]}:"),
-                    *_table(answer, grid, rest="the other figures" * (len(table.head) > keys + 1))]
+            cells.setdefault((*row[:key], *row[key + 1 : keys]), {})[row[key]] = row[main]
+        grid = Table(
+            [*table.head[:key], *table.head[key + 1 : keys], *axes[key]],
+            [
+                [*others, *(own.get(value, "") for value in axes[key])]
+                for others, own in cells.items()
+            ],
+            keys - 1,
+        )
+        if (
+            sum(map(len, cells.values())) == len(table.rows)
+            and max(map(len, _draw(grid, len(grid.head))[0])) <= WIDTH
+        ):
+            return [
+                *_wrap(f"{table.head[main]}, with a column for each value of {table.head[key]}:"),
+                *_table(answer, grid, rest="the other figures" * (len(table.head) > keys + 1)),
+            ]
     return []
 
 
@@ -151,12 +194,16 @@ def _draw(table: Table, columns: int) -> tuple[list[str], list[str]]:
         widths = [max(width, *map(len, head)) for width, head in zip(least, heads)]
         if sum(widths) + len(GAP) * (columns - 1) <= WIDTH:
             break
-    is_text = [place < table.text_columns or not any(NUMBER.match(cell) for cell in own)
-               for place, own in enumerate(cells)]
+    is_text = [
+        place < table.text_columns or not any(NUMBER.match(cell) for cell in own)
+        for place, own in enumerate(cells)
+    ]
 
     def join(row: Sequence[str]) -> str:
-        return GAP.join(cell.ljust(width) if is_left else cell.rjust(width)
-                        for cell, width, is_left in zip(row, widths, is_text)).rstrip()
+        return GAP.join(
+            cell.ljust(width) if is_left else cell.rjust(width)
+            for cell, width, is_left in zip(row, widths, is_text)
+        ).rstrip()
 
     height = max(map(len, heads))
     top = [join(row) for row in zip(*([""] * (height - len(head)) + head for head in heads))]
@@ -165,8 +212,11 @@ def _draw(table: Table, columns: int) -> tuple[list[str], list[str]]:
 
 def _fold(name: str, height: int, least: int) -> list[str]:
     """A head in at most so many lines, as narrow as that allows."""
-    return next(folded for width in range(max(least, 1), len(name) + least + 2)
-                if len(folded := textwrap.wrap(name, width, break_long_words=False) or [""]) <= height)
+    return next(
+        folded
+        for width in range(max(least, 1), len(name) + least + 2)
+        if len(folded := textwrap.wrap(name, width, break_long_words=False) or [""]) <= height
+    )
 
 
 def _wrap(text: str, label: str = "", indent: int = INDENT) -> list[str]:

@@ -33,14 +33,22 @@ MOST_FILES = 8  # descriptors per request
 class Server:
     """The client's end of a fork server. The server and its children end when the client does."""
 
-    def __init__(self, command: Sequence[str], environment: Mapping[str, str], directory: str, log: int):
+    def __init__(
+        self, command: Sequence[str], environment: Mapping[str, str], directory: str, log: int
+    ):
         """@param command a program that calls `serve` @param log gets what it prints before its first child"""
         import subprocess  # the server does not need it
 
         self._socket, theirs = socket.socketpair()
         with theirs:
-            self.process = subprocess.Popen(command, env=environment, cwd=directory, stdin=theirs.fileno(), stdout=log,
-                                            stderr=log)
+            self.process = subprocess.Popen(
+                command,
+                env=environment,
+                cwd=directory,
+                stdin=theirs.fileno(),
+                stdout=log,
+                stderr=log,
+            )
 
     def fork(self, request: bytes, log: int, inherited: Sequence[int] = ()) -> Child:
         """Starts a child. @param log becomes its standard output and standard error"""
@@ -103,7 +111,9 @@ class Servers:
                 while self._servers and not self._users:
                     self._servers.popitem()[1].close()
 
-    def get(self, command: Sequence[str], environment: Mapping[str, str], directory: str, log: int) -> Server:
+    def get(
+        self, command: Sequence[str], environment: Mapping[str, str], directory: str, log: int
+    ) -> Server:
         """Within `kept`: the server for these arguments of `Server`, started if there is none or it has ended."""
         key = (tuple(command), frozenset(environment.items()), directory)
         with self._lock:

@@ -17,7 +17,9 @@ import yaml
 from .. import _core
 from .._base.points import yaml_texts
 
-MISNAMED = re.compile("expected (a known key|a scenario with a single group|a list of)")  # as `core.set` says it
+MISNAMED = re.compile(
+    "expected (a known key|a scenario with a single group|a list of)"
+)  # as `core.set` says it
 WORD = re.compile(r"[^.\[\]*\s]+")
 
 
@@ -62,11 +64,19 @@ def _places(value: Any, above: Place = Place((), (), None)) -> Iterator[Place]:
             above = above._replace(words=(*above.words, frozenset(["0"])))
         yield from [above] if above.steps else []
         for key, own in value.items():
-            yield from _places(own, Place((*above.steps, key), (*above.words, frozenset([key.lower()])), None))
+            yield from _places(
+                own, Place((*above.steps, key), (*above.words, frozenset([key.lower()])), None)
+            )
     elif isinstance(value, list):
-        yield above._replace(text=_as_single(above.key, value) if isinstance(above.steps[-1], str) else None)
+        yield above._replace(
+            text=_as_single(above.key, value) if isinstance(above.steps[-1], str) else None
+        )
         for number, own in enumerate(value):
-            names = [str(own[key]).lower() for key in ("label", "name") if isinstance(own, dict) and key in own]
+            names = [
+                str(own[key]).lower()
+                for key in ("label", "name")
+                if isinstance(own, dict) and key in own
+            ]
             words = (*above.words, frozenset([str(number), *names]))
             yield from _places(own, Place((*above.steps, number), words, None))
     else:
@@ -76,7 +86,9 @@ def _places(value: Any, above: Place = Place((), (), None)) -> Iterator[Place]:
 def _fits(words: Sequence[str], place: Place) -> bool:
     """Whether some words name a place: they name its last step, and any of those before, in their order."""
     steps = iter(place.words[:-1])
-    return words[-1] in place.words[-1] and all(any(word in names for names in steps) for word in words[:-1])
+    return words[-1] in place.words[-1] and all(
+        any(word in names for names in steps) for word in words[:-1]
+    )
 
 
 def spell(place: Place, tree: Any) -> str:
@@ -103,7 +115,9 @@ def match(tree: Any, written: str, given: Collection[str], is_single: bool = Tru
     if not found:
         plain = re.sub(r"\[.*?\]", "", written).lower().split(".")
         if others := [spell(place, tree) for place in places if _fits(plain, place)]:
-            raise ValueError(f"{written}: expected an entry that this scenario has, as in {', '.join(others[:4])}")
+            raise ValueError(
+                f"{written}: expected an entry that this scenario has, as in {', '.join(others[:4])}"
+            )
     return found
 
 
@@ -115,8 +129,10 @@ def find(tree: Any, written: str, given: Collection[str], is_single: bool = True
     """
     found = match(tree, written, given, is_single)
     if len({(place.key, place.text if is_single else None) for place in found}) > 1:
-        raise ValueError(f"{written}: expected one key, found "
-                         f"{', '.join(spell(place, tree) for place in found[:4])}{' …' * (len(found) > 4)}")
+        raise ValueError(
+            f"{written}: expected one key, found "
+            f"{', '.join(spell(place, tree) for place in found[:4])}{' …' * (len(found) > 4)}"
+        )
     return found
 
 
@@ -160,7 +176,9 @@ def set_key(core: _core.Scenario, key: str, text: str, source: str) -> str:
         except ValueError as error:
             if "a single group" not in str(error):
                 raise
-        depth = next(own for own in range(len(steps)) if ".".join(name.split(".")[:own]) in lists())  # a list of one
+        depth = next(
+            own for own in range(len(steps)) if ".".join(name.split(".")[:own]) in lists()
+        )  # a list of one
     # A list is set as a whole: if possible without its defaults, which may follow other keys. Rounds from a file of
     # Caliper's need their section. Nodes keep the quotes of each value.
     corners = _corners(core)
@@ -176,7 +194,9 @@ def set_key(core: _core.Scenario, key: str, text: str, source: str) -> str:
                 node = _put(node, target[length:], value)
             core.set(whole, _text_of(node), source)
             return name
-    raise _core.ScenarioError(f"{source}: {key}: expected a list that can be set without changing the sweep")
+    raise _core.ScenarioError(
+        f"{source}: {key}: expected a list that can be set without changing the sweep"
+    )
 
 
 def _each_named(core: _core.Scenario, key: str) -> list[str]:
@@ -204,17 +224,38 @@ def _targets(tree: Any, key: str) -> list[tuple[str | int, ...]]:
         return [place.steps for place in find(tree, key, ())]
     entry, _, fields = rest.partition("]")
     named = [place.steps for place in find(tree, section, (), is_single=False)]
-    every = [place for place in _places(tree) if (place.steps[:-1] in named if isinstance(place.steps[-1], int) else
-                                                  place.steps in named and "0" in place.words[-1])]
-    entries = [place.steps for place in every if not WORD.search(entry) or entry.strip().lower() in place.words[-1]]
+    every = [
+        place
+        for place in _places(tree)
+        if (
+            place.steps[:-1] in named
+            if isinstance(place.steps[-1], int)
+            else place.steps in named and "0" in place.words[-1]
+        )
+    ]
+    entries = [
+        place.steps
+        for place in every
+        if not WORD.search(entry) or entry.strip().lower() in place.words[-1]
+    ]
     if named and not entries:
-        raise ValueError(f"{key}: expected an entry that this scenario has"
-                         f"{''.join(f', as in {spell(place, tree)}' for place in every[-1:])}")
+        raise ValueError(
+            f"{key}: expected an entry that this scenario has"
+            f"{''.join(f', as in {spell(place, tree)}' for place in every[-1:])}"
+        )
     names = WORD.findall(fields)
     targets = []
     for steps in entries:
-        inside = [place for place in _places(tree) if place.steps[:len(steps)] == steps and place.steps != steps]
-        found = [place.steps for place in inside if names and _fits([name.lower() for name in names], place)]
+        inside = [
+            place
+            for place in _places(tree)
+            if place.steps[: len(steps)] == steps and place.steps != steps
+        ]
+        found = [
+            place.steps
+            for place in inside
+            if names and _fits([name.lower() for name in names], place)
+        ]
         targets.append(found[0] if len(found) == 1 else (*steps, *names))
     return targets
 
@@ -225,12 +266,16 @@ def _corners(core: _core.Scenario) -> list[str]:
     points = [firsts] * bool(firsts) + [{**firsts, axis.key: axis.values[-1]} for axis in core.axes]
     texts = [core.to_yaml()]
     for point in points:
-        with contextlib.suppress(ValueError):  # a scenario that is being edited may not be consistent yet
+        with contextlib.suppress(
+            ValueError
+        ):  # a scenario that is being edited may not be consistent yet
             texts.append(core.at_point(point).to_yaml())
     return texts
 
 
-def _changes_nothing(core: _core.Scenario, corners: list[str], key: str, node: Any, source: str) -> bool:
+def _changes_nothing(
+    core: _core.Scenario, corners: list[str], key: str, node: Any, source: str
+) -> bool:
     other = copy.copy(core)
     try:
         other.set(key, _text_of(node), source)
@@ -259,8 +304,15 @@ def _drop_followers(node: Any, other: Any) -> None:
             _drop_followers(*pair)
     elif isinstance(node, yaml.MappingNode):
         pairs = [(name, own, _field(other, name.value)) for name, own in node.value]
-        node.value = [(name, own) for name, own, theirs in pairs
-                      if not (isinstance(own, yaml.ScalarNode) and theirs is not None and own.value != theirs.value)]
+        node.value = [
+            (name, own)
+            for name, own, theirs in pairs
+            if not (
+                isinstance(own, yaml.ScalarNode)
+                and theirs is not None
+                and own.value != theirs.value
+            )
+        ]
         for _, own, theirs in pairs:
             _drop_followers(own, theirs)
 
@@ -281,7 +333,11 @@ def _put(node: Any, steps: Sequence[str | int], value: Any) -> Any:
     if isinstance(step, int):
         node.value[step] = _put(node.value[step], steps[1:], value)
         return node
-    entries = {name.value: (name, own) for name, own in node.value} if isinstance(node, yaml.MappingNode) else {}
+    entries = (
+        {name.value: (name, own) for name, own in node.value}
+        if isinstance(node, yaml.MappingNode)
+        else {}
+    )
     name, own = entries.get(step, (yaml.ScalarNode("tag:yaml.org,2002:str", step), None))
     entries[step] = (name, _put(own, steps[1:], value))
     return yaml.MappingNode("tag:yaml.org,2002:map", list(entries.values()))
@@ -292,7 +348,10 @@ def _drop_defaults(node: Any, key: str, given: Collection[str]) -> None:
         for own in node.value:
             _drop_defaults(own, key, given)
     elif isinstance(node, yaml.MappingNode):
-        node.value = [(name, own) for name, own in node.value
-                      if any(f"{each}.".startswith(f"{key}.{name.value}.") for each in given)]
+        node.value = [
+            (name, own)
+            for name, own in node.value
+            if any(f"{each}.".startswith(f"{key}.{name.value}.") for each in given)
+        ]
         for name, own in node.value:
             _drop_defaults(own, f"{key}.{name.value}", given)

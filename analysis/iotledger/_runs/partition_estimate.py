@@ -13,7 +13,10 @@ from .._base.points import parse_quantity
 
 # CPU times [s], fitted to the `cpuSeconds` in the manifests of seven variants of bench/cores.yaml, with and without
 # `--cores`, on two cores of an AMD EPYC. On another machine their ratios matter most.
-CLIENT = {"tcp": 80e-6, "tls": 125e-6}  # to create a client and to connect it, by `network.transport`
+CLIENT = {
+    "tcp": 80e-6,
+    "tls": 125e-6,
+}  # to create a client and to connect it, by `network.transport`
 ACCEPTED = {"tcp": 10e-6, "tls": 30e-6}  # to accept its connection
 PUBLISHER_PACKET = 3.5e-6
 OTHER_PACKET = 1.3e-6  # at a broker or a subscriber
@@ -51,18 +54,32 @@ def estimate(scenario: _core.Scenario) -> Estimate:
     counts = dict(zip(names, _core.partition_work(scenario)))
     transport = scenario.get("network.transport")
     clients = sum(own["clients"] for own in counts.values())
-    work = {name: own["clients"] * CLIENT[transport] + own["accepted"] * ACCEPTED[transport]
-            + own["publisher_packets"] * PUBLISHER_PACKET + own["other_packets"] * OTHER_PACKET
-            for name, own in counts.items()}
-    overhead = {name: PROCESS + (clients - own["clients"]) * FOREIGN_NODE + own["remote_packets"] * REMOTE_PACKET
-                for name, own in counts.items()}
+    work = {
+        name: own["clients"] * CLIENT[transport]
+        + own["accepted"] * ACCEPTED[transport]
+        + own["publisher_packets"] * PUBLISHER_PACKET
+        + own["other_packets"] * OTHER_PACKET
+        for name, own in counts.items()
+    }
+    overhead = {
+        name: PROCESS
+        + (clients - own["clients"]) * FOREIGN_NODE
+        + own["remote_packets"] * REMOTE_PACKET
+        for name, own in counts.items()
+    }
     lookahead = nanoseconds / 1e9
     duration = min(_seconds_of(scenario, "traffic.duration"), _seconds_of(scenario, "timeLimit"))
     packets = sum(own["publisher_packets"] + own["other_packets"] for own in counts.values())
     # A step is half a lookahead. Steps in which nothing happens are skipped, which leaves about one for each packet.
     steps = min(2 * (duration + _seconds_of(scenario, "traffic.startSpread")) / lookahead, packets)
-    return Estimate(work, overhead, steps * STEP, scenario.messages * ROW, lookahead,
-                    scenario.messages * lookahead / max(duration, lookahead))
+    return Estimate(
+        work,
+        overhead,
+        steps * STEP,
+        scenario.messages * ROW,
+        lookahead,
+        scenario.messages * lookahead / max(duration, lookahead),
+    )
 
 
 def _seconds_of(scenario: _core.Scenario, key: str) -> float:
@@ -77,8 +94,12 @@ def speedup(runs: Sequence[Estimate], cores: int, machine: int, jobs: int | None
     """
     serial = COMMAND + sum(run.rows for run in runs)
     without = _schedule((run.seconds(0) for run in runs), min(jobs or machine, machine))
-    together = _schedule((run.seconds(min(cores, machine)) for run in runs), jobs or max(machine // cores, 1))
-    return (serial + without) / (serial + max(together, sum(run.seconds(1) for run in runs) / machine))
+    together = _schedule(
+        (run.seconds(min(cores, machine)) for run in runs), jobs or max(machine // cores, 1)
+    )
+    return (serial + without) / (
+        serial + max(together, sum(run.seconds(1) for run in runs) / machine)
+    )
 
 
 def _schedule(seconds: Iterable[float], jobs: int) -> float:
@@ -108,17 +129,23 @@ def _explain(runs: Sequence[Estimate], cores: int, machine: int, jobs: int | Non
     if min(len(runs), jobs or machine) * 2 > machine and len(runs) > 1:
         return f"the sweep's {len(runs)} runs already execute in parallel on the {machine} cores; omit --cores"
     if run.stepping * len(run.work) > max(run.seconds(0) / 2, sum(run.overhead.values())):
-        return (f"the partitions synchronize twice per lookahead ({run.lookahead * 1e3:g} ms), and the number of "
-                f"messages per lookahead is only about {_round(run.messages_per_lookahead)}; omit --cores, or use "
-                "longer delays between the partitions")
+        return (
+            f"the partitions synchronize twice per lookahead ({run.lookahead * 1e3:g} ms), and the number of "
+            f"messages per lookahead is only about {_round(run.messages_per_lookahead)}; omit --cores, or use "
+            "longer delays between the partitions"
+        )
     if run.seconds(0) < COMMAND:
         return "the simulation takes less than a second on one core; omit --cores"
     largest = max(run.work, key=lambda name: run.work[name])
     if (share := run.work[largest] / run.seconds(0)) > 2 / 3:
-        return (f"the partition {largest} has about {round(share * 20) * 5} % of the work; omit --cores, or spread "
-                "the nodes more evenly")
-    return (f"the {len(run.work)} partitions spend too much time on setting up and on exchanging messages; omit "
-            "--cores, or use more cores or fewer partitions")
+        return (
+            f"the partition {largest} has about {round(share * 20) * 5} % of the work; omit --cores, or spread "
+            "the nodes more evenly"
+        )
+    return (
+        f"the {len(run.work)} partitions spend too much time on setting up and on exchanging messages; omit "
+        "--cores, or use more cores or fewer partitions"
+    )
 
 
 def _round(number: float) -> str:

@@ -43,8 +43,14 @@ class _Task(NamedTuple):
 class Processes:
     """A process for each of some partitions. They simulate on their own, and meet at the board."""
 
-    def __init__(self, scenario: _core.Scenario, run: int, folders: Mapping[int, Path], cores: int,
-                 reports_steps: bool):
+    def __init__(
+        self,
+        scenario: _core.Scenario,
+        run: int,
+        folders: Mapping[int, Path],
+        cores: int,
+        reports_steps: bool,
+    ):
         """Starts the processes.
 
         @param folders for the tables, by partition @param cores how many of the processes work at a time
@@ -54,10 +60,19 @@ class Processes:
         self.board = _core.StepBoard(len(self._names), min(cores, len(self._names)))
         self._pipes: dict[int, Connection] = {}
         self._ids: dict[int, int] = {}
-        self._steps: dict[int, deque[Step]] = {partition: deque() for partition in folders}  # not collected yet
+        self._steps: dict[int, deque[Step]] = {
+            partition: deque() for partition in folders
+        }  # not collected yet
         self._statistics: dict[int, dict[str, Any]] = {}
         self._poll = select.poll()
-        task = _Task(scenario, run, self.board, reports_steps, cores < len(os.sched_getaffinity(0)), os.getpid())
+        task = _Task(
+            scenario,
+            run,
+            self.board,
+            reports_steps,
+            cores < len(os.sched_getaffinity(0)),
+            os.getpid(),
+        )
         for partition, folder in folders.items():
             self._pipes[partition], own = Pipe(duplex=False)
             if not (process := os.fork()):  # they share the scenario, and need not read it again
@@ -95,7 +110,9 @@ class Processes:
                 message = marshal.loads(self._pipes[partition].recv_bytes())
             except (EOFError, OSError):
                 code = os.waitstatus_to_exitcode(os.waitpid(self._ids.pop(partition), 0)[1])
-                raise RuntimeError(f"the partition of {self._names[partition]}: {how_ended(code)}") from None
+                raise RuntimeError(
+                    f"the partition of {self._names[partition]}: {how_ended(code)}"
+                ) from None
             if isinstance(message, dict):
                 self._statistics[partition] = message
                 self._poll.unregister(number)
@@ -105,6 +122,7 @@ class Processes:
 
 def _simulate(task: _Task, partition: int, folder: Path, pipe: Connection) -> NoReturn:
     """The life of a partition's process. It ends without destroying its simulation, which would take long."""
+
     def send(message: Any) -> None:
         pipe.send_bytes(marshal.dumps(message))
 
@@ -118,10 +136,18 @@ def _simulate(task: _Task, partition: int, folder: Path, pipe: Connection) -> No
             task.board.await_turn(partition)
         run = _core.open_partition(task.scenario, task.run, str(folder), partition)
         run.start()
-        run.simulate_partition(task.board, (lambda *step: send(step)) if task.reports_steps else None)
+        run.simulate_partition(
+            task.board, (lambda *step: send(step)) if task.reports_steps else None
+        )
         statistics = run.finish()
         task.board.release_core()
-        send({**statistics, "cpu_seconds": time.process_time(), "peak_rss_bytes": manifest.peak_rss_bytes()})
+        send(
+            {
+                **statistics,
+                "cpu_seconds": time.process_time(),
+                "peak_rss_bytes": manifest.peak_rss_bytes(),
+            }
+        )
         code = 0
     except MemoryError:
         print("this machine does not have enough memory", file=sys.stderr)

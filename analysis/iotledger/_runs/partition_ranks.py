@@ -24,7 +24,9 @@ Start = Callable[[tuple[int, int, int]], Child]  # gets rank, size and the worke
 def run_on_all(start: Start) -> int:
     """Called on the first rank. @return the exit code of a worker, which is 0 if all are"""
     executor, count = join_job()
-    others = [executor.submit(_take_part, start) for _ in range(count)]  # each takes one, as none ends before all do
+    others = [
+        executor.submit(_take_part, start) for _ in range(count)
+    ]  # each takes one, as none ends before all do
     codes = [_take_part(start), *(other.result() for other in others)]
     return int(max(codes, key=abs))
 

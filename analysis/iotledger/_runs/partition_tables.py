@@ -47,7 +47,9 @@ def _add_counts(_columns: list[str], sources: Sequence[BinaryIO], target: Binary
         for *texts, count in csv.reader(map(bytes.decode, source)):
             counts[tuple(texts)] += int(count)
     text = io.StringIO()
-    csv.writer(text, lineterminator="\n").writerows([*texts, count] for texts, count in sorted(counts.items()))
+    csv.writer(text, lineterminator="\n").writerows(
+        [*texts, count] for texts, count in sorted(counts.items())
+    )
     target.write(text.getvalue().encode())
 
 
@@ -68,16 +70,30 @@ def _fullest(rows: Sequence[Row]) -> Iterator[Row]:
     times = sorted(texts)
     covering: list[list[Row]] = [[] for _ in times]
     for row in rows:
-        for span in range(bisect_left(times, float(row["begin_s"])), bisect_left(times, float(row["time_s"]))):
+        for span in range(
+            bisect_left(times, float(row["begin_s"])), bisect_left(times, float(row["time_s"]))
+        ):
             covering[span].append(row)
     for span, found in enumerate(covering):
         if found:
             end = texts[times[span + 1]]
-            longest = max((row for row in found if row["time_s"] == end), key=lambda row: float(row["wait_s"]),
-                          default={"queue": "", "wait_s": "0"})
-            yield {**max(found, key=lambda row: float(row["busy"])), "begin_s": texts[times[span]], "time_s": end,
-                   "queue": longest["queue"], "wait_s": longest["wait_s"]}
+            longest = max(
+                (row for row in found if row["time_s"] == end),
+                key=lambda row: float(row["wait_s"]),
+                default={"queue": "", "wait_s": "0"},
+            )
+            yield {
+                **max(found, key=lambda row: float(row["busy"])),
+                "begin_s": texts[times[span]],
+                "time_s": end,
+                "queue": longest["queue"],
+                "wait_s": longest["wait_s"],
+            }
 
 
 _JOINS: dict[str, Callable[[list[str], Sequence[BinaryIO], BinaryIO], None]] = {
-    "append": _append, "by-time": _sort_by_time, "busiest": _keep_fullest, "add-counts": _add_counts}
+    "append": _append,
+    "by-time": _sort_by_time,
+    "busiest": _keep_fullest,
+    "add-counts": _add_counts,
+}

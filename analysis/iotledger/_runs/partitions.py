@@ -28,7 +28,9 @@ class Ranks(NamedTuple):
 
     own: int = 0
     size: int = 1
-    exchange: Callable[[list[Any]], list[Any]] = list  # gets something for each rank, returns something of each
+    exchange: Callable[
+        [list[Any]], list[Any]
+    ] = list  # gets something for each rank, returns something of each
 
     @staticmethod
     def over_pipe(own: int, size: int, handle: int) -> Ranks:
@@ -50,7 +52,9 @@ def simulated_seconds() -> float:
     return _board.time() / 1e9 if _board else 0.0
 
 
-def run(scenario_file: str, number: int, out: Path, cores: int, ranks: Ranks) -> dict[str, Any] | None:
+def run(
+    scenario_file: str, number: int, out: Path, cores: int, ranks: Ranks
+) -> dict[str, Any] | None:
     """Does what `worker.run_point` does. @return the statistics; nothing on all ranks but the first
 
     @param cores how many partitions simulate at a time on each rank
@@ -70,19 +74,30 @@ def run(scenario_file: str, number: int, out: Path, cores: int, ranks: Ranks) ->
     partition_tables.join(folders, out)
     for folder in folders:
         shutil.rmtree(folder)
-    return _sum_up({name: told[partition % ranks.size][partition] for partition, name in enumerate(names)})
+    return _sum_up(
+        {name: told[partition % ranks.size][partition] for partition, name in enumerate(names)}
+    )
 
 
 def _relay(processes: Processes, ranks: Ranks) -> None:
     """Sends each step of this rank's partitions to the other ranks, and posts their steps here."""
+
     def select(batches: list[bytes], rank: int) -> list[bytes]:
-        return [batch if receiver % ranks.size == rank else b"" for receiver, batch in enumerate(batches)]
+        return [
+            batch if receiver % ranks.size == rank else b""
+            for receiver, batch in enumerate(batches)
+        ]
 
     for number in itertools.count():
         ended = processes.next_steps()
-        for parcel in ranks.exchange([
+        for parcel in ranks.exchange(
+            [
                 [(sender, step.state, select(step.batches, rank)) for sender, step in ended.items()]
-                if rank != ranks.own else [] for rank in range(ranks.size)]):
+                if rank != ranks.own
+                else []
+                for rank in range(ranks.size)
+            ]
+        ):
             for sender, state, batches in parcel:
                 processes.board.post(sender, state, batches)
         if processes.board.ends_run(number):
@@ -95,8 +110,17 @@ def _sum_up(partitions: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:
     return {
         "events": sum(own["events"] for own in each),
         "simulated_seconds": max(own["simulated_seconds"] for own in each),
-        "profile_digests": dict(sorted(entry for own in each for entry in own["profile_digests"].items())),
+        "profile_digests": dict(
+            sorted(entry for own in each for entry in own["profile_digests"].items())
+        ),
         "warnings": list(dict.fromkeys(line for own in each for line in own["warnings"])),
-        "partitions": [{"name": name, "eventsExecuted": own["events"], "cpuSeconds": own["cpu_seconds"],
-                        "peakRssBytes": own["peak_rss_bytes"]} for name, own in partitions.items()],
+        "partitions": [
+            {
+                "name": name,
+                "eventsExecuted": own["events"],
+                "cpuSeconds": own["cpu_seconds"],
+                "peakRssBytes": own["peak_rss_bytes"],
+            }
+            for name, own in partitions.items()
+        ],
     }

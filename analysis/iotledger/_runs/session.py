@@ -32,8 +32,10 @@ class GlobalRandom:
         import numpy
 
         self._numpy = numpy.random
-        self._states: tuple[Any, Any] = (random.Random(f"{seed} {number}").getstate(),
-                                         numpy.random.RandomState([seed, number % 2**32]).get_state())
+        self._states: tuple[Any, Any] = (
+            random.Random(f"{seed} {number}").getstate(),
+            numpy.random.RandomState([seed, number % 2**32]).get_state(),
+        )
 
     def swap(self) -> None:
         """Puts the run's states in the place of the caller's, or back."""
@@ -48,8 +50,14 @@ class Session:
     The first exception of Python's ends the run. The method that was called closes the session, and raises it.
     """
 
-    def __init__(self, scenario: _core.Scenario, number: int, folder: Path, traces: Mapping[str, Any],
-                 objects: Objects):
+    def __init__(
+        self,
+        scenario: _core.Scenario,
+        number: int,
+        folder: Path,
+        traces: Mapping[str, Any],
+        objects: Objects,
+    ):
         """@param scenario without a sweep @param number of the run @param folder exists
         @param traces as `Traces.arguments` has them @param objects that the scenario names
         """
@@ -70,8 +78,16 @@ class Session:
             self._load(pickled)
             self.run.start()
 
-    def follow(self, begin: int, end: int, source: str, target: str, begin_name: str, end_name: str,
-               limit: int) -> Any:
+    def follow(
+        self,
+        begin: int,
+        end: int,
+        source: str,
+        target: str,
+        begin_name: str,
+        end_name: str,
+        limit: int,
+    ) -> Any:
         """Instead of `start`: simulates until an operation has ended. @return the steps of its critical path
 
         The arguments are the fields of a TracedOperation, with times in nanoseconds and nodes by their names.
@@ -121,7 +137,9 @@ class Session:
 
     def _check_idle(self) -> None:
         if self.is_busy:
-            raise RuntimeError("a run cannot be advanced or ended from within itself; a callback may pause it")
+            raise RuntimeError(
+                "a run cannot be advanced or ended from within itself; a callback may pause it"
+            )
 
     @contextlib.contextmanager
     def _working(self) -> Iterator[None]:
@@ -135,8 +153,12 @@ class Session:
                 self._watch_signals(stack)
                 if self._code and self._random:
                     stack.enter_context(self._code.active())
-                    stack.enter_context(mistakes.watched(
-                        self._objects.values(), lambda error: self.stage.fail(error, "a Python plug-in")))
+                    stack.enter_context(
+                        mistakes.watched(
+                            self._objects.values(),
+                            lambda error: self.stage.fail(error, "a Python plug-in"),
+                        )
+                    )
                     self._random.swap()
                     stack.callback(self._random.swap)
                 yield
@@ -151,6 +173,7 @@ class Session:
 
     def _watch_signals(self, stack: contextlib.ExitStack) -> None:
         """Has Ctrl-C end the run even if it strikes in a program that catches all exceptions."""
+
         def watch(handler: Callable[[int, Any], Any]) -> Callable[[int, Any], None]:
             def handle(number: int, frame: Any) -> None:
                 try:

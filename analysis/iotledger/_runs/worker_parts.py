@@ -22,8 +22,14 @@ from .workers import OWN_ERROR, PRINTED
 LAST_LINES = 20  # of what was printed, that are shown before a traceback
 
 
-def run_point(scenario_file: str, run: int, out_dir: str, traces: Mapping[str, Any],
-              parcel: Mapping[str, Any], originals: Mapping[str, str] | None = None) -> Mapping[str, Any]:
+def run_point(
+    scenario_file: str,
+    run: int,
+    out_dir: str,
+    traces: Mapping[str, Any],
+    parcel: Mapping[str, Any],
+    originals: Mapping[str, str] | None = None,
+) -> Mapping[str, Any]:
     """Does what `worker.run_point` does. An exception of the user's code ends the process.
 
     @param parcel the fields of a `workers.Parcel`
@@ -33,10 +39,14 @@ def run_point(scenario_file: str, run: int, out_dir: str, traces: Mapping[str, A
         linecache.cache[name] = (len(text), None, text.splitlines(keepends=True), name)
     printed = Path(out_dir, PRINTED)
     try:
-        with open(printed, "w", encoding="utf-8", errors="replace") as file, contextlib.redirect_stdout(file):
+        with open(
+            printed, "w", encoding="utf-8", errors="replace"
+        ) as file, contextlib.redirect_stdout(file):
             # The user's own modules take the place of their copies, too: they may open data beside them.
             scenario = load(scenario_file, {**dict(parcel["parts"]), **(originals or {})})
-            session = Session(scenario, run, Path(out_dir), traces, Objects(dict.fromkeys(parcel["names"])))
+            session = Session(
+                scenario, run, Path(out_dir), traces, Objects(dict.fromkeys(parcel["names"]))
+            )
             session.start(base64.b64decode(parcel["pickled"]))
             session.advance()
             statistics = session.finish()

@@ -20,47 +20,85 @@ from . import energy, factors
 from .factors import Change, Factor
 
 BACKBONE = ("broker", "gateway", "subscriber")  # the roles whose links are `network.trunk`
-OF_LINKS = {"delay": "link delay", "rate": "link rate", "loss": "packet loss", "jitter": "link jitter",
-            "wakeTime": "time for the radio to wake up"}
-OF_LEDGER = {"validation": "cost of validating a block", "commit": "cost of committing a block",
-             "disk": "latency of a disk sync", "endorsement": "cost of endorsing",
-             "chaincode": "cost of the chaincode", "ordering": "cost of ordering", "client": "cost of a client"}
+OF_LINKS = {
+    "delay": "link delay",
+    "rate": "link rate",
+    "loss": "packet loss",
+    "jitter": "link jitter",
+    "wakeTime": "time for the radio to wake up",
+}
+OF_LEDGER = {
+    "validation": "cost of validating a block",
+    "commit": "cost of committing a block",
+    "disk": "latency of a disk sync",
+    "endorsement": "cost of endorsing",
+    "chaincode": "cost of the chaincode",
+    "ordering": "cost of ordering",
+    "client": "cost of a client",
+}
 # If the scenario sets these, they are its author's estimates. Setting one changes what it covers (socket calls), so
 # their defaults are varied through the speed of the broker's host.
-WRITTEN_COSTS = {"mqtt.packetCost": "broker's cost per packet", "mqtt.deliveryCost": "broker's cost per delivery",
-                 "mqtt.connectCost": "broker's cost per connection", "mqtt.passwordCost": "broker's cost per password",
-                 "network.link.delayCost": "cost of the delay emulator", "network.trunk.rate": "backbone rate"}
+WRITTEN_COSTS = {
+    "mqtt.packetCost": "broker's cost per packet",
+    "mqtt.deliveryCost": "broker's cost per delivery",
+    "mqtt.connectCost": "broker's cost per connection",
+    "mqtt.passwordCost": "broker's cost per password",
+    "network.link.delayCost": "cost of the delay emulator",
+    "network.trunk.rate": "backbone rate",
+}
 # Keys that are varied wherever they have a value other than 0.
 MAIN_KEYS = {
-    "network.trunk.delay": "backbone delay", "network.trunk.loss": "backbone packet loss",
+    "network.trunk.delay": "backbone delay",
+    "network.trunk.loss": "backbone packet loss",
     "keyVerification.scheduling.handlingDelay": "scheduling delay",
     "keyVerification.scheduling.answerDelay": "scheduling delay of an answer",
-    "platform.providers[*].computeTime": "CPU time of a service", "platform.providers[*].actTime": "time of an action",
+    "platform.providers[*].computeTime": "CPU time of a service",
+    "platform.providers[*].actTime": "time of an action",
     "storage.objects.pinTime": "time to pin an object",
-    "keyVerification.devices": "number of devices", "keyVerification.payload": "payload",
-    "traffic.publishers[*].count": "number of publishers", "traffic.publishers[*].interval": "time between readings",
-    "traffic.publishers[*].payload": "payload", "traffic.subscribers[*].count": "number of subscribers",
-    "traffic.subscribers[*].anchorEvery": "readings per transaction", "devices.*.count": "number of devices",
+    "keyVerification.devices": "number of devices",
+    "keyVerification.payload": "payload",
+    "traffic.publishers[*].count": "number of publishers",
+    "traffic.publishers[*].interval": "time between readings",
+    "traffic.publishers[*].payload": "payload",
+    "traffic.subscribers[*].count": "number of subscribers",
+    "traffic.subscribers[*].anchorEvery": "readings per transaction",
+    "devices.*.count": "number of devices",
     "workload.rounds[*].rateControl.opts.tps": "send rate",
     "workload.rounds[*].rateControl.opts.finishingTps": "final send rate",
     "workload.rounds[*].rateControl.opts.transactionLoad": "unfinished transactions",
     "workload.rounds[*].rateControl.opts.slots": "transactions in flight",
     "platform.applications[*].count": "number of applications",
-    "platform.applications[*].interval": "time between requests", "platform.applications[*].payload": "payload",
-    "platform.providers[*].count": "number of providers", "platform.gateways.count": "number of gateways",
-    "storage.queue.partitions": "number of partitions", "storage.streaming.cameras[*].bitRate": "video bit rate",
+    "platform.applications[*].interval": "time between requests",
+    "platform.applications[*].payload": "payload",
+    "platform.providers[*].count": "number of providers",
+    "platform.gateways.count": "number of gateways",
+    "storage.queue.partitions": "number of partitions",
+    "storage.streaming.cameras[*].bitRate": "video bit rate",
     "storage.streaming.startBuffer": "playback buffer",
-    "mqtt.rateLimit.publishes": "rate limit", "mqtt.bridgedBrokers": "number of bridged brokers"}
-OF_RAFT = {"fabric.BatchTimeout": "batch timeout", "fabric.BatchSize.MaxMessageCount": "transactions per block"}
-OF_BFT = {"fabric.SmartBFT.RequestBatchMaxInterval": "batch timeout",
-          "fabric.BatchSize.MaxMessageCount": "transactions per block"}
+    "mqtt.rateLimit.publishes": "rate limit",
+    "mqtt.bridgedBrokers": "number of bridged brokers",
+}
+OF_RAFT = {
+    "fabric.BatchTimeout": "batch timeout",
+    "fabric.BatchSize.MaxMessageCount": "transactions per block",
+}
+OF_BFT = {
+    "fabric.SmartBFT.RequestBatchMaxInterval": "batch timeout",
+    "fabric.BatchSize.MaxMessageCount": "transactions per block",
+}
 # The timers that decide how long it takes to recover from a fault, by the key that says whether they are in use.
-OF_FAULTS = {"mqtt": {"mqtt.reconnectDelay": "first wait before reconnecting"},
-             "etcdraft": {"fabric.EtcdRaft.TickInterval": "unit of Raft's election timeout"},
-             "BFT": {"fabric.SmartBFT.RequestComplainTimeout": "timeout for a complaint",
-                     "fabric.SmartBFT.LeaderHeartbeatTimeout": "heartbeat timeout"},
-             "storage": {"storage.queue.sessionTimeout": "session timeout of a consumer"}}
-FIXED = re.compile(r"(sweep|name|question|answer|require)\b")  # they say what the study is, not what is simulated
+OF_FAULTS = {
+    "mqtt": {"mqtt.reconnectDelay": "first wait before reconnecting"},
+    "etcdraft": {"fabric.EtcdRaft.TickInterval": "unit of Raft's election timeout"},
+    "BFT": {
+        "fabric.SmartBFT.RequestComplainTimeout": "timeout for a complaint",
+        "fabric.SmartBFT.LeaderHeartbeatTimeout": "heartbeat timeout",
+    },
+    "storage": {"storage.queue.sessionTimeout": "session timeout of a consumer"},
+}
+FIXED = re.compile(
+    r"(sweep|name|question|answer|require)\b"
+)  # they say what the study is, not what is simulated
 
 Tree = Mapping[str, Any]
 
@@ -72,22 +110,37 @@ class Catalog:
         self._scenario, self._tree = scenario, tree_of(scenario)
         self._written = scenario.core.written
         # For each group of alike nodes: role, host, the entries of network.links that apply, and Wi-Fi cell.
-        self._nodes = [(role, host, entries, cell) for (role, _, _, host, entries, cell), *_ in _core.alike_nodes(
-            scenario.core) if role != "client" or self._tree.get("workload", {}).get("rounds")]
+        self._nodes = [
+            (role, host, entries, cell)
+            for (role, _, _, host, entries, cell), *_ in _core.alike_nodes(scenario.core)
+            if role != "client" or self._tree.get("workload", {}).get("rounds")
+        ]
         self._cells = list(dict.fromkeys(cell for *_, cell in self._nodes if cell))
 
     def defaults(self, with_energy: bool) -> list[Factor]:
         """The costs that are not 0, and then the main settings. @param with_energy whether a figure depends on it"""
-        found = [*self._of_hosts("speed", "CPU speed"), *self._of_ledger(), *self._of_network(),
-                 *self._of_keys({key: meaning for key, meaning in WRITTEN_COSTS.items() if key in self._written}),
-                 *self._of_keys(MAIN_KEYS), *self._of_parameters(), *self._of_protocols(with_energy),
-                 *self._of_hosts("cores", "number of cores", self._parallel_roles()),
-                 *(self._of_energy if with_energy else ())]
-        return sorted((own for own in found if factors.number_in(own.value)), key=lambda own: own.kind)
+        found = [
+            *self._of_hosts("speed", "CPU speed"),
+            *self._of_ledger(),
+            *self._of_network(),
+            *self._of_keys(
+                {key: meaning for key, meaning in WRITTEN_COSTS.items() if key in self._written}
+            ),
+            *self._of_keys(MAIN_KEYS),
+            *self._of_parameters(),
+            *self._of_protocols(with_energy),
+            *self._of_hosts("cores", "number of cores", self._parallel_roles()),
+            *(self._of_energy if with_energy else ()),
+        ]
+        return sorted(
+            (own for own in found if factors.number_in(own.value)), key=lambda own: own.kind
+        )
 
     def lossless(self) -> list[str]:
         """The keys of packet loss that are 0, of which half and double are 0 too."""
-        return [f"{key}.loss" for key, link in self._links("loss").items() if not number(link["loss"])]
+        return [
+            f"{key}.loss" for key, link in self._links("loss").items() if not number(link["loss"])
+        ]
 
     def named(self, written: str, values: Sequence[str], known: Sequence[Factor]) -> Factor:
         """The factor that a user names. With values, it may be any key.
@@ -97,8 +150,13 @@ class Catalog:
         if FIXED.match(written):
             raise ValueError(f"{written}: expected a key that describes what is simulated")
         known = [*known, *self._of_energy]
-        ending = [own for own in known if ".energy." in own.name and f".{own.name}".endswith(f".{written}")
-                  and "energy." in written]
+        ending = [
+            own
+            for own in known
+            if ".energy." in own.name
+            and f".{own.name}".endswith(f".{written}")
+            and "energy." in written
+        ]
         if found := [own for own in known if own.name == written][:1] or ending:
             if len(names := list(dict.fromkeys(own.name for own in found))) > 1:
                 raise ValueError(f"{written}: expected one figure, found {', '.join(names)}")
@@ -109,8 +167,10 @@ class Catalog:
             if values:
                 return self._of_any_key(written, values)
             if "numeric value" in str(error) or "starting value" in str(error):
-                raise ValueError(f"{written}: expected a key with a numeric value in this scenario, or values to try: "
-                                 f"{written}=LOW,HIGH") from None
+                raise ValueError(
+                    f"{written}: expected a key with a numeric value in this scenario, or values to try: "
+                    f"{written}=LOW,HIGH"
+                ) from None
             raise
         return next((own for own in known if own.name == key.name), factors.of_key(key, self._tree))
 
@@ -132,8 +192,12 @@ class Catalog:
 
     def _of_keys(self, meanings: Mapping[str, str]) -> Iterator[Factor]:
         for name, meaning in meanings.items():
-            if _has(self._tree, key_places.WORD.findall(name.replace("[*]", "")) if ".*." not in name else
-                    name.split(".")[:1]):
+            if _has(
+                self._tree,
+                key_places.WORD.findall(name.replace("[*]", ""))
+                if ".*." not in name
+                else name.split(".")[:1],
+            ):
                 with contextlib.suppress(ValueError):  # such as recorded times in place of a number
                     key = Key.of(self._scenario, name)
                     if not all(map(self._is_preparing, key.places)):
@@ -141,34 +205,69 @@ class Catalog:
 
     def _is_preparing(self, steps: Sequence[str | int]) -> bool:
         """Whether a place is in a round that is not reported."""
-        return steps[0] == "workload" and self._tree["workload"]["rounds"][steps[2]].get("report") == "false"
+        return (
+            steps[0] == "workload"
+            and self._tree["workload"]["rounds"][steps[2]].get("report") == "false"
+        )
 
-    def _of_hosts(self, field: str, meaning: str, roles: Sequence[str] | None = None) -> Iterator[Factor]:
+    def _of_hosts(
+        self, field: str, meaning: str, roles: Sequence[str] | None = None
+    ) -> Iterator[Factor]:
         """Hosts whose names differ only in a number, and that have the same value, are one factor."""
         alike: dict[tuple[str, str], list[str]] = {}
-        for host in dict.fromkeys(host for role, host, *_ in self._nodes if roles is None or role in roles):
-            alike.setdefault((host.rstrip("0123456789"), self._tree["hosts"][host][field]), []).append(host)
+        for host in dict.fromkeys(
+            host for role, host, *_ in self._nodes if roles is None or role in roles
+        ):
+            alike.setdefault(
+                (host.rstrip("0123456789"), self._tree["hosts"][host][field]), []
+            ).append(host)
         for hosts in alike.values():
-            is_broker = field == "speed" and {role for role, host, *_ in self._nodes if host in hosts} == {"broker"}
+            is_broker = field == "speed" and {
+                role for role, host, *_ in self._nodes if host in hosts
+            } == {"broker"}
             said = "CPU speed, which scales all of the broker's costs" if is_broker else meaning
             key = Key.of(self._scenario, f"hosts.{hosts[0]}.{field}")
             name = key.name if len(hosts) == 1 else f"hosts.{hosts[0]}..{hosts[-1]}.{field}"
-            yield factors.of_key(Key(name, tuple(("hosts", host, field) for host in hosts), key.unit, key.is_whole,
-                                     key.least, key.greatest, key.value), self._tree, said)
+            yield factors.of_key(
+                Key(
+                    name,
+                    tuple(("hosts", host, field) for host in hosts),
+                    key.unit,
+                    key.is_whole,
+                    key.least,
+                    key.greatest,
+                    key.value,
+                ),
+                self._tree,
+                said,
+            )
 
     def _parallel_roles(self) -> list[str]:
         """The roles of the servers that can use several cores."""
-        return ["peer", "orderer", "gateway", *["broker"] * (number(self._tree.get("mqtt", {}).get("threads")) > 1)]
+        return [
+            "peer",
+            "orderer",
+            "gateway",
+            *["broker"] * (number(self._tree.get("mqtt", {}).get("threads")) > 1),
+        ]
 
     def _of_ledger(self) -> Iterator[Factor]:
-        return self._of_keys({f"fabric.costFactors.{name}": meaning for name, meaning in OF_LEDGER.items()})
+        return self._of_keys(
+            {f"fabric.costFactors.{name}": meaning for name, meaning in OF_LEDGER.items()}
+        )
 
     def _links(self, field: str) -> dict[str, Tree]:
         """The links from which some node takes a field, by key. A later entry overrides, and a profile replaces all."""
         network, found = self._tree["network"], {}
         for role, _, entries, cell in self._nodes:
-            chain = [] if cell else [*[("network.link", network["link"])] * (role not in BACKBONE),
-                                     *((f"network.links[{own}]", network["links"][own]) for own in entries)]
+            chain = (
+                []
+                if cell
+                else [
+                    *[("network.link", network["link"])] * (role not in BACKBONE),
+                    *((f"network.links[{own}]", network["links"][own]) for own in entries),
+                ]
+            )
             for key, link in [own for own in chain if field in own[1] or "profile" in own[1]][-1:]:
                 if field in link:
                     found[key] = link
@@ -181,39 +280,72 @@ class Catalog:
         if any(number(cell) for row in delays for cell in row):
             yield factors.of_delays(delays)
         for cell in self._cells:
-            yield from self._of_keys({f"wifi.{cell}.delay": "delay behind the access point",
-                                      f"wifi.{cell}.background.rate": "other traffic in the cell",
-                                      f"wifi.{cell}.radius": "radius of the cell"})
+            yield from self._of_keys(
+                {
+                    f"wifi.{cell}.delay": "delay behind the access point",
+                    f"wifi.{cell}.background.rate": "other traffic in the cell",
+                    f"wifi.{cell}.radius": "radius of the cell",
+                }
+            )
 
     def _of_parameters(self) -> Iterator[Factor]:
         """The numbers that device programs take."""
-        return self._of_keys({f"devices.{name}.parameters.{parameter}": "parameter of the program"
-                              for name, group in self._tree.get("devices", {}).items() if isinstance(group, dict)
-                              for parameter, text in group.get("parameters", {}).items() if number(text)})
+        return self._of_keys(
+            {
+                f"devices.{name}.parameters.{parameter}": "parameter of the program"
+                for name, group in self._tree.get("devices", {}).items()
+                if isinstance(group, dict)
+                for parameter, text in group.get("parameters", {}).items()
+                if number(text)
+            }
+        )
 
     def _of_protocols(self, with_energy: bool) -> Iterator[Factor]:
         tree = self._tree
         ordering = tree.get("fabric", {}).get("OrdererType")
         keys = dict(OF_BFT if ordering == "BFT" else OF_RAFT)
         if tree["faults"]:
-            keys.update({key: meaning for user, timers in OF_FAULTS.items() if user in (*tree, ordering)
-                         for key, meaning in timers.items()})
+            keys.update(
+                {
+                    key: meaning
+                    for user, timers in OF_FAULTS.items()
+                    if user in (*tree, ordering)
+                    for key, meaning in timers.items()
+                }
+            )
         if tree["faults"] or with_energy or self._links("natTimeout") or self._links("sleepAfter"):
             keys["mqtt.keepAlive"] = "keep-alive interval"
         if tree.get("keyVerification", {}).get("verification", {}).get("type") == "quorum":
             keys["keyVerification.verification.witnesses"] = "number of witnesses"
         if number(tree.get("platform", {}).get("gateways", {}).get("batchSize")) > 1:
-            keys.update({"platform.gateways.batchSize": "readings per transaction",
-                         "platform.gateways.batchTimeout": "batch timeout of a gateway"})
+            keys.update(
+                {
+                    "platform.gateways.batchSize": "readings per transaction",
+                    "platform.gateways.batchTimeout": "batch timeout of a gateway",
+                }
+            )
         if with_energy:
-            keys.update({f"{key}.sleepAfter": "time until the radio sleeps" for key in self._links("sleepAfter")})
-            keys.update({f"hosts.{host}.battery.capacity": "battery capacity" for host in tree["hosts"]})
+            keys.update(
+                {
+                    f"{key}.sleepAfter": "time until the radio sleeps"
+                    for key in self._links("sleepAfter")
+                }
+            )
+            keys.update(
+                {f"hosts.{host}.battery.capacity": "battery capacity" for host in tree["hosts"]}
+            )
         return self._of_keys(keys)
 
     @cached_property
     def _of_energy(self) -> list[Factor]:
-        return list(energy.factors(self._tree, list(dict.fromkeys(host for _, host, *_ in self._nodes)),
-                                   self._links("profile"), self._cells))
+        return list(
+            energy.factors(
+                self._tree,
+                list(dict.fromkeys(host for _, host, *_ in self._nodes)),
+                self._links("profile"),
+                self._cells,
+            )
+        )
 
 
 def _has(tree: Any, words: Sequence[str]) -> bool:
@@ -221,5 +353,5 @@ def _has(tree: Any, words: Sequence[str]) -> bool:
     if not words:
         return True
     if isinstance(tree, list):
-        return any(_has(own, words[words[0].isdecimal():]) for own in tree)
+        return any(_has(own, words[words[0].isdecimal() :]) for own in tree)
     return isinstance(tree, dict) and words[0] in tree and _has(tree[words[0]], words[1:])

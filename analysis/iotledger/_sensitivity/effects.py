@@ -49,8 +49,15 @@ class Finding(NamedTuple):
     @property
     def largest(self) -> Effect:
         """The effect that decides the verdict."""
-        return max(self.effects, key=lambda own: (own.verdict == NO_VALUE, own.verdict == MATTERS,
-                                                  own.verdict != NEGLIGIBLE, _size(own)))
+        return max(
+            self.effects,
+            key=lambda own: (
+                own.verdict == NO_VALUE,
+                own.verdict == MATTERS,
+                own.verdict != NEGLIGIBLE,
+                _size(own),
+            ),
+        )
 
 
 class Tornado(NamedTuple):
@@ -64,7 +71,11 @@ class Tornado(NamedTuple):
 
     def of_kind(self, kind: str, verdict: str = "") -> list[Finding]:
         """The findings of the costs or of the settings."""
-        return [own for own in self.findings if own.range.factor.kind == kind and verdict in ("", own.verdict)]
+        return [
+            own
+            for own in self.findings
+            if own.range.factor.kind == kind and verdict in ("", own.verdict)
+        ]
 
 
 def smallest_change(figure: Figure, value: float, threshold: float) -> float:
@@ -73,7 +84,9 @@ def smallest_change(figure: Figure, value: float, threshold: float) -> float:
     return threshold * abs(min(value, 1 - value) if is_success else value)
 
 
-def judge(variant: Variant, baseline: Reading, reading: Reading, least: float, is_amount: bool) -> Effect:
+def judge(
+    variant: Variant, baseline: Reading, reading: Reading, least: float, is_amount: bool
+) -> Effect:
     """Compares the runs that have the same random numbers.
 
     @param least the smallest change that matters
@@ -82,11 +95,15 @@ def judge(variant: Variant, baseline: Reading, reading: Reading, least: float, i
     if math.isnan(reading.value):
         return Effect(variant, NO_VALUE, note=reading.missing)
     tiny = ratios.ROUNDING * abs(baseline.value)
-    pairs = [(base, own) for base, own in zip(baseline.runs, reading.runs) if not math.isnan(own - base)]
+    pairs = [
+        (base, own) for base, own in zip(baseline.runs, reading.runs) if not math.isnan(own - base)
+    ]
     differences = [own - base for base, own in pairs]
     change = own if abs(own := reading.value - baseline.value) > tiny else 0.0
     half = half_width(differences)
-    if is_amount and len(pairs) > 1 and min(base for base, _ in pairs) > 0:  # the interval of `compare`
+    if (
+        is_amount and len(pairs) > 1 and min(base for base, _ in pairs) > 0
+    ):  # the interval of `compare`
         ratio = ratios.of_pairs(*zip(*pairs))
         if math.isfinite(ratio.high):
             half = max(ratio.high - ratio.ratio, ratio.ratio - ratio.low) * baseline.value
@@ -94,14 +111,26 @@ def judge(variant: Variant, baseline: Reading, reading: Reading, least: float, i
     # A percentile of all runs together need not change as those of the single runs do. Both have to agree.
     paired = own if differences and abs(own := mean_of(differences)) > tiny else 0.0
     lacking = sum(map(math.isnan, reading.runs))
-    if change * paired > 0 and abs(change) >= least and min(abs(change), abs(paired)) > MARGIN * half:
+    if (
+        change * paired > 0
+        and abs(change) >= least
+        and min(abs(change), abs(paired)) > MARGIN * half
+    ):
         verdict = MATTERS
-    elif max(abs(change), abs(paired)) + half <= least and lacking <= sum(map(math.isnan, baseline.runs)):
+    elif max(abs(change), abs(paired)) + half <= least and lacking <= sum(
+        map(math.isnan, baseline.runs)
+    ):
         verdict = NEGLIGIBLE
     else:
         verdict = UNCLEAR
-    return Effect(variant, verdict, reading.value, change, half,
-                  f"no value in {lacking} of {len(reading.runs)} runs" * bool(lacking))
+    return Effect(
+        variant,
+        verdict,
+        reading.value,
+        change,
+        half,
+        f"no value in {lacking} of {len(reading.runs)} runs" * bool(lacking),
+    )
 
 
 def rank(figure: Figure, baseline: Reading, least: float, effects: Sequence[Effect]) -> Tornado:
@@ -109,11 +138,27 @@ def rank(figure: Figure, baseline: Reading, least: float, effects: Sequence[Effe
     by_factor: dict[str, list[Effect]] = {}
     for own in effects:
         by_factor.setdefault(own.variant.factor.name, []).append(own)
-    findings = sorted((Finding(own[0].variant.range, own) for own in by_factor.values()), key=lambda own: (
-        (MATTERS, UNCLEAR, NEGLIGIBLE).index(own.verdict), -max(map(_size, own.effects))))
-    return Tornado(figure, baseline.value, half_width([own for own in baseline.runs if not math.isnan(own)]), least,
-                   findings)
+    findings = sorted(
+        (Finding(own[0].variant.range, own) for own in by_factor.values()),
+        key=lambda own: (
+            (MATTERS, UNCLEAR, NEGLIGIBLE).index(own.verdict),
+            -max(map(_size, own.effects)),
+        ),
+    )
+    return Tornado(
+        figure,
+        baseline.value,
+        half_width([own for own in baseline.runs if not math.isnan(own)]),
+        least,
+        findings,
+    )
 
 
 def _size(effect: Effect) -> float:
-    return math.inf if effect.verdict == NO_VALUE else 0.0 if math.isnan(effect.change) else abs(effect.change)
+    return (
+        math.inf
+        if effect.verdict == NO_VALUE
+        else 0.0
+        if math.isnan(effect.change)
+        else abs(effect.change)
+    )

@@ -16,11 +16,13 @@ from .._find.limit_key import Key, Steps, at
 
 COST, SETTING = "cost", "setting"
 # The keys that describe the machines and the network, which an architect measures. All others are chosen.
-COSTS = re.compile(r"hosts\..+\.(speed|wakeTime|(disk|power)\.\w+|battery\.(usable|selfDischarge|voltage))"
-                   r"|fabric\.cost(s|Factors\.\w+)|(?!mqtt\.rateLimit).*\.profile|.*(Cost|\.(compute|act|pin)Time)"
-                   r"|network\.(link|links\[.*\]|trunk|topology)\.(delays?|rate|downRate|loss|jitter|wakeTime|joinTime"
-                   r"|sleepAfter|natTimeout)|keyVerification\.scheduling\.\w+"
-                   r"|wifi\..+\.(delay|joinTime|beaconTime|pathLossExponent|(power|background)\.\w+)")
+COSTS = re.compile(
+    r"hosts\..+\.(speed|wakeTime|(disk|power)\.\w+|battery\.(usable|selfDischarge|voltage))"
+    r"|fabric\.cost(s|Factors\.\w+)|(?!mqtt\.rateLimit).*\.profile|.*(Cost|\.(compute|act|pin)Time)"
+    r"|network\.(link|links\[.*\]|trunk|topology)\.(delays?|rate|downRate|loss|jitter|wakeTime|joinTime"
+    r"|sleepAfter|natTimeout)|keyVerification\.scheduling\.\w+"
+    r"|wifi\..+\.(delay|joinTime|beaconTime|pathLossExponent|(power|background)\.\w+)"
+)
 LONG_TIME = 120.0  # [s] from which a time is written in minutes or hours
 
 
@@ -38,8 +40,12 @@ class Factor:
     name: str
     kind: str  # COST or SETTING
     value: str  # in the baseline; empty if it has no single value
-    change: Callable[[str], Change]  # to a value; throws ValueError if that is not a value of its kind
-    scaled: Callable[[float], str] | None = None  # the nearest value to a multiple of its own; None: it is no number
+    change: Callable[
+        [str], Change
+    ]  # to a value; throws ValueError if that is not a value of its kind
+    scaled: Callable[
+        [float], str
+    ] | None = None  # the nearest value to a multiple of its own; None: it is no number
     meaning: str = ""
 
 
@@ -50,13 +56,19 @@ def kind_of(key: str) -> str:
 
 def of_key(key: Key, tree: Mapping[str, Any], meaning: str = "") -> Factor:
     """A key that holds a number. Several entries keep their proportions, as in `find`. @param tree the baseline"""
-    key = replace(key, is_long=key.unit == "s" and key.value >= LONG_TIME,
-                  is_whole=key.is_whole or key.name.lower().endswith("keepalive"))
+    key = replace(
+        key,
+        is_long=key.unit == "s" and key.value >= LONG_TIME,
+        is_whole=key.is_whole or key.name.lower().endswith("keepalive"),
+    )
 
     def write(value: float) -> str:
         if key.unit == "B":
-            return next(f"{value / UNITS[name][0]:.15g}{name}" for name in ("MB", "KB", "B")
-                        if name == "B" or (value and value % UNITS[name][0] == 0))
+            return next(
+                f"{value / UNITS[name][0]:.15g}{name}"
+                for name in ("MB", "KB", "B")
+                if name == "B" or (value and value % UNITS[name][0] == 0)
+            )
         return key.write(value) if value else f"0{key.unit if key.unit == 's' else ''}"
 
     def scaled(times: float) -> str:
@@ -66,13 +78,19 @@ def of_key(key: Key, tree: Mapping[str, Any], meaning: str = "") -> Factor:
     def change(text: str) -> Change:
         value = key.read(text)
         is_alike = not value or (not key.is_total and len(set(key.weights)) < 2)
-        texts = [write(own) for own in ([value] * len(key.places) if is_alike else key.split(value))]
+        texts = [
+            write(own) for own in ([value] * len(key.places) if is_alike else key.split(value))
+        ]
         settings = {}
         for steps, own in zip(key.places, texts):
             link = at(tree, steps[:-1])
-            if steps[0] == "network" and steps[-1] == "rate" and "downRate" in link:  # else it would become the rate
+            if (
+                steps[0] == "network" and steps[-1] == "rate" and "downRate" in link
+            ):  # else it would become the rate
                 ratio = key.read(own) / key.read(link["rate"])
-                settings[_spell((*steps[:-1], "downRate"))] = write(round(key.read(link["downRate"]) * ratio))
+                settings[_spell((*steps[:-1], "downRate"))] = write(
+                    round(key.read(link["downRate"]) * ratio)
+                )
             settings[_spell(steps)] = own
         return Change(_joined(settings, key, tree))
 
@@ -87,7 +105,9 @@ def _joined(settings: dict[str, str], key: Key, tree: Mapping[str, Any]) -> dict
     """One setting with [*], if all entries of a list get the same value."""
     starred = {(re.sub(r"\[\d+\]", "[*]", name, count=1), text) for name, text in settings.items()}
     depth = next((place for place, step in enumerate(key.places[0]) if isinstance(step, int)), 0)
-    is_all = depth and len(starred) == 1 and 1 < len(settings) == len(at(tree, key.places[0][:depth]))
+    is_all = (
+        depth and len(starred) == 1 and 1 < len(settings) == len(at(tree, key.places[0][:depth]))
+    )
     return dict(starred) if is_all else settings
 
 
@@ -105,8 +125,14 @@ def multiple(text: str, times: float) -> str:
 
 def of_quantity(keys: list[str], name: str, value: str, meaning: str = "") -> Factor:
     """Some keys that have one value with any unit, such as a power."""
-    return Factor(name, kind_of(keys[0]), value, lambda text: Change(dict.fromkeys(keys, text)),
-                  lambda times: multiple(value, times), meaning)
+    return Factor(
+        name,
+        kind_of(keys[0]),
+        value,
+        lambda text: Change(dict.fromkeys(keys, text)),
+        lambda times: multiple(value, times),
+        meaning,
+    )
 
 
 def of_delays(matrix: list[list[str]]) -> Factor:
@@ -116,8 +142,25 @@ def of_delays(matrix: list[list[str]]) -> Factor:
 
     def change(text: str) -> Change:
         times = key.read(text) / longest
-        return Change({key.name: json.dumps([[key.write(own) if (own := key.read(cell) * times) else "0s"
-                                              for cell in row] for row in matrix]).replace('"', "")})
+        return Change(
+            {
+                key.name: json.dumps(
+                    [
+                        [
+                            key.write(own) if (own := key.read(cell) * times) else "0s"
+                            for cell in row
+                        ]
+                        for row in matrix
+                    ]
+                ).replace('"', "")
+            }
+        )
 
-    return Factor(key.name, COST, key.write(longest), change, lambda times: key.write(longest * times),
-                  "delays between the sites")
+    return Factor(
+        key.name,
+        COST,
+        key.write(longest),
+        change,
+        lambda times: key.write(longest * times),
+        "delays between the sites",
+    )

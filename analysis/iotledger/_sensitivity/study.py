@@ -84,17 +84,31 @@ class Sensitivity:
         """
         known = {own.figure.label: own for own in self._findings.tornadoes}
         if (figure or self.figure) not in known:
-            raise ValueError(f"figure: expected {listed([repr(own) for own in known], 'or')}, got '{figure}'")
+            raise ValueError(
+                f"figure: expected {listed([repr(own) for own in known], 'or')}, got '{figure}'"
+            )
         return tornado_plot.draw(known[figure or self.figure])
 
     def to_dict(self) -> dict[str, Any]:
         """Returns what `sensitivity --json` prints of the study. A number that is missing is NaN."""
         found = self._findings
-        return {"question": found.question, "answer": found.sentences, "figure": self.figure,
-                "unit": found.main.figure.unit, "value": self.value, "threshold": found.threshold,
-                "repetitions": self.repetitions, "point": dict(found.point), "modelled": found.is_modelled,
-                **{name: list(getattr(self, name)) for name in ("measure", "need_not_measure", "tune", "unclear")},
-                "rows": self.table.to_dict("records"), "trust": self.trust.to_dict()}
+        return {
+            "question": found.question,
+            "answer": found.sentences,
+            "figure": self.figure,
+            "unit": found.main.figure.unit,
+            "value": self.value,
+            "threshold": found.threshold,
+            "repetitions": self.repetitions,
+            "point": dict(found.point),
+            "modelled": found.is_modelled,
+            **{
+                name: list(getattr(self, name))
+                for name in ("measure", "need_not_measure", "tune", "unclear")
+            },
+            "rows": self.table.to_dict("records"),
+            "trust": self.trust.to_dict(),
+        }
 
     def __str__(self) -> str:
         return self.text
@@ -103,35 +117,59 @@ class Sensitivity:
 class Study:
     """Runs the baseline, and then its variants."""
 
-    def __init__(self, scenario: Scenario, entries: Sequence[str], wishes: Wishes, with_defaults: bool = False,
-                 repetitions: int | None = None, threshold: float = THRESHOLD, as_written: bool = False):
+    def __init__(
+        self,
+        scenario: Scenario,
+        entries: Sequence[str],
+        wishes: Wishes,
+        with_defaults: bool = False,
+        repetitions: int | None = None,
+        threshold: float = THRESHOLD,
+        as_written: bool = False,
+    ):
         """Checks what is asked. @param entries the figures, as the key `answer` names them @throws ValueError"""
         if not 0 < threshold < 1:
-            raise ValueError(f"threshold: expected a share between 0 and 1, such as 0.05, got '{threshold}'")
+            raise ValueError(
+                f"threshold: expected a share between 0 and 1, such as 0.05, got '{threshold}'"
+            )
         if repetitions is not None and repetitions < 1:
             raise ValueError(f"repetitions: expected a whole number from 1, got '{repetitions}'")
         conditions.refuse_errors(scenario)
         self._point = {axis.key: axis.values[0] for axis in scenario.core.axes}
         self._baseline = Scenario(scenario.core.at_point(self._point), scenario.objects)
         self._entries = [_check_entry(text, self._baseline) for text in entries]
-        self._is_modelled = not as_written and tree_of(self._baseline).get("crypto", {}).get("execution") == "real"
-        if self._is_modelled:  # as in `find`: it takes the same simulated time, and half of the CPU time
+        self._is_modelled = (
+            not as_written and tree_of(self._baseline).get("crypto", {}).get("execution") == "real"
+        )
+        if (
+            self._is_modelled
+        ):  # as in `find`: it takes the same simulated time, and half of the CPU time
             self._baseline.set(CRYPTO, "modelled")
         self._threshold = threshold
-        self._few, self._many = (repetitions or max(own, scenario.repetitions) for own in (FEW, MANY))
+        self._few, self._many = (
+            repetitions or max(own, scenario.repetitions) for own in (FEW, MANY)
+        )
         tree = tree_of(self._baseline)
         with_energy = any(map(OF_ENERGY.search, self._entries or conditions.terms_of(tree))) or (
-            not self._entries and any("battery" in host for host in tree["hosts"].values()))
+            not self._entries and any("battery" in host for host in tree["hosts"].values())
+        )
         catalog = Catalog(self._baseline)
         try:
             self._ranges = variants.choose(catalog, wishes, with_defaults, with_energy)
         except ValueError as error:
             raise ValueError(f"vary: {str(error).removeprefix('Scenario.set: ')}") from None
         varied = {own.factor.name for own in self._ranges}
-        self._lossless = [key for key in catalog.lossless() if key not in varied] * (with_defaults or not wishes)
+        self._lossless = [key for key in catalog.lossless() if key not in varied] * (
+            with_defaults or not wishes
+        )
 
-    def run(self, out: Path, jobs: int | None, progress: Callable[[], Progress | None],
-            say: Callable[[str], None]) -> Sensitivity:
+    def run(
+        self,
+        out: Path,
+        jobs: int | None,
+        progress: Callable[[], Progress | None],
+        say: Callable[[str], None],
+    ) -> Sensitivity:
         """Makes the runs that are not in a folder yet, and writes the study's files there.
 
         @throws FileExistsError if the folder has other results, ValueError if the scenario has no such figure,
@@ -139,7 +177,9 @@ class Study:
         """
         with sweeps.locked(out), SERVERS.kept():
             if (out / "scenario.yaml").exists() or (out / "manifest.json").exists():
-                raise FileExistsError(f"{out}: expected a folder for a study, found the results of a scenario")
+                raise FileExistsError(
+                    f"{out}: expected a folder for a study, found the results of a scenario"
+                )
             made = variants.make(self._baseline, self._ranges, out / "profiles")
             self._announce(made, say)
             pilot = _plan(self._baseline, out / files.BASELINE, self._few)
@@ -147,20 +187,38 @@ class Study:
             figures = readings.choose(pilot, self._entries)
             repetitions = self._repetitions(pilot, figures, say)
             baseline = _plan(self._baseline, pilot.out, repetitions)
-            plans = {own.name: _plan(own.scenario, out / files.RUNS / own.name, repetitions)
-                     for own in made if own.scenario}
+            plans = {
+                own.name: _plan(own.scenario, out / files.RUNS / own.name, repetitions)
+                for own in made
+                if own.scenario
+            }
             failed = {}
             try:
                 _make_runs([baseline, *plans.values()], jobs, progress())
             except sweeps.SweepError as error:
-                failed = {Path(own.task.folder).parents[1]: own.error for own in reversed(error.failures)}
+                failed = {
+                    Path(own.task.folder).parents[1]: own.error for own in reversed(error.failures)
+                }
                 if baseline.out in failed:
                     raise
             tables = sweeps.execute(baseline)  # its runs are there: this makes the report
-            tornadoes = self._judge(figures, baseline, [
-                (own, plans.get(own.name), failed.get(out / files.RUNS / own.name, "")) for own in made])
-            findings = Findings(tornadoes, self._threshold, repetitions, self._point, self._lossless, self._is_modelled,
-                                failures.find(tables).get(1, ""))
+            tornadoes = self._judge(
+                figures,
+                baseline,
+                [
+                    (own, plans.get(own.name), failed.get(out / files.RUNS / own.name, ""))
+                    for own in made
+                ],
+            )
+            findings = Findings(
+                tornadoes,
+                self._threshold,
+                repetitions,
+                self._point,
+                self._lossless,
+                self._is_modelled,
+                failures.find(tables).get(1, ""),
+            )
             return self._conclude(findings, trusts.of(tables), out)
 
     def _announce(self, made: Sequence[Variant], say: Callable[[str], None]) -> None:
@@ -171,18 +229,35 @@ class Study:
         for kind in wording.KINDS:
             if names := [own.factor.name for own in self._ranges if own.factor.kind == kind]:
                 lines += terminal.labeled(f"{kind}s:", ", ".join(names))
-        say("\n".join([*lines, *terminal.labeled("runs:", (
-            f"{' or '.join(map(str, totals))}: the baseline and {count} {noun(count, 'variants')}, with "
-            f"{' or '.join(map(str, span))} {noun(span[-1], 'repetitions')} each"
-            + f". The baseline's first {self._few} runs decide which." * (len(span) > 1)))]))
+        say(
+            "\n".join(
+                [
+                    *lines,
+                    *terminal.labeled(
+                        "runs:",
+                        (
+                            f"{' or '.join(map(str, totals))}: the baseline and {count} {noun(count, 'variants')}, with "
+                            f"{' or '.join(map(str, span))} {noun(span[-1], 'repetitions')} each"
+                            + f". The baseline's first {self._few} runs decide which."
+                            * (len(span) > 1)
+                        ),
+                    ),
+                ]
+            )
+        )
 
-    def _repetitions(self, pilot: sweeps.Plan, figures: Sequence[Figure], say: Callable[[str], None]) -> int:
+    def _repetitions(
+        self, pilot: sweeps.Plan, figures: Sequence[Figure], say: Callable[[str], None]
+    ) -> int:
         """A main figure that is a count or a share is never steady: a few runs say little about rare events."""
         if self._few == self._many:
             return self._few
-        spreads = {figure.label: math.inf if math.isnan(sum(own.runs)) else
-                   (max(own.runs) - min(own.runs)) / abs(own.value or 1.0)
-                   for figure, own in zip(figures, readings.of_plans([pilot], figures)[0])}
+        spreads = {
+            figure.label: math.inf
+            if math.isnan(sum(own.runs))
+            else (max(own.runs) - min(own.runs)) / abs(own.value or 1.0)
+            for figure, own in zip(figures, readings.of_plans([pilot], figures)[0])
+        }
         label = max(spreads, key=spreads.__getitem__)
         if math.isinf(spreads[label]):
             count, why = self._many, f"some runs have no {label}"
@@ -195,8 +270,12 @@ class Study:
         say("\n".join(terminal.labeled(" ", f"Using {count} repetitions, because {why}.")))
         return count
 
-    def _judge(self, figures: Sequence[Figure], baseline: sweeps.Plan,
-               ran: Sequence[tuple[Variant, sweeps.Plan | None, str]]) -> list[effects.Tornado]:
+    def _judge(
+        self,
+        figures: Sequence[Figure],
+        baseline: sweeps.Plan,
+        ran: Sequence[tuple[Variant, sweeps.Plan | None, str]],
+    ) -> list[effects.Tornado]:
         """@param ran each variant with its plan, unless it is refused, and the error of a run that failed"""
         finished = {own.name: plan for own, plan, error in ran if plan and not error}
         bases, *others = readings.of_plans([baseline, *finished.values()], figures)
@@ -206,22 +285,49 @@ class Study:
             if math.isnan(base.value):
                 continue
             least = effects.smallest_change(figure, base.value, self._threshold)
-            tornadoes.append(effects.rank(figure, base, least, [
-                effects.judge(own, base, read[own.name][place], least, figure.unit != "1") if own.name in read else
-                Effect(own, effects.FAILED if plan else effects.REFUSED, note=error or own.refusal)
-                for own, plan, error in ran]))
+            tornadoes.append(
+                effects.rank(
+                    figure,
+                    base,
+                    least,
+                    [
+                        effects.judge(own, base, read[own.name][place], least, figure.unit != "1")
+                        if own.name in read
+                        else Effect(
+                            own,
+                            effects.FAILED if plan else effects.REFUSED,
+                            note=error or own.refusal,
+                        )
+                        for own, plan, error in ran
+                    ],
+                )
+            )
         if not tornadoes or tornadoes[0].figure is not figures[0]:
-            raise ValueError(f"figure: expected a figure that the baseline has in its runs, got '{figures[0].label}'")
+            raise ValueError(
+                f"figure: expected a figure that the baseline has in its runs, got '{figures[0].label}'"
+            )
         return tornadoes
 
     def _conclude(self, findings: Findings, trust: Trust, out: Path) -> Sensitivity:
         baseline, main = Result(out / files.BASELINE), findings.main
         files.write(out, findings, self._baseline.name, self._baseline.to_yaml(), trust)
-        measure, tune = ([*findings.names(kind, MATTERS), *findings.elsewhere(kind)] for kind in (COST, SETTING))
-        return Sensitivity(main.figure.label, main.value, measure, findings.names(COST, NEGLIGIBLE), tune,
-                           [own.range.factor.name for own in main.findings if own.verdict == UNCLEAR],
-                           findings.repetitions, files.table_of(findings), baseline, trust,
-                           "\n".join([*findings.lines(), *terminal.trust_lines(trust)]), findings)
+        measure, tune = (
+            [*findings.names(kind, MATTERS), *findings.elsewhere(kind)] for kind in (COST, SETTING)
+        )
+        return Sensitivity(
+            main.figure.label,
+            main.value,
+            measure,
+            findings.names(COST, NEGLIGIBLE),
+            tune,
+            [own.range.factor.name for own in main.findings if own.verdict == UNCLEAR],
+            findings.repetitions,
+            files.table_of(findings),
+            baseline,
+            trust,
+            "\n".join([*findings.lines(), *terminal.trust_lines(trust)]),
+            findings,
+        )
 
 
 def _check_entry(text: str, scenario: Scenario) -> str:
@@ -231,7 +337,9 @@ def _check_entry(text: str, scenario: Scenario) -> str:
     except ValueError as error:
         raise ValueError(f"figure: {error}") from None
     if term.quantity in readings.NAMING:
-        raise ValueError(f"figure: expected a figure with a numeric value, got '{text}', which is a name")
+        raise ValueError(
+            f"figure: expected a figure with a numeric value, got '{text}', which is a name"
+        )
     asked = scenario.copy().set("answer", [text])
     for line in conditions.check(asked) or conditions.warnings_of(asked):
         raise ValueError(f"figure: {line.partition(': answer: ')[2]}")
@@ -258,11 +366,20 @@ def _make_runs(plans: Sequence[sweeps.Plan], jobs: int | None, progress: Progres
         sweeps.make_runs(sweeps.Plan(plans[0].out, [], 1, costs), waiting, jobs, progress=progress)
 
 
-def sensitivity(scenario: ScenarioLike, figure: str | Iterable[str] | None = None, *,
-                vary: str | Iterable[str] | Mapping[str, Iterable[Any] | None] | None = None,
-                with_defaults: bool = False, repetitions: int | None = None, threshold: float = THRESHOLD,
-                as_written: bool = False, jobs: int | None = None, out: str | os.PathLike[str] | None = None,
-                devices: Mapping[str, Any] | None = None, progress: bool = False) -> Sensitivity:
+def sensitivity(
+    scenario: ScenarioLike,
+    figure: str | Iterable[str] | None = None,
+    *,
+    vary: str | Iterable[str] | Mapping[str, Iterable[Any] | None] | None = None,
+    with_defaults: bool = False,
+    repetitions: int | None = None,
+    threshold: float = THRESHOLD,
+    as_written: bool = False,
+    jobs: int | None = None,
+    out: str | os.PathLike[str] | None = None,
+    devices: Mapping[str, Any] | None = None,
+    progress: bool = False,
+) -> Sensitivity:
     """Varies each uncertain cost and each main setting in turn, and tells which of them move the scenario's answer.
 
         study = il.sensitivity("fabric-quickstart", "p95 create latency")
@@ -295,12 +412,22 @@ def sensitivity(scenario: ScenarioLike, figure: str | Iterable[str] | None = Non
         FileExistsError: `out` contains the results of a scenario.
         SweepError: A run of the unmodified scenario failed.
     """
-    study = Study(Scenario.of(scenario, devices), [figure] if isinstance(figure, str) else list(figure or ()),
-                  _wishes(vary), with_defaults, repetitions, threshold, as_written)
+    study = Study(
+        Scenario.of(scenario, devices),
+        [figure] if isinstance(figure, str) else list(figure or ()),
+        _wishes(vary),
+        with_defaults,
+        repetitions,
+        threshold,
+        as_written,
+    )
     temporary = tempfile.TemporaryDirectory(prefix="iot-ledger-") if out is None else None
-    found = study.run(Path(temporary.name if temporary else out or ""), jobs,
-                      lambda: for_caller() if progress else None,
-                      (lambda line: print(line, flush=True)) if progress else (lambda line: None))
+    found = study.run(
+        Path(temporary.name if temporary else out or ""),
+        jobs,
+        lambda: for_caller() if progress else None,
+        (lambda line: print(line, flush=True)) if progress else (lambda line: None),
+    )
     found.baseline.temporary_folder = temporary
     return found
 
@@ -308,6 +435,16 @@ def sensitivity(scenario: ScenarioLike, figure: str | Iterable[str] | None = Non
 def _wishes(vary: str | Iterable[str] | Mapping[str, Any] | None) -> Wishes:
     if not isinstance(vary, Mapping):
         return variants.read_wishes([vary] if isinstance(vary, str) else vary or ())
-    return {key: [own if isinstance(own, str) else yaml_text(own) for own in (
-        [] if values is None else values if isinstance(values, Iterable) and not isinstance(values, (str, Mapping))
-        else [values])] for key, values in vary.items()}
+    return {
+        key: [
+            own if isinstance(own, str) else yaml_text(own)
+            for own in (
+                []
+                if values is None
+                else values
+                if isinstance(values, Iterable) and not isinstance(values, (str, Mapping))
+                else [values]
+            )
+        ]
+        for key, values in vary.items()
+    }

@@ -28,7 +28,9 @@ OF_COSTS = "half and double, the default for an uncertain cost"
 OF_SETTINGS = "half and double, the default for a setting"
 LIMITED = ", within the values that the key allows"
 
-Wishes = Mapping[str, Sequence[str]]  # the values of each factor that a user names; none: the default range
+Wishes = Mapping[
+    str, Sequence[str]
+]  # the values of each factor that a user names; none: the default range
 
 
 class Range(NamedTuple):
@@ -79,10 +81,14 @@ def choose(catalog: Catalog, wishes: Wishes, with_defaults: bool, with_energy: b
     ranges = {own.name: _default_range(own) for own in defaults if with_defaults or not wishes}
     for written, values in wishes.items():
         factor = catalog.named(written, values, defaults)
-        ranges[factor.name] = own = _given_range(factor, values) if values else _default_range(factor)
+        ranges[factor.name] = own = (
+            _given_range(factor, values) if values else _default_range(factor)
+        )
         if not own.values:
-            raise ValueError(f"{factor.name}: expected values to try, as in {written}=LOW,HIGH, because half and "
-                             f"double of {factor.value} are no other values")
+            raise ValueError(
+                f"{factor.name}: expected values to try, as in {written}=LOW,HIGH, because half and "
+                f"double of {factor.value} are no other values"
+            )
     return sorted((own for own in ranges.values() if own.values), key=lambda own: own.factor.kind)
 
 
@@ -90,7 +96,10 @@ def _default_range(factor: Factor) -> Range:
     scaled = factor.scaled or (lambda _: factor.value)
     values = {side: text for side, times in TIMES.items() if (text := scaled(times)) != scaled(1.0)}
     why = OF_COSTS if factor.kind == COST else OF_SETTINGS
-    is_exact = all(math.isclose(number(scaled(times)), times * number(factor.value)) for times in TIMES.values())
+    is_exact = all(
+        math.isclose(number(scaled(times)), times * number(factor.value))
+        for times in TIMES.values()
+    )
     return Range(factor, values, why + LIMITED * (not is_exact))
 
 
@@ -102,7 +111,9 @@ def _given_range(factor: Factor, values: Sequence[str]) -> Range:
     if all(number(text) or not text.strip("0s") for text in values):
         values = sorted(values, key=number)
     if len(values) == 1:
-        return Range(factor, {LOW if number(values[0]) < number(factor.value) else HIGH: values[0]}, GIVEN)
+        return Range(
+            factor, {LOW if number(values[0]) < number(factor.value) else HIGH: values[0]}, GIVEN
+        )
     return Range(factor, dict(zip(TIMES, values)), GIVEN)
 
 
@@ -125,5 +136,7 @@ def make(baseline: Scenario, ranges: Sequence[Range], profiles: Path) -> list[Va
                     key_places.set_key(scenario.core, key, text, "vary")
                 found[name] = Variant(own, side, name, settings, scenario.at_point({}))
             except ValueError as error:
-                found[name] = Variant(own, side, name, settings, None, str(error).removeprefix("vary: "))
+                found[name] = Variant(
+                    own, side, name, settings, None, str(error).removeprefix("vary: ")
+                )
     return list(found.values())

@@ -36,13 +36,35 @@ from .serving import Limits, Serving
 
 USUAL_PORTS = {"mqtt": 1883, "mqtts": 8883, "fabric": 7051}  # IANA; Fabric's core.yaml
 # fabric-samples/test-network: the port of an organization's first server of each kind, by its domain.
-TEST_NETWORK = {"fabric": {"org1.example.com": 7051, "org2.example.com": 9051, "org3.example.com": 11051},
-                "orderer": {"example.com": 7050},
-                "ca": {"org1.example.com": 7054, "org2.example.com": 8054, "org3.example.com": 11054}}
+TEST_NETWORK = {
+    "fabric": {"org1.example.com": 7051, "org2.example.com": 9051, "org3.example.com": 11051},
+    "orderer": {"example.com": 7050},
+    "ca": {"org1.example.com": 7054, "org2.example.com": 8054, "org3.example.com": 11054},
+}
 # Events that are shown as they happen.
-SHOWN = ("crash", "restart", "link-down", "link-down-ended", "malformed", "refused", "lag-exceeded", "memory-limit",
-         "connection-limit", "partition", "partition-ended", "freeze", "freeze-ended", "degrade", "degrade-ended",
-         "guest-invalid", "complaint", "stop", "stopped", "denied", "rate-limited")
+SHOWN = (
+    "crash",
+    "restart",
+    "link-down",
+    "link-down-ended",
+    "malformed",
+    "refused",
+    "lag-exceeded",
+    "memory-limit",
+    "connection-limit",
+    "partition",
+    "partition-ended",
+    "freeze",
+    "freeze-ended",
+    "degrade",
+    "degrade-ended",
+    "guest-invalid",
+    "complaint",
+    "stop",
+    "stopped",
+    "denied",
+    "rate-limited",
+)
 MOST_SHOWN = 100
 
 
@@ -71,18 +93,36 @@ class Wishes:
 
     def check(self) -> None:
         """Refuses what is not on loopback, before any socket is made. @throws ValueError"""
-        for name, addresses in (*self.addresses.items(), ("broker", (self.broker,) if self.broker else ())):
+        for name, addresses in (
+            *self.addresses.items(),
+            ("broker", (self.broker,) if self.broker else ()),
+        ):
             for address in addresses:
                 if not address.is_loopback and not self.allows_remote:
-                    raise ValueError(f"--{name}: expected an address on loopback such as {LOOPBACK}, or {ALLOW}, "
-                                     f"got '{address}'")
+                    raise ValueError(
+                        f"--{name}: expected an address on loopback such as {LOOPBACK}, or {ALLOW}, "
+                        f"got '{address}'"
+                    )
 
     def section(self) -> str:
         """The section `serve` as YAML, where the scenario does not say otherwise."""
-        return json.dumps({"serve": {
-            **({"mqtt": [{"node": f"guest{number + 1}"} for number in range(len(self.mqtt))]} if self.mqtt else {}),
-            **({"fabric": [{"node": "guest1"}]} if self.wants_fabric else {}),
-            **({"realBroker": True} if self.broker else {})}})
+        return json.dumps(
+            {
+                "serve": {
+                    **(
+                        {
+                            "mqtt": [
+                                {"node": f"guest{number + 1}"} for number in range(len(self.mqtt))
+                            ]
+                        }
+                        if self.mqtt
+                        else {}
+                    ),
+                    **({"fabric": [{"node": "guest1"}]} if self.wants_fabric else {}),
+                    **({"realBroker": True} if self.broker else {}),
+                }
+            }
+        )
 
 
 def choose_point(scenario: _core.Scenario, wishes: Wishes) -> _core.Scenario:
@@ -92,15 +132,21 @@ def choose_point(scenario: _core.Scenario, wishes: Wishes) -> _core.Scenario:
     """
     if scenario.axes:
         first = {axis.key: axis.values[0] for axis in scenario.axes}
-        print(f"warning: serving the first point of the sweep, {', '.join(map(' '.join, first.items()))}; "
-              "choose another with --set", file=sys.stderr)
+        print(
+            f"warning: serving the first point of the sweep, {', '.join(map(' '.join, first.items()))}; "
+            "choose another with --set",
+            file=sys.stderr,
+        )
     point = scenario.at_point({axis.key: axis.values[0] for axis in scenario.axes})
     section = yaml_value(point.to_yaml())["serve"]
     if wishes.broker:
         point.set("serve.realBroker", "true", "--broker")
     elif section["realBroker"]:
         raise ValueError("--broker: expected HOST:PORT, as the scenario has serve.realBroker")
-    for protocol, is_there in (("mqtt", point.has("mqtt") or not point.has("fabric")), ("fabric", point.has("fabric"))):
+    for protocol, is_there in (
+        ("mqtt", point.has("mqtt") or not point.has("fabric")),
+        ("fabric", point.has("fabric")),
+    ):
         is_usual = is_there and not (section["mqtt"] or section["fabric"] or wishes.broker)
         is_wanted = (wishes.mqtt if protocol == "mqtt" else wishes.wants_fabric) or is_usual
         if is_wanted and not section[protocol]:
@@ -120,8 +166,14 @@ def choose_folder(name: str) -> Path:
     return next(folder for folder in itertools.chain([stem], numbered) if not folder.exists())
 
 
-def serve(point: _core.Scenario, wishes: Wishes, out: Path, replace: bool, traces: Traces,
-          answer: Callable[..., None]) -> Mapping[str, Any]:
+def serve(
+    point: _core.Scenario,
+    wishes: Wishes,
+    out: Path,
+    replace: bool,
+    traces: Traces,
+    answer: Callable[..., None],
+) -> Mapping[str, Any]:
     """Serves a scenario without a sweep until it ends or a signal comes, and writes the results.
 
     @param answer as `sweeps.execute` has it @return the run's manifest
@@ -129,8 +181,12 @@ def serve(point: _core.Scenario, wishes: Wishes, out: Path, replace: bool, trace
     """
     traces.check(point)
     with contextlib.ExitStack() as stack:
-        listeners = {protocol: [stack.enter_context(_listen(f"--{protocol}", address)) for address in addresses]
-                     for protocol, addresses in wishes.addresses.items()}
+        listeners = {
+            protocol: [
+                stack.enter_context(_listen(f"--{protocol}", address)) for address in addresses
+            ]
+            for protocol, addresses in wishes.addresses.items()
+        }
         _check_broker(wishes.broker)
         is_new = not out.exists()
         stack.enter_context(sweeps.locked(out))
@@ -151,22 +207,55 @@ def serve(point: _core.Scenario, wishes: Wishes, out: Path, replace: bool, trace
             if is_new:
                 shutil.rmtree(out)  # nothing has come in yet
             raise
-        serve_files.write(out / serve_files.FOLDER, [port for port, _ in opened], ports.credentials(),
-                          wishes.is_test_network)
-        sockets = Sockets(ports, [listener for _, listener in opened], wishes.broker,
-                          int(point.get("serve.maxConnections")))
+        serve_files.write(
+            out / serve_files.FOLDER,
+            [port for port, _ in opened],
+            ports.credentials(),
+            wishes.is_test_network,
+        )
+        sockets = Sockets(
+            ports,
+            [listener for _, listener in opened],
+            wishes.broker,
+            int(point.get("serve.maxConnections")),
+        )
         with contextlib.closing(sockets):
-            serving = Serving(session.run, ports, sockets, wishes.speed, Limits(
-                _core.seconds(point.get("serve.maxLag")) or 0.0, _core.size(point.get("serve.maxMemory")) or 0), out)
-            if any(port["protocol"] == "fabric" for port, _ in opened):  # discovery names them, also in a replay
-                sockets.feed(Kind.PORTS, 0, b" ".join(b"%d" % listener.getsockname()[1] for _, listener in opened))
+            serving = Serving(
+                session.run,
+                ports,
+                sockets,
+                wishes.speed,
+                Limits(
+                    _core.seconds(point.get("serve.maxLag")) or 0.0,
+                    _core.size(point.get("serve.maxMemory")) or 0,
+                ),
+                out,
+            )
+            if any(
+                port["protocol"] == "fabric" for port, _ in opened
+            ):  # discovery names them, also in a replay
+                sockets.feed(
+                    Kind.PORTS,
+                    0,
+                    b" ".join(b"%d" % listener.getsockname()[1] for _, listener in opened),
+                )
             status = Status(session.run, serving, sockets)
             with _stopped_by_signals(serving), contextlib.closing(status):
                 _announce([port for port, _ in opened], wishes.broker, out)
                 _warn_of_open_broker(point)
                 session.drive(lambda: serving.go(status.show))
-        facts = manifest.of_run(plan.points[0].yaml, task.run, session.finish(), began, task.digest, traces.arguments(),
-                                task.warnings, task.written, dict(task.origins), Path(task.scenario).parent)
+        facts = manifest.of_run(
+            plan.points[0].yaml,
+            task.run,
+            session.finish(),
+            began,
+            task.digest,
+            traces.arguments(),
+            task.warnings,
+            task.written,
+            dict(task.origins),
+            Path(task.scenario).parent,
+        )
         facts |= {"lagSeconds": serving.lag.facts(), "speed": wishes.speed}
         manifest.write(task.folder, facts, manifest.files_in(task.folder))
         add_modules(Path(task.folder), plan.inputs.roots(out))
@@ -180,7 +269,9 @@ def _listen(flag: str, address: Address) -> socket.socket:
         return address.listen()
     except OSError as error:
         reason = str(error.strerror or error).partition(" (while")[0]
-        raise ValueError(f"{flag}: expected a port that can be opened, got '{address}' ({reason})") from None
+        raise ValueError(
+            f"{flag}: expected a port that can be opened, got '{address}' ({reason})"
+        ) from None
 
 
 def _check_broker(broker: Address | None) -> None:
@@ -188,21 +279,27 @@ def _check_broker(broker: Address | None) -> None:
         if broker:
             socket.create_connection(broker, timeout=5).close()
     except (OSError, UnicodeError) as error:
-        raise ValueError(f"--broker: expected a broker that accepts connections, got '{broker}' "
-                         f"({getattr(error, 'strerror', None) or error})") from None
+        raise ValueError(
+            f"--broker: expected a broker that accepts connections, got '{broker}' "
+            f"({getattr(error, 'strerror', None) or error})"
+        ) from None
 
 
 def _begin(point: _core.Scenario, out: Path, replace: bool, traces: Traces) -> sweeps.Plan:
     """Makes a folder that of an unfinished sweep, whose scenario names a recording there."""
     recording = out / RECORDING
-    if not replace and (recording.exists() or (out / manifest.NAME).exists() or any(out.glob(folders.POINTS))):
+    if not replace and (
+        recording.exists() or (out / manifest.NAME).exists() or any(out.glob(folders.POINTS))
+    ):
         raise folders.OtherResults(errno.EEXIST, "already contains results", str(out))
     is_new = not recording.exists()
     recording.touch()
     try:
         if not is_new:
             recording.write_bytes(b"")
-        point.set("serve.recording", json.dumps(str(recording.absolute()), ensure_ascii=False), "--out")
+        point.set(
+            "serve.recording", json.dumps(str(recording.absolute()), ensure_ascii=False), "--out"
+        )
         plan = sweeps.make_plan(point, out, traces=traces)
         folders.remove_points(out, {})
         sweeps.begin(plan, replace)
@@ -214,8 +311,12 @@ def _begin(point: _core.Scenario, out: Path, replace: bool, traces: Traces) -> s
     return plan
 
 
-def _open_ports(described: Sequence[Mapping[str, str]], named: Mapping[str, Sequence[socket.socket]], wishes: Wishes,
-                stack: contextlib.ExitStack) -> list[tuple[serve_files.Port, socket.socket]]:
+def _open_ports(
+    described: Sequence[Mapping[str, str]],
+    named: Mapping[str, Sequence[socket.socket]],
+    wishes: Wishes,
+    stack: contextlib.ExitStack,
+) -> list[tuple[serve_files.Port, socket.socket]]:
     """Gives each port of the scenario a listener: the next that the command line names, or else one of our choice.
 
     That is the test network's port if it is asked for, the usual one for the first broker and the first peer if the
@@ -225,11 +326,19 @@ def _open_ports(described: Sequence[Mapping[str, str]], named: Mapping[str, Sequ
     for protocol, listeners in named.items():
         ports = [port for port in described if port["protocol"] == protocol]
         if len(listeners) > len(ports):
-            servers = {"orderer": "the orderers", "ca": "the organizations"}.get(protocol, f"serve.{protocol}")
-            raise ValueError(f"--{protocol}: expected no more ports than the {len(ports)} of {servers}, "
-                             f"got {len(listeners)}")
+            servers = {"orderer": "the orderers", "ca": "the organizations"}.get(
+                protocol, f"serve.{protocol}"
+            )
+            raise ValueError(
+                f"--{protocol}: expected no more ports than the {len(ports)} of {servers}, "
+                f"got {len(listeners)}"
+            )
         # The others share the host of the first. Other machines reach only the protocols that the user opens to them.
-        local = [own for own in named["fabric"] if protocol != "mqtt" and Address(*own.getsockname()[:2]).is_loopback]
+        local = [
+            own
+            for own in named["fabric"]
+            if protocol != "mqtt" and Address(*own.getsockname()[:2]).is_loopback
+        ]
         model = listeners or local
         fixed = dict(TEST_NETWORK.get(protocol, {})) if wishes.is_test_network else {}
         for number, (port, listener) in enumerate(itertools.zip_longest(ports, listeners)):
@@ -237,10 +346,14 @@ def _open_ports(described: Sequence[Mapping[str, str]], named: Mapping[str, Sequ
             if not listener:
                 flag = "--test-network" if chosen else f"--{protocol}"
                 if number == 0 and not (chosen or wishes.mqtt or wishes.fabric):
-                    chosen = USUAL_PORTS.get(protocol + "s" * (port["tls"] == "true"), USUAL_PORTS.get(protocol, 0))
+                    chosen = USUAL_PORTS.get(
+                        protocol + "s" * (port["tls"] == "true"), USUAL_PORTS.get(protocol, 0)
+                    )
                 address = Address(model[0].getsockname()[0] if model else LOOPBACK, chosen)
                 listener = stack.enter_context(_listen(flag, address))
-            opened.append(({**port, "address": str(Address(*listener.getsockname()[:2]))}, listener))
+            opened.append(
+                ({**port, "address": str(Address(*listener.getsockname()[:2]))}, listener)
+            )
     return opened
 
 
@@ -250,20 +363,27 @@ def _announce(ports: Sequence[serve_files.Port], broker: Address | None, out: Pa
     for protocol, own in itertools.groupby(ports, lambda port: port["protocol"]):
         first, *others = own
         more = f", and {len(others)} more" if others else ""
-        parts.append(f"{protocol} at {first['address']}{' with TLS' * (first['tls'] == 'true')} "
-                     f"({first['node']} to {first['server']}{more})")
+        parts.append(
+            f"{protocol} at {first['address']}{' with TLS' * (first['tls'] == 'true')} "
+            f"({first['node']} to {first['server']}{more})"
+        )
     print(f"serving {', '.join(parts)}", flush=True)
     files = f"ports, certificates and profiles: {out / serve_files.FOLDER}/\n" if ports else ""
     urls = [serve_files.url("ws", port) for port in ports if port["protocol"] == "mqtt"]
     websocket = f"MQTT ports also accept WebSocket: {urls[0]}\n" if urls else ""
-    print(f"{websocket}{files}Ctrl-C ends the run and writes its results", file=sys.stderr, flush=True)
+    print(
+        f"{websocket}{files}Ctrl-C ends the run and writes its results", file=sys.stderr, flush=True
+    )
 
 
 def _warn_of_open_broker(point: _core.Scenario) -> None:
     scenario = yaml_value(point.to_yaml())
     if scenario["serve"]["mqtt"] and not scenario["mqtt"].get("users"):
-        print("the broker accepts any user name and password, because the scenario has no mqtt.users",
-              file=sys.stderr, flush=True)
+        print(
+            "the broker accepts any user name and password, because the scenario has no mqtt.users",
+            file=sys.stderr,
+            flush=True,
+        )
 
 
 @contextlib.contextmanager
@@ -275,7 +395,9 @@ def _stopped_by_signals(serving: Serving) -> Iterator[None]:
 
     with contextlib.ExitStack() as stack:
         for number in SIGNALS:
-            if number != signal.SIGHUP or signal.getsignal(number) != signal.SIG_IGN:  # but for nohup(1)
+            if (
+                number != signal.SIGHUP or signal.getsignal(number) != signal.SIG_IGN
+            ):  # but for nohup(1)
                 stack.callback(signal.signal, number, signal.signal(number, stop))
         yield
 
@@ -300,7 +422,9 @@ class Status:
             self._troubles.add(trouble)
             self._write(f"{self._time()}  warning: {trouble}\n")
         if self._is_terminal and time.monotonic() >= self._next:
-            self._write(f"{self._time()}  connections: {len(self._sockets)}  lag: {human(self._lag, 's')}")
+            self._write(
+                f"{self._time()}  connections: {len(self._sockets)}  lag: {human(self._lag, 's')}"
+            )
             self._next, self._lag = time.monotonic() + 1, 0.0
 
     def close(self) -> None:

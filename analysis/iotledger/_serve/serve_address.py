@@ -39,7 +39,9 @@ class Address(NamedTuple):
     def resolve(self) -> tuple[socket.AddressFamily, Any]:
         """The family and the address as sockets take them. @throws OSError"""
         try:
-            family, _, _, _, address = socket.getaddrinfo(self.host, self.port, type=socket.SOCK_STREAM)[0]
+            family, _, _, _, address = socket.getaddrinfo(
+                self.host, self.port, type=socket.SOCK_STREAM
+            )[0]
         except UnicodeError:
             raise OSError("it is not a host name") from None
         return family, address

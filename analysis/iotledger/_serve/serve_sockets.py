@@ -56,14 +56,22 @@ class Connection:
 class Sockets:
     """The listeners and connections of real programs, and the connections to a real broker."""
 
-    def __init__(self, ports: _core.Ports, listeners: Sequence[socket.socket], broker: Address | None, most: int):
+    def __init__(
+        self,
+        ports: _core.Ports,
+        listeners: Sequence[socket.socket],
+        broker: Address | None,
+        most: int,
+    ):
         """@param listeners one for each port @param most connections of programs at a time"""
         files = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
         resource.setrlimit(resource.RLIMIT_NOFILE, (files, files))
         self.is_accepting = True
         self.clock: Callable[[], float] = float  # the simulated time of what programs do now [s]
         self._ports = ports
-        self._listeners = {listener.fileno(): (number, listener) for number, listener in enumerate(listeners)}
+        self._listeners = {
+            listener.fileno(): (number, listener) for number, listener in enumerate(listeners)
+        }
         self._broker = broker.resolve() if broker else None
         self._most = most
         self._room = files - len(listeners) - OWN_FILES
@@ -123,7 +131,9 @@ class Sockets:
 
     def end_lingering(self) -> None:
         """Gives up on programs that do not read the rest."""
-        for number in [number for number, until in self._lingering.items() if until < time.monotonic()]:
+        for number in [
+            number for number, until in self._lingering.items() if until < time.monotonic()
+        ]:
             self._drop(self._connections[number], is_reset=True)
 
     def break_heaviest(self) -> None:
@@ -135,7 +145,9 @@ class Sockets:
 
     def feed(self, kind: Kind, connection: int = 0, data: bytes = b"") -> None:
         """Tells the simulation of something that happens now."""
-        if kind == Kind.DATA and (second := int(time.time())) != self._second:  # peers check time stamps by it
+        if (
+            kind == Kind.DATA and (second := int(time.time())) != self._second
+        ):  # peers check time stamps by it
             self._second = second
             self.feed(Kind.CLOCK, 0, b"%d" % second)
         self._ports.feed(kind, connection, data, self.clock())
@@ -162,7 +174,10 @@ class Sockets:
                 return
             if self._of_programs >= self._most or len(self) >= self._room:
                 limit = "serve.maxConnections" if self._of_programs >= self._most else "ulimit -n"
-                self.warn("connection-limit", f"connections beyond {self._of_programs} were closed ({limit})")
+                self.warn(
+                    "connection-limit",
+                    f"connections beyond {self._of_programs} were closed ({limit})",
+                )
             elif self.is_accepting:
                 number = next(self._numbers)
                 self.feed(Kind.OPEN, number, b"%d" % port)
@@ -186,7 +201,9 @@ class Sockets:
     def _add(self, number: int, opened: socket.socket) -> None:
         opened.setblocking(False)
         with contextlib.suppress(OSError):
-            opened.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)  # the simulated TCP has done the waiting
+            opened.setsockopt(
+                socket.IPPROTO_TCP, socket.TCP_NODELAY, 1
+            )  # the simulated TCP has done the waiting
         self._connections[number] = Connection(number, opened)
         self._of_programs += number % 2
         self._watch(self._connections[number])
@@ -205,7 +222,9 @@ class Sockets:
     def _write(self, connection: Connection) -> None:
         try:
             if connection.unsent:
-                del connection.unsent[:connection.socket.send(connection.unsent, socket.MSG_NOSIGNAL)]
+                del connection.unsent[
+                    : connection.socket.send(connection.unsent, socket.MSG_NOSIGNAL)
+                ]
         except BlockingIOError:
             pass
         except OSError:  # the program has gone, as reading tells
@@ -219,8 +238,12 @@ class Sockets:
         self._watch(connection)
 
     def _watch(self, connection: Connection) -> None:
-        reads = not (connection.is_paused or connection.has_closed or connection.number in self._lingering)
-        self._set_events(connection, select.EPOLLIN * reads | select.EPOLLOUT * bool(connection.unsent))
+        reads = not (
+            connection.is_paused or connection.has_closed or connection.number in self._lingering
+        )
+        self._set_events(
+            connection, select.EPOLLIN * reads | select.EPOLLOUT * bool(connection.unsent)
+        )
 
     def _set_events(self, connection: Connection, events: int) -> None:
         file = connection.socket.fileno()
@@ -240,5 +263,7 @@ class Sockets:
         self._lingering.pop(connection.number, None)
         self._of_programs -= connection.number % 2
         if is_reset:
-            connection.socket.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
+            connection.socket.setsockopt(
+                socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0)
+            )
         connection.socket.close()

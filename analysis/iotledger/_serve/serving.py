@@ -74,8 +74,15 @@ def _resident_bytes() -> int:
 class Serving:
     """A run whose ports are open."""
 
-    def __init__(self, run: _core.Run, ports: _core.Ports, sockets: Sockets, speed: float, limits: Limits,
-                 out: Path | None = None):
+    def __init__(
+        self,
+        run: _core.Run,
+        ports: _core.Ports,
+        sockets: Sockets,
+        speed: float,
+        limits: Limits,
+        out: Path | None = None,
+    ):
         """@param speed simulated seconds in a real one @param out folder of the results"""
         self.lag = Lag()
         self.is_stopping = False  # a signal handler may set it
@@ -112,9 +119,12 @@ class Serving:
             if not goes_on:
                 return
             if lag > self._limits.lag:
-                sockets.warn("lag-exceeded", f"the simulation fell more than {human(self._limits.lag, 's')} behind "
-                             "wall-clock time (serve.maxLag), so real programs saw delays that differ from the "
-                             "simulated ones")
+                sockets.warn(
+                    "lag-exceeded",
+                    f"the simulation fell more than {human(self._limits.lag, 's')} behind "
+                    "wall-clock time (serve.maxLag), so real programs saw delays that differ from the "
+                    "simulated ones",
+                )
             sockets.receive(SLOW_PIECE if lag > BEHIND else PIECE)
             if time.monotonic() >= next_look:
                 self._look()
@@ -136,15 +146,19 @@ class Serving:
             getattr(ctypes.CDLL(None), "malloc_trim", int)(0)  # glibc keeps what is free
         sockets.is_accepting = _resident_bytes() <= self._most_memory
         if not sockets.is_accepting:
-            sockets.warn("memory-limit",
-                         "real connections were aborted, because the simulator's memory grew by more than "
-                         f"{human(self._limits.memory, 'B')} (serve.maxMemory)")
+            sockets.warn(
+                "memory-limit",
+                "real connections were aborted, because the simulator's memory grew by more than "
+                f"{human(self._limits.memory, 'B')} (serve.maxMemory)",
+            )
             sockets.break_heaviest()
 
     def _find_trouble(self, failure: str) -> str:
         """@param failure why the recording has ended, if it has"""
         with contextlib.suppress(OSError):
             if self._out and (disk := shutil.disk_usage(self._out)).total and not disk.free:
-                return (f"the disk of {self._out} is full: the recording ends when it cannot be written, and the "
-                        "results are lost unless there is free space when the run ends")
+                return (
+                    f"the disk of {self._out} is full: the recording ends when it cannot be written, and the "
+                    "results are lost unless there is free space when the run ends"
+                )
         return failure and f"the recording ends here, because {failure}; the run continues"

@@ -24,7 +24,9 @@ KEY = "measured"
 TOLERANCE = 0.15  # of `within15`
 MOST_QUOTED = 60  # letters of a wrong value in an error
 
-Measured = dict[str, Any]  # as in the file, with numbers in base units and each entry of `range` as a list
+Measured = dict[
+    str, Any
+]  # as in the file, with numbers in base units and each entry of `range` as a list
 
 
 class Property(NamedTuple):
@@ -32,8 +34,12 @@ class Property(NamedTuple):
 
     phrase: str  # with {} for the value
     unit: str | None = None  # "", "s" or "B" of a number; None of a word
-    floor: float = 0.0  # smaller values count as this one, because their differences do not change the costs
-    weight: float = 0.0  # of a word: another one counts as much as a number that is so many times too large
+    floor: float = (
+        0.0  # smaller values count as this one, because their differences do not change the costs
+    )
+    weight: float = (
+        0.0  # of a word: another one counts as much as a number that is so many times too large
+    )
 
 
 PROPERTIES = {
@@ -52,9 +58,13 @@ PROPERTIES = {
     "delay": Property("a network delay of {}", "s", 5e-3),  # a local network
     "tps": Property("{} transactions per second", "", 1),
     "transactionsPerBlock": Property("{} transactions per block", "", 1),
-    "envelopeBytes": Property("transactions of {}", "B", 4096),  # certificates and signatures alone take about this
+    "envelopeBytes": Property(
+        "transactions of {}", "B", 4096
+    ),  # certificates and signatures alone take about this
     "clients": Property("{} MQTT clients", "", 1),
-    "payloadBytes": Property("payloads of {}", "B", 1024),  # the shipped broker profile has 0.6 us for 1 KB
+    "payloadBytes": Property(
+        "payloads of {}", "B", 1024
+    ),  # the shipped broker profile has 0.6 us for 1 KB
     "qos": Property("QoS {}", weight=1.2),
     "threads": Property("{} broker threads", "", 1),
     "packetCost": Property("mqtt.packetCost {}", "s", 1e-6),
@@ -65,8 +75,13 @@ PROPERTIES = {
 def error_of(errors: Iterable[float], of: str) -> dict[str, Any]:
     """The entry `error`. @param errors at least one, each simulated / measured - 1 @param of what was compared"""
     sizes = [abs(float(own)) for own in errors]
-    return {"of": of, "values": len(sizes), "median": round(statistics.median(sizes), 3),
-            "within15": round(sum(own <= TOLERANCE for own in sizes) / len(sizes), 3), "largest": round(max(sizes), 3)}
+    return {
+        "of": of,
+        "values": len(sizes),
+        "median": round(statistics.median(sizes), 3),
+        "within15": round(sum(own <= TOLERANCE for own in sizes) / len(sizes), 3),
+        "largest": round(max(sizes), 3),
+    }
 
 
 def check_file(path: str | os.PathLike[str]) -> Measured | None:
@@ -93,13 +108,22 @@ def compose(content: bytes, file: str) -> dict[str, yaml.Node]:
     except yaml.YAMLError as error:
         if not re.search(f"^{KEY}:", text, re.MULTILINE):
             return {}
-        mark, problem = getattr(error, "problem_mark", None), getattr(error, "problem", None) or "a control character"
-        raise ValueError(f"{file}{f':{mark.line + 1}' if mark else ''}: expected valid YAML ({problem})") from None
+        mark, problem = (
+            getattr(error, "problem_mark", None),
+            getattr(error, "problem", None) or "a control character",
+        )
+        raise ValueError(
+            f"{file}{f':{mark.line + 1}' if mark else ''}: expected valid YAML ({problem})"
+        ) from None
 
 
 def entries(node: yaml.Node | None) -> dict[str, yaml.Node]:
     """The values of a map by key; none of anything else."""
-    return {text_of(key): value for key, value in node.value} if isinstance(node, yaml.MappingNode) else {}
+    return (
+        {text_of(key): value for key, value in node.value}
+        if isinstance(node, yaml.MappingNode)
+        else {}
+    )
 
 
 def text_of(node: yaml.Node | None) -> str:
@@ -110,8 +134,17 @@ def text_of(node: yaml.Node | None) -> str:
 
 def read(node: yaml.Node, file: str) -> Measured:
     """Checks the value of the key. @throws ValueError with file, line and key"""
-    return _Value(node, file, KEY).map({"setup": _Value.text, "estimated": _Value.flag, "note": _Value.text,
-                                        "source": _Value.text, "error": _error, "range": _range}, "setup")
+    return _Value(node, file, KEY).map(
+        {
+            "setup": _Value.text,
+            "estimated": _Value.flag,
+            "note": _Value.text,
+            "source": _Value.text,
+            "error": _error,
+            "range": _range,
+        },
+        "setup",
+    )
 
 
 class _Value(NamedTuple):
@@ -122,10 +155,18 @@ class _Value(NamedTuple):
     key: str
 
     def refuse(self, expected: str) -> ValueError:
-        got = "a map" if isinstance(self.node, yaml.MappingNode) else (
-            f"a list of {len(self.node.value)}" if isinstance(self.node, yaml.SequenceNode)
-            else repr(shortened(text_of(self.node), MOST_QUOTED)))
-        return ValueError(f"{self.file}:{self.node.start_mark.line + 1}: {self.key}: expected {expected}, got {got}")
+        got = (
+            "a map"
+            if isinstance(self.node, yaml.MappingNode)
+            else (
+                f"a list of {len(self.node.value)}"
+                if isinstance(self.node, yaml.SequenceNode)
+                else repr(shortened(text_of(self.node), MOST_QUOTED))
+            )
+        )
+        return ValueError(
+            f"{self.file}:{self.node.start_mark.line + 1}: {self.key}: expected {expected}, got {got}"
+        )
 
     def map(self, readers: Mapping[str, Callable[[_Value], Any]], *needed: str) -> dict[str, Any]:
         if not isinstance(self.node, yaml.MappingNode):
@@ -139,12 +180,17 @@ class _Value(NamedTuple):
             found[name] = readers[name](_Value(value, self.file, f"{self.key}.{name}"))
         for name in needed:
             if name not in found:
-                raise ValueError(f"{self.file}:{self.node.start_mark.line + 1}: {self.key}: expected the key {name}")
+                raise ValueError(
+                    f"{self.file}:{self.node.start_mark.line + 1}: {self.key}: expected the key {name}"
+                )
         return found
 
     def items(self) -> list[_Value]:
-        return [self._replace(node=own) for own in self.node.value] if isinstance(self.node, yaml.SequenceNode) else [
-            self]
+        return (
+            [self._replace(node=own) for own in self.node.value]
+            if isinstance(self.node, yaml.SequenceNode)
+            else [self]
+        )
 
     def text(self) -> str:
         if not (text := text_of(self.node)):
@@ -159,7 +205,9 @@ class _Value(NamedTuple):
     def number(self, unit: str = "") -> float:
         value, own = parse_quantity(text_of(self.node)) or (-1.0, "")
         if value < 0 or own not in ("", unit):
-            raise self.refuse({"": "a number from 0", "s": "a time such as 15ms", "B": "a size such as 4KB"}[unit])
+            raise self.refuse(
+                {"": "a number from 0", "s": "a time such as 15ms", "B": "a size such as 4KB"}[unit]
+            )
         return value
 
     def whole(self) -> int:
@@ -185,9 +233,18 @@ class _Value(NamedTuple):
 
 
 def _error(value: _Value) -> dict[str, Any]:
-    found = value.map({"of": _Value.text, "values": _Value.whole, "median": _Value.number, "mean": _Value.number,
-                       "largest": _Value.number, "within15": _Value.share, "ratios": _Value.span,
-                       "fitted": _Value.flag})
+    found = value.map(
+        {
+            "of": _Value.text,
+            "values": _Value.whole,
+            "median": _Value.number,
+            "mean": _Value.number,
+            "largest": _Value.number,
+            "within15": _Value.share,
+            "ratios": _Value.span,
+            "fitted": _Value.flag,
+        }
+    )
     if not found.keys() & {"median", "mean", "largest", "within15", "ratios"}:
         raise value.refuse("at least one of median, mean, largest, within15 and ratios")
     return found

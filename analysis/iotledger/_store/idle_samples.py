@@ -23,7 +23,9 @@ def count(rows: pd.DataFrame) -> pd.Series[int]:
     lengths = (rows["time_s"] - rows["begin_s"]).astype(float)
     nodes = [rows[column] for column in ("point", "run", "node", "role")]
     is_separate = lengths.groupby(nodes, sort=False).cumcount() < SEPARATE
-    interval = lengths.where(is_separate).groupby(nodes, sort=False).transform("median")  # a wait may split a sample
+    interval = (
+        lengths.where(is_separate).groupby(nodes, sort=False).transform("median")
+    )  # a wait may split a sample
     samples = (lengths / interval).round().mask(is_separate, 1)
     return samples.clip(lower=1).astype("int64")
 
@@ -50,12 +52,20 @@ class Repeated:
 
         def percentile(share: float) -> float:
             place = share * (total - 1)
-            low, high = ordered[np.searchsorted(ends, [math.floor(place), math.ceil(place)], "right")]
+            low, high = ordered[
+                np.searchsorted(ends, [math.floor(place), math.ceil(place)], "right")
+            ]
             return float(low + (high - low) * (place - math.floor(place)))
 
-        return {"count": total, "mean": mean, "stddev": math.sqrt(squares / (total - 1)) if total > 1 else math.nan,
-                "min": float(ordered[0]), **{f"p{share}": percentile(share / 100) for share in (50, 95, 99)},
-                "max": float(ordered[-1]), "ci95": half_width([own._mean() for _, own in self.by_run()])}
+        return {
+            "count": total,
+            "mean": mean,
+            "stddev": math.sqrt(squares / (total - 1)) if total > 1 else math.nan,
+            "min": float(ordered[0]),
+            **{f"p{share}": percentile(share / 100) for share in (50, 95, 99)},
+            "max": float(ordered[-1]),
+            "ci95": half_width([own._mean() for _, own in self.by_run()]),
+        }
 
     def _mean(self) -> float:
         return sum_of(self._values * self._times) / int(self._times.sum())

@@ -43,7 +43,9 @@ UP = "../"  # from the scenario of a point to the result folder
 PART = re.compile(rf"{FOLDER}/(?:[0-9a-f]{{12}}|code[0-9]*)(?=/)")  # a folder of copies
 MAY_NAME_FILES = re.compile(r"""[\s"'\[,]/|\w:[A-Za-z_]""")  # an absolute path, or MODULE:NAME
 
-Roots = tuple[tuple[str, str], ...]  # each root of the user's modules, and the folder of their copies
+Roots = tuple[
+    tuple[str, str], ...
+]  # each root of the user's modules, and the folder of their copies
 
 
 class Input(NamedTuple):
@@ -64,7 +66,9 @@ class Input(NamedTuple):
 
 def path_in(mention: Mention) -> str:
     """The path in a value, from the result folder: without the name of a plug-in."""
-    return (mention.value.rpartition(":")[0] if mention.kind == CODE else mention.value).removeprefix(UP)
+    return (
+        mention.value.rpartition(":")[0] if mention.kind == CODE else mention.value
+    ).removeprefix(UP)
 
 
 def files_of(kind: str, path: Path) -> dict[str, Path]:
@@ -75,7 +79,11 @@ def files_of(kind: str, path: Path) -> dict[str, Path]:
         return {path.name: path} if path.is_file() else {}
     base, pattern = _base_of(path), mentions.pattern_of(str(path))
     found = sorted(glob.glob("*".join(map(glob.escape, MARK.split(str(path))))))
-    return {os.path.relpath(own, base): Path(own) for own in found if pattern.fullmatch(own) and os.path.isfile(own)}
+    return {
+        os.path.relpath(own, base): Path(own)
+        for own in found
+        if pattern.fullmatch(own) and os.path.isfile(own)
+    }
 
 
 def _base_of(template: Path) -> Path:
@@ -90,8 +98,12 @@ def digest_of(kind: str, path: Path) -> str:
     return "".join(digests.values())
 
 
-def original_program(mention: Mention, folder: Path, origins: Mapping[str, str],
-                     warn: Callable[[str], None] = warnings.warn) -> str | None:
+def original_program(
+    mention: Mention,
+    folder: Path,
+    origins: Mapping[str, str],
+    warn: Callable[[str], None] = warnings.warn,
+) -> str | None:
     """The path of a real chaincode in place of its copy, while the two are the same.
 
     Only the original has its node_modules, its vendor folder, and the files beside an executable.
@@ -107,16 +119,20 @@ def original_program(mention: Mention, folder: Path, origins: Mapping[str, str],
     if digest[:12] == PurePath(stored).parts[1]:
         return str(original)
     if digest:
-        warn(f"{original} has changed since this result was begun, so its copy in {FOLDER}/ runs instead. The copy has "
-             "no hidden files, node_modules, vendor folder or files next to it; to use the original, run your own "
-             "scenario again")
+        warn(
+            f"{original} has changed since this result was begun, so its copy in {FOLDER}/ runs instead. The copy has "
+            "no hidden files, node_modules, vendor folder or files next to it; to use the original, run your own "
+            "scenario again"
+        )
     return None
 
 
 class Inputs:
     """The files of one result: those that its scenario and the scenarios of its points name."""
 
-    def __init__(self, scenario_yaml: str = "", points: Iterable[str] = (), is_single: bool = False):
+    def __init__(
+        self, scenario_yaml: str = "", points: Iterable[str] = (), is_single: bool = False
+    ):
         """@param scenario_yaml, points resolved @param is_single whether the result is one of `il.run`"""
         self.scenario_yaml = scenario_yaml
         self.modules: Mapping[str, bytes] = {}  # that the named ones import, by `modules.name_of`
@@ -133,7 +149,11 @@ class Inputs:
     def stored(self, scenario_yaml: str, prefix: str = "") -> str:
         """One of the resolved scenarios as the result has it. @param prefix from its place to the result folder"""
         values = {place: prefix + own.stored for place, own in self.of(scenario_yaml).items()}
-        return mentions.replace(scenario_yaml, lambda own: values.get(own.place)) if values else scenario_yaml
+        return (
+            mentions.replace(scenario_yaml, lambda own: values.get(own.place))
+            if values
+            else scenario_yaml
+        )
 
     def origins(self, scenario_yaml: str, folder: Path) -> dict[str, str]:
         """Where the files of a scenario were taken from, by their stored values; for the manifest."""
@@ -141,12 +161,23 @@ class Inputs:
 
     def roots(self, folder: Path, scenario_yaml: str | None = None) -> Roots:
         """The roots of one scenario, or of all. @param folder of the result"""
-        used = {_part_of(own) for own in (self._all() if scenario_yaml is None else self.of(scenario_yaml).values())}
-        return tuple((root, str(folder.absolute() / part)) for root, part in self._roots.items() if part in used)
+        used = {
+            _part_of(own)
+            for own in (self._all() if scenario_yaml is None else self.of(scenario_yaml).values())
+        }
+        return tuple(
+            (root, str(folder.absolute() / part))
+            for root, part in self._roots.items()
+            if part in used
+        )
 
     def parts(self, scenario_yaml: str, prefix: str) -> tuple[tuple[str, str], ...]:
         """The stored and the resolved value of each plug-in of a scenario. @param prefix as `stored` has it"""
-        return tuple((prefix + own.stored, own.resolved) for own in self.of(scenario_yaml).values() if own.kind == CODE)
+        return tuple(
+            (prefix + own.stored, own.resolved)
+            for own in self.of(scenario_yaml).values()
+            if own.kind == CODE
+        )
 
     def write(self, folder: Path) -> None:
         """Makes the copies that a result folder lacks."""
@@ -163,18 +194,32 @@ class Inputs:
         """Refuses a folder where somebody's own files are in the place of copies. @throws FileExistsError"""
         for root, part in self._roots.items():
             place = folder / part
-            if any(place.rglob("*.py")) and part not in _parts_in(folder) and not place.samefile(root):
-                raise FileExistsError(errno.EEXIST, "this folder does not belong to a result", str(place))
+            if (
+                any(place.rglob("*.py"))
+                and part not in _parts_in(folder)
+                and not place.samefile(root)
+            ):
+                raise FileExistsError(
+                    errno.EEXIST, "this folder does not belong to a result", str(place)
+                )
 
     def would_replace_recording(self, folder: Path) -> bool:
         """Whether `write` would replace another recording, which nobody can make again."""
-        return any(own.stored == RECORDING and digest_of(own.kind, folder / RECORDING) not in ("", own.digest)
-                   for own in self._all())
+        return any(
+            own.stored == RECORDING
+            and digest_of(own.kind, folder / RECORDING) not in ("", own.digest)
+            for own in self._all()
+        )
 
     def edited_programs(self, folder: Path) -> list[Path]:
         """The real chaincodes of which a result folder has only a copy with other contents."""
-        return [own.source for own in self._all() if own.kind == PROGRAM and not (folder / own.stored).exists()
-                and any(folder.glob(f"{FOLDER}/*/{glob.escape(own.source.name)}"))]
+        return [
+            own.source
+            for own in self._all()
+            if own.kind == PROGRAM
+            and not (folder / own.stored).exists()
+            and any(folder.glob(f"{FOLDER}/*/{glob.escape(own.source.name)}"))
+        ]
 
     def remove_older(self, folder: Path) -> None:
         """Removes the copies that a folder has, unless they are needed or were edited. Modules are copied anew."""
@@ -185,7 +230,9 @@ class Inputs:
         with _copies_in(folder) as copies:
             for name in list(copies):
                 path, part = folder / name, "/".join(PurePath(name).parts[:2])
-                if part in needed or any(source.is_relative_to((folder / part).resolve()) for source in sources):
+                if part in needed or any(
+                    source.is_relative_to((folder / part).resolve()) for source in sources
+                ):
                     continue
                 if copies.pop(name) == digest_of(CODE, path):
                     path.unlink(missing_ok=True)
@@ -200,9 +247,15 @@ class Inputs:
 
     def _find(self, text: str) -> dict[Place, Input]:
         found = {}
-        for own in mentions.find(text) if MAY_NAME_FILES.search(text) or os.environ.get(OWN_PROFILES) else ():
+        for own in (
+            mentions.find(text)
+            if MAY_NAME_FILES.search(text) or os.environ.get(OWN_PROFILES)
+            else ()
+        ):
             if (own.key, own.value) not in self._known:
-                self._known[own.key, own.value] = self._read_code(own) if own.kind == CODE else self._read_data(own)
+                self._known[own.key, own.value] = (
+                    self._read_code(own) if own.kind == CODE else self._read_data(own)
+                )
             if file := self._known[own.key, own.value]:
                 found[own.place] = file
         return found
@@ -212,21 +265,41 @@ class Inputs:
         found = None if module in ("", "python", "__main__") else modules.locate(mention.value)
         if not found:
             return None
-        part = self._roots.setdefault(str(found.root), f"{FOLDER}/code{len(self._roots) + 1 if self._roots else ''}")
+        part = self._roots.setdefault(
+            str(found.root), f"{FOLDER}/code{len(self._roots) + 1 if self._roots else ''}"
+        )
         name = found.path.relative_to(found.root)
         names = [name, *(package / "__init__.py" for package in name.parents[:-1])]
-        return Input(CODE, mention.value, f"{part}/{name}:{attribute}", found.path, digest_of(CODE, found.path),
-                     {f"{part}/{own}": found.root / own for own in names})
+        return Input(
+            CODE,
+            mention.value,
+            f"{part}/{name}:{attribute}",
+            found.path,
+            digest_of(CODE, found.path),
+            {f"{part}/{own}": found.root / own for own in names},
+        )
 
     def _read_workspace(self, mention: Mention) -> Input:
         source = Path(mention.value)
-        files = {os.path.relpath(own, source): own for own in workspaces.find_files(source, self._texts)}
-        digest = hashlib.sha256(repr({name: manifest.file_digest(own) for name, own in files.items()}).encode())
-        depth = max([1, *(PurePath(name).parts.count("..") for name in files)])  # for files outside of it
+        files = {
+            os.path.relpath(own, source): own for own in workspaces.find_files(source, self._texts)
+        }
+        digest = hashlib.sha256(
+            repr({name: manifest.file_digest(own) for name, own in files.items()}).encode()
+        )
+        depth = max(
+            [1, *(PurePath(name).parts.count("..") for name in files)]
+        )  # for files outside of it
         stored = f"{FOLDER}/{digest.hexdigest()[:12]}{'/workspace' * depth}"
-        return Input(mention.kind, mention.value, stored, source, digest.hexdigest(),
-                     {os.path.normpath(f"{stored}/{name}"): own for name, own in files.items()},
-                     {f"{stored}/{workspaces.ORIGIN}": workspaces.describe_origin(source, files)})
+        return Input(
+            mention.kind,
+            mention.value,
+            stored,
+            source,
+            digest.hexdigest(),
+            {os.path.normpath(f"{stored}/{name}"): own for name, own in files.items()},
+            {f"{stored}/{workspaces.ORIGIN}": workspaces.describe_origin(source, files)},
+        )
 
     def _read_data(self, mention: Mention) -> Input | None:
         source = Path(mention.value)
@@ -240,11 +313,19 @@ class Inputs:
             return None
         if mention.key == RECORDING_KEY and not self._has_recording:
             self._has_recording = True
-            return Input(mention.kind, mention.value, RECORDING, source, digest, {RECORDING: source})
+            return Input(
+                mention.kind, mention.value, RECORDING, source, digest, {RECORDING: source}
+            )
         part = f"{FOLDER}/{digest[:12]}"
         name = source.relative_to(_base_of(source)) if mention.kind == TEMPLATE else source.name
-        return Input(mention.kind, mention.value, f"{part}/{name}", source, digest,
-                     {f"{part}/{own}": file for own, file in files_of(mention.kind, source).items()})
+        return Input(
+            mention.kind,
+            mention.value,
+            f"{part}/{name}",
+            source,
+            digest,
+            {f"{part}/{own}": file for own, file in files_of(mention.kind, source).items()},
+        )
 
 
 def _part_of(file: Input) -> str:
@@ -254,8 +335,14 @@ def _part_of(file: Input) -> str:
 def _parts_in(folder: Path) -> set[str]:
     """The folders of copies that the result in a folder names."""
     paths = (folder / "scenario.yaml", folder / manifest.NAME)
-    return {part for path in paths if path.is_file()
-            for part in re.findall(f'"({PART.pattern})', path.read_text(encoding="utf-8", errors="replace"))}
+    return {
+        part
+        for path in paths
+        if path.is_file()
+        for part in re.findall(
+            f'"({PART.pattern})', path.read_text(encoding="utf-8", errors="replace")
+        )
+    }
 
 
 @contextlib.contextmanager
@@ -267,8 +354,11 @@ def _copies_in(folder: Path) -> Iterator[dict[str, str]]:
             fcntl.flock(handle, fcntl.LOCK_EX)
         copies = {}
         with contextlib.suppress(FileNotFoundError, ValueError, AttributeError):
-            copies = {name: digest for name, digest in json.loads((folder / COPIES).read_bytes()).items()
-                      if PART.match(name) and ".." not in PurePath(name).parts}
+            copies = {
+                name: digest
+                for name, digest in json.loads((folder / COPIES).read_bytes()).items()
+                if PART.match(name) and ".." not in PurePath(name).parts
+            }
         yield copies
         if copies:
             _write(folder / COPIES, json.dumps(copies, indent=2, sort_keys=True).encode())
@@ -323,7 +413,9 @@ def _copy(source: Path, target: Path) -> bool:
     if target.is_file() and manifest.file_digest(target) == manifest.file_digest(source):
         return False
     temporary = shutil.copyfile(source, _temporary(target))
-    temporary.chmod(temporary.stat().st_mode | source.stat().st_mode & 0o111)  # an executable stays one
+    temporary.chmod(
+        temporary.stat().st_mode | source.stat().st_mode & 0o111
+    )  # an executable stays one
     os.replace(temporary, target)
     return True
 

@@ -16,8 +16,17 @@ from typing import NamedTuple, Sequence
 from .._base.blame import PACKAGE
 
 FOLDER = "code"  # of a run's results
-LIBRARIES = tuple({os.path.join(folder, "") for folder in (
-    PACKAGE, sysconfig.get_path("stdlib"), site.getusersitepackages(), *site.getsitepackages())})
+LIBRARIES = tuple(
+    {
+        os.path.join(folder, "")
+        for folder in (
+            PACKAGE,
+            sysconfig.get_path("stdlib"),
+            site.getusersitepackages(),
+            *site.getsitepackages(),
+        )
+    }
+)
 
 
 class Module(NamedTuple):
@@ -48,7 +57,9 @@ def locate(reference: str, folders: Sequence[str] | None = None) -> Module | Non
     if not name.endswith(".py"):
         spec: ModuleSpec | None = None
         for step in name.split("."):
-            spec = PathFinder.find_spec(step, list(spec.submodule_search_locations or ()) if spec else folders)
+            spec = PathFinder.find_spec(
+                step, list(spec.submodule_search_locations or ()) if spec else folders
+            )
             if spec is None:
                 return None
         path = Path(spec.origin if spec and spec.origin and is_users(spec.origin) else "")

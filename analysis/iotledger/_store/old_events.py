@@ -35,5 +35,7 @@ def with_fields(events: pd.DataFrame) -> pd.DataFrame:
     events = events.astype(dict.fromkeys(NUMBERS, float))
     for event, own in old[old["event"].isin(SENTENCES)].groupby("event"):
         for field, values in own["detail"].str.extract(f"(?s)^{SENTENCES[event]}").items():
-            events.loc[own.index, field] = values.astype(float) if field in NUMBERS else values.fillna("")
+            events.loc[own.index, field] = (
+                values.astype(float) if field in NUMBERS else values.fillna("")
+            )
     return events

@@ -23,8 +23,15 @@ from .accuracy import entries, text_of
 FIELD = "profileFacts"  # of a run's manifest
 BUILT_IN = PROFILES / "built-in" / "accuracy.yaml"  # of the costs that no profile has
 # ProfileFile's subfolders, by the beginning of the key; the first that fits counts. Host profiles have none.
-FOLDERS = {"mqtt.rateLimit": "rate-limits", "mqtt": "brokers", "fabric": "fabric", "network": "links"}
-COPY = re.compile(r"(?:\.\./)?inputs/([0-9a-f]{12})/[^/]+")  # in a stored scenario, with the start of its digest
+FOLDERS = {
+    "mqtt.rateLimit": "rate-limits",
+    "mqtt": "brokers",
+    "fabric": "fabric",
+    "network": "links",
+}
+COPY = re.compile(
+    r"(?:\.\./)?inputs/([0-9a-f]{12})/[^/]+"
+)  # in a stored scenario, with the start of its digest
 
 Facts = Mapping[str, Any]  # see `_parse`
 
@@ -39,7 +46,9 @@ def name_in_manifest(key: str, value: str) -> str:
     return f"{folder_of(key) or 'hosts'}:{value}"
 
 
-def of_run(scenario: Mapping[str, Any], folder: Path, digests: Collection[str] | None = None) -> dict[str, Facts]:
+def of_run(
+    scenario: Mapping[str, Any], folder: Path, digests: Collection[str] | None = None
+) -> dict[str, Facts]:
     """The facts of each profile in a stored scenario. A profile that is gone, or has changed, is left out.
 
     @param folder from which the scenario names its files
@@ -60,8 +69,9 @@ def of_run(scenario: Mapping[str, Any], folder: Path, digests: Collection[str] |
 def check(scenario_yaml: str) -> list[str]:
     """One line for each profile of the user's whose key `measured` is malformed. @param scenario_yaml resolved"""
     errors = []
-    for key, value in dict.fromkeys((own.key, own.value) for own in mentions.find(scenario_yaml)
-                                    if own.kind == mentions.PROFILE):
+    for key, value in dict.fromkeys(
+        (own.key, own.value) for own in mentions.find(scenario_yaml) if own.kind == mentions.PROFILE
+    ):
         path = find_file(key, value, Path())
         if (os.path.isabs(value) or not path.is_relative_to(PROFILES)) and path.is_file():
             try:
@@ -82,19 +92,31 @@ def refuse_errors(scenario_yaml: str) -> None:
 @cache
 def built_in() -> dict[str, Facts]:
     """The facts of the costs that no profile has, by name: `title` and `measured`."""
-    return {name: {"title": text_of(entries(own)["title"]),
-                   "measured": accuracy.read(entries(own)[accuracy.KEY], str(BUILT_IN))}
-            for name, own in accuracy.compose(BUILT_IN.read_bytes(), str(BUILT_IN)).items()}
+    return {
+        name: {
+            "title": text_of(entries(own)["title"]),
+            "measured": accuracy.read(entries(own)[accuracy.KEY], str(BUILT_IN)),
+        }
+        for name, own in accuracy.compose(BUILT_IN.read_bytes(), str(BUILT_IN)).items()
+    }
 
 
 def _named(scenario: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     """The keys of a point's scenario that name a profile, and their values."""
     network, mqtt = scenario.get("network") or {}, scenario.get("mqtt") or {}
     for key, values in (
-            ("hosts", [host.get("profile") for host in (scenario.get("hosts") or {}).values()]),
-            ("network", [link.get("profile") for link in (network.get("link") or {}, *(network.get("links") or ()))]),
-            ("mqtt", [mqtt.get("profile")]), ("mqtt.rateLimit", [(mqtt.get("rateLimit") or {}).get("profile")]),
-            ("fabric", [(scenario.get("fabric") or {}).get("costs")])):
+        ("hosts", [host.get("profile") for host in (scenario.get("hosts") or {}).values()]),
+        (
+            "network",
+            [
+                link.get("profile")
+                for link in (network.get("link") or {}, *(network.get("links") or ()))
+            ],
+        ),
+        ("mqtt", [mqtt.get("profile")]),
+        ("mqtt.rateLimit", [(mqtt.get("rateLimit") or {}).get("profile")]),
+        ("fabric", [(scenario.get("fabric") or {}).get("costs")]),
+    ):
         yield from ((key, str(value)) for value in values if value not in (None, "none"))
 
 
@@ -102,14 +124,19 @@ def find_file(key: str, value: str, folder: Path) -> Path:
     """The file that the simulator reads for a name or a path (ProfileFile)."""
     if "/" in value or value.endswith(".yaml"):
         return Path(os.path.normpath(folder / value))
-    own, shipped = (Path(top, folder_of(key), f"{value}.yaml") for top in (os.environ.get(OWN_PROFILES) or PROFILES,
-                                                                           PROFILES))
+    own, shipped = (
+        Path(top, folder_of(key), f"{value}.yaml")
+        for top in (os.environ.get(OWN_PROFILES) or PROFILES, PROFILES)
+    )
     return own if own.is_file() else shipped
 
 
 def _is_same(content: bytes, value: str, digests: Collection[str]) -> bool:
     """Whether a run used these costs: the file may since have got the key `measured` at its end."""
-    whole, before = (hashlib.sha256(own).hexdigest() for own in (content, content.split(b"\nmeasured:")[0] + b"\n"))
+    whole, before = (
+        hashlib.sha256(own).hexdigest()
+        for own in (content, content.split(b"\nmeasured:")[0] + b"\n")
+    )
     copy = COPY.fullmatch(value)
     return whole in digests or before in digests or bool(copy and whole.startswith(copy[1]))
 
@@ -133,14 +160,21 @@ def _parse(content: bytes, file: str) -> Facts:
         sizes = entries(operation) if name.startswith("rsa-") else {"": operation}
         rows.update({f"{name} {bits}".strip(): entries(row) for bits, row in sizes.items()})
     is_calibrated = any("samples" in row for row in rows.values())
-    rows.update({f"{name} power": entries(row) for name, row in entries(top.get("energy")).items()
-                 if name in ("idle", "busy") and "operations" in top})
+    rows.update(
+        {
+            f"{name} power": entries(row)
+            for name, row in entries(top.get("energy")).items()
+            if name in ("idle", "busy") and "operations" in top
+        }
+    )
     marks = {name: text_of(row.get("estimated")).lower() for name, row in rows.items()}
     facts.update(
         machine=text_of(top.get("description") if is_calibrated else top.get("machine")),
-        hasCouchDb="couchdb" in top, isBoard="energy" in top and "operations" in top,
+        hasCouchDb="couchdb" in top,
+        isBoard="energy" in top and "operations" in top,
         estimated=[name for name, mark in marks.items() if mark == "true"],
         partlyEstimated=[name for name, mark in marks.items() if mark == "intercept"],
         rsaBits=[name.partition(" ")[2] for name in rows if name.startswith("rsa-keygen ")],
-        lender=text_of(top.get("operations")))
+        lender=text_of(top.get("operations")),
+    )
     return {key: value for key, value in facts.items() if value}

@@ -30,17 +30,21 @@ def types_in(table: Path) -> dict[str, bool]:
     """Whether each recorded column of a CSV file is text: one cell that is no number makes it so."""
     types = dict.fromkeys(recorded(pd.read_csv(table, nrows=0).columns), False)
     if types:
-        with pd.read_csv(table, usecols=list(types), dtype=str, na_filter=False, chunksize=CHUNK) as chunks:
+        with pd.read_csv(
+            table, usecols=list(types), dtype=str, na_filter=False, chunksize=CHUNK
+        ) as chunks:
             for rows in chunks:
-                types = {name: is_text or not all(map(NUMBER.fullmatch, rows[name].unique()))
-                         for name, is_text in types.items()}
+                types = {
+                    name: is_text or not all(map(NUMBER.fullmatch, rows[name].unique()))
+                    for name, is_text in types.items()
+                }
     return types
 
 
 def recorded(columns: Iterable[str]) -> list[str]:
     """Those of the table's columns that programs named."""
     names = list(columns)
-    return names[names.index(LAST_OWN) + 1:]
+    return names[names.index(LAST_OWN) + 1 :]
 
 
 def texts_with(types: dict[str, bool], texts: Iterable[str]) -> list[str]:
@@ -50,8 +54,14 @@ def texts_with(types: dict[str, bool], texts: Iterable[str]) -> list[str]:
 
 def split(column: str) -> tuple[str, str]:
     """The name and the unit of a column: `wait` and `s` of `wait_s`."""
-    return next(((column.removesuffix(ending), unit) for ending, unit in UNITS.items()
-                 if column.endswith(ending) and column != ending), (column, "1"))
+    return next(
+        (
+            (column.removesuffix(ending), unit)
+            for ending, unit in UNITS.items()
+            if column.endswith(ending) and column != ending
+        ),
+        (column, "1"),
+    )
 
 
 def finite(values: pd.Series[float]) -> pd.Series[float]:
@@ -63,11 +73,18 @@ def quantities(rows: pd.DataFrame, numbers: Iterable[str]) -> Iterator[Quantity]
     """Each of some columns of each group, as `sensor.record.wait_s`."""
     for (point, group), own in groups(rows, "point", "group"):
         for column in numbers:
-            yield Quantity(point, f"{group}{INFIX}{column}", split(column)[1], finite(own[column]), own)
+            yield Quantity(
+                point, f"{group}{INFIX}{column}", split(column)[1], finite(own[column]), own
+            )
 
 
 def count_texts(rows: pd.DataFrame, texts: Iterable[str]) -> dict[tuple[int, str, str, str], int]:
     """How often each value of some columns occurs, by point, group, column and value."""
-    return {(point, group, column, value): count for column in texts
-            for (point, group, value), count in rows.groupby(["point", "group", column], sort=False).size().items()
-            if value}
+    return {
+        (point, group, column, value): count
+        for column in texts
+        for (point, group, value), count in rows.groupby(["point", "group", column], sort=False)
+        .size()
+        .items()
+        if value
+    }

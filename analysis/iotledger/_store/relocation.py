@@ -30,16 +30,22 @@ def resolve(stored_yaml: str, folder: Path, today: Files, origins: Mapping[str, 
 
     @param folder of the result @param origins as its manifests have them
     """
+
     def value_for(own: Mention) -> str | None:
         path, stored = inputs.path_in(own), own.value.removeprefix(inputs.UP)
         is_copy = path == RECORDING or bool(inputs.PART.match(path))
         if not (is_copy or os.path.isabs(path)):
             return None
         file = today.get(own.place)
-        if file and PurePath(stored).name in (PurePath(file.stored).name, PurePath(file.resolved).name):
+        if file and PurePath(stored).name in (
+            PurePath(file.stored).name,
+            PurePath(file.resolved).name,
+        ):
             digest = inputs.digest_of(own.kind, folder / path)
             # Without an origin, no finished run has used the file, or an earlier release has made the runs.
-            has_same_origin = origins.get(stored) in (None, file.origin(folder)) if is_copy else not digest
+            has_same_origin = (
+                origins.get(stored) in (None, file.origin(folder)) if is_copy else not digest
+            )
             if has_same_origin or digest == file.digest:
                 return file.resolved
         return str(folder.absolute() / stored)
@@ -58,12 +64,18 @@ def has_same_contents(facts: Mapping[str, Any], today: Files, folders: Sequence[
             continue
         path = inputs.path_in(own)
         if own.kind == CODE:
-            root = path.removesuffix(file.stored.rpartition(":")[0].split("/", 2)[2]) if os.path.isabs(path) else ""
+            root = (
+                path.removesuffix(file.stored.rpartition(":")[0].split("/", 2)[2])
+                if os.path.isabs(path)
+                else ""
+            )
             code = {name.removeprefix(root): digest for name, digest in code.items()}
         elif inputs.PART.match(path):
             if path != file.stored:
                 return False
-        elif (own.kind == PROFILE or own.key == RECORDING_KEY) and file.digest not in facts["profileDigests"].values():
+        elif (own.kind == PROFILE or own.key == RECORDING_KEY) and file.digest not in facts[
+            "profileDigests"
+        ].values():
             return False
     return manifest.has_code(code, folders)
 
@@ -83,11 +95,17 @@ def _with_kept_files(path: Path) -> str | None:
     """The text of such a scenario, with these files; none for any other file."""
     own = path.absolute().parent
     is_point = own.name[:4].isdecimal() and (own.parent / path.name).is_file()
-    with contextlib.suppress(OSError, ValueError, yaml.YAMLError):  # the simulator's reader says what is wrong
-        if path.name == "scenario.yaml" and (is_point or any(own.glob("[0-9][0-9][0-9][0-9]*/scenario.yaml"))):
+    with contextlib.suppress(
+        OSError, ValueError, yaml.YAMLError
+    ):  # the simulator's reader says what is wrong
+        if path.name == "scenario.yaml" and (
+            is_point or any(own.glob("[0-9][0-9][0-9][0-9]*/scenario.yaml"))
+        ):
             text = path.read_text(encoding="utf-8")
             runs = sorted(own.glob(f"{'' if is_point else '[0-9]*/'}run*/{manifest.NAME}"))
-            kept = mentions.replace(text, lambda mention: _kept_file(mention, own.parent if is_point else own, runs))
+            kept = mentions.replace(
+                text, lambda mention: _kept_file(mention, own.parent if is_point else own, runs)
+            )
             return kept if kept != text else None
     return None
 
@@ -95,7 +113,10 @@ def _with_kept_files(path: Path) -> str | None:
 def _kept_file(mention: Mention, folder: Path, runs: Sequence[Path]) -> str | None:
     path = Path(inputs.path_in(mention))
     if mention.kind == PROGRAM:
-        found = (inputs.original_program(mention, folder, manifest.load(run.parent).get("origins", {})) for run in runs)
+        found = (
+            inputs.original_program(mention, folder, manifest.load(run.parent).get("origins", {}))
+            for run in runs
+        )
         return next(filter(None, found), None)
     if not path.is_absolute():
         return _original_code(mention, folder, runs) if mention.kind == CODE else None
@@ -105,13 +126,17 @@ def _kept_file(mention: Mention, folder: Path, runs: Sequence[Path]) -> str | No
         facts = manifest.load(run.parent)
         if digest := facts["profileDigests"].get(str(path)):
             if inputs.digest_of(mention.kind, path) not in ("", digest):
-                warnings.warn(f"{path}: is not the recording that {folder} was made from", stacklevel=2)
+                warnings.warn(
+                    f"{path}: is not the recording that {folder} was made from", stacklevel=2
+                )
             return None
         if str(path) in facts.get("codeDigests", {}):
             if manifest.has_code(facts["codeDigests"], ()):
                 return None  # all is as it was, also the data beside the code
             names = [os.path.join(*path.parts[first:]) for first in range(1, len(path.parts))]
-            copies = filter(None, (modules.find(name, [str(run.parent / modules.FOLDER)]) for name in names))
+            copies = filter(
+                None, (modules.find(name, [str(run.parent / modules.FOLDER)]) for name in names)
+            )
             return next((f"{copy}:{mention.value.rpartition(':')[2]}" for copy in copies), None)
     return None
 
@@ -123,9 +148,15 @@ def _original_code(mention: Mention, folder: Path, runs: Sequence[Path]) -> str 
     if not (part := inputs.PART.match(path)) or not (origin := next(filter(None, origins), None)):
         return None
     original, copies = os.path.normpath(folder / origin), folder / part[0]
-    root = Path(original.removesuffix(path[part.end():]))
-    if os.path.isfile(original) and (folder / path).is_file() and all(
+    root = Path(original.removesuffix(path[part.end() :]))
+    if (
+        os.path.isfile(original)
+        and (folder / path).is_file()
+        and all(
             inputs.digest_of(CODE, root / name) == manifest.file_digest(copies / name)
-            for name in manifest.files_in(copies) if "__pycache__" not in name):
+            for name in manifest.files_in(copies)
+            if "__pycache__" not in name
+        )
+    ):
         return f"{original}:{stored.rpartition(':')[2]}"
     return None

@@ -29,7 +29,9 @@ def remove(result: Path) -> None:
     folder = result / FOLDER
     if folder.is_symlink():  # it may have the traces of other results
         return
-    for path in [path for ending in ("html", "svg", "json") for path in folder.glob(f"*-[0-9]*.{ending}")]:
+    for path in [
+        path for ending in ("html", "svg", "json") for path in folder.glob(f"*-[0-9]*.{ending}")
+    ]:
         with contextlib.suppress(OSError):
             content = path.read_bytes() if path.is_file() and not path.is_symlink() else b""
             if PREFIX in content and content == _sealed(path.name, content):

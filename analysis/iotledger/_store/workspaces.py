@@ -23,7 +23,9 @@ KEY = "workload.workspace"
 ORIGIN = ".origin.json"  # in a copied workspace; caliper-worker.js reads it
 SCRIPTS = (".js", ".cjs", ".mjs")
 ENDINGS = ("", ".js", ".json", "/index.js")  # that `require` tries
-STRING = re.compile(r"""(?=['"`]([^'"`\n\0]{1,255})['"`])""")  # overlapping, so that a stray quote hides none
+STRING = re.compile(
+    r"""(?=['"`]([^'"`\n\0]{1,255})['"`])"""
+)  # overlapping, so that a stray quote hides none
 
 
 def find_files(workspace: Path, scenario_yamls: Iterable[str]) -> list[Path]:
@@ -32,8 +34,13 @@ def find_files(workspace: Path, scenario_yamls: Iterable[str]) -> list[Path]:
     for text in scenario_yamls:
         for own in _rounds(yaml_texts(text)):
             for module in _named([own["module"]], [workspace]):
-                pending += [module, *(path for path in module.parent.iterdir() if path.suffix in SCRIPTS)]
-            pending += _named(_strings(own.get("arguments", {})), [workspace, (workspace / own["module"]).parent])
+                pending += [
+                    module,
+                    *(path for path in module.parent.iterdir() if path.suffix in SCRIPTS),
+                ]
+            pending += _named(
+                _strings(own.get("arguments", {})), [workspace, (workspace / own["module"]).parent]
+            )
     found: set[Path] = set()
     while pending:
         path = pending.pop()
@@ -59,7 +66,9 @@ def _rounds(scenario: dict[str, Any]) -> Iterator[dict[str, Any]]:
     """The rounds that run a module, including swept ones."""
     swept = scenario.get("sweep", {}).get("workload.rounds", [])
     for rounds in (scenario.get("workload", {}).get("rounds", []), *swept):
-        yield from (own for own in rounds if isinstance(own, dict) and isinstance(own.get("module"), str))
+        yield from (
+            own for own in rounds if isinstance(own, dict) and isinstance(own.get("module"), str)
+        )
 
 
 def _strings(value: Any) -> Iterator[str]:
@@ -73,13 +82,17 @@ def _strings(value: Any) -> Iterator[str]:
 def _paths_in(script: str) -> Iterator[str]:
     """The strings of a script, and what a list of strings gives when joined, as in path.join(…, 'data', 'a.csv')."""
     yield from STRING.findall(script)
-    for parts in re.findall(r"""['"][^'"\n]{1,255}['"](?:\s*,\s*['"][^'"\n]{1,255}['"])+""", script):
+    for parts in re.findall(
+        r"""['"][^'"\n]{1,255}['"](?:\s*,\s*['"][^'"\n]{1,255}['"])+""", script
+    ):
         yield "/".join(re.findall(r"""['"]([^'"]+)['"]""", parts))
 
 
 def _named(names: Iterable[str], folders: list[Path]) -> Iterator[Path]:
     """The files that these names stand for. A leading slash is dropped, as in __dirname + '/a.csv'."""
     for name in set(names):
-        for path in (os.path.normpath(f"{folder}/{name}{ending}") for folder in folders for ending in ENDINGS):
+        for path in (
+            os.path.normpath(f"{folder}/{name}{ending}") for folder in folders for ending in ENDINGS
+        ):
             if os.path.isfile(path) and "node_modules" not in Path(name).parts:
                 yield Path(path)

@@ -3,9 +3,32 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """What each result table means and shows: a `Subject` for each, and the one list of them."""
 
-from . import (anchors, balance, battery, blocks, conflicts, deliveries, devices, disagreements, events, failures,
-               guests, handshakes, load, operations, ordering, publishes, queries, requests, resources, rounds,
-               streams, telemetry, transactions, wifi)
+from . import (
+    anchors,
+    balance,
+    battery,
+    blocks,
+    conflicts,
+    deliveries,
+    devices,
+    disagreements,
+    events,
+    failures,
+    guests,
+    handshakes,
+    load,
+    operations,
+    ordering,
+    publishes,
+    queries,
+    requests,
+    resources,
+    rounds,
+    streams,
+    telemetry,
+    transactions,
+    wifi,
+)
 
 SUBJECTS = (  # in the order of the report and of the terminal
     operations.Operations(),

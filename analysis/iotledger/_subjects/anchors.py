@@ -20,23 +20,49 @@ if TYPE_CHECKING:
     from .tables import Tables
 
 # The stages of the latency, each with the column of its end.
-STAGES = {"to-broker": "arrived_s", "in-broker": "forwarded_s", "to-subscriber": "received_s",
-          "endorsement": "endorsed_s", "submission": "ordered_s", "block-commit": "committed_s"}
-WORDS = {"lost": "lost in MQTT", "in-flight": "blocked in MQTT", "unsubmitted": "never submitted",
-         "unconfirmed": "committed, but not confirmed"}  # for outcomes
+STAGES = {
+    "to-broker": "arrived_s",
+    "in-broker": "forwarded_s",
+    "to-subscriber": "received_s",
+    "endorsement": "endorsed_s",
+    "submission": "ordered_s",
+    "block-commit": "committed_s",
+}
+WORDS = {
+    "lost": "lost in MQTT",
+    "in-flight": "blocked in MQTT",
+    "unsubmitted": "never submitted",
+    "unconfirmed": "committed, but not confirmed",
+}  # for outcomes
 
 
 class Anchors(Activity):
     """Readings of `traffic` that subscribers should submit to the ledger, once for each such subscriber."""
 
     name, chapter = "anchors", "Anchored readings"
-    columns = ("outcome", "cause", "publisher", "subscriber", "sent_s", *STAGES.values(), "latency_s")
+    columns = (
+        "outcome",
+        "cause",
+        "publisher",
+        "subscriber",
+        "sent_s",
+        *STAGES.values(),
+        "latency_s",
+    )
     has_only_times = True
-    nouns, prefix, begin, words, whom = "anchors", "anchor", "sent_s", ("outcome", "cause"), "publisher"
+    nouns, prefix, begin, words, whom = (
+        "anchors",
+        "anchor",
+        "sent_s",
+        ("outcome", "cause"),
+        "publisher",
+    )
     good, succeeded = "committed", "were committed"
     title = "anchors: latency from publishing a reading to its commit on the ledger"
-    heading, note = "Anchors", ("Latency is measured from when a sensor publishes a reading until the subscriber that "
-                                "submits it to the ledger receives the commit status.")
+    heading, note = "Anchors", (
+        "Latency is measured from when a sensor publishes a reading until the subscriber that "
+        "submits it to the ledger receives the commit status."
+    )
     are_messages = True
 
     def ended(self, rows: pd.DataFrame) -> pd.Series[float]:
@@ -56,7 +82,9 @@ class Anchors(Activity):
         return WORDS.get(outcome, outcome) + (code and f" ({code})")
 
     def explain(self, tables: Tables, point: int, flow: str, how: str) -> str:
-        return Transactions().explain(tables, point, OF_TRAFFIC, how.removeprefix("failed (").removesuffix(")"))
+        return Transactions().explain(
+            tables, point, OF_TRAFFIC, how.removeprefix("failed (").removesuffix(")")
+        )
 
     def stages(self, rows: pd.DataFrame) -> dict[str, pd.Series[float]]:
         return steps(rows, self.begin, STAGES)

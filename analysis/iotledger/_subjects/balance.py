@@ -24,8 +24,15 @@ if TYPE_CHECKING:
     from .tables import Tables
 
 LOST, NO_SUBSCRIBER = "lost", "no-subscriber"
-HEADS = {OK: "delivered", LOST: "lost", IN_FLIGHT: "in flight", NO_SUBSCRIBER: "no subscriber"}  # of the outcomes
-MANY = 0.01  # share of a group's messages in flight at the end, above which a sentence points them out
+HEADS = {
+    OK: "delivered",
+    LOST: "lost",
+    IN_FLIGHT: "in flight",
+    NO_SUBSCRIBER: "no subscriber",
+}  # of the outcomes
+MANY = (
+    0.01  # share of a group's messages in flight at the end, above which a sentence points them out
+)
 TITLE = "message balance: outcomes of MQTT messages by publisher group, counted once per subscriber"
 NOTE = "The column 'loss' also counts in-flight messages that an outage still blocks when the run ends."
 
@@ -38,32 +45,52 @@ class Balance(Subject):
     def quantities(self, tables: Tables) -> Iterator[Quantity]:
         """What summary.csv says of the balance: one value for each run."""
         for point, rows in tables.balance.groupby("point"):
-            counts, outcomes, causes = (rows[name].to_numpy() for name in ("count", "outcome", "cause"))
+            counts, outcomes, causes = (
+                rows[name].to_numpy() for name in ("count", "outcome", "cause")
+            )
             chosen = {head: outcomes == outcome for outcome, head in HEADS.items()}
-            chosen |= {f"lost.{cause}": (outcomes == LOST) & (causes == cause)
-                       for cause in sorted(set(causes[outcomes == LOST]))}
-            totals = pd.DataFrame({name: counts * is_counted for name, is_counted in chosen.items()}).groupby(
-                rows["run"].to_numpy()).sum()
+            chosen |= {
+                f"lost.{cause}": (outcomes == LOST) & (causes == cause)
+                for cause in sorted(set(causes[outcomes == LOST]))
+            }
+            totals = (
+                pd.DataFrame({name: counts * is_counted for name, is_counted in chosen.items()})
+                .groupby(rows["run"].to_numpy())
+                .sum()
+            )
             runs = totals.index.to_frame(name="run")
             for name in chosen:
                 yield Quantity(point, f"balance.{name.replace(' ', '-')}", "1", totals[name], runs)
             for group, own in rows.groupby("group"):
-                shares = pd.Series({run: loss_of(of_run) for run, of_run in own.groupby("run")}).rename_axis("run")
+                shares = pd.Series(
+                    {run: loss_of(of_run) for run, of_run in own.groupby("run")}
+                ).rename_axis("run")
                 yield Quantity(point, f"balance.{group}.loss", "1", shares, shares.index.to_frame())
 
     def cards(self, tables: Tables) -> Iterator[Card]:
         """How many messages were lost, unless the cards of telemetry say the same; and how many wait."""
         rows = tables.balance[tables.balance["outcome"] == LOST]
-        is_told = "telemetry" in tables and (rows["group"] == "publisher").all() and not tables.has_devices
+        is_told = (
+            "telemetry" in tables
+            and (rows["group"] == "publisher").all()
+            and not tables.has_devices
+        )
         if len(rows) and not is_told:
             yield Card("lost messages", f"{rows['count'].sum():,}", True)
         if waiting := tables.balance.loc[is_pending(tables.balance), "count"].sum():
-            yield Card("messages still in flight", f"{waiting:,}", waiting > MANY * tables.balance["count"].sum())
+            yield Card(
+                "messages still in flight",
+                f"{waiting:,}",
+                waiting > MANY * tables.balance["count"].sum(),
+            )
 
     def warnings(self, tables: Tables) -> Iterator[str]:
         yield from _in_flight(tables)
         failed = tables.balance[tables.balance["cause"] != ""]
-        if len(failed) and (most := failed.groupby(["point", "group"])["subscriber"].nunique().max()) > 1:
+        if (
+            len(failed)
+            and (most := failed.groupby(["point", "group"])["subscriber"].nunique().max()) > 1
+        ):
             yield f"A failed message counts once for each of its subscribers (in this result, up to {most:,} times)."
 
     def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
@@ -107,8 +134,13 @@ def failures(tables: Tables) -> Iterator[tuple[int, int, str, str, list[str]]]:
     """For each cause: how many messages failed, at which point, whose they were, how, and the affected nodes."""
     rows = tables.balance[tables.balance["cause"] != ""]
     for (point, group, outcome, cause), own in rows.groupby(["point", "group", "outcome", "cause"]):
-        yield (int(own["count"].sum()), int(point), label(str(group)),
-               cause if outcome == LOST else f"in flight, {cause}", list(own["node"].unique()))
+        yield (
+            int(own["count"].sum()),
+            int(point),
+            label(str(group)),
+            cause if outcome == LOST else f"in flight, {cause}",
+            list(own["node"].unique()),
+        )
 
 
 def _in_flight(tables: Tables) -> Iterator[str]:
@@ -119,11 +151,19 @@ def _in_flight(tables: Tables) -> Iterator[str]:
         shares = waiting / counts
         if shares.max() > MANY:
             point = shares.idxmax()
-            place = ", ".join(f"{name} {value}" for name, value in zip(tables.names, tables.values[point]))
-            others = f", the worst of {(shares > MANY).sum()} such points" if (shares > MANY).sum() > 1 else ""
-            yield (f"{waiting[point]:,} of {counts[point]:,} messages from group {group} were still in flight at the "
-                   f"end{place and f' ({place}{others})'}. The figures for delivery, latency and loss exclude these "
-                   "messages.")
+            place = ", ".join(
+                f"{name} {value}" for name, value in zip(tables.names, tables.values[point])
+            )
+            others = (
+                f", the worst of {(shares > MANY).sum()} such points"
+                if (shares > MANY).sum() > 1
+                else ""
+            )
+            yield (
+                f"{waiting[point]:,} of {counts[point]:,} messages from group {group} were still in flight at the "
+                f"end{place and f' ({place}{others})'}. The figures for delivery, latency and loss exclude these "
+                "messages."
+            )
 
 
 def _table(tables: Tables) -> Table:
@@ -131,6 +171,12 @@ def _table(tables: Tables) -> Table:
     cells = []
     for (point, group), rows in tables.balance.groupby(["point", "group"]):
         counts = rows.groupby("outcome")["count"].sum()
-        cells.append([*tables.values[point], group, *(f"{counts.get(outcome, 0):,}" for outcome in HEADS),
-                      "–" if math.isnan(loss := loss_of(rows)) else percent(loss)])
+        cells.append(
+            [
+                *tables.values[point],
+                group,
+                *(f"{counts.get(outcome, 0):,}" for outcome in HEADS),
+                "–" if math.isnan(loss := loss_of(rows)) else percent(loss),
+            ]
+        )
     return Table([*tables.names, "group", *HEADS.values(), "loss"], cells, len(tables.keys) + 1)

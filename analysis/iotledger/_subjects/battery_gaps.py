@@ -45,9 +45,14 @@ def are_silent(tables: Tables, batteries: pd.DataFrame) -> pd.Series[bool]:
     for piece in tables.pieces(Publishes.name, ["node"], ["start_s"]):
         sent = piece.merge(nodes, on=NODE)
         ever.update(sent["battery"].unique())
-        within.update(sent.loc[sent["start_s"].between(sent["begin"], sent["end"]), "battery"].unique())
-    hosts = rows.assign(ever=rows.index.isin(ever), within=rows.index.isin(within),
-                        awake=rows["sleep_w"].isna() | (rows["radio_w"] != 0)).groupby(["point", "run", "host"])
+        within.update(
+            sent.loc[sent["start_s"].between(sent["begin"], sent["end"]), "battery"].unique()
+        )
+    hosts = rows.assign(
+        ever=rows.index.isin(ever),
+        within=rows.index.isin(within),
+        awake=rows["sleep_w"].isna() | (rows["radio_w"] != 0),
+    ).groupby(["point", "run", "host"])
     has = hosts[["ever", "within", "awake"]].transform("any").astype(bool)
     return ~has["within"] & (has["ever"] | ~has["awake"])
 
@@ -55,7 +60,13 @@ def are_silent(tables: Tables, batteries: pd.DataFrame) -> pd.Series[bool]:
 def _nodes(tables: Tables, batteries: pd.DataFrame) -> pd.DataFrame:
     """A row for each node on a `battery` (its index), with the `begin` and `end` of the measurement [s]."""
     keys = ["point", "run", "host"]
-    machines = pd.concat(rows.drop_duplicates() for rows in tables.pieces("resources", ["host", "node"]))
-    spans = batteries.assign(battery=batteries.index, host=batteries["node"], begin=batteries["begin_s"],
-                             end=batteries["begin_s"] + batteries["measured_s"])
+    machines = pd.concat(
+        rows.drop_duplicates() for rows in tables.pieces("resources", ["host", "node"])
+    )
+    spans = batteries.assign(
+        battery=batteries.index,
+        host=batteries["node"],
+        begin=batteries["begin_s"],
+        end=batteries["begin_s"] + batteries["measured_s"],
+    )
     return spans[[*keys, "battery", "begin", "end"]].merge(machines.drop_duplicates(), on=keys)

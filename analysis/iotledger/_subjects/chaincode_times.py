@@ -20,8 +20,14 @@ from .._figures.report_page import Section, Table
 
 FILE = "logs/functions.json"  # of a run
 TITLE = "Chaincode: CPU time per call"
-TIMES = {"simulatedCpuSeconds": "simulated", "cpuSeconds": "real, mean", "medianCpuSeconds": "real, median"}
-WALL = {"wallSeconds": "real, elapsed"}  # shown if a process is not ours, so that its CPU time is unknown
+TIMES = {
+    "simulatedCpuSeconds": "simulated",
+    "cpuSeconds": "real, mean",
+    "medianCpuSeconds": "real, median",
+}
+WALL = {
+    "wallSeconds": "real, elapsed"
+}  # shown if a process is not ours, so that its CPU time is unknown
 MOST_PRINTED = 10  # rows
 WARNING = re.compile(r"chaincode( \S+)?: ")  # how a run's warning of a real chaincode begins
 
@@ -35,13 +41,28 @@ def table_of(folder: Path) -> Table | None:
                 runs[row["chaincode"], row["function"]].append(row)
     if not runs:
         return None
-    times = TIMES | (WALL if any(row["cpuSeconds"] is None for rows in runs.values() for row in rows) else {})
+    times = TIMES | (
+        WALL if any(row["cpuSeconds"] is None for rows in runs.values() for row in rows) else {}
+    )
     calls: dict[tuple[str, str], int] = {
-        names: sum(row["calls"] for row in rows) for names, rows in runs.items()}
-    means = {names: {time: _mean(rows, time) for time in (*TIMES, *WALL)} for names, rows in runs.items()}
-    order = sorted(runs, key=lambda names: means[names]["cpuSeconds"] or means[names]["wallSeconds"] or 0, reverse=True)
-    cells = [[*map(_plain, names), f"{calls[names]:,}",
-              *("" if (mean := means[names][time]) is None else human(mean, "s") for time in times)] for names in order]
+        names: sum(row["calls"] for row in rows) for names, rows in runs.items()
+    }
+    means = {
+        names: {time: _mean(rows, time) for time in (*TIMES, *WALL)} for names, rows in runs.items()
+    }
+    order = sorted(
+        runs,
+        key=lambda names: means[names]["cpuSeconds"] or means[names]["wallSeconds"] or 0,
+        reverse=True,
+    )
+    cells = [
+        [
+            *map(_plain, names),
+            f"{calls[names]:,}",
+            *("" if (mean := means[names][time]) is None else human(mean, "s") for time in times),
+        ]
+        for names in order
+    ]
     return Table(["chaincode", "function", "calls", *times.values()], cells, text_columns=2)
 
 
@@ -58,9 +79,13 @@ def _mean(rows: list[dict[str, Any]], time: str) -> float | None:
 def print_times(folder: Path) -> None:
     """Prints the table, if there is one."""
     if table := table_of(folder):
-        more = f" (the slowest {MOST_PRINTED} of {len(table.rows)} functions)" * (len(table.rows) > MOST_PRINTED)
+        more = f" (the slowest {MOST_PRINTED} of {len(table.rows)} functions)" * (
+            len(table.rows) > MOST_PRINTED
+        )
         print()
-        print_table(TITLE + more, table.head, table.rows[:MOST_PRINTED], table.head[:table.text_columns])
+        print_table(
+            TITLE + more, table.head, table.rows[:MOST_PRINTED], table.head[: table.text_columns]
+        )
 
 
 def _warnings(folder: Path) -> list[str]:
@@ -75,8 +100,14 @@ def show(folder: Path) -> Iterator[Section]:
     """Its sections of the report, if there is a table: what the runs warned of, and the table."""
     if table := table_of(folder):
         if warnings := _warnings(folder):
-            yield Section("Chaincode: warnings", tables=[Table(["warning"], [[own] for own in warnings], 1)])
-        yield Section(TITLE, "The simulated CPU time of a chaincode call comes from the cost profile (fabric.costs), "
-                      "regardless of how much the chaincode really computes. The real times were measured on the "
-                      "machine that ran the simulation, and do not affect the results. The values of several runs are "
-                      "averaged, weighted by their numbers of calls.", tables=[table])
+            yield Section(
+                "Chaincode: warnings", tables=[Table(["warning"], [[own] for own in warnings], 1)]
+            )
+        yield Section(
+            TITLE,
+            "The simulated CPU time of a chaincode call comes from the cost profile (fabric.costs), "
+            "regardless of how much the chaincode really computes. The real times were measured on the "
+            "machine that ran the simulation, and do not affect the results. The values of several runs are "
+            "averaged, weighted by their numbers of calls.",
+            tables=[table],
+        )

@@ -27,9 +27,14 @@ class Deliveries(Activity):
     nouns, group, prefix, begin = "messages", "group", "{}.message", "sent_s"
     words, whom = ("group", "outcome"), "subscriber"
     ratio, good = "delivery", "delivered"
-    title, heading = "messages of {}, from publish to receipt, counted once per subscriber", "Deliveries of {}"
-    note = ("Latency from publish to receipt. Each message counts once per subscriber. Messages still in flight at the "
-            "end of the run are excluded, unless an outage blocked them.")
+    title, heading = (
+        "messages of {}, from publish to receipt, counted once per subscriber",
+        "Deliveries of {}",
+    )
+    note = (
+        "Latency from publish to receipt. Each message counts once per subscriber. Messages still in flight at the "
+        "end of the run are excluded, unless an outage blocked them."
+    )
     are_messages = True
 
     def ended(self, rows: pd.DataFrame) -> pd.Series[float]:

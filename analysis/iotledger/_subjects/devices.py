@@ -43,7 +43,9 @@ class Devices(Subject):
     is_sampled = True
 
     def read(self, tables: Tables) -> pd.DataFrame:
-        return tables.read(self, ["group", *tables.recorded(texts=True)], ["time_s", *tables.recorded(texts=False)])
+        return tables.read(
+            self, ["group", *tables.recorded(texts=True)], ["time_s", *tables.recorded(texts=False)]
+        )
 
     def measure(self, tables: Tables, rows: pd.DataFrame) -> Iterator[Quantity]:
         return records.quantities(rows, tables.recorded(texts=False))
@@ -52,27 +54,42 @@ class Devices(Subject):
         """Prints the statistics of the recorded numbers; nothing without any."""
         table = _numbers(tables, summary, MOST_PRINTED)
         if table.rows:
-            print_table(f"values recorded by devices{table.heading and f' ({table.heading.lower()})'}", table.head,
-                        table.rows, texts=("quantity",))
+            print_table(
+                f"values recorded by devices{table.heading and f' ({table.heading.lower()})'}",
+                table.head,
+                table.rows,
+                texts=("quantity",),
+            )
 
     def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
         """The same in the report, the most frequent texts, and the numbers over time."""
-        if shown := [table for table in (_numbers(tables, summary, MAX_ROWS), _texts(tables)) if table.rows]:
-            yield Section("Devices", "Statistics of the values that device programs recorded with node.record, "
-                          "combined over all devices of a group and all repetitions. NaN and infinite values are "
-                          "excluded.", tables=shown)
+        if shown := [
+            table for table in (_numbers(tables, summary, MAX_ROWS), _texts(tables)) if table.rows
+        ]:
+            yield Section(
+                "Devices",
+                "Statistics of the values that device programs recorded with node.record, "
+                "combined over all devices of a group and all repetitions. NaN and infinite values are "
+                "excluded.",
+                tables=shown,
+            )
         yield from _over_time(tables, summary)
 
 
 def named_quantities(tables: Tables, taken: Collection[str]) -> Iterator[tuple[str, Quantity]]:
     """What summary.csv says of recorded numbers, and under which name. @param taken names of the other quantities"""
-    found = [quantity for quantity in records.quantities(tables.devices, tables.recorded(texts=False))
-             if quantity.values.notna().any() or (quantity.point, quantity.name) in tables.moments]
+    found = [
+        quantity
+        for quantity in records.quantities(tables.devices, tables.recorded(texts=False))
+        if quantity.values.notna().any() or (quantity.point, quantity.name) in tables.moments
+    ]
     short = {quantity.name: _short(quantity.name) for quantity in found}
     times = Counter([*short.values(), *taken, *OF_FAULTS])
     for quantity in found:
         name = short[quantity.name]
-        yield name if times[name] == 1 and name.rpartition(".")[2] not in OF_RESOURCES else quantity.name, quantity
+        yield name if times[name] == 1 and name.rpartition(".")[
+            2
+        ] not in OF_RESOURCES else quantity.name, quantity
 
 
 def _short(name: str) -> str:
@@ -84,24 +101,38 @@ def _short(name: str) -> str:
 def _names(tables: Tables, summary: pd.DataFrame) -> dict[str, str]:
     """The names in the summary of the recorded quantities, by their long names."""
     there = set(summary["quantity"])
-    return {quantity.name: quantity.name if quantity.name in there else _short(quantity.name)
-            for _, quantity in named_quantities(tables, ())}
+    return {
+        quantity.name: quantity.name if quantity.name in there else _short(quantity.name)
+        for _, quantity in named_quantities(tables, ())
+    }
 
 
 def _numbers(tables: Tables, summary: pd.DataFrame, most: int) -> Table:
     """A row for each point and recorded quantity; its heading says if there are more than @p most."""
     own = summary[summary["quantity"].isin(_names(tables, summary).values())]
-    rows = [[*tables.values[row["point"]], row["quantity"], f"{row['count']:,}",
-             *(_number(row[statistic], row["unit"]) for statistic in STATISTICS)]
-            for row in own.head(most).to_dict("records")]
-    return Table([*tables.names, "quantity", "values", *STATISTICS], rows, len(tables.keys) + 1,
-                 f"The first {most} of {len(own):,} rows; summary.csv has all" if len(own) > most else "")
+    rows = [
+        [
+            *tables.values[row["point"]],
+            row["quantity"],
+            f"{row['count']:,}",
+            *(_number(row[statistic], row["unit"]) for statistic in STATISTICS),
+        ]
+        for row in own.head(most).to_dict("records")
+    ]
+    return Table(
+        [*tables.names, "quantity", "values", *STATISTICS],
+        rows,
+        len(tables.keys) + 1,
+        f"The first {most} of {len(own):,} rows; summary.csv has all" if len(own) > most else "",
+    )
 
 
 def _number(value: float, unit: str) -> str:
     if unit == "1":
         return f"{value:.6g}"
-    return f"{value:.3g} {unit}" if 0 < abs(value) < 1e-9 else human(value, unit)  # no smaller unit has a name
+    return (
+        f"{value:.3g} {unit}" if 0 < abs(value) < 1e-9 else human(value, unit)
+    )  # no smaller unit has a name
 
 
 def _texts(tables: Tables) -> Table:
@@ -114,48 +145,92 @@ def _texts(tables: Tables) -> Table:
         often = [(clipped(text), count) for text, count in counts.most_common(MOST_TEXTS)]
         if others := len(counts) - len(often):
             often.append((f"({others:,} more)", counts.total() - sum(count for _, count in often)))
-        rows += [[*tables.values[point], f"{group}.{column}", text, f"{count:,}"] for text, count in often]
-    return Table([*tables.names, "column", "text", "count"], rows[:MAX_ROWS], len(tables.keys) + 2,
-                 "Most frequent texts")
+        rows += [
+            [*tables.values[point], f"{group}.{column}", text, f"{count:,}"]
+            for text, count in often
+        ]
+    return Table(
+        [*tables.names, "column", "text", "count"],
+        rows[:MAX_ROWS],
+        len(tables.keys) + 2,
+        "Most frequent texts",
+    )
 
 
 def _over_time(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
     """A plot for each quantity that the first run has."""
     rows, (point, run) = tables.devices, tables.first_run
     rows = rows[(rows["point"] == point) & (rows["run"] == run)]
-    found = [quantity for quantity in records.quantities(rows, tables.recorded(texts=False))
-             if quantity.values.notna().any()]
+    found = [
+        quantity
+        for quantity in records.quantities(rows, tables.recorded(texts=False))
+        if quantity.values.notna().any()
+    ]
     if not found:
         return
     names, faults = _names(tables, summary), events.faults(tables)
-    plots = {f"recorded-{number}": _figure(names[quantity.name], quantity, tables.of_load(quantity.rows, "time_s"),
-                                           faults) for number, quantity in enumerate(found[:MOST_PLOTS], 1)}
-    notes = ("The line is the mean of the values that a device group recorded in each time interval. The band spans "
-             "the minimum and maximum of those values. A gap in the line means that nothing was recorded for an "
-             "unusually long time.",
-             "The line and the band use a random sample of the recorded values." * ("devices" in tables.shares),
-             f"Only the first {MOST_PLOTS} of {len(found)} quantities are plotted." * (len(found) > MOST_PLOTS),
-             tables.tell_clock())
-    yield Section("Records over time", name_first_run(tables, tables.devices) + " ".join(filter(None, notes)), plots)
+    plots = {
+        f"recorded-{number}": _figure(
+            names[quantity.name], quantity, tables.of_load(quantity.rows, "time_s"), faults
+        )
+        for number, quantity in enumerate(found[:MOST_PLOTS], 1)
+    }
+    notes = (
+        "The line is the mean of the values that a device group recorded in each time interval. The band spans "
+        "the minimum and maximum of those values. A gap in the line means that nothing was recorded for an "
+        "unusually long time.",
+        "The line and the band use a random sample of the recorded values."
+        * ("devices" in tables.shares),
+        f"Only the first {MOST_PLOTS} of {len(found)} quantities are plotted."
+        * (len(found) > MOST_PLOTS),
+        tables.tell_clock(),
+    )
+    yield Section(
+        "Records over time",
+        name_first_run(tables, tables.devices) + " ".join(filter(None, notes)),
+        plots,
+    )
 
 
-def _figure(name: str, quantity: Quantity, times: pd.Series[float], faults: list[tuple[float, str]]) -> Figure:
+def _figure(
+    name: str, quantity: Quantity, times: pd.Series[float], faults: list[tuple[float, str]]
+) -> Figure:
     """A quantity's mean and extremes in about MAX_POINTS steps. @param times of its values [s]"""
     factor, unit = scale_for(quantity.values.abs().max(), quantity.unit)
     rows = pd.DataFrame({"time": times, "value": quantity.values / factor}).dropna()
     width = (rows["time"].max() - rows["time"].min()) / MAX_POINTS or 1.0
     steps = rows.groupby((rows["time"] - rows["time"].min()) // width)
     x, colour = shortened(steps["time"].mean()), CURVE_COLOURS[0]
-    low, mean, high = (shortened(steps["value"].agg(statistic)) for statistic in ("min", "mean", "max"))
+    low, mean, high = (
+        shortened(steps["value"].agg(statistic)) for statistic in ("min", "mean", "max")
+    )
     spans = _spans(steps["time"].min().to_numpy(), steps["time"].max().to_numpy(), width)
     return over_time(
-        [{"type": "scatter", "mode": "lines", "x": _with_gaps(x[span] + x[span][::-1] for span in spans),
-          "y": _with_gaps(high[span] + low[span][::-1] for span in spans), "fill": "toself",
-          "fillcolor": f"{colour}2e", "line": {"width": 0}, "hoverinfo": "skip"},
-         {"type": "scatter", "mode": "lines+markers", "x": _with_gaps(x[span] for span in spans),
-          "y": _with_gaps(mean[span] for span in spans), "line": {"color": colour, "width": 1.6},
-          "marker": {"size": 4}, "hovertemplate": f"%{{y}} {unit} at %{{x}}s<extra></extra>"}],
-        name, {"ticksuffix": unit, "title": title(name.rpartition(".")[2])}, faults)
+        [
+            {
+                "type": "scatter",
+                "mode": "lines",
+                "x": _with_gaps(x[span] + x[span][::-1] for span in spans),
+                "y": _with_gaps(high[span] + low[span][::-1] for span in spans),
+                "fill": "toself",
+                "fillcolor": f"{colour}2e",
+                "line": {"width": 0},
+                "hoverinfo": "skip",
+            },
+            {
+                "type": "scatter",
+                "mode": "lines+markers",
+                "x": _with_gaps(x[span] for span in spans),
+                "y": _with_gaps(mean[span] for span in spans),
+                "line": {"color": colour, "width": 1.6},
+                "marker": {"size": 4},
+                "hovertemplate": f"%{{y}} {unit} at %{{x}}s<extra></extra>",
+            },
+        ],
+        name,
+        {"ticksuffix": unit, "title": title(name.rpartition(".")[2])},
+        faults,
+    )
 
 
 def _spans(first: NDArray[Any], last: NDArray[Any], width: float) -> list[slice]:

@@ -22,8 +22,10 @@ if TYPE_CHECKING:
 RUN = ["point", "run"]
 COLUMNS = [column for _, column in JOULES]
 NODE = "node"
-RADIO_ONLY = ("If a row shows only radio energy, its host has no power model: use the profile esp32 or "
-              "raspberry-pi-4, or set hosts.NAME.power.")
+RADIO_ONLY = (
+    "If a row shows only radio energy, its host has no power model: use the profile esp32 or "
+    "raspberry-pi-4, or set hosts.NAME.power."
+)
 
 
 def is_known(tables: Tables) -> bool:
@@ -39,10 +41,16 @@ def quantities(tables: Tables) -> Iterator[Quantity]:
         if work == "transaction":
             joules = _in_workload(samples, tables.workload).groupby(RUN)[COLUMNS].sum(min_count=1)
         elif "resources" in tables.shares:
-            joules = pd.concat(rows[(rows["role"] == role) & (rows.get("measured_s") != 0)].groupby(RUN)[COLUMNS]
-                               .sum(min_count=1) for rows in
-                               tables.pieces("resources", ["role"], [*COLUMNS, "measured_s"])
-                               ).groupby(RUN).sum(min_count=1)
+            joules = (
+                pd.concat(
+                    rows[(rows["role"] == role) & (rows.get("measured_s") != 0)]
+                    .groupby(RUN)[COLUMNS]
+                    .sum(min_count=1)
+                    for rows in tables.pieces("resources", ["role"], [*COLUMNS, "measured_s"])
+                )
+                .groupby(RUN)
+                .sum(min_count=1)
+            )
         else:
             joules = samples.groupby(RUN)[COLUMNS].sum(min_count=1)
         for point, runs in joules.div(counts, axis=0).reset_index().groupby("point"):
@@ -53,9 +61,14 @@ def quantities(tables: Tables) -> Iterator[Quantity]:
 def _work(tables: Tables, roles: set[str]) -> Iterator[tuple[str, str, pd.Series]]:
     """What some roles work for, the role, and how many of these each run has, however they ended."""
     # In the order of summary.csv.
-    for activity in sorted(tables.activities, key=lambda own: (own.work != "reading", own.work == "message")):
+    for activity in sorted(
+        tables.activities, key=lambda own: (own.work != "reading", own.work == "message")
+    ):
         if roles and len(tables.rows(activity)):
-            yield from ((activity.work, role, counts) for role, counts in activity.work_of(tables, roles).items())
+            yield from (
+                (activity.work, role, counts)
+                for role, counts in activity.work_of(tables, roles).items()
+            )
 
 
 def _in_workload(samples: pd.DataFrame, workload: pd.DataFrame) -> pd.DataFrame:
@@ -63,7 +76,9 @@ def _in_workload(samples: pd.DataFrame, workload: pd.DataFrame) -> pd.DataFrame:
     rows = samples.merge(workload.reset_index(), on=RUN)
     overlap = np.minimum(rows["time_s"], rows["end"]) - np.maximum(rows["begin_s"], rows["begin"])
     outside = rows["idle_j"] * (1 - overlap / rows["measured_s"]).clip(lower=0)
-    return rows.assign(idle_j=rows["idle_j"] - outside, energy_j=rows["energy_j"] - outside)[overlap > 0]
+    return rows.assign(idle_j=rows["idle_j"] - outside, energy_j=rows["energy_j"] - outside)[
+        overlap > 0
+    ]
 
 
 def _subjects(summary: pd.DataFrame) -> list[tuple[str, str]]:
@@ -71,7 +86,9 @@ def _subjects(summary: pd.DataFrame) -> list[tuple[str, str]]:
     works: dict[str, dict[str, None]] = {}
     for name in summary.loc[summary["unit"] == "J", "quantity"].unique():
         _, role, *rest = name.split(".")
-        works.setdefault(role, {}).update((word, None) for word in rest if f".{word}" not in dict(JOULES))
+        works.setdefault(role, {}).update(
+            (word, None) for word in rest if f".{word}" not in dict(JOULES)
+        )
     return [(role, work) for role, own in works.items() for work in own or [NODE]]
 
 
@@ -87,11 +104,32 @@ def _table(tables: Tables, summary: pd.DataFrame) -> Table:
 
     for point in points_in(summary):
         for role, work in subjects:
-            each = [mean(point, f"{role}{'' if work == NODE else f'.{work}'}{part}") for part in parts]
+            each = [
+                mean(point, f"{role}{'' if work == NODE else f'.{work}'}{part}") for part in parts
+            ]
             if any(each):
-                rows.append([*tables.values[point], role, work, *each, mean(point, role), mean(point, f"{role}.power")])
-    return Table([*tables.names, "role", "per", *(part[1:] or "energy" for part in parts), "total per node",
-                  "mean power"], rows, len(tables.keys) + 2)
+                rows.append(
+                    [
+                        *tables.values[point],
+                        role,
+                        work,
+                        *each,
+                        mean(point, role),
+                        mean(point, f"{role}.power"),
+                    ]
+                )
+    return Table(
+        [
+            *tables.names,
+            "role",
+            "per",
+            *(part[1:] or "energy" for part in parts),
+            "total per node",
+            "mean power",
+        ],
+        rows,
+        len(tables.keys) + 2,
+    )
 
 
 def _has_all_machines(table: Table) -> bool:
@@ -100,8 +138,15 @@ def _has_all_machines(table: Table) -> bool:
 
 def _notes(tables: Tables, table: Table) -> list[str]:
     """What a reader has to know about the table."""
-    return [*([] if _has_all_machines(table) else [RADIO_ONLY]),
-            *(note for own in tables.activities if len(tables.rows(own)) for note in own.energy_notes(tables))]
+    return [
+        *([] if _has_all_machines(table) else [RADIO_ONLY]),
+        *(
+            note
+            for own in tables.activities
+            if len(tables.rows(own))
+            for note in own.energy_notes(tables)
+        ),
+    ]
 
 
 def print_summary(tables: Tables, summary: pd.DataFrame) -> None:
@@ -117,8 +162,11 @@ def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
     """The same in the report."""
     if (summary["unit"] == "J").any():
         table = _table(tables, summary)
-        yield Section("Energy", "The column 'energy' is the energy of all nodes of a role, divided by the number of "
-                      "items (such as readings) named in the column 'per'. This energy is the sum of idle "
-                      "energy, additional energy for computation (busy), radio energy, and any energy for deep sleep "
-                      "and waking up."
-                      + "".join(f" {note}" for note in _notes(tables, table)), tables=[table])
+        yield Section(
+            "Energy",
+            "The column 'energy' is the energy of all nodes of a role, divided by the number of "
+            "items (such as readings) named in the column 'per'. This energy is the sum of idle "
+            "energy, additional energy for computation (busy), radio energy, and any energy for deep sleep "
+            "and waking up." + "".join(f" {note}" for note in _notes(tables, table)),
+            tables=[table],
+        )

@@ -19,12 +19,26 @@ if TYPE_CHECKING:
 
 TITLE = "TLS handshakes: bytes in both directions, and time from connecting until the broker accepts the client"
 COMPARED = "; × marks the ratio to classical (not post-quantum) algorithms"
-ALGORITHMS = ("network.tls.group", "network.tls.certificate")  # the keys whose values may be post-quantum
+ALGORITHMS = (
+    "network.tls.group",
+    "network.tls.certificate",
+)  # the keys whose values may be post-quantum
 # The head of a column, and the quantity and statistic that it shows.
-COLUMNS = {"bytes": ("bytes", "mean"), "mean first connect": ("first", "mean"), "p95 reconnect": ("again", "p95")}
-FAILURES = ("failed attempts", "still failing at the end")  # further columns, if an attempt has failed
+COLUMNS = {
+    "bytes": ("bytes", "mean"),
+    "mean first connect": ("first", "mean"),
+    "p95 reconnect": ("again", "p95"),
+}
+FAILURES = (
+    "failed attempts",
+    "still failing at the end",
+)  # further columns, if an attempt has failed
 FAILED = "failed"  # the kind of a client's last row if it tried in vain until the end
-NO_DEVICES = ("subscriber", "broker", "attacker")  # roles; a broker is the client of another one by its bridge
+NO_DEVICES = (
+    "subscriber",
+    "broker",
+    "attacker",
+)  # roles; a broker is the client of another one by its bridge
 
 
 class Handshakes(Subject):
@@ -88,27 +102,53 @@ def _table(tables: Tables, summary: pd.DataFrame) -> tuple[str, Table]:
     all_rows = tables.handshakes.assign(role=roles_of(tables.handshakes["client"]))
     roles = sorted(all_rows["role"].unique(), key=lambda role: (role in NO_DEVICES, role))
     there = set(summary["quantity"])
-    columns = {head: shown for head, shown in COLUMNS.items() if any(_name(role, shown[0]) in there for role in roles)}
+    columns = {
+        head: shown
+        for head, shown in COLUMNS.items()
+        if any(_name(role, shown[0]) in there for role in roles)
+    }
 
     def cell(point: int, name: str, statistic: str) -> str:
         own, usual = found.get((point, name)), found.get((classical.get(point, 0), name))
         if own is None:
             return ""
         text = human(own[statistic], own["unit"])
-        return f"{text} ({own[statistic] / usual[statistic]:.1f}×)" if usual and usual[statistic] > 0 else text
+        return (
+            f"{text} ({own[statistic] / usual[statistic]:.1f}×)"
+            if usual and usual[statistic] > 0
+            else text
+        )
 
     named = ["role"] if any(roles) else []
     has_failures = all_rows["attempts"].sum() > (all_rows["kind"] != FAILED).sum()
     groups = dict(iter(all_rows.groupby(["point", "role"])))
-    rows = [[*tables.values[point], *[role] * len(named),
-             *(cell(point, _name(role, quantity), statistic) for quantity, statistic in columns.values()),
-             *(_failures(groups[point, role]) if has_failures else ())]
-            for point in points_in(summary) for role in roles if (point, role) in groups]
+    rows = [
+        [
+            *tables.values[point],
+            *[role] * len(named),
+            *(
+                cell(point, _name(role, quantity), statistic)
+                for quantity, statistic in columns.values()
+            ),
+            *(_failures(groups[point, role]) if has_failures else ()),
+        ]
+        for point in points_in(summary)
+        for role in roles
+        if (point, role) in groups
+    ]
     return TITLE + (COMPARED if classical else ""), Table(
-        [*tables.names, *named, *columns, *(FAILURES if has_failures else ())], rows, len(tables.keys) + len(named))
+        [*tables.names, *named, *columns, *(FAILURES if has_failures else ())],
+        rows,
+        len(tables.keys) + len(named),
+    )
 
 
 def _failures(rows: pd.DataFrame) -> list[str]:
     """The cells of FAILURES, over all repetitions."""
-    failed, clients = int((rows["kind"] == FAILED).sum()), len(rows.drop_duplicates(["run", "client"]))
-    return [f"{max(rows['attempts'].sum() - (len(rows) - failed), 0):,.0f}", f"{failed:,} of {clients:,}"]
+    failed, clients = int((rows["kind"] == FAILED).sum()), len(
+        rows.drop_duplicates(["run", "client"])
+    )
+    return [
+        f"{max(rows['attempts'].sum() - (len(rows) - failed), 0):,.0f}",
+        f"{failed:,} of {clients:,}",
+    ]

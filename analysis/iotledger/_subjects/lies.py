@@ -45,24 +45,38 @@ class Lie(NamedTuple):
     def verdict(self) -> str:
         """Its effects in words."""
         effects = ["fork"] * self.has_forked
-        effects += [f"{count:,} {noun(count, 'transactions')} {word}"
-                    for count, word in ((self.lost, "lost"), (self.undelivered, UNDELIVERED), (self.refused, "refused"),
-                                        (self.unconfirmed, "committed but unconfirmed")) if count]
-        effects += [f"delayed by {'at least' if self.unconfirmed else 'up to'} {human(self.delay, 's')}"] * (
-            self.delay > 0)
+        effects += [
+            f"{count:,} {noun(count, 'transactions')} {word}"
+            for count, word in (
+                (self.lost, "lost"),
+                (self.undelivered, UNDELIVERED),
+                (self.refused, "refused"),
+                (self.unconfirmed, "committed but unconfirmed"),
+            )
+            if count
+        ]
+        effects += [
+            f"delayed by {'at least' if self.unconfirmed else 'up to'} {human(self.delay, 's')}"
+        ] * (self.delay > 0)
         return ", ".join(effects) or (STOPPED if self.sent else "no transaction was sent")
 
 
 def of_run(tables: Tables, point: int, run: int) -> list[Lie]:
     """The lies of one run, in order of time."""
-    events, transactions, unconfirmed = (rows[(rows["point"] == point) & (rows["run"] == run)] for rows in (
-        tables.events, tables.transactions, tables.unconfirmed))
+    events, transactions, unconfirmed = (
+        rows[(rows["point"] == point) & (rows["run"] == run)]
+        for rows in (tables.events, tables.transactions, tables.unconfirmed)
+    )
     told = events[(events["event"] == BEGAN) & events["node"].str.startswith("orderer")]
     changes = events[events["event"].isin((BEGAN, ENDED))]
     forks = events.loc[events["event"].isin(FORKS), "time_s"]
     # A client that gave up on a transaction that was committed has waited at least that long.
-    committed = pd.concat([transactions.loc[transactions["committed_s"].notna(), ["endorsed_s", "end_s"]],
-                           unconfirmed.loc[unconfirmed["block"].notna(), ["endorsed_s", "end_s"]]])
+    committed = pd.concat(
+        [
+            transactions.loc[transactions["committed_s"].notna(), ["endorsed_s", "end_s"]],
+            unconfirmed.loc[unconfirmed["block"].notna(), ["endorsed_s", "end_s"]],
+        ]
+    )
     waits = committed["end_s"] - committed["endorsed_s"]
     before = waits[committed["end_s"] < events.loc[events["event"].isin(FAULTS), "time_s"].min()]
     usual = before.max() if len(before) else waits.median()
@@ -70,22 +84,36 @@ def of_run(tables: Tables, point: int, run: int) -> list[Lie]:
     for (begin, detail), own in told.groupby(["time_s", "detail"]):
         later = changes[(changes["time_s"] > begin) & changes["node"].isin(own["node"])]
         end = later.groupby("node")["time_s"].min().reindex(own["node"]).fillna(math.inf).max()
-        following = min(told.loc[told["time_s"] >= end, "time_s"], default=math.inf)  # a fork may show only later
+        following = min(
+            told.loc[told["time_s"] >= end, "time_s"], default=math.inf
+        )  # a fork may show only later
         during = unconfirmed[unconfirmed["endorsed_s"].between(begin, end)]
         outcomes = during["outcome"].mask(during["cause"] == UNDELIVERED, UNDELIVERED)
         longest = waits[committed["endorsed_s"].between(begin, end)].max()
-        found.append(Lie(own["time"].iloc[0], list(own["node"]), detail, bool(forks.between(begin, following).any()),
-                         int((outcomes == "lost").sum()), int((outcomes == UNDELIVERED).sum()),
-                         int((outcomes == "refused").sum()), int((outcomes == "committed").sum()),
-                         float(longest - usual) if longest > NOTICEABLE * usual else 0.0,
-                         int(transactions["endorsed_s"].between(begin, end).sum())))
+        found.append(
+            Lie(
+                own["time"].iloc[0],
+                list(own["node"]),
+                detail,
+                bool(forks.between(begin, following).any()),
+                int((outcomes == "lost").sum()),
+                int((outcomes == UNDELIVERED).sum()),
+                int((outcomes == "refused").sum()),
+                int((outcomes == "committed").sum()),
+                float(longest - usual) if longest > NOTICEABLE * usual else 0.0,
+                int(transactions["endorsed_s"].between(begin, end).sum()),
+            )
+        )
     return found
 
 
 def _table(tables: Tables) -> Table:
     runs = tables.events[tables.events["event"] == BEGAN].groupby("point")["run"].min()
-    rows = [[*tables.values[point], f"{lie.time:.1f}", listed(lie.orderers), lie.detail, lie.verdict]
-            for point, run in runs.items() for lie in of_run(tables, point, run)]
+    rows = [
+        [*tables.values[point], f"{lie.time:.1f}", listed(lie.orderers), lie.detail, lie.verdict]
+        for point, run in runs.items()
+        for lie in of_run(tables, point, run)
+    ]
     head = [*tables.names, *COLUMNS]
     return Table(head, rows[:MAX_ROWS], len(head))
 
@@ -99,8 +127,12 @@ def print_lies(tables: Tables) -> None:
 def show(tables: Tables) -> Iterator[Section]:
     """The same in the report."""
     if (table := _table(tables)).rows:
-        yield Section("Lies of orderers", "Each row shows the effects of one attack (lie) by compromised orderers in "
-                      "the first run. A row covers all transactions that were endorsed during the attack, so it "
-                      "includes the effects of other faults at that time. A delay is the increase in the longest wait "
-                      "for a commit, compared with the time before the first fault. The result 'stopped' means no "
-                      "fork, no failure, and at most a doubling of that wait.", tables=[table])
+        yield Section(
+            "Lies of orderers",
+            "Each row shows the effects of one attack (lie) by compromised orderers in "
+            "the first run. A row covers all transactions that were endorsed during the attack, so it "
+            "includes the effects of other faults at that time. A delay is the increase in the longest wait "
+            "for a commit, compared with the time before the first fault. The result 'stopped' means no "
+            "fork, no failure, and at most a doubling of that wait.",
+            tables=[table],
+        )

@@ -21,23 +21,36 @@ if TYPE_CHECKING:
 # Causes of the event connection-lost, from MqttClient::Suspend.
 UNDELIVERED = "the device's time online ran out with messages left to deliver"
 UNCONNECTED = "the device's time online ran out while it was connecting"
-UNREACHED = ("connection lost", "dropped by the broker", "subscriber not subscribed", "timeout")  # of balance.csv
+UNREACHED = (
+    "connection lost",
+    "dropped by the broker",
+    "subscriber not subscribed",
+    "timeout",
+)  # of balance.csv
 
 
 def notes(tables: Tables) -> Iterator[str]:
     """A sentence or two for each of these reasons, from all points."""
     if text := tell_timeouts(tables):
-        yield (f"Connections were cut short: {text}. QoS 1 and 2 messages then wait for the next connection, and "
-               "QoS 0 messages are lost.")
+        yield (
+            f"Connections were cut short: {text}. QoS 1 and 2 messages then wait for the next connection, and "
+            "QoS 0 messages are lost."
+        )
     if text := tell_nat(tables):
-        yield (f"Messages can be late or lost because of {text}. An mqtt.keepAlive below natTimeout keeps a connection "
-               "open.")
+        yield (
+            f"Messages can be late or lost because of {text}. An mqtt.keepAlive below natTimeout keeps a connection "
+            "open."
+        )
     if nodes := _unreachable(tables):
-        yield (f"Messages for {name_all(nodes, {})} failed. With psm: true, a sleeping modem is unreachable until it "
-               "next sends.")
+        yield (
+            f"Messages for {name_all(nodes, {})} failed. With psm: true, a sleeping modem is unreachable until it "
+            "next sends."
+        )
     if nodes := _never_connecting(tables):
-        yield (f"Messages of {name_all(nodes, {})} were still waiting for a connection at the end. Is node.connect() "
-               "missing? After deep_sleep or disconnect, a publish does not complete until the program reconnects.")
+        yield (
+            f"Messages of {name_all(nodes, {})} were still waiting for a connection at the end. Is node.connect() "
+            "missing? After deep_sleep or disconnect, a publish does not complete until the program reconnects."
+        )
 
 
 def tell_timeouts(tables: Tables) -> str:
@@ -46,12 +59,19 @@ def tell_timeouts(tables: Tables) -> str:
     A device that cannot connect during a fault is left out, because a longer timeout is not the remedy.
     """
     events = tables.events
-    rows = events[(events["cause"] == UNDELIVERED) | (events["cause"] == UNCONNECTED) & ~_has_faults(tables, events)]
+    rows = events[
+        (events["cause"] == UNDELIVERED)
+        | (events["cause"] == UNCONNECTED) & ~_has_faults(tables, events)
+    ]
     if rows.empty:
         return ""
     is_publisher = rows["node"].str.match(r"publisher\d")
     rows = rows[is_publisher] if is_publisher.any() else rows
-    key = "traffic.publishers.awakeTimeout" if is_publisher.any() else "the timeout of deep_sleep or disconnect"
+    key = (
+        "traffic.publishers.awakeTimeout"
+        if is_publisher.any()
+        else "the timeout of deep_sleep or disconnect"
+    )
     work = "deliver all messages" if (rows["cause"] == UNDELIVERED).any() else "connect"
     return f"{key} expired before {name_all(rows['node'].unique(), {})} could {work}"
 
@@ -62,9 +82,11 @@ def tell_nat(tables: Tables) -> str:
     if rows.empty:
         return ""
     rows = rows[rows["point"] == rows.groupby("point").size().idxmax()]
-    return (f"a NAT, which dropped {len(rows):,} {noun(len(rows), 'connections')} of "
-            f"{name_all(rows['node'].unique(), {})}{tables.tell_place(rows)} after "
-            f"{human(rows['seconds'].min(), 's')} without traffic (natTimeout)")
+    return (
+        f"a NAT, which dropped {len(rows):,} {noun(len(rows), 'connections')} of "
+        f"{name_all(rows['node'].unique(), {})}{tables.tell_place(rows)} after "
+        f"{human(rows['seconds'].min(), 's')} without traffic (natTimeout)"
+    )
 
 
 def _has_faults(tables: Tables, rows: pd.DataFrame) -> pd.Series[bool]:
@@ -76,15 +98,20 @@ def _unreachable(tables: Tables) -> set[str]:
     """The subscribers in power saving mode at whose end messages failed."""
     rows = tables.balance
     rows = rows[rows["cause"].isin(UNREACHED) & (rows["node"] == rows["subscriber"])]
-    return {node for point, node in zip(rows["point"], rows["node"])
-            if _has_psm(tables.scenario(point).get("network", {}), node)}
+    return {
+        node
+        for point, node in zip(rows["point"], rows["node"])
+        if _has_psm(tables.scenario(point).get("network", {}), node)
+    }
 
 
 def _has_psm(network: Mapping[str, Any], node: str) -> bool:
     """An entry of `links` with a profile replaces the earlier settings. `link` is not for `traffic`'s subscribers."""
     has_psm = not node.startswith("subscriber") and network.get("link", {}).get("psm")
     for link in network.get("links", ()):
-        if ("psm" in link or "profile" in link) and any(fnmatchcase(node, own) for own in link["nodes"]):
+        if ("psm" in link or "profile" in link) and any(
+            fnmatchcase(node, own) for own in link["nodes"]
+        ):
             has_psm = link.get("psm")
     return bool(has_psm)
 
@@ -92,9 +119,15 @@ def _has_psm(network: Mapping[str, Any], node: str) -> bool:
 def _never_connecting(tables: Tables) -> set[str]:
     """The programmed devices whose messages wait for a connection that neither a fault nor the network has ended."""
     rows, events = tables.balance, tables.events
-    rows = rows[(rows["outcome"] == IN_FLIGHT) & (rows["cause"] == "publisher not connected")
-                & ~_has_faults(tables, rows)]
+    rows = rows[
+        (rows["outcome"] == IN_FLIGHT)
+        & (rows["cause"] == "publisher not connected")
+        & ~_has_faults(tables, rows)
+    ]
     lost = events[events["event"] == "connection-lost"]
     hit = set(zip(lost["point"], lost["node"]))
-    return {node for point, group, node in zip(rows["point"], rows["group"], rows["node"])
-            if (point, node) not in hit and group in tables.scenario(point).get("devices", ())}
+    return {
+        node
+        for point, group, node in zip(rows["point"], rows["group"], rows["node"])
+        if (point, node) not in hit and group in tables.scenario(point).get("devices", ())
+    }

@@ -20,10 +20,22 @@ from .subject import Subject
 if TYPE_CHECKING:
     from .tables import Tables
 
-UNITS = {"pause": "s", "halted": "1", "lost": "1", "misreported": "1", "forked": "1", "undelivered": "1"}
+UNITS = {
+    "pause": "s",
+    "halted": "1",
+    "lost": "1",
+    "misreported": "1",
+    "forked": "1",
+    "undelivered": "1",
+}
 TITLE = "ordering service under faults (means of the runs)"
-COLUMNS = ("longest pause", "acknowledged but lost (all causes)", "Submit failed but committed", "fork",
-           "causes of the losses")
+COLUMNS = (
+    "longest pause",
+    "acknowledged but lost (all causes)",
+    "Submit failed but committed",
+    "fork",
+    "causes of the losses",
+)
 
 _runs: weakref.WeakKeyDictionary[Tables, pd.DataFrame] = weakref.WeakKeyDictionary()
 
@@ -61,9 +73,13 @@ class Ordering(Subject):
     def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
         """The same in the report."""
         if (table := _table(tables)).rows:
-            yield Section("Ordering service under faults", "A pause is a period in which an endorsed transaction is "
-                          "waiting, but the orderers agree on no block. A lost transaction was acknowledged, but no "
-                          "peer has it when the run ends. The table shows means of the runs.", tables=[table])
+            yield Section(
+                "Ordering service under faults",
+                "A pause is a period in which an endorsed transaction is "
+                "waiting, but the orderers agree on no block. A lost transaction was acknowledged, but no "
+                "peer has it when the run ends. The table shows means of the runs.",
+                tables=[table],
+            )
         yield from lies.show(tables)
 
 
@@ -71,21 +87,39 @@ def of_runs(tables: Tables) -> pd.DataFrame:
     """A row for each run in which a transaction was endorsed, with `point`, `run` and the columns of UNITS."""
     if tables not in _runs:
         rows, events = tables.unconfirmed, tables.events
-        counts = [own.groupby(["point", "run"]).size().to_dict() for own in (
-            rows[rows["outcome"] == "lost"], rows[rows["block"].notna() & rows["ordered_s"].isna()],
-            events[events["event"].isin(lies.FORKS)], rows[rows["cause"] == lies.UNDELIVERED])]
+        counts = [
+            own.groupby(["point", "run"]).size().to_dict()
+            for own in (
+                rows[rows["outcome"] == "lost"],
+                rows[rows["block"].notna() & rows["ordered_s"].isna()],
+                events[events["event"].isin(lies.FORKS)],
+                rows[rows["cause"] == lies.UNDELIVERED],
+            )
+        ]
         _runs[tables] = pd.DataFrame(
-            [(*key, pause.seconds, int(pause.is_halted), counts[0].get(key, 0), counts[1].get(key, 0),
-              int(key in counts[2]), counts[3].get(key, 0)) for key, pause in pauses.of_runs(tables).items()],
-            columns=["point", "run", *UNITS])
+            [
+                (
+                    *key,
+                    pause.seconds,
+                    int(pause.is_halted),
+                    counts[0].get(key, 0),
+                    counts[1].get(key, 0),
+                    int(key in counts[2]),
+                    counts[3].get(key, 0),
+                )
+                for key, pause in pauses.of_runs(tables).items()
+            ],
+            columns=["point", "run", *UNITS],
+        )
     return _runs[tables][:0] if _has_only_refusals(tables) else _runs[tables]
 
 
 def _has_only_refusals(tables: Tables) -> bool:
     """Whether there was no fault, and orderers only refused transactions, as they do for a policy or a size limit."""
     outcomes = set(tables.unconfirmed["outcome"]) - {pauses.PENDING}
-    return outcomes == {"refused"} and not any(own.startswith((*FAULTS, *lies.FORKS))
-                                               for own in tables.events["event"].unique())
+    return outcomes == {"refused"} and not any(
+        own.startswith((*FAULTS, *lies.FORKS)) for own in tables.events["event"].unique()
+    )
 
 
 def where(tables: Tables, rows: pd.DataFrame) -> str:
@@ -93,7 +127,9 @@ def where(tables: Tables, rows: pd.DataFrame) -> str:
     if len(tables.points) == 1:
         return ""
     first, *others = tables.labels(rows).values()
-    return f" with {first}" + f" and at {len(others)} more {noun(len(others), 'points')}" * bool(others)
+    return f" with {first}" + f" and at {len(others)} more {noun(len(others), 'points')}" * bool(
+        others
+    )
 
 
 def _table(tables: Tables) -> Table:
@@ -101,11 +137,17 @@ def _table(tables: Tables) -> Table:
     for point, own in of_runs(tables).groupby("point"):
         pause = human(own["pause"].mean(), "s")
         causes = lost.loc[lost["point"] == point, "cause"].value_counts()
-        rows.append([*tables.values[point],
-                     f"over {pause} (never ended{_share(own['halted'])})" if own["halted"].any() else pause,
-                     *(_count(own[name].mean()) for name in ("lost", "misreported")),
-                     f"yes{_share(own['forked'])}" if own["forked"].any() else "no",
-                     ", ".join(f"{_count(count / len(own))} {cause}" for cause, count in causes.items())])
+        rows.append(
+            [
+                *tables.values[point],
+                f"over {pause} (never ended{_share(own['halted'])})"
+                if own["halted"].any()
+                else pause,
+                *(_count(own[name].mean()) for name in ("lost", "misreported")),
+                f"yes{_share(own['forked'])}" if own["forked"].any() else "no",
+                ", ".join(f"{_count(count / len(own))} {cause}" for cause, count in causes.items()),
+            ]
+        )
     return Table([*tables.names, *COLUMNS], rows, len(tables.keys))
 
 

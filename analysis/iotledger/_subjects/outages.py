@@ -19,8 +19,10 @@ if TYPE_CHECKING:
 
 LOST, HEARD = "telemetry-lost", "telemetry-heard"
 CAUSE = "outage.lost."  # in front of the quantity of each cause
-TITLE = ("outages: messages lost per run, counted once per subscriber, and the mean recovery time from the end of an "
-         "outage until messages of all affected publishers arrive again")
+TITLE = (
+    "outages: messages lost per run, counted once per subscriber, and the mean recovery time from the end of an "
+    "outage until messages of all affected publishers arrive again"
+)
 COLUMNS = ("lost", "causes", "recovery time")
 
 
@@ -33,8 +35,13 @@ def quantities(tables: Tables) -> Iterator[Quantity]:
         runs = lost.index.to_frame()
         yield Quantity(point, "outage.lost", "1", lost, runs)
         for cause in sorted(own.loc[is_lost, "cause"].unique()):
-            yield Quantity(point, CAUSE + cause.replace(" ", "-"), "1",
-                           counts.where(own["cause"] == cause, 0).groupby(own["run"]).sum(), runs)
+            yield Quantity(
+                point,
+                CAUSE + cause.replace(" ", "-"),
+                "1",
+                counts.where(own["cause"] == cause, 0).groupby(own["run"]).sum(),
+                runs,
+            )
         yield Quantity(point, "outage.heard", "s", heard["seconds"], heard)
         yield Quantity(point, "outage.recovered", "1", heard["seconds"].notna(), heard)
 
@@ -42,12 +49,22 @@ def quantities(tables: Tables) -> Iterator[Quantity]:
 def rows_of(tables: Tables, summary: pd.DataFrame) -> list[list[str]]:
     """A row of cells for each point that had an outage."""
     found = by_quantity(summary)
-    causes = summary[summary["quantity"].str.startswith(CAUSE)].sort_values("mean", ascending=False, kind="stable")
-    return [[*tables.values[point], _count(found[point, "outage.lost"]["mean"]),
-             ", ".join(f"{_count(row.mean)} {row.quantity.removeprefix(CAUSE).replace('-', ' ')}"
-                       for row in causes[causes["point"] == point].itertuples()),
-             _heard(found.get((point, "outage.heard")), found.get((point, "outage.recovered")))]
-            for point in points_in(summary) if (point, "outage.lost") in found]
+    causes = summary[summary["quantity"].str.startswith(CAUSE)].sort_values(
+        "mean", ascending=False, kind="stable"
+    )
+    return [
+        [
+            *tables.values[point],
+            _count(found[point, "outage.lost"]["mean"]),
+            ", ".join(
+                f"{_count(row.mean)} {row.quantity.removeprefix(CAUSE).replace('-', ' ')}"
+                for row in causes[causes["point"] == point].itertuples()
+            ),
+            _heard(found.get((point, "outage.heard")), found.get((point, "outage.recovered"))),
+        ]
+        for point in points_in(summary)
+        if (point, "outage.lost") in found
+    ]
 
 
 def _count(mean: float) -> str:
@@ -74,4 +91,8 @@ def print_outages(tables: Tables, summary: pd.DataFrame) -> None:
 def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
     """The same in the report."""
     if rows := rows_of(tables, summary):
-        yield Section("Outages", caption(TITLE), tables=[Table([*tables.names, *COLUMNS], rows, len(tables.keys) + 2)])
+        yield Section(
+            "Outages",
+            caption(TITLE),
+            tables=[Table([*tables.names, *COLUMNS], rows, len(tables.keys) + 2)],
+        )

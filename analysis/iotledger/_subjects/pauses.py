@@ -31,19 +31,30 @@ class Pause(NamedTuple):
 def of_runs(tables: Tables) -> dict[tuple[int, int], Pause]:
     """The longest pause on any channel, by point and run. Runs in which nothing was endorsed have none."""
     unconfirmed, blocks = tables.unconfirmed, tables.blocks.dropna(subset=["agreed_s"])
-    parts = (tables.pieces("transactions", ["channel"], ["endorsed_s", "block"])
-             if "transactions" in tables.shares else [tables.transactions])  # a sample would shorten pauses
-    firsts = pd.concat([rows.groupby([*CHANNEL, "block"])["endorsed_s"].min() for rows in (*parts, unconfirmed)])
+    parts = (
+        tables.pieces("transactions", ["channel"], ["endorsed_s", "block"])
+        if "transactions" in tables.shares
+        else [tables.transactions]
+    )  # a sample would shorten pauses
+    firsts = pd.concat(
+        [rows.groupby([*CHANNEL, "block"])["endorsed_s"].min() for rows in (*parts, unconfirmed)]
+    )
     begins = firsts.groupby(level=[0, 1, 2, 3]).min().to_dict()
-    blocks = blocks.assign(begin=[begins.get(key, np.inf) for key in zip(*(
-        blocks[column] for column in (*CHANNEL, "number")))]).sort_values("agreed_s", kind="stable")
+    blocks = blocks.assign(
+        begin=[
+            begins.get(key, np.inf)
+            for key in zip(*(blocks[column] for column in (*CHANNEL, "number")))
+        ]
+    ).sort_values("agreed_s", kind="stable")
     failed = unconfirmed[unconfirmed["block"].isna()]
     places = failed.groupby(CHANNEL).indices
     found: dict[tuple[int, int], Pause] = {}
     for (point, run, channel), own in blocks.groupby(CHANNEL):
         if pause := longest(own, failed.iloc[places.get((point, run, channel), [])]):
             other = found.get((point, run), pause)
-            found[point, run] = Pause(max(pause.seconds, other.seconds), pause.is_halted or other.is_halted)
+            found[point, run] = Pause(
+                max(pause.seconds, other.seconds), pause.is_halted or other.is_halted
+            )
     return found
 
 

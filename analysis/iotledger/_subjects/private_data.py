@@ -25,15 +25,31 @@ def _table(tables: Tables) -> Table:
     rows = []
     for (point, peer), own in events.groupby(["point", "node"]):
         waits = own.loc[own["event"] != RECONCILED, "seconds"]
-        rows.append([*tables.values[point], peer, f"{len(waits):,}", human(waits.sum(), "s"), human(waits.max(), "s"),
-                     *(f"{int(own.loc[own['event'] == event, 'count'].sum()):,}" for event in (MISSING, RECONCILED))])
+        rows.append(
+            [
+                *tables.values[point],
+                peer,
+                f"{len(waits):,}",
+                human(waits.sum(), "s"),
+                human(waits.max(), "s"),
+                *(
+                    f"{int(own.loc[own['event'] == event, 'count'].sum()):,}"
+                    for event in (MISSING, RECONCILED)
+                ),
+            ]
+        )
     return Table([*tables.names, *COLUMNS], rows, len(tables.keys) + 1)
 
 
 def print_waits(tables: Tables) -> None:
     """Prints a row for each peer that waited for private data or lacked some; nothing if none did."""
     if (table := _table(tables)).rows:
-        print_table("blocks with late or missing private data", table.head, table.rows[:MOST_PRINTED], texts=("peer",))
+        print_table(
+            "blocks with late or missing private data",
+            table.head,
+            table.rows[:MOST_PRINTED],
+            texts=("peer",),
+        )
     if more := len(table.rows[MOST_PRINTED:]):
         print(f"and {more} more {noun(more, 'rows')} in the report")
 
@@ -47,4 +63,5 @@ def show(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
             "data or pullRetryThreshold has passed. By default, the peer later fetches private data that is still "
             "missing (reconciliation). Commit delays below one second are not listed. Counts and total waits are "
             "summed over all repetitions.",
-            tables=[table])
+            tables=[table],
+        )

@@ -36,19 +36,29 @@ class Publishes(Activity):
     nouns, group, prefix = "published messages", "group", "{}.publish"
     words, whom = ("group", "outcome"), "node"
     good, bad, succeeded = "acknowledged", "refused or lost", "were accepted"
-    title, heading = "messages of {}, until the broker's acknowledgement (QoS 0: until sent)", "Messages of {}"
-    note = ("Latency is measured from the publish call to the broker's acknowledgement. With QoS 0, it ends when the "
-            "message is written to the connection. Messages still pending at the end of the run are excluded.")
+    title, heading = (
+        "messages of {}, until the broker's acknowledgement (QoS 0: until sent)",
+        "Messages of {}",
+    )
+    note = (
+        "Latency is measured from the publish call to the broker's acknowledgement. With QoS 0, it ends when the "
+        "message is written to the connection. Messages still pending at the end of the run are excluded."
+    )
     are_messages, work = True, "message"
 
     def prepare(self, tables: Tables, rows: pd.DataFrame) -> pd.DataFrame:
-        if (rows["outcome"] == UNFINISHED).any() and len(drops := tables.events[tables.events["cause"] == DROPPED]):
+        if (rows["outcome"] == UNFINISHED).any() and len(
+            drops := tables.events[tables.events["cause"] == DROPPED]
+        ):
             ends = tables.resources.groupby(["point", "run"])["time_s"].max().rename("end")
             is_limited = pd.MultiIndex.from_frame(rows[["point", "run", "node"]]).isin(
-                list(zip(drops["point"], drops["run"], drops["peer"])))
+                list(zip(drops["point"], drops["run"], drops["peer"]))
+            )
             is_old = rows.join(ends, on=["point", "run"])["end"] - rows["start_s"] > STUCK_AFTER
             is_stuck = (rows["outcome"] == UNFINISHED) & is_old & is_limited
-            rows = rows.assign(outcome=rows["outcome"].astype(str).mask(is_stuck, STUCK).astype("category"))
+            rows = rows.assign(
+                outcome=rows["outcome"].astype(str).mask(is_stuck, STUCK).astype("category")
+            )
         return selected(rows, rows["outcome"] != UNFINISHED)
 
     def is_stalled(self, rows: pd.DataFrame) -> bool:
@@ -68,14 +78,20 @@ class Publishes(Activity):
         rows = tables.publishes
         if len(stuck := rows[rows["outcome"] == STUCK]):
             nodes = stuck["node"].unique()
-            more = f" and {len(nodes) - 1:,} more {noun(len(nodes) - 1, 'devices')}" * (len(nodes) > 1)
-            yield (f"A publish call of {nodes[0]}{more} never returned, the first at "
-                   f"{human(stuck['start_s'].min(), 's')}: mqtt.rateLimit dropped the message, and MQTT 3.1.1 sends no "
-                   "answer then. A program that awaits the call is stuck; use mqtt.protocolVersion: 5 or node.first.")
+            more = f" and {len(nodes) - 1:,} more {noun(len(nodes) - 1, 'devices')}" * (
+                len(nodes) > 1
+            )
+            yield (
+                f"A publish call of {nodes[0]}{more} never returned, the first at "
+                f"{human(stuck['start_s'].min(), 's')}: mqtt.rateLimit dropped the message, and MQTT 3.1.1 sends no "
+                "answer then. A program that awaits the call is stuck; use mqtt.protocolVersion: 5 or node.first."
+            )
         for flow, own in self.flows(rows):
             if share := self.discarded(tables, flow, own):
-                yield (f"The broker discarded {percent(share)} of the acknowledged messages of {flow} without telling "
-                       "the publishers. The throughput excludes them.")
+                yield (
+                    f"The broker discarded {percent(share)} of the acknowledged messages of {flow} without telling "
+                    "the publishers. The throughput excludes them."
+                )
 
     def ended(self, rows: pd.DataFrame) -> pd.Series[float]:
         return rows["start_s"] + rows["latency_s"].fillna(0.0)
@@ -88,18 +104,27 @@ class Publishes(Activity):
 
     def work_of(self, tables: Tables, roles: set[str]) -> dict[str, pd.Series]:
         """Each group works for its own messages."""
-        return {str(group): counts.droplevel("group")
-                for group, counts in tables.count(self.name, ["group"]).groupby("group") if group in roles}
+        return {
+            str(group): counts.droplevel("group")
+            for group, counts in tables.count(self.name, ["group"]).groupby("group")
+            if group in roles
+        }
 
     def energy_notes(self, tables: Tables) -> Iterator[str]:
         if any(own.work for own in tables.activities if own is not self):
             return
-        ends = pd.DataFrame({"last": tables.whole(self.name).spans["end"],
-                             "run": tables.resources.groupby(["point", "run"])["time_s"].max()})
+        ends = pd.DataFrame(
+            {
+                "last": tables.whole(self.name).spans["end"],
+                "run": tables.resources.groupby(["point", "run"])["time_s"].max(),
+            }
+        )
         for last, run in ends[ends["last"] < ends["run"] / 2].head(1).itertuples(index=False):
-            yield (f"The device programs stopped publishing after {human(last, 's')}, but the run lasted "
-                   f"{human(run, 's')}. The figures include that idle time: to leave it out, shorten "
-                   "devices.duration or let waiting programs time out.")
+            yield (
+                f"The device programs stopped publishing after {human(last, 's')}, but the run lasted "
+                f"{human(run, 's')}. The figures include that idle time: to leave it out, shorten "
+                "devices.duration or let waiting programs time out."
+            )
 
     def cards(self, tables: Tables) -> Iterator[Card]:
         if len(tables.publishes):

@@ -25,23 +25,40 @@ class Queries(Subject):
     """Rich queries that CouchDB answered."""
 
     name = "queries"
-    columns = ("chaincode", "collection", "function", "query", "index", "examined", "returned", "duration_s")
+    columns = (
+        "chaincode",
+        "collection",
+        "function",
+        "query",
+        "index",
+        "examined",
+        "returned",
+        "duration_s",
+    )
 
     def warnings(self, tables: Tables) -> Iterator[str]:
         """Names the queries without an index that examined the most documents, and more than they returned."""
         rows = tables.queries
         scans = rows[(rows["index"] == "") & (rows["examined"] > rows["returned"])]
-        worst = scans.sort_values("examined", ascending=False, kind="stable").drop_duplicates(["function", "query"])
+        worst = scans.sort_values("examined", ascending=False, kind="stable").drop_duplicates(
+            ["function", "query"]
+        )
         for row in worst.head(MOST_WARNED).to_dict("records"):
-            yield (f"no index serves the query {clipped(row['query'])} of {clipped(row['function'])}: CouchDB examined "
-                   f"up to {row['examined']:,.0f} documents, and returned {row['returned']:,.0f}")
+            yield (
+                f"no index serves the query {clipped(row['query'])} of {clipped(row['function'])}: CouchDB examined "
+                f"up to {row['examined']:,.0f} documents, and returned {row['returned']:,.0f}"
+            )
 
     def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
         """Prints each kind of query; nothing without any."""
         table = _table(tables)
         if table.rows:
-            print_table("rich queries (means)", table.head, table.rows[:MOST_PRINTED],
-                        texts=table.head[:table.text_columns])
+            print_table(
+                "rich queries (means)",
+                table.head,
+                table.rows[:MOST_PRINTED],
+                texts=table.head[: table.text_columns],
+            )
         if more := len(table.rows[MOST_PRINTED:]):
             print(f"and {more} more {noun(more, 'rows')} in the report")
 
@@ -49,24 +66,53 @@ class Queries(Subject):
         """The same in the report."""
         if (table := _table(tables)).rows:
             yield Section(
-                "Rich queries", "Queries that differ only in the values in their selectors are combined in one row. "
+                "Rich queries",
+                "Queries that differ only in the values in their selectors are combined in one row. "
                 "The row shows the mean number of documents that CouchDB examined and returned. A query counts once "
                 "for each endorser that executed it. A query without an index gets slower as the state "
-                "grows.", tables=[table])
+                "grows.",
+                tables=[table],
+            )
 
 
 def _table(tables: Tables) -> Table:
     """A row for each point and kind of query, those that examine the most documents first."""
     queries = tables.queries
-    words = [*(column for column in ("chaincode", "collection") if queries[column].nunique() > 1),
-             "function", "query", "index"]
-    kinds = queries.groupby(["point", *words], observed=True).agg(
-        executions=("examined", "size"), examined=("examined", "mean"), returned=("returned", "mean"),
-        duration=("duration_s", "mean")).reset_index()
+    words = [
+        *(column for column in ("chaincode", "collection") if queries[column].nunique() > 1),
+        "function",
+        "query",
+        "index",
+    ]
+    kinds = (
+        queries.groupby(["point", *words], observed=True)
+        .agg(
+            executions=("examined", "size"),
+            examined=("examined", "mean"),
+            returned=("returned", "mean"),
+            duration=("duration_s", "mean"),
+        )
+        .reset_index()
+    )
     kinds = kinds.sort_values(["point", "examined"], ascending=[True, False], kind="stable")
-    rows = [[*tables.values[point], *texts, index or "no index", f"{executions:,}", f"{examined:,.0f}",
-             f"{returned:,.0f}", human(duration, "s")]
-            for point, *texts, index, executions, examined, returned, duration
-            in kinds.itertuples(index=False, name=None)]
-    return Table([*tables.names, *words, "executions", "examined", "returned", "duration"], rows,
-                 len(tables.keys) + len(words), "By query", len(rows) > MOST_OPEN)
+    rows = [
+        [
+            *tables.values[point],
+            *texts,
+            index or "no index",
+            f"{executions:,}",
+            f"{examined:,.0f}",
+            f"{returned:,.0f}",
+            human(duration, "s"),
+        ]
+        for point, *texts, index, executions, examined, returned, duration in kinds.itertuples(
+            index=False, name=None
+        )
+    ]
+    return Table(
+        [*tables.names, *words, "executions", "examined", "returned", "duration"],
+        rows,
+        len(tables.keys) + len(words),
+        "By query",
+        len(rows) > MOST_OPEN,
+    )

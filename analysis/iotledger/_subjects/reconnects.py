@@ -27,8 +27,17 @@ if TYPE_CHECKING:
 BROKER = r"broker\d*"
 FIRST_BROKER = "broker"  # the bridges of the others are its clients, and it is nobody's
 # What each adds to those under way.
-FAULTS = {"crash": 1, "stop": 1, "link-down": 1, "partition": 1, "freeze": 1,
-          "restart": -1, "link-down-ended": -1, "partition-ended": -1, "freeze-ended": -1}
+FAULTS = {
+    "crash": 1,
+    "stop": 1,
+    "link-down": 1,
+    "partition": 1,
+    "freeze": 1,
+    "restart": -1,
+    "link-down-ended": -1,
+    "partition-ended": -1,
+    "freeze-ended": -1,
+}
 LOST, RESTORED = "connection-lost", "connection-restored"
 REFUSED = "refused by the server"  # how the cause of LOST begins
 OVERFLOW = "backlog-overflow"
@@ -48,11 +57,17 @@ def waits(events: pd.DataFrame) -> pd.DataFrame:
     """
     faults = events[events["event"].isin(FAULTS)]
     found = [pd.DataFrame({"ended": [], "wait": [], "node": []})]
-    for broker, own in faults.groupby(faults["node"].astype(str).str.extract(f"^({BROKER})$", expand=False)):
+    for broker, own in faults.groupby(
+        faults["node"].astype(str).str.extract(f"^({BROKER})$", expand=False)
+    ):
         gaps = _gaps(events, str(broker))
         for ended, horizon in _outages(own):
-            hit = gaps[(gaps["lost"] < horizon) & ~(gaps["restored"] < ended)].drop_duplicates("node")
-            found.append(pd.DataFrame({"ended": ended, "wait": hit["restored"] - ended, "node": hit["node"]}))
+            hit = gaps[(gaps["lost"] < horizon) & ~(gaps["restored"] < ended)].drop_duplicates(
+                "node"
+            )
+            found.append(
+                pd.DataFrame({"ended": ended, "wait": hit["restored"] - ended, "node": hit["node"]})
+            )
     return pd.concat(found, ignore_index=True)
 
 
@@ -74,8 +89,13 @@ def _gaps(events: pd.DataFrame, broker: str) -> pd.DataFrame:
     """When each client `lost` its connection to a broker, and when it was `restored`, in order of time."""
     rows = events[events["event"].isin((LOST, RESTORED))].astype({"node": str, "peer": str})
     rows = rows[(rows["peer"] == broker) & (rows["node"] != FIRST_BROKER)]
-    gaps = pd.DataFrame({"node": rows["node"], "lost": rows["time_s"],
-                         "restored": rows.groupby("node")["time_s"].shift(-1)})
+    gaps = pd.DataFrame(
+        {
+            "node": rows["node"],
+            "lost": rows["time_s"],
+            "restored": rows.groupby("node")["time_s"].shift(-1),
+        }
+    )
     # A client that the broker never admits, as with a wrong password, has not lost its connection by an outage.
     is_locked_out = rows["cause"].astype(str).str.startswith(REFUSED) & gaps["restored"].isna()
     return gaps[(rows["event"] == LOST) & ~is_locked_out]
@@ -88,7 +108,9 @@ def _of_points(tables: Tables) -> list[tuple[int, pd.DataFrame, pd.DataFrame]]:
     found = []
     for point in points_in(faults[faults["node"].astype(str).str.fullmatch(BROKER)]):
         events = tables.events[tables.events["point"] == point]
-        rows = pd.concat([waits(own).assign(run=run) for run, own in events.groupby("run")], ignore_index=True)
+        rows = pd.concat(
+            [waits(own).assign(run=run) for run, own in events.groupby("run")], ignore_index=True
+        )
         if len(rows):
             found.append((point, events, rows))
     return found
@@ -111,10 +133,14 @@ def _of_clients(point: int, name: str, rows: pd.DataFrame) -> Iterator[Quantity]
     yield Quantity(point, f"{name}.success", "1", rows["wait"].notna(), rows)
     storms = rows.groupby(["run", "ended"])["wait"].agg(["size", "count", "max"]).reset_index()
     yield Quantity(point, f"{name}.clients", "1", storms["size"], storms)
-    yield Quantity(point, f"{name}.last", "s", storms["max"].where(storms["count"] == storms["size"]), storms)
+    yield Quantity(
+        point, f"{name}.last", "s", storms["max"].where(storms["count"] == storms["size"]), storms
+    )
 
 
-def _cells(found: Mapping[tuple[int, str], Mapping[str, Any]], point: int, name: str = "reconnect") -> list[str]:
+def _cells(
+    found: Mapping[tuple[int, str], Mapping[str, Any]], point: int, name: str = "reconnect"
+) -> list[str]:
     """The COLUMNS of a point. @param found the summary, `by_quantity` @param name in front of the quantities"""
     wait, last = found.get((point, f"{name}.wait")), found.get((point, f"{name}.last"))
     asked = found[point, f"{name}.success"]["count"]
@@ -123,8 +149,11 @@ def _cells(found: Mapping[tuple[int, str], Mapping[str, Any]], point: int, name:
         times = ["", "", f"{missing:,} of {asked:,} never reconnected"]
     else:
         mean, longest = human(last["mean"], "s"), human(last["max"], "s")
-        times = [human(wait["p50"], "s"), human(wait["p95"], "s"),
-                 mean if mean == longest else f"{mean} (max {longest})"]
+        times = [
+            human(wait["p50"], "s"),
+            human(wait["p95"], "s"),
+            mean if mean == longest else f"{mean} (max {longest})",
+        ]
     clients, dropped = found[point, f"{name}.clients"], found.get((point, f"{name}.dropped"))
     return [f"{clients['mean']:,.0f}", *times, f"{dropped['mean']:,.0f}" if dropped else ""]
 
@@ -132,20 +161,37 @@ def _cells(found: Mapping[tuple[int, str], Mapping[str, Any]], point: int, name:
 def rows_of(tables: Tables, summary: pd.DataFrame) -> list[list[str]]:
     """A row of cells for each point at which clients lost a broker."""
     found = by_quantity(summary)
-    return [[*tables.values[point], *_cells(found, point)]
-            for point in points_in(summary) if (point, "reconnect.clients") in found]
+    return [
+        [*tables.values[point], *_cells(found, point)]
+        for point in points_in(summary)
+        if (point, "reconnect.clients") in found
+    ]
 
 
 def _table(tables: Tables, summary: pd.DataFrame) -> Table:
     """The same, with a further row for each role where the clients have several."""
     found = by_quantity(summary)
-    named = [(point, match[1] or "") for point, name in found if (match := re.fullmatch(CLIENTS, name))
-             if (point, "reconnect.clients") in found and (point, f"{name.removesuffix('clients')}success") in found]
+    named = [
+        (point, match[1] or "")
+        for point, name in found
+        if (match := re.fullmatch(CLIENTS, name))
+        if (point, "reconnect.clients") in found
+        and (point, f"{name.removesuffix('clients')}success") in found
+    ]
     if not any(role for _, role in named):
         return Table([*tables.names, *COLUMNS], rows_of(tables, summary), len(tables.keys))
-    return Table([*tables.names, "role", *COLUMNS],
-                 [[*tables.values[point], role or "all", *_cells(found, point, f"reconnect.{role}".rstrip("."))]
-                  for point, role in named], len(tables.keys) + 1)
+    return Table(
+        [*tables.names, "role", *COLUMNS],
+        [
+            [
+                *tables.values[point],
+                role or "all",
+                *_cells(found, point, f"reconnect.{role}".rstrip(".")),
+            ]
+            for point, role in named
+        ],
+        len(tables.keys) + 1,
+    )
 
 
 def print_reconnects(tables: Tables, summary: pd.DataFrame) -> None:
@@ -162,19 +208,34 @@ def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
     served = {labels[point]: own["wait"] for point, _, own in _of_points(tables)}
     colours = figures.colours_of(served) if len(served) <= MAX_CURVES else {}
     curves = [_curve(label, served[label], colour) for label, colour in colours.items()]
-    figure = report_figures.over_time(curves, "Clients reconnected after the outage", {
-        "range": [0, 101], "title": report_figures.title("clients [%]")})
-    yield Section("Reconnects", caption(TITLE), {"reconnects": figure} if curves else None,
-                  list(colours.items()) if len(curves) > 1 else (), is_wide=True,
-                  tables=[table])
+    figure = report_figures.over_time(
+        curves,
+        "Clients reconnected after the outage",
+        {"range": [0, 101], "title": report_figures.title("clients [%]")},
+    )
+    yield Section(
+        "Reconnects",
+        caption(TITLE),
+        {"reconnects": figure} if curves else None,
+        list(colours.items()) if len(curves) > 1 else (),
+        is_wide=True,
+        tables=[table],
+    )
 
 
 def _curve(label: str, wait: pd.Series, colour: str) -> report_figures.Figure:
     """The share of the clients that were served, over time."""
     times = np.sort(wait.dropna().to_numpy())
-    shown = np.unique(np.linspace(0, len(times) - 1, min(len(times), figures.MAX_STEPS)).round().astype(int))
-    return {"type": "scatter", "mode": "lines", "name": label, "legendgroup": label,
-            "x": report_figures.shortened([0, *times[shown]]),
-            "y": report_figures.shortened([0, *(100 * (shown + 1) / len(wait))]),
-            "line": {"shape": "hv", "color": colour, "width": 1.8},
-            "hovertemplate": "%{y} % after %{x} s<extra></extra>"}
+    shown = np.unique(
+        np.linspace(0, len(times) - 1, min(len(times), figures.MAX_STEPS)).round().astype(int)
+    )
+    return {
+        "type": "scatter",
+        "mode": "lines",
+        "name": label,
+        "legendgroup": label,
+        "x": report_figures.shortened([0, *times[shown]]),
+        "y": report_figures.shortened([0, *(100 * (shown + 1) / len(wait))]),
+        "line": {"shape": "hv", "color": colour, "width": 1.8},
+        "hovertemplate": "%{y} % after %{x} s<extra></extra>",
+    }

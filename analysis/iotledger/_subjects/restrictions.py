@@ -45,14 +45,23 @@ def tell_exceeded(rows: pd.DataFrame, wait: float) -> tuple[str, str]:
     action, _, key = cause.partition(" by ")
     client = rows.groupby("peer")["count"].sum().idxmax() or "a client"
     delay = f", by up to {human(wait, 's')}" * (action == "delayed" and wait > 0)
-    return key, (f"the broker's rate limit ({key}), which {client} exceeds; packets {action}: "
-                 f"{rows['count'].sum():,.0f}{delay}")
+    return key, (
+        f"the broker's rate limit ({key}), which {client} exceeds; packets {action}: "
+        f"{rows['count'].sum():,.0f}{delay}"
+    )
 
 
 def _table(tables: Tables) -> Table:
     """A row for each point and cause, over all repetitions."""
-    cells = [[*tables.values[point], cause, name_all(own["peer"].astype(str).unique(), {}),
-              f"{own['count'].sum():,.0f}"] for (point, cause), own in _rows(tables).groupby(["point", "cause"])]
+    cells = [
+        [
+            *tables.values[point],
+            cause,
+            name_all(own["peer"].astype(str).unique(), {}),
+            f"{own['count'].sum():,.0f}",
+        ]
+        for (point, cause), own in _rows(tables).groupby(["point", "cause"])
+    ]
     return Table([*tables.names, *COLUMNS], cells, len(tables.keys) + 2)
 
 

@@ -17,7 +17,9 @@ def parse(text: str) -> tuple[str, int]:
     """The table and the index that an id names. @throws ValueError"""
     table, _, index = text.partition(":")
     if not table or not (index.isascii() and index.isdecimal()) or len(index) > 18:
-        raise ValueError(f"expected the id of a row as TABLE:NUMBER, such as transactions:17, got '{text}'")
+        raise ValueError(
+            f"expected the id of a row as TABLE:NUMBER, such as transactions:17, got '{text}'"
+        )
     return table, int(index)
 
 

@@ -7,7 +7,18 @@ from __future__ import annotations
 
 import functools
 import math
-from typing import TYPE_CHECKING, Any, Callable, Concatenate, Iterable, Iterator, Mapping, ParamSpec, Sequence, TypeVar
+from typing import (
+    TYPE_CHECKING,
+    Any,
+    Callable,
+    Concatenate,
+    Iterable,
+    Iterator,
+    Mapping,
+    ParamSpec,
+    Sequence,
+    TypeVar,
+)
 
 import pandas as pd
 
@@ -39,16 +50,25 @@ class Subject:
     # Columns with few different texts, which are categorical so that comparing them is fast. Group by them with
     # `frames.groups`: pandas' groupby and value_counts may also list texts that the rows at hand do not have.
     categorical: Sequence[str] = ()
-    is_sampled = False  # whether only a random part of a long table is kept; `measure` then sees all rows
+    is_sampled = (
+        False  # whether only a random part of a long table is kept; `measure` then sees all rows
+    )
     # Whether its numbers are all times. Up to 15 digits, which are 11 days, pandas' faster parser is exact too.
     has_only_times = False
 
     def read(self, tables: Tables) -> pd.DataFrame:
         """Its rows, as `tables.NAME` has them."""
-        types = {column: own[0] for column, own in TABLES[self.name]["columns"].items() if column != "run"}
+        types = {
+            column: own[0]
+            for column, own in TABLES[self.name]["columns"].items()
+            if column != "run"
+        }
         columns = dict.fromkeys([*(self.columns or types), *self.counted_by(tables)])
-        return tables.read(self, [column for column in columns if types[column] == "text"],
-                           [column for column in columns if types[column] != "text"])
+        return tables.read(
+            self,
+            [column for column in columns if types[column] == "text"],
+            [column for column in columns if types[column] != "text"],
+        )
 
     def counted_by(self, tables: Tables) -> Sequence[str]:
         """Columns of text by which its rows are counted as they are read, so that `Tables.count` reads nothing."""
@@ -86,10 +106,15 @@ class Subject:
         return iter(())
 
 
-def once(find: Callable[Concatenate[Tables, Arguments], Found]) -> Callable[Concatenate[Tables, Arguments], Found]:
+def once(
+    find: Callable[Concatenate[Tables, Arguments], Found]
+) -> Callable[Concatenate[Tables, Arguments], Found]:
     """Makes a function of some tables remember its results for as long as these exist. Callers must not change them."""
+
     @functools.wraps(find)
-    def remembering(tables: Tables, /, *arguments: Arguments.args, **named: Arguments.kwargs) -> Found:
+    def remembering(
+        tables: Tables, /, *arguments: Arguments.args, **named: Arguments.kwargs
+    ) -> Found:
         if (key := (find, *arguments, *named.items())) not in tables.remembered:
             tables.remembered[key] = find(tables, *arguments, **named)
         found: Found = tables.remembered[key]
@@ -117,7 +142,11 @@ def latency_cells(row: Mapping[str, Any] | None, has_interval: bool) -> list[str
     """The mean, its confidence interval and the percentiles in a row of the summary; empty cells without one."""
     if row is None:
         return [""] * len(latency_head(has_interval))
-    return [human(row["mean"], "s"), *[confidence(row)] * has_interval, *(human(row[own], "s") for own in PERCENTILES)]
+    return [
+        human(row["mean"], "s"),
+        *[confidence(row)] * has_interval,
+        *(human(row[own], "s") for own in PERCENTILES),
+    ]
 
 
 def confidence(row: Mapping[str, Any]) -> str:

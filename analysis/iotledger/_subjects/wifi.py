@@ -19,9 +19,26 @@ if TYPE_CHECKING:
 
 TITLE = "Wi-Fi cells"
 SHARES = {"airtime": "cell_airtime_s", "busy": "cell_busy_s"}  # quantities, and their columns
-COUNTS = {"packets": "packets", "retries": "retries", "retry-drops": "retry_drops", "queue-drops": "queue_drops"}
-HEAD = ("stations", "air time", "busy", "throughput", "packets", "retries", "retry drops", "queue drops")
-MANY_DROPS, FEWEST_DROPS = 0.01, 10  # share of the stations' packets, and number, from which retry drops limit a cell
+COUNTS = {
+    "packets": "packets",
+    "retries": "retries",
+    "retry-drops": "retry_drops",
+    "queue-drops": "queue_drops",
+}
+HEAD = (
+    "stations",
+    "air time",
+    "busy",
+    "throughput",
+    "packets",
+    "retries",
+    "retry drops",
+    "queue drops",
+)
+MANY_DROPS, FEWEST_DROPS = (
+    0.01,
+    10,
+)  # share of the stations' packets, and number, from which retry drops limit a cell
 
 
 class Wifi(Subject):
@@ -40,7 +57,9 @@ class Wifi(Subject):
                 yield Quantity(point, f"wifi.{cell}.{name}", "1", sums[column] / seconds, runs)
             for name, column in COUNTS.items():
                 yield Quantity(point, f"wifi.{cell}.{name}", "1", sums[column], runs)
-            yield Quantity(point, f"wifi.{cell}.throughput", "B/s", sums["packet_bytes"] / seconds, runs)
+            yield Quantity(
+                point, f"wifi.{cell}.throughput", "B/s", sums["packet_bytes"] / seconds, runs
+            )
 
     def warnings(self, tables: Tables) -> Iterator[str]:
         """Names stations that never associated, as all their traffic is lost, or is missing from the channel."""
@@ -53,8 +72,10 @@ class Wifi(Subject):
         for cell, own in rows[rows["kind"] == "background"].groupby("cell"):
             counts = own.groupby(["point", "run"]).size()
             most = int(counts.max())
-            yield (f"{'Up to ' * (counts.nunique() > 1)}{most:,} background {noun(most, 'stations')} never "
-                   f"associated with the access point of {cell}: {why}")
+            yield (
+                f"{'Up to ' * (counts.nunique() > 1)}{most:,} background {noun(most, 'stations')} never "
+                f"associated with the access point of {cell}: {why}"
+            )
 
     def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
         """Prints a row for each point and cell; nothing if no cell is enabled."""
@@ -70,22 +91,30 @@ class Wifi(Subject):
                 "the cell transmits. The cell is busy while at least one member has a packet to send, so a saturated "
                 "cell is always busy. Collisions and weak signals cause retries. A packet is dropped at the retry "
                 "limit, or when a queue is full. The throughput counts IP packets, including background traffic.",
-                tables=[table])
+                tables=[table],
+            )
 
 
 def tell_retry_drops(rows: pd.DataFrame) -> str:
     """The cell whose stations give up most packets, as a bottleneck in words; empty if they give up few."""
     sums = rows[rows["kind"] == "station"].groupby("cell")[["packets", "retry_drops"]].sum()
-    drops = sums.loc[sums["retry_drops"] >= (MANY_DROPS * sums["packets"]).clip(lower=FEWEST_DROPS), "retry_drops"]
+    drops = sums.loc[
+        sums["retry_drops"] >= (MANY_DROPS * sums["packets"]).clip(lower=FEWEST_DROPS),
+        "retry_drops",
+    ]
     if drops.empty:
         return ""
-    return (f"the Wi-Fi channel of {drops.idxmax()}, where stations drop {drops.max():,.0f} packets at the retry limit "
-            "because of collisions (as between hidden stations) or weak signals")
+    return (
+        f"the Wi-Fi channel of {drops.idxmax()}, where stations drop {drops.max():,.0f} packets at the retry limit "
+        "because of collisions (as between hidden stations) or weak signals"
+    )
 
 
 def tell_out_of_range(rows: pd.DataFrame) -> str:
     """The cell with most stations that never associated, as a bottleneck in words; empty if there are none."""
-    counts = rows.loc[(rows["kind"] == "station") & rows["associated_s"].isna(), "cell"].value_counts()
+    counts = rows.loc[
+        (rows["kind"] == "station") & rows["associated_s"].isna(), "cell"
+    ].value_counts()
     if counts.empty:
         return ""
     return f"the range of the Wi-Fi cell {counts.idxmax()}; stations that never associated: {counts.max():,}"
@@ -95,8 +124,18 @@ def _table(tables: Tables, summary: pd.DataFrame) -> Table:
     means = {key: row["mean"] for key, row in by_quantity(summary).items()}
     rows = []
     for (point, cell), own in tables.wifi.groupby(["point", "cell"], sort=False):
-        mean = {name: means.get((point, f"wifi.{cell}.{name}"), 0.0) for name in (*SHARES, *COUNTS, "throughput")}
-        rows.append([*tables.values[point], str(cell), f"{len(own) // own['run'].nunique() - 1:,}",
-                     *(percent(mean[name]) for name in SHARES), human(8 * mean["throughput"], "bit/s"),
-                     *(f"{mean[name]:,.0f}" for name in COUNTS)])
+        mean = {
+            name: means.get((point, f"wifi.{cell}.{name}"), 0.0)
+            for name in (*SHARES, *COUNTS, "throughput")
+        }
+        rows.append(
+            [
+                *tables.values[point],
+                str(cell),
+                f"{len(own) // own['run'].nunique() - 1:,}",
+                *(percent(mean[name]) for name in SHARES),
+                human(8 * mean["throughput"], "bit/s"),
+                *(f"{mean[name]:,.0f}" for name in COUNTS),
+            ]
+        )
     return Table([*tables.names, "cell", *HEAD], rows, len(tables.keys) + 1)

@@ -38,19 +38,54 @@ class CriticalPath:
         self.id: str = story.row.id
         self.latency_s: float = story.latency / 1e9
         self.spans: pd.DataFrame = pd.DataFrame(
-            [(span.begin / 1e9, span.duration / 1e9, span.kind, span.name, span.node, span.subject, span.peer,
-              span.link, span.size) for span in story.spans],
-            columns=["start_s", "duration_s", "kind", "name", "node", "subject", "peer", "link", "bytes"])
+            [
+                (
+                    span.begin / 1e9,
+                    span.duration / 1e9,
+                    span.kind,
+                    span.name,
+                    span.node,
+                    span.subject,
+                    span.peer,
+                    span.link,
+                    span.size,
+                )
+                for span in story.spans
+            ],
+            columns=[
+                "start_s",
+                "duration_s",
+                "kind",
+                "name",
+                "node",
+                "subject",
+                "peer",
+                "link",
+                "bytes",
+            ],
+        )
         self.faults: pd.DataFrame = pd.DataFrame(
-            [(fault.name, fault.node, fault.begin / 1e9, float("nan") if fault.end is None else fault.end / 1e9)
-             for fault in story.faults], columns=["name", "node", "start_s", "end_s"])
+            [
+                (
+                    fault.name,
+                    fault.node,
+                    fault.begin / 1e9,
+                    float("nan") if fault.end is None else fault.end / 1e9,
+                )
+                for fault in story.faults
+            ],
+            columns=["name", "node", "start_s", "end_s"],
+        )
 
     def write(self, folder: str | os.PathLike[str]) -> list[Path]:
         """Writes an HTML page, an SVG and a Perfetto JSON trace into a folder. Returns their paths in this order."""
         stem = self.id.replace(":", "-")
         seal = f"<!-- {trace_files.BLANK} -->\n"
-        texts = {"html": page.page_of(self._story, stem) + seal, "svg": picture.svg_of(self._story) + seal,
-                 "json": trace_events.json_of(self._story)}
+        texts = {
+            "html": page.page_of(self._story, stem) + seal,
+            "svg": picture.svg_of(self._story) + seal,
+            "json": trace_events.json_of(self._story),
+        }
         Path(folder).mkdir(parents=True, exist_ok=True)
         paths = [Path(folder, f"{stem}.{ending}") for ending in texts]
         for path, text in zip(paths, texts.values()):
@@ -67,8 +102,15 @@ class CriticalPath:
         return picture.svg_of(self._story)
 
 
-def trace(result: Result | str | os.PathLike[str], id: str | None = None, *, table: str | None = None,
-          point: int | None = None, run: int | None = None, scenario: ScenarioLike | None = None) -> CriticalPath:
+def trace(
+    result: Result | str | os.PathLike[str],
+    id: str | None = None,
+    *,
+    table: str | None = None,
+    point: int | None = None,
+    run: int | None = None,
+    scenario: ScenarioLike | None = None,
+) -> CriticalPath:
     """Repeats one run of a result, and returns the critical path of one transaction, message or operation.
 
         path = il.trace("results/fabric-quickstart")
@@ -90,7 +132,9 @@ def trace(result: Result | str | os.PathLike[str], id: str | None = None, *, tab
             simulation events occur during the operation to trace it.
     """
     if id is not None and (table, point, run) != (None, None, None):
-        raise ValueError("expected either the id of a row, or a table, point or run from which to take the slowest row")
+        raise ValueError(
+            "expected either the id of a row, or a table, point or run from which to take the slowest row"
+        )
     result = result if isinstance(result, Result) else Result(result)
     tables = result._tables()
     row = rows.slowest(tables, table, point, run) if id is None else rows.by_id(tables, id)
@@ -99,6 +143,8 @@ def trace(result: Result | str | os.PathLike[str], id: str | None = None, *, tab
     planned = yaml_value(repeated.to_yaml()).get("faults") or []
     values = [f"{name} {value}" for name, value in zip(tables.names, tables.values[row.point])]
     name = result.manifest["scenario"].get("name", "the scenario")
-    setting = ", ".join([name if isinstance(name, str) else yaml_text(name), *values, f"run {row.run}"])
+    setting = ", ".join(
+        [name if isinstance(name, str) else yaml_text(name), *values, f"run {row.run}"]
+    )
     nodes = {node for span in path for node in (span.node, span.peer)}
     return CriticalPath(Story(row, setting, path, faults.met_by(tables, row, nodes, planned)))

@@ -13,8 +13,22 @@ from .._subjects.events import LOAD_BEGAN
 from .._subjects.tables import Tables
 from .rows import Row, nanoseconds
 
-ENDED_BY = {"crash": "restart", "stop": "restart", **{name: f"{name}-ended" for name in (
-    "compromise", "degrade", "forge-endorsement", "freeze", "link-down", "partition", "replay")}}
+ENDED_BY = {
+    "crash": "restart",
+    "stop": "restart",
+    **{
+        name: f"{name}-ended"
+        for name in (
+            "compromise",
+            "degrade",
+            "forge-endorsement",
+            "freeze",
+            "link-down",
+            "partition",
+            "replay",
+        )
+    },
+}
 UNENDED = ("alter-data", "replay-token")  # they last, but no event tells their end
 # Attacks on key verification from nodes of their own, as in Fault::HasAttacker. No event tells their begin.
 OF_ATTACKERS = ("flood", "replay", "revoked-certificate", "sybil")
@@ -31,18 +45,24 @@ class Fault(NamedTuple):
     end: int | None  # none: it lasted until the end of the run
 
 
-def met_by(tables: Tables, row: Row, nodes: Collection[str], planned: Sequence[Mapping[str, Any]]) -> list[Fault]:
+def met_by(
+    tables: Tables, row: Row, nodes: Collection[str], planned: Sequence[Mapping[str, Any]]
+) -> list[Fault]:
     """Those on the path first. A fault that is over counts while a node of the path is still disconnected.
 
     @param nodes of the path @param planned the scenario's `faults`, resolved
     """
     found = list(_of_attackers(planned))
     origin = 0  # from which the times of the faults of nodes count
-    lasting: dict[tuple[str, str], int] = {}  # places in `found`, by the event that ends it and the node
+    lasting: dict[
+        tuple[str, str], int
+    ] = {}  # places in `found`, by the event that ends it and the node
     lost: dict[str, int] = {}
     names = {*FAULTS, *ENDED_BY.values(), LOST, RESTORED, ELECTED, LOAD_BEGAN}
     for rows in tables.pieces("events", ["time_s", "node", "event"]) if "events" in tables else ():
-        own = rows[(rows["point"] == row.point) & (rows["run"] == row.run) & rows["event"].isin(names)]
+        own = rows[
+            (rows["point"] == row.point) & (rows["run"] == row.run) & rows["event"].isin(names)
+        ]
         for time, node, event in zip(map(nanoseconds, own["time_s"]), own["node"], own["event"]):
             if (event, node) in lasting:
                 place = lasting.pop((event, node))
@@ -57,13 +77,22 @@ def met_by(tables: Tables, row: Row, nodes: Collection[str], planned: Sequence[M
             elif event == LOAD_BEGAN:
                 origin = time
             elif event in UNENDED:
-                ends = [_time(own, "until") for own in planned
-                        if own["type"] == event and origin + _time(own, "at") == time]
-                found.append(Fault(event, node, time, origin + max(ends) if ends and all(ends) else None))
+                ends = [
+                    _time(own, "until")
+                    for own in planned
+                    if own["type"] == event and origin + _time(own, "at") == time
+                ]
+                found.append(
+                    Fault(event, node, time, origin + max(ends) if ends and all(ends) else None)
+                )
             elif event == ELECTED or event in FAULTS and event not in ENDED_BY:
                 found.append(Fault(event, node, time, time))
     since = min(lost.values(), default=row.begin)
-    met = [fault for fault in found if fault.begin <= row.end and (fault.end is None or fault.end >= since)]
+    met = [
+        fault
+        for fault in found
+        if fault.begin <= row.end and (fault.end is None or fault.end >= since)
+    ]
     return sorted(met, key=lambda fault: (fault.node not in nodes, fault.begin))
 
 

@@ -37,34 +37,71 @@ th, td { padding: 4px 10px; text-align: left; border-bottom: 1px solid var(--lin
 def page_of(story: Story, stem: str) -> str:
     """The whole file. @param stem of the names of the SVG and the JSON file beside it"""
     begin = story.row.begin
-    waits = [[duration(span.duration), share(span.duration, story.latency), span.place, span.name, meanwhile(span)]
-             for span in story.spans if span.duration >= OWN_LINE * story.latency and meanwhile(span)]
-    spans = [[duration(span.begin - begin), duration(span.duration), span.place, span.kind, span.name, span.subject,
-              span.link, f"{span.size:,} B" if span.size else ""] for span in story.spans]
+    waits = [
+        [
+            duration(span.duration),
+            share(span.duration, story.latency),
+            span.place,
+            span.name,
+            meanwhile(span),
+        ]
+        for span in story.spans
+        if span.duration >= OWN_LINE * story.latency and meanwhile(span)
+    ]
+    spans = [
+        [
+            duration(span.begin - begin),
+            duration(span.duration),
+            span.place,
+            span.kind,
+            span.name,
+            span.subject,
+            span.link,
+            f"{span.size:,} B" if span.size else "",
+        ]
+        for span in story.spans
+    ]
     faults = "".join(f"<li>{escape(describe(fault, begin))}</li>" for fault in story.faults)
     parts = [
         f"<h1>{escape(story.heading)}</h1><p>{escape(story.verdict)}</p><p class='note'>{escape(story.origin)}. "
         f"Also as <a href='{escape(stem)}.svg'>SVG</a>, and as "
         f"<a href='{escape(stem)}.json'>JSON for Perfetto</a>.</p>",
         f"<div class='scroll'>{svg_of(story, has_heading=False)}</div>",
-        waits and "<h2>What the long waits were for</h2><p class='note'>Each of these waits ended when some other work "
+        waits
+        and "<h2>What the long waits were for</h2><p class='note'>Each of these waits ended when some other work "
         "finished. The last column shows what that work spent its time on.</p>"
         + _table(["duration", "share", "where", "what", "ended after"], waits, 2),
-        faults and "<h2>Faults and elections</h2><p class='note'>Times count from the start of the operation.</p>"
+        faults
+        and "<h2>Faults and elections</h2><p class='note'>Times count from the start of the operation.</p>"
         f"<ul>{faults}</ul>",
         f"<details><summary>All {len(spans):,} spans of the critical path</summary>"
-        + _table(["start", "duration", "where", "kind", "what", "subject", "link of", "size"], spans, 2) + "</details>",
-        "<details><summary>The row</summary>" + _table(["column", "value"], story.row.cells.items(), 0) + "</details>"]
-    return ("<!DOCTYPE html>\n<html lang='en'><head><meta charset='utf-8'>"
-            "<meta name='viewport' content='width=device-width, initial-scale=1'>"
-            f"<title>{escape(story.row.id)}: {escape(story.heading)}</title><style>{STYLE}</style></head>\n"
-            "<body><main>\n" + "\n".join(part for part in parts if part) + "\n</main></body></html>\n")
+        + _table(
+            ["start", "duration", "where", "kind", "what", "subject", "link of", "size"], spans, 2
+        )
+        + "</details>",
+        "<details><summary>The row</summary>"
+        + _table(["column", "value"], story.row.cells.items(), 0)
+        + "</details>",
+    ]
+    return (
+        "<!DOCTYPE html>\n<html lang='en'><head><meta charset='utf-8'>"
+        "<meta name='viewport' content='width=device-width, initial-scale=1'>"
+        f"<title>{escape(story.row.id)}: {escape(story.heading)}</title><style>{STYLE}</style></head>\n"
+        "<body><main>\n" + "\n".join(part for part in parts if part) + "\n</main></body></html>\n"
+    )
 
 
 def _table(head: Sequence[str], rows: Iterable[Sequence[str]], numbers: int) -> str:
     """@param numbers how many of the first columns are"""
+
     def line(tag: str, cells: Sequence[str]) -> str:
-        return "<tr>" + "".join(f"<{tag}{' class=number' * (place < numbers)}>{escape(cell)}</{tag}>"
-                                for place, cell in enumerate(cells)) + "</tr>\n"
+        return (
+            "<tr>"
+            + "".join(
+                f"<{tag}{' class=number' * (place < numbers)}>{escape(cell)}</{tag}>"
+                for place, cell in enumerate(cells)
+            )
+            + "</tr>\n"
+        )
 
     return f"<div class='scroll'><table>{line('th', head)}{''.join(line('td', row) for row in rows)}</table></div>"

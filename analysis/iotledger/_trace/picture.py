@@ -14,8 +14,15 @@ from .story import MOST_FAULTS, Story
 from .waterfall import describe, duration, lines_of, share, totals
 
 # The palette of Okabe and Ito, which readers with a colour vision deficiency can tell apart.
-COLOURS = {"computation": "#0072B2", "disk": "#CC79A7", "transmission": "#009E73", "propagation": "#56B4E9",
-           "queue": "#E69F00", "retransmission": "#D55E00", "timer": "#8A949E"}
+COLOURS = {
+    "computation": "#0072B2",
+    "disk": "#CC79A7",
+    "transmission": "#009E73",
+    "propagation": "#56B4E9",
+    "queue": "#E69F00",
+    "retransmission": "#D55E00",
+    "timer": "#8A949E",
+}
 INK, SOFT, PALE, STRIPE, BAD = "#24313f", "#5b6875", "#d5dbe1", "#f4f6f8", "#b3261e"
 MOST_LINES = 32
 WIDTH, MARGIN, HEADING, TOP, LINE = 1000, 16, 64, 122, 20  # [px]
@@ -31,31 +38,57 @@ def svg_of(story: Story, has_heading: bool = True) -> str:
     def x(time: int) -> float:
         return LEFT + (RIGHT - LEFT) * min(max((time - story.row.begin) / story.latency, 0), 1)
 
-    parts = [_text(MARGIN, 26, story.heading, 110, "font-size='16' font-weight='bold'"),
-             _text(MARGIN, 45, story.origin, 150, f"fill='{SOFT}'"), _text(MARGIN, 63, story.verdict, 150)]
+    parts = [
+        _text(MARGIN, 26, story.heading, 110, "font-size='16' font-weight='bold'"),
+        _text(MARGIN, 45, story.origin, 150, f"fill='{SOFT}'"),
+        _text(MARGIN, 63, story.verdict, 150),
+    ]
     parts = [*(parts if has_heading else []), *_legend(story)]
-    parts += [_box(MARGIN / 2, TOP + LINE * place, WIDTH - MARGIN, LINE, STRIPE)
-              for place in range(0, len(lines) + len(faults), 2)]
+    parts += [
+        _box(MARGIN / 2, TOP + LINE * place, WIDTH - MARGIN, LINE, STRIPE)
+        for place in range(0, len(lines) + len(faults), 2)
+    ]
     parts += _axis(story.latency, bottom)
     for place, line in enumerate(lines):
         y = TOP + LINE * place
-        parts += [_text(MARGIN, y + 14, line.place, 27), _text(WHAT, y + 14, line.text, 53),
-                  _text(TOOK, y + 14, duration(line.duration), 12, "text-anchor='end'"),
-                  _box(x(line.begin), y + 4, 1.5, LINE - 8, COLOURS[totals(line.spans, "kind")[0][0]])]
-        parts += [_box(x(span.begin), y + 4, x(span.end) - x(span.begin), LINE - 8, COLOURS[span.kind],
-                       f"{span.place}: {span.name}, {duration(span.duration)}")
-                  for span in line.spans if x(span.end) - x(span.begin) >= 0.01]
+        parts += [
+            _text(MARGIN, y + 14, line.place, 27),
+            _text(WHAT, y + 14, line.text, 53),
+            _text(TOOK, y + 14, duration(line.duration), 12, "text-anchor='end'"),
+            _box(x(line.begin), y + 4, 1.5, LINE - 8, COLOURS[totals(line.spans, "kind")[0][0]]),
+        ]
+        parts += [
+            _box(
+                x(span.begin),
+                y + 4,
+                x(span.end) - x(span.begin),
+                LINE - 8,
+                COLOURS[span.kind],
+                f"{span.place}: {span.name}, {duration(span.duration)}",
+            )
+            for span in line.spans
+            if x(span.end) - x(span.begin) >= 0.01
+        ]
     for place, fault in enumerate(faults, len(lines)):
         y, end = TOP + LINE * place, story.row.end if fault.end is None else fault.end
         parts.append(_text(MARGIN, y + 14, describe(fault, story.row.begin), 85, f"fill='{BAD}'"))
         if end >= story.row.begin:
-            parts.append(_box(x(fault.begin), y + 7, max(x(end) - x(fault.begin), 3), LINE - 14, BAD))
+            parts.append(
+                _box(x(fault.begin), y + 7, max(x(end) - x(fault.begin), 3), LINE - 14, BAD)
+            )
     top = 0 if has_heading else HEADING
     height = bottom + MARGIN - top
-    return "\n".join([
-        f"<svg xmlns='http://www.w3.org/2000/svg' width='{WIDTH}' height='{height}' role='img' "
-        f"viewBox='0 {top} {WIDTH} {height}' font-family='Helvetica, Arial, sans-serif' font-size='12' fill='{INK}'>",
-        f"<title>{_escape(story.heading)}</title>", _box(0, top, WIDTH, height, "#ffffff"), *parts, "</svg>", ""])
+    return "\n".join(
+        [
+            f"<svg xmlns='http://www.w3.org/2000/svg' width='{WIDTH}' height='{height}' role='img' "
+            f"viewBox='0 {top} {WIDTH} {height}' font-family='Helvetica, Arial, sans-serif' font-size='12' fill='{INK}'>",
+            f"<title>{_escape(story.heading)}</title>",
+            _box(0, top, WIDTH, height, "#ffffff"),
+            *parts,
+            "</svg>",
+            "",
+        ]
+    )
 
 
 def _legend(story: Story) -> Iterator[str]:
@@ -67,7 +100,11 @@ def _legend(story: Story) -> Iterator[str]:
 
 
 def _axis(latency: int, bottom: int) -> Iterator[str]:
-    for left, head, anchor in ((MARGIN, "where", "start"), (WHAT, "what", "start"), (TOOK, "duration", "end")):
+    for left, head, anchor in (
+        (MARGIN, "where", "start"),
+        (WHAT, "what", "start"),
+        (TOOK, "duration", "end"),
+    ):
         yield _text(left, TOP - 7, head, 10, f"font-weight='bold' text-anchor='{anchor}'")
     seconds = latency / 1e9
     step, (factor, unit) = step_width(seconds, 6), scale_for(seconds, "s")
@@ -85,10 +122,16 @@ def _escape(text: str) -> str:
 
 def _text(x: float, y: float, text: str, most: int, attributes: str = "") -> str:
     """@param most letters; the whole of a longer text is its tooltip"""
-    shown = _escape(text) if len(text) <= most else f"{_escape(text[:most - 1])}…<title>{_escape(text)}</title>"
+    shown = (
+        _escape(text)
+        if len(text) <= most
+        else f"{_escape(text[:most - 1])}…<title>{_escape(text)}</title>"
+    )
     return f"<text x='{x:.1f}' y='{y:g}' {attributes}>{shown}</text>"
 
 
 def _box(x: float, y: float, width: float, height: float, colour: str, tooltip: str = "") -> str:
-    return (f"<rect x='{x:.2f}' y='{y:g}' width='{width:.2f}' height='{height:g}' fill='{colour}'"
-            + (f"><title>{_escape(tooltip)}</title></rect>" if tooltip else "/>"))
+    return (
+        f"<rect x='{x:.2f}' y='{y:g}' width='{width:.2f}' height='{height:g}' fill='{colour}'"
+        + (f"><title>{_escape(tooltip)}</title></rect>" if tooltip else "/>")
+    )

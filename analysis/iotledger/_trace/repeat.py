@@ -41,9 +41,14 @@ def steps_of(row: Row, folder: Path, scenario: Scenario) -> list[Step]:
                 continue
             if row.is_in(Tables(Path(name))):
                 return steps
-    raise ValueError(f"{folder}: expected the repeated run to reproduce {row.id}, but it does not: " + (
-        doubt or "a profile or a plug-in has changed, a plug-in is not deterministic, or a script changed the run "
-        "while it was running"))
+    raise ValueError(
+        f"{folder}: expected the repeated run to reproduce {row.id}, but it does not: "
+        + (
+            doubt
+            or "a profile or a plug-in has changed, a plug-in is not deterministic, or a script changed the run "
+            "while it was running"
+        )
+    )
 
 
 def run_of(result: Result, row: Row, script: ScenarioLike | None) -> tuple[Path, Scenario]:
@@ -53,14 +58,18 @@ def run_of(result: Result, row: Row, script: ScenarioLike | None) -> tuple[Path,
     for point in result.manifest.get("points", ()):
         if point["point"] == row.point:
             folder = folder / point["folder"] / f"run{row.run}"
-    if folder != result.folder.absolute() or re.fullmatch(r"\d{4}.*/run\d+", "/".join(folder.parts[-2:])):
+    if folder != result.folder.absolute() or re.fullmatch(
+        r"\d{4}.*/run\d+", "/".join(folder.parts[-2:])
+    ):
         stored = Scenario.load(folder.parent / "scenario.yaml")
     elif given:
         stored = given.at_point({})
     else:  # `il.run` keeps it in the manifest
         origins = result.manifest.get("origins", {})
-        text = mentions.replace(yaml_text(result.manifest["scenario"]),
-                                lambda own: inputs.original_program(own, folder, origins))
+        text = mentions.replace(
+            yaml_text(result.manifest["scenario"]),
+            lambda own: inputs.original_program(own, folder, origins),
+        )
         stored = Scenario.parse(text, str(folder / manifest.NAME))
     return folder, Scenario(stored.core, given.objects if given else None)
 
@@ -68,13 +77,18 @@ def run_of(result: Result, row: Row, script: ScenarioLike | None) -> tuple[Path,
 def _repeat(scenario: Scenario, row: Row, folder: Path, is_whole: bool) -> list[Step]:
     session = Session(scenario.core, row.run, folder, Traces().arguments(), scenario.objects)
     try:
-        with open(os.devnull, "w", encoding="utf-8") as nowhere, contextlib.redirect_stdout(nowhere):
-            steps: list[Step] | None = session.follow(row.begin, row.end, row.source, row.target, *row.marks,
-                                                      MOST_STEPS)
+        with open(os.devnull, "w", encoding="utf-8") as nowhere, contextlib.redirect_stdout(
+            nowhere
+        ):
+            steps: list[Step] | None = session.follow(
+                row.begin, row.end, row.source, row.target, *row.marks, MOST_STEPS
+            )
             if steps is None:
-                raise ValueError(f"{row.id}: expected at most {MOST_STEPS:,} steps in all nodes during the operation, "
-                                 "got "
-                                 "more; trace a shorter operation, or a run with less traffic")
+                raise ValueError(
+                    f"{row.id}: expected at most {MOST_STEPS:,} steps in all nodes during the operation, "
+                    "got "
+                    "more; trace a shorter operation, or a run with less traffic"
+                )
             while is_whole and session.advance():
                 pass
             session.finish()
@@ -87,9 +101,13 @@ def _doubt(folder: Path, scenario: Scenario) -> str:
     """A reason to expect that the run in a folder is not reproduced, and the cure; empty if none is known."""
     facts = manifest.load(folder)
     if "partitions" in facts:
-        return "it was divided among cores, which changes its times; run the scenario without --cores"
+        return (
+            "it was divided among cores, which changes its times; run the scenario without --cores"
+        )
     if facts.get("versions", {}).get("program") != manifest.versions(scenario.to_yaml())["program"]:
         return "another build of the program made it; run the scenario again"
     if scenario.has("serve"):
-        return "real programs took part in it; replay its recording with `run`, and trace that result"
+        return (
+            "real programs took part in it; replay its recording with `run`, and trace that result"
+        )
     return ""

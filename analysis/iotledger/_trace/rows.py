@@ -81,21 +81,33 @@ class Row:
     @property
     def title(self) -> str:
         """`CreateAsset from client1`, `plant/7 from publisher7 to subscriber1`."""
-        what = self._first(("operation", "topic", "service", "stream")) or self.activity.nouns.removesuffix("s")
-        return f"{what} from {self.source}" + (f" to {self.target}" if self.target != self.source else "")
+        what = self._first(
+            ("operation", "topic", "service", "stream")
+        ) or self.activity.nouns.removesuffix("s")
+        return f"{what} from {self.source}" + (
+            f" to {self.target}" if self.target != self.source else ""
+        )
 
     def is_in(self, tables: Tables) -> bool:
         """Whether the tables of one run have a row with the same texts and times."""
         if self.activity.name not in tables:
             return False
         described = TABLES[self.activity.name]["columns"]
-        compared = [name for name in self.cells if described[name][0] == "text" or described[name][1] == "s"]
+        compared = [
+            name for name in self.cells if described[name][0] == "text" or described[name][1] == "s"
+        ]
         for rows in tables.pieces(self.activity.name, compared):
             rows = rows[rows[self.source_column] == self.source]
             for name in compared:
                 cell = self.cells[name]
-                is_time = bool(cell) and described[name][0] != "text"  # Parquet keeps its value, not its digits
-                rows = rows[pd.to_numeric(rows[name]).sub(float(cell)).abs() < 5e-10 if is_time else rows[name] == cell]
+                is_time = (
+                    bool(cell) and described[name][0] != "text"
+                )  # Parquet keeps its value, not its digits
+                rows = rows[
+                    pd.to_numeric(rows[name]).sub(float(cell)).abs() < 5e-10
+                    if is_time
+                    else rows[name] == cell
+                ]
             if len(rows):
                 return True
         return False
@@ -118,11 +130,18 @@ def by_id(tables: Tables, text: str) -> Row:
         count += len(rows)
         if index < count:
             cells = rows.loc[index]
-            row = Row(activity, index, int(cells["point"]), int(cells["run"]),
-                      {column: cells[column] for column in columns if column in cells})
+            row = Row(
+                activity,
+                index,
+                int(cells["point"]),
+                int(cells["run"]),
+                {column: cells[column] for column in columns if column in cells},
+            )
             if not row.cells["latency_s"] or not row.cells[activity.begin] or row.end == row.begin:
                 ending = ", ".join(filter(None, [row.outcome, row.cells.get("cause")]))
-                raise ValueError(f"{text}: expected a row with a latency, got one without ({ending})")
+                raise ValueError(
+                    f"{text}: expected a row with a latency, got one without ({ending})"
+                )
             return row
     raise ValueError(f"{text}: expected the number of a row, below {count}")
 
@@ -132,26 +151,38 @@ def slowest(tables: Tables, name: str | None, point: int | None, run: int | None
     found, longest = "", 0.0
     for activity in [_activity(tables, name)] if name else tables.activities:
         described = TABLES[activity.name]["columns"]
-        words = [column for column in activity.columns or described if described[column][0] == "text"]
-        numbers = [column for column in activity.columns or described if column not in (*words, "run")]
+        words = [
+            column for column in activity.columns or described if described[column][0] == "text"
+        ]
+        numbers = [
+            column for column in activity.columns or described if column not in (*words, "run")
+        ]
         for rows in tables.pieces(activity.name, words, numbers):
             for column, wanted in (("point", point), ("run", run)):
                 rows = rows if wanted is None else rows[rows[column] == wanted]
             if rows.empty:
                 continue
-            rows = activity.prepare(tables, rows.reindex(columns=["point", "run", *words, *numbers]))
+            rows = activity.prepare(
+                tables, rows.reindex(columns=["point", "run", *words, *numbers])
+            )
             latencies = rows.loc[activity.is_good(rows), "latency_s"]
             if latencies.max() > longest:
                 found, longest = row_ids.of(activity.name, int(latencies.idxmax())), latencies.max()
     if not found:
-        where = "".join(f" in {word} {number}" for word, number in (("point", point), ("run", run)) if number)
-        raise ValueError(f"{tables.folder}: expected an operation that succeeded and took time{where}, found none")
+        where = "".join(
+            f" in {word} {number}" for word, number in (("point", point), ("run", run)) if number
+        )
+        raise ValueError(
+            f"{tables.folder}: expected an operation that succeeded and took time{where}, found none"
+        )
     return by_id(tables, found)
 
 
 def _activity(tables: Tables, name: str) -> Activity:
     known = {activity.name: activity for activity in tables.activities}
     if name not in known:
-        raise ValueError(f"{tables.folder}: expected a table of this result whose rows can be traced "
-                         f"({', '.join(known) or 'it has none'}), got '{name}'")
+        raise ValueError(
+            f"{tables.folder}: expected a table of this result whose rows can be traced "
+            f"({', '.join(known) or 'it has none'}), got '{name}'"
+        )
     return known[name]

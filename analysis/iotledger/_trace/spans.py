@@ -12,22 +12,43 @@ from typing import Any, Iterator, NamedTuple, Sequence
 # In the order of CauseObserver::Kind. The marks take no time.
 KINDS = ("computation", "disk", "transmission", "propagation", "queue", "retransmission", "timer")
 MARKS = ("departure", "arrival", "begin", "end", "subject", "join")
-UNNAMED = {"computation": "computation", "disk": "disk I/O", "transmission": "transmission",
-           "propagation": "propagation", "queue": "wait for other work", "timer": "timer"}
+UNNAMED = {
+    "computation": "computation",
+    "disk": "disk I/O",
+    "transmission": "transmission",
+    "propagation": "propagation",
+    "queue": "wait for other work",
+    "timer": "timer",
+}
 # What the timers of a class are for.
 TIMERS = {
-    "BftChain": "SmartBFT timer", "BftSynchronizer": "wait for missing blocks", "ChainSupport": "consensus timer",
-    "BlockPuller": "retry delay", "DeviceNode": "sleep", "DirectTransaction": "commit timeout",
-    "FabricClient": "client timer", "FaultSchedule": "duration of a fault",
-    "GrpcClient": "gRPC reconnect delay", "GrpcConnection": "gRPC timer", "LedgerSubmitter": "retry delay",
-    "LinuxTcpSocket": "TCP timer", "MtpRegistry": "announce interval", "PlatformGateway": "gateway batch timeout",
-    "PointToPointNetDevice": "link", "RaftChain": "timeout of forwarding to the leader", "RaftLoop": "Raft tick",
-    "TcpSocketBase": "TCP timer", "TelemetryPublisher": "publish interval", "TimedAction": "duration of the action",
+    "BftChain": "SmartBFT timer",
+    "BftSynchronizer": "wait for missing blocks",
+    "ChainSupport": "consensus timer",
+    "BlockPuller": "retry delay",
+    "DeviceNode": "sleep",
+    "DirectTransaction": "commit timeout",
+    "FabricClient": "client timer",
+    "FaultSchedule": "duration of a fault",
+    "GrpcClient": "gRPC reconnect delay",
+    "GrpcConnection": "gRPC timer",
+    "LedgerSubmitter": "retry delay",
+    "LinuxTcpSocket": "TCP timer",
+    "MtpRegistry": "announce interval",
+    "PlatformGateway": "gateway batch timeout",
+    "PointToPointNetDevice": "link",
+    "RaftChain": "timeout of forwarding to the leader",
+    "RaftLoop": "Raft tick",
+    "TcpSocketBase": "TCP timer",
+    "TelemetryPublisher": "publish interval",
+    "TimedAction": "duration of the action",
     "TimedBlockCutter": "BatchTimeout",
 }
 NO_OWNERS = ("Lifeline", "Ptr")  # in the type of an event
 
-Step = tuple[int, int, int, str, str, int, Sequence[Any]]  # begin, end, kind, label, node, bytes, behind
+Step = tuple[
+    int, int, int, str, str, int, Sequence[Any]
+]  # begin, end, kind, label, node, bytes, behind
 
 
 class Span(NamedTuple):
@@ -42,7 +63,9 @@ class Span(NamedTuple):
     subject: str = ""  # what is worked on, as `Endorse request` or `block 7`
     link: str = ""  # on a network, whose link it is
     size: int = 0  # on a network, of the packet or train [B]
-    behind: Sequence[tuple[str, int]] = ()  # of a wait: what the work that ended it did meanwhile, and how long
+    behind: Sequence[
+        tuple[str, int]
+    ] = ()  # of a wait: what the work that ended it did meanwhile, and how long
 
     @property
     def duration(self) -> int:
@@ -79,16 +102,29 @@ def of_steps(steps: Sequence[Step], source: str) -> list[Span]:
         if kind in ("subject", "begin", "end"):
             subject = label if kind == "subject" else ""
             is_leaving = is_message = kind == "subject" and carried > 0
-        elif end > begin and passage is None and not is_leaving and (
-                kind == "timer" and is_message or kind == "queue" and not label):
+        elif (
+            end > begin
+            and passage is None
+            and not is_leaving
+            and (kind == "timer" and is_message or kind == "queue" and not label)
+        ):
             subject = ""  # what follows a timer, or a wait for other work, is another matter
-        elif kind == "join" and spans:  # the wait for a batch is no part of the request that brought it
+        elif (
+            kind == "join" and spans
+        ):  # the wait for a batch is no part of the request that brought it
             spans[-1] = spans[-1]._replace(subject="")
         if kind in MARKS and end == begin:
             continue
         kind, label = (kind, label) if kind in KINDS else ("queue", "")
-        span = Span(begin, end, kind, _name(kind, label), node, subject="" if kind == "timer" else subject,
-                    behind=_add_up(behind))
+        span = Span(
+            begin,
+            end,
+            kind,
+            _name(kind, label),
+            node,
+            subject="" if kind == "timer" else subject,
+            behind=_add_up(behind),
+        )
         (spans if passage is None else passage).append(span)
     return [span for span in [*spans, *(passage or [])] if span.duration]
 
@@ -106,8 +142,15 @@ def _on_links(passage: Sequence[Span], receiver: str, size: int) -> Iterator[Spa
     """The spans between two nodes. The propagation is the last on each link."""
     links, passed = sum(span.kind == "propagation" for span in passage), 0
     for span in passage:
-        link = ("" if links < 2 or span.kind == "retransmission" else span.node if passed == 0 else
-                receiver if passed == links - 1 else "switches")
+        link = (
+            ""
+            if links < 2 or span.kind == "retransmission"
+            else span.node
+            if passed == 0
+            else receiver
+            if passed == links - 1
+            else "switches"
+        )
         yield span._replace(peer=receiver, link=link, size=size)
         passed += span.kind == "propagation"
 
@@ -117,7 +160,10 @@ def _name(kind: str, label: str) -> str:
     if kind != "timer" or "3ns3" not in label:
         return label or UNNAMED[kind]
     known = [(label.find(f"{len(owner)}{owner}"), name) for owner, name in TIMERS.items()]
-    owners = (label[found.end():][:int(found[1])] for found in re.finditer(r"(?:iotledger|S\w?_)(\d+)(?=[A-Z])", label))
+    owners = (
+        label[found.end() :][: int(found[1])]
+        for found in re.finditer(r"(?:iotledger|S\w?_)(\d+)(?=[A-Z])", label)
+    )
     other = next((f"timer of {owner}" for owner in owners if owner not in NO_OWNERS), "timer")
     return min((own for own in known if own[0] >= 0), default=(0, other))[1]
 

@@ -38,7 +38,9 @@ class Story:
     @property
     def origin(self) -> str:
         """Which row it is, and when it began."""
-        return f"{self.row.id} of {self.setting}; it began {self.row.begin / 1e9:.3f} s into the run"
+        return (
+            f"{self.row.id} of {self.setting}; it began {self.row.begin / 1e9:.3f} s into the run"
+        )
 
     @property
     def verdict(self) -> str:

@@ -23,16 +23,32 @@ def text_of(story: Story) -> str:
     table = [f"{'start':>8} {'duration':>8}  {'':{BAR}}  {'where':{width}}  what"]
     for line in lines:
         start = duration(line.begin - story.row.begin)
-        table.append(_cut(f"{start:>8} {duration(line.duration):>8}  {_bar(line, story):{BAR}}  "
-                          f"{_cut(line.place, width):{width}}  {line.text}", WIDTH))
-    kinds = ", ".join(f"{kind} {share(time, story.latency)}" for kind, time in totals(story.spans, "kind")
-                      if 100 * time >= story.latency)
+        table.append(
+            _cut(
+                f"{start:>8} {duration(line.duration):>8}  {_bar(line, story):{BAR}}  "
+                f"{_cut(line.place, width):{width}}  {line.text}",
+                WIDTH,
+            )
+        )
+    kinds = ", ".join(
+        f"{kind} {share(time, story.latency)}"
+        for kind, time in totals(story.spans, "kind")
+        if 100 * time >= story.latency
+    )
     longest = max(story.spans, key=lambda span: span.duration)
-    notes = [f"By kind: {kinds}.",
-             *([f"Faults, timed from its start: {'; '.join(story.list_faults())}."] if story.faults else [])]
+    notes = [
+        f"By kind: {kinds}.",
+        *(
+            [f"Faults, timed from its start: {'; '.join(story.list_faults())}."]
+            if story.faults
+            else []
+        ),
+    ]
     if behind := meanwhile(longest):
         notes.insert(0, f"The longest wait ended after: {behind}.")
-    return "\n".join([*_wrap(story.heading, story.origin, story.verdict), "", *table, "", *_wrap(*notes)])
+    return "\n".join(
+        [*_wrap(story.heading, story.origin, story.verdict), "", *table, "", *_wrap(*notes)]
+    )
 
 
 def _bar(line: Line, story: Story) -> str:
@@ -49,4 +65,8 @@ def _cut(text: str, width: int) -> str:
 
 
 def _wrap(*paragraphs: str) -> list[str]:
-    return [line for text in paragraphs for line in textwrap.wrap(_printable(text), WIDTH, subsequent_indent="  ")]
+    return [
+        line
+        for text in paragraphs
+        for line in textwrap.wrap(_printable(text), WIDTH, subsequent_indent="  ")
+    ]

@@ -29,40 +29,89 @@ def json_of(story: Story) -> str:
     events: list[dict[str, Any]] = []
 
     def track(process: str, thread: str) -> dict[str, int]:
-        ids = {"pid": processes.get(process, len(processes) + 1), "tid": threads.get((process, thread), 0)}
+        ids = {
+            "pid": processes.get(process, len(processes) + 1),
+            "tid": threads.get((process, thread), 0),
+        }
         if not ids["tid"]:
-            ids["tid"] = threads[process, thread] = len(threads) + 1_000_001  # no thread has a process's number
+            ids["tid"] = threads[process, thread] = (
+                len(threads) + 1_000_001
+            )  # no thread has a process's number
             events.append({"ph": "M", "name": "thread_name", **ids, "args": {"name": thread}})
         if process not in processes:
             processes[process] = ids["pid"]
             events.append({"ph": "M", "name": "process_name", **ids, "args": {"name": process}})
-            events.append({"ph": "M", "name": "process_sort_index", **ids, "args": {"sort_index": ids["pid"]}})
+            events.append(
+                {"ph": "M", "name": "process_sort_index", **ids, "args": {"sort_index": ids["pid"]}}
+            )
         return ids
 
-    def add(name: str, kind: str, ids: dict[str, int], begin: int, end: int, details: dict[str, Any]) -> None:
-        timing = {"ph": "X", "dur": _microseconds(end - begin)} if end > begin else {"ph": "i", "s": "t"}
-        events.append({"ts": _microseconds(begin - row.begin), **timing, "name": name, "cat": kind, **ids,
-                       "args": {key: value for key, value in details.items() if value}})
+    def add(
+        name: str, kind: str, ids: dict[str, int], begin: int, end: int, details: dict[str, Any]
+    ) -> None:
+        timing = (
+            {"ph": "X", "dur": _microseconds(end - begin)} if end > begin else {"ph": "i", "s": "t"}
+        )
+        events.append(
+            {
+                "ts": _microseconds(begin - row.begin),
+                **timing,
+                "name": name,
+                "cat": kind,
+                **ids,
+                "args": {key: value for key, value in details.items() if value},
+            }
+        )
 
     add(story.heading, "operation", track(row.id, "latency"), row.begin, row.end, dict(row.cells))
     before: tuple[dict[str, int], int] | None = None  # the track and the middle of the span before
     for number, span in enumerate(story.spans):
         ids = track(span.node, f"to {span.peer}" if span.peer else "work")
-        add(span.name, span.kind, ids, span.begin, span.end,
-            {"subject": span.subject, "link": span.link, "bytes": span.size,
-             "ended_after_ns": dict(span.behind[:10])})
+        add(
+            span.name,
+            span.kind,
+            ids,
+            span.begin,
+            span.end,
+            {
+                "subject": span.subject,
+                "link": span.link,
+                "bytes": span.size,
+                "ended_after_ns": dict(span.behind[:10]),
+            },
+        )
         middle = (span.begin + span.end) // 2
         if before and before[0] != ids:
-            for phase, (where, time) in (({"ph": "s"}, before), ({"ph": "f", "bp": "e"}, (ids, middle))):
-                events.append({"ts": _microseconds(time - row.begin), **phase, "name": "next", "cat": "flow",
-                               "id": number, **where})
+            for phase, (where, time) in (
+                ({"ph": "s"}, before),
+                ({"ph": "f", "bp": "e"}, (ids, middle)),
+            ):
+                events.append(
+                    {
+                        "ts": _microseconds(time - row.begin),
+                        **phase,
+                        "name": "next",
+                        "cat": "flow",
+                        "id": number,
+                        **where,
+                    }
+                )
         before = ids, middle
     for fault in story.faults:
         begin = max(fault.begin, row.begin)
         end = max(begin, row.end if fault.end is None else min(fault.end, row.end))
-        add(fault.name, "fault", track(fault.node, fault.name), begin, end,
-            {"begin_s": fault.begin / 1e9, "end_s": fault.end and fault.end / 1e9})
-    return json.dumps({"traceEvents": events, "otherData": {"row": story.origin, "writer": BLANK}}) + "\n"
+        add(
+            fault.name,
+            "fault",
+            track(fault.node, fault.name),
+            begin,
+            end,
+            {"begin_s": fault.begin / 1e9, "end_s": fault.end and fault.end / 1e9},
+        )
+    return (
+        json.dumps({"traceEvents": events, "otherData": {"row": story.origin, "writer": BLANK}})
+        + "\n"
+    )
 
 
 def _microseconds(nanoseconds: int) -> float:

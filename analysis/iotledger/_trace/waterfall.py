@@ -39,7 +39,11 @@ def totals(spans: Iterable[Span], field: str) -> list[tuple[str, int]]:
 
 def meanwhile(span: Span) -> str:
     """What the work that ended a wait did for most of it."""
-    return ", ".join(f"{name} {duration(time)}" for name, time in span.behind[:3] if time >= EXPLAINED * span.duration)
+    return ", ".join(
+        f"{name} {duration(time)}"
+        for name, time in span.behind[:3]
+        if time >= EXPLAINED * span.duration
+    )
 
 
 def describe(fault: Fault, begin: int) -> str:
@@ -48,7 +52,8 @@ def describe(fault: Fault, begin: int) -> str:
     if fault.end == fault.begin:
         return f"{'election' if fault.name == ELECTED else fault.name} of {fault.node} at {since}"
     return f"{fault.name} of {fault.node} from {since} " + (
-        "on" if fault.end is None else f"to {duration(fault.end - begin)}")
+        "on" if fault.end is None else f"to {duration(fault.end - begin)}"
+    )
 
 
 @dataclass(frozen=True)
@@ -71,8 +76,12 @@ class Line:
     def place(self) -> str:
         """`a`, `a → b`, `a ↔ b` for a round trip, or `a … z` for the first and the last of more nodes."""
         visits = [next(own) for _, own in itertools.groupby(self.spans, lambda span: span.place)]
-        nodes = [node for node, _ in itertools.groupby(
-            node for span in visits for node in (span.node, span.peer) if node)]
+        nodes = [
+            node
+            for node, _ in itertools.groupby(
+                node for span in visits for node in (span.node, span.peer) if node
+            )
+        ]
         if len(nodes) < 3:
             return " → ".join(nodes)
         if nodes[0] == nodes[-1] and len(set(nodes)) == 2:
@@ -85,16 +94,27 @@ class Line:
         names, subjects = totals(self.spans, "name"), totals(self.spans, "subject")
         subject = f", {subjects[0][0]}" if len(subjects) == 1 and subjects[0][0] else ""
         name, time = names[0]
-        return (name if time > 0.99 * self.duration else f"{name} ({share(time, self.duration)})") + subject
+        return (
+            name if time > 0.99 * self.duration else f"{name} ({share(time, self.duration)})"
+        ) + subject
 
 
 def lines_of(spans: Sequence[Span], most: int) -> list[Line]:
     """A line for each stay at a node and each passage; of too many, the shortest neighbours share one."""
     latency = spans[-1].end - spans[0].begin
-    lines = [Line(list(own)) for _, own in itertools.groupby(
-        spans, lambda span: (span.place, span.subject, span.duration >= OWN_LINE * latency and span.begin))]
+    lines = [
+        Line(list(own))
+        for _, own in itertools.groupby(
+            spans,
+            lambda span: (
+                span.place,
+                span.subject,
+                span.duration >= OWN_LINE * latency and span.begin,
+            ),
+        )
+    ]
     while len(lines) > most:
         sums = [first.duration + second.duration for first, second in zip(lines, lines[1:])]
         place = sums.index(min(sums))
-        lines[place:place + 2] = [Line([*lines[place].spans, *lines[place + 1].spans])]
+        lines[place : place + 2] = [Line([*lines[place].spans, *lines[place + 1].spans])]
     return lines

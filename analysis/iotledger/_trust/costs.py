@@ -14,17 +14,31 @@ from typing import TYPE_CHECKING, Any, Iterator, Mapping, NamedTuple, Sequence
 from .._base.points import Point
 from .._store import manifest, profile_facts
 from .._store.profile_facts import Facts
-from . import nodes as placement, operations, ranges
+from . import nodes as placement
+from . import operations, ranges
 from .nodes import LEDGER_ROLES, Nodes, Tree
 from .ranges import Departure, Properties
 
 if TYPE_CHECKING:
     from .._subjects.tables import Tables
 
-UNFINISHED = "unfinished"  # `merge.UNFINISHED`: the folder of such tables is next to those of the points
-KINDS = {"hosts": "host", "network": "link", "mqtt": "broker", "mqtt.rateLimit": "rate limit", "fabric": "Fabric"}
+UNFINISHED = (
+    "unfinished"  # `merge.UNFINISHED`: the folder of such tables is next to those of the points
+)
+KINDS = {
+    "hosts": "host",
+    "network": "link",
+    "mqtt": "broker",
+    "mqtt.rateLimit": "rate limit",
+    "fabric": "Fabric",
+}
 # How much a caveat counts, on the scale of `Departure.weight`. These weights only decide what is said first.
-WEIGHTS = {"host": 0.5, "broker": 1.0, "Fabric": 2.4, "link": 2.2}  # of a cost that is within its range
+WEIGHTS = {
+    "host": 0.5,
+    "broker": 1.0,
+    "Fabric": 2.4,
+    "link": 2.2,
+}  # of a cost that is within its range
 OTHER = 1.6  # the same for any other kind
 ESTIMATES = 2.0  # of a host profile with estimates in use
 UNKNOWN = 2.5  # of a profile that says nothing of itself
@@ -53,8 +67,14 @@ class Use:
     def weight(self) -> float:
         """How much its most important caveat counts."""
         is_known = bool(self.facts and self.facts.keys() & {"measured", "machine"})
-        return max([WEIGHTS.get(self.kind, OTHER) if is_known else UNKNOWN, ESTIMATES * bool(self.estimated),
-                    self.least_weight, *(own.weight for own in self.departures)])
+        return max(
+            [
+                WEIGHTS.get(self.kind, OTHER) if is_known else UNKNOWN,
+                ESTIMATES * bool(self.estimated),
+                self.least_weight,
+                *(own.weight for own in self.departures),
+            ]
+        )
 
 
 class _Run(NamedTuple):
@@ -75,8 +95,13 @@ class _Point:
 
     def use(self, key: str, value: Any, roles: Sequence[str] = ()) -> Use:
         """The profile that a scenario key names."""
-        return Use(KINDS[key], f"the {KINDS[key]} profile {ranges.name_of(value)}", str(value),
-                   self.profiles.get(profile_facts.name_in_manifest(key, str(value))), roles)
+        return Use(
+            KINDS[key],
+            f"the {KINDS[key]} profile {ranges.name_of(value)}",
+            str(value),
+            self.profiles.get(profile_facts.name_in_manifest(key, str(value))),
+            roles,
+        )
 
 
 def by_point(tables: Tables) -> Iterator[tuple[int, Use]]:
@@ -85,12 +110,20 @@ def by_point(tables: Tables) -> Iterator[tuple[int, Use]]:
     loads = ranges.loads(tables) if "transactions" in tables else {}
     published = _published(tables)
     rows = tables.load
-    busy = rows[(rows["role"] == "broker") & rows["kind"].isin(("cpu", "thread"))].groupby(["point", "kind"])["busy"]
+    busy = rows[(rows["role"] == "broker") & rows["kind"].isin(("cpu", "thread"))].groupby(
+        ["point", "kind"]
+    )["busy"]
     busiest = busy.mean().groupby("point").max() if busy.ngroups else {}
     for point in tables.points:
         for run in _runs(tables, point):
-            own = _Point(run.scenario, run.profiles, nodes.get(point.number, {}), loads.get(point.number, {}),
-                         published.get(point.number, {}), busiest.get(point.number, 0.0) < BUSY)
+            own = _Point(
+                run.scenario,
+                run.profiles,
+                nodes.get(point.number, {}),
+                loads.get(point.number, {}),
+                published.get(point.number, {}),
+                busiest.get(point.number, 0.0) < BUSY,
+            )
             for find in (_of_ledger, _of_links, _of_broker, _of_hosts, _of_services):
                 yield from ((point.number, use) for use in find(own))
 
@@ -98,31 +131,52 @@ def by_point(tables: Tables) -> Iterator[tuple[int, Use]]:
 def _published(tables: Tables) -> dict[int, Tree]:
     """The sizes and QoS levels of what programmed devices published."""
     rows = tables.publishes[["point", "bytes", "qos"]].dropna()
-    return {int(own["point"].iloc[0]): {"bytes": [float(own["bytes"].max())], "qos": own["qos"].unique().tolist()}
-            for _, own in rows.groupby("point")}
+    return {
+        int(own["point"].iloc[0]): {
+            "bytes": [float(own["bytes"].max())],
+            "qos": own["qos"].unique().tolist(),
+        }
+        for _, own in rows.groupby("point")
+    }
 
 
 def _runs(tables: Tables, point: Point) -> list[_Run]:
     """The runs of a point that differ in their profiles: those kept from an earlier release may have had others."""
     top = tables.folder
-    places = [top / point.folder] if (top / point.folder).is_dir() else top.parent.glob(
-        f"{point.number:04d}*") if top.name == UNFINISHED else []
+    places = (
+        [top / point.folder]
+        if (top / point.folder).is_dir()
+        else top.parent.glob(f"{point.number:04d}*")
+        if top.name == UNFINISHED
+        else []
+    )
     found: dict[str, _Run] = {}
     for path in sorted(path for place in places for path in place.glob(f"run*/{manifest.NAME}")):
         with contextlib.suppress(manifest.ResultError):
             facts = manifest.load(path.parent)
             if (key := repr(facts.get("profileDigests"))) not in found:
                 found[key] = _run(facts, facts["scenario"], path.parents[1])
-    if not found and (top / manifest.NAME).is_file():  # a single run, or a sweep whose runs were deleted
+    if (
+        not found and (top / manifest.NAME).is_file()
+    ):  # a single run, or a sweep whose runs were deleted
         facts = manifest.load(top)
-        return [_run(facts, tables.scenario(point.number), top / point.folder if "points" in facts else top)]
+        return [
+            _run(
+                facts,
+                tables.scenario(point.number),
+                top / point.folder if "points" in facts else top,
+            )
+        ]
     return list(found.values())
 
 
 def _run(facts: Mapping[str, Any], scenario: Tree, folder: Path) -> _Run:
     if profile_facts.FIELD in facts:
         return _Run(scenario, facts[profile_facts.FIELD])
-    return _Run(scenario, profile_facts.of_run(scenario, folder, set(facts.get("profileDigests", {}).values())))
+    return _Run(
+        scenario,
+        profile_facts.of_run(scenario, folder, set(facts.get("profileDigests", {}).values())),
+    )
 
 
 def _built_in(name: str, roles: Sequence[str] = ()) -> Use:
@@ -130,18 +184,37 @@ def _built_in(name: str, roles: Sequence[str] = ()) -> Use:
     return Use(name, facts["title"], "", facts, roles)
 
 
-def _bounded(point: _Point, use: Use, properties: Properties, roles: Sequence[str], most: float = math.inf) -> Use:
+def _bounded(
+    point: _Point, use: Use, properties: Properties, roles: Sequence[str], most: float = math.inf
+) -> Use:
     """Adds where the costs of some programs leave their range.
 
     @param roles of their nodes, first that of the property hostProfile @param most weight of a property
     """
-    hosts = list(placement.hosts(point.scenario, {role: point.nodes.get(role, ()) for role in roles}))
-    is_on_board = any((point.use("hosts", host.get("profile")).facts or {}).get("isBoard")
-                      for role, _, host in hosts if role == roles[0])
-    found = [own._replace(weight=ON_BOARD if own.key == "hostProfile" and is_on_board else min(own.weight, most))
-             for own in ranges.departures(properties, (use.facts or {}).get("measured", {}).get("range", {}))]
-    return replace(use, departures=[*use.departures, *(own for _, name, host in hosts for own in _speed(name, host)),
-                                    *found])
+    hosts = list(
+        placement.hosts(point.scenario, {role: point.nodes.get(role, ()) for role in roles})
+    )
+    is_on_board = any(
+        (point.use("hosts", host.get("profile")).facts or {}).get("isBoard")
+        for role, _, host in hosts
+        if role == roles[0]
+    )
+    found = [
+        own._replace(
+            weight=ON_BOARD if own.key == "hostProfile" and is_on_board else min(own.weight, most)
+        )
+        for own in ranges.departures(
+            properties, (use.facts or {}).get("measured", {}).get("range", {})
+        )
+    ]
+    return replace(
+        use,
+        departures=[
+            *use.departures,
+            *(own for _, name, host in hosts for own in _speed(name, host)),
+            *found,
+        ],
+    )
 
 
 def _speed(name: str, host: Tree) -> list[Departure]:
@@ -149,18 +222,35 @@ def _speed(name: str, host: Tree) -> list[Departure]:
 
 
 def _scaled(key: str, factor: float) -> list[Departure]:
-    return [Departure(key, f"{key} {factor:g} (measured: 1)", max(SCALED, factor, 1 / factor))] * (factor != 1)
+    return [Departure(key, f"{key} {factor:g} (measured: 1)", max(SCALED, factor, 1 / factor))] * (
+        factor != 1
+    )
 
 
 def _of_ledger(point: _Point) -> Iterator[Use]:
     if not (fabric := point.scenario.get("fabric")) or "peer" not in point.nodes:
         return
-    use = _built_in("Fabric") if fabric.get("costs", "none") == "none" else point.use("fabric", fabric["costs"])
-    scaled = [own for name, factor in (fabric.get("costFactors") or {}).items()
-              for own in _scaled(f"fabric.costFactors.{name}", float(factor))]
-    yield _bounded(point, replace(use, departures=scaled),
-                   {**ranges.of_scenario(point.scenario, point.nodes), **point.load}, LEDGER_ROLES)
-    if fabric.get("stateDatabase") == "CouchDB" and use.facts is not None and not use.facts.get("hasCouchDb"):
+    use = (
+        _built_in("Fabric")
+        if fabric.get("costs", "none") == "none"
+        else point.use("fabric", fabric["costs"])
+    )
+    scaled = [
+        own
+        for name, factor in (fabric.get("costFactors") or {}).items()
+        for own in _scaled(f"fabric.costFactors.{name}", float(factor))
+    ]
+    yield _bounded(
+        point,
+        replace(use, departures=scaled),
+        {**ranges.of_scenario(point.scenario, point.nodes), **point.load},
+        LEDGER_ROLES,
+    )
+    if (
+        fabric.get("stateDatabase") == "CouchDB"
+        and use.facts is not None
+        and not use.facts.get("hasCouchDb")
+    ):
         yield _built_in("CouchDB")
     if set(":/") & set(str(fabric.get("chaincode"))):  # a plug-in, a path or an address
         yield _built_in("chaincode")
@@ -177,28 +267,50 @@ def _of_links(point: _Point) -> Iterator[Use]:
 def _of_broker(point: _Point) -> Iterator[Use]:
     if not (mqtt := point.scenario.get("mqtt")) or "broker" not in point.nodes:
         return
-    use = _built_in("broker") if mqtt.get("profile", "none") == "none" else point.use("mqtt", mqtt["profile"])
-    yield _bounded(point, use if point.is_broker_idle else replace(use, least_weight=BUSY_BROKER),
-                   ranges.of_broker(point.scenario, point.nodes, point.published), ["broker"],
-                   IDLE_BROKER if point.is_broker_idle else math.inf)
+    use = (
+        _built_in("broker")
+        if mqtt.get("profile", "none") == "none"
+        else point.use("mqtt", mqtt["profile"])
+    )
+    yield _bounded(
+        point,
+        use if point.is_broker_idle else replace(use, least_weight=BUSY_BROKER),
+        ranges.of_broker(point.scenario, point.nodes, point.published),
+        ["broker"],
+        IDLE_BROKER if point.is_broker_idle else math.inf,
+    )
     if (limit := (mqtt.get("rateLimit") or {}).get("profile", "none")) != "none":
         yield point.use("mqtt.rateLimit", limit)
 
 
 def _of_hosts(point: _Point) -> Iterator[Use]:
     for role, name, host in placement.hosts(point.scenario, point.nodes):
-        use, used = point.use("hosts", host.get("profile"), [role]), operations.used(point.scenario, role)
+        use, used = point.use("hosts", host.get("profile"), [role]), operations.used(
+            point.scenario, role
+        )
         facts, scaled = use.facts or {}, _speed(name, host)
         if role in (*LEDGER_ROLES, "broker"):
             scaled = [own._replace(weight=REPEATED) for own in scaled]
         # The simulator interpolates between the key sizes that a profile has.
-        guessed = {own for own in used if facts.get("lender") or (
-            " " in own and "rsaBits" in facts and own.partition(" ")[2] not in facts["rsaBits"])}
+        guessed = {
+            own
+            for own in used
+            if facts.get("lender")
+            or (" " in own and "rsaBits" in facts and own.partition(" ")[2] not in facts["rsaBits"])
+        }
         if facts.get("isBoard"):
-            used |= {f"{state} power" for state in ("idle", "busy") if state not in (host.get("power") or ())}
+            used |= {
+                f"{state} power"
+                for state in ("idle", "busy")
+                if state not in (host.get("power") or ())
+            }
         if used or scaled:
-            yield replace(use, departures=scaled, estimated=sorted(guessed | used & set(facts.get("estimated", ()))),
-                          partly_estimated=sorted(used & set(facts.get("partlyEstimated", ()))))
+            yield replace(
+                use,
+                departures=scaled,
+                estimated=sorted(guessed | used & set(facts.get("estimated", ()))),
+                partly_estimated=sorted(used & set(facts.get("partlyEstimated", ()))),
+            )
 
 
 def _of_services(point: _Point) -> Iterator[Use]:

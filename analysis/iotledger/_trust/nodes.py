@@ -52,15 +52,23 @@ def hosts(scenario: Tree, nodes: Nodes) -> Iterator[tuple[str, str, Tree]]:
 
 def have_unequal_hosts(scenario: Tree, peers: Sequence[str]) -> bool:
     """Whether some of the peers run on a host with other settings than the others'."""
-    first, *others = [{**host, "nodes": None} for *_, host in hosts(scenario, {"peer": peers})] or [{}]
+    first, *others = [{**host, "nodes": None} for *_, host in hosts(scenario, {"peer": peers})] or [
+        {}
+    ]
     return any(host != first for host in others)
 
 
 def links(scenario: Tree, nodes: Nodes, key: str) -> Iterator[tuple[str, Tree]]:
     """Each role with each link that sets a key for some of its nodes. A Wi-Fi cell is `{"cell": name}`."""
     network = scenario.get("network") or {}
-    chosen = [*({"cell": name, "nodes": cell["nodes"]} for name, cell in (scenario.get("wifi") or {}).items()
-                if cell.get("enabled")), *(own for own in reversed(network.get("links") or ()) if key in own)]
+    chosen = [
+        *(
+            {"cell": name, "nodes": cell["nodes"]}
+            for name, cell in (scenario.get("wifi") or {}).items()
+            if cell.get("enabled")
+        ),
+        *(own for own in reversed(network.get("links") or ()) if key in own),
+    ]
     for role, left in nodes.items():
         for link in chosen:
             if len(rest := _without(left, link.get("nodes"))) < len(left):
@@ -72,5 +80,7 @@ def links(scenario: Tree, nodes: Nodes, key: str) -> Iterator[tuple[str, Tree]]:
 
 
 def _without(names: Iterable[str], globs: Any) -> list[str]:
-    matches = re.compile("|".join(fnmatch.translate(str(own)) for own in entries_of(globs))).fullmatch
+    matches = re.compile(
+        "|".join(fnmatch.translate(str(own)) for own in entries_of(globs))
+    ).fullmatch
     return [name for name in names if not matches(name)]

@@ -18,8 +18,12 @@ SOCKETS = ("socket-read", "socket-write")
 
 def used(scenario: Tree, role: str) -> set[str]:
     """RSA's have their key size, as in `rsa-keygen 2048`. @param scenario resolved"""
-    return {*_of_sockets(scenario, role), *_of_tls(scenario, role), *_of_ledger(scenario, role),
-            *_of_key_verification(scenario, role)}
+    return {
+        *_of_sockets(scenario, role),
+        *_of_tls(scenario, role),
+        *_of_ledger(scenario, role),
+        *_of_key_verification(scenario, role),
+    }
 
 
 def _of_sockets(scenario: Tree, role: str) -> tuple[str, ...]:
@@ -28,7 +32,9 @@ def _of_sockets(scenario: Tree, role: str) -> tuple[str, ...]:
         return SOCKETS * bool((scenario.get("mqtt") or {}).get("profile", "none") == "none")
     has_streams = bool({"queue", "streaming"} & set(scenario.get("storage") or ()))
     is_client = "mqtt" in scenario and role not in WITHOUT_MQTT
-    return SOCKETS * (is_client or role in ("queue", "reader", "camera") or has_streams and role in OF_PLATFORM)
+    return SOCKETS * (
+        is_client or role in ("queue", "reader", "camera") or has_streams and role in OF_PLATFORM
+    )
 
 
 def _of_tls(scenario: Tree, role: str) -> Iterator[str]:
@@ -45,11 +51,16 @@ def _of_tls(scenario: Tree, role: str) -> Iterator[str]:
     for kem in re.findall(r"ml-kem-\d+", group):
         yield from (*[f"{kem}-encaps"] * is_server, *[f"{kem}-keygen", f"{kem}-decaps"] * is_client)
     key = str(tls.get("certificate", "ecdsa-p256"))
-    sign, verify = ((f"rsa-oaep-decrypt {key[4:]}", f"rsa-oaep-encrypt {key[4:]}") if key.startswith("rsa-")
-                    else (f"{key}-sign", f"{key}-verify"))
+    sign, verify = (
+        (f"rsa-oaep-decrypt {key[4:]}", f"rsa-oaep-encrypt {key[4:]}")
+        if key.startswith("rsa-")
+        else (f"{key}-sign", f"{key}-verify")
+    )
     yield from [sign] * bool(is_server or tls.get("mutual"))
     yield from [verify, "x509-verify"] * bool(is_client or tls.get("mutual"))
-    yield from _both_ways("aes-256-cbc") * bool(is_server and tls.get("resumption"))  # of session tickets
+    yield from _both_ways("aes-256-cbc") * bool(
+        is_server and tls.get("resumption")
+    )  # of session tickets
 
 
 def _of_ledger(scenario: Tree, role: str) -> Iterator[str]:
@@ -58,14 +69,25 @@ def _of_ledger(scenario: Tree, role: str) -> Iterator[str]:
     if role in ("peer", "orderer", "ca"):
         yield from ("ecdsa-p256-verify", *["x509-verify"] * (role != "ca"))
     strategy = (scenario.get("keyVerification") or {}).get("verification") or {}
-    anchors = any(own.get("anchorEvery") for own in entries_of((scenario.get("traffic") or {}).get("subscribers")))
-    if (role in ("peer", "orderer", "ca", "client", *OF_PLATFORM) or _group(scenario, role).get("ledger")
-            or role == "subscriber" and anchors or role == "device" and "ledger" in strategy.values()):
+    anchors = any(
+        own.get("anchorEvery")
+        for own in entries_of((scenario.get("traffic") or {}).get("subscribers"))
+    )
+    if (
+        role in ("peer", "orderer", "ca", "client", *OF_PLATFORM)
+        or _group(scenario, role).get("ledger")
+        or role == "subscriber"
+        and anchors
+        or role == "device"
+        and "ledger" in strategy.values()
+    ):
         yield from ("ecdsa-p256-sign", "sha-256")
     if role == "store":
         yield "sha-256"
     applications = entries_of((scenario.get("platform") or {}).get("applications"))
-    if role in ("application", "provider") and any(own.get("sealed") for own in applications):  # HPKE
+    if role in ("application", "provider") and any(
+        own.get("sealed") for own in applications
+    ):  # HPKE
         yield from ("ecdsa-p256-keygen", "ecdh-p256-derive", *_both_ways("aes-256-gcm"))
 
 
@@ -73,9 +95,15 @@ def _of_key_verification(scenario: Tree, role: str) -> Iterator[str]:
     verification, crypto = scenario.get("keyVerification"), scenario.get("crypto") or {}
     if not verification:
         return
-    protocols = {own.get("protocol") for own in entries_of((scenario.get("platform") or {}).get("gateways"))}
-    is_device = (role == "device" or _group(scenario, role).get("keys")
-                 or role in ("application", "gateway") and protocols & {"mtp", "sscp"})
+    protocols = {
+        own.get("protocol") for own in entries_of((scenario.get("platform") or {}).get("gateways"))
+    }
+    is_device = (
+        role == "device"
+        or _group(scenario, role).get("keys")
+        or role in ("application", "gateway")
+        and protocols & {"mtp", "sscp"}
+    )
     has_topics = verification.get("protocol") == "sscp"
     kind = str(crypto.get("keyType", "rsa"))
 
@@ -88,9 +116,14 @@ def _of_key_verification(scenario: Tree, role: str) -> Iterator[str]:
         yield of_key("keygen", "topicRsaBits")
     if is_device:
         yield from [of_key("keygen", "rsaBits")] * makes_keys
-        yield from (of_key(step, "topicRsaBits" if has_topics else "rsaBits") for step in ("encaps", "decaps"))
+        yield from (
+            of_key(step, "topicRsaBits" if has_topics else "rsaBits")
+            for step in ("encaps", "decaps")
+        )
         yield from _both_ways(crypto.get("aes", "aes-256-gcm"))
-    if (is_device or role == "broker") and "digest" in (verification.get("verification") or {}).values():
+    if (is_device or role == "broker") and "digest" in (
+        verification.get("verification") or {}
+    ).values():
         yield from ("sha-256", "ecdsa-p256-verify" if is_device else "ecdsa-p256-sign")
 
 

@@ -27,9 +27,13 @@ if TYPE_CHECKING:
 ABOVE, BELOW = 1.5, 4.0
 WEIGHT_BELOW = 1.4  # as `Property.weight`
 MOST_LETTERS = 40  # of a name or a list of words
-SPOKEN = {("sharedHost", "true"): "a shared host", ("sharedHost", "false"): "separate hosts",
-          ("privateData", "true"): "private data", ("privateData", "false"): "no private data",
-          ("ordering", "etcdraft"): "Raft"}
+SPOKEN = {
+    ("sharedHost", "true"): "a shared host",
+    ("sharedHost", "false"): "separate hosts",
+    ("privateData", "true"): "private data",
+    ("privateData", "false"): "no private data",
+    ("ordering", "etcdraft"): "Raft",
+}
 WITHOUT_MQTT = (*LEDGER_ROLES, "ca", "store", "queue", "reader", "camera")  # roles
 
 Properties = dict[str, Any]
@@ -45,8 +49,10 @@ class Departure(NamedTuple):
 
 def of_ledger(tables: Tables, point: int = 1) -> Properties:
     """The properties of a point's ledger, with its load."""
-    return {**of_scenario(tables.scenario(point), placement.by_point(tables).get(point)),
-            **loads(tables).get(point, {})}
+    return {
+        **of_scenario(tables.scenario(point), placement.by_point(tables).get(point)),
+        **loads(tables).get(point, {}),
+    }
 
 
 def of_scenario(scenario: Tree, nodes: Nodes | None = None) -> Properties:
@@ -56,15 +62,19 @@ def of_scenario(scenario: Tree, nodes: Nodes | None = None) -> Properties:
     hosts = [host for role, _, host in placement.hosts(scenario, {"peer": nodes.get("peer", ())})]
     found = {
         "organizations": len({name.partition(".")[2] for name in nodes.get("peer", ())}) or None,
-        "peers": len(nodes.get("peer", ())) or None, "orderers": len(nodes.get("orderer", ())) or None,
+        "peers": len(nodes.get("peer", ())) or None,
+        "orderers": len(nodes.get("orderer", ())) or None,
         "channels": fabric.get("channels"),
-        "ordering": fabric.get("OrdererType"), "version": str(fabric["version"]) if "version" in fabric else None,
+        "ordering": fabric.get("OrdererType"),
+        "version": str(fabric["version"]) if "version" in fabric else None,
         "stateDatabase": fabric.get("stateDatabase"),
         "privateData": fabric.get("collections") not in (None, [], "none"),
         "sdk": (scenario.get("workload") or {}).get("sdk"),
         "peerCores": max((host.get("cores", 1) for host in hosts), default=None),
-        "sharedHost": any(host.get("shared") for host in hosts), "hostProfile": _profiles(hosts),
-        "delay": _delay(scenario, {role: nodes.get(role, ()) for role in LEDGER_ROLES})}
+        "sharedHost": any(host.get("shared") for host in hosts),
+        "hostProfile": _profiles(hosts),
+        "delay": _delay(scenario, {role: nodes.get(role, ()) for role in LEDGER_ROLES}),
+    }
     return {name: value for name, value in found.items() if value not in (None, [])}
 
 
@@ -72,18 +82,30 @@ def loads(tables: Tables) -> dict[int, Properties]:
     """The load of each point's ledger: the means of the reported round with the most, and of all blocks."""
     found: dict[int, Properties] = {}
     rows = tables.transactions
-    rows = rows.loc[(rows["kind"] == "write") & rows["committed_s"].notna(),
-                    ["point", "run", "round", "submit_s", "committed_s", "envelope_bytes"]]
-    preparing = {own["label"] for point in tables.points for own in entries_of(
-        (tables.scenario(point.number).get("workload") or {}).get("rounds")) if own.get("report") is False}
+    rows = rows.loc[
+        (rows["kind"] == "write") & rows["committed_s"].notna(),
+        ["point", "run", "round", "submit_s", "committed_s", "envelope_bytes"],
+    ]
+    preparing = {
+        own["label"]
+        for point in tables.points
+        for own in entries_of((tables.scenario(point.number).get("workload") or {}).get("rounds"))
+        if own.get("report") is False
+    }
     rows = rows[~rows["round"].isin(list(map(str, preparing)))]
     if rows.empty:
         return found
     rounds = rows.groupby(["point", "run", rows["round"].astype(str)])
     seconds = rounds["committed_s"].max() - rounds["submit_s"].min()
     rates = rounds.size() / tables.shares.get("transactions", 1.0) / seconds[seconds > 0]
-    for name, values in (("tps", rates), ("envelopeBytes", rounds["envelope_bytes"].mean()), (
-            "transactionsPerBlock", blocks.of_workload(tables).groupby(["point", "run"])["transactions"].mean())):
+    for name, values in (
+        ("tps", rates),
+        ("envelopeBytes", rounds["envelope_bytes"].mean()),
+        (
+            "transactionsPerBlock",
+            blocks.of_workload(tables).groupby(["point", "run"])["transactions"].mean(),
+        ),
+    ):
         most: Mapping[Any, float] = values.dropna().groupby("point").max().to_dict()
         for point, value in most.items():
             found.setdefault(int(point), {})[name] = float(f"{value:.3g}")
@@ -93,15 +115,28 @@ def loads(tables: Tables) -> dict[int, Properties]:
 def of_broker(scenario: Tree, nodes: Nodes, published: Tree) -> Properties:
     """The properties of a point's brokers. @param published `bytes` and `qos` of what programmed devices published"""
     mqtt, verification = scenario.get("mqtt") or {}, scenario.get("keyVerification") or {}
-    senders = [*entries_of((scenario.get("traffic") or {}).get("publishers")), *[verification] * bool(verification)]
-    counts = {role: len(names) for role, names in nodes.items() if role not in (*WITHOUT_MQTT, "broker")}
-    counts[DEVICE] = max(counts.get(DEVICE, 0), verification.get("devices", 0))  # resources.csv may be sampled
+    senders = [
+        *entries_of((scenario.get("traffic") or {}).get("publishers")),
+        *[verification] * bool(verification),
+    ]
+    counts = {
+        role: len(names) for role, names in nodes.items() if role not in (*WITHOUT_MQTT, "broker")
+    }
+    counts[DEVICE] = max(
+        counts.get(DEVICE, 0), verification.get("devices", 0)
+    )  # resources.csv may be sampled
     sizes = [*(_number(own.get("payload")) for own in senders), *published.get("bytes", ())]
     levels = {*(own.get("qos", mqtt.get("qos", 0)) for own in senders), *published.get("qos", ())}
-    return {"clients": sum(counts.values()), "payloadBytes": max(sizes, default=0), "threads": mqtt.get("threads", 1),
-            "qos": sorted(map(int, levels)),
-            "hostProfile": _profiles(host for *_, host in placement.hosts(scenario, {"broker": nodes["broker"]})),
-            **{key: _number(mqtt[key]) for key in ("packetCost", "deliveryCost") if key in mqtt}}
+    return {
+        "clients": sum(counts.values()),
+        "payloadBytes": max(sizes, default=0),
+        "threads": mqtt.get("threads", 1),
+        "qos": sorted(map(int, levels)),
+        "hostProfile": _profiles(
+            host for *_, host in placement.hosts(scenario, {"broker": nodes["broker"]})
+        ),
+        **{key: _number(mqtt[key]) for key in ("packetCost", "deliveryCost") if key in mqtt},
+    }
 
 
 def join(each: Iterable[Mapping[str, Any]]) -> dict[str, Any]:
@@ -113,9 +148,13 @@ def join(each: Iterable[Mapping[str, Any]]) -> dict[str, Any]:
     found: dict[str, Any] = {}
     for name in filter(values.__contains__, PROPERTIES):
         if PROPERTIES[name].unit is None:
-            found[name] = [own for _, own in sorted({str(own).lower(): own for own in values[name]}.items())]
+            found[name] = [
+                own for _, own in sorted({str(own).lower(): own for own in values[name]}.items())
+            ]
         else:
-            ends = [int(own) if own.is_integer() else own for own in sorted(map(_number, values[name]))]
+            ends = [
+                int(own) if own.is_integer() else own for own in sorted(map(_number, values[name]))
+            ]
             found[name] = ends[0] if ends[0] == ends[-1] else [ends[0], ends[-1]]
     return found
 
@@ -128,15 +167,25 @@ def departures(properties: Properties, measured: Mapping[str, Any]) -> Iterator[
         own, value = PROPERTIES[name], properties[name]
         if own.unit is None:
             allowed = {word.lower() for word in known}
-            if others := [word for word in map(str, entries_of(value)) if word.lower() not in allowed]:
-                yield Departure(name, f"{own.phrase.format(_words(name, others, 'and'))} (measured: "
-                                      f"{_words(name, known, 'or')})", own.weight)
+            if others := [
+                word for word in map(str, entries_of(value)) if word.lower() not in allowed
+            ]:
+                yield Departure(
+                    name,
+                    f"{own.phrase.format(_words(name, others, 'and'))} (measured: "
+                    f"{_words(name, known, 'or')})",
+                    own.weight,
+                )
             continue
         least, most, actual = (max(number, own.floor) for number in (*known, value))
         if actual >= ABOVE * most or actual * BELOW <= least:
             span = " to ".join(dict.fromkeys(_amount(end, own.unit) for end in known))
             phrase = re.sub(r"^(1 .*?)s\b", r"\1", own.phrase.format(_amount(value, own.unit)))
-            yield Departure(name, f"{phrase} (measured: {span})", actual / most if actual > most else WEIGHT_BELOW)
+            yield Departure(
+                name,
+                f"{phrase} (measured: {span})",
+                actual / most if actual > most else WEIGHT_BELOW,
+            )
 
 
 def name_of(profile: Any) -> str:
@@ -147,10 +196,18 @@ def name_of(profile: Any) -> str:
 def _ledger_nodes(scenario: Tree) -> Nodes:
     fabric = scenario.get("fabric") or {}
     orderers = 1 if fabric.get("OrdererType") == "solo" else fabric.get("orderers", 0)
-    return {"peer": [f"peer{number + 1}.{str(own['name']).lower()}" for own in fabric.get("organizations", ())
-                     for number in range(own.get("peers", 1))],
-            "orderer": [f"orderer{number + 1}" for number in range(orderers)],
-            "client": [f"client{number + 1}" for number in range((scenario.get("workload") or {}).get("clients", 0))]}
+    return {
+        "peer": [
+            f"peer{number + 1}.{str(own['name']).lower()}"
+            for own in fabric.get("organizations", ())
+            for number in range(own.get("peers", 1))
+        ],
+        "orderer": [f"orderer{number + 1}" for number in range(orderers)],
+        "client": [
+            f"client{number + 1}"
+            for number in range((scenario.get("workload") or {}).get("clients", 0))
+        ],
+    }
 
 
 def _profiles(hosts: Iterable[Tree]) -> list[str]:
@@ -165,7 +222,9 @@ def _delay(scenario: Tree, nodes: Nodes) -> float:
     between = 0.0
     if topology.get("type") == "sites" and len(topology.get("sites") or ()) > 1:
         between = _number((network.get("trunk") or {}).get("delay")) + max(
-            (_number(own) for row in entries_of(topology.get("delays")) for own in entries_of(row)), default=0.0)
+            (_number(own) for row in entries_of(topology.get("delays")) for own in entries_of(row)),
+            default=0.0,
+        )
     return float(f"{2 * max(delays, default=0.0) + between:.3g}")
 
 
@@ -180,4 +239,6 @@ def _amount(value: float, unit: str) -> str:
 
 
 def _words(name: str, words: Iterable[str], last: str) -> str:
-    return shortened(listed([SPOKEN.get((name, word.lower()), word) for word in words], last), MOST_LETTERS)
+    return shortened(
+        listed([SPOKEN.get((name, word.lower()), word) for word in words], last), MOST_LETTERS
+    )

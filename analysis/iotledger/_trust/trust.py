@@ -60,8 +60,8 @@ class Cost:
 class Trust:
     """How far to trust a result. `str(trust)` is the entry `trust:` of the terminal, and `costs` has everything.
 
-        trust = il.run("fabric-quickstart").answer.trust
-        print(trust, [cost.outside for cost in trust.costs])
+    trust = il.run("fabric-quickstart").answer.trust
+    print(trust, [cost.outside for cost in trust.costs])
     """
 
     text: str = ""
@@ -107,7 +107,10 @@ class _Row:
         for each in by_key.values():
             farthest = max((own for _, own in each), key=lambda own: own.weight)
             where = ""
-            if len({own.text for _, own in each}) > 1 or len({point for point, _ in each}) < self.points:
+            if (
+                len({own.text for _, own in each}) > 1
+                or len({point for point, _ in each}) < self.points
+            ):
                 where = f"; {_of(len({point for point, _ in each}), self.points)} outside)"
             found.append(farthest._replace(text=farthest.text[:-1] + where) if where else farthest)
         return sorted(found, key=lambda own: -own.weight)
@@ -116,19 +119,39 @@ class _Row:
         facts = self.first.facts or {}
         measured = facts.get("measured", {})
         setup = measured.get("setup") or facts.get("machine")
-        note = measured.get("note", "") if measured else (
-            "The profile has changed or is gone since this run." if self.first.facts is None
-            else f"{facts['problem']}." if "problem" in facts else "" if setup
-            else "The profile has no key 'measured' (see doc/trust.rst).")
-        return Cost(self.first.title, self.first.profile or None,
-                    list(dict.fromkeys(role for _, use in self.uses for role in use.roles)),
-                    sorted({point for point, _ in self.uses}),
-                    f"{'estimated from' if measured.get('estimated') else 'measured on'} {setup}" if setup else "",
-                    measured.get("error"), [own.text for own in self.departures],
-                    sorted({name for _, use in self.uses for name in use.estimated},  # cryptography takes longest
-                           key=lambda name: (name.startswith("socket"), name.endswith("power"), name)),
-                    sorted({name for _, use in self.uses for name in use.partly_estimated}),
-                    note, measured.get("source", ""))
+        note = (
+            measured.get("note", "")
+            if measured
+            else (
+                "The profile has changed or is gone since this run."
+                if self.first.facts is None
+                else f"{facts['problem']}."
+                if "problem" in facts
+                else ""
+                if setup
+                else "The profile has no key 'measured' (see doc/trust.rst)."
+            )
+        )
+        return Cost(
+            self.first.title,
+            self.first.profile or None,
+            list(dict.fromkeys(role for _, use in self.uses for role in use.roles)),
+            sorted({point for point, _ in self.uses}),
+            f"{'estimated from' if measured.get('estimated') else 'measured on'} {setup}"
+            if setup
+            else "",
+            measured.get("error"),
+            [own.text for own in self.departures],
+            sorted(
+                {
+                    name for _, use in self.uses for name in use.estimated
+                },  # cryptography takes longest
+                key=lambda name: (name.startswith("socket"), name.endswith("power"), name),
+            ),
+            sorted({name for _, use in self.uses for name in use.partly_estimated}),
+            note,
+            measured.get("source", ""),
+        )
 
 
 def of(tables: Tables) -> Trust:
@@ -136,11 +159,20 @@ def of(tables: Tables) -> Trust:
     if tables not in _made:
         found: dict[tuple[str, str, bool], _Row] = {}
         for point, use in costs.by_point(tables):
-            found.setdefault((use.title, use.profile, use.facts is None), _Row([], len(tables.points))).uses.append(
-                (point, use))
+            found.setdefault(
+                (use.title, use.profile, use.facts is None), _Row([], len(tables.points))
+            ).uses.append((point, use))
         rows = [(row, row.cost()) for row in sorted(found.values(), key=lambda own: -own.weight)]
-        _made[tables] = Trust(_text(rows, LONG), [cost for _, cost in rows], _text(rows, SHORT),
-                              _table(rows, len(tables.points))) if rows else Trust()
+        _made[tables] = (
+            Trust(
+                _text(rows, LONG),
+                [cost for _, cost in rows],
+                _text(rows, SHORT),
+                _table(rows, len(tables.points)),
+            )
+            if rows
+            else Trust()
+        )
     return _made[tables]
 
 
@@ -154,11 +186,20 @@ def _text(rows: Sequence[tuple[_Row, Cost]], lines: int) -> str:
     said: list[str] = []
     for place, (row, cost) in enumerate(notable):
         versions = _sentences(row, cost)
-        versions += [] if said else [shortened(versions[-1], most) for most in (140, 100, 60)]  # of a user's long names
+        versions += (
+            [] if said else [shortened(versions[-1], most) for most in (140, 100, 60)]
+        )  # of a user's long names
         after = [MORE] * (place + 1 < len(notable))
-        if not after and cost.error and row.departures and all(own.weight < NOTABLE for own in row.departures):
+        if (
+            not after
+            and cost.error
+            and row.departures
+            and all(own.weight < NOTABLE for own in row.departures)
+        ):
             versions = [f"{own} The report lists minor differences." for own in versions] + versions
-        fitting = next((own for own in versions if len(wrapped(" ".join([*said, own, *after]))) <= lines), None)
+        fitting = next(
+            (own for own in versions if len(wrapped(" ".join([*said, own, *after]))) <= lines), None
+        )
         if not fitting:
             return " ".join([*said, MORE])
         said.append(fitting)
@@ -170,12 +211,23 @@ def _sentences(row: _Row, cost: Cost) -> list[str]:
     title = _capital(cost.title)
     outside = [own.text for own in row.departures if own.weight >= NOTABLE]
     error = cost.error or {}
-    briefly = (f"gave {_ratios(error)} times the measured {shortened(error.get('of', 'values'), MOST_COMPARED)}"
-               if "ratios" in error else f"had {_main_error(error)}" if error else "")
+    briefly = (
+        f"gave {_ratios(error)} times the measured {shortened(error.get('of', 'values'), MOST_COMPARED)}"
+        if "ratios" in error
+        else f"had {_main_error(error)}"
+        if error
+        else ""
+    )
     if cost.basis:
-        ending = (f"; it {briefly}" if "ratios" in error else f", with {_main_error(error)}" if error
-                  else "; it is not validated" if "measured" in (row.first.facts or ())
-                  else "; its accuracy is not known")
+        ending = (
+            f"; it {briefly}"
+            if "ratios" in error
+            else f", with {_main_error(error)}"
+            if error
+            else "; it is not validated"
+            if "measured" in (row.first.facts or ())
+            else "; its accuracy is not known"
+        )
         known = f"was {shortened(cost.basis, len('estimated from ') + MOST_SETUP)}{ending}."
     elif row.first.facts is None:
         known = "has changed or is gone since this run, so its accuracy is not known."
@@ -184,9 +236,15 @@ def _sentences(row: _Row, cost: Cost) -> list[str]:
     if not outside and not cost.estimated:
         return [f"{title} {known}", f"{title} {briefly or 'is of unknown accuracy'}."]
     lead = f"{title} is extrapolated to" if outside else f"{title} has only estimates for"
-    leads = [f"{lead} {_some(outside or cost.estimated, most)}." for most in range(MOST_NAMED, 0, -1)]
+    leads = [
+        f"{lead} {_some(outside or cost.estimated, most)}." for most in range(MOST_NAMED, 0, -1)
+    ]
     where = "In the measured range, it" if outside else "It"
-    return [*(f"{own} It {known}" for own in leads), *[f"{leads[-1]} {where} {briefly}."] * bool(error), leads[-1]]
+    return [
+        *(f"{own} It {known}" for own in leads),
+        *[f"{leads[-1]} {where} {briefly}."] * bool(error),
+        leads[-1],
+    ]
 
 
 def _some(names: Sequence[str], most: int) -> str:
@@ -195,11 +253,23 @@ def _some(names: Sequence[str], most: int) -> str:
 
 
 def _main_error(error: Mapping[str, Any]) -> str:
-    for key, phrase in (("median", "a median error of {}"), ("mean", "a mean error of {}"),
-                        ("largest", "errors of up to {}"), ("within15", "{} of the values within 15 %")):
+    for key, phrase in (
+        ("median", "a median error of {}"),
+        ("mean", "a mean error of {}"),
+        ("largest", "errors of up to {}"),
+        ("within15", "{} of the values within 15 %"),
+    ):
         if key in error:
-            largest = f" (largest: {_percent(error['largest'])})" if key == "median" and "largest" in error else ""
-            return phrase.format(_percent(error[key])) + largest + " in the fit" * bool(error.get("fitted"))
+            largest = (
+                f" (largest: {_percent(error['largest'])})"
+                if key == "median" and "largest" in error
+                else ""
+            )
+            return (
+                phrase.format(_percent(error[key]))
+                + largest
+                + " in the fit" * bool(error.get("fitted"))
+            )
     raise AssertionError("`accuracy.read` asks for one of them")
 
 
@@ -218,29 +288,60 @@ def _capital(text: str) -> str:
 def _table(rows: Sequence[tuple[_Row, Cost]], points: int) -> Table:
     cells = []
     for row, cost in rows:
-        where = [listed(cost.roles), f"at {len(cost.points)} of {points} points" * (len(cost.points) < points)]
+        where = [
+            listed(cost.roles),
+            f"at {len(cost.points)} of {points} points" * (len(cost.points) < points),
+        ]
         users = ", ".join(filter(None, where))
         measured = (row.first.facts or {}).get("measured", {})
-        error = _tell_error(cost.error) if cost.error else "Not validated." if measured else "Not known."
-        here = [f"Extrapolated to {listed(cost.outside)}." if cost.outside
-                else "Within the measured range." * ("range" in measured),
-                f"Estimates: {', '.join(cost.estimated)}." * bool(cost.estimated),
-                f"Partly estimates: {', '.join(cost.partly_estimated)}." * bool(cost.partly_estimated)]
-        cells.append([_capital(cost.title.removeprefix("the ")) + f" ({users})" * bool(users),
-                      f"{_capital(cost.basis)}. {cost.note}".strip() if cost.basis else cost.note,
-                      " ".join(filter(None, [error, f"See {cost.source}." * bool(cost.source)])),
-                      " ".join(filter(None, here))])
+        error = (
+            _tell_error(cost.error)
+            if cost.error
+            else "Not validated."
+            if measured
+            else "Not known."
+        )
+        here = [
+            f"Extrapolated to {listed(cost.outside)}."
+            if cost.outside
+            else "Within the measured range." * ("range" in measured),
+            f"Estimates: {', '.join(cost.estimated)}." * bool(cost.estimated),
+            f"Partly estimates: {', '.join(cost.partly_estimated)}." * bool(cost.partly_estimated),
+        ]
+        cells.append(
+            [
+                _capital(cost.title.removeprefix("the ")) + f" ({users})" * bool(users),
+                f"{_capital(cost.basis)}. {cost.note}".strip() if cost.basis else cost.note,
+                " ".join(filter(None, [error, f"See {cost.source}." * bool(cost.source)])),
+                " ".join(filter(None, here)),
+            ]
+        )
     return Table(["costs", "basis", "error found there", "in this scenario"], cells, 4, HEADING)
 
 
 def _tell_error(error: Mapping[str, Any]) -> str:
     """All figures of an entry `error`."""
-    figures = [f"simulated values were {_ratios(error)} times the measured ones" if "ratios" in error else "",
-               *(phrase.format(_percent(error[key])) for key, phrase in (
-                   ("median", "median error {}"), ("mean", "mean error {}"), ("within15", "{} within 15 %"),
-                   ("largest", "largest error {}")) if key in error)]
-    about = [f"{error['values']:,} {noun(error['values'], 'values')}" if "values" in error else "",
-             "used in the fit" * bool(error.get("fitted"))]
+    figures = [
+        f"simulated values were {_ratios(error)} times the measured ones"
+        if "ratios" in error
+        else "",
+        *(
+            phrase.format(_percent(error[key]))
+            for key, phrase in (
+                ("median", "median error {}"),
+                ("mean", "mean error {}"),
+                ("within15", "{} within 15 %"),
+                ("largest", "largest error {}"),
+            )
+            if key in error
+        ),
+    ]
+    about = [
+        f"{error['values']:,} {noun(error['values'], 'values')}" if "values" in error else "",
+        "used in the fit" * bool(error.get("fitted")),
+    ]
     scope = ", ".join(filter(None, about))
-    return (f"{_capital(error.get('of', 'values'))}{f' ({scope})' * bool(scope)}: "
-            f"{', '.join(filter(None, figures))}.")
+    return (
+        f"{_capital(error.get('of', 'values'))}{f' ({scope})' * bool(scope)}: "
+        f"{', '.join(filter(None, figures))}."
+    )

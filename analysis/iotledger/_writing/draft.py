@@ -77,7 +77,13 @@ class Value:
     def become(self, data: Any) -> Value:
         """Makes it a stand-in with a value as YAML reads it. @return itself"""
         self.kind = MAP if isinstance(data, dict) else LIST if isinstance(data, list) else SCALAR
-        self.text = "" if self.kind != SCALAR else str(data).lower() if isinstance(data, bool) else str(data)
+        self.text = (
+            ""
+            if self.kind != SCALAR
+            else str(data).lower()
+            if isinstance(data, bool)
+            else str(data)
+        )
         self.children, self.is_stand_in = [], True
         items = [(None, own) for own in data] if self.kind == LIST else []
         for key, own in data.items() if self.kind == MAP else items:
@@ -111,8 +117,14 @@ class Draft:
             if own.key is None:
                 items.append(self._pack(own))
             else:
-                entries.append((own.key, f"{own.key_place[0]}#@{len(self._values)}@", own.key_place[1],
-                                self._pack(own)))
+                entries.append(
+                    (
+                        own.key,
+                        f"{own.key_place[0]}#@{len(self._values)}@",
+                        own.key_place[1],
+                        self._pack(own),
+                    )
+                )
         return value.kind, value.place[0] + tag, value.place[1], value.text, items, entries
 
 

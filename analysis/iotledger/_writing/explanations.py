@@ -20,7 +20,10 @@ from . import keys, quantities
 
 MOST_IN_FULL = 5  # of several meanings of a name; more get a line each
 ROW = "row of summary.csv"
-UNITS = {"1": "a share, written as 0.01 or 1%", "d": "days; a bound can also be in hours, weeks, months or years"}
+UNITS = {
+    "1": "a share, written as 0.01 or 1%",
+    "d": "days; a bound can also be in hours, weeks, months or years",
+}
 
 
 class Topic(NamedTuple):
@@ -30,7 +33,9 @@ class Topic(NamedTuple):
     kind: str
     meaning: str
     facts: list[tuple[str, str]]  # such as the default
-    members: list[tuple[str, str]]  # the keys of a section, the columns of a table; each with its meaning
+    members: list[
+        tuple[str, str]
+    ]  # the keys of a section, the columns of a table; each with its meaning
 
 
 def explain(asked: str) -> str:
@@ -39,33 +44,69 @@ def explain(asked: str) -> str:
     @throws ValueError if nothing has this name
     """
     if not asked:
-        return _in_full(Topic("scenario", "file", "The sections and keys at the top of a scenario.", [], _members("")))
+        return _in_full(
+            Topic(
+                "scenario",
+                "file",
+                "The sections and keys at the top of a scenario.",
+                [],
+                _members(""),
+            )
+        )
     topics = _topics()
     words = _words(asked)
-    if words == ["timeout"]:  # no key has this name, and the inactivity timeouts are called patience
-        timeouts = [(topic.name, topic.meaning) for topic in topics
-                    if topic.kind == "key" and re.search("timeout|patience", topic.name, re.IGNORECASE)]
-        return "\n".join(["These keys set timeouts. Explain one by its full name:", *_columns(timeouts, is_short=True)])
-    own = keys.name_of(re.sub(r"\[.*?\]", "", asked).split("."))  # hosts.broker.cores is hosts.*.cores
+    if words == [
+        "timeout"
+    ]:  # no key has this name, and the inactivity timeouts are called patience
+        timeouts = [
+            (topic.name, topic.meaning)
+            for topic in topics
+            if topic.kind == "key" and re.search("timeout|patience", topic.name, re.IGNORECASE)
+        ]
+        return "\n".join(
+            [
+                "These keys set timeouts. Explain one by its full name:",
+                *_columns(timeouts, is_short=True),
+            ]
+        )
+    own = keys.name_of(
+        re.sub(r"\[.*?\]", "", asked).split(".")
+    )  # hosts.broker.cores is hosts.*.cores
     measured = [] if asked.endswith(".csv") else _measured(asked, topics)
     own = None if measured else own and own.removesuffix(".*")
     found = [topic for topic in topics if _words(topic.name) == words or topic.name == own]
     if asked.endswith(".csv"):
         found = [topic for topic in found if topic.kind == "table"]
-    ending = [topic for topic in topics if _words(topic.name)[-len(words):] == words and topic not in found]
+    ending = [
+        topic
+        for topic in topics
+        if _words(topic.name)[-len(words) :] == words and topic not in found
+    ]
     if found or ending:  # delay is a key before it is another word for latency
         measured = [topic for topic in measured if topic.name == asked.lower() or len(words) > 1]
-    found = [topic for topic in found if topic.name not in (own.name for own in measured) or topic.kind != ROW]
+    found = [
+        topic
+        for topic in found
+        if topic.name not in (own.name for own in measured) or topic.kind != ROW
+    ]
     if not found and not ending and not measured:
-        raise ValueError(f"expected a key, section, fault type, table, column, event or quantity, got '{asked}' "
-                         f"({_hint(words, [*map(_quantity, quantities.MEANINGS), *topics])})")
-    ending = sorted(ending, key=lambda topic: topic.name.startswith("faults[]"))  # they only modify other settings
+        raise ValueError(
+            f"expected a key, section, fault type, table, column, event or quantity, got '{asked}' "
+            f"({_hint(words, [*map(_quantity, quantities.MEANINGS), *topics])})"
+        )
+    ending = sorted(
+        ending, key=lambda topic: topic.name.startswith("faults[]")
+    )  # they only modify other settings
     if not found and len(ending) <= MOST_IN_FULL:
         found, ending = ending, []
     parts = [_in_full(topic) for topic in (*measured, *found)]
     if ending and not asked.endswith(".csv"):
         title = f"{'Other names' if parts else 'Several names'} end in '{asked}'. Explain one by its full name:"
-        parts.append("\n".join([title, *_columns(((own.name, own.meaning) for own in ending), is_short=True)]))
+        parts.append(
+            "\n".join(
+                [title, *_columns(((own.name, own.meaning) for own in ending), is_short=True)]
+            )
+        )
     return "\n\n".join(parts)
 
 
@@ -77,18 +118,32 @@ def _measured(asked: str, topics: list[Topic]) -> list[Topic]:
         if section != "devices" and keys.name_of([section]) and f"{section}." in asked:
             continue  # network.latency is meant as a key
         name = f"{term.subject}.{term.quantity}".lstrip(".")
-        written = next((word for word in term.text.split() if "." in word and term.statistic != word), "")
+        written = next(
+            (word for word in term.text.split() if "." in word and term.statistic != word), ""
+        )
         rows = [_row(own) for own in quantities.rows_for(written or name)]
         if term.quantity == conditions.OF_EVENTS and term.subject in EVENTS:
-            own = [_quantity(quantities.EVENT_COUNT), *(own for own in topics if own.name == term.subject)]
+            own = [
+                _quantity(quantities.EVENT_COUNT),
+                *(own for own in topics if own.name == term.subject),
+            ]
         elif term.quantity in quantities.MEANINGS and not (rows and written):
             own = [_quantity(term.quantity)]
         else:
-            own = rows or [own for own in topics if own.kind == ROW and not term.subject and term.statistic
-                           and own.name.endswith(f".{name}")]
+            own = rows or [
+                own
+                for own in topics
+                if own.kind == ROW
+                and not term.subject
+                and term.statistic
+                and own.name.endswith(f".{name}")
+            ]
         percentile = term.statistic[1:] if conditions.PERCENTILE.fullmatch(term.statistic) else ""
         said = f"the value that {percentile} % do not exceed" if percentile else ""
-        found += [topic._replace(facts=[(term.statistic, said), *topic.facts]) if said else topic for topic in own]
+        found += [
+            topic._replace(facts=[(term.statistic, said), *topic.facts]) if said else topic
+            for topic in own
+        ]
     return found
 
 
@@ -96,13 +151,27 @@ def _quantity(name: str) -> Topic:
     unit = conditions.QUANTITIES.get(name, "")
     keys_of_use = "answer" if name in quantities.ONLY_IN_ANSWER else "answer, require and find"
     synonyms = ", ".join(word for word, meant in conditions.SYNONYMS.items() if meant == name)
-    subject = "a role or node, as in broker" if name in (*conditions.USED, "memory") else (
-        "a host, as in publisher" if name == conditions.BATTERY else
-        "a round, group or other flow, as in create")
+    subject = (
+        "a role or node, as in broker"
+        if name in (*conditions.USED, "memory")
+        else (
+            "a host, as in publisher"
+            if name == conditions.BATTERY
+            else "a round, group or other flow, as in create"
+        )
+    )
     meaning = quantities.MEANINGS[name]
-    return Topic(name, f"quantity in {keys_of_use}", f"{meaning[0].upper()}{meaning[1:]}.",
-                 [("unit", UNITS.get(unit, unit)), ("subject", f"optional: {subject} {name}" * bool(unit)),
-                  ("synonyms", synonyms)], [])
+    return Topic(
+        name,
+        f"quantity in {keys_of_use}",
+        f"{meaning[0].upper()}{meaning[1:]}.",
+        [
+            ("unit", UNITS.get(unit, unit)),
+            ("subject", f"optional: {subject} {name}" * bool(unit)),
+            ("synonyms", synonyms),
+        ],
+        [],
+    )
 
 
 def _row(row: quantities.Row) -> Topic:
@@ -118,14 +187,24 @@ def _hint(words: list[str], topics: list[Topic]) -> str:
     """Names that are spelled alike; otherwise those whose meaning has the word."""
     by_end: dict[str, list[str]] = {}
     for topic in topics:
-        by_end.setdefault(".".join(_words(topic.name)[-len(words):]), []).append(topic.name)
-    near = [name for end in difflib.get_close_matches(".".join(words), by_end, 1, 0.85) for name in by_end[end]]
+        by_end.setdefault(".".join(_words(topic.name)[-len(words) :]), []).append(topic.name)
+    near = [
+        name
+        for end in difflib.get_close_matches(".".join(words), by_end, 1, 0.85)
+        for name in by_end[end]
+    ]
     if near:
-        return "did you mean " + " or ".join(f"'{name}'" for name in list(dict.fromkeys(near))[:MOST_IN_FULL]) + "?"
+        return (
+            "did you mean "
+            + " or ".join(f"'{name}'" for name in list(dict.fromkeys(near))[:MOST_IN_FULL])
+            + "?"
+        )
     if len(words) > 1 and (fields := keys.fields_of(keys.name_of(words[:-1]) or "?")):
         return "known here: " + ", ".join(key.rpartition(".")[2] for key in fields)
     word = re.compile(rf"\b{re.escape(words[-1])}", re.IGNORECASE)
-    named = [own.name for own in topics if words[-1] in own.name.lower() or word.search(own.meaning)]
+    named = [
+        own.name for own in topics if words[-1] in own.name.lower() or word.search(own.meaning)
+    ]
     if named and len(words[-1]) > 2:
         return f"the word occurs in {', '.join(named[:8])}{' and others' * (len(named) > 8)}"
     return "explain without a name lists the sections"
@@ -144,18 +223,41 @@ def _describe_all() -> Iterator[Topic]:
         for needs, fault in variants.items():
             fields = ["at", *["node"] * bool(fault["node"]), *fault["fields"].split()]
             facts = [("needs", needs), ("node", fault["node"])]
-            yield Topic(name, "fault type", fault["help"], facts,
-                        [(field, keys.find(["faults", field])["description"]) for field in fields])
+            yield Topic(
+                name,
+                "fault type",
+                fault["help"],
+                facts,
+                [(field, keys.find(["faults", field])["description"]) for field in fields],
+            )
     for name, table in TABLES.items():
-        yield Topic(f"{name}.csv", "table", table["row"], [],
-                    [(column, meaning) for column, (_, _, meaning) in table["columns"].items()])
+        yield Topic(
+            f"{name}.csv",
+            "table",
+            table["row"],
+            [],
+            [(column, meaning) for column, (_, _, meaning) in table["columns"].items()],
+        )
         for column, (kind, unit, meaning) in table["columns"].items():
-            yield Topic(f"{name}.{column}", f"column of {name}.csv", meaning, [("type", kind), ("unit", unit)], [])
+            yield Topic(
+                f"{name}.{column}",
+                f"column of {name}.csv",
+                meaning,
+                [("type", kind), ("unit", unit)],
+                [],
+            )
     for name, event in EVENTS.items():
-        yield Topic(name, "event in events.csv", event["meaning"], [], list(event["fields"].items()))
+        yield Topic(
+            name, "event in events.csv", event["meaning"], [], list(event["fields"].items())
+        )
     yield from map(_row, quantities.rows())
-    yield Topic("summary.csv", "table", "The statistics of each quantity at each point. Explain a row by its name.", [],
-                [(row.name, "") for row in quantities.rows()])
+    yield Topic(
+        "summary.csv",
+        "table",
+        "The statistics of each quantity at each point. Explain a row by its name.",
+        [],
+        [(row.name, "") for row in quantities.rows()],
+    )
 
 
 def _key(name: str, own: keys.Definition) -> Topic:
@@ -178,11 +280,22 @@ def _key(name: str, own: keys.Definition) -> Topic:
             facts.append(("or", f"--set {shlex.quote(f'{name}={yaml_text(example)}')}"))
     members = _members(name)
     if name in ("faults", "faults[].type"):
-        members += [(f"type: {kind}", next(iter(variants.values()))["help"]) for kind, variants in FAULT_TYPES.items()]
+        members += [
+            (f"type: {kind}", next(iter(variants.values()))["help"])
+            for kind, variants in FAULT_TYPES.items()
+        ]
     if name in ("answer", "require"):
-        members += [(word, meaning) for word, meaning in quantities.MEANINGS.items()
-                    if name == "answer" or word not in quantities.ONLY_IN_ANSWER]
-        members.append(("max outage.heard", "any row of summary.csv, with a statistic; explain summary.csv lists them"))
+        members += [
+            (word, meaning)
+            for word, meaning in quantities.MEANINGS.items()
+            if name == "answer" or word not in quantities.ONLY_IN_ANSWER
+        ]
+        members.append(
+            (
+                "max outage.heard",
+                "any row of summary.csv, with a statistic; explain summary.csv lists them",
+            )
+        )
     return Topic(name, "key", own["description"], facts, members)
 
 
@@ -191,14 +304,21 @@ def _members(name: str) -> list[tuple[str, str]]:
         inner = ", ".join(own.rpartition(".")[2] for own in keys.fields_of(key))
         return str(keys.definitions()[key].get("description", f"Section with {inner}"))
 
-    return sorted(((key[len(name):].lstrip("[].").replace("*", "NAME"), meaning(key)) for key in keys.fields_of(name)),
-                  key=lambda member: member[0].lower())
+    return sorted(
+        (
+            (key[len(name) :].lstrip("[].").replace("*", "NAME"), meaning(key))
+            for key in keys.fields_of(name)
+        ),
+        key=lambda member: member[0].lower(),
+    )
 
 
 def _in_scenario(name: str, value: Any) -> str:
     """A line of a scenario that gives a key a value."""
     for step in reversed(name.split(".")):
-        value = {step.removesuffix("[]").replace("*", "NAME"): [value] if step.endswith("[]") else value}
+        value = {
+            step.removesuffix("[]").replace("*", "NAME"): [value] if step.endswith("[]") else value
+        }
     return yaml_text(value)[1:-1]
 
 
@@ -218,11 +338,19 @@ def _columns(rows: Iterable[tuple[str, str]], is_short: bool = False) -> list[st
     for name, text in rows:
         lead = f"  {name:{width}}  "
         if is_short:
-            text = textwrap.shorten(re.split(r"(?<=\.) ", text)[0], WIDTH - len(lead), placeholder=" …")
+            text = textwrap.shorten(
+                re.split(r"(?<=\.) ", text)[0], WIDTH - len(lead), placeholder=" …"
+            )
         lines += _wrapped(text, lead) or [lead.rstrip()]
     return lines
 
 
 def _wrapped(text: str, lead: str) -> list[str]:
-    return textwrap.wrap(text, WIDTH, initial_indent=lead, subsequent_indent=" " * len(lead), break_on_hyphens=False,
-                         break_long_words=False)
+    return textwrap.wrap(
+        text,
+        WIDTH,
+        initial_indent=lead,
+        subsequent_indent=" " * len(lead),
+        break_on_hyphens=False,
+        break_long_words=False,
+    )

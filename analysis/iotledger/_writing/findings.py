@@ -39,8 +39,11 @@ class Findings:
     points: list[Point] = field(default_factory=list)
 
 
-def check(path: str, settings: Sequence[str] = (),
-          compose: Callable[[], _core.Scenario | None] = lambda: None) -> Findings:
+def check(
+    path: str,
+    settings: Sequence[str] = (),
+    compose: Callable[[], _core.Scenario | None] = lambda: None,
+) -> Findings:
     """Checks a file as `run` does, and simulates nothing.
 
     @param settings KEY=VALUE, as --set has them
@@ -55,10 +58,14 @@ def check(path: str, settings: Sequence[str] = (),
         points = expand(scenario)
     except ValueError as error:
         first = _one_line(error)
-        found = _check_draft(path, settings, first) if is_file else Findings([first], is_complete=False)
+        found = (
+            _check_draft(path, settings, first) if is_file else Findings([first], is_complete=False)
+        )
     else:
         errors = [*refusals, *_check_in_python(scenario, points)]
-        found = Findings(errors, list(scenario.warnings), True, None if errors else scenario, points)
+        found = Findings(
+            errors, list(scenario.warnings), True, None if errors else scenario, points
+        )
         found.warnings += [] if errors else conditions.warnings_of(scenario)
     found.errors, found.warnings = _in_order(found.errors, path), _in_order(found.warnings, path)
     return found
@@ -114,7 +121,9 @@ def _apply(scenario: _core.Scenario, settings: Sequence[str]) -> list[str]:
 
 def _check_in_python(scenario: _core.Scenario, points: Sequence[Point]) -> list[str]:
     """The errors that the simulator cannot know of."""
-    errors = list(_check_plug_ins([own_code.Use(*row) for point in points for row in point.own_parts]))
+    errors = list(
+        _check_plug_ins([own_code.Use(*row) for point in points for row in point.own_parts])
+    )
     errors += conditions.check(scenario)
     errors += profile_facts.check(scenario.to_yaml())
     try:
@@ -139,8 +148,10 @@ def _check_plug_ins(uses: Sequence[own_code.Use]) -> Iterator[str]:
             except (Exception, SystemExit) as error:
                 if is_blamed(error):
                     broken.add(module)
-                    errors.append(f"{use.place}: {use.key}: expected a module that can be imported, got "
-                                  f"'{module.rpartition('/')[2]}' ({_describe(error)})")
+                    errors.append(
+                        f"{use.place}: {use.key}: expected a module that can be imported, got "
+                        f"'{module.rpartition('/')[2]}' ({_describe(error)})"
+                    )
                 elif isinstance(error, ValueError):
                     errors.append(_one_line(error))
                 else:
@@ -152,7 +163,11 @@ def _describe(error: BaseException) -> str:
     """An exception of the user's code, with the line at which that code has raised it."""
     if isinstance(error, SyntaxError):
         return f"{error.filename}:{error.lineno}: {type(error).__name__}: {error.msg}"
-    frames = [own for own in traceback.extract_tb(error.__traceback__) if not own.filename.startswith(OURS)]
+    frames = [
+        own
+        for own in traceback.extract_tb(error.__traceback__)
+        if not own.filename.startswith(OURS)
+    ]
     place = f"{frames[0].filename}:{frames[0].lineno}: " if frames else ""
     return f"{place}{type(error).__name__}: {_one_line(error)}"
 
@@ -163,6 +178,7 @@ def _one_line(error: BaseException) -> str:
 
 def _in_order(messages: Iterable[str], path: str) -> list[str]:
     """Each once: first those of the file itself by their lines, then those of other files."""
+
     def place(message: str) -> tuple[bool, str, int]:
         found = re.match(r"(.*?)(?::(\d+))?: ", message)
         return (found[1] != path, found[1], int(found[2] or 0)) if found else (True, "", 0)

@@ -25,10 +25,17 @@ FORMS: dict[str, Schema] = {
     "text": {"type": SCALAR},
     "flag": {"type": "boolean"},
     "count": {"type": "integer", "minimum": 0},
-    "number": {"type": ["number", "string"], "pattern": "^(-?[0-9.]+([eE][-+]?[0-9]+)?|[0-9.]+ ?%)$"},
+    "number": {
+        "type": ["number", "string"],
+        "pattern": "^(-?[0-9.]+([eE][-+]?[0-9]+)?|[0-9.]+ ?%)$",
+    },
     "size": {"type": ["string", "number"], "minimum": 0, "pattern": f"^{DECIMAL}([kKMG]?B)?$"},
-    "time": {"type": ["string", "integer"], "minimum": 0, "maximum": 0,
-             "pattern": f"^(0|{DECIMAL}([nu\u00b5\u03bcm]?s|min|h|d))$"},
+    "time": {
+        "type": ["string", "integer"],
+        "minimum": 0,
+        "maximum": 0,
+        "pattern": f"^(0|{DECIMAL}([nu\u00b5\u03bcm]?s|min|h|d))$",
+    },
     "rate": {"type": "string", "pattern": f"^{DECIMAL}[kMG]?bps$"},
     "queue": {"type": "string", "pattern": f"^{DECIMAL}(p|[kKMG]?B)$"},
 }
@@ -39,11 +46,22 @@ PLUG_IN: Schema = {"type": "string", "pattern": "^.+:[A-Za-z_][A-Za-z0-9_.-]*$"}
 def text_of(rows: Sequence[Row]) -> str:
     """The schema as JSON, with a line for each definition. @param rows as `_core.schema` has them"""
     maker = _Maker(rows)
-    head = {"$schema": "http://json-schema.org/draft-07/schema#", "title": "iot-ledger scenario",
-            "$comment": "doc/parameters.py writes this file.", **maker.map_of("")}
-    lines = [f"  {json.dumps(_anchor(name))}: {json.dumps(maker.define(name))}" for name in maker.fields if name]
-    lines += [f"  {json.dumps(_anchor(name))}: {json.dumps(maker.define(name))}" for name in maker.rows
-              if name not in maker.fields]
+    head = {
+        "$schema": "http://json-schema.org/draft-07/schema#",
+        "title": "iot-ledger scenario",
+        "$comment": "doc/parameters.py writes this file.",
+        **maker.map_of(""),
+    }
+    lines = [
+        f"  {json.dumps(_anchor(name))}: {json.dumps(maker.define(name))}"
+        for name in maker.fields
+        if name
+    ]
+    lines += [
+        f"  {json.dumps(_anchor(name))}: {json.dumps(maker.define(name))}"
+        for name in maker.rows
+        if name not in maker.fields
+    ]
     top = "".join(f" {json.dumps(key)}: {json.dumps(value)},\n" for key, value in head.items())
     return "{\n" + top + ' "definitions": {\n' + ",\n".join(lines) + "\n }\n}\n"
 
@@ -67,13 +85,24 @@ def _any_of(forms: list[Schema]) -> Schema:
 
 def _scalar(form: str, row: Row) -> Schema:
     if row["choices"] or row["own"]:
-        values = list(dict.fromkeys(own for text in row["choices"] for own in (yaml.safe_load(text), text)))
-        in_python = row["own"] not in ("", "consensus")  # only a C++ program can register a consensus
-        return _any_of([{"enum": values}] * bool(values)
-                       + [PROGRAM if row["own"] == "chaincode" else PLUG_IN] * in_python)
+        values = list(
+            dict.fromkeys(own for text in row["choices"] for own in (yaml.safe_load(text), text))
+        )
+        in_python = row["own"] not in (
+            "",
+            "consensus",
+        )  # only a C++ program can register a consensus
+        return _any_of(
+            [{"enum": values}] * bool(values)
+            + [PROGRAM if row["own"] == "chaincode" else PLUG_IN] * in_python
+        )
     schema = dict(FORMS[form])
     if form in ("count", "number"):
-        schema |= {name: json.loads(text) for name, text in zip(("minimum", "maximum"), bounds_of(row)) if text}
+        schema |= {
+            name: json.loads(text)
+            for name, text in zip(("minimum", "maximum"), bounds_of(row))
+            if text
+        }
     return schema
 
 
@@ -82,11 +111,13 @@ class _Maker:
 
     def __init__(self, rows: Sequence[Row]):
         self.rows = {row["key"]: row for row in rows}
-        self.fields: dict[str, dict[str, str]] = {}  # of each map, by their own names, the dotted ones
+        self.fields: dict[
+            str, dict[str, str]
+        ] = {}  # of each map, by their own names, the dotted ones
         for key in self.rows:
             steps = key.split(".")
             for depth, step in enumerate(steps):
-                name = ".".join(steps[:depth + 1]).removesuffix("[]")
+                name = ".".join(steps[: depth + 1]).removesuffix("[]")
                 self.fields.setdefault(".".join(steps[:depth]), {})[step.removesuffix("[]")] = name
 
     def define(self, name: str) -> Schema:
@@ -97,33 +128,47 @@ class _Maker:
         example = example_of(row)
         notes = {"title": name, "description": row["help"], "x-expected": row["expected"]}
         if row["default"] and not row["optional"]:
-            notes["default"] = row["default"] if row["type"] == "text" else yaml.safe_load(row["default"])
+            notes["default"] = (
+                row["default"] if row["type"] == "text" else yaml.safe_load(row["default"])
+            )
         if example is not None:
             notes["examples"] = [example]
         if row["own"]:
             notes["x-plug-in"] = row["own"]
-        return notes | _any_of(self._forms(row, example) + ([_scalar(row["single"], row)] if row["single"] else []))
+        return notes | _any_of(
+            self._forms(row, example) + ([_scalar(row["single"], row)] if row["single"] else [])
+        )
 
     def map_of(self, name: str) -> Schema:
         """A map with its fields. An included file may add to a map, but not to an entry of a list."""
         fields = self.fields[name]
-        schema: Schema = {"type": ["object", "null"],
-                          "properties": {field: _ref(key) for field, key in fields.items() if field != "*"},
-                          "additionalProperties": _ref(fields["*"]) if "*" in fields else False}
-        required = [field for field, key in fields.items() if self.rows.get(key, {}).get("required")]
+        schema: Schema = {
+            "type": ["object", "null"],
+            "properties": {field: _ref(key) for field, key in fields.items() if field != "*"},
+            "additionalProperties": _ref(fields["*"]) if "*" in fields else False,
+        }
+        required = [
+            field for field, key in fields.items() if self.rows.get(key, {}).get("required")
+        ]
         if required and "[]" in name:
             schema["required"] = required
         if name not in self.rows and not re.search(r"[*\[]", name):
             # Dotted keys are patterns, which editors accept but do not offer.
             start = f"{name}." if name else ""
-            schema["patternProperties"] = {_pattern(key[len(start):]): own for key, own in self._dotted().items()
-                                           if key.startswith(start) and "." in key[len(start):]}
+            schema["patternProperties"] = {
+                _pattern(key[len(start) :]): own
+                for key, own in self._dotted().items()
+                if key.startswith(start) and "." in key[len(start) :]
+            }
         return schema
 
     def _map_or_field(self, name: str) -> Schema:
         """A map, or the value of the field that may stand for it."""
-        alone = [_ref(key) for field, key in self.fields[name].items()
-                 if self.rows.get(key, {}).get("alone") or (field == "type" and "[]" not in name)]
+        alone = [
+            _ref(key)
+            for field, key in self.fields[name].items()
+            if self.rows.get(key, {}).get("alone") or (field == "type" and "[]" not in name)
+        ]
         return _any_of([self.map_of(name), *alone])
 
     def _forms(self, row: Row, example: Any) -> list[Schema]:
@@ -149,23 +194,39 @@ class _Maker:
         for name in dict.fromkeys([*self.rows, *([] if is_swept else self.fields)]):
             row = self.rows.get(name, {})
             groups = name.partition("[]")[0]
-            key = name.replace("[]", "", 1) if self.rows.get(groups, {}).get("shape") == "groups" else name
+            key = (
+                name.replace("[]", "", 1)
+                if self.rows.get(groups, {}).get("shape") == "groups"
+                else name
+            )
             if name.endswith("*"):  # any name but those of the keys beside it
                 beside = (f"(?!{field}$)" for field in self.fields[name[:-2]] if field != "*")
                 key = f"{key[:-1]}{''.join(beside)}*"
-            if "[]" not in key and not name.endswith("[]") and (row.get("sweepable") or not is_swept):
+            if (
+                "[]" not in key
+                and not name.endswith("[]")
+                and (row.get("sweepable") or not is_swept)
+            ):
                 found[key] = _ref(name)
                 if row.get("shape") == "free":
                     found[f"{key}.**"] = {}
         return found
 
     def _sweep(self) -> Schema:
-        axes = {key: {"type": "array", "minItems": 1, "items": own} for key, own in self._dotted(True).items()
-                if key.partition(".")[0] != "sweep"}
-        return {"type": ["object", "null"], "additionalProperties": False,
-                "properties": {"repetitions": _ref("sweep.repetitions"),
-                               **{key: own for key, own in axes.items() if "*" not in key}},
-                "patternProperties": {_pattern(key): own for key, own in axes.items() if "*" in key}}
+        axes = {
+            key: {"type": "array", "minItems": 1, "items": own}
+            for key, own in self._dotted(True).items()
+            if key.partition(".")[0] != "sweep"
+        }
+        return {
+            "type": ["object", "null"],
+            "additionalProperties": False,
+            "properties": {
+                "repetitions": _ref("sweep.repetitions"),
+                **{key: own for key, own in axes.items() if "*" not in key},
+            },
+            "patternProperties": {_pattern(key): own for key, own in axes.items() if "*" in key},
+        }
 
 
 def _pattern(key: str) -> str:

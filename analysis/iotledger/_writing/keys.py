@@ -17,13 +17,20 @@ Definition = Mapping[str, Any]
 @cache
 def definitions() -> dict[str, Definition]:
     """All of them by dotted name, in which * is a name that the user chooses, and [] an entry of a list."""
-    return {own["title"]: own for own in json.loads(SCHEMA.read_text(encoding="utf-8"))["definitions"].values()}
+    return {
+        own["title"]: own
+        for own in json.loads(SCHEMA.read_text(encoding="utf-8"))["definitions"].values()
+    }
 
 
 def fields_of(name: str) -> list[str]:
     """The keys and sections directly in a section, or in the entries of a list; of "", those at the top."""
     maps = (name, f"{name}[]", f"{name}.*")
-    return [key for key in definitions() if key.rpartition(".")[0] in maps and not key.endswith(("[]", "*"))]
+    return [
+        key
+        for key in definitions()
+        if key.rpartition(".")[0] in maps and not key.endswith(("[]", "*"))
+    ]
 
 
 def name_of(steps: Iterable[str]) -> str | None:

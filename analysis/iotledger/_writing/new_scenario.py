@@ -21,7 +21,15 @@ from .._store.mentions import MARK, json_text
 FIRST = Path(__file__).with_name("first.yaml")
 SCHEMA_LINE = "# yaml-language-server: $schema="
 # Any text of these keys is a path.
-FILE_FIELDS = ("include", "caliper", "configtx", "collections", "times", "recording", "pathTemplate")
+FILE_FIELDS = (
+    "include",
+    "caliper",
+    "configtx",
+    "collections",
+    "times",
+    "recording",
+    "pathTemplate",
+)
 
 
 def create(target: Path, source: Path | None = None) -> list[Path]:
@@ -37,13 +45,22 @@ def create(target: Path, source: Path | None = None) -> list[Path]:
     text = _read(source)
     files = {}
     if source.resolve().parent == places.SCENARIOS.resolve():
-        files = {target.parent / own.relative_to(source.parent): own.read_bytes() for own in _needed(source)}
+        files = {
+            target.parent / own.relative_to(source.parent): own.read_bytes()
+            for own in _needed(source)
+        }
     elif source != FIRST:
         text = _with_paths_from(target.parent, source, text)
     text = re.sub(f"(?m)^{re.escape(SCHEMA_LINE)}.*\n", "", _named(text, target.stem, source))
     if target in files:
-        raise ValueError(f"{target}: expected another name, as {source.stem} needs a file of this one")
-    files = {path: data for path, data in files.items() if not (path.is_file() and path.read_bytes() == data)}
+        raise ValueError(
+            f"{target}: expected another name, as {source.stem} needs a file of this one"
+        )
+    files = {
+        path: data
+        for path, data in files.items()
+        if not (path.is_file() and path.read_bytes() == data)
+    }
     files = {target: f"{SCHEMA_LINE}{places.SCHEMA.resolve().as_uri()}\n{text}".encode(), **files}
     for path in files:
         if os.path.lexists(path):
@@ -68,8 +85,10 @@ def _parsed(text: str, source: Path) -> yaml.MappingNode:
         top = compose(text, yaml.SafeLoader)
     except yaml.YAMLError as error:
         mark = getattr(error, "problem_mark", None)
-        raise ValueError(f"{source}:{mark.line + 1 if mark else 1}: file: expected YAML "
-                         f"({getattr(error, 'problem', None) or error})") from None
+        raise ValueError(
+            f"{source}:{mark.line + 1 if mark else 1}: file: expected YAML "
+            f"({getattr(error, 'problem', None) or error})"
+        ) from None
     if not isinstance(top, yaml.MappingNode) or not top.value:
         raise ValueError(f"{source}:1: file: expected a map of keys and values")
     return top
@@ -81,7 +100,7 @@ def _named(text: str, name: str, source: Path) -> str:
     written = yaml_text([name])[1:-1]
     for key, value in top.value:
         if key.value == "name":
-            return text[:key.start_mark.index] + f"name: {written}" + text[value.end_mark.index:]
+            return text[: key.start_mark.index] + f"name: {written}" + text[value.end_mark.index :]
     first = top.value[0][0].start_mark
     separator = ", " if top.flow_style else "\n" + " " * first.column
     return f"{text[:first.index]}name: {written}{separator}{text[first.index:]}"
@@ -106,10 +125,16 @@ def _named_files(source: Path, text: str) -> Iterator[tuple[yaml.Node, str, str]
         value = node.value
         module, colon, name = value.rpartition(":")
         plain = module.replace(".", "/")
-        paths = [(value, "")] if key in FILE_FIELDS or value.endswith(".yaml") or "/" in value else []
-        paths += [(own, colon + name) for own in (module, f"{plain}.py", f"{plain}/__init__.py") if module]
+        paths = (
+            [(value, "")] if key in FILE_FIELDS or value.endswith(".yaml") or "/" in value else []
+        )
+        paths += [
+            (own, colon + name) for own in (module, f"{plain}.py", f"{plain}/__init__.py") if module
+        ]
         for path, end in paths if key not in ("name", "question", "topic", "topics") else ():
-            matches = glob.glob("*".join(map(glob.escape, MARK.split(path))), root_dir=source.parent)
+            matches = glob.glob(
+                "*".join(map(glob.escape, MARK.split(path))), root_dir=source.parent
+            )
             if not os.path.isabs(path) and any((source.parent / own).is_file() for own in matches):
                 yield node, path, end
                 break
@@ -126,9 +151,11 @@ def _needed(source: Path) -> Iterator[Path]:
 def _with_paths_from(folder: Path, source: Path, text: str) -> str:
     if folder.resolve() == source.parent.resolve():
         return text
-    for node, path, end in sorted(_named_files(source, text), key=lambda own: -own[0].start_mark.index):
+    for node, path, end in sorted(
+        _named_files(source, text), key=lambda own: -own[0].start_mark.index
+    ):
         moved = os.path.join(os.path.relpath(source.parent.resolve(), folder.resolve()), path)
-        anchor = re.match(r"(&\S+\s+)?", text[node.start_mark.index:])
+        anchor = re.match(r"(&\S+\s+)?", text[node.start_mark.index :])
         begin = node.start_mark.index + (anchor.end() if anchor else 0)
-        text = text[:begin] + json_text(moved + end) + text[node.end_mark.index:]
+        text = text[:begin] + json_text(moved + end) + text[node.end_mark.index :]
     return text

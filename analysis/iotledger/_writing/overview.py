@@ -16,7 +16,15 @@ Tree = Mapping[str, Any]  # of a resolved scenario, each value as its text
 
 HEAD = ("nodes", "count", "site", "link", "machine", "organization")
 ON_TRUNK = ("broker", "subscriber", "gateway")  # the roles whose parts set NetworkNode::hasTrunk
-MEMBERS = ("ca", "gateway", "store", "queue", "queue-controller", "reader", "camera")  # of organizations, in turn
+MEMBERS = (
+    "ca",
+    "gateway",
+    "store",
+    "queue",
+    "queue-controller",
+    "reader",
+    "camera",
+)  # of organizations, in turn
 MOST_NAMES = 3  # of organizations in a cell
 
 
@@ -26,12 +34,29 @@ def node_rows(scenario: _core.Scenario) -> list[tuple[str, ...]]:
     rows: list[tuple[str, ...]] = []
     for (role, domain, site, host, links, cell), first, last, count in _core.alike_nodes(scenario):
         is_range = _number(last) - _number(first) == count - 1
-        names = first if count == 1 else f"{first}{', ' if count == 2 else ' to ' if is_range else ', …, '}{last}"
+        names = (
+            first
+            if count == 1
+            else f"{first}{', ' if count == 2 else ' to ' if is_range else ', …, '}{last}"
+        )
         begin, end = max(_number(first), 1) - 1, max(_number(last), 1)
-        numbers = (begin, end - 1) if count == 2 else range(begin, end)  # with gaps, any between them may be meant
-        organizations = _organizations(tree, role, domain, numbers) if scenario.has("fabric") else []
+        numbers = (
+            (begin, end - 1) if count == 2 else range(begin, end)
+        )  # with gaps, any between them may be meant
+        organizations = (
+            _organizations(tree, role, domain, numbers) if scenario.has("fabric") else []
+        )
         link = _cell(cell, tree["wifi"][cell]) if cell else _link(tree["network"], role, links)
-        rows.append((names, f"{count:,}", site, link, _machine(host, tree["hosts"][host]), _listed(organizations)))
+        rows.append(
+            (
+                names,
+                f"{count:,}",
+                site,
+                link,
+                _machine(host, tree["hosts"][host]),
+                _listed(organizations),
+            )
+        )
     return rows
 
 
@@ -66,8 +91,14 @@ def _machine(name: str, host: Tree) -> str:
 def _groups(tree: Tree) -> dict[str, list[Tree]]:
     """The groups of nodes that may name their organizations, by role."""
     platform = tree.get("platform", {})
-    listed = {role: platform.get(f"{role}s", []) for role in ("provider", "application")} | tree.get("devices", {})
-    return {role: own if isinstance(own, list) else [own] for role, own in listed.items() if not isinstance(own, str)}
+    listed = {
+        role: platform.get(f"{role}s", []) for role in ("provider", "application")
+    } | tree.get("devices", {})
+    return {
+        role: own if isinstance(own, list) else [own]
+        for role, own in listed.items()
+        if not isinstance(own, str)
+    }
 
 
 def _organizations(tree: Tree, role: str, domain: str, numbers: Iterable[int]) -> list[str]:
@@ -85,7 +116,9 @@ def _organizations(tree: Tree, role: str, domain: str, numbers: Iterable[int]) -
     verification = tree.get("keyVerification", {}).get("verification", {})
     uses_ledger = "ledger" in (verification.get("type"), verification.get("underlying"))
     if role == "client":
-        in_turn = [by_domain[peer.partition(".")[2]] for peer in tree["workload"].get("gateways", [])] or in_turn
+        in_turn = [
+            by_domain[peer.partition(".")[2]] for peer in tree["workload"].get("gateways", [])
+        ] or in_turn
     elif role not in MEMBERS and not (role == "device" and uses_ledger):
         return []
     return [in_turn[number % len(in_turn)] for number in numbers]
@@ -95,28 +128,48 @@ def _of_groups(tree: Tree, role: str, in_turn: Sequence[str], numbers: set[int])
     """The turns of programmed devices go on from group to group, as in DeviceLedgerPart."""
     groups = _groups(tree)
     devices = [name for name in groups if name in tree.get("devices", {})]
-    before = sum(int(group["count"]) for name in takewhile(lambda name: name != role, devices) for group in groups[name]
-                 if group.get("ledger") != "false") if role in devices else 0
+    before = (
+        sum(
+            int(group["count"])
+            for name in takewhile(lambda name: name != role, devices)
+            for group in groups[name]
+            if group.get("ledger") != "false"
+        )
+        if role in devices
+        else 0
+    )
     names: list[str] = []
     begin = 0
     for group in groups[role]:
         own = [number for number in range(begin, begin + int(group["count"])) if number in numbers]
         begin += int(group["count"])
         if own and group.get("ledger") != "false":
-            names += group.get("organizations") or ([group["organization"]] if "organization" in group else
-                                                    [in_turn[(before + number) % len(in_turn)] for number in own])
+            names += group.get("organizations") or (
+                [group["organization"]]
+                if "organization" in group
+                else [in_turn[(before + number) % len(in_turn)] for number in own]
+            )
     return names
 
 
 def _of_subscribers(tree: Tree, in_turn: Sequence[str], numbers: set[int]) -> list[str]:
     """Only those that anchor readings take a turn, as in AnchoringPart."""
     groups = tree["traffic"]["subscribers"]
-    nodes = [group for group in (groups if isinstance(groups, list) else [groups]) for _ in range(int(group["count"]))]
+    nodes = [
+        group
+        for group in (groups if isinstance(groups, list) else [groups])
+        for _ in range(int(group["count"]))
+    ]
     clients = [(number, group) for number, group in enumerate(nodes) if "anchorEvery" in group]
-    return [group.get("organization") or in_turn[turn % len(in_turn)]
-            for turn, (number, group) in enumerate(clients) if number in numbers]
+    return [
+        group.get("organization") or in_turn[turn % len(in_turn)]
+        for turn, (number, group) in enumerate(clients)
+        if number in numbers
+    ]
 
 
 def _listed(names: Sequence[str]) -> str:
     distinct = list(dict.fromkeys(names))
-    return ", ".join(distinct) if len(distinct) <= MOST_NAMES else f"{distinct[0]}, …, {distinct[-1]}"
+    return (
+        ", ".join(distinct) if len(distinct) <= MOST_NAMES else f"{distinct[0]}, …, {distinct[-1]}"
+    )

@@ -18,18 +18,53 @@ from .. import _core
 from . import keys
 from .draft import LIST, MAP, NOTHING, SCALAR, Draft, Value, untagged
 
-ERROR = re.compile(r"(?P<file>.*?)(?::\d+)?: (?P<key>.*?): expected (?P<expected>.*?), got '?(?P<got>.*?)'?"
-                   r"(?: \((?P<hint>.*)\))?", re.DOTALL)  # as ScenarioError has it
-WARNING = re.compile(r"(?P<file>.*?)(?::\d+)?: (?P<key>.*?): (?P<expected>(?:there is no (?P<got>\S+),)?.*)")
+ERROR = re.compile(
+    r"(?P<file>.*?)(?::\d+)?: (?P<key>.*?): expected (?P<expected>.*?), got '?(?P<got>.*?)'?"
+    r"(?: \((?P<hint>.*)\))?",
+    re.DOTALL,
+)  # as ScenarioError has it
+WARNING = re.compile(
+    r"(?P<file>.*?)(?::\d+)?: (?P<key>.*?): (?P<expected>(?:there is no (?P<got>\S+),)?.*)"
+)
 UNKNOWN = "a known key"
 NO_SECTION = "this section"
 NO_SITE = "no site for "
 DELAYS = "network.topology.delays"
-MAKE_NODES = {"count", "devices", "orderers", "peers", "organizations", "clients", "brokers", "bridgedBrokers",
-              "readers", "enroll", "publishers", "subscribers", "providers", "applications", "cameras", "configtx"}
+MAKE_NODES = {
+    "count",
+    "devices",
+    "orderers",
+    "peers",
+    "organizations",
+    "clients",
+    "brokers",
+    "bridgedBrokers",
+    "readers",
+    "enroll",
+    "publishers",
+    "subscribers",
+    "providers",
+    "applications",
+    "cameras",
+    "configtx",
+}
 NAME_NODES = {"node", "nodes", "gateways", "peer", "broker"}
-NAME_DEVICES = {"device", "devices", "target", "victims", "subscribers", "pairs"}  # by their numbers
-NAME_ORGANIZATIONS = {"policy", "policies", "organization", "organizations", "channels", "identities"}
+NAME_DEVICES = {
+    "device",
+    "devices",
+    "target",
+    "victims",
+    "subscribers",
+    "pairs",
+}  # by their numbers
+NAME_ORGANIZATIONS = {
+    "policy",
+    "policies",
+    "organization",
+    "organizations",
+    "channels",
+    "identities",
+}
 
 
 class Problem(NamedTuple):
@@ -52,13 +87,19 @@ class Repairs:
         self._unknown: list[Value] = []  # dropped, as their keys are not known
         self._lost_texts: list[str] = []  # globs of the sites that were changed
         self._tried: set[tuple[Value, str]] = set()  # missing keys that have got a stand-in
-        self._doubted: set[str] = set()  # beginnings of the names of nodes that the user may have meant to be there
+        self._doubted: set[
+            str
+        ] = set()  # beginnings of the names of nodes that the user may have meant to be there
 
     @property
     def hide_keys(self) -> bool:
         """Whether a section or a group is gone whose keys the simulator may not have seen."""
-        return any(own.children and not own.is_stand_in and (own in self._unknown or (own.key and len(own.steps) <= 2))
-                   for own in self._changed)
+        return any(
+            own.children
+            and not own.is_stand_in
+            and (own in self._unknown or (own.key and len(own.steps) <= 2))
+            for own in self._changed
+        )
 
     def read(self, message: str) -> Problem:
         """Finds the value that a message of the simulator is about."""
@@ -70,17 +111,26 @@ class Repairs:
         missing: list[str] = []
         if value and value.kind != SCALAR:
             steps, above = key.replace("[]", "").split("."), value.steps
-            missing = steps[len(above):] if steps[:len(above)] == above else []
+            missing = steps[len(above) :] if steps[: len(above)] == above else []
             while missing and (inner := value.child(missing[0])):
                 value, missing = inner, missing[1:]
             if value.kind in (LIST, SCALAR):
-                value, missing = next((own for own in value.children if got and own.text == got), value), []
+                value, missing = (
+                    next((own for own in value.children if got and own.text == got), value),
+                    [],
+                )
         return Problem(key, said.get("expected", ""), got, said.get("hint", ""), value, missing)
 
     def _naming(self, file: str) -> Value | None:
         """The value that names another file, such as Caliper's."""
-        return next((own for own in self._draft.root.walk()
-                     if own.text and os.path.basename(own.text) == os.path.basename(file)), None)
+        return next(
+            (
+                own
+                for own in self._draft.root.walk()
+                if own.text and os.path.basename(own.text) == os.path.basename(file)
+            ),
+            None,
+        )
 
     def follows(self, problem: Problem) -> bool:
         """Whether the repairs so far may be the cause of a problem."""
@@ -93,7 +143,9 @@ class Repairs:
             return self._may_have_had_site(_stem(problem.got.removeprefix(NO_SITE)))
         if problem.expected.startswith("a key that goes with"):
             return any(own.parent is self._draft.root and own.kind == MAP for own in self._changed)
-        if problem.expected == UNKNOWN and keys.fields_of(keys.name_of(value.steps[:-1]) or "?" * len(value.steps[1:])):
+        if problem.expected == UNKNOWN and keys.fields_of(
+            keys.name_of(value.steps[:-1]) or "?" * len(value.steps[1:])
+        ):
             return False
         if problem.expected == keys.find(value.steps).get("x-expected") and value.kind == SCALAR:
             return False  # it is wrong by itself
@@ -105,64 +157,109 @@ class Repairs:
         if "" in lost or difflib.get_close_matches(stem, lost):
             return True
         if stem == "peer":
-            return any("organizations" in own.steps[1:2] and own.key in (None, "name", "organizations")
-                       for own in self._changed)
-        return any(own.is_stand_in and own.kind == MAP and (len(own.steps) == 1 or f"{stem}s" == own.key)
-                   for own in self._changed)
+            return any(
+                "organizations" in own.steps[1:2] and own.key in (None, "name", "organizations")
+                for own in self._changed
+            )
+        return any(
+            own.is_stand_in and own.kind == MAP and (len(own.steps) == 1 or f"{stem}s" == own.key)
+            for own in self._changed
+        )
 
     def _names_doubted_node(self, problem: Problem, value: Value) -> bool:
         steps = problem.key.replace("[]", "").split(".")
         if steps[-1] in NAME_NODES:
             name = problem.got or (value.key or "")  # a host without nodes has the name of a role
             return _stem(name).rstrip("s") in self._doubted
-        if NAME_ORGANIZATIONS.intersection(steps[1:]) and re.search("(?i)organi[sz]ation|MSP", problem.expected):
-            return any("organizations" in own.steps and own.key != "peers" and value not in own.lineage
-                       and value.steps[:2] != own.steps[:2] for own in self._changed)
+        if NAME_ORGANIZATIONS.intersection(steps[1:]) and re.search(
+            "(?i)organi[sz]ation|MSP", problem.expected
+        ):
+            return any(
+                "organizations" in own.steps
+                and own.key != "peers"
+                and value not in own.lineage
+                and value.steps[:2] != own.steps[:2]
+                for own in self._changed
+            )
         return steps[-1] in NAME_DEVICES and "device" in self._doubted
 
     def _may_cause(self, changed: Value, problem: Problem, value: Value) -> bool:
-        if changed.parent is value.parent and value.key is None and changed.kind == value.kind == SCALAR:
+        if (
+            changed.parent is value.parent
+            and value.key is None
+            and changed.kind == value.kind == SCALAR
+        ):
             return False  # the names or numbers in a list are right or wrong each by itself
         name = changed.steps[-1]
         said = f"{problem.expected} {problem.hint}"
         if changed.parent in value.lineage and changed.parent and changed.parent.parent:
-            lacks_type = changed in self._unknown and changed.steps[0] == "faults" and not changed.parent.child("type")
+            lacks_type = (
+                changed in self._unknown
+                and changed.steps[0] == "faults"
+                and not changed.parent.child("type")
+            )
             if name in ("type", "operation") or lacks_type:
                 return True  # it decides what the keys beside it may be
         if value in changed.lineage:
             if not problem.missing:
                 return True
             # A key that is missing now, or that an unknown one may have stood for.
-            return changed.parent is value and (changed in self._unknown or problem.missing[0] in (name, "NAME")
-                                                or keys.find(changed.steps).get("default") == "none"
-                                                or re.search(rf"\b{re.escape(name)}\b", said) is not None)
+            return changed.parent is value and (
+                changed in self._unknown
+                or problem.missing[0] in (name, "NAME")
+                or keys.find(changed.steps).get("default") == "none"
+                or re.search(rf"\b{re.escape(name)}\b", said) is not None
+            )
         if changed in self._unknown:
             return False
-        if any(problem.key.endswith(f".{own}") and f"{own}s" in changed.steps for own in ("service", "topic")):
+        if any(
+            problem.key.endswith(f".{own}") and f"{own}s" in changed.steps
+            for own in ("service", "topic")
+        ):
             return True  # it may be gone from its list
-        if problem.key.endswith((".operation", ".operations")) and {"chaincode", "operations"} & set(changed.steps[:2]):
+        if problem.key.endswith((".operation", ".operations")) and {
+            "chaincode",
+            "operations",
+        } & set(changed.steps[:2]):
             return True
         entry = next((own for own in changed.lineage[:-1] if own.key is None and own.parent), None)
-        is_near = entry in value.lineage if entry else len(changed.steps) == 1 or changed.steps[0] == value.steps[0]
-        word = re.escape(name.removesuffix("s") if changed.kind != SCALAR or changed.key is None else name)
-        return ".".join(changed.steps) in said or (is_near and re.search(rf"\b{word}s?\b", said) is not None)
+        is_near = (
+            entry in value.lineage
+            if entry
+            else len(changed.steps) == 1 or changed.steps[0] == value.steps[0]
+        )
+        word = re.escape(
+            name.removesuffix("s") if changed.kind != SCALAR or changed.key is None else name
+        )
+        return ".".join(changed.steps) in said or (
+            is_near and re.search(rf"\b{word}s?\b", said) is not None
+        )
 
     def repair(self, problem: Problem) -> bool:
         """Changes the draft so that the problem is gone, or else one step nearer to that. @return whether it could"""
         value = problem.value
         if not value:
             return False
-        if problem.got.startswith(NO_SITE) and self._give_site(value, problem.got.removeprefix(NO_SITE)):
+        if problem.got.startswith(NO_SITE) and self._give_site(
+            value, problem.got.removeprefix(NO_SITE)
+        ):
             return True
         if problem.key == DELAYS and (topology := self._draft.root.at(DELAYS.rpartition(".")[0])):
-            delays = topology.child("delays") or topology.add("delays", Value(NOTHING, topology.place))
+            delays = topology.child("delays") or topology.add(
+                "delays", Value(NOTHING, topology.place)
+            )
             if not delays.is_stand_in:
                 self._note(delays.become("0s"))  # fits any number of sites
                 return True
-        if problem.expected.startswith(NO_SECTION) and self._add_stand_in(self._draft.root, [problem.key]):
+        if problem.expected.startswith(NO_SECTION) and self._add_stand_in(
+            self._draft.root, [problem.key]
+        ):
             return True  # the error is at the section that needs this one, whose keys are still to be read
-        if problem.key == "workload" and problem.expected.startswith(NO_SECTION) and self._add_stand_in(
-                self._draft.root, ["serve"]):
+        if (
+            problem.key == "workload"
+            and problem.expected.startswith(NO_SECTION)
+            and self._add_stand_in(self._draft.root, ["serve"])
+        ):
             return True  # the example of a workload does not fit the chaincode, and a served ledger needs none
         if problem.missing and self._add_stand_in(value, problem.missing):
             return True
@@ -215,7 +312,9 @@ class Repairs:
             if value.kind == MAP and not keys.fields_of(meant[1]):
                 return False
         else:
-            sections, key = [], ".".join(meant[1] if own == problem.got else own for own in value.key.split("."))
+            sections, key = [], ".".join(
+                meant[1] if own == problem.got else own for own in value.key.split(".")
+            )
         parent = self._draft.root if sections else value.parent
         for step in sections:
             parent = parent.child(step) or parent.add(step, Value(NOTHING, value.place).become({}))
@@ -233,7 +332,10 @@ class Repairs:
         if value.key is None:
             return None
         if value.kind == SCALAR and problem.expected.startswith("one of "):
-            choices = {own.lower(): own for own in re.split(", | or ", problem.expected.removeprefix("one of "))}
+            choices = {
+                own.lower(): own
+                for own in re.split(", | or ", problem.expected.removeprefix("one of "))
+            }
             if near := difflib.get_close_matches(value.text.lower(), choices, 1):
                 return choices[near[0]]
         if ("default" in definition and value.key != "type") or value.lineage[1].key == "sweep":
@@ -250,13 +352,24 @@ class Repairs:
         """Remembers that a value changes, and which nodes there might have been without that."""
         self._changed.append(value)
         steps = value.steps
-        if "sites" in steps and value.key != "name" and not (value.is_stand_in and value.key is None):
-            self._lost_texts += [own.text for own in value.walk() if own.text and "nodes" in own.steps] or [""]
+        if (
+            "sites" in steps
+            and value.key != "name"
+            and not (value.is_stand_in and value.key is None)
+        ):
+            self._lost_texts += [
+                own.text for own in value.walk() if own.text and "nodes" in own.steps
+            ] or [""]
         words = {own.key for own in value.walk() if own.key} | {steps[-1]}
         is_unknown = value in self._unknown
         is_group = steps[0] == "devices" and len(steps) == 2
-        if not (words & MAKE_NODES or is_group or (len(steps) == 1 and value.kind != SCALAR)
-                or (is_unknown and value.text.isdecimal()) or steps[-2:] == ["organizations", "name"]):
+        if not (
+            words & MAKE_NODES
+            or is_group
+            or (len(steps) == 1 and value.kind != SCALAR)
+            or (is_unknown and value.text.isdecimal())
+            or steps[-2:] == ["organizations", "name"]
+        ):
             return
         if steps == ["workload"] and value.is_stand_in:
             self._doubted.add("client")  # the other nodes of the ledger are as written
@@ -264,7 +377,9 @@ class Repairs:
         roles = _core.node_globs()
         top = {"workload": "fabric"}.get(steps[0], steps[0])
         if is_unknown and len(steps) == 1:  # it may stand for any section that is missing
-            sections = [name for name in roles if not self._draft.root.child(name.partition(".")[0])]
+            sections = [
+                name for name in roles if not self._draft.root.child(name.partition(".")[0])
+            ]
         else:
             sections = [name for name in roles if name.partition(".")[0] == top]
         stems = {_stem(glob) for name in sections for glob in roles[name]}

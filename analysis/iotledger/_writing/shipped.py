@@ -38,15 +38,23 @@ class Effort(NamedTuple):
     def duration(self, jobs: int) -> str:
         """How long the command `run` takes with some runs at a time, to one digit: `20 s`, `3 min`."""
         seconds = REPORT_SECONDS + max(self.total / jobs, self.longest)
-        factor, unit = (3600, "h") if seconds >= 3300 else (60, "min") if seconds >= 55 else (1, "s")
+        factor, unit = (
+            (3600, "h") if seconds >= 3300 else (60, "min") if seconds >= 55 else (1, "s")
+        )
         return f"{float(f'{seconds / factor:.1g}'):g} {unit}" if seconds > factor else f"1 {unit}"
 
 
 def scenarios() -> list[tuple[str, str, Effort | None]]:
     """The name, question and effort of each. One that was added to the folder later has no effort."""
     efforts = json.loads(ESTIMATES.read_text(encoding="utf-8"))
-    return [(path.stem, " ".join(str(yaml_value(path.read_text(encoding="utf-8")).get("question", "")).split()),
-             Effort(*efforts[path.stem]) if path.stem in efforts else None) for path in _paths()]
+    return [
+        (
+            path.stem,
+            " ".join(str(yaml_value(path.read_text(encoding="utf-8")).get("question", "")).split()),
+            Effort(*efforts[path.stem]) if path.stem in efforts else None,
+        )
+        for path in _paths()
+    ]
 
 
 def estimates_text(load: Callable[[str], Any]) -> str:
@@ -61,7 +69,10 @@ def _set_up_seconds(scenario: Any, point: Point) -> float:
         return 0.0
     own = scenario.at_point(point.values)
     seconds = LEDGER_SECONDS + len(own.nodes) * LEDGER_NODE_SECONDS if own.has("fabric") else 0.0
-    if own.has("keyVerification") and (own.get("crypto.execution"), own.get("crypto.keyType")) == ("real", "rsa"):
+    if own.has("keyVerification") and (own.get("crypto.execution"), own.get("crypto.keyType")) == (
+        "real",
+        "rsa",
+    ):
         seconds += int(own.get("keyVerification.devices")) * RSA_KEY_SECONDS
     return seconds
 

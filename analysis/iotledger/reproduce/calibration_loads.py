@@ -21,21 +21,43 @@ from . import fabric_3, fabric_3_runs, validation, validation_runs
 
 # The uncertainty of each fitted figure, as Figure has it. Repeated real runs differ by about a tenth; the stages of a
 # transaction also depend on details of scheduling that are not simulated.
-UNCERTAINTIES = {"throughput": 0.08, "latency beyond the batch timeout": 0.15, "mean latency": 0.1, "Endorse": 0.25,
-                 "Submit": 0.4, "consensus": 0.3, "validation per block": 0.25, "commit per block": 0.3,
-                 **dict.fromkeys(("CPU of peers", "CPU of orderers", "CPU of the leader", "CPU of a follower"), 0.15),
-                 "CPU of chaincodes": 0.25, "CPU of the client": 0.25}
+UNCERTAINTIES = {
+    "throughput": 0.08,
+    "latency beyond the batch timeout": 0.15,
+    "mean latency": 0.1,
+    "Endorse": 0.25,
+    "Submit": 0.4,
+    "consensus": 0.3,
+    "validation per block": 0.25,
+    "commit per block": 0.3,
+    **dict.fromkeys(
+        ("CPU of peers", "CPU of orderers", "CPU of the leader", "CPU of a follower"), 0.15
+    ),
+    "CPU of chaincodes": 0.25,
+    "CPU of the client": 0.25,
+}
 HELD_OUT = ("throughput", "mean latency", "p95 latency")
 UNITS = {"throughput": "1/s"}  # the others are in seconds
 # The columns of the figures: in the tables of Fabric 2.4, in seconds, and in those of Fabric 3.1, in milliseconds.
-COLUMNS = {"throughput": ("tps", "rate"), "mean latency": ("lat_mean", "lat_mean_ms"),
-           "p95 latency": ("lat_p95", "lat_p95_ms"),
-           "latency beyond the batch timeout": ("beyond", "beyond_ms"), "Endorse": ("endorse_mean", "endorse_ms"),
-           "Submit": ("submit_mean", "submit_ms"), "consensus": ("", "leader_decided_p50_ms"),
-           "CPU of peers": ("cpu_peers", "cpu_peer"), "CPU of orderers": ("cpu_orderers", ""),
-           "CPU of the leader": ("", "cpu_leader"), "CPU of a follower": ("", "cpu_follower"),
-           "CPU of chaincodes": ("cpu_cc_total", "cpu_chaincode"), "CPU of the client": ("cpu_client", "cpu_client")}
-STAGES = {"validation per block": ("validate_ms", "validation_s"), "commit per block": ("commit_ms", "commit_s")}
+COLUMNS = {
+    "throughput": ("tps", "rate"),
+    "mean latency": ("lat_mean", "lat_mean_ms"),
+    "p95 latency": ("lat_p95", "lat_p95_ms"),
+    "latency beyond the batch timeout": ("beyond", "beyond_ms"),
+    "Endorse": ("endorse_mean", "endorse_ms"),
+    "Submit": ("submit_mean", "submit_ms"),
+    "consensus": ("", "leader_decided_p50_ms"),
+    "CPU of peers": ("cpu_peers", "cpu_peer"),
+    "CPU of orderers": ("cpu_orderers", ""),
+    "CPU of the leader": ("", "cpu_leader"),
+    "CPU of a follower": ("", "cpu_follower"),
+    "CPU of chaincodes": ("cpu_cc_total", "cpu_chaincode"),
+    "CPU of the client": ("cpu_client", "cpu_client"),
+}
+STAGES = {
+    "validation per block": ("validate_ms", "validation_s"),
+    "commit per block": ("commit_ms", "commit_s"),
+}
 LEAST_CPU = 0.5  # [s] of a role's processes in a run of Fabric 2.4; less was measured too coarsely
 
 Values = Mapping[str, float]  # by the name of a figure
@@ -44,11 +66,18 @@ Values = Mapping[str, float]  # by the name of a figure
 def read_loads(folder: Path, inputs: Path) -> list[Load]:
     """@param inputs an existing folder for files that the scenarios name @throws RunsError"""
     if fabric_3_runs.is_fabric_3(folder):
-        return [_of_experiment(own, inputs) for own in fabric_3_runs.read_experiments(folder) if own.is_quiet]
+        return [
+            _of_experiment(own, inputs)
+            for own in fabric_3_runs.read_experiments(folder)
+            if own.is_quiet
+        ]
     runs = validation_runs.read_runs(folder)
     first = validation.first_times(runs)
-    return [_of_runs([own for own in runs if first[own.name] is run], folder.name) for run in runs
-            if first[run.name] is run]
+    return [
+        _of_runs([own for own in runs if first[own.name] is run], folder.name)
+        for run in runs
+        if first[run.name] is run
+    ]
 
 
 def _of_runs(repeats: Sequence[validation_runs.Run], testbed: str) -> Load:
@@ -56,46 +85,100 @@ def _of_runs(repeats: Sequence[validation_runs.Run], testbed: str) -> Load:
 
     def name(row: Mapping[str, Any]) -> dict[str, float]:
         is_lone = run.is_write and run.row["in_flight"] == 1 and run.row["max_msg_count"] > 1
-        row = {**row, "beyond": row.get("lat_mean", math.nan) - run.row["batch_timeout"] if is_lone else math.nan}
+        row = {
+            **row,
+            "beyond": row.get("lat_mean", math.nan) - run.row["batch_timeout"]
+            if is_lone
+            else math.nan,
+        }
         return {figure: row.get(columns[0], math.nan) for figure, columns in COLUMNS.items()}
 
-    real = [(own.use, {**{figure: value for figure, value in name(validation.published(own)).items()
-                          if not (figure.startswith("CPU") and value < LEAST_CPU)}, **_read_stages(own.row)})
-            for own in repeats]
-    return _make_load(f"{testbed}/{run.name}", validation_runs.make_scenario(run), real,
-                      lambda folder: name(validation.measure_one(folder)))
+    real = [
+        (
+            own.use,
+            {
+                **{
+                    figure: value
+                    for figure, value in name(validation.published(own)).items()
+                    if not (figure.startswith("CPU") and value < LEAST_CPU)
+                },
+                **_read_stages(own.row),
+            },
+        )
+        for own in repeats
+    ]
+    return _make_load(
+        f"{testbed}/{run.name}",
+        validation_runs.make_scenario(run),
+        real,
+        lambda folder: name(validation.measure_one(folder)),
+    )
 
 
 def _of_experiment(experiment: fabric_3_runs.Experiment, inputs: Path) -> Load:
     def name(row: Mapping[str, Any]) -> dict[str, float]:
-        return {figure: row.get(columns[1], math.nan) * (1 if figure in UNITS else 1e-3)
-                for figure, columns in COLUMNS.items()}
+        return {
+            figure: row.get(columns[1], math.nan) * (1 if figure in UNITS else 1e-3)
+            for figure, columns in COLUMNS.items()
+        }
 
-    real = pd.DataFrame([{**name(fabric_3.derive(run)), **_read_stages(run)} for run in experiment.runs]).mean()
-    is_coarse = real.index.str.startswith("CPU") & (real * experiment.settings["n"] < fabric_3.LEAST_CPU)
-    return _make_load(experiment.name, fabric_3_runs.make_scenario(experiment, inputs),
-                      [(experiment.use, real[~is_coarse].to_dict())],
-                      lambda folder: name(fabric_3.derive(fabric_3.measure(folder, experiment.settings))))
+    real = pd.DataFrame(
+        [{**name(fabric_3.derive(run)), **_read_stages(run)} for run in experiment.runs]
+    ).mean()
+    is_coarse = real.index.str.startswith("CPU") & (
+        real * experiment.settings["n"] < fabric_3.LEAST_CPU
+    )
+    return _make_load(
+        experiment.name,
+        fabric_3_runs.make_scenario(experiment, inputs),
+        [(experiment.use, real[~is_coarse].to_dict())],
+        lambda folder: name(fabric_3.derive(fabric_3.measure(folder, experiment.settings))),
+    )
 
 
 def _read_stages(row: Mapping[str, Any]) -> Values:
-    return {figure: 1e-3 * row.get(column, math.nan) + ROUNDED_OFF for figure, (column, _) in STAGES.items()}
+    return {
+        figure: 1e-3 * row.get(column, math.nan) + ROUNDED_OFF
+        for figure, (column, _) in STAGES.items()
+    }
 
 
-def _make_load(name: str, scenario: Scenario, real: Sequence[tuple[str, Values]],
-               simulated: Callable[[Path], Values]) -> Load:
+def _make_load(
+    name: str,
+    scenario: Scenario,
+    real: Sequence[tuple[str, Values]],
+    simulated: Callable[[Path], Values],
+) -> Load:
     """@param real the use and the values of each repeat of the run"""
     figures = []
     for use, values in real:
-        names = HELD_OUT if use != "fit" else [own for own in UNCERTAINTIES if not _is_redundant(own, values)]
-        figures += [Figure(own, Use.FITTED if use == "fit" else Use.HELD_OUT, values[own], UNITS.get(own, "s"),
-                           UNCERTAINTIES.get(own, math.nan)) for own in names if values.get(own, math.nan) > 0]
+        names = (
+            HELD_OUT
+            if use != "fit"
+            else [own for own in UNCERTAINTIES if not _is_redundant(own, values)]
+        )
+        figures += [
+            Figure(
+                own,
+                Use.FITTED if use == "fit" else Use.HELD_OUT,
+                values[own],
+                UNITS.get(own, "s"),
+                UNCERTAINTIES.get(own, math.nan),
+            )
+            for own in names
+            if values.get(own, math.nan) > 0
+        ]
 
     def measure(folder: Path, _: bool) -> Simulated:
-        transactions, blocks = (pd.read_csv(folder / f"{table}.csv") for table in ("transactions", "blocks"))
+        transactions, blocks = (
+            pd.read_csv(folder / f"{table}.csv") for table in ("transactions", "blocks")
+        )
         measured = transactions[transactions["round"] == validation_runs.ROUND]
         blocks = blocks[blocks["number"].isin(measured["block"])]
-        values = {**simulated(folder), **{figure: blocks[column].mean() for figure, (_, column) in STAGES.items()}}
+        values = {
+            **simulated(folder),
+            **{figure: blocks[column].mean() for figure, (_, column) in STAGES.items()},
+        }
         return {(figure, use): value for figure, value in values.items() for use in Use}
 
     return Load(name, scenario, figures, measure, may_shorten=False)

@@ -37,31 +37,68 @@ READS = {
     "QueryScan": ['{"selector":{"ID":{"$gte":"k000010","$lt":"k000020"}}}'],
 }
 OPERATIONS: dict[str, dict[str, Any]] = {
-    "CreateAsset": {"function": "CreateAsset", "arguments": ["asset${number}", "blue", "5", "${client}", "300"]},
-    **{name: {"function": next(own for own in ("Fill", "Get", "Range", "Query") if name.startswith(own)),
-              "arguments": arguments, "readOnly": name != "Fill"} for name, arguments in READS.items()},
+    "CreateAsset": {
+        "function": "CreateAsset",
+        "arguments": ["asset${number}", "blue", "5", "${client}", "300"],
+    },
+    **{
+        name: {
+            "function": next(
+                own for own in ("Fill", "Get", "Range", "Query") if name.startswith(own)
+            ),
+            "arguments": arguments,
+            "readOnly": name != "Fill",
+        }
+        for name, arguments in READS.items()
+    },
 }
 
 
 def _round(label: str, operation: str, count: int, in_flight: int = 1) -> dict[str, Any]:
-    return {"label": label, "operation": operation, "txNumber": count,
-            "rateControl": {"type": "closed-loop", "opts": {"slots": in_flight}}}
+    return {
+        "label": label,
+        "operation": operation,
+        "txNumber": count,
+        "rateControl": {"type": "closed-loop", "opts": {"slots": in_flight}},
+    }
 
 
 def _rounds_of(experiment: str, database: str) -> list[dict[str, Any]]:
-    queries = [_round("first query", "Query", 1), _round("indexed query", "Query", 30),
-               _round("scan", "QueryScan", 4)] if database == "CouchDB" else []
+    queries = (
+        [
+            _round("first query", "Query", 1),
+            _round("indexed query", "Query", 30),
+            _round("scan", "QueryScan", 4),
+        ]
+        if database == "CouchDB"
+        else []
+    )
     return {
-        "commit": [_round(f"blocks of {size}", "CreateAsset", size * blocks, size)
-                   for size, blocks in ((1, 12), (10, 6), (100, 3))],
-        "1000 keys": [_round("fill", "Fill", 1), *queries, _round("range of 10", "Range", 30),
-                      _round("range of 1000", "RangeAll", 4), _round("create", "CreateAsset", 50, 50),
-                      _round("first read", "Get", 50), _round("cached read", "Get", 50),
-                      _round("absent key", "GetAbsent", 50)],
+        "commit": [
+            _round(f"blocks of {size}", "CreateAsset", size * blocks, size)
+            for size, blocks in ((1, 12), (10, 6), (100, 3))
+        ],
+        "1000 keys": [
+            _round("fill", "Fill", 1),
+            *queries,
+            _round("range of 10", "Range", 30),
+            _round("range of 1000", "RangeAll", 4),
+            _round("create", "CreateAsset", 50, 50),
+            _round("first read", "Get", 50),
+            _round("cached read", "Get", 50),
+            _round("absent key", "GetAbsent", 50),
+        ],
         "10000 keys": [_round("fill", "Fill", 10), *queries],
-        "50 readers": [_round("fill", "Fill", 1), _round("warm-up", "GetCached", 2),
-                       _round("cached read", "GetCached", 600, 50), _round("absent key", "GetAbsent", 600, 50)],
-        "few writers": [_round("1 in flight", "CreateAsset", 10), _round("10 in flight", "CreateAsset", 80, 10)],
+        "50 readers": [
+            _round("fill", "Fill", 1),
+            _round("warm-up", "GetCached", 2),
+            _round("cached read", "GetCached", 600, 50),
+            _round("absent key", "GetAbsent", 600, 50),
+        ],
+        "few writers": [
+            _round("1 in flight", "CreateAsset", 10),
+            _round("10 in flight", "CreateAsset", 80, 10),
+        ],
         "saturated": [_round("200 in flight", "CreateAsset", 600, 200)],
     }[experiment]
 
@@ -69,21 +106,48 @@ def _rounds_of(experiment: str, database: str) -> list[dict[str, Any]]:
 def make_scenario(experiment: str, database: str) -> Scenario:
     """The measured network. Where the commit is measured, each peer is alone on its two cores."""
     is_reading = experiment.endswith(("keys", "readers"))
-    return Scenario.parse(json.dumps({
-        "name": _folder_of(experiment, database),
-        "network": {"transport": "tls", "link": {"rate": "20Gbps", "delay": "15us"}, "mtu": 65535,
-                    "tcp": {"sendBuffer": "4MB", "receiveBuffer": "4MB"}},
-        "hosts": {"testbed": {"nodes": "*", "shared": experiment != "commit", "cores": 2, "profile": "epyc-go-1.19"}},
-        "crypto": {"execution": "modelled"},
-        "fabric": {"version": "3.1", "organizations": 2, "orderers": 4, "costs": "epyc-2-core",
-                   "chaincode": "key-value", "chaincodeName": "basic", "stateDatabase": database,
-                   "indexes": ["Owner"] if is_reading else "none",
-                   "BatchTimeout": "2s" if experiment == "saturated" else "500ms",
-                   "BatchSize": {"MaxMessageCount": 100, "AbsoluteMaxBytes": "99MB"}},
-        "workload": {"workers": 1, "clients": 1 if is_reading else 2, "roundPause": "1s",
-                     "gateways": ["peer1.org1"] if is_reading else ["peer1.org1", "peer1.org2"],
-                     "operations": OPERATIONS, "rounds": _rounds_of(experiment, database)},
-    }))
+    return Scenario.parse(
+        json.dumps(
+            {
+                "name": _folder_of(experiment, database),
+                "network": {
+                    "transport": "tls",
+                    "link": {"rate": "20Gbps", "delay": "15us"},
+                    "mtu": 65535,
+                    "tcp": {"sendBuffer": "4MB", "receiveBuffer": "4MB"},
+                },
+                "hosts": {
+                    "testbed": {
+                        "nodes": "*",
+                        "shared": experiment != "commit",
+                        "cores": 2,
+                        "profile": "epyc-go-1.19",
+                    }
+                },
+                "crypto": {"execution": "modelled"},
+                "fabric": {
+                    "version": "3.1",
+                    "organizations": 2,
+                    "orderers": 4,
+                    "costs": "epyc-2-core",
+                    "chaincode": "key-value",
+                    "chaincodeName": "basic",
+                    "stateDatabase": database,
+                    "indexes": ["Owner"] if is_reading else "none",
+                    "BatchTimeout": "2s" if experiment == "saturated" else "500ms",
+                    "BatchSize": {"MaxMessageCount": 100, "AbsoluteMaxBytes": "99MB"},
+                },
+                "workload": {
+                    "workers": 1,
+                    "clients": 1 if is_reading else 2,
+                    "roundPause": "1s",
+                    "gateways": ["peer1.org1"] if is_reading else ["peer1.org1", "peer1.org2"],
+                    "operations": OPERATIONS,
+                    "rounds": _rounds_of(experiment, database),
+                },
+            }
+        )
+    )
 
 
 def run(out: Path, jobs: int | None, stream: IO[str] | None = None) -> None:
@@ -97,26 +161,50 @@ def run(out: Path, jobs: int | None, stream: IO[str] | None = None) -> None:
     print(f"results: {out / 'comparison.csv'}", file=stream)
 
 
-def compare(out: Path, jobs: int | None, experiments: Collection[str] = (), repetitions: int = REPETITIONS,
-            progress: Progress | None = None) -> list[Comparison]:
+def compare(
+    out: Path,
+    jobs: int | None,
+    experiments: Collection[str] = (),
+    repetitions: int = REPETITIONS,
+    progress: Progress | None = None,
+) -> list[Comparison]:
     """Makes the runs that are not there yet. @param experiments to compare; none: all"""
-    measured = [row for row in pd.read_csv(MEASURED, comment="#").to_dict("records")
-                if not experiments or row["experiment"] in experiments]
-    needed = dict.fromkeys((row["experiment"], database) for row in measured for database in ("LevelDB", "CouchDB")
-                           if database == row["database"] or database in row["quantity"])
+    measured = [
+        row
+        for row in pd.read_csv(MEASURED, comment="#").to_dict("records")
+        if not experiments or row["experiment"] in experiments
+    ]
+    needed = dict.fromkeys(
+        (row["experiment"], database)
+        for row in measured
+        for database in ("LevelDB", "CouchDB")
+        if database == row["database"] or database in row["quantity"]
+    )
     points = []
     for number, (experiment, database) in enumerate(needed, 1):
         scenario = make_scenario(experiment, database)
-        points.append(Point(number, {}, _folder_of(experiment, database), scenario.to_yaml(),
-                            cost=expected_seconds(scenario.core)))
+        points.append(
+            Point(
+                number,
+                {},
+                _folder_of(experiment, database),
+                scenario.to_yaml(),
+                cost=expected_seconds(scenario.core),
+            )
+        )
     plan = sweeps.plan_points(points, repetitions, out)
     with sweeps.locked(out):
         sweeps.make_runs(plan, sweeps.prepare(plan), jobs, progress=progress)
 
     def mean(row: Any, database: str, quantity: str) -> float:
         folder = out / _folder_of(row["experiment"], database)
-        return math.fsum(_measure(folder / f"run{number}", row["round"], quantity)
-                         for number in range(1, repetitions + 1)) / repetitions
+        return (
+            math.fsum(
+                _measure(folder / f"run{number}", row["round"], quantity)
+                for number in range(1, repetitions + 1)
+            )
+            / repetitions
+        )
 
     def simulated(row: Any) -> float:
         if (own := row["quantity"].removesuffix(" beyond LevelDB")) != row["quantity"]:
@@ -125,9 +213,19 @@ def compare(out: Path, jobs: int | None, experiments: Collection[str] = (), repe
             return mean(row, "CouchDB", "throughput") / mean(row, "LevelDB", "throughput")
         return mean(row, row["database"], row["quantity"])
 
-    return [Comparison(f"{row['experiment']}, {row['round']}", row["quantity"], row["database"],
-                       UNITS.get(row["quantity"], "s"), row["measured"], simulated(row), LIMIT_PERCENT, row["use"])
-            for row in measured]
+    return [
+        Comparison(
+            f"{row['experiment']}, {row['round']}",
+            row["quantity"],
+            row["database"],
+            UNITS.get(row["quantity"], "s"),
+            row["measured"],
+            simulated(row),
+            LIMIT_PERCENT,
+            row["use"],
+        )
+        for row in measured
+    ]
 
 
 def _folder_of(experiment: str, database: str) -> str:
@@ -150,7 +248,9 @@ def _measure(folder: Path, label: str, quantity: str) -> float:
         # The median of the faster peer, so that a garbage collection does not count as the database's time.
         return float((blocks["first_commit_s"] - blocks["agreed_s"]).median())
     resources = pd.read_csv(folder / "resources.csv")
-    own = resources[(resources["role"] == "couchdb") & (resources["time_s"] > rows["submit_s"].min())]
+    own = resources[
+        (resources["role"] == "couchdb") & (resources["time_s"] > rows["submit_s"].min())
+    ]
     return float(own["process_cpu_s"].sum() / own["node"].nunique() / len(rows))
 
 
@@ -159,14 +259,34 @@ def print_results(rows: Sequence[Comparison], stream: IO[str] | None = None) -> 
     console = Console(file=stream, highlight=False, markup=False, emoji=False)
     if not console.is_terminal:
         console.width = 130
-    table = Table("run", "database", "quantity", "use", title="Fabric 3.1.4: state databases", header_style="bold")
+    table = Table(
+        "run",
+        "database",
+        "quantity",
+        "use",
+        title="Fabric 3.1.4: state databases",
+        header_style="bold",
+    )
     for column in ("measured", "simulated", "error"):
         table.add_column(column, justify="right")
     for row in rows:
-        values = (human(value, "s") if row.unit == "s" else f"{value:,.0f}/s" if row.unit == "1/s" else f"{value:.2f}"
-                  for value in (row.published, row.simulated))
-        table.add_row(row.source, row.condition, row.item, row.role, *values, f"{row.error_percent:+.0f} %")
+        values = (
+            human(value, "s")
+            if row.unit == "s"
+            else f"{value:,.0f}/s"
+            if row.unit == "1/s"
+            else f"{value:.2f}"
+            for value in (row.published, row.simulated)
+        )
+        table.add_row(
+            row.source, row.condition, row.item, row.role, *values, f"{row.error_percent:+.0f} %"
+        )
     console.print(table)
-    for use, words in (("fit", "that CouchDB's costs were fitted to"), ("check", "that were not fitted")):
+    for use, words in (
+        ("fit", "that CouchDB's costs were fitted to"),
+        ("check", "that were not fitted"),
+    ):
         own = [row for row in rows if row.role == use]
-        console.print(f"{sum(row.holds for row in own)} of {len(own)} values {words} are within {LIMIT_PERCENT:g} %")
+        console.print(
+            f"{sum(row.holds for row in own)} of {len(own)} values {words} are within {LIMIT_PERCENT:g} %"
+        )

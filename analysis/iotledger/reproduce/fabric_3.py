@@ -25,7 +25,14 @@ from .._runs import sweeps
 from .._runs.scenario import Scenario
 from .comparison import Comparison, write_csv
 from .fabric_3_bytes import measure_metadata, measure_traffic
-from .fabric_3_runs import MEASURED, ORDERINGS, Experiment, list_left_out, make_scenario, read_experiments
+from .fabric_3_runs import (
+    MEASURED,
+    ORDERINGS,
+    Experiment,
+    list_left_out,
+    make_scenario,
+    read_experiments,
+)
 from .validation_runs import ROUND
 
 REPETITIONS = 3
@@ -34,7 +41,13 @@ TIME_PERCENT = 15.0  # of latencies, rates and CPU times
 LEAST_CPU = 0.2  # [s] that a process must have used: it was measured in steps of 10 ms
 WARM_UP = 1.0  # [s] that the steady throughput leaves out
 FEW = 200  # transactions of a run whose blocks and packets are recorded; those of longer runs are too large
-RECORDED = ("signatures", "metadata", "among", "from_peers", "to_peers")  # the quantities that need them
+RECORDED = (
+    "signatures",
+    "metadata",
+    "among",
+    "from_peers",
+    "to_peers",
+)  # the quantities that need them
 SHARE = "share of Raft's throughput"
 
 
@@ -56,8 +69,10 @@ QUANTITIES = {
     "endorse_ms": Quantity("Endorse", "ms", TIME_PERCENT),
     "submit_ms": Quantity("Submit", "ms", TIME_PERCENT),
     "leader_decided_p50_ms": Quantity("decision", "ms", TIME_PERCENT),
-    **{f"cpu_{role}": Quantity(f"CPU per transaction, {role}", "ms", TIME_PERCENT)
-       for role in ("leader", "follower", "peer", "chaincode", "client")},
+    **{
+        f"cpu_{role}": Quantity(f"CPU per transaction, {role}", "ms", TIME_PERCENT)
+        for role in ("leader", "follower", "peer", "chaincode", "client")
+    },
     "delays": Quantity("one-way delays of a decision", "1", EXACT_PERCENT),
     "tx_per_block": Quantity("transactions per block", "1", EXACT_PERCENT),
     "tx_per_block_max": Quantity("largest block", "1", EXACT_PERCENT, False),
@@ -69,11 +84,19 @@ QUANTITIES = {
     "from_peers": Quantity("bytes per transaction, peers to orderers", "B", EXACT_PERCENT),
     "to_peers": Quantity("bytes per transaction, orderers to peers", "B", EXACT_PERCENT),
 }
-SHOWN = {"rate": "TPS", "lat_mean_ms": "mean latency [ms]", "tx_per_block": "tx/block",
-         "leader_decided_p50_ms": "decision [ms]", "cpu_leader": "leader [ms/tx]", "cpu_peer": "peer [ms/tx]"}
+SHOWN = {
+    "rate": "TPS",
+    "lat_mean_ms": "mean latency [ms]",
+    "tx_per_block": "tx/block",
+    "leader_decided_p50_ms": "decision [ms]",
+    "cpu_leader": "leader [ms/tx]",
+    "cpu_peer": "peer [ms/tx]",
+}
 
 
-def run(out: Path, jobs: int | None, folder: Path = MEASURED, stream: IO[str] | None = None) -> None:
+def run(
+    out: Path, jobs: int | None, folder: Path = MEASURED, stream: IO[str] | None = None
+) -> None:
     """Simulates every experiment of a folder, prints the comparison and writes comparison.csv.
 
     @throws RunsError for what the folder holds; SweepError if a run failed
@@ -84,16 +107,28 @@ def run(out: Path, jobs: int | None, folder: Path = MEASURED, stream: IO[str] | 
     print_results(rows, stream)
     for column in ("rate", "lat_mean_ms", "cpu_peer"):
         if spreads := _spreads(experiments, column):
-            print(f"{QUANTITIES[column].name}: real repeats differ by {np.median(spreads):.0f} % in the median, and by "
-                  f"up to {max(spreads):.0f} %", file=stream)
+            print(
+                f"{QUANTITIES[column].name}: real repeats differ by {np.median(spreads):.0f} % in the median, and by "
+                f"up to {max(spreads):.0f} %",
+                file=stream,
+            )
     if names := list_left_out(folder):
-        print(f"left out, as not CreateAsset with LevelDB and two peers: {', '.join(names)}", file=stream)
+        print(
+            f"left out, as not CreateAsset with LevelDB and two peers: {', '.join(names)}",
+            file=stream,
+        )
     print(f"results: {out / 'comparison.csv'}", file=stream)
 
 
-def compare(experiments: Sequence[Experiment], out: Path, jobs: int | None, repetitions: int = REPETITIONS,
-            progress: Progress | None = None, settings: Mapping[str, Any] | None = None,
-            few: int = FEW) -> list[Comparison]:
+def compare(
+    experiments: Sequence[Experiment],
+    out: Path,
+    jobs: int | None,
+    repetitions: int = REPETITIONS,
+    progress: Progress | None = None,
+    settings: Mapping[str, Any] | None = None,
+    few: int = FEW,
+) -> list[Comparison]:
     """Makes the runs that are not there yet.
 
     @param settings further keys of every scenario
@@ -102,26 +137,48 @@ def compare(experiments: Sequence[Experiment], out: Path, jobs: int | None, repe
     out.mkdir(parents=True, exist_ok=True)
     rows = []
     for part, is_recorded in (("recorded", True), ("others", False)):
-        own = [experiment for experiment in experiments if (experiment.settings["n"] <= few) == is_recorded]
+        own = [
+            experiment
+            for experiment in experiments
+            if (experiment.settings["n"] <= few) == is_recorded
+        ]
         scenarios = [make_scenario(experiment, out) for experiment in own]
         for scenario in scenarios:
             for key, value in (settings or {}).items():
                 scenario.set(key, value)
-        simulate(scenarios, out / part, jobs, repetitions, progress,
-                 Traces(pcap=("orderer*",), export_blocks=True) if is_recorded else Traces())
+        simulate(
+            scenarios,
+            out / part,
+            jobs,
+            repetitions,
+            progress,
+            Traces(pcap=("orderer*",), export_blocks=True) if is_recorded else Traces(),
+        )
         for experiment in own:
-            found = [measure(out / part / experiment.name / f"run{number}", experiment.settings)
-                     for number in range(1, repetitions + 1)]
+            found = [
+                measure(out / part / experiment.name / f"run{number}", experiment.settings)
+                for number in range(1, repetitions + 1)
+            ]
             rows += _compare_one(experiment, found, is_recorded)
     return [*sorted(rows, key=lambda row: (row.condition, row.source)), *_shares(rows)]
 
 
-def simulate(scenarios: Sequence[Scenario], out: Path, jobs: int | None, repetitions: int,
-             progress: Progress | None, traces: Traces = Traces()) -> None:
+def simulate(
+    scenarios: Sequence[Scenario],
+    out: Path,
+    jobs: int | None,
+    repetitions: int,
+    progress: Progress | None,
+    traces: Traces = Traces(),
+) -> None:
     """Runs each scenario in the folder of its name. @throws SweepError, SweepInterrupted"""
     if scenarios:
-        points = [Point(number, {}, scenario.name, scenario.to_yaml(), cost=expected_seconds(scenario.core))
-                  for number, scenario in enumerate(scenarios, 1)]
+        points = [
+            Point(
+                number, {}, scenario.name, scenario.to_yaml(), cost=expected_seconds(scenario.core)
+            )
+            for number, scenario in enumerate(scenarios, 1)
+        ]
         plan = sweeps.plan_points(points, repetitions, out, traces=traces)
         with sweeps.locked(out):
             sweeps.make_runs(plan, sweeps.prepare(plan), jobs, progress=progress)
@@ -132,25 +189,42 @@ def measure(folder: Path, real: Mapping[str, Any]) -> dict[str, Any]:
     table = pd.read_csv(folder / "transactions.csv")
     table = table[table["round"] == ROUND]
     if not (is_valid := table["code"] == "VALID").any():
-        raise ValueError(f"{folder}: expected valid transactions, got {', '.join(sorted(set(table['code'])))}")
+        raise ValueError(
+            f"{folder}: expected valid transactions, got {', '.join(sorted(set(table['code'])))}"
+        )
     table = table[is_valid]  # under overload, a call can fail in the real network too
     blocks = pd.read_csv(folder / "blocks.csv")
     blocks = blocks[blocks["number"].isin(table["block"])]
     begin, end, last = table["submit_s"].min(), table["end_s"].max(), table["submit_s"].max()
     ends = table["end_s"][table["end_s"].between(begin + WARM_UP, last)]
     found = {
-        **{column: real[column] for column in ("n", "ordering", "load", "in_flight", "batchtimeout", "maxmessagecount",
-                                               "relay_delay_ms")},
+        **{
+            column: real[column]
+            for column in (
+                "n",
+                "ordering",
+                "load",
+                "in_flight",
+                "batchtimeout",
+                "maxmessagecount",
+                "relay_delay_ms",
+            )
+        },
         "tps": len(table) / (end - begin),
         "tps_steady": len(ends) / (last - begin - WARM_UP) if len(ends) > 1 else math.nan,
-        "lat_mean_ms": 1e3 * table["latency_s"].mean(), "lat_p95_ms": 1e3 * table["latency_s"].quantile(0.95),
+        "lat_mean_ms": 1e3 * table["latency_s"].mean(),
+        "lat_p95_ms": 1e3 * table["latency_s"].quantile(0.95),
         "endorse_ms": 1e3 * (table["endorsed_s"] - table["submit_s"]).mean(),
         "submit_ms": 1e3 * (table["ordered_s"] - table["endorsed_s"]).mean(),
-        "tx_per_block": blocks["transactions"].mean(), "tx_per_block_max": blocks["transactions"].max(),
-        "envelope_bytes": table["envelope_bytes"].mean(), "block_bytes": blocks["bytes"].mean(),
+        "tx_per_block": blocks["transactions"].mean(),
+        "tx_per_block_max": blocks["transactions"].max(),
+        "envelope_bytes": table["envelope_bytes"].mean(),
+        "block_bytes": blocks["bytes"].mean(),
         "leader_decided_p50_ms": 1e3 * _measure_decisions(folder, blocks).median(),
-        **measure_metadata(folder, blocks["number"].tolist()), **measure_traffic(folder, begin, end),
-        **_measure_resources(folder, begin, end)}
+        **measure_metadata(folder, blocks["number"].tolist()),
+        **measure_traffic(folder, begin, end),
+        **_measure_resources(folder, begin, end),
+    }
     if math.isnan(real["tps_steady"]):
         found["tps_steady"] = math.nan
     return found
@@ -161,7 +235,9 @@ def _measure_decisions(folder: Path, blocks: pd.DataFrame) -> pd.Series:
     if not (folder / "decisions.csv").exists():
         return blocks["agreed_s"] - blocks["cut_s"]
     decisions = pd.read_csv(folder / "decisions.csv")
-    return (decisions["decided_s"] - decisions["proposed_s"])[decisions["block"].isin(blocks["number"])]
+    return (decisions["decided_s"] - decisions["proposed_s"])[
+        decisions["block"].isin(blocks["number"])
+    ]
 
 
 def _measure_resources(folder: Path, begin: float, end: float) -> dict[str, float]:
@@ -174,59 +250,120 @@ def _measure_resources(folder: Path, begin: float, end: float) -> dict[str, floa
         total = samples.groupby("time_s")[column].sum().cumsum()
         return float(np.diff(np.interp((begin, end), [0, *total.index], [0, *total]))[0])
 
-    processes = {"leader": orderers[orderers["node"] == leader], "follower": orderers[orderers["node"] != leader],
-                 **{role: resources[resources["role"] == role] for role in ("peer", "chaincode")}}
-    return {**{f"cpu_{role}_s": used(own, "process_cpu_s") / own["node"].nunique()
-               for role, own in processes.items() if len(own)},
-            "cpu_client_s": used(resources[resources["role"] == "client"], "process_cpu_s")}
+    processes = {
+        "leader": orderers[orderers["node"] == leader],
+        "follower": orderers[orderers["node"] != leader],
+        **{role: resources[resources["role"] == role] for role in ("peer", "chaincode")},
+    }
+    return {
+        **{
+            f"cpu_{role}_s": used(own, "process_cpu_s") / own["node"].nunique()
+            for role, own in processes.items()
+            if len(own)
+        },
+        "cpu_client_s": used(resources[resources["role"] == "client"], "process_cpu_s"),
+    }
 
 
 def derive(row: Mapping[str, Any]) -> dict[str, float]:
     """The QUANTITIES of a real or simulated run; NaN for those that it does not have."""
+
     def get(column: str) -> float:
         return float(row.get(column, math.nan))
 
     count, per_block = get("n"), get("tx_per_block")
     found = {column: get(column) for column in QUANTITIES}
-    found.update({f"cpu_{role}": 1e3 * get(f"cpu_{role}_s") / count
-                  for role in ("leader", "follower", "peer", "chaincode", "client")})
+    found.update(
+        {
+            f"cpu_{role}": 1e3 * get(f"cpu_{role}_s") / count
+            for role in ("leader", "follower", "peer", "chaincode", "client")
+        }
+    )
     rate = get("tps") if math.isnan(get("tps_steady")) else get("tps_steady")
     found["rate"] = rate if row["load"] == "closed" else math.nan  # otherwise the client sets it
     if row["ordering"] == "Raft" and get("in_flight") == 1 and get("maxmessagecount") > 1:
-        found["beyond_ms"] = get("lat_mean_ms") - 1e3 * (parse_quantity(row["batchtimeout"]) or (math.nan,))[0]
+        found["beyond_ms"] = (
+            get("lat_mean_ms") - 1e3 * (parse_quantity(row["batchtimeout"]) or (math.nan,))[0]
+        )
     if get("in_flight") == 1:  # under load, a decision also waits for the cores
         found["delays"] = get("leader_decided_p50_ms") / get("relay_delay_ms")
     found["metadata"] = get("metadata_bytes_peer") - per_block
-    found["overhead"] = get("block_bytes") - per_block * (get("envelope_bytes") + 4)  # 4: its length and its code
-    for name, column in (("among", "among_orderers"), ("from_peers", "peers_to_orderers"),
-                         ("to_peers", "orderers_to_peers")):
+    found["overhead"] = get("block_bytes") - per_block * (
+        get("envelope_bytes") + 4
+    )  # 4: its length and its code
+    for name, column in (
+        ("among", "among_orderers"),
+        ("from_peers", "peers_to_orderers"),
+        ("to_peers", "orderers_to_peers"),
+    ):
         found[name] = get(f"bytes_{column}") / count
     return found
 
 
-def _compare_one(experiment: Experiment, simulated: Sequence[Mapping[str, Any]], is_recorded: bool) -> list[Comparison]:
-    real, found = (pd.DataFrame([derive(row) for row in rows]).mean() for rows in (experiment.runs, simulated))
+def _compare_one(
+    experiment: Experiment, simulated: Sequence[Mapping[str, Any]], is_recorded: bool
+) -> list[Comparison]:
+    real, found = (
+        pd.DataFrame([derive(row) for row in rows]).mean() for rows in (experiment.runs, simulated)
+    )
     rows, condition = [], f"{experiment.settings['ordering']}, {experiment.use}"
     for column, quantity in QUANTITIES.items():
-        is_coarse = column.startswith("cpu_") and real[column] * experiment.settings["n"] < 1e3 * LEAST_CPU
+        is_coarse = (
+            column.startswith("cpu_") and real[column] * experiment.settings["n"] < 1e3 * LEAST_CPU
+        )
         is_missing = column in RECORDED and not is_recorded
-        if real[column] > 0 and not is_coarse and not is_missing and (experiment.is_quiet or not quantity.needs_quiet):
-            rows.append(Comparison(experiment.name, quantity.name, condition, quantity.unit, real[column],
-                                   found[column], quantity.limit, experiment.use))
+        if (
+            real[column] > 0
+            and not is_coarse
+            and not is_missing
+            and (experiment.is_quiet or not quantity.needs_quiet)
+        ):
+            rows.append(
+                Comparison(
+                    experiment.name,
+                    quantity.name,
+                    condition,
+                    quantity.unit,
+                    real[column],
+                    found[column],
+                    quantity.limit,
+                    experiment.use,
+                )
+            )
     return rows
 
 
 def _shares(rows: Sequence[Comparison]) -> list[Comparison]:
     """BFT's throughput over Raft's, for the experiments whose names differ only in the ordering service."""
     rates = {row.source: row for row in rows if row.item == QUANTITIES["rate"].name}
-    pairs = [(bft, rates.get(name.replace("bft", "raft"))) for name, bft in sorted(rates.items()) if "bft" in name]
-    return [Comparison(bft.source, SHARE, bft.condition, "1", bft.published / raft.published,
-                       bft.simulated / raft.simulated, TIME_PERCENT, bft.role) for bft, raft in pairs if raft]
+    pairs = [
+        (bft, rates.get(name.replace("bft", "raft")))
+        for name, bft in sorted(rates.items())
+        if "bft" in name
+    ]
+    return [
+        Comparison(
+            bft.source,
+            SHARE,
+            bft.condition,
+            "1",
+            bft.published / raft.published,
+            bft.simulated / raft.simulated,
+            TIME_PERCENT,
+            bft.role,
+        )
+        for bft, raft in pairs
+        if raft
+    ]
 
 
 def _spreads(experiments: Sequence[Experiment], column: str) -> list[float]:
     """For each quiet experiment with repeats, by how much its largest real value exceeds its smallest [%]."""
-    values = ([derive(run)[column] for run in own.runs] for own in experiments if own.is_quiet and len(own.runs) > 1)
+    values = (
+        [derive(run)[column] for run in own.runs]
+        for own in experiments
+        if own.is_quiet and len(own.runs) > 1
+    )
     return [100 * (max(own) / min(own) - 1) for own in values if all(value > 0 for value in own)]
 
 
@@ -236,7 +373,13 @@ def print_results(rows: Sequence[Comparison], stream: IO[str] | None = None) -> 
     if not console.is_terminal:
         console.width = 170
     by_key = {(row.source, row.item): row for row in rows}
-    table = Table("run", "use", *SHOWN.values(), title="Fabric 3.1.4: measured / simulated", header_style="bold")
+    table = Table(
+        "run",
+        "use",
+        *SHOWN.values(),
+        title="Fabric 3.1.4: measured / simulated",
+        header_style="bold",
+    )
     for name, use in dict.fromkeys((row.source, row.role) for row in rows):
         own = [by_key.get((name, QUANTITIES[column].name)) for column in SHOWN]
         if any(own):
@@ -246,20 +389,36 @@ def print_results(rows: Sequence[Comparison], stream: IO[str] | None = None) -> 
         if row.item == SHARE:
             console.print(f"{SHARE}, {row.source} ({row.role}): {_pair(row)}")
     conditions = [f"{ordering}, {use}" for use in ("check", "fit") for ordering in ORDERINGS]
-    table = Table("quantity", "tolerance", *conditions, header_style="bold",
-                  title="Values within the tolerance, median and largest error (check: runs that were not fitted)")
-    for item, limit in [*((own.name, own.limit) for own in QUANTITIES.values()), (SHARE, TIME_PERCENT)]:
-        cells = [_summarize([row for row in rows if (row.item, row.condition) == (item, own)]) for own in conditions]
+    table = Table(
+        "quantity",
+        "tolerance",
+        *conditions,
+        header_style="bold",
+        title="Values within the tolerance, median and largest error (check: runs that were not fitted)",
+    )
+    for item, limit in [
+        *((own.name, own.limit) for own in QUANTITIES.values()),
+        (SHARE, TIME_PERCENT),
+    ]:
+        cells = [
+            _summarize([row for row in rows if (row.item, row.condition) == (item, own)])
+            for own in conditions
+        ]
         if any(cells):
             table.add_row(item, f"{limit:g} %", *cells)
     console.print(table)
     for use, words in (("fit", "that the costs were fitted to"), ("check", "that were not fitted")):
         verdicts = [row.holds for row in rows if row.role == use]
-        console.print(f"{sum(verdicts)} of {len(verdicts)} values of runs {words} are within their tolerance")
+        console.print(
+            f"{sum(verdicts)} of {len(verdicts)} values of runs {words} are within their tolerance"
+        )
 
 
 def _pair(row: Comparison) -> str:
-    real, found = (f"{value:.3g}" if value < 100 else f"{value:.0f}" for value in (row.published, row.simulated))
+    real, found = (
+        f"{value:.3g}" if value < 100 else f"{value:.0f}"
+        for value in (row.published, row.simulated)
+    )
     return f"{real} / {found} ({row.error_percent:+.0f} %)"
 
 
@@ -267,5 +426,7 @@ def _summarize(rows: Sequence[Comparison]) -> str:
     if not rows:
         return ""
     errors = [row.error_percent for row in rows]
-    return (f"{sum(row.holds for row in rows)} of {len(rows)}, {np.median(np.abs(errors)):.0f} %, "
-            f"{max(errors, key=abs):+.0f} %")
+    return (
+        f"{sum(row.holds for row in rows)} of {len(rows)}, {np.median(np.abs(errors)):.0f} %, "
+        f"{max(errors, key=abs):+.0f} %"
+    )

@@ -22,29 +22,83 @@ from .validation_runs import ROUND, RunsError
 MEASURED = Path(__file__).with_name("fabric-3-runs")
 COSTS = "epyc-2-core-3.1"
 # The experiments that `calibrate --fabric` fits.
-FITTED = ("leveldb-create-k1", "leveldb-create-k10", "raft4-50tps", "raft4-full1-k40", "raft4-k100",
-          "alt-raft4-full100", "bft4-lone", "bft7-lone", "bft4-500ms-100-50tps", "bft4-d25-k100", "bft4-full1-k40",
-          "bft4-full100-k300", "bft7-k100")
+FITTED = (
+    "leveldb-create-k1",
+    "leveldb-create-k10",
+    "raft4-50tps",
+    "raft4-full1-k40",
+    "raft4-k100",
+    "alt-raft4-full100",
+    "bft4-lone",
+    "bft7-lone",
+    "bft4-500ms-100-50tps",
+    "bft4-d25-k100",
+    "bft4-full1-k40",
+    "bft4-full100-k300",
+    "bft7-k100",
+)
 # The rows that can be simulated have these cells, or not these columns.
 SIMULATED = {"function": "CreateAsset", "state": "LevelDB", "peers": "2"}
 QUIET = 0.12  # cores that other programs may have used in a run whose times are compared
 REPEAT = re.compile(r"-r\d(?=-|$)|(?<=[a-z0-9])-[1-9]$")  # what sets the name of a repeat apart
 SAME_PHASE = 0.05  # [s] by which first_block_s may differ between repeats
 NEEDED = ("run", "ordering", "orderers", "batchtimeout", "maxmessagecount", "load", "n")
-KINDS = {**dict.fromkeys(("orderers", "maxmessagecount", "in_flight", "n"), COUNT), **dict.fromkeys((
-    "delay_ms", "relay_delay_ms", "rate", "tps", "tps_steady", "lat_mean_ms", "lat_p95_ms", "endorse_ms",
-    "submit_ms", "tx_per_block", "tx_per_block_max", "envelope_bytes", "block_bytes", "metadata_bytes_peer",
-    "signatures", "leader_decided_p50_ms", "bytes_among_orderers", "bytes_peers_to_orderers", "bytes_orderers_to_peers",
-    "cpu_leader_s", "cpu_follower_s", "cpu_peer_s", "cpu_chaincode_s", "cpu_client_s", "cpu_window_s",
-    "other_cores", "first_block_s", "validate_ms", "commit_ms"), NUMBER)}
-KEYS = {"fabric.BatchTimeout": "batchtimeout",
-        **{f"fabric.BatchSize.{name}": name.lower()
-           for name in ("MaxMessageCount", "AbsoluteMaxBytes", "PreferredMaxBytes")},
-        **{f"fabric.SmartBFT.{name}": name.lower()
-           for name in ("RequestBatchMaxInterval", "RequestBatchMaxCount", "RequestBatchMaxBytes")}}
+KINDS = {
+    **dict.fromkeys(("orderers", "maxmessagecount", "in_flight", "n"), COUNT),
+    **dict.fromkeys(
+        (
+            "delay_ms",
+            "relay_delay_ms",
+            "rate",
+            "tps",
+            "tps_steady",
+            "lat_mean_ms",
+            "lat_p95_ms",
+            "endorse_ms",
+            "submit_ms",
+            "tx_per_block",
+            "tx_per_block_max",
+            "envelope_bytes",
+            "block_bytes",
+            "metadata_bytes_peer",
+            "signatures",
+            "leader_decided_p50_ms",
+            "bytes_among_orderers",
+            "bytes_peers_to_orderers",
+            "bytes_orderers_to_peers",
+            "cpu_leader_s",
+            "cpu_follower_s",
+            "cpu_peer_s",
+            "cpu_chaincode_s",
+            "cpu_client_s",
+            "cpu_window_s",
+            "other_cores",
+            "first_block_s",
+            "validate_ms",
+            "commit_ms",
+        ),
+        NUMBER,
+    ),
+}
+KEYS = {
+    "fabric.BatchTimeout": "batchtimeout",
+    **{
+        f"fabric.BatchSize.{name}": name.lower()
+        for name in ("MaxMessageCount", "AbsoluteMaxBytes", "PreferredMaxBytes")
+    },
+    **{
+        f"fabric.SmartBFT.{name}": name.lower()
+        for name in ("RequestBatchMaxInterval", "RequestBatchMaxCount", "RequestBatchMaxBytes")
+    },
+}
 # The real networks had ordered transactions before a run, so their gateways were connected to the orderers.
-WARM_UP = {"label": "warm-up", "operation": "CreateAsset", "txNumber": 30, "report": False,
-           "rateControl": {"type": "closed-loop", "opts": {"slots": 30}}}
+WARM_UP = {
+    "label": "warm-up",
+    "operation": "CreateAsset",
+    "txNumber": 30,
+    "report": False,
+    "rateControl": {"type": "closed-loop", "opts": {"slots": 30}},
+}
 # Where the phase of BFT's batch timer matters, the warm-up ends with a block of one transaction.
 LAST_WARM_UP = {**WARM_UP, "label": "last-warm-up", "txNumber": 1}
 COMMIT_LAG = 0.012  # [s] from the decision of that block to the end of its round
@@ -106,27 +160,44 @@ def read_experiments(folder: Path = MEASURED) -> list[Experiment]:
             try:
                 make_scenario(Experiment("run", [run], ()), folder)
             except ValueError as error:
-                raise RunsError(f"{path}: row {row.line}: {str(error).partition(': ')[2]}") from None
+                raise RunsError(
+                    f"{path}: row {row.line}: {str(error).partition(': ')[2]}"
+                ) from None
             _read_details(folder / "runs", run, arrivals)
             repeats.setdefault(REPEAT.sub("", run["run"]), []).append(run)
     except OSError as error:
-        raise RunsError(f"{error.filename or path}: expected a table of runs, got {error.strerror or error}") from None
+        raise RunsError(
+            f"{error.filename or path}: expected a table of runs, got {error.strerror or error}"
+        ) from None
     except TableError as error:
         raise RunsError(error) from None
     if not repeats:
-        raise RunsError(f"{path}: expected a row for each run of CreateAsset with LevelDB and two peers, got none")
-    return [Experiment(name, own, arrivals.get(own[0]["run"]) or _invent_arrivals(own[0]))
-            for stem, runs in repeats.items() for name, own in _group(stem, runs).items()]
+        raise RunsError(
+            f"{path}: expected a row for each run of CreateAsset with LevelDB and two peers, got none"
+        )
+    return [
+        Experiment(name, own, arrivals.get(own[0]["run"]) or _invent_arrivals(own[0]))
+        for stem, runs in repeats.items()
+        for name, own in _group(stem, runs).items()
+    ]
 
 
 def list_left_out(folder: Path) -> list[str]:
     """The names of the rows of a folder's summary.csv that read_experiments leaves out."""
     table = SavedTable(folder / "summary.csv", NEEDED, KINDS)
-    return [row.cells.get("run", f"row {row.line}") for row in table.rows if not _is_simulated(table, row)]
+    return [
+        row.cells.get("run", f"row {row.line}")
+        for row in table.rows
+        if not _is_simulated(table, row)
+    ]
 
 
 def _is_simulated(table: SavedTable, row: Row) -> bool:
-    return all(row.cells.get(column) == value for column, value in SIMULATED.items() if column in table.columns)
+    return all(
+        row.cells.get(column) == value
+        for column, value in SIMULATED.items()
+        if column in table.columns
+    )
 
 
 def _group(stem: str, runs: Sequence[dict[str, Any]]) -> dict[str, list[dict[str, Any]]]:
@@ -146,10 +217,14 @@ def _is_repeat(one: Mapping[str, Any], other: Mapping[str, Any]) -> bool:
     def agree(column: str, tolerance: float) -> bool:
         return bool(np.isclose(one[column], other[column], rtol=0, atol=tolerance, equal_nan=True))
 
-    return (all(str(one.get(column)) == str(other.get(column))
-                for column in ("ordering", "orderers", "load", "in_flight", "rate", *KEYS.values()))
-            and agree("first_block_s", SAME_PHASE)
-            and agree("relay_delay_ms", 0.1 * np.nan_to_num(one["relay_delay_ms"])))
+    return (
+        all(
+            str(one.get(column)) == str(other.get(column))
+            for column in ("ordering", "orderers", "load", "in_flight", "rate", *KEYS.values())
+        )
+        and agree("first_block_s", SAME_PHASE)
+        and agree("relay_delay_ms", 0.1 * np.nan_to_num(one["relay_delay_ms"]))
+    )
 
 
 def _read_run(table: SavedTable, row: Row) -> dict[str, Any]:
@@ -159,7 +234,12 @@ def _read_run(table: SavedTable, row: Row) -> dict[str, Any]:
     for column, known in (("ordering", ORDERINGS), ("load", LOADS)):
         if run.get(column) not in known:
             raise table.error(row, column, f"one of {', '.join(known)}")
-    for column in ("orderers", "maxmessagecount", "n", "in_flight" if run["load"].startswith("closed") else "rate"):
+    for column in (
+        "orderers",
+        "maxmessagecount",
+        "n",
+        "in_flight" if run["load"].startswith("closed") else "rate",
+    ):
         if not run[column] > 0:
             raise table.error(row, column, "a number above 0")
     if math.isnan(run["relay_delay_ms"]) and run["delay_ms"] > 0:
@@ -174,8 +254,14 @@ def _read_details(folder: Path, run: dict[str, Any], arrivals: dict[str, list[in
         begin = times[0]
         if run["load"] != "closed" and len(times) == run["n"]:
             arrivals.setdefault(name, [round(1e3 * (time - begin)) for time in times])
-    if run["ordering"] == "BFT" and math.isnan(run["first_block_s"]) and _get_interval(run) > LONG_INTERVAL:
-        sizes, proposed = (_read_numbers(folder / f"{name}.blocks.csv", column) for column in ("tx", "t_proposed"))
+    if (
+        run["ordering"] == "BFT"
+        and math.isnan(run["first_block_s"])
+        and _get_interval(run) > LONG_INTERVAL
+    ):
+        sizes, proposed = (
+            _read_numbers(folder / f"{name}.blocks.csv", column) for column in ("tx", "t_proposed")
+        )
         if sizes and proposed and sizes[0] < run["maxmessagecount"]:
             run["first_block_s"] = proposed[0] - begin
 
@@ -192,7 +278,9 @@ def _invent_arrivals(run: Mapping[str, Any]) -> list[int]:
     pause = 1e3 / run["tps"] - run["lat_mean_ms"] if run["tps"] > 0 else math.nan  # [ms]
     if run["load"] != "closed with pauses" or run["in_flight"] != 1 or not pause > 0:
         return []
-    gaps = run["lat_mean_ms"] + pause * np.random.default_rng(1).uniform(0.5, 1.5, int(run["n"]) - 1)
+    gaps = run["lat_mean_ms"] + pause * np.random.default_rng(1).uniform(
+        0.5, 1.5, int(run["n"]) - 1
+    )
     return [round(time) for time in np.cumsum([0, *gaps])]
 
 
@@ -215,29 +303,63 @@ def _read_arrivals(path: Path) -> dict[str, list[int]]:
     return arrivals
 
 
-def make_network(name: str, ordering: str, orderers: int, work: Mapping[str, Any],
-                 before: Sequence[Mapping[str, Any]] = ()) -> Scenario:
+def make_network(
+    name: str,
+    ordering: str,
+    orderers: int,
+    work: Mapping[str, Any],
+    before: Sequence[Mapping[str, Any]] = (),
+) -> Scenario:
     """The measured network with the settings of fabric-samples.
 
     @param work keys of the measured round
     @param before the rounds that precede it
     """
-    scenario = Scenario.parse(json.dumps({
-        "name": name,
-        "network": {"transport": "tls", "topology": {"type": "star"}, "link": {"rate": "20Gbps", "delay": "15us"},
-                    "mtu": 65535, "tcp": {"sendBuffer": "4MB", "receiveBuffer": "4MB"}},
-        "hosts": {"testbed": {"nodes": "*", "shared": True, "cores": 2, "profile": "epyc-go-1.19"}},
-        "crypto": {"execution": "modelled"},
-        "fabric": {"version": "3.1", "organizations": 2, "orderers": orderers, "costs": COSTS, "channel": "mychannel",
-                   "chaincode": "asset-transfer-basic", "chaincodeName": "basic", "BatchTimeout": "2s",
-                   "BatchSize": {"MaxMessageCount": 10, "AbsoluteMaxBytes": "99MB", "PreferredMaxBytes": "512KB"}},
-        "workload": {"workers": 1, "clients": 2, "gateways": ["peer1.org1", "peer1.org2"],
-                     "roundPause": f"{PAUSE:g}s",
-                     "rounds": [*before, {"label": ROUND, "operation": "CreateAsset", **work}]},
-        "results": {"interval": "100ms"},
-    }))
+    scenario = Scenario.parse(
+        json.dumps(
+            {
+                "name": name,
+                "network": {
+                    "transport": "tls",
+                    "topology": {"type": "star"},
+                    "link": {"rate": "20Gbps", "delay": "15us"},
+                    "mtu": 65535,
+                    "tcp": {"sendBuffer": "4MB", "receiveBuffer": "4MB"},
+                },
+                "hosts": {
+                    "testbed": {"nodes": "*", "shared": True, "cores": 2, "profile": "epyc-go-1.19"}
+                },
+                "crypto": {"execution": "modelled"},
+                "fabric": {
+                    "version": "3.1",
+                    "organizations": 2,
+                    "orderers": orderers,
+                    "costs": COSTS,
+                    "channel": "mychannel",
+                    "chaincode": "asset-transfer-basic",
+                    "chaincodeName": "basic",
+                    "BatchTimeout": "2s",
+                    "BatchSize": {
+                        "MaxMessageCount": 10,
+                        "AbsoluteMaxBytes": "99MB",
+                        "PreferredMaxBytes": "512KB",
+                    },
+                },
+                "workload": {
+                    "workers": 1,
+                    "clients": 2,
+                    "gateways": ["peer1.org1", "peer1.org2"],
+                    "roundPause": f"{PAUSE:g}s",
+                    "rounds": [*before, {"label": ROUND, "operation": "CreateAsset", **work}],
+                },
+                "results": {"interval": "100ms"},
+            }
+        )
+    )
     if ordering == "BFT":
-        scenario.set("fabric.OrdererType", "BFT").set("fabric.SmartBFT.RequestBatchMaxInterval", BFT_INTERVAL)
+        scenario.set("fabric.OrdererType", "BFT").set(
+            "fabric.SmartBFT.RequestBatchMaxInterval", BFT_INTERVAL
+        )
     return scenario
 
 
@@ -250,9 +372,13 @@ def make_scenario(experiment: Experiment, inputs: Path) -> Scenario:
     row = experiment.settings
     orderers = int(row["orderers"])
     has_phase = row["ordering"] == "BFT" and not math.isnan(row["first_block_s"])
-    scenario = make_network(experiment.name, row["ordering"], orderers,
-                            {"txNumber": int(row["n"]), "rateControl": _rate_control(experiment, inputs)},
-                            [WARM_UP, LAST_WARM_UP] if has_phase else [WARM_UP])
+    scenario = make_network(
+        experiment.name,
+        row["ordering"],
+        orderers,
+        {"txNumber": int(row["n"]), "rateControl": _rate_control(experiment, inputs)},
+        [WARM_UP, LAST_WARM_UP] if has_phase else [WARM_UP],
+    )
     for key, column in KEYS.items():
         if value := row.get(column):
             scenario.set(key, value.replace(" ", "") if isinstance(value, str) else int(value))
@@ -262,11 +388,24 @@ def make_scenario(experiment: Experiment, inputs: Path) -> Scenario:
         scenario.set("workload.roundPause", f"{pause:.3f}s")
     if not math.isnan(delay := row["relay_delay_ms"]):
         # The relays delayed only the connections between orderers, so each of those is a site.
-        sites = [{"name": f"site{number}", "nodes": [f"orderer{number}"]} for number in range(1, orderers + 1)]
-        scenario.set("network.topology", {
-            "type": "sites", "sites": [*sites, {"name": "others", "nodes": ["*"]}],
-            "delays": [[f"{delay:g}ms" if one != other and orderers not in (one, other) else "0ms"
-                        for other in range(orderers + 1)] for one in range(orderers + 1)]})
+        sites = [
+            {"name": f"site{number}", "nodes": [f"orderer{number}"]}
+            for number in range(1, orderers + 1)
+        ]
+        scenario.set(
+            "network.topology",
+            {
+                "type": "sites",
+                "sites": [*sites, {"name": "others", "nodes": ["*"]}],
+                "delays": [
+                    [
+                        f"{delay:g}ms" if one != other and orderers not in (one, other) else "0ms"
+                        for other in range(orderers + 1)
+                    ]
+                    for one in range(orderers + 1)
+                ],
+            },
+        )
     return scenario
 
 
@@ -278,4 +417,7 @@ def _rate_control(experiment: Experiment, inputs: Path) -> dict[str, Any]:
         return {"type": "replay-rate", "opts": {"pathTemplate": str(path)}}
     if row["load"].startswith("closed"):
         return {"type": "closed-loop", "opts": {"slots": int(row["in_flight"])}}
-    return {"type": "poisson" if row["load"] == "poisson" else "fixed-rate", "opts": {"tps": row["rate"]}}
+    return {
+        "type": "poisson" if row["load"] == "poisson" else "fixed-rate",
+        "opts": {"tps": row["rate"]},
+    }

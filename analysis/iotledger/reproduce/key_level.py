@@ -45,33 +45,77 @@ async def client(node: Node, msp: str) -> None:
     steps = [call["step"] for call in read_calls()]
     for index, call in enumerate(read_calls()):
         if call["client"] == msp:
-            await node.sleep(begin + int(call["step"]) * STEP + (index - steps.index(call["step"])) * GAP - node.now)
-            sent.append(node.submit(call["function"], *call["arguments"].split(), endorsers=call["named"].split()))
+            await node.sleep(
+                begin
+                + int(call["step"]) * STEP
+                + (index - steps.index(call["step"])) * GAP
+                - node.now
+            )
+            sent.append(
+                node.submit(
+                    call["function"], *call["arguments"].split(), endorsers=call["named"].split()
+                )
+            )
     for transaction in sent:
         await transaction
 
 
 def make_scenario() -> dict[str, Any]:
     """The measured network, with a client in each organization."""
-    return {"name": "key-level", "network": {"fidelity": "message", "transport": "tls"},
-            "fabric": {"version": "3.1", "organizations": 2, "orderers": 1, "BatchTimeout": "1s",
-                       "BatchSize": {"MaxMessageCount": 10}, "chaincode": "key-value", "chaincodeName": "basic"},
-            "devices": {group: {"program": f"{__name__}:client", "organization": name,
-                                "parameters": {"msp": f"{name}MSP"}}
-                        for group, name in (("first", "Org1"), ("second", "Org2"))}}
+    return {
+        "name": "key-level",
+        "network": {"fidelity": "message", "transport": "tls"},
+        "fabric": {
+            "version": "3.1",
+            "organizations": 2,
+            "orderers": 1,
+            "BatchTimeout": "1s",
+            "BatchSize": {"MaxMessageCount": 10},
+            "chaincode": "key-value",
+            "chaincodeName": "basic",
+        },
+        "devices": {
+            group: {
+                "program": f"{__name__}:client",
+                "organization": name,
+                "parameters": {"msp": f"{name}MSP"},
+            }
+            for group, name in (("first", "Org1"), ("second", "Org2"))
+        },
+    }
 
 
 def compare(transactions: Sequence[dict[str, Any]]) -> list[Finding]:
     """The code and the size of each call. @param transactions rows of transactions.csv"""
     findings = []
-    for call, row in zip(read_calls(), sorted(transactions, key=lambda row: float(row["submit_s"])), strict=True):
+    for call, row in zip(
+        read_calls(), sorted(transactions, key=lambda row: float(row["submit_s"])), strict=True
+    ):
         item = f"step {call['step']}, {call['case']}: {call['function']} {call['arguments']}"
         endorsers = ("named " if call["named"] else "the gateway chose ") + call["endorsers"]
         error = 100 * (row["envelope_bytes"] / int(call["envelope_bytes"]) - 1)
-        findings += [Finding(SOURCE, item, endorsers, "", call["code"], row["code"], math.nan,
-                             row["code"] == call["code"]),
-                     Finding(SOURCE, item, endorsers, "B", call["envelope_bytes"], str(row["envelope_bytes"]), error,
-                             abs(error) <= ENVELOPE_PERCENT)]
+        findings += [
+            Finding(
+                SOURCE,
+                item,
+                endorsers,
+                "",
+                call["code"],
+                row["code"],
+                math.nan,
+                row["code"] == call["code"],
+            ),
+            Finding(
+                SOURCE,
+                item,
+                endorsers,
+                "B",
+                call["envelope_bytes"],
+                str(row["envelope_bytes"]),
+                error,
+                abs(error) <= ENVELOPE_PERCENT,
+            ),
+        ]
     return findings
 
 
@@ -81,13 +125,18 @@ def run(out: Path, stream: IO[str] | None = None) -> list[Finding]:
     out.mkdir(parents=True, exist_ok=True)
     write_csv(findings, out / "comparison.csv")
     codes, sizes = findings[::2], findings[1::2]
-    lines = [f"{SOURCE}:",
-             f"{sum(code.holds for code in codes)} of {len(codes)} transactions have the measured validation code",
-             f"{sum(size.holds for size in sizes)} of {len(sizes)} envelopes are within {ENVELOPE_PERCENT:g} % of the "
-             f"measured size (at most {max(abs(size.error_percent) for size in sizes):.2f} % off), so they have as "
-             "many endorsements",
-             *(f"missed: {row.item}: measured {row.published}, simulated {row.simulated}"
-               for row in findings if not row.holds),
-             f"results: {out / 'comparison.csv'}"]
+    lines = [
+        f"{SOURCE}:",
+        f"{sum(code.holds for code in codes)} of {len(codes)} transactions have the measured validation code",
+        f"{sum(size.holds for size in sizes)} of {len(sizes)} envelopes are within {ENVELOPE_PERCENT:g} % of the "
+        f"measured size (at most {max(abs(size.error_percent) for size in sizes):.2f} % off), so they have as "
+        "many endorsements",
+        *(
+            f"missed: {row.item}: measured {row.published}, simulated {row.simulated}"
+            for row in findings
+            if not row.holds
+        ),
+        f"results: {out / 'comparison.csv'}",
+    ]
     print("\n".join(lines), file=stream)
     return findings

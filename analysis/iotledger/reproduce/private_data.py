@@ -58,9 +58,20 @@ def read_calls() -> list[dict[str, str]]:
 
 def make_scenario(fabric: dict[str, Any], **sections: Any) -> dict[str, Any]:
     """The measured network, with further keys of the section fabric, and further sections."""
-    return {"name": "private-data", "network": NETWORK, **sections,
-            "fabric": {"version": "3.1", "orderers": 1, "BatchTimeout": "200ms", "chaincode": "key-value",
-                       "chaincodeName": "basic", "collections": str(COLLECTIONS), **fabric}}
+    return {
+        "name": "private-data",
+        "network": NETWORK,
+        **sections,
+        "fabric": {
+            "version": "3.1",
+            "orderers": 1,
+            "BatchTimeout": "200ms",
+            "chaincode": "key-value",
+            "chaincodeName": "basic",
+            "collections": str(COLLECTIONS),
+            **fabric,
+        },
+    }
 
 
 def generalize(text: str) -> str:
@@ -79,84 +90,186 @@ def compare_calls() -> list[Finding]:
         for index, call in enumerate(calls):
             if call["client"] == msp:
                 await node.sleep(begins[0] + index * STEP - node.now)
-                transient = {"v": "x" * int(call["transient_bytes"])} if call["transient_bytes"] else {}
+                transient = (
+                    {"v": "x" * int(call["transient_bytes"])} if call["transient_bytes"] else {}
+                )
                 outcomes[index] = await getattr(node, call["call"])(
-                    call["function"], *call["arguments"].split(), transient=transient, endorsers=call["named"].split())
+                    call["function"],
+                    *call["arguments"].split(),
+                    transient=transient,
+                    endorsers=call["named"].split(),
+                )
 
-    devices = {group: {"program": client, "organization": name, "parameters": {"msp": f"{name}MSP"}}
-               for group, name in (("first", "Org1"), ("second", "Org2"))}
-    sizes = single.run(make_scenario({}, devices=devices)).transactions.sort_values("submit_s")["envelope_bytes"]
+    devices = {
+        group: {"program": client, "organization": name, "parameters": {"msp": f"{name}MSP"}}
+        for group, name in (("first", "Org1"), ("second", "Org2"))
+    }
+    sizes = single.run(make_scenario({}, devices=devices)).transactions.sort_values("submit_s")[
+        "envelope_bytes"
+    ]
     findings = []
     for index, (call, size) in enumerate(zip(calls, sizes, strict=True)):
         if call["case"] == "setup":
             continue
         outcome, item = outcomes[index], f"{call['case']}: {call['function']} {call['arguments']}"
-        code = re.sub("(?<=[a-z])(?=[A-Z])", "_", call["code"]).upper()  # Go spells gRPC's codes in camel case
-        holds = (outcome.code == code and outcome.value == call["result"].replace("<the value>", "x" * 100)
-                 and all(generalize(call[part]) in generalize(outcome.error) for part in ("error", "detail")))
-        findings.append(Finding(SOURCE, item, "outcome", "", f"{code} {call['result']}{call['error']} {call['detail']}",
-                                f"{outcome.code} {outcome.value}{outcome.error}", math.nan, holds))
+        code = re.sub(
+            "(?<=[a-z])(?=[A-Z])", "_", call["code"]
+        ).upper()  # Go spells gRPC's codes in camel case
+        holds = (
+            outcome.code == code
+            and outcome.value == call["result"].replace("<the value>", "x" * 100)
+            and all(
+                generalize(call[part]) in generalize(outcome.error) for part in ("error", "detail")
+            )
+        )
+        findings.append(
+            Finding(
+                SOURCE,
+                item,
+                "outcome",
+                "",
+                f"{code} {call['result']}{call['error']} {call['detail']}",
+                f"{outcome.code} {outcome.value}{outcome.error}",
+                math.nan,
+                holds,
+            )
+        )
         if call["envelope_bytes"]:
             error = 100 * (size / int(call["envelope_bytes"]) - 1)
-            findings.append(Finding(SOURCE, item, "envelope", "B", call["envelope_bytes"], str(size), error,
-                                    abs(error) <= ENVELOPE_PERCENT))
+            findings.append(
+                Finding(
+                    SOURCE,
+                    item,
+                    "envelope",
+                    "B",
+                    call["envelope_bytes"],
+                    str(size),
+                    error,
+                    abs(error) <= ENVELOPE_PERCENT,
+                )
+            )
     return findings
 
 
 def compare_timers() -> list[Finding]:
     """Kills the only holder of two blocks' private data, and freezes a peer that has to acknowledge a push."""
+
     async def write(node: Node, collection: str, count: int) -> None:
         begin = node.now
         await node.submit("Put", "first", "1")  # opens the gateway's connections
-        await node.submit("Unknown")  # and that to the other peer of its organization, which it tries after an error
+        await node.submit(
+            "Unknown"
+        )  # and that to the other peer of its organization, which it tries after an error
         await node.sleep(begin + 3 - node.now)
-        for sent in [node.submit("PutPrivate", collection, key, transient={"v": "x"}) for key in range(count)]:
+        for sent in [
+            node.submit("PutPrivate", collection, key, transient={"v": "x"}) for key in range(count)
+        ]:
             await sent
         await node.sleep(count * 65)
 
-    unpushed = {"name": "nopush", "policy": "OR('Org1MSP.member','Org2MSP.member')", "maxPeerCount": 0,
-                "endorsementPolicy": {"signaturePolicy": "OR('Org1MSP.peer')"}}
+    unpushed = {
+        "name": "nopush",
+        "policy": "OR('Org1MSP.member','Org2MSP.member')",
+        "maxPeerCount": 0,
+        "endorsementPolicy": {"signaturePolicy": "OR('Org1MSP.peer')"},
+    }
     # The slow link lets the holder die after the orderer has the transactions, but before their blocks arrive.
-    events = single.run(make_scenario(
-        {"organizations": 2, "BatchSize": {"MaxMessageCount": 1}, "collections": [unpushed]},
-        network={**NETWORK, "links": [{"nodes": "orderer1", "delay": "200ms"}]},
-        devices={"d": {"program": write, "parameters": {"collection": "nopush", "count": 2}}},
-        faults=[{"type": "crash", "node": "peer1.org1", "at": "3.4s"}],
-        workload={"patience": "1s"})).events
+    events = single.run(
+        make_scenario(
+            {"organizations": 2, "BatchSize": {"MaxMessageCount": 1}, "collections": [unpushed]},
+            network={**NETWORK, "links": [{"nodes": "orderer1", "delay": "200ms"}]},
+            devices={"d": {"program": write, "parameters": {"collection": "nopush", "count": 2}}},
+            faults=[{"type": "crash", "node": "peer1.org1", "at": "3.4s"}],
+            workload={"patience": "1s"},
+        )
+    ).events
     first, second = events.loc[events["event"] == "private-data-missing", "seconds"]
-    frozen = single.run(make_scenario(
-        {}, devices={"d": {"program": write, "parameters": {"collection": "one1", "count": 1}}},
-        faults=[{"type": "link-down", "node": "peer2.org1", "at": "2.9s", "until": "40s"}],
-        workload={"timeouts": {"endorse": "60s"}})).transactions["latency_s"].iloc[-1]
-    return [Finding(SOURCE, item, "timer", "s", f"{real:.1f}", f"{found:.1f}", 100 * (found / real - 1),
-                    abs(found - real) <= TIMER_SECONDS)
-            for item, real, found in (("wait of the first block without a holder", FIRST_WAIT, first),
-                                      ("wait of the second block", SECOND_WAIT, second),
-                                      ("failed Endorse with a frozen member", FROZEN_ENDORSE, frozen))]
+    frozen = (
+        single.run(
+            make_scenario(
+                {},
+                devices={"d": {"program": write, "parameters": {"collection": "one1", "count": 1}}},
+                faults=[{"type": "link-down", "node": "peer2.org1", "at": "2.9s", "until": "40s"}],
+                workload={"timeouts": {"endorse": "60s"}},
+            )
+        )
+        .transactions["latency_s"]
+        .iloc[-1]
+    )
+    return [
+        Finding(
+            SOURCE,
+            item,
+            "timer",
+            "s",
+            f"{real:.1f}",
+            f"{found:.1f}",
+            100 * (found / real - 1),
+            abs(found - real) <= TIMER_SECONDS,
+        )
+        for item, real, found in (
+            ("wait of the first block without a holder", FIRST_WAIT, first),
+            ("wait of the second block", SECOND_WAIT, second),
+            ("failed Endorse with a frozen member", FROZEN_ENDORSE, frozen),
+        )
+    ]
 
 
 def simulate_runs(runs: pd.DataFrame) -> dict[str, float]:
     """Simulates one of some measured runs that have the same settings."""
     first = runs.iloc[0]
     arguments = [*first["collection"].split(), "k${index}"]
-    operation = {"function": "PutPrivate" if first["collection"] else "PutT", "arguments": arguments,
-                 "transient": {"v": "${bytes:1000}"}, "endorsers": first["named"].split()}
-    result = single.run(make_scenario(
-        {"orderers": 4, "BatchTimeout": first["BatchTimeout"], "costs": "epyc-2-core",
-         "BatchSize": {"MaxMessageCount": int(first["MaxMessageCount"])}},
-        network={"transport": "tls", "link": {"rate": "20Gbps", "delay": "15us"}, "mtu": 65535,
-                 "tcp": {"sendBuffer": "4MB", "receiveBuffer": "4MB"}},
-        hosts={"testbed": {"nodes": "*", "shared": True, "cores": 2, "profile": "epyc-go-1.19"}},
-        results={"interval": "250ms"},
-        workload={"clients": 2, "gateways": ["peer1.org1", "peer1.org2"], "operations": {"write": operation},
-                  "rounds": [{"label": "measured", "operation": "write", "txNumber": int(min(runs["n"].min(), 500)),
-                              "rateControl": {"type": "closed-loop", "opts": {"slots": int(first["in_flight"])}}}]}))
+    operation = {
+        "function": "PutPrivate" if first["collection"] else "PutT",
+        "arguments": arguments,
+        "transient": {"v": "${bytes:1000}"},
+        "endorsers": first["named"].split(),
+    }
+    result = single.run(
+        make_scenario(
+            {
+                "orderers": 4,
+                "BatchTimeout": first["BatchTimeout"],
+                "costs": "epyc-2-core",
+                "BatchSize": {"MaxMessageCount": int(first["MaxMessageCount"])},
+            },
+            network={
+                "transport": "tls",
+                "link": {"rate": "20Gbps", "delay": "15us"},
+                "mtu": 65535,
+                "tcp": {"sendBuffer": "4MB", "receiveBuffer": "4MB"},
+            },
+            hosts={
+                "testbed": {"nodes": "*", "shared": True, "cores": 2, "profile": "epyc-go-1.19"}
+            },
+            results={"interval": "250ms"},
+            workload={
+                "clients": 2,
+                "gateways": ["peer1.org1", "peer1.org2"],
+                "operations": {"write": operation},
+                "rounds": [
+                    {
+                        "label": "measured",
+                        "operation": "write",
+                        "txNumber": int(min(runs["n"].min(), 500)),
+                        "rateControl": {
+                            "type": "closed-loop",
+                            "opts": {"slots": int(first["in_flight"])},
+                        },
+                    }
+                ],
+            },
+        )
+    )
     rows, resources = result.transactions, result.resources
     begin, end = rows["submit_s"].min(), rows["end_s"].max()
     traffic = resources[resources["time_s"] > begin].groupby("role")[["tx_bytes", "rx_bytes"]].sum()
-    return {"tps": len(rows) / (end - begin), "endorse": 1e3 * (rows["endorsed_s"] - rows["submit_s"]).mean(),
-            "cpu": 1e3 * measure_cpu(resources, begin, end)["cpu_peers"] / PEERS / len(rows),
-            "bytes": (traffic["tx_bytes"]["peer"] - traffic["rx_bytes"]["client"]) / len(rows)}
+    return {
+        "tps": len(rows) / (end - begin),
+        "endorse": 1e3 * (rows["endorsed_s"] - rows["submit_s"]).mean(),
+        "cpu": 1e3 * measure_cpu(resources, begin, end)["cpu_peers"] / PEERS / len(rows),
+        "bytes": (traffic["tx_bytes"]["peer"] - traffic["rx_bytes"]["client"]) / len(rows),
+    }
 
 
 def compare_costs(setting: str) -> list[Finding]:
@@ -164,40 +277,86 @@ def compare_costs(setting: str) -> list[Finding]:
     runs = pd.read_csv(RUNS, keep_default_na=False).query("setting == @setting")
     real, found = [], []
     for _, own in runs.groupby("collection"):  # the public runs first
-        real.append({"tps": own["tps"].mean(), "endorse": own["endorse_ms"].mean(),
-                     "cpu": 1e3 * (own["cpu_peer_s"] / own["n"]).mean(),
-                     "bytes": ((own["bytes_among_peers"] + own["bytes_peers_to_orderers"]) / own["n"]).mean()})
+        real.append(
+            {
+                "tps": own["tps"].mean(),
+                "endorse": own["endorse_ms"].mean(),
+                "cpu": 1e3 * (own["cpu_peer_s"] / own["n"]).mean(),
+                "bytes": (
+                    (own["bytes_among_peers"] + own["bytes_peers_to_orderers"]) / own["n"]
+                ).mean(),
+            }
+        )
         found.append(simulate_runs(own))
-    quantities = [("endorse", "Endorse", "ms")] if setting == "lone" else [
-        ("tps", "throughput", "1/s"), ("cpu", "a peer's CPU time per transaction", "ms"),
-        ("bytes", "sent by peers to other servers per transaction", "B")]
+    quantities = (
+        [("endorse", "Endorse", "ms")]
+        if setting == "lone"
+        else [
+            ("tps", "throughput", "1/s"),
+            ("cpu", "a peer's CPU time per transaction", "ms"),
+            ("bytes", "sent by peers to other servers per transaction", "B"),
+        ]
+    )
     findings = []
     for key, item, unit in quantities:
-        for kind, one, other in (("public", real[0][key], found[0][key]), ("private", real[1][key], found[1][key]),
-                                 ("private / public", real[1][key] / real[0][key], found[1][key] / found[0][key])):
+        for kind, one, other in (
+            ("public", real[0][key], found[0][key]),
+            ("private", real[1][key], found[1][key]),
+            ("private / public", real[1][key] / real[0][key], found[1][key] / found[0][key]),
+        ):
             error, is_ratio = 100 * (other / one - 1), "/" in kind
             digits = 2 if is_ratio else 1 if one < 100 else 0
-            findings.append(Finding(SOURCE, f"{item}, {kind}", setting, "1" if is_ratio else unit, f"{one:.{digits}f}",
-                                    f"{other:.{digits}f}", error, abs(error) <= RATIO_PERCENT,
-                                    is_ratio and setting == "alternating"))
+            findings.append(
+                Finding(
+                    SOURCE,
+                    f"{item}, {kind}",
+                    setting,
+                    "1" if is_ratio else unit,
+                    f"{one:.{digits}f}",
+                    f"{other:.{digits}f}",
+                    error,
+                    abs(error) <= RATIO_PERCENT,
+                    is_ratio and setting == "alternating",
+                )
+            )
     return findings
 
 
 def run(out: Path) -> list[Finding]:
     """Simulates all of it, prints the comparison and writes comparison.csv into a folder."""
     calls = compare_calls()
-    figures = [*compare_timers(), *(row for setting in ("lone", "saturated", "alternating")
-                                    for row in compare_costs(setting))]
+    figures = [
+        *compare_timers(),
+        *(
+            row
+            for setting in ("lone", "saturated", "alternating")
+            for row in compare_costs(setting)
+        ),
+    ]
     out.mkdir(parents=True, exist_ok=True)
     write_csv([*calls, *figures], out / "comparison.csv")
-    print_table(SOURCE, ["runs", "quantity", "unit", "real", "simulated", "error"],
-                [[row.condition, row.item, row.unit, row.published, row.simulated, row.error] for row in figures],
-                texts=("runs", "quantity", "unit"))
-    outcomes, sizes = ([row for row in calls if row.condition == kind] for kind in ("outcome", "envelope"))
-    print(f"{sum(row.holds for row in outcomes)} of {len(outcomes)} calls have the measured code, result and error",
-          f"{sum(row.holds for row in sizes)} of {len(sizes)} envelopes are within {ENVELOPE_PERCENT:g} % of the "
-          "measured size",
-          *(f"missed: {row.item}: measured {row.published}, simulated {row.simulated}"
-            for row in (*calls, *figures) if row.is_judged and not row.holds),
-          f"results: {out / 'comparison.csv'}", sep="\n")
+    print_table(
+        SOURCE,
+        ["runs", "quantity", "unit", "real", "simulated", "error"],
+        [
+            [row.condition, row.item, row.unit, row.published, row.simulated, row.error]
+            for row in figures
+        ],
+        texts=("runs", "quantity", "unit"),
+    )
+    outcomes, sizes = (
+        [row for row in calls if row.condition == kind] for kind in ("outcome", "envelope")
+    )
+    print(
+        f"{sum(row.holds for row in outcomes)} of {len(outcomes)} calls have the measured code, result and error",
+        f"{sum(row.holds for row in sizes)} of {len(sizes)} envelopes are within {ENVELOPE_PERCENT:g} % of the "
+        "measured size",
+        *(
+            f"missed: {row.item}: measured {row.published}, simulated {row.simulated}"
+            for row in (*calls, *figures)
+            if row.is_judged and not row.holds
+        ),
+        f"results: {out / 'comparison.csv'}",
+        sep="\n",
+    )
     return [*calls, *figures]

@@ -37,10 +37,16 @@ REMEDIES: dict[str, dict[str, Any]] = {
     "ECDSA instead of RSA": {"network.tls.certificate": "ecdsa-p256"},
     "tickets": {"network.tls.resumption": True},
     "tickets with a persistent key": TICKETS,
-    "four bridged brokers": {"mqtt.bridgedBrokers": 4,
-                             "faults": [{"type": "crash", "node": "broker*", "at": "100s", "until": "130s"}]},
+    "four bridged brokers": {
+        "mqtt.bridgedBrokers": 4,
+        "faults": [{"type": "crash", "node": "broker*", "at": "100s", "until": "130s"}],
+    },
     "four threads": {"mqtt.threads": 4, "hosts.broker.cores": 4},
-    "persistent sessions": {"mqtt.qos": 1, "mqtt.persistence": True, "mqtt.autosaveInterval": "10s"},
+    "persistent sessions": {
+        "mqtt.qos": 1,
+        "mqtt.persistence": True,
+        "mqtt.autosaveInterval": "10s",
+    },
     "a listen backlog of 4096": {"mqtt.listenBacklog": 4096},
 }
 
@@ -65,8 +71,12 @@ def run(out: Path, jobs: int | None, stream: IO[str] | None = None) -> None:
     rows = compare()
     write_csv(rows, out / "comparison.csv")
     print_table(rows, stream)
-    text.print_table("remedies: the time from the broker's restart until its clients received their CONNACK",
-                     list(remedies.columns), remedies.to_numpy().tolist(), texts=("remedy",))
+    text.print_table(
+        "remedies: the time from the broker's restart until its clients received their CONNACK",
+        list(remedies.columns),
+        remedies.to_numpy().tolist(),
+        texts=("remedy",),
+    )
     print(f"results: {out / 'comparison.csv'}, {out / 'remedies.csv'}")
 
 
@@ -78,23 +88,39 @@ def changed(scenario: Scenario, *settings: Mapping[str, Any]) -> Scenario:
     return scenario
 
 
-def try_remedies(out: Path, jobs: int | None, settings: Mapping[str, Any] | None = None) -> pd.DataFrame:
+def try_remedies(
+    out: Path, jobs: int | None, settings: Mapping[str, Any] | None = None
+) -> pd.DataFrame:
     """Makes the runs that are not there yet. @param settings of all @return a row of texts for each remedy"""
     shipped = Scenario.load(SCENARIOS / "broker-restart.yaml")
     first = shipped.at_point({key: values[0] for key, values in shipped.axes.items()})
     points = []
     for number, (name, remedy) in enumerate(REMEDIES.items(), 1):
         scenario = changed(first, settings or {}, remedy)
-        points.append(Point(number, {}, name.replace(" ", "-"), scenario.to_yaml(), expected_seconds(scenario.core)))
+        points.append(
+            Point(
+                number,
+                {},
+                name.replace(" ", "-"),
+                scenario.to_yaml(),
+                expected_seconds(scenario.core),
+            )
+        )
     plan = sweeps.plan_points(points, 1, out)
     with sweeps.locked(out):
         sweeps.make_runs(plan, sweeps.prepare(plan), jobs, progress=for_stream())
     rows = []
     for name, point in zip(REMEDIES, points):
-        events = pd.read_csv(out / point.folder / "run1" / "events.csv", keep_default_na=False,
-                             na_values={"count": [""]})
+        events = pd.read_csv(
+            out / point.folder / "run1" / "events.csv",
+            keep_default_na=False,
+            na_values={"count": [""]},
+        )
         wait = reconnects.waits(events)["wait"]
-        times = [text.human(time, "s") if wait.notna().all() else "never" for time in (wait.median(), wait.max())]
+        times = [
+            text.human(time, "s") if wait.notna().all() else "never"
+            for time in (wait.median(), wait.max())
+        ]
         lost = int(events.loc[events["event"] == outages.LOST, "count"].sum())
         rows.append([name, *times, f"{lost:,}"])
     return pd.DataFrame(rows, columns=["remedy", "p50", "last client", "readings lost"])
@@ -109,7 +135,10 @@ def compare() -> list[Comparison]:
     """The broker's CPU time for each kind of connection, and the course of its storms."""
     measured = read_recorded()["median"]
     rows = []
-    for connection, profile in [("tcp", "none"), *((name, "mosquitto") for name in measured.index.unique(0))]:
+    for connection, profile in [
+        ("tcp", "none"),
+        *((name, "mosquitto") for name in measured.index.unique(0)),
+    ]:
         scenario = on_loopback(connection).set("mqtt.profile", profile)
         found = {"cpu": simulate_cpu(scenario)}
         if (connection, "left") in measured:
@@ -117,28 +146,55 @@ def compare() -> list[Comparison]:
         if (connection, "last") in measured:
             wait = simulate_storm(scenario)
             found.update(half=wait.median(), last=wait.max())
-        is_plain = profile == "none"  # mqtt.acceptCost, which is from the recording, is most of its cost
-        rows += [Comparison("mosquitto", quantity, connection + " without profile" * is_plain, "s",
-                            measured[connection, quantity], value, LIMIT_PERCENT,
-                            "fitted" if is_plain and quantity == "cpu" else "predicted")
-                 for quantity, value in found.items()]
+        is_plain = (
+            profile == "none"
+        )  # mqtt.acceptCost, which is from the recording, is most of its cost
+        rows += [
+            Comparison(
+                "mosquitto",
+                quantity,
+                connection + " without profile" * is_plain,
+                "s",
+                measured[connection, quantity],
+                value,
+                LIMIT_PERCENT,
+                "fitted" if is_plain and quantity == "cpu" else "predicted",
+            )
+            for quantity, value in found.items()
+        ]
     return sorted(rows, key=lambda row: row.item in ("half", "last"))
 
 
 def on_loopback(connection: str) -> Scenario:
     """@param connection as the recording names it"""
     certificate, _, tickets = connection.partition(" with ")
-    tls = {"network.transport": "tls", "network.tls.group": "p-256", "network.tls.certificate": certificate}
-    return changed(Scenario.parse(LOOPBACK), {"faults": [RESTART]}, {} if certificate == "tcp" else tls,
-                   TICKETS if tickets else {})
+    tls = {
+        "network.transport": "tls",
+        "network.tls.group": "p-256",
+        "network.tls.certificate": certificate,
+    }
+    return changed(
+        Scenario.parse(LOOPBACK),
+        {"faults": [RESTART]},
+        {} if certificate == "tcp" else tls,
+        TICKETS if tickets else {},
+    )
 
 
 def simulate_cpu(scenario: Scenario, leaves: bool = False) -> float:
     """@param leaves the clients crash after their ClientHello @return the broker's CPU time for a client [s]"""
     scenario = changed(scenario, {"traffic.publishers.count": CROWD - 1})  # and the subscriber
     if leaves:  # The restart, SYN and its answer take 0.3 ms, a key share less than 0.2 ms.
-        scenario.set("faults", [RESTART, *({"type": "crash", "node": node, "at": f"{RETURN + 0.0005}s"}
-                                           for node in ("publisher*", "subscriber1"))])
+        scenario.set(
+            "faults",
+            [
+                RESTART,
+                *(
+                    {"type": "crash", "node": node, "at": f"{RETURN + 0.0005}s"}
+                    for node in ("publisher*", "subscriber1")
+                ),
+            ],
+        )
     rows = single.run(scenario).resources
     broker = rows[rows["node"] == "broker"]
     seconds = broker["cpu_util"] * broker["time_s"].diff()
@@ -147,6 +203,15 @@ def simulate_cpu(scenario: Scenario, leaves: bool = False) -> float:
 
 def simulate_storm(scenario: Scenario) -> pd.Series:
     """@return the time from their SYN until clients that share one core have their CONNACK [s]."""
-    waits = reconnects.waits(single.run(changed(scenario, {
-        "traffic.publishers.count": CLIENTS - 1, "hosts.clients": {"nodes": ["publisher*"], "shared": True}})).events)
+    waits = reconnects.waits(
+        single.run(
+            changed(
+                scenario,
+                {
+                    "traffic.publishers.count": CLIENTS - 1,
+                    "hosts.clients": {"nodes": ["publisher*"], "shared": True},
+                },
+            )
+        ).events
+    )
     return waits["ended"] + waits["wait"] - RETURN

@@ -42,16 +42,23 @@ class Testbed:
             raise TableError(f"{path}: expected YAML, got {' '.join(str(error).split())}") from None
         for name, value in self._read_map(root).items() if root else ():
             if name == "runs":
-                self._runs = {pattern: self._read_keys(own) for pattern, own in self._read_map(value).items()}
+                self._runs = {
+                    pattern: self._read_keys(own) for pattern, own in self._read_map(value).items()
+                }
             elif name in MODES:
                 self._modes[name] = self._read_keys(value)
             else:
-                raise self._refuse(value, f"expected one of {', '.join(MODES)}, runs, got '{clipped(name)}'")
+                raise self._refuse(
+                    value, f"expected one of {', '.join(MODES)}, runs, got '{clipped(name)}'"
+                )
 
     def get_settings(self, mode: str, run: str) -> dict[str, Any]:
         """The values by key for one run."""
-        every = [self._modes.get("all", {}), self._modes.get(mode, {}),
-                 *(own for pattern, own in self._runs.items() if fnmatchcase(run, pattern))]
+        every = [
+            self._modes.get("all", {}),
+            self._modes.get(mode, {}),
+            *(own for pattern, own in self._runs.items() if fnmatchcase(run, pattern)),
+        ]
         return {key: value for own in every for key, value in own.items()}
 
     def _read_map(self, node: yaml.Node) -> dict[str, yaml.Node]:
@@ -66,7 +73,9 @@ class Testbed:
                 keys[key] = yaml_value(serialize(value))
                 scenario.set(key, keys[key])
             except (ValueError, yaml.YAMLError) as error:
-                raise self._refuse(value, str(error).removeprefix("Scenario.set").lstrip(":1 ")) from None
+                raise self._refuse(
+                    value, str(error).removeprefix("Scenario.set").lstrip(":1 ")
+                ) from None
         return keys
 
     def _refuse(self, node: yaml.Node, message: str) -> TableError:

@@ -12,8 +12,9 @@ import statistics
 from pathlib import Path
 from typing import Iterator
 
-import iotledger as il
 import yaml
+
+import iotledger as il
 from iotledger._results import answer, summary, terminal
 from iotledger._store import manifest
 from iotledger._subjects.tables import Tables
@@ -22,11 +23,40 @@ from iotledger._trust import trust
 from .draw import Draw
 
 QUESTIONS = ("How late?", "Is <b> & 'c': \"d\" # fine?", "Größer als 5 µs? " * 12)
-ENTRIES = ("mean latency", "max latency", "p99.9 latency", "loss", "success", "throughput", "cpu", "max broker cpu",
-           "link", "disk", "memory", "slowest stage", "cause of loss", "successful attacks", "crash events",
-           "max outage.heard", "failover.lost", "block.bytes", "pubcheck.caught", "nobody latency")
-CLAUSES = ("max latency < 100ms", "max latency <= 5s", "p95 latency < 1s", "loss = 0", "success > 90%", "cpu < 50%",
-           "throughput > 1", "memory < 100MB", "crash events = 0", "balance.lost < 5")
+ENTRIES = (
+    "mean latency",
+    "max latency",
+    "p99.9 latency",
+    "loss",
+    "success",
+    "throughput",
+    "cpu",
+    "max broker cpu",
+    "link",
+    "disk",
+    "memory",
+    "slowest stage",
+    "cause of loss",
+    "successful attacks",
+    "crash events",
+    "max outage.heard",
+    "failover.lost",
+    "block.bytes",
+    "pubcheck.caught",
+    "nobody latency",
+)
+CLAUSES = (
+    "max latency < 100ms",
+    "max latency <= 5s",
+    "p95 latency < 1s",
+    "loss = 0",
+    "success > 90%",
+    "cpu < 50%",
+    "throughput > 1",
+    "memory < 100MB",
+    "crash events = 0",
+    "balance.lost < 5",
+)
 # Of each table with latencies: what stands before `.latency` in the summary, and which rows count.
 TABLES = {
     "operations": ("{operation}", lambda row: row["outcome"] in ("ok", "mismatch")),
@@ -35,7 +65,10 @@ TABLES = {
     "publishes": ("{group}.publish", lambda row: row["outcome"] == "ok"),
     "requests": ("request", lambda row: row["outcome"] == "ok"),
     "streams": ("stream", lambda row: row["outcome"] == "ok"),
-    "transactions": ("{round}", lambda row: row["code"] == "VALID" or (row["kind"], row["code"]) == ("read", "OK")),
+    "transactions": (
+        "{round}",
+        lambda row: row["code"] == "VALID" or (row["kind"], row["code"]) == ("read", "OK"),
+    ),
 }
 
 
@@ -60,18 +93,27 @@ def find_faults(folder: Path, scenario: il.Scenario) -> Iterator[str]:
     except Exception as error:  # any is a fault, for which the scenario is then made smaller
         yield f"there is no answer: {error!r}"
         return
-    if not 1 <= len(found.sentences) <= 2 or " nan" in text or max(map(len, text.splitlines())) > 100:
+    if (
+        not 1 <= len(found.sentences) <= 2
+        or " nan" in text
+        or max(map(len, text.splitlines())) > 100
+    ):
         yield f"the answer is badly written: {text}"
     yield from _faults_of_trust(folder, scenario.to_yaml())
     times = _latencies(folder)
     for figure in found.figures:
         measure = {"mean": statistics.fmean, "max": max}.get(figure.statistic)
-        if measure and figure.quantity in times and not math.isclose(
-                figure.values[1], measure(times[figure.quantity]), rel_tol=1e-6):
+        if (
+            measure
+            and figure.quantity in times
+            and not math.isclose(figure.values[1], measure(times[figure.quantity]), rel_tol=1e-6)
+        ):
             yield f"the answer is not that of the rows: {figure}"
         if figure.is_share and not 0 <= figure.values[1] <= 1 + 1e-9:
             yield f"the answer has a share that is none: {figure}"
-    slowest = max((max(times[own.quantity]) for own in found.figures if own.quantity in times), default=0.0)
+    slowest = max(
+        (max(times[own.quantity]) for own in found.figures if own.quantity in times), default=0.0
+    )
     for check in found.checks.get(1, ()):
         if check.clause.text == "max latency" and check.passed and slowest > check.clause.bound:
             yield f"the requirement passes in spite of a row: {slowest} s, {check}"
@@ -80,7 +122,9 @@ def find_faults(folder: Path, scenario: il.Scenario) -> Iterator[str]:
 def _faults_of_trust(folder: Path, resolved: str) -> Iterator[str]:
     """The costs of a ledger and of a broker are named exactly if the scenario has one, and none is unknown."""
     tree = yaml.safe_load(resolved)
-    manifest.write(folder, manifest.of_run(resolved, 1, {}, manifest.clocks(), ""), ())  # these runs write none
+    manifest.write(
+        folder, manifest.of_run(resolved, 1, {}, manifest.clocks(), ""), ()
+    )  # these runs write none
     try:
         found = trust.of(Tables(folder))
         json.dumps(found.to_dict(), allow_nan=False)
@@ -90,7 +134,9 @@ def _faults_of_trust(folder: Path, resolved: str) -> Iterator[str]:
     finally:
         (folder / manifest.NAME).unlink()
     titles = " ".join(own.title for own in found.costs)
-    if len(terminal.trust_lines(found)) not in (1, 2, 3) or any("is gone" in own.note for own in found.costs):
+    if len(terminal.trust_lines(found)) not in (1, 2, 3) or any(
+        "is gone" in own.note for own in found.costs
+    ):
         yield f"the entry trust is badly written: {found}"
     for section, word in (("fabric", "Fabric"), ("mqtt", "broker")):
         if (section in tree) != (word in titles):
@@ -103,5 +149,7 @@ def _latencies(folder: Path) -> dict[str, list[float]]:
         if (path := folder / f"{table}.csv").is_file():
             with path.open(encoding="utf-8", newline="") as file:
                 for row in filter(counts, csv.DictReader(file)):
-                    found.setdefault(f"{prefix.format(**row)}.latency", []).append(float(row["latency_s"]))
+                    found.setdefault(f"{prefix.format(**row)}.latency", []).append(
+                        float(row["latency_s"])
+                    )
     return found

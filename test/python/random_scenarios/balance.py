@@ -12,7 +12,9 @@ Rows = Sequence[Mapping[str, str]]
 OUTCOMES = ("ok", "lost", "in-flight", "no-subscriber")
 
 
-def find_faults(tables: Mapping[str, Rows], seen: Mapping[str, Any] | None, is_calm: bool) -> Iterator[str]:
+def find_faults(
+    tables: Mapping[str, Rows], seen: Mapping[str, Any] | None, is_calm: bool
+) -> Iterator[str]:
     """@param tables by name @param seen what `worker.Witness` has counted, if it has
     @param is_calm whether nothing in the scenario can make a message fail
     """
@@ -20,7 +22,9 @@ def find_faults(tables: Mapping[str, Rows], seen: Mapping[str, Any] | None, is_c
     for row in rows:
         if row["outcome"] not in OUTCOMES or int(row["count"]) < 1:
             yield f"balance.csv: no such outcome or count: {row}"
-        if row["outcome"] != "in-flight" and (row["outcome"] == "lost") != bool(row["cause"] and row["node"]):
+        if row["outcome"] != "in-flight" and (row["outcome"] == "lost") != bool(
+            row["cause"] and row["node"]
+        ):
             yield f"balance.csv: a loss has no cause, or a cause no loss: {row}"
         if is_calm and row["outcome"] == "lost":
             yield f"balance.csv: lost, though nothing disturbs it: {row}"
@@ -40,15 +44,33 @@ def _count(rows: Rows, *columns: str) -> Counter[tuple[str, ...]]:
 def _check_rows(tables: Mapping[str, Rows]) -> Iterator[str]:
     """The tables with a row for each message say what the balance says."""
     columns = ("group", "subscriber", "outcome", "cause")
-    listed = _count([*tables.get("deliveries", ()), *({**row, "group": "publisher", "subscriber": row["receiver"]}
-                                                      for row in tables.get("telemetry", ()))], *columns)
+    listed = _count(
+        [
+            *tables.get("deliveries", ()),
+            *(
+                {**row, "group": "publisher", "subscriber": row["receiver"]}
+                for row in tables.get("telemetry", ())
+            ),
+        ],
+        *columns,
+    )
     groups = {group for group, *_ in listed}
-    counted = _count([row for row in tables["balance"] if row["group"] in groups and row["subscriber"]
-                      and not row["subscriber"].startswith("attacker")], *columns)
+    counted = _count(
+        [
+            row
+            for row in tables["balance"]
+            if row["group"] in groups
+            and row["subscriber"]
+            and not row["subscriber"].startswith("attacker")
+        ],
+        *columns,
+    )
     for key in sorted((listed - counted) + (counted - listed)):
         # Gateways, with their shared subscription, are no subscribers of `traffic`.
         has_no_rows = key[0] == "publisher" and key[1].startswith(("gateway", "$share/platform/"))
-        if key[0] in ("publisher", "talker") and not has_no_rows:  # of the others, only a part has rows
+        if (
+            key[0] in ("publisher", "talker") and not has_no_rows
+        ):  # of the others, only a part has rows
             yield f"balance.csv: not as the rows of the messages: {counted[key]} against {listed[key]} of {key}"
 
 
@@ -59,7 +81,9 @@ def _check_programs(tables: Mapping[str, Rows]) -> Iterator[str]:
     if accounted < len(published):
         yield f"balance.csv: messages are missing: {accounted} of {len(published)} that were published"
     delivered = _count(tables["balance"], "subscriber", "outcome")
-    for (node,), got in _count([row for row in tables.get("devices", ()) if row.get("got")], "node").items():
+    for (node,), got in _count(
+        [row for row in tables.get("devices", ()) if row.get("got")], "node"
+    ).items():
         if got and not delivered[node, "ok"]:
             yield f"balance.csv: nothing is delivered, but a program has got messages: {node}, {got}"
 
@@ -72,12 +96,16 @@ def _check_clients(rows: Rows, seen: Mapping[str, Any]) -> Iterator[str]:
     accounted: Counter[str] = Counter()
     for row in rows:
         accounted[row["subscriber"]] += int(row["count"])
-        delivered[seen["nodes"].get(row["subscriber"])] += int(row["count"]) * (row["outcome"] == "ok")
+        delivered[seen["nodes"].get(row["subscriber"])] += int(row["count"]) * (
+            row["outcome"] == "ok"
+        )
     for node in set(seen["nodes"].values()):
         most, least = seen["received"].get(node, (0, 0))
         if not least <= delivered[node] <= most:
             yield f"balance.csv: not what a client received: {node}, {delivered[node]} against {least} to {most}"
-    has_shares = any(name.startswith("$share/") for name in seen["filters"])  # another member may take one over
+    has_shares = any(
+        name.startswith("$share/") for name in seen["filters"]
+    )  # another member may take one over
     for client, (_, least) in seen["sent"].items():
         if accounted[client] < least and not has_shares and not client.startswith("broker"):
             yield f"balance.csv: less than a broker sent: {client}, {accounted[client]} against {least}"

@@ -14,7 +14,7 @@ from iotledger import _core
 from iotledger._base.described import TABLES
 
 CELLS = {"integer": re.compile(r"\d*"), "real": re.compile(r"(-?\d+(\.\d+)?(e[-+]\d+)?)?")}
-FIELDS = list(TABLES["events"]["columns"])[list(TABLES["events"]["columns"]).index("detail") + 1:]
+FIELDS = list(TABLES["events"]["columns"])[list(TABLES["events"]["columns"]).index("detail") + 1 :]
 
 
 def find_faults(folder: Path) -> Iterator[str]:
@@ -23,13 +23,15 @@ def find_faults(folder: Path) -> Iterator[str]:
         with open(path, encoding="utf-8", newline="") as file:
             header, *rows = csv.reader(file)
         columns = TABLES[path.stem]["columns"]
-        if (header[:len(columns)] if path.stem == "devices" else header) != list(columns):
+        if (header[: len(columns)] if path.stem == "devices" else header) != list(columns):
             yield f"{path.name}: not the described columns: {header}"
         elif any(len(row) != len(header) for row in rows):
             yield f"{path.name}: a row has not a cell for each column"
         else:
             for (name, (kind, _, _)), cells in zip(columns.items(), zip(*rows)):
-                if wrong := kind in CELLS and [cell for cell in cells if not CELLS[kind].fullmatch(cell)]:
+                if wrong := kind in CELLS and [
+                    cell for cell in cells if not CELLS[kind].fullmatch(cell)
+                ]:
                     yield f"{path.name}: not of the described type: {name} is {wrong[0]}"
             if path.stem == "events":
                 yield from _check_events([dict(zip(header, row)) for row in rows])
@@ -38,8 +40,14 @@ def find_faults(folder: Path) -> Iterator[str]:
 def _check_events(rows: list[dict[str, str]]) -> Iterator[str]:
     """An event fills the fields that a section lists for it: all but those of which it says when they are empty."""
     listed = _core.events()
-    for name, filled in sorted({(row["event"], tuple(field for field in FIELDS if row[field])) for row in rows}):
+    for name, filled in sorted(
+        {(row["event"], tuple(field for field in FIELDS if row[field])) for row in rows}
+    ):
         kinds = [event["fields"] for event in listed if event["name"] == name]
-        if not any({field for field in fields if "Empty" not in fields[field]} <= set(filled) <= set(fields)
-                   for fields in kinds):
+        if not any(
+            {field for field in fields if "Empty" not in fields[field]}
+            <= set(filled)
+            <= set(fields)
+            for fields in kinds
+        ):
             yield f"events.csv: no section lists this event with these fields: {name} {filled}"

@@ -23,29 +23,50 @@ class DeviceDraw(Draw):
         self.source = source
         duration = source.choice((2, 20, 200))  # [s]
         base: dict[str, Any] = {
-            "timeLimit": "2000s", "devices.duration": f"{duration}s",
-            "devices.talker": self._group("talker", topic=source.choice(TOPICS), retain=self.chance(0.2),
-                                          interval=duration / source.randint(2, 20), burst=source.choice((1, 1, 30)),
-                                          is_numbered=self.chance(0.5)),
-            "devices.listener": self._group("listener", topics=self.some(list(FILTERS))[:2])}
+            "timeLimit": "2000s",
+            "devices.duration": f"{duration}s",
+            "devices.talker": self._group(
+                "talker",
+                topic=source.choice(TOPICS),
+                retain=self.chance(0.2),
+                interval=duration / source.randint(2, 20),
+                burst=source.choice((1, 1, 30)),
+                is_numbered=self.chance(0.5),
+            ),
+            "devices.listener": self._group("listener", topics=self.some(list(FILTERS))[:2]),
+        }
         nodes = ["broker", "broker*", "talker1", "listener1", "listener*", "talker"]
         if self.chance(0.3):
-            base |= {"traffic.duration": f"{duration}s",
-                     "traffic.publishers": [{"topic": "plant/{node}", "interval": f"{duration * 100}ms", "count": 2}]}
+            base |= {
+                "traffic.duration": f"{duration}s",
+                "traffic.publishers": [
+                    {"topic": "plant/{node}", "interval": f"{duration * 100}ms", "count": 2}
+                ],
+            }
             nodes += ["publisher1", "subscriber1"]
         if self.chance(0.2):
             organizations = source.randint(1, 3)
-            base |= {"fabric": {"organizations": organizations, "orderers": 1},
-                     "devices.duration": f"{min(duration, 20)}s",
-                     "devices.writer": {"program": f"{PROGRAMS.stem}:writer", "count": source.randint(1, 3),
-                                        "organization": f"Org{source.randint(1, organizations)}"}}
+            base |= {
+                "fabric": {"organizations": organizations, "orderers": 1},
+                "devices.duration": f"{min(duration, 20)}s",
+                "devices.writer": {
+                    "program": f"{PROGRAMS.stem}:writer",
+                    "count": source.randint(1, 3),
+                    "organization": f"Org{source.randint(1, organizations)}",
+                },
+            }
         if self.chance(0.3):
-            sleeper = self._group("sleeper", topic=source.choice(TOPICS), interval=duration / source.randint(2, 10))
+            sleeper = self._group(
+                "sleeper", topic=source.choice(TOPICS), interval=duration / source.randint(2, 10)
+            )
             base["devices.sleeper"] = {**sleeper, "ledger": False}
             nodes.append("sleeper1")
         super().__init__(source, base)
-        for key, value in (("mqtt.bridgedBrokers", source.randint(1, 3)), ("mqtt.maxQueuedMessages", 5),
-                           ("mqtt.keepAlive", "2s")):
+        for key, value in (
+            ("mqtt.bridgedBrokers", source.randint(1, 3)),
+            ("mqtt.maxQueuedMessages", 5),
+            ("mqtt.keepAlive", "2s"),
+        ):
             if self.chance(0.3):
                 self.set(key, value)
         structures = self.structures(["broker", "talker", "listener"], nodes)
@@ -54,5 +75,9 @@ class DeviceDraw(Draw):
         self.set_some(structures)
 
     def _group(self, program: str, **parameters: Any) -> dict[str, Any]:
-        return {"program": f"{PROGRAMS.stem}:{program}", "count": self.source.randint(1, 3),
-                "lastingSession": self.chance(0.5), "parameters": {"qos": self.source.randint(0, 2), **parameters}}
+        return {
+            "program": f"{PROGRAMS.stem}:{program}",
+            "count": self.source.randint(1, 3),
+            "lastingSession": self.chance(0.5),
+            "parameters": {"qos": self.source.randint(0, 2), **parameters},
+        }

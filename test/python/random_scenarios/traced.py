@@ -13,26 +13,49 @@ from pathlib import Path
 
 import iotledger as il
 
-TABLES = ("transactions", "telemetry", "deliveries", "publishes", "operations", "requests", "streams")
+TABLES = (
+    "transactions",
+    "telemetry",
+    "deliveries",
+    "publishes",
+    "operations",
+    "requests",
+    "streams",
+)
 
 
 def find_fault(folder: Path) -> str:
     """@return what is wrong, as `trial.Ending.fault` has it; empty: nothing"""
     result = il.Result(folder)
-    timed = {name: rows[rows > 0] for name in TABLES if f"{name}.csv" in result.manifest["files"]
-             for rows in [getattr(result, name)["latency_s"].astype(float)] if (rows > 0).any()}
+    timed = {
+        name: rows[rows > 0]
+        for name in TABLES
+        if f"{name}.csv" in result.manifest["files"]
+        for rows in [getattr(result, name)["latency_s"].astype(float)]
+        if (rows > 0).any()
+    }
     if not timed:
         return ""
     draw = random.Random(result.manifest["eventsExecuted"])
     name = draw.choice(list(timed))
     index = draw.choice(list(timed[name].index))
-    done = subprocess.run([sys.executable, "-m", "iotledger", "trace", str(folder), "--id", f"{name}:{index}"],
-                          check=False, capture_output=True, text=True)
+    done = subprocess.run(
+        [sys.executable, "-m", "iotledger", "trace", str(folder), "--id", f"{name}:{index}"],
+        check=False,
+        capture_output=True,
+        text=True,
+    )
     if done.returncode:
         return f"trace fails: {name}:{index}: {done.stderr}"
-    events = json.loads((folder / "traces" / f"{name}-{index}.json").read_text(encoding="utf-8"))["traceEvents"]
+    events = json.loads((folder / "traces" / f"{name}-{index}.json").read_text(encoding="utf-8"))[
+        "traceEvents"
+    ]
     time = 0  # [ns]
-    for span in (event for event in events if event["ph"] == "X" and event["cat"] not in ("operation", "fault")):
+    for span in (
+        event
+        for event in events
+        if event["ph"] == "X" and event["cat"] not in ("operation", "fault")
+    ):
         if round(span["ts"] * 1000) != time:
             return f"the spans of a trace have a gap: {name}:{index} after {time} ns"
         time += round(span["dur"] * 1000)

@@ -23,7 +23,9 @@ def find_fault(folder: Path) -> str:
     result = il.Result(folder / "results")
     draw = random.Random(result.manifest["eventsExecuted"])
     try:
-        factors = Catalog(il.Scenario.load(folder / "scenario.yaml").at_point({})).defaults(with_energy=True)
+        factors = Catalog(il.Scenario.load(folder / "scenario.yaml").at_point({})).defaults(
+            with_energy=True
+        )
         for own in factors:
             own.change(own.scaled(0.5))
     except Exception as error:  # any is a fault, for which the scenario is then made smaller
@@ -31,13 +33,38 @@ def find_fault(folder: Path) -> str:
     if draw.random() >= SHARE:
         return ""
     factor = draw.choice(factors)
-    done = subprocess.run([sys.executable, "-m", "iotledger", "sensitivity", str(folder / "scenario.yaml"), "--vary",
-                           f"{factor.name}={factor.scaled(0.5)}", "--repetitions", "1", "--as-written", "--jobs", "1",
-                           "--json", "--out", str(folder / "study")], check=False, capture_output=True, text=True)
+    done = subprocess.run(
+        [
+            sys.executable,
+            "-m",
+            "iotledger",
+            "sensitivity",
+            str(folder / "scenario.yaml"),
+            "--vary",
+            f"{factor.name}={factor.scaled(0.5)}",
+            "--repetitions",
+            "1",
+            "--as-written",
+            "--jobs",
+            "1",
+            "--json",
+            "--out",
+            str(folder / "study"),
+        ],
+        check=False,
+        capture_output=True,
+        text=True,
+    )
     if done.returncode:
-        return "" if "figure: expected" in done.stderr else f"sensitivity fails: {factor.name}: {done.stderr}"
+        return (
+            ""
+            if "figure: expected" in done.stderr
+            else f"sensitivity fails: {factor.name}: {done.stderr}"
+        )
     values = {own.label: own.values.get(1, math.nan) for own in result.answer.figures}
     for row in json.loads(done.stdout)["rows"]:
-        if not math.isclose(row["baseline"], values.get(row["figure"], row["baseline"]), rel_tol=1e-6):
+        if not math.isclose(
+            row["baseline"], values.get(row["figure"], row["baseline"]), rel_tol=1e-6
+        ):
             return f"the baseline of a study is not the scenario's run: {row}"
     return ""

@@ -13,10 +13,14 @@ async def meter(node, period="1s"):
 
 
 out = Path(sys.argv[1])
-scenario = il.Scenario.of({"network": {"fidelity": "message"}, "devices": {"duration": "5s", "startSpread": "0s"}},
-                          devices={"meter": {"program": meter, "count": 2}})
+scenario = il.Scenario.of(
+    {"network": {"fidelity": "message"}, "devices": {"duration": "5s", "startSpread": "0s"}},
+    devices={"meter": {"program": meter, "count": 2}},
+)
 result = il.run(scenario, out=out / "run")
-assert list(result.devices["reading"]) == [7, 7] and len(result.publishes) == 2 and len(result.summary)
+assert (
+    list(result.devices["reading"]) == [7, 7] and len(result.publishes) == 2 and len(result.summary)
+)
 with il.Simulation(scenario) as simulation:
     connected = []
     simulation.on("MqttBroker.Connected", connected.append)
