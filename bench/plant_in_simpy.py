@@ -1,10 +1,12 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""plant.yaml as a minimal SimPy model, for `./iot-ledger bench commands`: `plant_in_simpy.py SENSORS READINGS`.
+"""plant.yaml as a minimal SimPy model, for `./iot-ledger bench commands`:
+`plant_in_simpy.py SENSORS READINGS`.
 
-A reading crosses a link, waits for the broker's one core, and crosses another link. There is no protocol. The model
-writes a row per reading, and prints their number and the 95th percentile of the latency [s].
+A reading crosses a link, waits for the broker's one core, and crosses another link. There is no
+protocol. The model writes a row per reading, and prints their number and the 95th percentile of the
+latency [s].
 """
 
 from __future__ import annotations

@@ -1,7 +1,8 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Draws the plot of doc/fabric-validation.rst: simulated against measured values of the runs not used for fitting.
+"""Draws the plot of doc/fabric-validation.rst: simulated against measured values of the runs not
+used for fitting.
 
 Run after a change of doc/fabric-validation*.csv: /usr/bin/python3 doc/fabric-validation.py
 """

@@ -1,7 +1,8 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Writes and prints the tables of doc/radio-and-energy.rst: the answers, the profiles, and published measurements.
+"""Writes and prints the tables of doc/radio-and-energy.rst: the answers, the profiles, and
+published measurements.
 
 Run after `./iot-ledger build`: PYTHONPATH=analysis /usr/bin/python3 doc/radio-and-energy.py
 """
@@ -80,7 +81,10 @@ def visit(
     certificate: str = "ecdsa-p256",
     checks_chain: bool = True,
 ) -> Visit:
-    """Boards connect and publish at once, and again every 40 s. @param tls its version; none: plain TCP"""
+    """Boards connect and publish at once, and again every 40 s.
+
+    @param tls its version; none: plain TCP
+    """
     secured = {
         "transport": "tls",
         "tls": {

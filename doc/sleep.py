@@ -1,7 +1,8 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Writes and prints the tables of doc/sleep.rst: the ways to send a reading, and published measurements.
+"""Writes and prints the tables of doc/sleep.rst: the ways to send a reading, and published
+measurements.
 
 Run after `./iot-ledger build`: PYTHONPATH=analysis /usr/bin/python3 doc/sleep.py
 """
@@ -98,7 +99,9 @@ def ways() -> list[str]:
 def cycle(
     board: str, link: dict[str, Any], sleep: bool, payload: str = "100B", **network: Any
 ) -> Cycle:
-    """The mean of several readings, without the first connection and without the power between readings."""
+    """The mean of several readings, without the first connection and without the power between
+    readings.
+    """
     result = il.run(
         {
             "network": {"link": link, **network},
@@ -125,7 +128,9 @@ def cycle(
 
 
 def power_save(listen_interval: str) -> Cycle:
-    """The latency of a message to an ESP32 that saves power, and the joules that it uses per second."""
+    """The latency of a message to an ESP32 that saves power, and the joules that it uses per
+    second.
+    """
     link = {"nodes": "subscriber1", "profile": "wifi-power-save", "listenInterval": listen_interval}
     means = il.run(
         {

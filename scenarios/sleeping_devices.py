@@ -9,7 +9,9 @@ import iotledger as il
 async def sensor(
     node: il.Node, threshold: float, interval: str = "5min", heartbeat: float = 3600
 ) -> None:
-    """Measures after each deep sleep. It reports a change of `threshold` [K], and at least once per `heartbeat` [s]."""
+    """Measures after each deep sleep. It reports a change of `threshold` [K], and at least once per
+    `heartbeat` [s].
+    """
     temperature = reported = 20.0
     reported_at = node.now
     while True:

@@ -1,7 +1,8 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Measures how a real mosquitto on loopback takes back clients that all come at once (doc/reconnect-storm.rst).
+"""Measures how a real mosquitto on loopback takes back clients that all come at once
+(doc/reconnect-storm.rst).
 
     PYTHONPATH=analysis /usr/bin/python3 tools/record_storm.py FILE
 
@@ -9,11 +10,13 @@ It writes what analysis/iotledger/reproduce/storm-mosquitto.csv has, for each ki
 
 cpu         the broker's CPU time for a client [s], from its TCP connection to its CONNACK
 accept      the same for a client that opens a TCP connection and sends nothing
-left        the same for a client that sends its ClientHello and leaves before the broker has accepted it
-resumed     the share of clients whose tickets the broker takes; `resumed-after-restart`: once it was killed
+left        the same for a client that sends its ClientHello and leaves before the broker has
+accepted it
+resumed     the share of clients whose tickets the broker takes; `resumed-after-restart`: once it
+was killed
 sign        the CPU time [s] of one signature, by `openssl speed`
-queued      how many clients get a TCP connection while the broker accepts none
-half, last  the time [s] from their SYN until so many have their CONNACK, if all come at once to a restarted broker
+queued      how many clients get a TCP connection while the broker accepts none half, last  the time
+[s] from their SYN until so many have their CONNACK, if all come at once to a restarted broker
 
 Only the last two need a machine that does nothing else.
 """
@@ -54,9 +57,11 @@ CONNACK = b"\x20\2\0\0"
 
 
 class Client:
-    """A client that never blocks. Its first bytes are ready before it connects, so that many can come at once.
+    """A client that never blocks. Its first bytes are ready before it connects, so that many can
+    come at once.
 
-    @param tls None: TCP alone @param session to resume
+    @param tls None: TCP alone
+    @param session to resume
     """
 
     def __init__(
@@ -75,7 +80,9 @@ class Client:
         self._advance()
 
     def open(self, port: int) -> None:
-        """Sends SYN, and its first bytes, too: on loopback the answer is there at once, if the backlog has room."""
+        """Sends SYN, and its first bytes, too: on loopback the answer is there at once, if the
+        backlog has room.
+        """
         self.socket.connect_ex((ADDRESS, port))
         self.flush()
 
@@ -102,7 +109,10 @@ class Client:
         return answer == CONNACK
 
     def _advance(self) -> bytes:
-        """Goes on with the handshake, then writes CONNECT. @return what the broker has said in MQTT"""
+        """Goes on with the handshake, then writes CONNECT.
+
+        @return what the broker has said in MQTT
+        """
         try:
             if self._connect:
                 if self.tls:
@@ -115,7 +125,10 @@ class Client:
 
 
 def serve(clients: Sequence[Client]) -> list[float]:
-    """Lets clients that have sent SYN go on. @return when each had its CONNACK [s], from the first TCP connection"""
+    """Lets clients that have sent SYN go on.
+
+    @return when each had its CONNACK [s], from the first TCP connection
+    """
     served: list[float] = []
     began = None
     with selectors.DefaultSelector() as waiting:
@@ -144,7 +157,10 @@ def close(clients: Sequence[Client]) -> None:
 
 
 def certify(folder: Path, kind: str) -> list[str]:
-    """Makes a root, an intermediate authority and the broker's certificate. @return the lines of mosquitto.conf"""
+    """Makes a root, an intermediate authority and the broker's certificate.
+
+    @return the lines of mosquitto.conf
+    """
     issuer: list[str] = []
     for name in ("root", "intermediate", "broker"):
         key, certificate = (str(folder / f"{name}.{ending}") for ending in ("key", "pem"))
@@ -176,7 +192,10 @@ def certify(folder: Path, kind: str) -> list[str]:
 
 
 class Bench:
-    """A broker, and crowds of clients that come to it. @param root the certificate that they trust; None: no TLS"""
+    """A broker, and crowds of clients that come to it.
+
+    @param root the certificate that they trust; None: no TLS
+    """
 
     def __init__(self, broker: Mosquitto, root: Path | None):
         self._broker = broker
@@ -202,7 +221,8 @@ class Bench:
     def cpu(self, clients: Sequence[Client]) -> float:
         """@return the broker's CPU time for each [s].
 
-        mosquitto 2.0.11 does not sleep while a handshake waits for its client. So it runs only while all wait for it.
+        mosquitto 2.0.11 does not sleep while a handshake waits for its client. So it runs only
+        while all wait for it.
         """
 
         def work() -> None:
@@ -225,7 +245,9 @@ class Bench:
             close(clients)
 
     def cpu_in_vain(self, leaves: bool) -> float:
-        """@return the broker's CPU time [s] for a client that leaves after its first bytes, or that sends none."""
+        """@return the broker's CPU time [s] for a client that leaves after its first bytes, or that
+        sends none.
+        """
         clients = self.make(CROWD)
 
         def work() -> None:
@@ -253,10 +275,11 @@ class Bench:
         return queued
 
     def storm(self, clients: Sequence[Client]) -> list[float]:
-        """Restarts the broker, and lets all come at once. @return after how long each had its CONNACK [s]
+        """Restarts the broker, and lets all come at once.
+        @return after how long each had its CONNACK [s]
 
-        A program sends SYNs one after another. So these meet a backlog that others have filled, and the kernel sends
-        them again after 1 s, all at once. The others have gone by then.
+        A program sends SYNs one after another. So these meet a backlog that others have filled, and
+        the kernel sends them again after 1 s, all at once. The others have gone by then.
         """
         self._broker.restart()
         others = [Client(number, None) for number in range(2 * CROWD)]
@@ -288,7 +311,10 @@ def time_signature(kind: str) -> float:
 
 
 def measure(kind: str, folder: Path) -> Iterator[tuple[str, str, float]]:
-    """@param kind of the certificates, or `tcp` @return connection, quantity and value of each sample"""
+    """@param kind of the certificates, or `tcp`
+
+    @return connection, quantity and value of each sample
+    """
     has_tls = kind in KEYS
     with Mosquitto(CONFIG, first_listener=certify(folder, kind) if has_tls else ()) as broker:
         bench = Bench(broker, folder / "root.pem" if has_tls else None)

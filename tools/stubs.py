@@ -1,7 +1,8 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Writes analysis/iotledger/_core.pyi, the types of the compiled part, by mypy's stubgen. A test checks that file.
+"""Writes analysis/iotledger/_core.pyi, the types of the compiled part, by mypy's stubgen. A test
+checks that file.
 
     PYTHONPATH=analysis /usr/bin/python3 tools/stubs.py
 """

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Keeps the import paths of earlier releases, such as `iotledger.sequence`: each is the same object as its module."""
+"""Keeps the import paths of earlier releases, such as `iotledger.sequence`: each is the same object
+as its module.
+"""
 
 from __future__ import annotations
 

@@ -1,7 +1,8 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Can a camera learn which size of picture to send, when it also uploads logs over its slow link?"""
+"""Can a camera learn which size of picture to send, when it also uploads logs over its slow link?
+"""
 
 from typing import Any
 
@@ -14,7 +15,9 @@ SIZES = [1, 3, 6]  # the actions: KB of a picture. The link carries less than 8 
 
 
 class Camera:
-    """A step is a second. The agent sees how many KB wait. A picture that arrives within its step earns its size."""
+    """A step is a second. The agent sees how many KB wait. A picture that arrives within its step
+    earns its size.
+    """
 
     run = 0
 
@@ -60,7 +63,9 @@ class Camera:
 
 
 def episode(values: Any, seed: int, explore: float = 0) -> float:
-    """The mean reward of acting by `values[state, action]`. While it explores, it learns them by Q-learning."""
+    """The mean reward of acting by `values[state, action]`. While it explores, it learns them by
+    Q-learning.
+    """
     camera, random, rewards, truncated = Camera(), np.random.default_rng(seed), [], False
     state, _ = camera.reset(seed=seed)
     while not truncated:

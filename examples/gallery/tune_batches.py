@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Which batch size and timeout give the fewest blocks within a latency bound? Optuna searches for them."""
+"""Which batch size and timeout give the fewest blocks within a latency bound? Optuna searches for
+them.
+"""
 
 import warnings
 

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The quickstarts with conda-forge's libraries. `./iot-ledger test newest` runs this with that Python."""
+"""The quickstarts with conda-forge's libraries. `./iot-ledger test newest` runs this with that
+Python.
+"""
 
 import os
 import subprocess
@@ -45,7 +47,8 @@ def test_a_quickstart_gives_the_summary_that_debians_libraries_give(name, tmp_pa
         assert "deprecated" not in done.stderr.lower() and "future version" not in done.stderr
         assert (tmp_path / out / "report.html").is_file()
 
-    # With real cryptography, another OpenSSL leads to other signatures, which may be a byte longer or shorter.
+    # With real cryptography, another OpenSSL leads to other signatures, which may be a byte longer
+    # or shorter.
     newest, debian = (
         il.Result(tmp_path / out).summary[["quantity", "count", "mean"]]
         for out in ("newest", "debian")

@@ -2,12 +2,14 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Records the sizes of a real OpenSSL's TLS handshakes and ML-KEM keys, which the tests hold the simulation to.
+"""Records the sizes of a real OpenSSL's TLS handshakes and ML-KEM keys, which the tests hold the
+simulation to.
 
     test/openssl/record.py PREFIX/bin/openssl
 
-It needs OpenSSL 3.5 or later, and writes handshakes.csv and keys.csv beside itself. `s_client` connects to `s_server`
-on the loopback interface. Their settings, names and certificates are those of the simulation (doc/tls.rst).
+It needs OpenSSL 3.5 or later, and writes handshakes.csv and keys.csv beside itself. `s_client`
+connects to `s_server` on the loopback interface. Their settings, names and certificates are those
+of the simulation (doc/tls.rst).
 """
 
 from __future__ import annotations
@@ -100,7 +102,9 @@ def certify(openssl: str, folder: Path, kind: str) -> None:
 
 
 def shake(openssl: str, folder: Path, group: str, kind: str, mutual: bool) -> list[int]:
-    """The bytes of the records of one handshake: of the client, of the server without tickets, and of its tickets."""
+    """The bytes of the records of one handshake: of the client, of the server without tickets, and
+    of its tickets.
+    """
     with socket.socket() as free:
         free.bind(("127.0.0.1", 0))
         address = f"127.0.0.1:{free.getsockname()[1]}"
@@ -170,7 +174,8 @@ def shake(openssl: str, folder: Path, group: str, kind: str, mutual: bool) -> li
             server.kill()
     assert b"Verify return code: 0 (ok)" in log
     sizes, record = [0, 0, 0], 0
-    # Each record's header is logged before what the record holds. Data and alerts follow the handshake.
+    # Each record's header is logged before what the record holds. Data and alerts follow the
+    # handshake.
     for way, what, name, first in re.findall(
         r"^(<<<|>>>) TLS [\d.]+, (\w+) \[length \w+\],? ?(.*)\n +(.*)",
         (folder / "log").read_text(encoding="utf-8"),

@@ -1,10 +1,12 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Bianchi's model of a saturated Wi-Fi cell. As a program, it prints the comparison of doc/wifi.rst.
+"""Bianchi's model of a saturated Wi-Fi cell. As a program, it prints the comparison of
+doc/wifi.rst.
 
-The model has no beacons and no capture. A collision lasts one frame and a DIFS, as in the reference scripts of ns-3's
-example wifi-bianchi. The plain model repeats a frame for ever; with a retry limit, a drop resets the window.
+The model has no beacons and no capture. A collision lasts one frame and a DIFS, as in the reference
+scripts of ns-3's example wifi-bianchi. The plain model repeats a frame for ever; with a retry
+limit, a drop resets the window.
 """
 
 import math
@@ -46,7 +48,9 @@ def duration(standard, rate, size, is_data=False):
 
 
 def model(standard, rate, stations, rts_cts=False, attempts=ATTEMPTS):
-    """The throughput in Mbit/s, and the probability that an attempt collides. attempts=None is the plain model."""
+    """The throughput in Mbit/s, and the probability that an attempt collides. attempts=None is the
+    plain model.
+    """
     phy = PHYS[standard]
     low, high = 0.0, 1.0
     for _ in range(50):  # the fixed point, by bisection
@@ -82,7 +86,9 @@ def model(standard, rate, stations, rts_cts=False, attempts=ATTEMPTS):
 
 
 def simulate(standard, rate, stations, rts_cts=False, packets=1500):
-    """The same from a run of about so many packets. All stations are at one place, so that no frame is stronger."""
+    """The same from a run of about so many packets. All stations are at one place, so that no frame
+    is stronger.
+    """
     step = 0.005 if standard == "802.11n" else 0.003  # [s] between associations
     start = (
         FIRST_SCAN + (stations + 1) * step

@@ -50,7 +50,10 @@ class Browser:
         self.driver.execute_async_script(SETTLED)
 
     def draw_all(self):
-        """Draws the plots below the first screen, as printing does. @return how many of the page's have no drawing"""
+        """Draws the plots below the first screen, as printing does.
+
+        @return how many of the page's have no drawing
+        """
         return self.driver.execute_script(
             """dispatchEvent(new Event("beforeprint"));
             return plots.filter((plot) => !document.getElementById(plot.id).querySelector(".main-svg")).length"""

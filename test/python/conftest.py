@@ -27,7 +27,9 @@ def quick(monkeypatch):
 
 @pytest.fixture(scope="module")
 def one_fork_server():
-    """For all sweeps of a module, as its start takes longer than most runs. Workers keep the first environment."""
+    """For all sweeps of a module, as its start takes longer than most runs. Workers keep the first
+    environment.
+    """
     from iotledger._runs.fork_server import SERVERS
 
     with SERVERS.kept():

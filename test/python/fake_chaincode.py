@@ -2,7 +2,8 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""A chaincode that dials its peer and writes its own frames, so it needs no shim, starts at once, and can misbehave.
+"""A chaincode that dials its peer and writes its own frames, so it needs no shim, starts at once,
+and can misbehave.
 
 Its other functions, whatever they are called, write their first argument as a key.
 Field numbers: hyperledger/fabric-protos, peer/chaincode_shim.proto.

@@ -28,7 +28,11 @@ HEADS = {
 
 
 def write_run(folder, run=1, columns="", **tables):
-    """A run of a scenario with devices. @param columns that they recorded @param tables rows, without `run`"""
+    """A run of a scenario with devices.
+
+    @param columns that they recorded
+    @param tables rows, without `run`
+    """
     folder.mkdir(parents=True, exist_ok=True)
     for name, rows in {
         "publishes": [],
@@ -57,7 +61,10 @@ def write_run(folder, run=1, columns="", **tables):
 
 
 def write_sweep(out, axes, repetitions, of_run, stored_as="csv"):
-    """@param of_run gives `write_run`'s arguments for the swept values and a run @return the result and its tables"""
+    """@param of_run gives `write_run`'s arguments for the swept values and a run
+
+    @return the result and its tables
+    """
     points = [
         Point(number, dict(zip(axes, values)), f"{number:04}", "")
         for number, values in enumerate(itertools.product(*axes.values()), 1)
@@ -73,7 +80,9 @@ def write_sweep(out, axes, repetitions, of_run, stored_as="csv"):
 
 
 def published(latencies, group="sensor"):
-    """Rows of publishes.csv: a number is the latency [s] of a message that went through, a word another outcome."""
+    """Rows of publishes.csv: a number is the latency [s] of a message that went through, a word
+    another outcome.
+    """
     return [
         f"{group}1,{group},t,1,10,{start}," + (f",{end}" if isinstance(end, str) else f"{end},ok")
         for start, end in enumerate(latencies)

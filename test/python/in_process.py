@@ -10,7 +10,10 @@ from iotledger import cli
 
 
 def call(*arguments, cwd):
-    """Runs a command in a folder. @return what it has written to standard output and error, and its exit code"""
+    """Runs a command in a folder.
+
+    @return what it has written to standard output and error, and its exit code
+    """
     printed, said = io.StringIO(), io.StringIO()
     with contextlib.chdir(cwd), contextlib.redirect_stdout(printed), contextlib.redirect_stderr(
         said

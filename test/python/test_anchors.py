@@ -317,7 +317,9 @@ def test_only_the_site_that_is_cut_off_has_late_readings_and_shorter_battery_liv
 
 @pytest.mark.long
 def test_find_names_the_queue_of_a_subscriber_that_is_down_as_the_limit_of_the_fleet(quick):
-    """Each sensor sends one reading in the outage, so the queue of 8 messages suffices for 8 sensors."""
+    """Each sensor sends one reading in the outage, so the queue of 8 messages suffices for 8
+    sensors.
+    """
     cut = scenario(
         ONE,
         traffic__publishers={"count": 8, "interval": "20s", "sleep": True},

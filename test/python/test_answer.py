@@ -35,7 +35,8 @@ SWEPT = PLANT + "sweep: { network.link.delay: [1ms, 100ms] }\n"
 
 
 def check_shipped(results, lacking=()):
-    """A shipped scenario is told in 25 lines, three of which are the command's, and has what its key answer names.
+    """A shipped scenario is told in 25 lines, three of which are the command's, and has what its
+    key answer names.
 
     @param results of its points, as many of which are read as it takes to find these quantities
     """
@@ -238,7 +239,9 @@ def test_numbers_have_the_digits_that_mean_something(arguments, written):
 
 
 def test_answer_gate_and_report_take_the_utilization_of_the_busiest_flow():
-    """The CPU is busy 10 % of the first flow's time, idle in a pause, and busy 95 % of the second flow's."""
+    """The CPU is busy 10 % of the first flow's time, idle in a pause, and busy 95 % of the second
+    flow's.
+    """
     found, tables = of_tables(
         {
             "publishes": [

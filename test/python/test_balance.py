@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Every MQTT message is accounted for: the balance against what the programs themselves sent and received."""
+"""Every MQTT message is accounted for: the balance against what the programs themselves sent and
+received.
+"""
 
 import json
 import re

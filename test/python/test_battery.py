@@ -104,7 +104,8 @@ def test_pings_cost_what_readings_do(sensors):
 
 
 def sleeping(**publishers):
-    """Settings for boards that boot for a second at 20 mW, and draw a tenth of IDLE in deep sleep."""
+    """Settings for boards that boot for a second at 20 mW, and draw a tenth of IDLE in deep sleep.
+    """
     return {
         "hosts.publisher.power": {"idle": "20mW", "busy": "20mW", "sleep": "1uW"},
         "hosts.publisher.wakeTime": "1s",

@@ -44,7 +44,9 @@ options = dict(argument.lstrip("-").split("=", 1) for argument in sys.argv[1:] i
 
 @pytest.fixture
 def bench(tmp_path, monkeypatch):
-    """Runs the command. Two cores claim `two` seconds, and a table holds `table`, a formula of `cores`."""
+    """Runs the command. Two cores claim `two` seconds, and a table holds `table`, a formula of
+    `cores`.
+    """
 
     def call(two=5, table="cores > 0", repetitions=1, what=("peers",)):
         (tmp_path / "older").mkdir(exist_ok=True)

@@ -1,7 +1,8 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""BFT orderers that fail or lie, checked against SmartBFT's timeouts and the arithmetic of quorums."""
+"""BFT orderers that fail or lie, checked against SmartBFT's timeouts and the arithmetic of quorums.
+"""
 
 import pytest
 

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Peers, gateways and clients on a BFT channel, against the source of Fabric 3.1.4 and measurements of it."""
+"""Peers, gateways and clients on a BFT channel, against the source of Fabric 3.1.4 and measurements
+of it.
+"""
 
 import pytest
 

@@ -50,7 +50,8 @@ def lie_of(result):
 
 
 def count_ordered(result):
-    """The transactions in committed blocks, after the configuration and the chaincode's definition."""
+    """The transactions in committed blocks, after the configuration and the chaincode's definition.
+    """
     return result.blocks.query("number > 1 and first_commit_s > 0")["transactions"].sum()
 
 

@@ -19,7 +19,9 @@ SHIPPED = Path(__file__).resolve().parents[2] / "scenarios" / "broker-stop.yaml"
 
 
 def kept_by_mosquitto(folder, number):
-    """How many of 60 queued messages a subscriber gets after the broker has got this signal and started again."""
+    """How many of 60 queued messages a subscriber gets after the broker has got this signal and
+    started again.
+    """
     folder.mkdir()
     with Mosquitto(
         ["allow_anonymous true", "persistence true", f"persistence_location {folder}/"]

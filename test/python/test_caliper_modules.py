@@ -1,8 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Caliper workload modules that run in Node.js: held to the operations that describe them, to what they print, and
-to the rules of Caliper 0.6's worker."""
+"""Caliper workload modules that run in Node.js: held to the operations that describe them, to what
+they print, and to the rules of Caliper 0.6's worker.
+"""
 
 import json
 import os

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Caliper's table in the forms in which people have it, and a simulation compared with it or with a peer's log."""
+"""Caliper's table in the forms in which people have it, and a simulation compared with it or with a
+peer's log.
+"""
 
 import gzip
 import html
@@ -73,7 +75,9 @@ def table(rows):
 
 
 def page(rows=ROWS):
-    """Has the structure of Caliper's template, with the title inside the summary and nested tables of resources."""
+    """Has the structure of Caliper's template, with the title inside the summary and nested tables
+    of resources.
+    """
     return (
         "<!doctype html>\n<script>let a = '<td>1</td>';</script><html><title>Hyperledger Caliper Report</title>"
         + table([HEAD, *rows]).replace("<table>", "<table><h3>Summary of performance metrics</h3>")
@@ -222,7 +226,9 @@ def test_a_wrong_table_is_refused_with_its_cause(read, content, cause):
 
 @pytest.fixture
 def simulated(monkeypatch, tmp_path):
-    """Makes a sweep over `delay`, by a function of the delay and the run that gives the rows of caliper.csv."""
+    """Makes a sweep over `delay`, by a function of the delay and the run that gives the rows of
+    caliper.csv.
+    """
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(report, "build", lambda out, points, *_: Tables(out, points))
     monkeypatch.setitem(

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""How real chaincodes are built, started, stopped and kept in results. fake_chaincode.py stands for them."""
+"""How real chaincodes are built, started, stopped and kept in results. fake_chaincode.py stands for
+them.
+"""
 
 import json
 import os

@@ -32,7 +32,9 @@ SLEEP = (
 
 @pytest.fixture(autouse=True)
 def quick(monkeypatch, tmp_path):
-    """Works in a folder of its own, and leaves out the reports of sweeps, which take most of the time."""
+    """Works in a folder of its own, and leaves out the reports of sweeps, which take most of the
+    time.
+    """
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(report, "build", lambda out, points, *_: Tables(out, points))
 
@@ -88,7 +90,9 @@ def test_two_rays_of_positive_ratios_leave_no_ratio_out(b):
 
 
 def test_the_verdict_is_that_of_the_t_test():
-    """For these data, t is 4.06 in pairs, but only 1.86 by Welch: above and below the 2.26 and 2.11 that it takes."""
+    """For these data, t is 4.06 in pairs, but only 1.86 by Welch: above and below the 2.26 and 2.11
+    that it takes.
+    """
     assert (
         ratios.of_pairs(*SLEEP).verdict == "higher"
         and ratios.of_pairs(*SLEEP[::-1]).verdict == "lower"

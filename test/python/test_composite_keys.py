@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Composite keys in a chaincode in Python. The rules are those of fabric-chaincode-go, shim/stub.go."""
+"""Composite keys in a chaincode in Python. The rules are those of fabric-chaincode-go,
+shim/stub.go.
+"""
 
 import json
 

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Which transactions conflict, on which keys, and what retries change: held to the formulas of doc/conflicts.rst."""
+"""Which transactions conflict, on which keys, and what retries change: held to the formulas of
+doc/conflicts.rst.
+"""
 
 import math
 import runpy
@@ -27,7 +29,8 @@ def rate(tps):
 
 
 def ledger(keys, key, load, block=500, clients=4, fabric=ONE_PEER, **workload):
-    """Makes the assets k0, k1 …, then has the round `load` read and write one in each transaction."""
+    """Makes the assets k0, k1 …, then has the round `load` read and write one in each transaction.
+    """
     made = "${client}" if key == "${client}" else "k${index}"
     return {
         "network": {"fidelity": "message"},
@@ -102,7 +105,8 @@ def test_of_keys_that_are_drawn_as_many_are_valid_as_a_block_has_different_ones(
     load = {"txNumber": block * blocks, "txPerTurn": block, "rateControl": rate(block)}
     result = il.run(ledger(keys, "k${random:10}", load, block))
 
-    # The occupancy problem: mean and variance of how many of the keys no transaction of a block draws.
+    # The occupancy problem: mean and variance of how many of the keys no transaction of a block
+    # draws.
     unused = keys * (1 - 1 / keys) ** block
     variance = keys * (keys - 1) * (1 - 2 / keys) ** block + unused - unused**2
     assert share_valid(result) == pytest.approx(

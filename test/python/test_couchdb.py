@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What CouchDB costs, held to the measured runs and to its attributes, and how a scenario names it and its indexes."""
+"""What CouchDB costs, held to the measured runs and to its attributes, and how a scenario names it
+and its indexes.
+"""
 
 import json
 from pathlib import Path
@@ -64,7 +66,8 @@ def profile(folder, **costs):
 def test_the_measured_runs_are_met(tmp_path):
     rows = couchdb.compare(tmp_path, 1, ("commit", "1000 keys", "saturated"), repetitions=1)
 
-    # Where LevelDB was measured too, only the difference or the ratio tells of CouchDB: the rest is Fabric 2.4.3's.
+    # Where LevelDB was measured too, only the difference or the ratio tells of CouchDB: the rest is
+    # Fabric 2.4.3's.
     of_leveldb = {(row.source, row.item) for row in rows if row.condition == "LevelDB"}
     own = [row for row in rows if (row.source, row.item) not in of_leveldb]
     assert len(own) == 12 and {row.role for row in own} == {"fit", "check"}
@@ -181,7 +184,9 @@ def test_a_private_read_takes_two_requests(tmp_path):
 
 @pytest.mark.parametrize("cores, seconds", [(1, 4), (4, 2)])
 def test_a_commit_writes_its_databases_in_parallel(tmp_path, cores, seconds):
-    """A collection has one database for values and one for hashes. Each gets a lookup and then an update."""
+    """A collection has one database for values and one for hashes. Each gets a lookup and then an
+    update.
+    """
     assert seconds_of([("PutPrivate", OWN, "k")], tmp_path, cores, Lookup="1s", Update="1s") == [
         seconds
     ]
@@ -332,7 +337,8 @@ def test_the_indexes_in_a_chaincode_s_folder_are_read(tmp_path, folder):
         il.Scenario.of(own)
 
 
-# Fabric v3.1.4, internal/ccmetadata/validators.go and statecouchdb.go (ProcessIndexesForChaincodeDeploy)
+# Fabric v3.1.4, internal/ccmetadata/validators.go and statecouchdb.go
+# (ProcessIndexesForChaincodeDeploy)
 @pytest.mark.parametrize(
     "name, fields, said",
     [

@@ -70,7 +70,8 @@ def test_the_delay_is_added_to_the_links_that_the_fault_names(fidelity, faults, 
 
 @both
 def test_tcp_adapts_its_timeout_to_a_step_in_the_delay(fidelity):
-    # RFC 6298, section 2.3: after one sample of 1 s, 4 RTTVAR alone is 1 s, so that nothing is sent twice any more.
+    # RFC 6298, section 2.3: after one sample of 1 s, 4 RTTVAR alone is 1 s, so that nothing is sent
+    # twice any more.
     assert sent_bytes(run(fidelity, degrade("publisher1", delay="500ms")), 15, 28) == sent_bytes(
         run(fidelity), 15, 28
     )

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The tables and events of runs, and the events in the sources, are those that the sections describe."""
+"""The tables and events of runs, and the events in the sources, are those that the sections
+describe.
+"""
 
 import re
 import shutil
@@ -111,7 +113,9 @@ def arguments_at(text, start):
 
 
 def events_in_sources():
-    """For each call that adds an event: where it is, the names that it can have, and the fields that it sets."""
+    """For each call that adds an event: where it is, the names that it can have, and the fields
+    that it sets.
+    """
     for path in (
         path for top in ("model", "helper", "bindings") for path in (ROOT / top).rglob("*.cc")
     ):
@@ -190,7 +194,8 @@ def test_these_runs_have_rows_in_nearly_every_table(results):
         if path.read_text(encoding="utf-8").count("\n") > 1
     }
 
-    # Random scenarios, test_disagreements.py, test_couchdb.py, test_fabric_3.py and the tests of serve have these.
+    # Random scenarios, test_disagreements.py, test_couchdb.py, test_fabric_3.py and the tests of
+    # serve have these.
     assert set(TABLES) - filled - {"decisions", "disagreements", "queries"} == {
         "conflicts",
         "guests",

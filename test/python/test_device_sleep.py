@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Programmed devices connect, disconnect and sleep, at the times and with the energy that their figures give."""
+"""Programmed devices connect, disconnect and sleep, at the times and with the energy that their
+figures give.
+"""
 
 import pytest
 

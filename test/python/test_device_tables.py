@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What results, the summary, the report and the terminal tell of programmed devices, by hand-made tables."""
+"""What results, the summary, the report and the terminal tell of programmed devices, by hand-made
+tables.
+"""
 
 import json
 import math

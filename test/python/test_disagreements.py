@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""disagreements.csv names what endorsers disagreed on, and tells a faulty chaincode from peers that lag."""
+"""disagreements.csv names what endorsers disagreed on, and tells a faulty chaincode from peers that
+lag.
+"""
 
 import hashlib
 import itertools

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Every command of the manual passes the argument parser, and its scenario passes `check`. Nothing is simulated."""
+"""Every command of the manual passes the argument parser, and its scenario passes `check`. Nothing
+is simulated.
+"""
 
 import re
 import shlex
@@ -36,7 +38,9 @@ LAUNCHER = r"(?:(?:mpiexec|taskset|time) [^\n]*?)?"
 
 
 def commands_in(text):
-    """The arguments of each command that has a line of its own, or stands in a sentence with an argument."""
+    """The arguments of each command that has a line of its own, or stands in a sentence with an
+    argument.
+    """
     text = text.replace("\\\n", " ")
     lines = re.findall(rf"(?m)^(?: *(?:\$ )?{LAUNCHER}\./| {{3,}}(?:\$ )?)iot-ledger (.+)$", text)
     inline = re.findall(rf"`{LAUNCHER}(?:\./)?iot-ledger ([^\s`]+\s[^`]+)`", text)
@@ -51,7 +55,9 @@ def commands_in(text):
 
 
 def mistakes_in(arguments):
-    """What `check` says of a command's scenario, overrides and condition. None if the reader writes the scenario."""
+    """What `check` says of a command's scenario, overrides and condition. None if the reader writes
+    the scenario.
+    """
     options = PARSER.parse_args(arguments)
     name = str(getattr(options, "scenario", ""))
     if not (Path(name).is_file() or Path("scenarios", f"{name}.yaml").is_file()):

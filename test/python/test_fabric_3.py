@@ -116,7 +116,9 @@ def test_timers_of_bft_are_as_measured(tmp_path):
 
 
 def test_orderers_without_a_leader_find_a_restarted_one_after_grpcs_back_off(tmp_path):
-    """Attempts after 1, 2.6, 5.2, 9.3, 15.8, 26.3 and 43.1 s, so the restart at 30 s is not noticed at once."""
+    """Attempts after 1, 2.6, 5.2, 9.3, 15.8, 26.3 and 43.1 s, so the restart at 30 s is not noticed
+    at once.
+    """
     rows = fabric_3_faults.compare(tmp_path, 1, ["f-raft4-kill-two-followers"], repetitions=1)
 
     assert 43 < next(row.simulated for row in rows if row.item == "new leader") < 53
@@ -152,7 +154,8 @@ def test_runs_with_similar_names_are_repeats_only_if_their_settings_agree(tmp_pa
 
 
 def test_tables_of_transactions_and_blocks_give_the_arrivals_and_the_timers_phase(tmp_path, capsys):
-    """The first block is proposed 0.3 s after the first transaction, and the second 1 s after its decision.
+    """The first block is proposed 0.3 s after the first transaction, and the second 1 s after its
+    decision.
 
     So the transactions wait 0.3, 0.1 and 0.92 s for their blocks, and each takes about 0.05 s more.
     """
@@ -194,7 +197,9 @@ def test_unrecorded_pauses_give_the_measured_rate(tmp_path):
 
 
 def test_a_decision_begins_after_the_leader_has_verified_the_block(tmp_path):
-    """SmartBFT, internal/bft/view.go: "Processed proposal" is logged after verifyProposal and the log's sync."""
+    """SmartBFT, internal/bft/view.go: "Processed proposal" is logged after verifyProposal and the
+    log's sync.
+    """
     work = {"txNumber": 40, "rateControl": {"type": "closed-loop", "opts": {"slots": 20}}}
     bft, raft = (
         il.run(fabric_3_runs.make_network("decisions", ordering, 4, work), out=tmp_path / ordering)
@@ -236,9 +241,11 @@ def test_a_wrong_row_is_refused(row, message, tmp_path, capsys):
 
 
 def test_each_follower_refuses_one_envelope_at_once_when_the_leader_has_died(tmp_path):
-    """orderer/common/cluster/rpc.go: a broken stream reports EOF, one that cannot be opened reports nothing.
+    """orderer/common/cluster/rpc.go: a broken stream reports EOF, one that cannot be opened reports
+    nothing.
 
-    In the real run f-raft4-kill-leader-b, the first Submit failed after 6 ms, and the following ones took 7.0 s.
+    In the real run f-raft4-kill-leader-b, the first Submit failed after 6 ms, and the following
+    ones took 7.0 s.
     """
     scenario = fabric_3_runs.make_network(
         "failover",

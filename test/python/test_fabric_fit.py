@@ -1,7 +1,8 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The arithmetic of `calibrate --fabric`, against networks that are formulas. Nothing is simulated."""
+"""The arithmetic of `calibrate --fabric`, against networks that are formulas. Nothing is simulated.
+"""
 
 import math
 
@@ -26,7 +27,8 @@ LOG = {
     "Endorse": lambda c: 2 * c["chaincode"] + 5 * c["endorsement"] + 4 * (1 + c["delay"]),
     "Submit": lambda c: c["ordering"] + 0.5 * c["endorsement"] + 4 * (1 + c["delay"]),
 }
-# A server with 200 arrivals per second for a minute: M/M/1 below saturation, and a growing queue above it.
+# A server with 200 arrivals per second for a minute: M/M/1 below saturation, and a growing queue
+# above it.
 REPORT = {
     "throughput": lambda c: min(200, 500 / c["validation"]),
     "latency": lambda c: min(1 / max(500 / c["validation"] - 200, 1e-9), 0.3)

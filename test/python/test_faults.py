@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Every kind of node of the shipped scenarios can crash and restart, and the run still comes to its end."""
+"""Every kind of node of the shipped scenarios can crash and restart, and the run still comes to its
+end.
+"""
 
 import pytest
 import yaml
@@ -22,7 +24,9 @@ SCENARIOS = (
 
 
 def crash_each_role(name, out):
-    """Has the last node of each role crash for a while, one role after the other; yields node and result."""
+    """Has the last node of each role crash for a while, one role after the other; yields node and
+    result.
+    """
     scenario = make_small(name).set("network.fidelity", "message")
     if name == "sscp-topics":
         scenario.set("crypto.topicRsaBits", 1024).set(

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The fast ways through long tables give what pandas and the standard library give, and copy no rows."""
+"""The fast ways through long tables give what pandas and the standard library give, and copy no
+rows.
+"""
 
 import math
 

@@ -14,7 +14,8 @@ def rate(tps):
     return {"type": "fixed-rate", "opts": {"tps": tps}}
 
 
-# From 1.67 on, nghttp2 closes a connection after 1,000 frames for closed streams, plus 33 for each real second.
+# From 1.67 on, nghttp2 closes a connection after 1,000 frames for closed streams, plus 33 for each
+# real second.
 def test_answers_after_their_deadlines_never_close_the_connection():
     scenario = {
         "network": {
@@ -51,7 +52,8 @@ def test_answers_after_their_deadlines_never_close_the_connection():
     assert first.equals(second)
 
 
-# grpc-go, internal/transport/controlbuf.go: streams send a frame each in turn. From 1.65 on, nghttp2 does not.
+# grpc-go, internal/transport/controlbuf.go: streams send a frame each in turn. From 1.65 on,
+# nghttp2 does not.
 @pytest.mark.parametrize("direction", ["requests", "responses"])
 def test_large_messages_on_one_connection_take_turns(direction):
     class Sizes:

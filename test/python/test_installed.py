@@ -1,7 +1,8 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The program as users install it, in a place of its own each time, and used from an empty folder."""
+"""The program as users install it, in a place of its own each time, and used from an empty folder.
+"""
 
 import os
 import re

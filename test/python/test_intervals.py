@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Confidence intervals and verdicts keep their promise where values are correlated: in the queue of a busy link."""
+"""Confidence intervals and verdicts keep their promise where values are correlated: in the queue of
+a busy link.
+"""
 
 import numpy as np
 import pytest
@@ -68,7 +70,9 @@ def test_the_interval_of_repetitions_contains_the_long_run_mean(runs, repetition
 
 @pytest.mark.parametrize("repetitions", [5, 30])
 def test_the_interval_is_of_the_printed_mean_where_runs_with_more_messages_are_slower(repetitions):
-    """A run has 1 to 100 messages, each as many seconds late: a message is (2 * 100 + 1) / 3 s late on average."""
+    """A run has 1 to 100 messages, each as many seconds late: a message is (2 * 100 + 1) / 3 s late
+    on average.
+    """
     draw, hits = np.random.default_rng(1), 0
     for _ in range(1000):
         counts = draw.integers(1, 101, repetitions)

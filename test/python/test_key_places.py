@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""`--set` and `Scenario.set` take the keys that `find` takes, with the same result as an edit of the file."""
+"""`--set` and `Scenario.set` take the keys that `find` takes, with the same result as an edit of
+the file.
+"""
 
 import pytest
 

@@ -34,7 +34,8 @@ def times(result, event):
     return list(result.events.loc[result.events["event"] == event, "time_s"])
 
 
-# From 15 to 30 s orderers 1 and 2 live, from 45 s on 1 and 5. They commit if they are a majority of the consenters.
+# From 15 to 30 s orderers 1 and 2 live, from 45 s on 1 and 5. They commit if they are a majority of
+# the consenters.
 @pytest.mark.long
 @pytest.mark.parametrize(
     "left_out, commits",
@@ -116,8 +117,8 @@ def change(kind, node, at):
     return {"type": kind if kind == "crash" else f"{kind}-consenter", "node": node, "at": f"{at}s"}
 
 
-# Fabric v2.5.15, orderer/consensus/etcdraft/membership.go, UnacceptableQuorumLoss. In 13 s every orderer has learnt
-# of a crash, also of the leader's.
+# Fabric v2.5.15, orderer/consensus/etcdraft/membership.go, UnacceptableQuorumLoss. In 13 s every
+# orderer has learnt of a crash, also of the leader's.
 @pytest.mark.parametrize(
     "orderers, faults, expected",
     [

@@ -1,7 +1,8 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""`find` overlooks no MQTT message: neither one that is still in flight, nor one of a small group."""
+"""`find` overlooks no MQTT message: neither one that is still in flight, nor one of a small group.
+"""
 
 import pytest
 
@@ -15,7 +16,9 @@ NEEDED = 10 * 8 * (1024 + 70)  # [bit/s] for ten messages of 1 KB in a second, w
 
 
 def devices(slow="reader1", **parameters):
-    """The programs are local, so they travel whole to each run, which would otherwise import this module."""
+    """The programs are local, so they travel whole to each run, which would otherwise import this
+    module.
+    """
 
     async def sensor(node, gap=0.1, count=10**6, qos=0):
         await node.sleep(2)
@@ -130,7 +133,9 @@ ALARMS = {
 
 
 def test_the_loss_is_that_of_each_group_of_publishers(quick):
-    """The alarms are 0.5 % of all messages, and the broker refuses each whose packet exceeds 1,024 B."""
+    """The alarms are 0.5 % of all messages, and the broker refuses each whose packet exceeds 1,024
+    B.
+    """
     limit = il.find(ALARMS, "traffic.publishers[1].payload", LOSS, start="2KB", tries=1)
 
     assert limit.value is None and limit.tries["loss"][0] == 1
@@ -202,7 +207,8 @@ def test_a_queue_that_overflows_gets_no_estimate(quick):
 
 
 def test_a_message_in_flight_is_at_least_as_late_as_it_is_old(quick):
-    """At 8 kbps, three quarters of all messages have been on their way for 11 s when the run ends."""
+    """At 8 kbps, three quarters of all messages have been on their way for 11 s when the run ends.
+    """
 
     async def late_burst(node):
         await node.sleep(1)

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""`find` certifies nothing that the scenario as written refutes, names what is saturated, and says what it does."""
+"""`find` certifies nothing that the scenario as written refutes, names what is saturated, and says
+what it does.
+"""
 
 import io
 import random
@@ -108,7 +110,9 @@ def test_a_round_is_shortened_only_as_far_as_its_faults_and_the_condition_allow(
 
 @pytest.mark.long
 def test_a_camera_that_sends_seldom_breaks_the_condition():
-    """Its picture takes 1.7 s of each 20 s on the broker's link, so more than 5 % of the readings wait behind it."""
+    """Its picture takes 1.7 s of each 20 s on the broker's link, so more than 5 % of the readings
+    wait behind it.
+    """
     scenario = {
         "network": {"link": {"rate": "100Mbps"}, "trunk": {"rate": "1Mbps"}},
         "traffic": {
@@ -139,7 +143,9 @@ def test_a_tail_of_two_in_a_thousand_breaks_a_condition_on_one_in_a_thousand():
 
 @pytest.mark.long
 def test_the_search_goes_on_where_packets_refute_the_message_level():
-    """A radio that receives sends TCP's acknowledgements, which take none of its duty cycle at message level."""
+    """A radio that receives sends TCP's acknowledgements, which take none of its duty cycle at
+    message level.
+    """
     scenario = {
         "network.links": [{"nodes": ["subscriber1"], "rate": "1Mbps", "duty": 0.01}],
         "traffic": {
@@ -174,7 +180,9 @@ def test_a_round_is_also_checked_as_short_as_it_is_written():
 def test_a_slowly_growing_queue_fails_if_the_written_duration_would_break_the_condition(
     monkeypatch,
 ):
-    """0.5 % too much adds 18 s in an hour, and only 60 ms in a trial. There is no time for a longer one here."""
+    """0.5 % too much adds 18 s in an hour, and only 60 ms in a trial. There is no time for a longer
+    one here.
+    """
     monkeypatch.setattr(limit_scenario, "WHOLE_CHECK", 0.0)
     monkeypatch.setattr(limit_scenario, "PARTIAL_CHECK", 0.0)
     scenario = plant(**{"traffic.duration": "1h", COUNT: 1})
@@ -284,7 +292,9 @@ def sender(interval, qos=0, payload="100B", **more):
     ],
 )
 def test_what_holds_a_sender_back_is_named(scenario, capacity, words):
-    """A window or a buffer lets its size pass in each round trip; a radio sends for its share of the time."""
+    """A window or a buffer lets its size pass in each round trip; a radio sends for its share of
+    the time.
+    """
     rate = 1.3 * capacity
     scenario["traffic"]["publishers"]["interval"] = f"{1 / rate:.6f}s"
 
@@ -361,7 +371,8 @@ def test_progress_follows_the_simulated_time(monkeypatch, capsys):
 
 
 def draw_question(seed):
-    """A plant with one of five bottlenecks, in which about 20 to 60 messages a second are too many."""
+    """A plant with one of five bottlenecks, in which about 20 to 60 messages a second are too many.
+    """
     draw = random.Random(seed)
     capacity, size = draw.uniform(20, 60), draw.choice([100, 400, 1000])
     group = {

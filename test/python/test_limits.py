@@ -110,7 +110,9 @@ def test_a_queue_that_grows_fails_although_the_run_is_too_short_to_break_the_con
 
 @pytest.mark.long
 def test_the_wait_at_a_broker_is_that_of_pollaczek_and_khinchine():
-    """M/D/1: the mean wait is work * use / (2 * (1 - use)). It is as long as the work at a use of 2/3."""
+    """M/D/1: the mean wait is work * use / (2 * (1 - use)). It is as long as the work at a use of
+    2/3.
+    """
     scenario = plant(
         **{
             "traffic.publishers.arrivals": "poisson",
@@ -178,7 +180,9 @@ def test_the_window_of_qos_1_limits_to_its_size_each_round_trip():
 
 
 def test_what_is_lost_is_late():
-    """The broker takes 50 connections, so the latency of what arrives stays small. One is the subscriber's."""
+    """The broker takes 50 connections, so the latency of what arrives stays small. One is the
+    subscriber's.
+    """
     limit = il.find(short_plant(**{"mqtt.maxConnections": 50}), COUNT, "p99 latency < 1s", start=60)
 
     assert_close(limit, 49)
@@ -237,7 +241,9 @@ def test_a_round_that_reads_finds_as_many_assets_as_it_needs():
 
 @pytest.mark.long
 def test_a_gateways_limit_of_calls_is_named():
-    """A call waits for its block, so 10 calls at each of two gateways are enough for 20 transactions a block."""
+    """A call waits for its block, so 10 calls at each of two gateways are enough for 20
+    transactions a block.
+    """
     scenario = ledger(
         **{
             "fabric.BatchTimeout": "2s",

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""load.csv has the use of cores, links and queues that formulas give, and the report names the fullest."""
+"""load.csv has the use of cores, links and queues that formulas give, and the report names the
+fullest.
+"""
 
 import pandas as pd
 import pytest
@@ -34,7 +36,9 @@ def uses(scenario):
 
 @FIDELITIES
 def test_use_is_the_rate_times_the_work(fidelity):
-    """The utilisation law. A message of 1,024 B has about 21 B of MQTT, and 54 B of TCP, IP and PPP."""
+    """The utilisation law. A message of 1,024 B has about 21 B of MQTT, and 54 B of TCP, IP and
+    PPP.
+    """
     found = uses(
         plant(
             **{

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""A result folder has all files that its scenario names: it works after a move, and is not mistaken for another."""
+"""A result folder has all files that its scenario names: it works after a move, and is not mistaken
+for another.
+"""
 
 import json
 import shutil

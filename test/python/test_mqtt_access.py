@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Users, passwords, ACLs and the keep-alive limit in a scenario. test/serve compares the rules with mosquitto's."""
+"""Users, passwords, ACLs and the keep-alive limit in a scenario. test/serve compares the rules with
+mosquitto's.
+"""
 
 from pathlib import Path
 

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Clients and bridges do what Paho for Python 1.6.1 and mosquitto 2.0.11 do, and each loss has its cause."""
+"""Clients and bridges do what Paho for Python 1.6.1 and mosquitto 2.0.11 do, and each loss has its
+cause.
+"""
 
 import collections
 

@@ -139,7 +139,8 @@ def test_messages_to_the_node_vanish_and_do_not_reach_its_link(level):
 
     result = run(level, 300, sensor, duration=630, office=office)
 
-    # Two messages refresh the mapping. The sensor pings at 300 s, gives up at 600 s and connects again.
+    # Two messages refresh the mapping. The sensor pings at 300 s, gives up at 600 s and connects
+    # again.
     assert times(result, "nat-timeout") == near(149 + TIMEOUT)
     assert times(result, "nat-timeout", "office1") == []
     assert fates(result) == {"ok": 3, "NAT timeout": 3}

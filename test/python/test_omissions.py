@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""A scenario that depends on something that is left out gets a warning; its nearest neighbour gets none."""
+"""A scenario that depends on something that is left out gets a warning; its nearest neighbour gets
+none.
+"""
 
 from pathlib import Path
 

@@ -35,7 +35,9 @@ EVENTS = """point,run,time_s,node,event,detail
 
 @pytest.fixture
 def folder(tmp_path):
-    """The first point has three outages in two runs, the second one that loses nothing, the third none."""
+    """The first point has three outages in two runs, the second one that loses nothing, the third
+    none.
+    """
     (tmp_path / "telemetry.csv").write_text(TELEMETRY, encoding="utf-8")
     (tmp_path / "events.csv").write_text(EVENTS, encoding="utf-8")
     report.build(tmp_path, POINTS, 2, "name: x\n")

@@ -1,7 +1,8 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Users' code in runs and sweeps: how it is found, its errors, Ctrl-C, stale results, and memory."""
+"""Users' code in runs and sweeps: how it is found, its errors, Ctrl-C, stale results, and memory.
+"""
 
 import gc
 import json

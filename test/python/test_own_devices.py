@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Devices in Python: all that they can do, against what the links' delays and the scenario make sure."""
+"""Devices in Python: all that they can do, against what the links' delays and the scenario make
+sure.
+"""
 
 import pytest
 
@@ -189,7 +191,9 @@ def test_a_device_hears_of_a_lost_connection_and_is_subscribed_again(fidelity):
 
 @pytest.mark.parametrize("lasting", [False, True])
 def test_a_message_under_way_outlasts_its_connection(lasting):
-    """paho.mqtt.python 1.6.1, _messages_reconnect_reset_out: it is sent again, also in a clean session."""
+    """paho.mqtt.python 1.6.1, _messages_reconnect_reset_out: it is sent again, also in a clean
+    session.
+    """
 
     async def meter(node):
         await node.sleep(6)

@@ -242,7 +242,8 @@ def test_a_leader_without_a_majority_steps_down(fidelity):
     rows = result.transactions
     lost = rows.loc[rows["code"] == "DEADLINE_EXCEEDED", "submit_s"] - began
 
-    # Peers still reach it. It accepts transactions until CheckQuorum fails, within two election timeouts of 5 s.
+    # Peers still reach it. It accepts transactions until CheckQuorum fails, within two election
+    # timeouts of 5 s.
     assert len(lost) and lost.max() < 2 * 5
     # From then on it refuses them, and the majority orders the others.
     assert set(rows.loc[rows["submit_s"] > began + 20, "code"]) == {"ABORTED", "VALID"}

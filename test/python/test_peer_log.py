@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The log of a real Fabric 3.1.4 peer, as written and as other releases, formats and collectors would write it."""
+"""The log of a real Fabric 3.1.4 peer, as written and as other releases, formats and collectors
+would write it.
+"""
 
 import gzip
 import json
@@ -120,7 +122,9 @@ def call(second, duration, method="ProcessProposal", code="OK"):
 
 
 def test_a_real_log_has_the_figures_that_its_experiment_recorded():
-    """The client's summary of this run: 142 transactions in 21 blocks, validated in 7.67 ms, committed in 3.76 ms."""
+    """The client's summary of this run: 142 transactions in 21 blocks, validated in 7.67 ms,
+    committed in 3.76 ms.
+    """
     log = read_peer_log(ROOT / "examples" / "calibrate" / "peer-10tps.log.gz").application()
 
     assert (len(log.blocks), log.blocks["transactions"].sum(), len(log.chaincode), log.notes) == (

@@ -36,7 +36,9 @@ def without_report():
 
 @pytest.fixture(scope="module")
 def study(without_report, tmp_path_factory):
-    """A run has latencies of 0 to 100 ms times (run + qos), later by the delay: their p95 is 95 ms times that."""
+    """A run has latencies of 0 to 100 ms times (run + qos), later by the delay: their p95 is 95 ms
+    times that.
+    """
 
     def of_run(delay, qos, run):
         latencies = [(n * (run + int(qos)) + int(delay[:-2])) / 1000 for n in range(101)]

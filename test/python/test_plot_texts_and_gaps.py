@@ -100,7 +100,9 @@ def test_the_report_has_no_markup_of_users(tmp_path):
 
 
 def lines_of(times):
-    """The first and last time of each piece of the line, and of the band, that show records at some times."""
+    """The first and last time of each piece of the line, and of the band, that show records at some
+    times.
+    """
     values = pd.Series(np.arange(len(times)), dtype=float)
     figure = devices._figure(
         "a.b", Quantity(1, "a.b", "1", values, None), pd.Series(times, dtype=float), [(5, "x")]

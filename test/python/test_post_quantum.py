@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""ML-KEM and ML-DSA in TLS, MTP and SSCP, held to a real OpenSSL's recording and to published times."""
+"""ML-KEM and ML-DSA in TLS, MTP and SSCP, held to a real OpenSSL's recording and to published
+times.
+"""
 
 import os
 import re
@@ -59,7 +61,9 @@ def shake(settings):
     "real", list(HANDSHAKES.itertuples()), ids=lambda row: "-".join(map(str, row[1:4]))
 )
 def test_handshakes_have_the_bytes_of_a_real_openssl(real):
-    """OpenSSL 3.0's ClientHello has 2 B more than 3.5's. Our tickets have a longer context, and so one more block."""
+    """OpenSSL 3.0's ClientHello has 2 B more than 3.5's. Our tickets have a longer context, and so
+    one more block.
+    """
     (own,) = shake(tls(real.group, real.certificate, real.mutual)).itertuples()
     signatures = (
         6 if real.certificate == "ecdsa-p256" else 0
@@ -82,8 +86,9 @@ def test_handshakes_have_the_bytes_of_a_real_openssl(real):
     ],
 )
 def test_a_board_takes_the_published_times(group, certificate, mutual, published):
-    """An ESP32 makes a key, decapsulates, verifies two certificates and a signature, and may sign [ms]. It also runs
-    AES-GCM over the encrypted messages, at 2.835 us a byte; hashes and sockets take a few ms more.
+    """An ESP32 makes a key, decapsulates, verifies two certificates and a signature, and may sign
+    [ms]. It also runs AES-GCM over the encrypted messages, at 2.835 us a byte; hashes and sockets
+    take a few ms more.
     """
     rows = shake(
         {
@@ -104,7 +109,9 @@ def test_a_board_takes_the_published_times(group, certificate, mutual, published
 
 @pytest.mark.parametrize("fidelity", ["packet", "message"])
 def test_on_a_slow_link_a_handshake_takes_its_bytes_over_the_rate(fidelity):
-    """The flights follow each other. A packet has 1448 B of them in 1500 B; until the last one, five delays pass."""
+    """The flights follow each other. A packet has 1448 B of them in 1500 B; until the last one,
+    five delays pass.
+    """
     (real,) = HANDSHAKES[
         (HANDSHAKES["certificate"] == "ml-dsa-44") & HANDSHAKES["mutual"]
     ].itertuples()
@@ -151,7 +158,8 @@ def test_a_revoked_certificate_of_ml_dsa_is_refused():
 
 
 def sizes(text, key_type):
-    """The payloads of the broker's longest messages [B], by the first two levels of their topics."""
+    """The payloads of the broker's longest messages [B], by the first two levels of their topics.
+    """
     result = il.run(scenario(text, {"crypto.keyType": key_type}), messages=True)
     assert set(result.operations["outcome"]) == {"ok"}
     rows = result.messages
@@ -170,7 +178,9 @@ def test_keys_and_ciphertexts_have_the_sizes_of_a_real_openssl(real):
 
 
 def test_a_device_takes_the_published_times_for_its_keys():
-    """An ESP32 with ML-KEM-768: 9.99 ms for a key, 11.2 and 12.8 ms for a secret, and AES-GCM at both ends."""
+    """An ESP32 with ML-KEM-768: 9.99 ms for a key, 11.2 and 12.8 ms for a secret, and AES-GCM at
+    both ends.
+    """
     rows = il.run(
         scenario(
             DEVICES,
@@ -327,7 +337,9 @@ CLASSICAL, HYBRID, POST_QUANTUM = (
 
 
 def alone(keys, mutual=True, **settings):
-    """The mean time [s] of a handshake of an ESP32 on the link of the shipped scenario, without a storm."""
+    """The mean time [s] of a handshake of an ESP32 on the link of the shipped scenario, without a
+    storm.
+    """
     return shake(
         {
             **tls(*keys, mutual),
@@ -340,7 +352,9 @@ def alone(keys, mutual=True, **settings):
 
 
 def test_a_board_takes_the_published_times_of_its_curves():
-    """X25519 twice, three verifications and a signature [ms], from the benchmark that also has ML-KEM and ML-DSA."""
+    """X25519 twice, three verifications and a signature [ms], from the benchmark that also has
+    ML-KEM and ML-DSA.
+    """
     found = alone(CLASSICAL, **{"network.link": {"rate": "1Gbps", "delay": "0ms"}})
     assert found == pytest.approx((211 + 216 + 3 * 310 + 95.7) / 1000, rel=0.02)
 
@@ -363,7 +377,9 @@ def test_which_handshake_is_faster_depends_on_the_link_and_the_board_as_the_page
 
 
 def test_the_order_does_not_rest_on_the_rows_of_another_library(tmp_path):
-    """The profile has AES and SHA-256 from wolfSSL. Post-quantum keys are slower even if these take no time."""
+    """The profile has AES and SHA-256 from wolfSSL. Post-quantum keys are slower even if these take
+    no time.
+    """
     board = yaml.safe_load((ROOT / "profiles" / "esp32.yaml").read_text(encoding="utf-8"))
     for row in board["operations"].values():
         if "[bulk]" in row.get("source", ""):

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The package among the rest of Python: threads, process pools, the module search path, and packaging."""
+"""The package among the rest of Python: threads, process pools, the module search path, and
+packaging.
+"""
 
 import gc
 import os
@@ -62,7 +64,9 @@ def test_runs_in_threads_write_what_they_write_alone_while_another_thread_reads_
 
 @pytest.mark.long
 def test_a_thread_reads_no_scenario_while_a_run_is_within_ns3(tmp_path):
-    """The run stops in the middle of its work, where it writes a long table into a pipe that is full."""
+    """The run stops in the middle of its work, where it writes a long table into a pipe that is
+    full.
+    """
     assert (
         script(
             """

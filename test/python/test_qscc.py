@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Simulated clients read blocks through qscc. The rules and messages are those of Fabric's core/scc/qscc/query.go."""
+"""Simulated clients read blocks through qscc. The rules and messages are those of Fabric's
+core/scc/qscc/query.go.
+"""
 
 from pathlib import Path
 

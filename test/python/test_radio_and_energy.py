@@ -110,7 +110,9 @@ def test_a_resolved_sweep_has_the_same_points(sweep):
 
 @FIDELITIES
 def test_each_direction_has_its_rate_and_each_node_its_link(fidelity):
-    """The subscriber has the slow way down. The first publisher has a wire, the second the general link."""
+    """The subscriber has the slow way down. The first publisher has a wire, the second the general
+    link.
+    """
     slow = {"rate": "60kbps", "downRate": "30kbps", "delay": "10ms"}
     result = il.run(
         plant(
@@ -154,7 +156,9 @@ def test_a_duty_of_a_tenth_leaves_a_tenth_of_the_rate(fidelity):
 
 
 def test_nb_iot_has_the_round_trips_of_its_source():
-    """Pings of 86 bytes on the link: mean 280 ms, deviation 131 ms. The subscriber has the way back."""
+    """Pings of 86 bytes on the link: mean 280 ms, deviation 131 ms. The subscriber has the way
+    back.
+    """
     awake = {"profile": "nb-iot", "sleepAfter": "0s"}
     latency = il.run(
         plant(
@@ -169,7 +173,9 @@ def test_nb_iot_has_the_round_trips_of_its_source():
 
 
 def test_nb_iot_takes_the_time_and_the_charge_of_its_source_for_more_bytes():
-    """boaks/zephyr-coaps-client, docu/POWERCONSUMPTION.md: 200 B more take 0.2 s more, at 26 to 31 mA and 5 V."""
+    """boaks/zephyr-coaps-client, docu/POWERCONSUMPTION.md: 200 B more take 0.2 s more, at 26 to 31
+    mA and 5 V.
+    """
     short, long = (
         il.run(
             plant(
@@ -216,7 +222,9 @@ def test_a_modem_without_figures_does_not_get_those_of_the_boards_wifi():
 
 @FIDELITIES
 def test_joules_of_a_machine_follow_from_its_data_sheet(fidelity):
-    """At 3.3 V an ESP32 draws 30 mA, 68 mA with both cores, 180 mA to send and 100 mA to receive at 20 Mbit/s."""
+    """At 3.3 V an ESP32 draws 30 mA, 68 mA with both cores, 180 mA to send and 100 mA to receive at
+    20 Mbit/s.
+    """
     scenario = plant(fidelity=fidelity, hosts={"publisher": {"profile": "esp32"}})
     result = il.run(il.Scenario.of(scenario).set("network.transport", "tls"))
     (row,) = used(result).itertuples()

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Rate limits of a broker, compared with the token bucket's formula: rate * (time + burst) get through."""
+"""Rate limits of a broker, compared with the token bucket's formula: rate * (time + burst) get
+through.
+"""
 
 import pytest
 
@@ -119,7 +121,8 @@ def test_a_client_that_connects_too_often_is_refused_until_it_has_a_token():
     assert result.telemetry["latency_s"].max() == pytest.approx(17 - 2.5, abs=0.6)
 
 
-# github.com/lhthang96/aws_iot_playground, README: the mean of three bursts of one second each at AWS IoT Core.
+# github.com/lhthang96/aws_iot_playground, README: the mean of three bursts of one second each at
+# AWS IoT Core.
 @pytest.mark.parametrize(
     "sent, measured", [(100, 100), (500, 500), (600, 532), (700, 568), (1000, 701)]
 )

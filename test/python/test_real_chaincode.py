@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The contracts of examples/chaincode, on Fabric's own shims. tools/test.sh installs those for Node.js."""
+"""The contracts of examples/chaincode, on Fabric's own shims. tools/test.sh installs those for
+Node.js.
+"""
 
 import hashlib
 import json
@@ -42,7 +44,10 @@ def examples(tmp_path, monkeypatch):
 
 
 def run(chaincode, calls, **fabric):
-    """Makes each call; one that begins with ! is submitted. @return what they ended with, and the result"""
+    """Makes each call; one that begins with ! is submitted.
+
+    @return what they ended with, and the result
+    """
     ends = []
 
     async def device(node):
@@ -111,7 +116,9 @@ def test_the_contract_in_javascript_gives_the_same_tables_as_its_twin_in_cpp(exa
 
 
 def compare_with_twin(examples, calls, **fabric):
-    """@return what the contract in JavaScript answers to the calls, which must be what the built-in chaincode does"""
+    """@return what the contract in JavaScript answers to the calls, which must be what the built-in
+    chaincode does
+    """
     real, built_in = (
         [(end.code, end.value) for end in run(own, calls, organizations=1, **fabric)[0]]
         for own in (examples / "key-value", "key-value")
@@ -216,7 +223,9 @@ def test_the_contract_sees_its_history_its_proposal_its_client_and_its_peer(exam
 
 @needs_node
 def test_a_range_that_is_left_early_is_read_to_the_end_of_its_latest_page_only(examples):
-    """A peer sends 100 results and reads one more (query_response_generator.go), so only these can conflict."""
+    """A peer sends 100 results and reads one more (query_response_generator.go), so only these can
+    conflict.
+    """
     last_read = {1: 100, 100: 100, 101: 200, 200: 200}  # by the results that the contract takes
     ends = []
 
@@ -374,7 +383,9 @@ def test_the_commands_of_the_page_work_in_turn_with_its_one_scenario(
 
 @pytest.mark.skipif(not shutil.which("go"), reason="needs Go")
 def test_the_counter_in_go(examples):
-    """Go's shim is in no package of Debian or conda-forge, so this runs only where its modules are on the machine."""
+    """Go's shim is in no package of Debian or conda-forge, so this runs only where its modules are
+    on the machine.
+    """
     if subprocess.run(
         ["go", "mod", "tidy"],
         cwd=examples / "counter",

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Clients that come back to a broker at once, against formulas and against a recording of mosquitto."""
+"""Clients that come back to a broker at once, against formulas and against a recording of
+mosquitto.
+"""
 
 import re
 
@@ -62,7 +64,9 @@ def test_the_random_part_is_uniform_and_the_same_in_each_run():
 
 
 def test_each_attempt_has_a_random_part_of_its_own_which_is_not_doubled():
-    """The attempts after 1 s and 3 s fail. The third is after 7 s and three draws, with variance 1/12 each."""
+    """The attempts after 1 s and 3 s fail. The third is after 7 s and three draws, with variance
+    1/12 each.
+    """
     waits = waits_of(400, {"mqtt.reconnectJitter": "1s", "faults": [crash(until="46s")]})
     late = waits - BACK - 4 * DELAY  # Two are refused, and the third is 1 s after the restart.
     assert late.mean() == pytest.approx(1.5, abs=0.08)
@@ -71,7 +75,9 @@ def test_each_attempt_has_a_random_part_of_its_own_which_is_not_doubled():
 
 @by_both
 def test_a_full_backlog_lets_clients_in_by_waves_of_retransmissions(fidelity):
-    """A wave takes 0.1 s to accept. The next comes with TCP's probe, then its time-out, then twice that."""
+    """A wave takes 0.1 s to accept. The next comes with TCP's probe, then its time-out, then twice
+    that.
+    """
     waits = (
         waits_of(
             350, {"network.fidelity": fidelity, "mqtt.listenBacklog": 100, "mqtt.acceptCost": "1ms"}
@@ -87,7 +93,9 @@ def test_a_full_backlog_lets_clients_in_by_waves_of_retransmissions(fidelity):
 
 @by_both
 def test_a_syn_that_finds_the_backlog_full_comes_again_each_second(fidelity):
-    """Two near clients fill it from 15 ms to 2.5 s. The far one's SYNs arrive at 0.1, 1.1, 2.1 and 3.1 s."""
+    """Two near clients fill it from 15 ms to 2.5 s. The far one's SYNs arrive at 0.1, 1.1, 2.1 and
+    3.1 s.
+    """
     events = events_of(
         3,
         {"network.fidelity": fidelity},
@@ -126,7 +134,8 @@ def test_all_are_served_although_the_broker_and_clients_crash_in_the_storm(fidel
 
 
 def test_a_client_gives_up_a_handshake_that_has_no_answer_for_its_keep_alive():
-    """As Paho, whose socket has the keep-alive as its time-out. The broker accepts only after 30 s."""
+    """As Paho, whose socket has the keep-alive as its time-out. The broker accepts only after 30 s.
+    """
     events = events_of(
         2,
         {

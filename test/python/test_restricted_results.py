@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What results, `find`, `check` and `compare` say of access control, rate limits, batteries and Wi-Fi cells."""
+"""What results, `find`, `check` and `compare` say of access control, rate limits, batteries and
+Wi-Fi cells.
+"""
 
 import pytest
 import yaml

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Rich queries with CouchDB. The errors are those of Fabric v3.1.4 with CouchDB 3.3.1, or of their sources."""
+"""Rich queries with CouchDB. The errors are those of Fabric v3.1.4 with CouchDB 3.3.1, or of their
+sources.
+"""
 
 import json
 import random
@@ -63,7 +65,9 @@ def run(program, **fabric):
 
 
 def ask(documents, calls, **fabric):
-    """Stores documents and evaluates calls. Returns their answers or errors, and the rows of queries.csv."""
+    """Stores documents and evaluates calls. Returns their answers or errors, and the rows of
+    queries.csv.
+    """
     answers = []
 
     async def caller(node):

@@ -207,7 +207,9 @@ def test_a_variant_that_fails_or_loses_everything_does_not_end_the_study(quick):
 
 
 def verdicts(effect, noise, repetitions):
-    """The share of each verdict on a figure of 1 that changes by some effect, with independent normal noise."""
+    """The share of each verdict on a figure of 1 that changes by some effect, with independent
+    normal noise.
+    """
     source, found = random.Random(1), []
     for _ in range(500):
         base, own = (

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""A large result of a single run stores its tables once: those in the run's folder are links to the merged ones."""
+"""A large result of a single run stores its tables once: those in the run's folder are links to the
+merged ones.
+"""
 
 import errno
 import hashlib

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The short forms that people write first give the results of the long ones, and `find` searches over them."""
+"""The short forms that people write first give the results of the long ones, and `find` searches
+over them.
+"""
 
 import re
 

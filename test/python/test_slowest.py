@@ -17,7 +17,10 @@ PARTS = ["to_broker_s", "in_broker_s", "to_subscriber_s"]
 
 
 def told(folder, points=POINTS[:1], **tables):
-    """The rows of the report's table of the slowest 1 %, by the heads of its columns. @param tables lines of each"""
+    """The rows of the report's table of the slowest 1 %, by the heads of its columns.
+
+    @param tables lines of each
+    """
     for name, lines in tables.items():
         (folder / f"{name}.csv").write_text("\n".join([*lines, ""]), encoding="utf-8")
     found = Tables(folder, points)
@@ -173,7 +176,9 @@ def test_the_ways_of_telemetry_are_those_of_its_links(scenario):
 
 
 def test_a_queue_in_the_broker_is_time_in_the_broker(tmp_path):
-    """With one message in flight, one leaves each round trip of 140 ms. As one comes each 100 ms, the queue grows."""
+    """With one message in flight, one leaves each round trip of 140 ms. As one comes each 100 ms,
+    the queue grows.
+    """
     scenario = plant(
         subscribers={"count": 1},
         publishers={"count": 1, "interval": "100ms"},

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""`fabric.startDate` sets all clocks of a ledger, so that certificates and timestamps fit each other."""
+"""`fabric.startDate` sets all clocks of a ledger, so that certificates and timestamps fit each
+other.
+"""
 
 import pandas as pd
 import pytest

@@ -1,7 +1,8 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What a chaincode can ask of its peer. The rules are those of Fabric's core/chaincode/handler.go."""
+"""What a chaincode can ask of its peer. The rules are those of Fabric's core/chaincode/handler.go.
+"""
 
 import base64
 import hashlib
@@ -198,8 +199,9 @@ def test_a_device_sends_transient_data_to_the_endorsers_that_it_names():
 
 @pytest.mark.parametrize("sdk", ["fabric-gateway", "fabric-network"])
 def test_transient_data_of_a_workload_is_not_in_the_envelope(sdk):
-    """A real Fabric 3.1.4 had envelopes of 23,889 B for a value of 10,000 B as an argument, and of 13,883 B for one
-    in the transient data: the write set still has it."""
+    """A real Fabric 3.1.4 had envelopes of 23,889 B for a value of 10,000 B as an argument, and of
+    13,883 B for one in the transient data: the write set still has it.
+    """
     operations = {
         "argument": {"function": "Put", "arguments": ["a1000${index}", "${bytes:10000}"]},
         "transient": {
@@ -328,7 +330,8 @@ def test_a_further_chaincode_has_its_own_keys_and_policy():
         assert lone.code == "ENDORSEMENT_POLICY_FAILURE"
         assert (await node.evaluate("get", "a")).value == ""
         assert await ask(node, "call", "token", "", "Get", "a") == [200, "token's"]
-        # The policies of all chaincodes that a transaction writes to apply, and the gateway finds their endorsers.
+        # The policies of all chaincodes that a transaction writes to apply, and the gateway finds
+        # their endorsers.
         nested = ("Call", "token", "Put", "b", "nested")
         assert (
             await node.submit(*nested, chaincode="any", endorsers=["Org1MSP"])

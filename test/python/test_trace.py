@@ -400,7 +400,9 @@ def test_a_run_on_several_cores_is_repeated_only_once(tmp_path, monkeypatch):
 
 
 def test_perfetto_reads_each_span_to_the_nanosecond(requests, tmp_path):
-    """Its importer truncates microseconds times 1000, and drops a span that overlaps another of its thread."""
+    """Its importer truncates microseconds times 1000, and drops a span that overlaps another of its
+    thread.
+    """
     path = il.trace(requests, table="requests")
 
     whole = json.loads(path.write(tmp_path)[2].read_text(encoding="utf-8"))

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Every result says how far to trust it, and the figures in the profiles are those of the manual's comparisons."""
+"""Every result says how far to trust it, and the figures in the profiles are those of the manual's
+comparisons.
+"""
 
 import csv
 import json
@@ -69,7 +71,8 @@ def page(name):
 
 @pytest.fixture(scope="module")
 def study(tmp_path_factory):
-    """A sweep over organizations with a Fabric profile of the user's, which is deleted afterwards."""
+    """A sweep over organizations with a Fabric profile of the user's, which is deleted afterwards.
+    """
     folder = tmp_path_factory.mktemp("trust")
     scenario = {
         **LEDGER,
@@ -379,7 +382,9 @@ def test_every_shipped_profile_says_what_it_was_measured_on():
     ],
 )
 def test_the_errors_of_radios_are_those_of_the_generated_tables(name, rows):
-    """test_radio_and_energy.py and test_sleep.py check that these tables are what their scripts print."""
+    """test_radio_and_energy.py and test_sleep.py check that these tables are what their scripts
+    print.
+    """
     ratios = [
         float(line.rpartition(",")[2])
         for line in (page("radio-and-energy.rst") + page("sleep.rst")).splitlines()

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The tutorial, typed as it stands: its files are saved, its commands run, and they print what it says."""
+"""The tutorial, typed as it stands: its files are saved, its commands run, and they print what it
+says.
+"""
 
 import re
 import subprocess
@@ -15,7 +17,9 @@ COMMAND = re.compile(r"^\$ (.+)\n", re.MULTILINE)
 
 
 def type_page(page, tmp_path):
-    """Types a page of the manual in a folder, and compares what is printed. Returns the number of commands."""
+    """Types a page of the manual in a folder, and compares what is printed. Returns the number of
+    commands.
+    """
     text = (ROOT / "doc" / page).read_text(encoding="utf-8")
     for name in ("iot-ledger", "analysis", "examples"):
         (tmp_path / name).symlink_to(ROOT / name)
@@ -57,7 +61,9 @@ def test_the_steps_to_a_program_in_cpp_print_what_they_say(tmp_path):
 
 @pytest.mark.long
 def test_the_readme_prints_what_it_says(tmp_path):
-    """Three dots stand for any lines. The search of a ledger's limit is the tutorial's, whose test runs it."""
+    """Three dots stand for any lines. The search of a ledger's limit is the tutorial's, whose test
+    runs it.
+    """
     text = (ROOT / "README.md").read_text(encoding="utf-8")
     tutorial = re.sub("(?m)^   ", "", (ROOT / "doc" / "tutorial.rst").read_text(encoding="utf-8"))
     for name in ("iot-ledger", "analysis"):

@@ -423,7 +423,9 @@ def test_the_clients_of_a_ledger_work_through_a_cell(nodes, sections, table):
 
 @pytest.mark.long
 def test_find_names_the_channel(quick):
-    """At 1 Mbit/s, a segment of 1,448 bytes takes 13 ms, and TCP's acknowledgments take a tenth more."""
+    """At 1 Mbit/s, a segment of 1,448 bytes takes 13 ms, and TCP's acknowledgments take a tenth
+    more.
+    """
     limit = il.find(
         scenario(
             {"standard": "802.11b", "rate": "1Mbps"}, {"payload": "10KB", "interval": "1s"}, 10

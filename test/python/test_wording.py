@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The manual, help texts and messages use the standard terms of the field, which readers know and search for."""
+"""The manual, help texts and messages use the standard terms of the field, which readers know and
+search for.
+"""
 
 import argparse
 import ast
@@ -62,7 +64,9 @@ CPP_TOKEN = re.compile(
 
 
 def paraphrases(text):
-    """The paraphrases in a text, each with its standard term. Code and the names of keys and flags do not count."""
+    """The paraphrases in a text, each with its standard term. Code and the names of keys and flags
+    do not count.
+    """
     prose = " ".join(re.sub(r"``.+?``|`[^`<\n]+`(?!_)", "CODE", text).split())
     return [
         f"'{found[0]}': write {term}"
@@ -178,7 +182,9 @@ def test_no_text_has_a_paraphrase_of_the_glossary(texts):
     ],
 )
 def test_a_search_for_a_standard_term_finds_the_page_that_explains_it(term, page):
-    """Both a search in the table of contents, and one in all pages that ranks them by their matches."""
+    """Both a search in the table of contents, and one in all pages that ranks them by their
+    matches.
+    """
     texts = {
         name: " ".join(text.lower().split()) for name, text in pages() if name not in GENERATED
     }

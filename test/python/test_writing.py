@@ -1,7 +1,8 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""From a blank file to a run: the commands list, init, check and explain, and the hints of errors."""
+"""From a blank file to a run: the commands list, init, check and explain, and the hints of errors.
+"""
 
 import functools
 import re

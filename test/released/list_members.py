@@ -1,12 +1,14 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Writes a use of every public and protected C++ member of a release, for members.py. It needs python3-clang.
+"""Writes a use of every public and protected C++ member of a release, for members.py. It needs
+python3-clang.
 
     /usr/bin/python3 test/released/list_members.py CHECKOUT test/released/RELEASE
 
-The uses call functions with their argument types, override virtual methods, take references to fields, initialise
-aggregates in order, convert classes to their bases, and construct, copy and move them. Of templates they have the name.
+The uses call functions with their argument types, override virtual methods, take references to
+fields, initialise aggregates in order, convert classes to their bases, and construct, copy and move
+them. Of templates they have the name.
 """
 
 from __future__ import annotations
@@ -98,7 +100,9 @@ def pure_methods(record: Cursor) -> set[str]:
 
 
 def of_member(member: Cursor, owner: str) -> Iterator[str]:
-    """The uses of a method, a constructor or a field. Those of a protected one stand in a derived class."""
+    """The uses of a method, a constructor or a field. Those of a protected one stand in a derived
+    class.
+    """
     is_public = member.access_specifier == AccessSpecifier.PUBLIC
     if member.kind == CursorKind.CXX_METHOD and member.is_virtual_method():
         yield derive(owner, override(member))
@@ -125,7 +129,9 @@ def of_member(member: Cursor, owner: str) -> Iterator[str]:
 
 
 def of_order(record: Cursor, name: str) -> Iterator[str]:
-    """The fields of an aggregate keep their places. A new one between them moves the others, or gets a wrong value."""
+    """The fields of an aggregate keep their places. A new one between them moves the others, or
+    gets a wrong value.
+    """
     fields = [own for own in record.get_children() if own.kind == CursorKind.FIELD_DECL]
     if (
         not fields

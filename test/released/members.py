@@ -1,11 +1,13 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Checks that every use of a public C++ class that compiled with a release compiles today. It needs no build.
+"""Checks that every use of a public C++ class that compiled with a release compiles today. It needs
+no build.
 
     /usr/bin/python3 test/released/members.py        # prints what broke; exit code 1 if anything did
 
-RELEASE/members.txt.xz has one use on each line: its name, a tab, and C++. list_members.py writes that file.
+RELEASE/members.txt.xz has one use on each line: its name, a tab, and C++. list_members.py writes
+that file.
 """
 
 from __future__ import annotations
@@ -91,11 +93,13 @@ def _enclose(program: Path) -> str:
 def find_broken(
     uses: Mapping[str, str], root: Path = ROOT, programs: Sequence[Path] = ()
 ) -> dict[str, str]:
-    """Compiles uses with the public headers of a checkout. @return the compiler's first error, by the C++ of a use
+    """Compiles uses with the public headers of a checkout.
+    @return the compiler's first error, by the C++ of a use
 
     An error that the compiler ties to no use has the key "".
 
-    @param programs are compiled in the same pass, each in a namespace: most of the time goes into reading the headers
+    @param programs are compiled in the same pass, each in a namespace: most of the time goes into
+        reading the headers
     """
     codes = list(uses)
     with tempfile.TemporaryDirectory() as folder:

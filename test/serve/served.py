@@ -150,7 +150,8 @@ class Client:
             assert first == 0x20 and body[1] == 0
 
     def read(self):
-        """@return the first byte and the body of the next packet; None at the end of the connection"""
+        """@return the first byte and the body of the next packet; None at the end of the connection
+        """
         with contextlib.suppress(ConnectionResetError):
             if first := self.file.read(1):
                 size = shift = 0

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Real clients get the same answers from a scenario's users and ACL as from mosquitto's password_file and acl_file."""
+"""Real clients get the same answers from a scenario's users and ACL as from mosquitto's
+password_file and acl_file.
+"""
 
 import os
 import signal
@@ -70,7 +72,8 @@ def until_ping(client):
 
 
 def answers_of(port):
-    """The CONNACK for each login, then what each client receives when each publishes on each topic."""
+    """The CONNACK for each login, then what each client receives when each publishes on each topic.
+    """
     logins = [("ann", "0123"), ("ann", "123"), ("ann", None), ("eve", "0123"), (None, None)]
     connacks = [
         connect(port, version, f"c{version}{number}", user=user, password=password, keep_alive=60)[
@@ -117,7 +120,8 @@ def test_logins_and_topics_are_judged_as_by_mosquitto(tmp_path):
 
 
 def last_words(port, stop):
-    """What a connected subscriber receives when the broker stops while another client has a will."""
+    """What a connected subscriber receives when the broker stops while another client has a will.
+    """
     watcher = connect(port, 5, "watcher")[0]
     watcher.send(packets.subscribe(5, 1, ("gone", 0)))
     assert watcher.read()[0] == 0x90

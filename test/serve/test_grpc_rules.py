@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""A served peer treats HTTP/2 and gRPC as Fabric 2.5.15 does with grpc-go 1.70. The client here writes each frame."""
+"""A served peer treats HTTP/2 and gRPC as Fabric 2.5.15 does with grpc-go 1.70. The client here
+writes each frame.
+"""
 
 import hashlib
 import socket
@@ -132,7 +134,8 @@ def test_the_first_peer_of_each_organisation_is_also_peer0(served, port, host):
         assert next(client.frames())[0] == SETTINGS
 
 
-# common/deliver/deliver.go: the header is checked first. So FORBIDDEN, for the missing signature, says that it passed.
+# common/deliver/deliver.go: the header is checked first. So FORBIDDEN, for the missing signature,
+# says that it passed.
 @pytest.mark.parametrize(
     "header, status",
     [

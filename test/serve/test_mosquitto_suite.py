@@ -42,7 +42,9 @@ NAMES = list(choose())
 
 @pytest.fixture(scope="module")
 def outcomes(tmp_path_factory):
-    """Exit code and output of each script. In a copy, the tests start `serve` in the place of mosquitto."""
+    """Exit code and output of each script. In a copy, the tests start `serve` in the place of
+    mosquitto.
+    """
     folder = tmp_path_factory.mktemp("mosquitto")
     tests = shutil.copytree(SOURCE, folder / "test", ignore_dangling_symlinks=True)
     (folder / "broker.yaml").write_text("name: broker\n")

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What applications for the fabric-samples test network need: its ports, certificate authorities and orderers."""
+"""What applications for the fabric-samples test network need: its ports, certificate authorities
+and orderers.
+"""
 
 import base64
 import contextlib

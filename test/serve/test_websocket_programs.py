@@ -37,7 +37,10 @@ def served(tmp_path_factory):
 
 
 def upgrade(port, **changes):
-    """Sends the request of RFC 6455, section 1.3. @return the client, the status code and the response's fields"""
+    """Sends the request of RFC 6455, section 1.3.
+
+    @return the client, the status code and the response's fields
+    """
     fields = {
         "Host": f"127.0.0.1:{port}",
         "Upgrade": "websocket",

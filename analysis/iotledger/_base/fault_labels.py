@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Labels for the values of a sweep over `faults`: each fault's type, and the fields in which the values differ."""
+"""Labels for the values of a sweep over `faults`: each fault's type, and the fields in which the
+values differ.
+"""
 
 from __future__ import annotations
 
@@ -25,9 +27,11 @@ def are_faults(value: Any) -> bool:
 
 
 def label(values: Sequence[Sequence[Fault]]) -> list[str]:
-    """A distinct label for each list of faults, such as `omit by orderer1+2` or `degrade, loss 0.3`.
+    """A distinct label for each list of faults, such as `omit by orderer1+2` or
+    `degrade, loss 0.3`.
 
-    Times are left out if that makes long labels short. Labels that would be equal once shortened are numbered.
+    Times are left out if that makes long labels short. Labels that would be equal once shortened
+    are numbered.
     """
     faults = [fault for value in values for fault in value]
     labels, timeless = (
@@ -48,7 +52,9 @@ def label(values: Sequence[Sequence[Fault]]) -> list[str]:
 
 
 def _differing(fault: Fault, faults: Sequence[Fault], times: Collection[str]) -> list[str]:
-    """The fields of a fault that another lacks or sets differently. Times are compared only within a type."""
+    """The fields of a fault that another lacks or sets differently. Times are compared only within
+    a type.
+    """
     return [
         name
         for name, value in fault.items()

@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Selecting, grouping and joining the rows of long tables without copying them.
 
-A data frame that is returned may share its columns with the argument, so neither may be changed in place. Grouping is
-fast because equal keys mostly come in *stretches* of consecutive rows: a table has one run after the other.
+A data frame that is returned may share its columns with the argument, so neither may be changed in
+place. Grouping is fast because equal keys mostly come in *stretches* of consecutive rows: a table
+has one run after the other.
 """
 
 from __future__ import annotations
@@ -34,7 +35,9 @@ def extended(rows: pd.DataFrame, **columns: Any) -> pd.DataFrame:
 
 
 def joined(parts: Sequence[pd.DataFrame]) -> pd.DataFrame:
-    """`pd.concat(parts, ignore_index=True)`, except that a categorical column stays so if its categories differ."""
+    """`pd.concat(parts, ignore_index=True)`, except that a categorical column stays so if its
+    categories differ.
+    """
     if len(parts) == 1:
         return parts[0].reset_index(drop=True)
     names = [
@@ -54,7 +57,8 @@ def joined(parts: Sequence[pd.DataFrame]) -> pd.DataFrame:
 
 
 def places(*columns: Column) -> dict[Key, slice | NDArray[np.intp]]:
-    """The positions of the rows that have each combination of values, in order of first appearance."""
+    """The positions of the rows that have each combination of values, in order of first appearance.
+    """
     starts, lengths = _stretches(columns)
     heads = [_array(column)[starts] for column in columns]
     labels = np.zeros(len(starts), dtype=np.intp)  # of each stretch, the same for the same values
@@ -81,7 +85,8 @@ def groups(rows: pd.DataFrame, *keys: str) -> Iterator[tuple[Key, pd.DataFrame]]
 
 
 def condensed(keys: Mapping[str, Column], **reduced: tuple[Any, Column]) -> pd.DataFrame:
-    """A row for each stretch of equal keys: the keys, its `count` of rows, and further columns reduced to one value.
+    """A row for each stretch of equal keys: the keys, its `count` of rows, and further columns
+    reduced to one value.
 
     Several stretches may have the same keys. No column of the result is categorical.
 

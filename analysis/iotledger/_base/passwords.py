@@ -18,7 +18,10 @@ def is_password(key: str) -> bool:
 
 
 def hide(text: str, key: str = "") -> str:
-    """YAML with HIDDEN in place of each password, and otherwise as it is. @param key whose value it is, if any"""
+    """YAML with HIDDEN in place of each password, and otherwise as it is.
+
+    @param key whose value it is, if any
+    """
     if is_password(key):
         return HIDDEN
     if KEY not in text:

@@ -39,7 +39,8 @@ def find_scenario(given: Path) -> Path:
 
 
 def explain_misspelled(given: Path) -> str:
-    """The error for a scenario that is not there, if one of a similar name is; otherwise nothing."""
+    """The error for a scenario that is not there, if one of a similar name is; otherwise nothing.
+    """
     if os.path.exists(given) or not os.path.isdir(given.parent):
         return ""
     import difflib

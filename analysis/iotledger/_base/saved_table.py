@@ -7,7 +7,8 @@
     Op;In flight;lat_mean [ms]    names in any case, with spaces, perhaps with a unit
     get;1.000;4,7                 separated by commas, semicolons, tabs or bars
 
-What could mean two things is refused with both. The rules for numbers are those of recorded times (doc/files.rst).
+What could mean two things is refused with both. The rules for numbers are those of recorded times
+(doc/files.rst).
 """
 
 from __future__ import annotations
@@ -82,7 +83,8 @@ class SavedTable:
         kinds: Mapping[str, str],
         excerpt: Sequence[tuple[int, str]] = (),
     ):
-        """@param needed columns by which the header is found @param kinds of the columns that have numbers
+        """@param needed columns by which the header is found
+        @param kinds of the columns that have numbers
         @param excerpt lines with their numbers, to read instead of the whole file
         @throws OSError, TableError
         """
@@ -123,7 +125,9 @@ class SavedTable:
         return value
 
     def step(self, row: Row, column: str) -> float:
-        """What the last digit of a cell counts, in the base unit: 0.01 for 2.50. NaN if the cell has no value."""
+        """What the last digit of a cell counts, in the base unit: 0.01 for 2.50. NaN if the cell
+        has no value.
+        """
         if math.isnan(self.number(row, column)):
             return math.nan
         digits, factor = self._read(row, column)
@@ -142,7 +146,8 @@ class SavedTable:
         if not match or factor is None or not readings:
             raise self.error(row, column, EXPECTED[kind])
         if len(set(readings.values())) > 1:
-            # Only a spreadsheet with decimal commas writes 1.000, and it does not separate columns by commas.
+            # Only a spreadsheet with decimal commas writes 1.000, and it does not separate columns
+            # by commas.
             is_usual = "." in match[1] and (self._separator == "," or kind != COUNT)
             marks = self._decimal_marks or ({"."} if is_usual else set())
             if len(marks) != 1:
@@ -169,7 +174,9 @@ class SavedTable:
     def _find_header(
         self, lines: Sequence[str], needed: Sequence[str]
     ) -> tuple[int, str, list[tuple[str, str]]]:
-        """The place of the first line that has the needed columns, its separator, and its names with their units."""
+        """The place of the first line that has the needed columns, its separator, and its names
+        with their units.
+        """
         missing = list(needed)
         for place, line in enumerate(lines):
             for separator in (
@@ -237,7 +244,8 @@ def _decode(data: bytes) -> str:
 
 
 def _without_comment(line: str) -> str:
-    """A line up to a # that stands outside quotes, and is not a spreadsheet's error such as #N/A."""
+    """A line up to a # that stands outside quotes, and is not a spreadsheet's error such as #N/A.
+    """
     if line.lstrip().startswith(("#", '"#')):
         return ""
     starts = (match.start() for match in re.finditer(r"#(?![A-Z/0]+[!?]|N/A)", line))

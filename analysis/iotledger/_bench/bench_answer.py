@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""`bench answer`: what `run` costs around a very small simulation, until it has printed its table and in all."""
+"""`bench answer`: what `run` costs around a very small simulation, until it has printed its table
+and in all.
+"""
 
 from __future__ import annotations
 
@@ -51,7 +53,10 @@ def run(out: Path, repetitions: int) -> None:
 
 
 def measure() -> dict[str, float]:
-    """Runs the command as a user does. @return the CPU time of each of PARTS [s] @throws BenchError"""
+    """Runs the command as a user does.
+
+    @return the CPU time of each of PARTS [s] @throws BenchError
+    """
     said = {}
     with tempfile.TemporaryDirectory(prefix="iot-ledger-") as folder, subprocess.Popen(
         [DRIVER, *ARGUMENTS, "--out", folder],
@@ -72,6 +77,8 @@ def measure() -> dict[str, float]:
 
 
 def _cpu_seconds(process: int) -> float:
-    """The CPU time so far of a process and of its children that have ended: proc(5), fields 14 to 17 of stat."""
+    """The CPU time so far of a process and of its children that have ended: proc(5), fields 14 to
+    17 of stat.
+    """
     fields = Path(f"/proc/{process}/stat").read_text(encoding="utf-8").rpartition(")")[2].split()
     return sum(map(int, fields[11:15])) / os.sysconf("SC_CLK_TCK")

@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """`bench bft`: the CPU time that a transaction takes to simulate with BFT, compared with Raft.
 
-The work of BFT is mostly per block, and its default timer cuts smaller blocks. So there is a row for each timer.
+The work of BFT is mostly per block, and its default timer cuts smaller blocks. So there is a row
+for each timer.
 """
 
 from __future__ import annotations

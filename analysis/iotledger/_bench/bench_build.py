@@ -24,7 +24,10 @@ METHOD = f"""Method
 
 
 def run(out: Path, baseline: Path | None = None) -> None:
-    """Measures, prints the table and writes build.json and build.md. @param baseline another release's Git folder"""
+    """Measures, prints the table and writes build.json and build.md.
+
+    @param baseline another release's Git folder
+    """
     out.mkdir(parents=True, exist_ok=True)
     raw = in_turn([ROOT, baseline] if baseline else [ROOT], measure)
     figures = {cost: compare([raw[0][cost]], [said[cost] for said in raw[1:]]) for cost in COSTS}
@@ -41,7 +44,8 @@ def run(out: Path, baseline: Path | None = None) -> None:
 
 
 def measure(release: Path) -> dict[str, Any]:
-    """@return what the first run in a new clone costs more than the second [s] @throws BenchError"""
+    """@return what the first run in a new clone costs more than the second [s] @throws BenchError
+    """
     with tempfile.TemporaryDirectory(prefix="iot-ledger-") as name:
         folder = Path(name)
         time_command(["git", "clone", "--quiet", "--", release, folder / "clone"])

@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """`bench chaincode`: what a call of a real chaincode adds to the simulator's own CPU time.
 
-The same load runs with the built-in chaincode and with its twin in JavaScript. Each call reads a key and writes it.
-Both must write the same transactions.
+The same load runs with the built-in chaincode and with its twin in JavaScript. Each call reads a
+key and writes it. Both must write the same transactions.
 """
 
 from __future__ import annotations

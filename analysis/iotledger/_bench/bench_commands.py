@@ -1,7 +1,8 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""`bench commands`: what whole commands cost, compared with a SimPy model and with another release."""
+"""`bench commands`: what whole commands cost, compared with a SimPy model and with another release.
+"""
 
 from __future__ import annotations
 
@@ -81,7 +82,10 @@ METHOD = """\
 
 
 def run(out: Path, repetitions: int, baseline: Path | None = None) -> None:
-    """Measures, prints the table and writes commands.json and commands.md. @param baseline another release's folder"""
+    """Measures, prints the table and writes commands.json and commands.md.
+
+    @param baseline another release's folder
+    """
     out.mkdir(parents=True, exist_ok=True)
     warm_up(baseline)
     raw = in_turn(turns(baseline) * repetitions, lambda measure: measure())
@@ -136,7 +140,8 @@ def _measure(scenario: str, who: str, baseline: Path | None) -> dict[str, Any]:
 
 
 def summarize(raw: Sequence[Mapping[str, Any]]) -> list[Costs]:
-    """For each of ROWS the median `here`, and, if its reference was measured, `beside` and `ratio`."""
+    """For each of ROWS the median `here`, and, if its reference was measured, `beside` and `ratio`.
+    """
 
     def each(row: Row, who: str) -> list[float]:
         return [said[row.cost] for said in raw if said["case"] == f"{row.scenario}, {who}"]
@@ -145,7 +150,9 @@ def summarize(raw: Sequence[Mapping[str, Any]]) -> list[Costs]:
 
 
 def compare(here: Sequence[float], beside: Sequence[float]) -> Costs:
-    """The medians of two series of measurements, and of the ratios within each pair; only `here` without pairs."""
+    """The medians of two series of measurements, and of the ratios within each pair; only `here`
+    without pairs.
+    """
     if not beside:
         return {"here": statistics.median(here)}
     return {

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""`bench peers`: the same verification round in SimGrid, in bare ns-3 and here, whole commands, and the goals."""
+"""`bench peers`: the same verification round in SimGrid, in bare ns-3 and here, whole commands, and
+the goals.
+"""
 
 from __future__ import annotations
 
@@ -85,7 +87,10 @@ METHOD = """Method
 def run(
     out: Path, repetitions: int, programs: Path | None = None, baseline: Path | None = None
 ) -> None:
-    """Measures, prints the table and writes peers.json and peers.md. @param baseline another release's folder"""
+    """Measures, prints the table and writes peers.json and peers.md.
+
+    @param baseline another release's folder
+    """
     out.mkdir(parents=True, exist_ok=True)
     raw = measure(programs or PROGRAMS, repetitions, baseline)
     figures = summarize(raw)
@@ -101,7 +106,10 @@ def run(
 
 
 def measure(programs: Path, repetitions: int, baseline: Path | None = None) -> list[Said]:
-    """Measures everything so many times in turn, and a million devices once. @return what each turn gave"""
+    """Measures everything so many times in turn, and a million devices once.
+
+    @return what each turn gave
+    """
     bench_commands.warm_up(baseline)
     turns = [
         *(Turn(pair.name, partial(_measure_pair, programs, pair), pair.seconds) for pair in PAIRS),

@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """`bench python`: what devices in Python cost beside the same in C++.
 
-Each run has a process of its own, and the two languages take turns. Measured is the CPU time from the scenario that
-is read to the tables that are written. Both must write the same tables.
+Each run has a process of its own, and the two languages take turns. Measured is the CPU time from
+the scenario that is read to the tables that are written. Both must write the same tables.
 """
 
 from __future__ import annotations

@@ -20,9 +20,11 @@ BLOCK = 512  # [B] in which stat(2) counts a file's space
 def time_command(
     command: Sequence[str | Path], variables: Mapping[str, str] | None = None
 ) -> dict[str, float]:
-    """Runs a command, with Python's bytecode cache enabled. @param variables added to the environment
+    """Runs a command, with Python's bytecode cache enabled.
+    @param variables added to the environment
 
-    @return `cpu_s`, with that of all processes that it has waited for, and `wall_s` @throws BenchError if it fails
+    @return `cpu_s`, with that of all processes that it has waited for, and `wall_s` @throws
+        BenchError if it fails
     """
     environment = {**os.environ, **(variables or {})}
     environment.pop("PYTHONDONTWRITEBYTECODE", None)
@@ -40,6 +42,8 @@ def time_command(
 
 
 def disk_space(folder: Path) -> int:
-    """The space that the files in a folder take [B]. As for `du`, a file with two names counts once."""
+    """The space that the files in a folder take [B]. As for `du`, a file with two names counts
+    once.
+    """
     files = (path.lstat() for path in folder.rglob("*") if path.is_file())
     return BLOCK * sum({file.st_ino: file.st_blocks for file in files}.values())

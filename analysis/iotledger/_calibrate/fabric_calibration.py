@@ -1,7 +1,8 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""`calibrate --fabric`: fits a cost profile to measurements of a real network (doc/calibrate.rst)."""
+"""`calibrate --fabric`: fits a cost profile to measurements of a real network (doc/calibrate.rst).
+"""
 
 from __future__ import annotations
 
@@ -37,15 +38,18 @@ class Calibration:
 
     start: Profile
     fit: fabric_fit.Fit
-    # A row for each figure: load, figure, use, unit, measured, uncertainty; simulated `before` and `after` the fit; and
-    # their errors `error_before` and `error_after`, as simulated / measured - 1.
+    # A row for each figure: load, figure, use, unit, measured, uncertainty; simulated `before` and
+    # `after` the fit; and their errors `error_before` and `error_after`, as simulated / measured -
+    # 1.
     figures: pd.DataFrame
     range: dict[str, Any]  # as in a profile's `measured`
     warnings: Sequence[str]
 
     @property
     def added_delay(self) -> str:
-        """What the profile adds to each link's delay, such as `-0.25 ms`; empty if that is next to nothing."""
+        """What the profile adds to each link's delay, such as `-0.25 ms`; empty if that is next to
+        nothing.
+        """
         delay = 1e3 * self.start.delay + self.fit.changes[DELAY]
         return f"{delay:.2f} ms" if abs(delay) >= LEAST_DELAY else ""
 

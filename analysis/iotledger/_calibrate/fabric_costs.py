@@ -15,8 +15,9 @@ Vector = NDArray[np.float64]
 
 @dataclass(frozen=True)
 class Cost:
-    """One fitted number. Its value in a Vector is a change from the starting profile: the natural logarithm of a
-    factor or, for the network's delay, a time in milliseconds."""
+    """One fitted number. Its value in a Vector is a change from the starting profile: the natural
+    logarithm of a factor or, for the network's delay, a time in milliseconds.
+    """
 
     name: str
     title: str
@@ -26,8 +27,9 @@ class Cost:
 
 
 GRPC = "a gateway peer's log with its grpc.call_duration lines"
-# Where the measurements cannot tell two costs apart, the one with the larger spread takes the blame: a slow commit is
-# more often a slow disk, and a slow execution is more often the chaincode's language than the peer.
+# Where the measurements cannot tell two costs apart, the one with the larger spread takes the
+# blame: a slow commit is more often a slow disk, and a slow execution is more often the chaincode's
+# language than the peer.
 COSTS = (
     Cost("validation", "validation", 0.5, "a peer's log with a hundred blocks or more", True),
     Cost("commit", "commit", 0.5, "a peer's log with both small and large blocks", True),
@@ -49,7 +51,7 @@ COMMIT, WAKING, DELAY = (
     [cost.name for cost in COSTS].index(name) for name in ("commit", "waking", "delay")
 )
 IS_FACTOR = np.arange(len(COSTS)) != DELAY
-# The fit's parameters are one for each cost, and a last one that all costs of a peer share: the speed of its cores.
-# changes = TIES @ parameters
+# The fit's parameters are one for each cost, and a last one that all costs of a peer share: the
+# speed of its cores. changes = TIES @ parameters
 TIES = np.column_stack([np.eye(len(COSTS)), [cost.is_of_peer for cost in COSTS]])
 SPREADS = np.array([*(cost.spread for cost in COSTS), 1.0])

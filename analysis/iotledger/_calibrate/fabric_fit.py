@@ -3,10 +3,11 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Finds the costs with which simulated figures come closest to measured ones.
 
-Durations are nearly linear in the costs until something saturates. So short simulations give each figure's slopes,
-SciPy's least_squares solves that linear model, and a full simulation of the solution corrects it; after a long step,
-the slopes are found again. A cost changes only if that improves the fit by more than chance would (Akaike's
-criterion) or repairs a figure, because a change that merely follows noise makes predictions for other loads worse.
+Durations are nearly linear in the costs until something saturates. So short simulations give each
+figure's slopes, SciPy's least_squares solves that linear model, and a full simulation of the
+solution corrects it; after a long step, the slopes are found again. A cost changes only if that
+improves the fit by more than chance would (Akaike's criterion) or repairs a figure, because a
+change that merely follows noise makes predictions for other loads worse.
 """
 
 from __future__ import annotations
@@ -72,13 +73,16 @@ class Fit:
         """Whether the measurements determine a cost, and not what was expected without them."""
         sizes = np.where(IS_FACTOR, 1, np.maximum(1, np.abs(self.changes)))
         limits = np.minimum(DETERMINED, NARROWED * np.sqrt(TIES**2 @ SPREADS**2))
-        # If fewer parameters fit as well with a value outside the interval, the interval is too narrow.
+        # If fewer parameters fit as well with a value outside the interval, the interval is too
+        # narrow.
         is_inside = np.abs(self.changes - self.centers) <= Z * self.deviations
         return np.array((self.deviations <= limits * sizes) & is_inside & self.has_converged)
 
 
 class _Model:
-    """The fitted figures as durations (a throughput as the time per transaction), linear near some costs."""
+    """The fitted figures as durations (a throughput as the time per transaction), linear near some
+    costs.
+    """
 
     def __init__(self, figures: Sequence[Figure], start: Vector, repetitions: int):
         """@param start the simulated figures at the starting costs"""
@@ -111,7 +115,9 @@ class _Model:
         )
 
     def correct(self, changes: Vector, simulated: Vector) -> None:
-        """Takes a full simulation into account. Nearby ones are averaged, as chance changes each by a few percent."""
+        """Takes a full simulation into account. Nearby ones are averaged, as chance changes each by
+        a few percent.
+        """
         self._levels.append(self._to_times(simulated) / self._get_growth(changes))
 
     def is_far(self, changes: Vector, others: Vector) -> bool:
@@ -123,7 +129,9 @@ class _Model:
         return bool(np.all(self._get_differences(changes, others) < NEAR * self._deviations))
 
     def get_misfit(self, parameters: Vector, simulated: Vector) -> float:
-        """What the fit minimizes, for a simulation. It is infinite if the simulation lacks a figure."""
+        """What the fit minimizes, for a simulation. It is infinite if the simulation lacks a
+        figure.
+        """
         return _sum_up(self._weigh(parameters, self._to_times(simulated)))
 
     def solve(self, start: Vector, lowest_delay: float) -> Fit:
@@ -166,7 +174,10 @@ class _Model:
         return np.array(expand @ free)
 
     def _weigh(self, parameters: Vector, times: Vector | None = None) -> Vector:
-        """The errors of the figures, and then the parameters, in standard deviations. @param times None: the model's"""
+        """The errors of the figures, and then the parameters, in standard deviations.
+
+        @param times None: the model's
+        """
         if times is None:
             times = np.mean(self._levels, axis=0) * self._get_growth(TIES @ parameters)
         return np.concatenate(
@@ -199,7 +210,8 @@ def fit(
     lowest_delay: float,
     report: Callable[[int], None],
 ) -> Fit:
-    """@param lowest_delay [ms] of the delay's change @param report is called with the number of each step
+    """@param lowest_delay [ms] of the delay's change
+    @param report is called with the number of each step
     @throws ValueError if no fitted figure is simulated
     """
     parameters = np.zeros(len(SPREADS))

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Makes a load of a scenario and of the logs and reports that a real network wrote under its workload."""
+"""Makes a load of a scenario and of the logs and reports that a real network wrote under its
+workload.
+"""
 
 from __future__ import annotations
 
@@ -34,7 +36,9 @@ def read_load(
     held_out: Collection[str] | None,
     notes: list[str],
 ) -> tuple[Load, list[str]]:
-    """@param name of the scenario's file @param held_out as RoundFigures has it @param notes gets warnings
+    """@param name of the scenario's file
+    @param held_out as RoundFigures has it
+    @param notes gets warnings
     @return the load, and the labels of the report's rounds
     @throws ValueError in one line
     """

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What a fit compares: loads that ran on a real network, and the figures that were measured of each."""
+"""What a fit compares: loads that ran on a real network, and the figures that were measured of
+each.
+"""
 
 from __future__ import annotations
 
@@ -30,7 +32,8 @@ class Figure:
     use: Use
     value: float  # above 0
     unit: str  # s, 1/s, or empty
-    # Standard deviation of the logarithm of value / simulated value, if the costs were right. Only fitted ones have it.
+    # Standard deviation of the logarithm of value / simulated value, if the costs were right. Only
+    # fitted ones have it.
     uncertainty: float = math.nan
 
     @property

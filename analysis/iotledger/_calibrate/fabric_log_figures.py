@@ -1,10 +1,11 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The figures of peers' logs. Real and simulated logs go through the same reader and the same arithmetic.
+"""The figures of peers' logs. Real and simulated logs go through the same reader and the same
+arithmetic.
 
-A few long stalls, such as garbage collections, can decide the mean of a short log. So the fit relies on typical
-durations: means without the slowest quarter.
+A few long stalls, such as garbage collections, can decide the mean of a short log. So the fit
+relies on typical durations: means without the slowest quarter.
 """
 
 from __future__ import annotations
@@ -26,7 +27,8 @@ HELD_OUT = 3  # every third block, chaincode execution and call is kept out of t
 ROUNDED_OFF = (
     TICK / 2
 )  # [s] that a duration loses on average if it is rounded down to whole milliseconds
-# Shares by which a typical and a mean duration are expected to be off although the costs are right; our judgement.
+# Shares by which a typical and a mean duration are expected to be off although the costs are right;
+# our judgement.
 MODEL_ERRORS = {"typical": 0.05, "mean": 0.2}
 TYPICAL = 0.75  # share of the durations that are typical
 DEPENDENCE = (
@@ -155,7 +157,9 @@ def _join(logs: Sequence[PeerLog]) -> tuple[pd.DataFrame, dict[str, pd.Series]]:
 
 
 def _by_size(blocks: pd.DataFrame) -> list[tuple[str, pd.DataFrame]]:
-    """Small and large blocks, if their sizes differ enough to tell a cost per block from one per transaction."""
+    """Small and large blocks, if their sizes differ enough to tell a cost per block from one per
+    transaction.
+    """
     sizes = blocks["transactions"]
     is_small = sizes <= np.exp(np.log(sizes.astype(float)).mean())
     small, large = blocks[is_small], blocks[~is_small]
@@ -180,7 +184,8 @@ def _is_typical(values: pd.Series) -> pd.Series:
 
 
 def _select(blocks: pd.DataFrame, column: str, statistic: str) -> pd.DataFrame:
-    """The blocks that have a duration. Typical ones exclude those that are slowest for their size."""
+    """The blocks that have a duration. Typical ones exclude those that are slowest for their size.
+    """
     blocks = blocks.dropna(subset=[column])
     if statistic == "mean":
         return blocks
@@ -193,7 +198,9 @@ def _get_slope(sizes: pd.Series, times: pd.Series) -> float:
 
 
 def _at_size(blocks: pd.DataFrame, column: str, size: float) -> float:
-    """The mean duration [s] for a block of this size, by a line through the blocks that are nearest to it in size."""
+    """The mean duration [s] for a block of this size, by a line through the blocks that are nearest
+    to it in size.
+    """
     sizes, times = (blocks[name].to_numpy(float) for name in ("transactions", column))
     weights = np.exp(-np.log(sizes / size) ** 2)
     mean_size, mean_time = (np.average(own, weights=weights) for own in (sizes, times))

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Reads the cost profile that a fit starts from, and writes the fitted one (helper/fabric/fabric-cost-profile.h)."""
+"""Reads the cost profile that a fit starts from, and writes the fitted one
+(helper/fabric/fabric-cost-profile.h).
+"""
 
 from __future__ import annotations
 
@@ -32,7 +34,8 @@ class Profile:
 
     def __init__(self, path: Path | None, has_couchdb: bool = False):
         """@param path of a profile that the simulator has accepted; None: the built-in costs
-        @param has_couchdb whether the measured network has it, so that its costs change with those of the commit
+        @param has_couchdb whether the measured network has it, so that its costs change with those
+            of the commit
         """
         self.path, self._has_couchdb = path, has_couchdb
         text = decode(path.read_bytes()) if path else "{}"
@@ -72,9 +75,12 @@ class Profile:
     ) -> str:
         """The profile with these changes.
 
-        @param output its file. If that is the starting profile, its comment, name and descriptions stay
-        @param setup what was measured @param measured the keys `error`, `estimated` and `range` of that section
-        @param caveats sentences for its `note`, of which the first lists the costs that were not determined
+        @param output its file. If that is the starting profile, its comment, name and descriptions
+            stay
+        @param setup what was measured
+        @param measured the keys `error`, `estimated` and `range` of that section
+        @param caveats sentences for its `note`, of which the first lists the costs that were not
+            determined
         """
         keys, head = dict(self._keys), self._head
         if not (output and self.path and output.resolve() == self.path.resolve()):

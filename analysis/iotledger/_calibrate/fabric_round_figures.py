@@ -40,7 +40,8 @@ class RoundFigures:
         is_alone: bool,
     ):
         """@param rounds of the report, by the labels of the simulated ones
-        @param open_loops labels of the simulated rounds whose send rate does not depend on the network
+        @param open_loops labels of the simulated rounds whose send rate does not depend on the
+            network
         @param held_out labels in the report of the rounds that are not fitted; None: every third
         @param is_alone whether there are no other measurements, of which a part could be held out
         """
@@ -148,10 +149,11 @@ def _count(real: Round) -> float:
 def _lengthen(
     transactions: pd.DataFrame, count: float, short: dict[str, float]
 ) -> dict[str, float]:
-    """Mean latency and throughput of a round of `count` transactions, from those of its shortened simulation.
+    """Mean latency and throughput of a round of `count` transactions, from those of its shortened
+    simulation.
 
-    The time after the last transaction is sent stays the same, unless the round is overloaded: then latency keeps
-    growing in proportion to the transactions that were sent.
+    The time after the last transaction is sent stays the same, unless the round is overloaded: then
+    latency keeps growing in proportion to the transactions that were sent.
     """
     if not 3 <= len(transactions) < count:
         return {}

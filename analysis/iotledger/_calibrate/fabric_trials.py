@@ -27,8 +27,8 @@ from .fabric_costs import Vector
 from .fabric_loads import Load, Use
 from .fabric_profile import Profile
 
-# Expected CPU time [s] of all loads: for one set of costs with all repetitions, and for one probe of a slope. A fit has
-# at most seven sets and five times ten probes.
+# Expected CPU time [s] of all loads: for one set of costs with all repetitions, and for one probe
+# of a slope. A fit has at most seven sets and five times ten probes.
 BUDGET, PROBE_BUDGET = 20.0, 2.0
 FEWEST_REPETITIONS, MOST_REPETITIONS = 2, 12
 VALIDATION_REPETITIONS = 3  # of loads that cannot be shortened; as `reproduce validation` has
@@ -46,7 +46,9 @@ class _Outcome(NamedTuple):
 
 
 class Trials:
-    """The loads of a fit. A result has a value for each of their figures, in order; NaN if it has none."""
+    """The loads of a fit. A result has a value for each of their figures, in order; NaN if it has
+    none.
+    """
 
     def __init__(self, loads: Sequence[Load], profile: Profile, folder: Path, jobs: int | None):
         """@param folder empty, for the runs"""
@@ -73,7 +75,10 @@ class Trials:
         return self._repetitions
 
     def get_range(self, changes: Vector) -> dict[str, Any]:
-        """The networks and loads as a profile's `measured.range` has them. @param changes that were evaluated"""
+        """The networks and loads as a profile's `measured.range` has them.
+
+        @param changes that were evaluated
+        """
         text = self._profile.to_text(changes)
         return ranges.join(
             [
@@ -91,7 +96,9 @@ class Trials:
         return self._repeat(changes, range(len(self._loads)), self._final)
 
     def probe(self, changes: Sequence[Vector]) -> list[Vector]:
-        """Quick results, of which only the ratios have a meaning. @throws SweepError, SweepInterrupted"""
+        """Quick results, of which only the ratios have a meaning. @throws SweepError,
+        SweepInterrupted
+        """
         found = iter(
             self._run(
                 [
@@ -211,7 +218,9 @@ def _at_message_level(scenario: Scenario) -> Scenario:
 
 
 def _shorten(scenario: Scenario, share: float) -> Scenario:
-    """The scenario with each round cut to about this share. Faults happen at fixed times, so they forbid that."""
+    """The scenario with each round cut to about this share. Faults happen at fixed times, so they
+    forbid that.
+    """
     keys = yaml_value(scenario.to_yaml())
     rounds = keys.get("workload", {}).get("rounds")
     if (
@@ -229,7 +238,8 @@ def _shorten(scenario: Scenario, share: float) -> Scenario:
         timer * max(number(own.get("tps")) for own in options),
         fabric["BatchSize"]["MaxMessageCount"],
     )
-    # Rounds of the same length get the same length again, because one may read what another has written.
+    # Rounds of the same length get the same length again, because one may read what another has
+    # written.
     fewest = {
         "txNumber": max(FEWEST_TRANSACTIONS, FEWEST_TURNS * in_flight, FEWEST_BLOCKS * per_block),
         "txDuration": FEWEST_BLOCKS * max(timer, 1),

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""`calibrate`: measures the crypto operations of this machine or a broker on it, or fits the costs of Fabric."""
+"""`calibrate`: measures the crypto operations of this machine or a broker on it, or fits the costs
+of Fabric.
+"""
 
 from __future__ import annotations
 

@@ -1,9 +1,11 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The arguments with which `run`, `check` and `find` take a Caliper workspace instead of a scenario.
+"""The arguments with which `run`, `check` and `find` take a Caliper workspace instead of a
+scenario.
 
-They become the keys `workload.caliper`, `workload.workspace`, `workload.network` and `fabric.chaincode`.
+They become the keys `workload.caliper`, `workload.workspace`, `workload.network` and
+`fabric.chaincode`.
 """
 
 from __future__ import annotations
@@ -32,7 +34,10 @@ MEASURING = ("fabric", "rateControl", "worker", "flow")
 
 
 def add(command: argparse.ArgumentParser, has_benchconfig: bool = False) -> None:
-    """Adds the arguments. @param has_benchconfig whether the benchmark file may be named as Caliper does"""
+    """Adds the arguments.
+
+    @param has_benchconfig whether the benchmark file may be named as Caliper does
+    """
     group = command.add_argument_group(
         "Caliper", "A Caliper benchmark file can take the place of the scenario (doc/caliper.rst)."
     )
@@ -74,7 +79,9 @@ def add(command: argparse.ArgumentParser, has_benchconfig: bool = False) -> None
 
 
 def without_other_flags(arguments: Sequence[str]) -> list[str]:
-    """The arguments without Caliper's other flags, and warns of those. As in Caliper, a value may follow each."""
+    """The arguments without Caliper's other flags, and warns of those. As in Caliper, a value may
+    follow each.
+    """
     kept, dropped, may_be_value = [], [], False
     for text in arguments:
         flag = text.partition("=")[0]
@@ -173,7 +180,9 @@ def _nested(keys: dict[str, str]) -> dict[str, Any]:
 
 
 def _peek(path: Path, word: bytes, *keys: str | int) -> Any:
-    """A value in a YAML file that contains this word; None if there is none. The simulator reports what is wrong."""
+    """A value in a YAML file that contains this word; None if there is none. The simulator reports
+    what is wrong.
+    """
     try:
         data = path.read_bytes() if path.is_file() and path.stat().st_size <= LARGEST else b""
     except OSError:

@@ -20,7 +20,10 @@ JSON_FORMAT = 1  # of what --json prints; it rises if a field goes or changes it
 
 
 def load_scenario(options: argparse.Namespace, defaults: str = "") -> Any:
-    """The scenario with the settings of the command line. @param defaults YAML that holds where the file is silent"""
+    """The scenario with the settings of the command line.
+
+    @param defaults YAML that holds where the file is silent
+    """
     core = simulator()
     from .._runs import key_places
     from .._store import relocation
@@ -101,7 +104,8 @@ class Printer:
 
         self.answer = answer.of(tables, summary, scenario)
         self.has_failed = not all(self.answer.passed.values())
-        # If standard output is closed or full, the results must still be written. The next output fails again.
+        # If standard output is closed or full, the results must still be written. The next output
+        # fails again.
         with contextlib.suppress(OSError, SystemExit):  # Rich exits at a broken pipe
             self._print(tables, summary)
 
@@ -125,9 +129,11 @@ class Printer:
 def with_json(
     command: Callable[[argparse.Namespace, dict[str, Any]], int]
 ) -> Callable[[argparse.Namespace], int]:
-    """Gives a command its --json. @param command puts the fields of its answer into a dict, and returns the exit code
+    """Gives a command its --json.
+    @param command puts the fields of its answer into a dict, and returns the exit code
 
-    Whatever is printed meanwhile goes to standard error, also by users' code and the programs that it starts.
+    Whatever is printed meanwhile goes to standard error, also by users' code and the programs that
+    it starts.
     """
 
     def execute(options: argparse.Namespace) -> int:

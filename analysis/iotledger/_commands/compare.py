@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""`compare`: prints two results, or a result and a measurement, side by side, and writes their table and plot."""
+"""`compare`: prints two results, or a result and a measurement, side by side, and writes their
+table and plot.
+"""
 
 from __future__ import annotations
 

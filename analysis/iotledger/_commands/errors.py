@@ -58,7 +58,8 @@ def tell_failures(error: Any, out: Path) -> int:
 
 
 def unwritable(error: OSError, out: Path) -> Exception:
-    """What to raise when results cannot be written: another folder helps, unless the disk is full."""
+    """What to raise when results cannot be written: another folder helps, unless the disk is full.
+    """
     error.filename = error.filename or str(out)
     if error.errno in FAULTS:
         return error

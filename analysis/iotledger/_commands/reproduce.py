@@ -1,7 +1,8 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""`reproduce`: compares the simulator with the papers' tables and figures, and with real networks."""
+"""`reproduce`: compares the simulator with the papers' tables and figures, and with real networks.
+"""
 
 from __future__ import annotations
 

@@ -29,7 +29,8 @@ if TYPE_CHECKING:
 
 STATISTICS = ("mean", "p50", "p95", "p99", "max")
 COLUMNS = ("quantity", "unit", "statistic", "a", "b", "ratio", "low", "high", "verdict", "basis")
-# What is shown unless somebody chooses: ends of the names of quantities. Of the shares, only those that are not all 1.
+# What is shown unless somebody chooses: ends of the names of quantities. Of the shares, only those
+# that are not all 1.
 MAIN = ("latency", "throughput", "lost", "heard", "resume", "life", "shortest-life")
 SHARES = ("success", "delivery", "caught", "refused")
 FILE_SUFFIXES = (".html", ".htm", ".log", ".gz", ".txt", ".md", ".csv", ".tsv", ".json")
@@ -44,13 +45,13 @@ def compare(a: Result | str | os.PathLike[str], b: Result | str | os.PathLike[st
         found.print()
         found.plot("latency", "p95").savefig("tls.pdf")
 
-    One of the two may instead be the path of a Caliper report or of a peer's log, from a real network. The table
-    then has the measured and the simulated values, and the errors:
+    One of the two may instead be the path of a Caliper report or of a peer's log, from a real
+    network. The table then has the measured and the simulated values, and the errors:
 
         il.compare("results/mine", "report.html").print()
 
-    Raises FileNotFoundError if a folder has no finished result, and ValueError if a result is damaged, if a file
-    cannot be read, or if the two have no point or no quantity in common.
+    Raises FileNotFoundError if a folder has no finished result, and ValueError if a result is
+    damaged, if a file cannot be read, or if the two have no point or no quantity in common.
     """
     if files := [own for own in (a, b) if not isinstance(own, Result) and _is_file(Path(own))]:
         from .measured import MeasuredComparison
@@ -68,21 +69,25 @@ def compare(a: Result | str | os.PathLike[str], b: Result | str | os.PathLike[st
 
 
 def _is_file(path: Path) -> bool:
-    """Whether a path means a file or a pipe rather than the folder of a result, even if it does not exist."""
+    """Whether a path means a file or a pipe rather than the folder of a result, even if it does not
+    exist.
+    """
     return not path.is_dir() if path.exists() else path.suffix in FILE_SUFFIXES
 
 
 class Comparison:
     """The comparison of two results, as returned by `il.compare`.
 
-    `table` has one row per pair of points, quantity and statistic. `a` and `b` are the statistic, computed per run
-    and averaged over the repetitions. `ratio` is b / a, or 1 if both are zero. `low` and `high` are the bounds of its
-    95 % confidence interval. `verdict` says how b compares with a: same, higher, lower, unclear (the difference is not
-    significant), untested (there is no interval), or `only A` or `only B` if the other result lacks the quantity.
-    `basis` names the test behind the interval: `pairs` for paired runs, or `runs` for independent ones. A single run
+    `table` has one row per pair of points, quantity and statistic. `a` and `b` are the statistic,
+    computed per run and averaged over the repetitions. `ratio` is b / a, or 1 if both are zero.
+    `low` and `high` are the bounds of its 95 % confidence interval. `verdict` says how b compares
+    with a: same, higher, lower, unclear (the difference is not significant), untested (there is no
+    interval), or `only A` or `only B` if the other result lacks the quantity. `basis` names the
+    test behind the interval: `pairs` for paired runs, or `runs` for independent ones. A single run
     has no interval.
 
-    `differences` lists the keys whose values differ between the scenarios. `notes` explains how points were matched.
+    `differences` lists the keys whose values differ between the scenarios. `notes` explains how
+    points were matched.
     """
 
     def __init__(self, a: Result, b: Result) -> None:
@@ -132,7 +137,9 @@ class Comparison:
 
     @property
     def name(self) -> str:
-        """The name of the comparison, built from the names of the two folders, such as `tcp-vs-tls`."""
+        """The name of the comparison, built from the names of the two folders, such as
+        `tcp-vs-tls`.
+        """
         return file_name("-vs-".join(own.folder.resolve().name for own in (self.a, self.b)))
 
     @cached_property
@@ -145,10 +152,11 @@ class Comparison:
     ) -> pd.DataFrame:
         """Returns the selected rows of `table`.
 
-        `quantity` is a name from the summary (`pubcheck.latency`), a suffix of such names (`latency`), or a list of
-        these. The default is latencies, throughput, losses, and success rates that are not 100 % everywhere.
-        `statistic` is mean, p50, p95, p99, max, or a list. The default is the mean, and for latencies also p95.
-        An unknown name raises a ValueError that lists the valid names.
+        `quantity` is a name from the summary (`pubcheck.latency`), a suffix of such names
+        (`latency`), or a list of these. The default is latencies, throughput, losses, and success
+        rates that are not 100 % everywhere. `statistic` is mean, p50, p95, p99, max, or a list. The
+        default is the mean, and for latencies also p95. An unknown name raises a ValueError that
+        lists the valid names.
         """
         table = self.table
         names, statistics = (
@@ -185,7 +193,9 @@ class Comparison:
     def answer(
         self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()
     ) -> comparison_answer.Answer:
-        """Returns the `question`, `verdict` and `sentences` of the report, for the rows that `select` returns."""
+        """Returns the `question`, `verdict` and `sentences` of the report, for the rows that
+        `select` returns.
+        """
         rows: list[Any] = self._labelled(self.select(quantity, statistic)).to_dict("records")
         return comparison_answer.of(
             self.a.folder.resolve().name, self.b.folder.resolve().name, rows, self._keys
@@ -194,7 +204,9 @@ class Comparison:
     def print(
         self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()
     ) -> None:
-        """Prints the answer, the differences between the scenarios, and the rows that `select` returns."""
+        """Prints the answer, the differences between the scenarios, and the rows that `select`
+        returns.
+        """
         quantity, statistic = (
             [own] if isinstance(own, str) else list(own) for own in (quantity, statistic)
         )
@@ -213,7 +225,9 @@ class Comparison:
     def plot(
         self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()
     ) -> Figure:
-        """Plots the ratios that `select` returns, with their confidence intervals. Returns a matplotlib Figure."""
+        """Plots the ratios that `select` returns, with their confidence intervals. Returns a
+        matplotlib Figure.
+        """
         from . import comparison_plot
 
         return comparison_plot.draw(
@@ -228,7 +242,9 @@ class Comparison:
         quantity: str | Iterable[str] = (),
         statistic: str | Iterable[str] = (),
     ) -> tuple[Path, Path]:
-        """Writes all of `table` as comparison.csv into a folder, and `plot` as comparison.png. Returns their paths."""
+        """Writes all of `table` as comparison.csv into a folder, and `plot` as comparison.png.
+        Returns their paths.
+        """
         figure = self.plot(quantity, statistic)
         table, picture = Path(out, "comparison.csv"), Path(out, "comparison.png")
         table.parent.mkdir(parents=True, exist_ok=True)
@@ -244,7 +260,9 @@ class Comparison:
         quantity: str | Iterable[str] = (),
         statistic: str | Iterable[str] = (),
     ) -> Path:
-        """Writes comparison.html, with the verdict, both networks and the rows of `select`. Returns its path."""
+        """Writes comparison.html, with the verdict, both networks and the rows of `select`. Returns
+        its path.
+        """
         from . import comparison_report
 
         rows = self._labelled(self.select(quantity, statistic))
@@ -282,7 +300,10 @@ def _by_point(result: Result) -> dict[int, dict[tuple[str, str], list[dict[str, 
 
 
 def _cells(a: Runs, b: Runs, statistic: str, is_paired: bool) -> tuple[Any, ...]:
-    """The COLUMNS from `a` on. @param is_paired whether runs of one number have the same random numbers"""
+    """The COLUMNS from `a` on.
+
+    @param is_paired whether runs of one number have the same random numbers
+    """
     first, second = _mean(a, statistic), _mean(b, statistic)
     if not a or not b:
         ratio, basis = Ratio(math.nan, math.nan, math.nan, "only A" if a else "only B"), ""

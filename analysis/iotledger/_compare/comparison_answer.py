@@ -55,8 +55,9 @@ def of(a: str, b: str, rows: Sequence[Row], keys: Sequence[str]) -> Answer:
 
 
 def ranked(rows: Sequence[Row]) -> list[Row]:
-    """The rows that have a ratio: significant differences first, and equal figures last. Within these, latency,
-    throughput and loss come first and the balance's counts last, each by the distance of its ratio from 1.
+    """The rows that have a ratio: significant differences first, and equal figures last. Within
+    these, latency, throughput and loss come first and the balance's counts last, each by the
+    distance of its ratio from 1.
     """
 
     def rank(row: Row) -> tuple[bool, bool, int, float]:

@@ -31,9 +31,12 @@ FEW_DECADES = (3, 300)  # spans of the axis up to which its ticks are even, and 
 
 
 def draw(rows: pd.DataFrame, keys: Sequence[str], a: str, b: str) -> Figure:
-    """Of a sweep, a row for each point and a series for each quantity; else a row for each quantity.
+    """Of a sweep, a row for each point and a series for each quantity; else a row for each
+    quantity.
 
-    @param rows of a comparison's table @param keys that are swept @param a, b names of the results
+    @param rows of a comparison's table
+    @param keys that are swept
+    @param a, b names of the results
     """
     records = rows.to_dict("records")
     measures = pd.Series([name_of(row) for row in records], rows.index)
@@ -117,7 +120,10 @@ def _draw_across(axes: Any, rows: pd.DataFrame) -> tuple[float, float]:
 def _draw_series(
     axes: Any, rows: pd.DataFrame, places: pd.Series, number: int, ends: tuple[float, float]
 ) -> Any:
-    """A ratio that a logarithm has no place for is an arrow at the end of the axis. @return its mark in a legend"""
+    """A ratio that a logarithm has no place for is an arrow at the end of the axis.
+
+    @return its mark in a legend
+    """
     colour = CURVE_COLOURS[number]
     ratios, low, high = (np.clip(rows[column], *ends) for column in ("ratio", "low", "high"))
     axes.hlines(places[low.notna()], low.dropna(), high.dropna(), color=colour, lw=1.2)

@@ -47,7 +47,11 @@ def write(
     notes: Sequence[str],
     trusts: Sequence[Trust],
 ) -> Path:
-    """Writes the page. @param rows of a comparison's table, with short labels @param keys that are swept"""
+    """Writes the page.
+
+    @param rows of a comparison's table, with short labels
+    @param keys that are swept
+    """
     records: list[Any] = rows.to_dict("records")
     ranked = comparison_answer.ranked(records)
     sides = {"A": a, "B": b}

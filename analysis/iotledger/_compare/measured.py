@@ -45,10 +45,11 @@ MOST_WARNINGS = 6
 class MeasuredComparison(Comparison):
     """A result compared with a Caliper report or a peer's log, as returned by `il.compare`.
 
-    `table` has one row per point, round (or channel) and quantity: `measured`, `simulated` (the mean over the
-    repetitions), `error` (simulated / measured - 1) and `verdict`. `point` is the point of the sweep that is closest to
-    the measurement; the answer, the plot and the `warnings` about different loads refer to it. `path` is the measured
-    file, and both `a` and `b` are the result.
+    `table` has one row per point, round (or channel) and quantity: `measured`, `simulated` (the
+    mean over the repetitions), `error` (simulated / measured - 1) and `verdict`. `point` is the
+    point of the sweep that is closest to the measurement; the answer, the plot and the `warnings`
+    about different loads refer to it. `path` is the measured file, and both `a` and `b` are the
+    result.
     """
 
     def __init__(self, result: Result, path: str | os.PathLike[str]) -> None:
@@ -121,7 +122,9 @@ class MeasuredComparison(Comparison):
 
     @property
     def name(self) -> str:
-        """The name of the comparison, built from the names of the folder and the file, such as `mine-vs-report`."""
+        """The name of the comparison, built from the names of the folder and the file, such as
+        `mine-vs-report`.
+        """
         return file_name(
             f"{self.a.folder.resolve().name}-vs-{Path(self.path.name.removesuffix('.gz')).stem}"
         )
@@ -135,9 +138,11 @@ class MeasuredComparison(Comparison):
     def select(
         self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()
     ) -> pd.DataFrame:
-        """Returns the rows of `table` for some quantities (`avg_latency`) or ends of their names (`latency`).
+        """Returns the rows of `table` for some quantities (`avg_latency`) or ends of their names
+        (`latency`).
 
-        The default is all rows. The only statistic is the mean. An unknown name raises a ValueError.
+        The default is all rows. The only statistic is the mean. An unknown name raises a
+        ValueError.
         """
         names, statistics = (
             [own] if isinstance(own, str) else list(own) for own in (quantity, statistic)
@@ -158,7 +163,9 @@ class MeasuredComparison(Comparison):
     def answer(
         self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()
     ) -> Answer:
-        """Returns the `question`, `verdict` and `sentences` for `point`. They do not depend on the selection."""
+        """Returns the `question`, `verdict` and `sentences` for `point`. They do not depend on the
+        selection.
+        """
         closest = f"Of {len(self._matches)} points, the closest has {self._place()}."
         return Answer(
             f"How close is the simulation {self.a.folder.resolve().name} to the measurement "
@@ -170,7 +177,9 @@ class MeasuredComparison(Comparison):
     def print(
         self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()
     ) -> None:
-        """Prints the answer, the notes, and the selected rows of `point`. Warnings go to standard error."""
+        """Prints the answer, the notes, and the selected rows of `point`. Warnings go to standard
+        error.
+        """
         rows, answer = self._rows(quantity, statistic), self.answer()
         for text in (answer.question, " ".join(answer.said)):
             print(textwrap.fill(text, WIDTH, break_long_words=False, break_on_hyphens=False))
@@ -201,7 +210,8 @@ class MeasuredComparison(Comparison):
     def plot(
         self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()
     ) -> Figure:
-        """Plots the measured and simulated values of `point` as bars. Returns a matplotlib Figure."""
+        """Plots the measured and simulated values of `point` as bars. Returns a matplotlib Figure.
+        """
         return measured_figures.draw(
             self._drawn(quantity, statistic),
             f"{self.a.folder.resolve().name}"
@@ -214,7 +224,9 @@ class MeasuredComparison(Comparison):
         quantity: str | Iterable[str] = (),
         statistic: str | Iterable[str] = (),
     ) -> Path:
-        """Writes comparison.html, with the verdict, the network and the rows of `select`. Returns its path."""
+        """Writes comparison.html, with the verdict, the network and the rows of `select`. Returns
+        its path.
+        """
         quantity, statistic = (
             [own] if isinstance(own, str) else list(own) for own in (quantity, statistic)
         )

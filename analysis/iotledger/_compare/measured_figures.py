@@ -36,7 +36,9 @@ MOST_LETTERS = 40  # of a label
 
 
 def draw(rows: Sequence[Row], title: str) -> Figure:
-    """A panel for each quantity. Error bars are the rounding of the measurement, and the confidence interval."""
+    """A panel for each quantity. Error bars are the rounding of the measurement, and the confidence
+    interval.
+    """
     import matplotlib
 
     from .._figures import chart_drawing

@@ -80,7 +80,10 @@ class Match(NamedTuple):
 def row_of(
     name: str, quantity: str, measured: float, resolution: float, runs: Iterable[float]
 ) -> Row:
-    """@param resolution to which the measured value was rounded @param runs the simulated value of each"""
+    """@param resolution to which the measured value was rounded
+
+    @param runs the simulated value of each
+    """
     values = [value for value in runs if math.isfinite(value)]
     simulated = mean_of(values) if values else math.nan
     error, low, high = (
@@ -139,7 +142,8 @@ def of_rounds(report: CaliperReport, caliper: pd.DataFrame) -> Match:
         ]
         if own["send_rate"].verdict in DIFFERENT:
             warnings.append(_differs(f"the send rate of {name}", own["send_rate"]))
-            # A controller without a target rate sends as fast as the network answers: its rate is a result.
+            # A controller without a target rate sends as fast as the network answers: its rate is a
+            # result.
             is_same_load &= runs[name]["Asked Rate (TPS)"].isna().all()
         if abs(_error(counts[1], counts[0])) > TOLERANCE:
             warnings.append(
@@ -173,7 +177,10 @@ def _rows_of_round(name: str, measured: Round, runs: pd.DataFrame) -> dict[str, 
 
 
 def of_blocks(log: PeerLog, blocks: pd.DataFrame) -> Match:
-    """@param log of the application @param blocks the workload's rows of blocks.csv for one point"""
+    """@param log of the application
+
+    @param blocks the workload's rows of blocks.csv for one point
+    """
     measured, notes = log.blocks, []
     channels = [list(own["channel"].unique()) for own in (measured, blocks)]
     if shared := [channel for channel in channels[0] if channel in channels[1]]:
@@ -230,7 +237,8 @@ def _rows_of_channel(name: str, measured: pd.DataFrame, blocks: pd.DataFrame) ->
             )
             continue
         values, tick = measured[kind.column], TICK if kind.unit == "s" else 0.0
-        # Values that vary lose half a tick on average. If all are equal, their mean may be anywhere within the tick.
+        # Values that vary lose half a tick on average. If all are equal, their mean may be anywhere
+        # within the tick.
         yield row_of(
             name,
             quantity,
@@ -241,7 +249,10 @@ def _rows_of_channel(name: str, measured: pd.DataFrame, blocks: pd.DataFrame) ->
 
 
 def _rate(blocks: pd.DataFrame, clock: str) -> float:
-    """Transactions per second on a channel, without pauses. @param clock the column with the time of a commit"""
+    """Transactions per second on a channel, without pauses.
+
+    @param clock the column with the time of a commit
+    """
     blocks = blocks.dropna(subset=[clock, "transactions"]).sort_values(clock)
     intervals = blocks.groupby("channel")[clock].diff()
     is_busy = (

@@ -23,18 +23,24 @@ def deciding(rows: Sequence[Row]) -> list[Row]:
 
 
 def least_error(row: Row) -> float:
-    """The absolute error; if the measured value is rounded coarsely, the smallest that the rounding allows."""
+    """The absolute error; if the measured value is rounded coarsely, the smallest that the rounding
+    allows.
+    """
     return max(row.error_low, -row.error_high, 0.0) if _is_coarse(row) else abs(row.error)
 
 
 def mean_error(match: Match) -> float:
-    """The mean of `least_error` over the rows on which the verdict depends; infinite if there are none."""
+    """The mean of `least_error` over the rows on which the verdict depends; infinite if there are
+    none.
+    """
     rows = deciding(match.rows)
     return math.fsum(map(least_error, rows)) / len(rows) if rows else math.inf
 
 
 def distance(match: Match) -> tuple[bool, float, float]:
-    """Orders the points of a sweep: by whether the load differs, by the mean error, and then by the other figures."""
+    """Orders the points of a sweep: by whether the load differs, by the mean error, and then by the
+    other figures.
+    """
     return (
         not match.is_same_load,
         mean_error(match),

@@ -71,10 +71,12 @@ def _meaning(value: Any) -> Any:
 
 
 def match(a: Side, b: Side) -> tuple[list[Pair], list[str]]:
-    """The pairs of points, and sentences on how they were found. @throws ValueError if there are none
+    """The pairs of points, and sentences on how they were found. @throws ValueError if there are
+    none
 
-    Points agree in the keys that both sweep. If only one result has further keys, each of its points stands beside
-    the other's one. If both have, a point has to agree with what the other scenario says of these keys.
+    Points agree in the keys that both sweep. If only one result has further keys, each of its
+    points stands beside the other's one. If both have, a point has to agree with what the other
+    scenario says of these keys.
     """
     keys = [
         key
@@ -133,7 +135,9 @@ def match(a: Side, b: Side) -> tuple[list[Pair], list[str]]:
 
 
 def _names_copies(a: Side, b: Side, key: str) -> bool:
-    """Whether a key names the copies of files in a result, as in its rerun, and their names tell them apart."""
+    """Whether a key names the copies of files in a result, as in its rerun, and their names tell
+    them apart.
+    """
     values = [side.swept.get(key, []) for side in (a, b)]
     return any(PART.match(value) for own in values for value in own) and all(
         len(set(map(_file_name, own))) == len(own) for own in values
@@ -145,7 +149,8 @@ def _file_name(path: str) -> str:
 
 
 def differences(a: Side, b: Side, swept: Mapping[str, str]) -> dict[str, tuple[str, str]]:
-    """What the scenarios say otherwise, by key. A key that only one has counts if somebody wrote it: releases differ.
+    """What the scenarios say otherwise, by key. A key that only one has counts if somebody wrote
+    it: releases differ.
 
     @param swept keys that tell the pairs apart
     """

@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """The ratio of two means, and its 95 % confidence interval by Fieller's theorem.
 
-A ratio r is in the interval if Student's t test cannot tell b - r a from zero. So the interval leaves out 1 exactly
-if that test tells b from a.
+A ratio r is in the interval if Student's t test cannot tell b - r a from zero. So the interval
+leaves out 1 exactly if that test tells b from a.
 """
 
 from __future__ import annotations
@@ -45,7 +45,8 @@ class Ratio(NamedTuple):
 
 
 def of_pairs(a: Sequence[float], b: Sequence[float]) -> Ratio:
-    """Of two or more pairs of samples. The two of a pair may have their random numbers in common."""
+    """Of two or more pairs of samples. The two of a pair may have their random numbers in common.
+    """
     first, second, count = Mean.of(a), Mean.of(b), len(a)
     covariance = (
         math.fsum((x - first.value) * (y - second.value) for x, y in zip(a, b))
@@ -56,7 +57,8 @@ def of_pairs(a: Sequence[float], b: Sequence[float]) -> Ratio:
 
 
 def of_means(a: Mean, b: Mean) -> Ratio:
-    """Of independent means. The degrees of freedom are Welch's for their difference, rounded down."""
+    """Of independent means. The degrees of freedom are Welch's for their difference, rounded down.
+    """
     spread = a.variance + b.variance
     if not spread > 0:
         return _fieller(a, b, 0.0, 1)
@@ -99,7 +101,9 @@ def _fieller(a: Mean, b: Mean, covariance: float, freedom: int) -> Ratio:
 def _ends(
     a: float, b: float, of_a: float, of_both: float, of_b: float, ratio: float
 ) -> tuple[float, float]:
-    """The stretch around a ratio in which (b - r a)² <= of_b - 2 r of_both + r² of_a: variances times t²."""
+    """The stretch around a ratio in which (b - r a)² <= of_b - 2 r of_both + r² of_a: variances
+    times t².
+    """
     square, linear, constant = a * a - of_a, a * b - of_both, b * b - of_b
     least = 0.0 if a >= 0 and b >= 0 else -math.inf  # what is never negative has no negative ratio
     if (
@@ -117,7 +121,8 @@ def _ends(
     low, high = sorted((linear + sign * math.sqrt(root)) / square for sign in (-1, 1))
     if square > 0:
         return max(low, least), high
-    # a may be zero, and the set is two rays. If 1 is between them, a and b differ, and the sign of a chooses the ray.
+    # a may be zero, and the set is two rays. If 1 is between them, a and b differ, and the sign of
+    # a chooses the ray.
     if low < 1 < high or low <= least:
         return (max(high, least), math.inf) if ratio >= high else (least, low)
     return least, math.inf

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What `Result.plot` shows: a statistic of some quantities over swept keys, with its confidence interval."""
+"""What `Result.plot` shows: a statistic of some quantities over swept keys, with its confidence
+interval.
+"""
 
 from __future__ import annotations
 
@@ -78,7 +80,10 @@ def make(
     by: str | Iterable[str] | None,
     x: str | None,
 ) -> Chart:
-    """The chart that `Result.plot` describes. @param runs as `summary.of_runs` has them @throws ValueError"""
+    """The chart that `Result.plot` describes.
+
+    @param runs as `summary.of_runs` has them @throws ValueError
+    """
     there = list(runs["quantity"].unique())
     names = list(
         dict.fromkeys(
@@ -150,7 +155,9 @@ def _listed(names: str | Iterable[str] | None) -> list[str]:
 
 
 def _matches(argument: str, name: str, there: Sequence[str]) -> list[str]:
-    """The dotted name that is @p name, or else those that end so. @throws ValueError if there is none"""
+    """The dotted name that is @p name, or else those that end so. @throws ValueError if there is
+    none
+    """
     found = [name] if name in there else [other for other in there if other.endswith(f".{name}")]
     if not found:
         expected = f"one of {', '.join(there)}" if there else "none, as this result has none"
@@ -229,7 +236,9 @@ def _beside(estimates: Mapping[str, Estimate], statistic: str, unit: str) -> Pan
 
 
 def _shown(written: Iterable[str]) -> dict[str, str]:
-    """How the values of a key are shown, in order: texts without quotes, and NAME for MODULE:NAME if that is enough."""
+    """How the values of a key are shown, in order: texts without quotes, and NAME for MODULE:NAME
+    if that is enough.
+    """
     values = list(written)
     if figures.is_numeric(values):
         values.sort(key=figures.number_of)

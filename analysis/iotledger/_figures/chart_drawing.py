@@ -1,7 +1,8 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Draws the chart of `Result.plot` with matplotlib, for print: without pyplot, and legible in grey."""
+"""Draws the chart of `Result.plot` with matplotlib, for print: without pyplot, and legible in grey.
+"""
 
 from __future__ import annotations
 
@@ -55,7 +56,9 @@ AS_TEXT = {
 
 
 def draw(chart: Chart, ax: Axes | Iterable[Axes] | None) -> Figure:
-    """Draws a chart into a new figure, or into some axes. @throws ValueError unless there is one for each panel"""
+    """Draws a chart into a new figure, or into some axes. @throws ValueError unless there is one
+    for each panel
+    """
     if ax is None:
         with matplotlib.rc_context(STYLE):
             figure = _new_figure(chart)
@@ -75,7 +78,9 @@ def draw(chart: Chart, ax: Axes | Iterable[Axes] | None) -> Figure:
 
 
 def _save(figure: Figure, fname: Any, *arguments: Any, **options: Any) -> None:
-    """Saves a figure with its text as text. PdfPages embeds fonts when it is closed, by the settings of then."""
+    """Saves a figure with its text as text. PdfPages embeds fonts when it is closed, by the
+    settings of then.
+    """
     with matplotlib.rc_context({} if isinstance(fname, PdfPages) else AS_TEXT):
         type(figure).savefig(figure, fname, *arguments, **options)
 
@@ -87,7 +92,9 @@ def _as_png(figure: Figure) -> bytes:
 
 
 def blank(width: float, height: float) -> Figure:
-    """An empty figure [in] that a notebook shows, also before anybody has used pyplot, and that saves text as text."""
+    """An empty figure [in] that a notebook shows, also before anybody has used pyplot, and that
+    saves text as text.
+    """
     figure = Figure((width, height), dpi=200, layout="constrained")
     FigureCanvasAgg(figure)
     figure._repr_png_ = partial(_as_png, figure)
@@ -233,7 +240,9 @@ def _draw_panel(axes: Axes, panel: Panel) -> list[Any]:
 
 
 def _limit(axes: Axes, means: Any, halves: Any, is_log: bool, is_percent: bool) -> None:
-    """Has the vertical axis end where an interval reaches beyond what can be, or what a logarithm shows."""
+    """Has the vertical axis end where an interval reaches beyond what can be, or what a logarithm
+    shows.
+    """
     top = min(np.nanmax(means + halves), 100 if is_percent else math.inf)
     if is_log:
         bottom = max(np.nanmin(means - halves), np.nanmin(means) / 2)

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""A small picture of a network as SVG: groups of nodes on both sides of their switch. report.css has its colors."""
+"""A small picture of a network as SVG: groups of nodes on both sides of their switch. report.css
+has its colors.
+"""
 
 from __future__ import annotations
 
@@ -35,7 +37,10 @@ class Group(NamedTuple):
 
 
 def fits(groups: Sequence[Group], row: int = SLIM_ROW) -> bool:
-    """Whether the first screen has room for the picture of some groups. @param row its height [px]"""
+    """Whether the first screen has room for the picture of some groups.
+
+    @param row its height [px]
+    """
     return (
         MARGIN
         + sum(

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Figures of a first screen, as the JSON that plotly.js takes: a few labeled bars, or lines over a swept key."""
+"""Figures of a first screen, as the JSON that plotly.js takes: a few labeled bars, or lines over a
+swept key.
+"""
 
 from __future__ import annotations
 
@@ -149,7 +151,8 @@ def bars(
 def lines(
     heading: str, series: Sequence[Series], frame: Frame, unit: str, is_share: bool = False
 ) -> Section:
-    """A line for each series over the main swept key, with the confidence intervals as error bars."""
+    """A line for each series over the main swept key, with the confidence intervals as error bars.
+    """
     every = [value for own in series for value in own.values.values()]
     factor, name = scale_of(
         math.sqrt(min(every) * max(every)) if figures.wide(every) else max(every), unit, is_share

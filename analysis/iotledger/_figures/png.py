@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Draws panels of lines, bands and bars into a PNG file.
 
-Every run writes such files. It uses Pillow, because loading matplotlib and its layout take ten times as long.
+Every run writes such files. It uses Pillow, because loading matplotlib and its layout take ten
+times as long.
 """
 
 from __future__ import annotations
@@ -139,7 +140,9 @@ def write(picture: Picture, path: Path) -> None:
 
 
 def _encode(image: Image.Image) -> bytes:
-    """An RGB image as PNG. Pillow tries four filters on each row, which takes longer than all the drawing."""
+    """An RGB image as PNG. Pillow tries four filters on each row, which takes longer than all the
+    drawing.
+    """
     rows = image.tobytes(
         "raw", "RGB", 3 * image.width + 1
     )  # padded with a zero: the next row has no filter
@@ -376,7 +379,9 @@ def _load(font: Font) -> ImageFont.FreeTypeFont:
 
 
 def _matplotlib_data() -> Path:
-    """matplotlib's folder of data, found without importing it where pip, conda or Debian have installed it."""
+    """matplotlib's folder of data, found without importing it where pip, conda or Debian have
+    installed it.
+    """
     spec = find_spec("matplotlib")
     for parent in (*(spec and spec.submodule_search_locations or ()), "/usr/share/matplotlib"):
         if Path(parent, "mpl-data", "fonts", "ttf", TEXT.file).is_file():

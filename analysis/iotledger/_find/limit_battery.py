@@ -1,9 +1,11 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Searches for a battery life: how long their trials last, when they are hopeless, and what uses the energy.
+"""Searches for a battery life: how long their trials last, when they are hopeless, and what uses
+the energy.
 
-A periodic node draws a constant power plus an energy per cycle, so 1 / life is a straight line over 1 / interval.
+A periodic node draws a constant power plus an energy per cycle, so 1 / life is a straight line over
+1 / interval.
 """
 
 from __future__ import annotations
@@ -42,13 +44,17 @@ def is_asked(clauses: Iterable[Clause]) -> bool:
 
 
 def adapt(key: Key) -> Key:
-    """The key of such a search: times are written in minutes and hours, and an interval stays within a week."""
+    """The key of such a search: times are written in minutes and hours, and an interval stays
+    within a week.
+    """
     greatest = max(LONGEST, key.value) if INTERVAL.fullmatch(key.name) else math.inf
     return replace(key, is_long=key.unit == "s", greatest=min(key.greatest, greatest))
 
 
 def durations(tree: Tree, key: Key, value: float) -> dict[str, float]:
-    """For how long each section has to run to tell the life of its nodes' batteries [s]. It follows BatteryRecorder."""
+    """For how long each section has to run to tell the life of its nodes' batteries [s]. It follows
+    BatteryRecorder.
+    """
     hosts = {name: own for name, own in tree["hosts"].items() if "battery" in own}
     keep_alive = number(tree.get("mqtt", {}).get("keepAlive"))
     found = {}
@@ -112,7 +118,8 @@ def tell_hopeless(key: Key, clauses: Sequence[Clause], trials: Iterable[Trial]) 
         return ""
     for clause, before, after in zip(clauses, others[0].measured, last.measured):
         if is_asked([clause]) and not clause.holds(after) and not clause.holds(before):
-            # The line through both, at an infinite interval. Chance may have the longer one use a little more.
+            # The line through both, at an infinite interval. Chance may have the longer one use a
+            # little more.
             rest = min(
                 (last.value / after - others[0].value / before) / (last.value - others[0].value),
                 1 / after,

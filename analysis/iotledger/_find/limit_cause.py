@@ -61,8 +61,11 @@ def find(
     key: str,
     tree: Tree,
 ) -> Cause:
-    """@param over the trial just beyond the limit @param under that just within it @param broken clauses, in `over`
-    @param probe finds by further runs what holds a sender back @param key that is searched
+    """@param over the trial just beyond the limit
+    @param under that just within it
+    @param broken clauses, in `over`
+    @param probe finds by further runs what holds a sender back
+    @param key that is searched
     @param tree the scenario of `over`
     """
     for clause in broken:
@@ -96,7 +99,8 @@ def find(
     if under and (cut_off := _of_offline(over, under)):
         return cut_off
     if is_loss and (lost := _of_balance(over, under, broken)):
-        # A queue also overflows behind a full window, or under a load that grows it: then that is the cause.
+        # A queue also overflows behind a full window, or under a load that grows it: then that is
+        # the cause.
         if key == QUEUE or not (over.growth or (outbox and lost.kind == "queue")):
             return lost
     if tree.get("fabric", {}).get("OrdererType") == "BFT" and (ordering := _of_bft(over)):
@@ -166,7 +170,9 @@ def _of_offline(over: Outcome, under: Outcome | None) -> Cause | None:
 
 
 def _of_bft(outcome: Outcome) -> Cause | None:
-    """SmartBFT decides one block at a time, so it can be saturated while all hosts and links are idle."""
+    """SmartBFT decides one block at a time, so it can be saturated while all hosts and links are
+    idle.
+    """
     for _, blocks in (
         of_workload(outcome.tables).dropna(subset=["cut_s", "agreed_s"]).groupby("channel")
     ):
@@ -185,7 +191,9 @@ def _of_bft(outcome: Outcome) -> Cause | None:
 
 
 def _of_balance(over: Outcome, under: Outcome | None, broken: Sequence[Clause]) -> Cause | None:
-    """The cause in the message balance whose share has risen most, if it needs no further explanation."""
+    """The cause in the message balance whose share has risen most, if it needs no further
+    explanation.
+    """
 
     def shares(outcome: Outcome) -> dict[str, float]:
         rows = outcome.tables.balance[outcome.tables.balance["group"] != "attacker"]
@@ -248,7 +256,10 @@ def _of_failures(outcome: Outcome) -> Cause | None:
 
 
 def _of_parts(outcome: Outcome, named: set[str], tree: Tree) -> Cause:
-    """Nothing is full: the step that takes longest. @param named flows that broken clauses are of"""
+    """Nothing is full: the step that takes longest.
+
+    @param named flows that broken clauses are of
+    """
     rows = outcome.summary
     flows = [flow for flow in outcome.flows if flow.name.lower() in named] or outcome.main
     names = tuple(f"{flow.name}." for flow in flows)
@@ -295,7 +306,8 @@ def changes_key(cause: Cause, key: str) -> bool:
 
 
 def next_full(cause: Cause, under: Outcome) -> tuple[float, str]:
-    """By how much the remedy raises the load that can be taken, and what is full then, if anything is.
+    """By how much the remedy raises the load that can be taken, and what is full then, if anything
+    is.
 
     The use of each thing grows as the load does: the utilisation law.
     """

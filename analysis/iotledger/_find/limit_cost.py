@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """What a trial is expected to cost, and how far it is.
 
-An estimate uses only the scenario and counts of earlier trials, so a search makes the same runs on any machine.
+An estimate uses only the scenario and counts of earlier trials, so a search makes the same runs on
+any machine.
 """
 
 from __future__ import annotations
@@ -20,8 +21,9 @@ from .._base.progress import LONG_SECONDS, QUIET_SECONDS, PlainLines, Progress, 
 from .._base.text import human
 from .._runs.scenario import Scenario
 
-# CPU time [s] and memory [B] of a node by `network.fidelity`, of an event, and of a packet on a server's link; memory
-# of a message and of a transaction. Like `points.SECONDS`, these are rounded up from the figures of doc/scale.rst.
+# CPU time [s] and memory [B] of a node by `network.fidelity`, of an event, and of a packet on a
+# server's link; memory of a message and of a transaction. Like `points.SECONDS`, these are rounded
+# up from the figures of doc/scale.rst.
 NODE = {"packet": (1e-3, 100e3), "message": (100e-6, 10e3)}
 EVENT_SECONDS, PACKET_SECONDS, PACKET_BYTES = 2e-6, 40e-6, 1500
 MESSAGE_BYTES, TRANSACTION_BYTES = 150, 50e3
@@ -62,10 +64,11 @@ class Cost(NamedTuple):
 def expect(
     scenario: Scenario, load: float, earlier: Sequence[Measured], is_parameter: bool = False
 ) -> Cost:
-    """By the scenario's size, or by the nearest earlier trials where they took more: what programs send, and how large
-    messages are, shows only in a run.
+    """By the scenario's size, or by the nearest earlier trials where they took more: what programs
+    send, and how large messages are, shows only in a run.
 
-    @param is_parameter whether the load is a program's parameter: until two trials tell, the work grows as it does
+    @param is_parameter whether the load is a program's parameter: until two trials tell, the work
+        grows as it does
     """
     core = scenario.core
     fidelity, nodes = core.get("network.fidelity"), len(core.nodes)
@@ -131,10 +134,15 @@ def _extrapolate(
 
 
 class TrialProgress:
-    """Shows how far trials are by their simulated time: no run of the same size has ended that could tell it."""
+    """Shows how far trials are by their simulated time: no run of the same size has ended that
+    could tell it.
+    """
 
     def __init__(self, display: Progress, values: str, length: float):
-        """@param values as they were announced @param length of the simulated time [s]; 0: unknown"""
+        """@param values as they were announced
+
+        @param length of the simulated time [s]; 0: unknown
+        """
         self._display = (
             None if isinstance(display, PlainLines) else display
         )  # a log has the announcement

@@ -60,7 +60,8 @@ FIRST = {
     "mAh": 1.0,
     "Wh": 1e-3,
 }  # the first value if the key is 0
-# For the number of organizations. Each adds an endorsement that all others check, so the cost grows with its square.
+# For the number of organizations. Each adds an endorsement that all others check, so the cost grows
+# with its square.
 COUNT_STRIDE = 2.0
 
 
@@ -72,8 +73,9 @@ def tree_of(scenario: Scenario) -> dict[str, Any]:
 
 @dataclass(frozen=True)
 class Key:
-    """A key that holds a number. It may stand for the same field of several entries or groups, which keep their
-    proportions. Its value is then the total of their counts, or the greatest of their other values.
+    """A key that holds a number. It may stand for the same field of several entries or groups,
+    which keep their proportions. Its value is then the total of their counts, or the greatest of
+    their other values.
     """
 
     name: str
@@ -91,7 +93,9 @@ class Key:
 
     @classmethod
     def of(cls, scenario: Scenario, written: str) -> Key:
-        """Finds a key by its name, or by enough of it. @throws ValueError if there is no one such number"""
+        """Finds a key by its name, or by enough of it. @throws ValueError if there is no one such
+        number
+        """
         tree = tree_of(scenario)
         written += ".capacity" * (written.lower().rpartition(".")[2] == "battery")
         scaled = _scaled(key_places.match(tree, written, scenario.core.written), written)
@@ -274,7 +278,8 @@ class Key:
 
 
 def apportion(total: int, weights: Sequence[float]) -> list[int]:
-    """Divides a total in proportion by Webster's method, in which no part shrinks as the total grows.
+    """Divides a total in proportion by Webster's method, in which no part shrinks as the total
+    grows.
 
     Each weight above 0 gets at least 1.
     """
@@ -296,7 +301,9 @@ def _parse_capacity(text: str) -> tuple[float, str] | None:
 
 @cache
 def _row(key: str) -> Mapping[str, Any]:
-    """What the schema says of a key. It does not know the parameters of plug-ins and the options of rounds."""
+    """What the schema says of a key. It does not know the parameters of plug-ins and the options of
+    rounds.
+    """
     return next(
         (
             row
@@ -315,7 +322,8 @@ def _is_count(place: Place) -> bool:
 
 
 def _scaled(found: list[Place], written: str) -> list[Place]:
-    """The places that are scaled in proportion: those that * selects, or the counts of a section's groups.
+    """The places that are scaled in proportion: those that * selects, or the counts of a section's
+    groups.
 
     Without *, entries of a list that have the same value keep sharing it.
     """
@@ -333,7 +341,9 @@ def _scaled(found: list[Place], written: str) -> list[Place]:
 
 
 def _pattern(found: Sequence[Place]) -> str:
-    """The key of several places, with * where they differ: `devices.*.count`. Empty if they differ in depth."""
+    """The key of several places, with * where they differ: `devices.*.count`. Empty if they differ
+    in depth.
+    """
     if len({tuple(map(type, place.steps)) for place in found}) > 1:
         return ""
     steps = zip(*(place.steps for place in found))
@@ -344,7 +354,9 @@ def _pattern(found: Sequence[Place]) -> str:
 
 
 def _check_single(scenario: Scenario, tree: Mapping[str, Any], place: Place) -> None:
-    """Refuses a list that has more to it than one value can say: the search would drop that. @throws ValueError"""
+    """Refuses a list that has more to it than one value can say: the search would drop that.
+    @throws ValueError
+    """
     with contextlib.suppress(ValueError):  # other keys name its entries
         if at(tree_of(scenario.at_point({place.key: place.text})), place.steps) == at(
             tree, place.steps

@@ -17,11 +17,12 @@ Tree = Mapping[str, Any]  # a resolved scenario, each value as its text
 
 SHORTEST = 12  # [s] of load. A queue that gets 2 % too much has grown by a quarter of a second then
 PERIODS = 6  # messages of a publisher, or blocks at their timeout, in a trial at least
-# Peers work more cheaply in larger batches, so a ledger's queues settle slowly: within some times the latency that
-# they settle at. A round lasts so many times the latency that is allowed, unless that makes too many transactions.
+# Peers work more cheaply in larger batches, so a ledger's queues settle slowly: within some times
+# the latency that they settle at. A round lasts so many times the latency that is allowed, unless
+# that makes too many transactions.
 SETTLING, MOST_TRANSACTIONS = 25, 30_000
-# A group of publishers cannot move a percentile if its shares of the messages and of the bytes are both this small
-# a part of the share that lies beyond the percentile.
+# A group of publishers cannot move a percentile if its shares of the messages and of the bytes are
+# both this small a part of the share that lies beyond the percentile.
 NEGLIGIBLE = 0.1
 OTHER_LOADS = (
     "devices",
@@ -39,7 +40,9 @@ def number(text: Any) -> float:
 
 
 def has_faults(tree: Tree) -> bool:
-    """Whether something happens at a time of its own, which a shorter run would miss or give more weight."""
+    """Whether something happens at a time of its own, which a shorter run would miss or give more
+    weight.
+    """
     return bool(tree.get("faults") or tree.get("faultSchedule", {}).get("program"))
 
 
@@ -96,7 +99,9 @@ def _matches(topic_filter: str, topic: str) -> bool:
 
 
 def of_traffic(tree: Tree, demand: Demand) -> float:
-    """For how long publishers have to go on to show all that the condition asks [s]; infinite: as written."""
+    """For how long publishers have to go on to show all that the condition asks [s]; infinite: as
+    written.
+    """
     groups = _groups(tree)
     received, payload = sum(own.messages for own in groups if own.is_received), sum(
         own.payload for own in groups
@@ -133,7 +138,11 @@ def left_out(tree: Tree) -> list[str]:
 
 
 def of_round(tree: Tree, rate: float, written: float, demand: Demand) -> float:
-    """For how long a round has to send [s]. @param rate [1/s] @param written its length in the scenario [s]"""
+    """For how long a round has to send [s].
+
+    @param rate [1/s]
+    @param written its length in the scenario [s]
+    """
     settled = max(
         SHORTEST,
         PERIODS * batch_timer(tree)[1],

@@ -1,10 +1,11 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What holds a sender back while no core, link or disk is busy: a window, a buffer, or a duty cycle.
+"""What holds a sender back while no core, link or disk is busy: a window, a buffer, or a duty
+cycle.
 
-load.csv has no row for these. So the trial that failed is run again without each of them, and the one whose removal
-helps is the cause.
+load.csv has no row for these. So the trial that failed is run again without each of them, and the
+one whose removal helps is the cause.
 """
 
 from __future__ import annotations
@@ -25,8 +26,8 @@ from .limit_trial import Trial
 WIDE = 65535  # messages: the largest window that MQTT's packet identifiers allow
 RECEIVE_MAXIMUM = 20  # messages: MqttBroker's attribute ReceiveMaximum, which has no key
 LARGE = "256MB"  # of a socket buffer
-# A removal helps if it leaves no more than this share of a queue's growth, or of a quantity that was too high. Next to
-# the limit, any small gain would make the condition hold.
+# A removal helps if it leaves no more than this share of a queue's growth, or of a quantity that
+# was too high. Next to the limit, any small gain would make the condition hold.
 LEFT_OF_GROWTH, LEFT_OF_VALUE = 0.5, 0.8
 
 
@@ -41,7 +42,11 @@ class Suspect(NamedTuple):
 def find(
     over: Trial, clauses: Sequence[Clause], run: Callable[[Variant, str], Trial]
 ) -> Cause | None:
-    """@param over a trial that failed @param run makes a run, announced as without that @return None: none helps"""
+    """@param over a trial that failed
+
+    @param run makes a run, announced as without that
+    @return None: none helps
+    """
 
     def helps(suspect: Suspect) -> bool:
         try:

@@ -25,7 +25,8 @@ class Exceeded(NamedTuple):
 def find(over: Outcome, latency: float, is_loss: bool) -> Exceeded | None:
     """The limit that affects most packets, if its drops or delays can explain the failure.
 
-    @param latency [s] the highest in the trial @param is_loss whether the trial failed by its losses
+    @param latency [s] the highest in the trial
+    @param is_loss whether the trial failed by its losses
     """
     rows = over.tables.events[over.tables.events["event"] == RATE_LIMITED]
     wait = max((use.wait for use in over.uses if use.kind == "throttle"), default=0.0)
@@ -40,7 +41,9 @@ def find(over: Outcome, latency: float, is_loss: bool) -> Exceeded | None:
 
 
 def tell_of_burst(tree: Tree) -> list[str]:
-    """The caveat of a limit that a rate limit sets, as its token bucket is full at the start of each run."""
+    """The caveat of a limit that a rate limit sets, as its token bucket is full at the start of
+    each run.
+    """
     if not number(tree["mqtt"]["rateLimit"].get("burst", "1s")):
         return []
     return [

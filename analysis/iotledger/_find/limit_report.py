@@ -48,7 +48,10 @@ def write(
     finding: Finding,
     trials: Sequence[tuple[Trial, bool]],
 ) -> None:
-    """Writes the page. @param trials that decide each value, in the order tried, and whether it was run as written"""
+    """Writes the page.
+
+    @param trials that decide each value, in the order tried, and whether it was run as written
+    """
     best, tried = finding.best, [trial for trial, _ in trials]
     shown = best or finding.over or tried[-1]
     scenario = shown.variant.tree
@@ -206,7 +209,9 @@ def _panel(
     values: Sequence[float],
     bound: float | None = None,
 ) -> Section:
-    """A mark for each trial, with dashed lines at the bound and the limit. An infinite value is a triangle on top."""
+    """A mark for each trial, with dashed lines at the bound and the limit. An infinite value is a
+    triangle on top.
+    """
     factor, name = scale_for(max(own.value for own in trials), key.unit or "1")
     finite = [value for value in (*values, bound) if value is not None and math.isfinite(value)]
     top = 1.3 * max(finite, default=0.0) or 1.0

@@ -18,7 +18,8 @@ from .limit_length import Tree, number
 
 SEGMENT = 1400  # [B] of payload that fit into one packet with all headers
 CRYPTO, FIDELITY, DURATION = "crypto.execution", "network.fidelity", "traffic.duration"
-# Expected CPU time [s] up to which a value is checked in the scenario as written, and of each check in its place.
+# Expected CPU time [s] up to which a value is checked in the scenario as written, and of each check
+# in its place.
 WHOLE_CHECK, PARTIAL_CHECK = 30.0, 10.0
 PACKET_STRETCH = 4.0  # times the length of a quick trial, for a check of its fidelity
 
@@ -39,7 +40,9 @@ class Variant(NamedTuple):
 
     @property
     def is_as_written(self) -> bool:
-        """Whether its results are those of the scenario as written. Modelled cryptography takes the same time."""
+        """Whether its results are those of the scenario as written. Modelled cryptography takes the
+        same time.
+        """
         return set(self.changes) <= {CRYPTO}
 
     def with_settings(self, settings: Mapping[str, Any], label: str) -> Variant:
@@ -52,7 +55,9 @@ class Variant(NamedTuple):
 
 
 class Variants:
-    """Makes the scenarios of each value. Each method throws ScenarioError if the value does not fit."""
+    """Makes the scenarios of each value. Each method throws ScenarioError if the value does not
+    fit.
+    """
 
     def __init__(
         self,
@@ -62,7 +67,8 @@ class Variants:
         demand: Demand,
         of_battery: bool = False,
     ):
-        """@param scenario without a sweep @param fixed keys that stay as they are; None: all but the searched one
+        """@param scenario without a sweep
+        @param fixed keys that stay as they are; None: all but the searched one
         @param of_battery whether each run has to tell the battery life, also with a fixed duration
         """
         self._scenario, self._key, self._fixed, self._demand = scenario, key, fixed, demand
@@ -77,7 +83,8 @@ class Variants:
         return self._make(value, None, True, "written")
 
     def checks(self, value: float, seconds: Callable[[Variant], float]) -> list[Variant]:
-        """The runs that a value has to pass: the scenario as written, or what comes closest in the time for it.
+        """The runs that a value has to pass: the scenario as written, or what comes closest in the
+        time for it.
 
         @param seconds expected CPU time of a run
         """
@@ -106,7 +113,9 @@ class Variants:
     def _make(
         self, value: float, stretch: float | None, keeps_fidelity: bool, label: str
     ) -> Variant:
-        """@param stretch times the length that the condition needs, up to the written one; None: the written one"""
+        """@param stretch times the length that the condition needs, up to the written one; None:
+        the written one
+        """
         tree = self._key.put(self._tree, value)
         needed = limit_battery.durations(tree, self._key, value) if self._of_battery else {}
         extended = {}
@@ -159,7 +168,8 @@ class Variants:
         return self._fixed is not None and key not in (*self._fixed, self._key.name)
 
     def _needs_packets(self, tree: Tree) -> bool:
-        """Whether message level would be wrong: for TCP's own keys, and for large messages on links that lose some.
+        """Whether message level would be wrong: for TCP's own keys, and for large messages on links
+        that lose some.
 
         With a Wi-Fi cell, it would save little.
         """
@@ -194,7 +204,9 @@ class Variants:
         return [at(tree, steps[:3]) for steps in self._round_places()]
 
     def _fit_rounds(self, tree: Tree, stretch: float) -> Iterator[tuple[str, str]]:
-        """Has rounds whose rate is searched last for some time: a few transactions at a high rate are only a burst."""
+        """Has rounds whose rate is searched last for some time: a few transactions at a high rate
+        are only a burst.
+        """
         for steps in self._round_places():
             rounds, place, value = (
                 tree["workload"]["rounds"],

@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Which values to try next, so that few tries enclose a limit closely.
 
-It knows only loads: positive numbers of which small ones hold and great ones do not. A guess of the limit saves tries.
-Once the limit is enclosed, the search relies on a guess only so far that halving could still finish.
+It knows only loads: positive numbers of which small ones hold and great ones do not. A guess of the
+limit saves tries. Once the limit is enclosed, the search relies on a guess only so far that halving
+could still finish.
 """
 
 from __future__ import annotations
@@ -42,7 +43,9 @@ class Try(NamedTuple):
 
 
 def enclosing(tries: Sequence[Try]) -> tuple[Try | None, Try | None]:
-    """The least load that is over the limit, and the greatest below that one, as far as there are such."""
+    """The least load that is over the limit, and the greatest below that one, as far as there are
+    such.
+    """
     over = min((own for own in tries if own.is_over), key=lambda own: own.load, default=None)
     below = [own for own in tries if not over or own.load < over.load]
     return max(below, key=lambda own: own.load) if below else None, over
@@ -153,7 +156,9 @@ def _guess(tries: Sequence[Try], under: Try, over: Try) -> float | None:
 
 
 def _solve(one: Try, other: Try) -> float | None:
-    """The load at which the line through the drains of two tries is 1, if it rises and there is such a load."""
+    """The load at which the line through the drains of two tries is 1, if it rises and there is
+    such a load.
+    """
     slope = (one.drain - other.drain) / (one.load - other.load)
     load = one.load + (1 - one.drain) / slope if slope > 0 else 0.0
     return load if load > 0 else None
@@ -168,9 +173,11 @@ def _log(value: float) -> float:
 
 
 def _extrapolate(tries: Sequence[Try], last: Try, scale: Callable[[float], float]) -> float | None:
-    """Where the first pressure reaches 1: on the line through the last two tries that held, or through the origin.
+    """Where the first pressure reaches 1: on the line through the last two tries that held, or
+    through the origin.
 
-    @param scale of both axes: `_same`, or `_log` for pressures that rise ever more slowly, as batches make work cheaper
+    @param scale of both axes: `_same`, or `_log` for pressures that rise ever more slowly, as
+        batches make work cheaper
     """
     before = max(
         (own for own in tries if own.load < last.load),

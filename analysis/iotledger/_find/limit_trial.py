@@ -94,9 +94,11 @@ class Runner:
         )
 
     def run(self, variants: Sequence[Variant], doing: str) -> list[Trial]:
-        """Runs side by side those that are new. @param doing the announcement, with {} for their values
+        """Runs side by side those that are new.
+        @param doing the announcement, with {} for their values
 
-        @throws ValueError if the scenario has nothing that the condition names, and what `sweeps.make_runs` does
+        @throws ValueError if the scenario has nothing that the condition names, and what
+            `sweeps.make_runs` does
         """
         new = {_identify(own): own for own in variants if _identify(own) not in self._made}
         if new:
@@ -146,7 +148,9 @@ class Runner:
         return plans
 
     def _check_inputs(self, plan: sweeps.Plan, values: str) -> None:
-        """Warns if a file that the scenario names, such as a chaincode, has been edited since an earlier trial."""
+        """Warns if a file that the scenario names, such as a chaincode, has been edited since an
+        earlier trial.
+        """
         for own in (
             file for text in plan.resolved.values() for file in plan.inputs.of(text).values()
         ):
@@ -199,7 +203,9 @@ class Runner:
         )
 
     def _measure(self, clause: Clause, outcome: Outcome) -> float:
-        """A value with which a flow does not even begin, as when no client can connect, has the worst result."""
+        """A value with which a flow does not even begin, as when no client can connect, has the
+        worst result.
+        """
         try:
             value = conditions.measure(clause, outcome, self.clauses)
         except ValueError:

@@ -165,7 +165,8 @@ class Search:
             return self._conclude(self._confirm(runner, most), runner)
 
     def _confirm(self, runner: Runner, most: int) -> list[Trial]:
-        """Checks the two values that enclose the limit. If a check refutes one, the search goes on by checks.
+        """Checks the two values that enclose the limit. If a check refutes one, the search goes on
+        by checks.
 
         @return the trials that the limit rests on
         """
@@ -215,7 +216,10 @@ class Search:
             self._note(verdict, runner, next((own for own in others if verdict.trial.holds), None))
 
     def _note(self, verdict: _Verdict, runner: Runner, shown: Trial | None = None) -> None:
-        """Keeps what a value has shown, and says it if it is new. @param shown in place of the trial that decides"""
+        """Keeps what a value has shown, and says it if it is new.
+
+        @param shown in place of the trial that decides
+        """
         trial, known = verdict.trial, self._verdicts.get(verdict.trial.value)
         self._verdicts[trial.value] = verdict
         merge.write_text(runner.out / TABLE, self._table(runner.out))
@@ -240,7 +244,9 @@ class Search:
         return [] if self._refusal else [self.key.near(self._load(load)) for load in loads]
 
     def _fitting(self, values: Sequence[float], runner: Runner) -> list[Variant]:
-        """The quick trials of the values that the scenario takes; of two that are expensive, the first."""
+        """The quick trials of the values that the scenario takes; of two that are expensive, the
+        first.
+        """
         variants = []
         for value in values:
             try:
@@ -250,7 +256,9 @@ class Search:
         return variants[:1] if any(runner.expect(own).is_high for own in variants) else variants
 
     def _shorten_leap(self, variants: list[Variant], runner: Runner) -> list[Variant]:
-        """Goes half of a long way to a slow trial first: a window may be full long before any core or link is."""
+        """Goes half of a long way to a slow trial first: a window may be full long before any core
+        or link is.
+        """
         known = max(map(self._load, self._quick))
         if (
             not variants
@@ -455,7 +463,9 @@ class Search:
         return raised, f"would move the limit to about {self.key.write(raised)}{then}"
 
     def _foretell(self, last: Trial) -> list[str]:
-        """What would be full first beyond the last trial: of what has grown since the one before, the fullest."""
+        """What would be full first beyond the last trial: of what has grown since the one before,
+        the fullest.
+        """
         before = sorted(
             (own.trial for own in self._verdicts.values()), key=lambda own: self._load(own.value)
         )[-2:][0]
@@ -519,14 +529,15 @@ def find(
     devices: Mapping[str, Any] | None = None,
     progress: bool = False,
 ) -> Limit:
-    """Searches for the maximum value of a key that meets a condition, to within 5 %, and names the bottleneck.
+    """Searches for the maximum value of a key that meets a condition, to within 5 %, and names the
+    bottleneck.
 
         limit = il.find("scenarios/telemetry.yaml", "traffic.publishers.count", "p95 latency < 1s")
         print(limit.value, limit.cause)
 
-    A value also fails if a queue is still growing at the end of its run. Short trials narrow down the limit, and a run
-    of the unmodified scenario confirms it. If the confirmation run would take too long, it is skipped, and the result's
-    `confirmed` is False.
+    A value also fails if a queue is still growing at the end of its run. Short trials narrow down
+    the limit, and a run of the unmodified scenario confirms it. If the confirmation run would take
+    too long, it is skipped, and the result's `confirmed` is False.
 
     Args:
         scenario: A `Scenario`, a file, or a dict with the structure of a scenario file. Its sweep is ignored.

@@ -37,7 +37,9 @@ TOTALS = (
 
 @dataclass(frozen=True)
 class Round:
-    """A row of Caliper's summary. Latencies are in seconds, and rates per second. A missing value is NaN."""
+    """A row of Caliper's summary. Latencies are in seconds, and rates per second. A missing value
+    is NaN.
+    """
 
     name: str
     succ: float
@@ -110,7 +112,8 @@ def _known(table: caliper_tables.Table) -> list[str]:
 
 
 def _rounds(path: Path, found: caliper_tables.Table) -> Iterator[tuple[Row, Round]]:
-    # The empty first cell keeps a name that begins with # from being a comment. Infinity is the rate of 1 request.
+    # The empty first cell keeps a name that begins with # from being a comment. Infinity is the
+    # rate of 1 request.
     lines = [
         (
             number,
@@ -128,7 +131,8 @@ def _rounds(path: Path, found: caliper_tables.Table) -> Iterator[tuple[Row, Roun
         )
         for name in LATENCIES
     }
-    # A spreadsheet drops the zeros at the end of a number, so the other cells show better how it was rounded.
+    # A spreadsheet drops the zeros at the end of a number, so the other cells show better how it
+    # was rounded.
     step = min(steps["avg_latency"], max(min(steps.values()), LATENCY_STEP))
     for place, row in enumerate(table.rows, 1):
         values = {name: table.number(row, name) for name in KINDS}

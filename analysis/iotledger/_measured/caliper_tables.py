@@ -1,12 +1,14 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Finds Caliper's tables of performance in a page, a log or a saved sheet, and tells the summary from its repetitions.
+"""Finds Caliper's tables of performance in a page, a log or a saved sheet, and tells the summary
+from its repetitions.
 
-Caliper writes each round twice: in a table of its own, and in the summary. The summary comes first in report.html, and
-last in the console. Tables of resources stand between them.
+Caliper writes each round twice: in a table of its own, and in the summary. The summary comes first
+in report.html, and last in the console. Tables of resources stand between them.
 
-Source: Hyperledger Caliper 0.1 to 0.7.1, packages/caliper-core/lib/manager/report: report.js and template/report.html.
+Source: Hyperledger Caliper 0.1 to 0.7.1, packages/caliper-core/lib/manager/report: report.js and
+template/report.html.
 """
 
 from __future__ import annotations
@@ -61,7 +63,9 @@ Line = tuple[int, str]  # its number in the file, and its text
 
 @dataclass
 class Table:
-    """A table of performance. The headings that are Caliper's have their names in SPELLINGS, and then their unit."""
+    """A table of performance. The headings that are Caliper's have their names in SPELLINGS, and
+    then their unit.
+    """
 
     line: int
     headings: list[str]
@@ -87,7 +91,9 @@ def has_header(head: str) -> bool:
 
 
 def find(file: TextFile) -> list[Table]:
-    """The tables that together have each round once; none if the file has none. @throws MeasurementError"""
+    """The tables that together have each round once; none if the file has none. @throws
+    MeasurementError
+    """
     tables = _tables(
         file, _page_lines(file) if is_page(file.head) else log_lines.unwrapped(file.lines())
     )
@@ -176,7 +182,8 @@ def _header(number: int, line: str) -> Table | None:
 
 
 def _cells(line: str, table: Table) -> list[str]:
-    """The cells of a line. Where nothing quotes a name, the name gets the cells that are too many."""
+    """The cells of a line. Where nothing quotes a name, the name gets the cells that are too many.
+    """
     if table.separator == " ":
         cells = (
             re.sub(r"(?<=\d) (?=(?:tps|TPS|m?s)\b)", "", line)

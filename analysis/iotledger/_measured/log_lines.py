@@ -1,7 +1,8 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Removes what container runtimes, log collectors and terminals add to the lines that a program writes.
+"""Removes what container runtimes, log collectors and terminals add to the lines that a program
+writes.
 
     peer0.org1  | LINE                                     docker compose logs
     peer0.org1|LINE                                        logspout
@@ -34,7 +35,8 @@ STAMP = re.compile(
     r"(\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d):(\d\d(?:\.\d+)?)"
     r"(?: ?(UTC|[A-Z]{1,4}T|MSK|WIB|Z|[+-]\d\d(?::?\d\d)?)\b)?"
 )
-# Hours east of UTC, for the abbreviations that mean one thing. CST, IST and BST each name several zones.
+# Hours east of UTC, for the abbreviations that mean one thing. CST, IST and BST each name several
+# zones.
 ZONES = {
     "": 0,
     "Z": 0,
@@ -137,7 +139,9 @@ def source_of(prefix: str) -> tuple[str, str]:
 
 
 def seconds_of(stamp: re.Match[str]) -> float:
-    """The Unix time of a match of STAMP; NaN if there is no such date. An unknown time zone is read as UTC."""
+    """The Unix time of a match of STAMP; NaN if there is no such date. An unknown time zone is read
+    as UTC.
+    """
     return _start_of_minute(stamp[1], stamp[3] or "") + float(stamp[2])
 
 

@@ -47,13 +47,15 @@ PEER = re.compile(
 class PeerLog:
     """What peers have logged, in order of time. Durations are elapsed times in seconds.
 
-    Each table has `peer` (the container or pod in the line's prefix, or ""), `time_s` (the line's timestamp as Unix
-    time, or NaN) and `line` (its number in the file), and these columns:
+    Each table has `peer` (the container or pod in the line's prefix, or ""), `time_s` (the line's
+    timestamp as Unix time, or NaN) and `line` (its number in the file), and these columns:
 
-    * `blocks`: `channel`, `number`, `transactions`, `validation_s` and `commit_s`. Fabric rounds both durations down to
+    * `blocks`: `channel`, `number`, `transactions`, `validation_s` and `commit_s`. Fabric rounds
+      both durations down to
       milliseconds. The values of a missing line are NaN. The time is that of the commit, or else of the validation.
     * `chaincode`: `channel`, `chaincode` and `duration_s`, which is rounded down as well.
-    * `calls`: `method` (Endorse, Submit, Evaluate, CommitStatus or ProcessProposal), `code` and `duration_s`.
+    * `calls`: `method` (Endorse, Submit, Evaluate, CommitStatus or ProcessProposal), `code` and
+      `duration_s`.
 
     `notes` has a sentence for each thing that a user should know about the file.
     """
@@ -68,8 +70,9 @@ class PeerLog:
     def application(self) -> PeerLog:
         """The log without what is not part of a benchmark.
 
-        That is: system chaincodes and the calls that ran them, failed calls, block 0, and the blocks before the first
-        call of an application chaincode on their channel, if there is such a call.
+        That is: system chaincodes and the calls that ran them, failed calls, block 0, and the
+        blocks before the first call of an application chaincode on their channel, if there is such
+        a call.
         """
         is_system = self.chaincode["chaincode"].isin(SYSTEM_CHAINCODES)
         has_times = not any(
@@ -95,7 +98,9 @@ def read_peer_log(path: str | os.PathLike[str]) -> PeerLog:
 
 
 def parse(file: TextFile, expected: str) -> PeerLog:
-    """@param expected what the error for a file without any line of Fabric asks for @throws MeasurementError"""
+    """@param expected what the error for a file without any line of Fabric asks for @throws
+    MeasurementError
+    """
     messages = Messages()
     rows = messages.read(file.lines())
     if (rows["kind"] == START).all():
@@ -134,7 +139,9 @@ def parse(file: TextFile, expected: str) -> PeerLog:
 
 
 def _blocks(rows: pd.DataFrame) -> pd.DataFrame:
-    """Joins each commit with the last validation of its block. A peer that restarts validates a block again."""
+    """Joins each commit with the last validation of its block. A peer that restarts validates a
+    block again.
+    """
     has_times = rows["time_s"].notna().all()
     if has_times:
         rows = rows.sort_values(["time_s", "number", "kind"], kind="stable")
@@ -186,8 +193,9 @@ def _blocks(rows: pd.DataFrame) -> pd.DataFrame:
 
 
 def _callers(chaincodes: pd.DataFrame, calls: pd.DataFrame, clock: str) -> Iterator[int]:
-    """The index of the call that ran each chaincode. A call does not name its chaincode, so this is the first call of
-    the same peer that began before the chaincode and ended after it. @param clock the column that orders the rows
+    """The index of the call that ran each chaincode. A call does not name its chaincode, so this is
+    the first call of the same peer that began before the chaincode and ended after it.
+    @param clock the column that orders the rows
     """
     for peer, own in chaincodes.groupby("peer"):
         candidates = calls[(calls["peer"] == peer) & calls["method"].isin(PROPOSALS)]

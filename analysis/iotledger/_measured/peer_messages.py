@@ -9,11 +9,12 @@
     [mychannel][df17d1ff] Exit chaincode: name:"basic"  (1ms)                         1.4
     unary call completed grpc.method=Endorse … grpc.code=OK grpc.call_duration=6.086182ms
 
-Fields are key=value, except in the format json and in 1.4.0, which write JSON. In the formats json and logfmt, the time
-is the field ts, and a duration is a number of seconds.
+Fields are key=value, except in the format json and in 1.4.0, which write JSON. In the formats json
+and logfmt, the time is the field ts, and a duration is a number of seconds.
 
-Source: Hyperledger Fabric v1.4.0 to v3.1.4: core/committer/txvalidator, core/ledger/kvledger/kv_ledger.go,
-core/endorser/endorser.go, common/grpclogging/server.go and common/flogging.
+Source: Hyperledger Fabric v1.4.0 to v3.1.4: core/committer/txvalidator,
+core/ledger/kvledger/kv_ledger.go, core/endorser/endorser.go, common/grpclogging/server.go and
+common/flogging.
 """
 
 from __future__ import annotations
@@ -32,7 +33,8 @@ from . import log_lines
 
 VALIDATED, COMMITTED, CHAINCODE, CALL, START = range(5)  # kinds of message
 METHODS = ("Endorse", "Submit", "Evaluate", "CommitStatus", "ProcessProposal")
-# `subject` is a channel or a method, and `name` a chaincode or a code. `digest` tells a line from all but its copies.
+# `subject` is a channel or a method, and `name` a chaincode or a code. `digest` tells a line from
+# all but its copies.
 COLUMNS = {
     "line": "int64",
     "peer": "int32",
@@ -236,8 +238,9 @@ class Messages:
         return True
 
     def _repeats(self, source: int, time: float, digest: int) -> int:
-        """How often a line has occurred since the time last changed. Without a sequence number, two calls in the same
-        millisecond may have equal lines."""
+        """How often a line has occurred since the time last changed. Without a sequence number, two
+        calls in the same millisecond may have equal lines.
+        """
         if source not in self._moments or self._moments[source][0] != time:
             self._moments[source] = time, {}
         seen = self._moments[source][1]
@@ -245,7 +248,9 @@ class Messages:
         return seen[digest]
 
     def _table(self) -> pd.DataFrame:
-        """Texts are categories, and numbers are as narrow as they can be: a log may have millions of rows."""
+        """Texts are categories, and numbers are as narrow as they can be: a log may have millions
+        of rows.
+        """
         cells, self._cells = np.frombuffer(self._cells).reshape(-1, len(COLUMNS)), array("d")
         columns = {
             name: cells[:, place].astype(kind) for place, (name, kind) in enumerate(COLUMNS.items())

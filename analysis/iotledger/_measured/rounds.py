@@ -15,7 +15,9 @@ MOST_NAMES = 8  # in a note
 
 
 def pair_rounds(report: CaliperReport, labels: Sequence[str]) -> tuple[dict[str, Round], list[str]]:
-    """The measured rounds by the labels of the simulated ones, and sentences on those that do not match."""
+    """The measured rounds by the labels of the simulated ones, and sentences on those that do not
+    match.
+    """
     measured = _by_label(report.rounds)
     pairs = {label: label for label in measured if label in labels}
     notes = []

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Reads a text file of any size once, from start to end, whatever its compression, encoding and line endings."""
+"""Reads a text file of any size once, from start to end, whatever its compression, encoding and
+line endings.
+"""
 
 from __future__ import annotations
 
@@ -34,11 +36,15 @@ ARCHIVES = {
 
 
 class MeasurementError(ValueError):
-    """A file that has no measurements, or cannot be read. The message is one line, and names the file and the cause."""
+    """A file that has no measurements, or cannot be read. The message is one line, and names the
+    file and the cause.
+    """
 
 
 class TextFile:
-    """An open file. `head` is its first megabyte, and `notes` says what was wrong with it once it has been read."""
+    """An open file. `head` is its first megabyte, and `notes` says what was wrong with it once it
+    has been read.
+    """
 
     def __init__(self, path: Path, stream: io.BufferedIOBase) -> None:
         """Reads the head. @throws MeasurementError if the file is empty or not text"""
@@ -71,7 +77,9 @@ class TextFile:
         yield self._decoder.decode(b"", final=True)
 
     def lines(self) -> Iterator[str]:
-        """All lines, each with its newline if it has one. Of a line longer than a megabyte, the middle is omitted."""
+        """All lines, each with its newline if it has one. Of a line longer than a megabyte, the
+        middle is omitted.
+        """
         rest = ""
         for chunk in self.chunks():
             lines = io.StringIO(rest + chunk.replace("\0", "")).readlines()
@@ -100,7 +108,9 @@ class TextFile:
 
 @contextmanager
 def opened(path: str | os.PathLike[str]) -> Iterator[TextFile]:
-    """Opens a file or a pipe. @throws MeasurementError, also in place of an OSError while the file is read"""
+    """Opens a file or a pipe. @throws MeasurementError, also in place of an OSError while the file
+    is read
+    """
     path = Path(path)
     try:
         if path.is_dir():

@@ -55,7 +55,9 @@ class Message(NamedTuple):
 
 
 class Verdict(NamedTuple):
-    """The outcome of a key verification, or of asking devices to confirm a key. It is truthy if the outcome is ok."""
+    """The outcome of a key verification, or of asking devices to confirm a key. It is truthy if the
+    outcome is ok.
+    """
 
     outcome: str
     """ok, mismatch, timeout (an answer is missing) or undeliverable (the device has no such key)."""
@@ -133,7 +135,9 @@ class Reply(NamedTuple):
 
 
 class Refused(Exception):
-    """Raise this in a chaincode or a service handler to return an error response. The run continues."""
+    """Raise this in a chaincode or a service handler to return an error response. The run
+    continues.
+    """
 
     def __init__(self, message: str = "refused", status: int = 1):
         """`status` is the status code of a service's response, from 1.

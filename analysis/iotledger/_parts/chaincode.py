@@ -118,7 +118,9 @@ class _Keys:
         return self.get(key) is not None
 
     def __setitem__(self, key: str, value: Any) -> None:
-        """Writes bytes, a string, a number or any JSON-serializable value. `get` returns it as a string."""
+        """Writes bytes, a string, a number or any JSON-serializable value. `get` returns it as a
+        string.
+        """
         self._stub.put(self._collection, _key(key), to_bytes(value))
 
     def __delitem__(self, key: str) -> None:
@@ -127,53 +129,63 @@ class _Keys:
     __iter__ = None  # else Python would ask for the keys 0, 1, 2 …
 
     def range(self, start: str = "", end: str = "") -> list[tuple[str, str]]:
-        """Returns the keys and values from `start` up to but excluding `end`; by default, all except composite keys.
+        """Returns the keys and values from `start` up to but excluding `end`; by default, all
+        except composite keys.
 
         The transaction is invalid if another transaction changes this range before it is committed.
         """
         return list(self.scan(start, end))
 
     def items(self, prefix: str = "") -> list[tuple[str, str]]:
-        """Returns the keys that start with `prefix`, and their values. A `composite_key` also works as a prefix:
+        """Returns the keys that start with `prefix`, and their values. A `composite_key` also works
+        as a prefix:
 
             state[state.composite_key("colour", "red", name)] = "1"
             names = [state.split_key(key)[-1] for key, _ in state.items(state.composite_key("colour", "red"))]
 
-        This is Fabric's GetStateByPartialCompositeKey. If the prefix ends in the middle of a composite key's attribute,
-        the transaction's read set covers all keys that match the complete attributes before it.
+        This is Fabric's GetStateByPartialCompositeKey. If the prefix ends in the middle of a
+        composite key's attribute, the transaction's read set covers all keys that match the
+        complete attributes before it.
         """
         return list(self.scan(prefix=prefix))
 
     def scan(self, start: str = "", end: str = "", *, prefix: str = "") -> Items:
-        """Iterates over a key range (like `range`), or over the keys with a `prefix` (like `items`).
+        """Iterates over a key range (like `range`), or over the keys with a `prefix` (like
+        `items`).
 
-        The peer sends 100 results at a time. If you leave the loop early, the transaction reads only the results
-        that the peer has fetched, so a change further on in the range does not invalidate it.
+        The peer sends 100 results at a time. If you leave the loop early, the transaction reads
+        only the results that the peer has fetched, so a change further on in the range does not
+        invalidate it.
         """
         index, _ = self._open(start, end, prefix)
         return self._fetch(index, _key(prefix))
 
     def query(self, query: Query, **options: Any) -> list[tuple[str, str]]:
-        """Returns the keys and JSON values that match a rich query. It needs `fabric.stateDatabase: CouchDB`.
+        """Returns the keys and JSON values that match a rich query. It needs
+        `fabric.stateDatabase: CouchDB`.
 
             state.query({"owner": "Tom", "size": {"$gt": 5}}, sort=[{"size": "desc"}])
 
-        `query` is a selector or a whole CouchDB query, as a dict or as JSON. `options` are added to the query. The
-        query is not repeated at validation, so a change of its results does not invalidate the transaction.
+        `query` is a selector or a whole CouchDB query, as a dict or as JSON. `options` are added to
+        the query. The query is not repeated at validation, so a change of its results does not
+        invalidate the transaction.
         """
         return list(
             self._fetch(self._stub.query(self._collection, _rich(query, options), 0, "")[0])
         )
 
     def policy(self, key: str) -> str | None:
-        """Returns the endorsement policy of a key, such as `AND('Org1MSP.peer')`, or None if it has none."""
+        """Returns the endorsement policy of a key, such as `AND('Org1MSP.peer')`, or None if it has
+        none.
+        """
         return self._stub.policy(self._collection, _key(key)) or None
 
     def set_policy(self, key: str, policy: str | Iterable[str] | None) -> None:
-        """Sets the endorsement policy that later writes of a key must meet, in place of the chaincode's policy.
+        """Sets the endorsement policy that later writes of a key must meet, in place of the
+        chaincode's policy.
 
-        `policy` is a signature policy such as `OR('Org1MSP.peer', 'Org2MSP.peer')`, or a list of MSP IDs whose peers
-        must all endorse. None removes the key's policy.
+        `policy` is a signature policy such as `OR('Org1MSP.peer', 'Org2MSP.peer')`, or a list of
+        MSP IDs whose peers must all endorse. None removes the key's policy.
         """
         if not isinstance(policy, str) or (policy and "(" not in policy):
             names = [policy] if isinstance(policy, str) else sorted(set(policy or ()))
@@ -210,7 +222,8 @@ class _Keys:
 
 
 class Collection(_Keys):
-    """A private data collection, as `State.collection` returns it. You read and write it like the state.
+    """A private data collection, as `State.collection` returns it. You read and write it like the
+    state.
 
         state.collection("prices")[asset] = state.transient["price"]
 
@@ -218,7 +231,9 @@ class Collection(_Keys):
     """
 
     def hash(self, key: str) -> bytes | None:
-        """Returns the SHA-256 hash of a key's value, or None if the key does not exist. Non-members can read it."""
+        """Returns the SHA-256 hash of a key's value, or None if the key does not exist. Non-members
+        can read it.
+        """
         return self._stub.hash(self._collection, _key(key))
 
     def purge(self, key: str) -> None:
@@ -235,8 +250,8 @@ class State(_Keys):
                     raise il.Refused("a meter never falls")
                 state[meter] = reading
 
-    Each access is added to the transaction's read or write set. As in Fabric, a read returns the committed value, so
-    an invocation does not see its own writes.
+    Each access is added to the transaction's read or write set. As in Fabric, a read returns the
+    committed value, so an invocation does not see its own writes.
     """
 
     def __init__(self, stub: _core.Stub):
@@ -253,12 +268,14 @@ class State(_Keys):
         prefix: str = "",
         query: Query | None = None,
     ) -> Page:
-        """Returns one page of at most `size` results of a key range, a key `prefix` or a rich `query`.
+        """Returns one page of at most `size` results of a key range, a key `prefix` or a rich
+        `query`.
 
             first = state.page(20, prefix="meter")
             second = state.page(20, first.bookmark, prefix="meter")
 
-        As in Fabric, an invocation is refused if it both runs a paginated query and writes to the state.
+        As in Fabric, an invocation is refused if it both runs a paginated query and writes to the
+        state.
         """
         if not 0 < int(size) < 2**31:
             raise Refused(f"expected a page size from 1 to {2**31 - 1}, got {size}")
@@ -271,7 +288,9 @@ class State(_Keys):
         return Page(list(self._fetch(index, _key(prefix))), bookmark)
 
     def collection(self, name: str) -> Collection:
-        """Returns a private data collection of the chaincode, or an implicit one such as `_implicit_org_Org1MSP`."""
+        """Returns a private data collection of the chaincode, or an implicit one such as
+        `_implicit_org_Org1MSP`.
+        """
         if not name:
             raise Refused("collection must not be an empty string")
         return Collection(self._stub, name)
@@ -279,11 +298,12 @@ class State(_Keys):
     def invoke(
         self, chaincode: str, function: str, *arguments: Any, channel: str = ""
     ) -> ChaincodeResponse:
-        """Calls another chaincode of `fabric.chaincodes`: `if state.invoke("token", "pay", owner, 5): ...`.
+        """Calls another chaincode of `fabric.chaincodes`:
+        `if state.invoke("token", "pay", owner, 5): ...`.
 
-        The called chaincode's reads and writes become part of this transaction, which must then also meet that
-        chaincode's endorsement policy. A call to another `channel` of the peer is only a query: its reads are not
-        validated, and its writes are discarded.
+        The called chaincode's reads and writes become part of this transaction, which must then
+        also meet that chaincode's endorsement policy. A call to another `channel` of the peer is
+        only a query: its reads are not validated, and its writes are discarded.
         """
         status, message, payload = self._stub.invoke(
             f"{chaincode}/{channel}" if channel else chaincode,
@@ -295,7 +315,9 @@ class State(_Keys):
         )
 
     def start_write_batch(self) -> None:
-        """Buffers subsequent writes, to send them to the peer in one batch instead of one by one (Fabric 3.1 on)."""
+        """Buffers subsequent writes, to send them to the peer in one batch instead of one by one
+        (Fabric 3.1 on).
+        """
         self._stub.start_write_batch()
 
     def finish_write_batch(self) -> None:
@@ -305,7 +327,8 @@ class State(_Keys):
     def composite_key(self, object_type: str, *attributes: str | int) -> str:
         """Creates a composite key from a type and its attributes, like Fabric's CreateCompositeKey.
 
-        The invocation is refused if the type or an attribute contains the character U+0000 or U+10FFFF.
+        The invocation is refused if the type or an attribute contains the character U+0000 or
+        U+10FFFF.
         """
         return self._stub.composite_key(
             _key(object_type), [_key(attribute) for attribute in attributes]
@@ -313,7 +336,9 @@ class State(_Keys):
 
     @staticmethod
     def split_key(key: str) -> list[str]:
-        """Returns the type and the attributes of a `composite_key`. For any other key, the invocation is refused."""
+        """Returns the type and the attributes of a `composite_key`. For any other key, the
+        invocation is refused.
+        """
         first, *parts = key.split(SEPARATOR)
         if first or len(parts) < 2 or parts[-1]:
             raise Refused(f"not a composite key: {key!r}")
@@ -351,17 +376,23 @@ class State(_Keys):
 
     @property
     def creator(self) -> bytes:
-        """The caller's identity: Fabric's SerializedIdentity, which contains the MSP ID and the certificate."""
+        """The caller's identity: Fabric's SerializedIdentity, which contains the MSP ID and the
+        certificate.
+        """
         return self._stub.proposal()[3]
 
     @property
     def client(self) -> ClientIdentity:
-        """The caller's MSP ID, ID and attributes: `state.client.attributes.get("role") == "auditor"`."""
+        """The caller's MSP ID, ID and attributes:
+        `state.client.attributes.get("role") == "auditor"`.
+        """
         return ClientIdentity(*self._stub.caller())
 
     @property
     def transient(self) -> dict[str, bytes]:
-        """The proposal's transient data, by name. The endorsers see it, but it is not part of the transaction."""
+        """The proposal's transient data, by name. The endorsers see it, but it is not part of the
+        transaction.
+        """
         return self._stub.transient()
 
     @property
@@ -371,7 +402,9 @@ class State(_Keys):
 
 
 def _rich(query: Query, options: Mapping[str, Any]) -> str:
-    """The JSON of a CouchDB query. A string that is not a JSON object is left for the peer to refuse."""
+    """The JSON of a CouchDB query. A string that is not a JSON object is left for the peer to
+    refuse.
+    """
     try:
         found = json.loads(query) if isinstance(query, str) else dict(query)
     except ValueError:
@@ -392,9 +425,11 @@ def _key(key: Any) -> str:
 def invoke(
     find: Callable[[str], Callable[..., Any] | None], stub: _core.Stub, arguments: list[str]
 ) -> tuple[int, str, bytes]:
-    """Calls a function of a chaincode. A caller's mistake is an answer, as with Fabric's contract API.
+    """Calls a function of a chaincode. A caller's mistake is an answer, as with Fabric's contract
+    API.
 
-    @param find returns the function of a name @param arguments the name first
+    @param find returns the function of a name
+    @param arguments the name first
     @return the status, the message and the payload of its response
     """
     name, *values = arguments or [""]

@@ -15,7 +15,9 @@ from .tasks import Stage
 
 
 class Trace(SimpleNamespace):
-    """One event of a trace source. It has `time`, `node`, and the fields that `trace_sources` lists for the source."""
+    """One event of a trace source. It has `time`, `node`, and the fields that `trace_sources` lists
+    for the source.
+    """
 
     time: float
     """Simulated time [s]."""

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Recognises common mistakes with coroutines in simulated time, and words an error that says how to fix each."""
+"""Recognises common mistakes with coroutines in simulated time, and words an error that says how to
+fix each.
+"""
 
 from __future__ import annotations
 
@@ -30,7 +32,8 @@ NO_ASYNCIO = (
     "node.spawn for a task, node.queue and node.first between tasks, "
     "and node.receive(timeout) for messages"
 )
-# What these call is no part of the simulated world: a trace callback, or a module that is being imported.
+# What these call is no part of the simulated world: a trace callback, or a module that is being
+# imported.
 OUTSIDE = tuple(
     os.path.join(os.path.dirname(__file__), name) for name in ("listeners.py", "own_code.py")
 )
@@ -47,7 +50,9 @@ def is_discarding(frame: FrameType) -> bool:
 
 
 def raised_in(frame: FrameType, error: BaseException) -> BaseException:
-    """Gives an error the traceback of the user's line that has led to a frame, without raising it there."""
+    """Gives an error the traceback of the user's line that has led to a frame, without raising it
+    there.
+    """
     frame = _users_frame(frame)
     return error.with_traceback(TracebackType(None, frame, frame.f_lasti, frame.f_lineno))
 
@@ -80,7 +85,9 @@ def not_async(program: Any, returned: object) -> TypeError:
 
 
 def check_form(function: Any, may_await: bool, may_yield: bool) -> None:
-    """Raises TypeError, in words that follow "expected", for a generator or a coroutine that would never be run."""
+    """Raises TypeError, in words that follow "expected", for a generator or a coroutine that would
+    never be run.
+    """
     name, place = _definition(function)
     yields = inspect.isgeneratorfunction(function) or inspect.isasyncgenfunction(function)
     if yields and may_await:
@@ -106,9 +113,11 @@ def _definition(function: Any) -> tuple[str, str]:
 
 
 def check_truth_test(frame: FrameType, makers: Iterable[type]) -> None:
-    """Somebody asks whether a Future is true. @throws TypeError if it comes straight from a method of @p makers
+    """Somebody asks whether a Future is true. @throws TypeError if it comes straight from a method
+    of @p makers
 
-    Any other gets a warning only, as the program may just ask whether a variable or an entry is None.
+    Any other gets a warning only, as the program may just ask whether a variable or an entry is
+    None.
     """
     if frame.f_code.co_filename.startswith(OURS):
         return
@@ -123,7 +132,9 @@ def check_truth_test(frame: FrameType, makers: Iterable[type]) -> None:
 
 @lru_cache(maxsize=256)
 def _called_method(code: CodeType, offset: int) -> str:
-    """The name of the method whose result the instruction at an offset takes; empty if it takes something else."""
+    """The name of the method whose result the instruction at an offset takes; empty if it takes
+    something else.
+    """
     *earlier, call = [step for step in dis.get_instructions(code) if step.offset < offset]
 
     def start(step: dis.Instruction) -> object:
@@ -154,7 +165,9 @@ def warn_of_loop(frame: FrameType, calls: int) -> None:
 
 
 def explained(error: BaseException) -> BaseException:
-    """An exception of the user's code, with the fix if it comes of asyncio or of a future that was not awaited."""
+    """An exception of the user's code, with the fix if it comes of asyncio or of a future that was
+    not awaited.
+    """
     if isinstance(error, AttributeError) and isinstance(error.obj, _core.Future):
         error.args = (
             f"'await' is missing: a Future has no attribute {error.name!r}, but its result may have",
@@ -176,7 +189,8 @@ def _before_asyncio(trace: TracebackType | None) -> TracebackType | None:
 
 @contextlib.contextmanager
 def watched(parts: Iterable[Any], fail: Callable[[BaseException], None]) -> Iterator[None]:
-    """Makes it an error if a part calls `time.sleep`, or discards a coroutine. Python has no hook for either.
+    """Makes it an error if a part calls `time.sleep`, or discards a coroutine. Python has no hook
+    for either.
 
     Args:
         parts: Functions, classes or objects, whose modules may have run `from time import sleep` already.

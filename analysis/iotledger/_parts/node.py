@@ -26,7 +26,8 @@ class _Receiving(Claim[Message | None]):
 
 
 class Node(Participant):
-    """A device that runs your code. Its program is an `async def` that receives the node and the scenario's parameters:
+    """A device that runs your code. Its program is an `async def` that receives the node and the
+    scenario's parameters:
 
         async def meter(node: il.Node, period: str = "10s") -> None:
             while True:
@@ -34,8 +35,9 @@ class Node(Participant):
                 ack = await node.publish(f"meter/{node.number}", 42, qos=1)
                 node.record(wait_s=ack.latency)
 
-    An operation starts as soon as you call its method, so you only have to await it if you need the result. When the
-    node crashes, `Crashed` is raised in its tasks. After a restart, the program runs from the beginning.
+    An operation starts as soon as you call its method, so you only have to await it if you need the
+    result. When the node crashes, `Crashed` is raised in its tasks. After a restart, the program
+    runs from the beginning.
     """
 
     restarts: int
@@ -62,7 +64,9 @@ class Node(Participant):
 
     @property
     def is_connected(self) -> bool:
-        """Whether the device is connected to its broker. It stays true until the device detects a lost connection."""
+        """Whether the device is connected to its broker. It stays true until the device detects a
+        lost connection.
+        """
         return self._device.is_connected()
 
     def publish(
@@ -77,11 +81,13 @@ class Node(Participant):
     ) -> Future[Ack]:
         """Publishes a message: `ack = await node.publish("plant/oven", 200, qos=1)`.
 
-        `payload` is bytes, a string, a number or any JSON-serializable value. It is padded with zeros up to `size`.
-        The padding takes no memory in the simulator while the message is in transit, and all receiving programs share
-        one copy of it. `qos` defaults to the scenario's `mqtt.qos`. While the device is disconnected, QoS 0 messages
-        are lost, and others are queued until it reconnects. After `disconnect` or `deep_sleep`, all messages are queued
-        until `connect`. `timeout` limits how long you wait for the result; the message stays in flight afterward.
+        `payload` is bytes, a string, a number or any JSON-serializable value. It is padded with
+        zeros up to `size`. The padding takes no memory in the simulator while the message is in
+        transit, and all receiving programs share one copy of it. `qos` defaults to the scenario's
+        `mqtt.qos`. While the device is disconnected, QoS 0 messages are lost, and others are queued
+        until it reconnects. After `disconnect` or `deep_sleep`, all messages are queued until
+        `connect`. `timeout` limits how long you wait for the result; the message stays in flight
+        afterward.
         """
         if qos is None:
             qos = self._qos
@@ -98,7 +104,8 @@ class Node(Participant):
         return future
 
     def subscribe(self, topic: str, qos: int | None = None) -> Future[bool]:
-        """Subscribes to a topic or a filter such as `plant/#`. The result is True if the broker granted it.
+        """Subscribes to a topic or a filter such as `plant/#`. The result is True if the broker
+        granted it.
 
         The device resubscribes automatically after each reconnect.
         """
@@ -118,10 +125,11 @@ class Node(Participant):
     def receive(
         self, timeout: Duration | None = None, *, topic: str | None = None
     ) -> Future[Message | None]:
-        """Waits for the next message, or returns None after `timeout`: `message = await node.receive("5s")`.
+        """Waits for the next message, or returns None after `timeout`:
+        `message = await node.receive("5s")`.
 
-        Messages are queued in order until a task receives them. With `topic`, a topic name or filter, only matching
-        messages are returned.
+        Messages are queued in order until a task receives them. With `topic`, a topic name or
+        filter, only matching messages are returned.
         """
         future = _Receiving()
         future.filter = None if topic is None else _text(topic, "topic")
@@ -144,10 +152,12 @@ class Node(Participant):
         return future
 
     def connect(self, timeout: Duration = TIMEOUT) -> Future[bool]:
-        """Connects to the broker after `disconnect` or `deep_sleep`: `if await node.connect(): ...`.
+        """Connects to the broker after `disconnect` or `deep_sleep`:
+        `if await node.connect(): ...`.
 
-        The result is False if there is no connection after `timeout`. The device then keeps trying until you call
-        `disconnect` or `deep_sleep`. A radio that was switched off first joins its network.
+        The result is False if there is no connection after `timeout`. The device then keeps trying
+        until you call `disconnect` or `deep_sleep`. A radio that was switched off first joins its
+        network.
         """
         future: Future[bool] = Future()
         time = seconds(timeout)
@@ -161,10 +171,12 @@ class Node(Participant):
         return future
 
     def disconnect(self, timeout: Duration = TIMEOUT) -> Future[None]:
-        """Waits until all published messages are acknowledged, sends DISCONNECT and closes the connection.
+        """Waits until all published messages are acknowledged, sends DISCONNECT and closes the
+        connection.
 
-        After `timeout`, the connection is aborted instead, and unacknowledged QoS 1 and 2 messages are kept for the
-        next one. The device stays awake, and does not reconnect until you call `connect`.
+        After `timeout`, the connection is aborted instead, and unacknowledged QoS 1 and 2 messages
+        are kept for the next one. The device stays awake, and does not reconnect until you call
+        `connect`.
         """
         future: Future[None] = Future()
         self._count_instant(True)
@@ -172,11 +184,12 @@ class Node(Participant):
         return future
 
     def deep_sleep(self, duration: Duration, timeout: Duration = TIMEOUT) -> Future[None]:
-        """Disconnects like `disconnect`, sleeps for `duration`, and boots: `await node.deep_sleep("10min")`.
+        """Disconnects like `disconnect`, sleeps for `duration`, and boots:
+        `await node.deep_sleep("10min")`.
 
-        The board draws its host's sleep power, and all tasks of the device are paused. A Wi-Fi radio is switched off; a
-        cellular modem stays registered. The device wakes up disconnected. Unlike with MicroPython's `deepsleep`, the
-        program continues and keeps its variables.
+        The board draws its host's sleep power, and all tasks of the device are paused. A Wi-Fi
+        radio is switched off; a cellular modem stays registered. The device wakes up disconnected.
+        Unlike with MicroPython's `deepsleep`, the program continues and keeps its variables.
         """
         future: Future[None] = Future()
         time = seconds(duration)
@@ -186,20 +199,25 @@ class Node(Participant):
         return future
 
     def queue(self, maxsize: int = 0) -> Queue[Any]:
-        """Creates a queue between this device's tasks, with room for `maxsize` items (0: no limit)."""
+        """Creates a queue between this device's tasks, with room for `maxsize` items (0: no limit).
+        """
         return Queue(self, maxsize)
 
     def first(self, *things: Awaitable[Any]) -> Future[tuple[int, Any]]:
-        """Waits for the first of several things: `which, value = await node.first(node.receive(), node.sleep(5))`.
+        """Waits for the first of several things: `which, value = await node.first(node.receive(),
+        node.sleep(5))`.
 
-        The result is the position of that argument, from 0, and its result. Of several that are ready, the earliest
-        argument wins. Among the others, a `receive` or a queue's `get` takes nothing, a `put` that still waits is
-        withdrawn, and a coroutine is cancelled. Tasks and other operations, such as `publish`, continue.
+        The result is the position of that argument, from 0, and its result. Of several that are
+        ready, the earliest argument wins. Among the others, a `receive` or a queue's `get` takes
+        nothing, a `put` that still waits is withdrawn, and a coroutine is cancelled. Tasks and
+        other operations, such as `publish`, continue.
         """
         return First(self, things)
 
     def connected(self) -> Future[None]:
-        """Waits until the device is connected to its broker. Completes immediately if it is already connected."""
+        """Waits until the device is connected to its broker. Completes immediately if it is already
+        connected.
+        """
         future = self._connection or Future()
         self._count_instant(self.is_connected)
         if self.is_connected:
@@ -209,22 +227,25 @@ class Node(Participant):
         return future
 
     def lost(self) -> Future[str]:
-        """Waits until the device next loses its connection to the broker. The result is the reason."""
+        """Waits until the device next loses its connection to the broker. The result is the reason.
+        """
         self._count_instant()
         self._loss = self._loss or Future()
         return self._loss
 
     def verify(self, owner: str) -> Future[Verdict]:
-        """Verifies a public key with the `keyVerification` strategy: `if await node.verify("device3"): ...`.
+        """Verifies a public key with the `keyVerification` strategy:
+        `if await node.verify("device3"): ...`.
 
-        `owner` names the key's owner: a device of the `keyVerification` section, a device that runs a program, or a
-        topic of the protocol SSCP. A device verifies one key at a time, and starts only once all keys have been
-        distributed.
+        `owner` names the key's owner: a device of the `keyVerification` section, a device that runs
+        a program, or a topic of the protocol SSCP. A device verifies one key at a time, and starts
+        only once all keys have been distributed.
         """
         return self._verify(owner, None, 0)
 
     def send(self, owner: str, payload: Any = b"", *, size: Size = 0) -> Future[Verdict]:
-        """Verifies a key like `verify`. If verification succeeds, encrypts `payload` with that key and sends it.
+        """Verifies a key like `verify`. If verification succeeds, encrypts `payload` with that key
+        and sends it.
 
         The recipient's program gets the payload from `receive`.
         """
@@ -238,11 +259,13 @@ class Node(Participant):
         endorsers: Iterable[str] = (),
         chaincode: str = "",
     ) -> Future[Transaction]:
-        """Submits a transaction to be endorsed, ordered and committed: `await node.submit("report", node.name, 7)`.
+        """Submits a transaction to be endorsed, ordered and committed:
+        `await node.submit("report", node.name, 7)`.
 
-        The chaincode receives each argument as a string. `transient` is data that the endorsers see, but that is not
-        part of the transaction. `endorsers` are the MSP IDs of the organizations that endorse; by default, the gateway
-        chooses them. `chaincode` is the name of one of `fabric.chaincodes`; the default is `fabric.chaincode`.
+        The chaincode receives each argument as a string. `transient` is data that the endorsers
+        see, but that is not part of the transaction. `endorsers` are the MSP IDs of the
+        organizations that endorse; by default, the gateway chooses them. `chaincode` is the name of
+        one of `fabric.chaincodes`; the default is `fabric.chaincode`.
         """
         return self._invoke(function, arguments, False, transient, endorsers, chaincode)
 
@@ -256,13 +279,15 @@ class Node(Participant):
     ) -> Future[Transaction]:
         """Evaluates a chaincode function on one peer, as a query. Nothing is written to the ledger.
 
-        The options are those of `submit`. If you give `endorsers`, a peer of one of these organizations is queried.
+        The options are those of `submit`. If you give `endorsers`, a peer of one of these
+        organizations is queried.
         """
         return self._invoke(function, arguments, True, transient, endorsers, chaincode)
 
     def call(self, service: str, *arguments: Any, method: str = "PUT") -> Future[Reply]:
-        """Calls a service of the IoT platform: `reply = await node.call("light", "on")`. Arguments are sent as
-        strings."""
+        """Calls a service of the IoT platform: `reply = await node.call("light", "on")`. Arguments
+        are sent as strings.
+        """
         future: Future[Reply] = Future()
         self._count_instant()
         self._device.call(
@@ -274,10 +299,11 @@ class Node(Participant):
         return future
 
     def record(self, /, **cells: Any) -> None:
-        """Adds a row to devices.csv, for the summary and the report: `node.record(reading=7, wait_s=0.2)`.
+        """Adds a row to devices.csv, for the summary and the report:
+        `node.record(reading=7, wait_s=0.2)`.
 
-        The row also gets the time and the node. A keyword that ends in `_s` is reported in seconds, and one that ends
-        in `_bytes` in bytes.
+        The row also gets the time and the node. A keyword that ends in `_s` is reported in seconds,
+        and one that ends in `_bytes` in bytes.
         """
         self._count_instant()
         self._device.record([(name, to_cell(value)) for name, value in cells.items()])
@@ -322,7 +348,10 @@ class Node(Participant):
         return future
 
     def _deliver(self, message: Message, place: int | None = None) -> None:
-        """Hands a message to who waits for it, or keeps it. @param place in the inbox; None: last"""
+        """Hands a message to who waits for it, or keeps it.
+
+        @param place in the inbox; None: last
+        """
         for receiver in self._receivers:
             if not receiver.done and _fits(receiver.filter, message):
                 self._receivers.remove(receiver)  # which would keep the message
@@ -338,7 +367,9 @@ class Node(Participant):
             task._pause()
 
     def _wake(self) -> None:
-        """Goes on with the tasks whose waits have ended in the sleep, and then with those that await its end."""
+        """Goes on with the tasks whose waits have ended in the sleep, and then with those that
+        await its end.
+        """
         future, self._waking = self._waking, None
         tasks = list(self._tasks)
         for task in tasks:
@@ -375,7 +406,8 @@ def _fits(topic_filter: str | None, message: Message) -> bool:
 
 
 class Firmware:
-    """Runs a program on a node. The simulator calls these methods, as those of its DeviceProgram."""
+    """Runs a program on a node. The simulator calls these methods, as those of its DeviceProgram.
+    """
 
     def __init__(self, node: Node, make: Callable[[], Callable[[Node], Coroutine[Any, Any, Any]]]):
         """@param make returns the program, anew for each start"""

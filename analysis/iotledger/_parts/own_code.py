@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Finds the Python code that a scenario names, and tells whether results were made with the same.
 
-A module of the user's is read anew from its source for each run, and Python's own caches are left out: they miss a
-change within the same second, and all changes of a module that is imported already.
+A module of the user's is read anew from its source for each run, and Python's own caches are left
+out: they miss a change within the same second, and all changes of a module that is imported
+already.
 """
 
 from __future__ import annotations
@@ -74,7 +75,8 @@ class OwnCode:
         self._roots = list(
             dict.fromkeys(str(found.root) for found in self._files.values() if found)
         )
-        # The current folder does not come first in `sys.path` merely because a named module was found there.
+        # The current folder does not come first in `sys.path` merely because a named module was
+        # found there.
         self._first = list(
             dict.fromkeys(
                 str(found.root)
@@ -105,8 +107,8 @@ class OwnCode:
     def active(self) -> Iterator[None]:
         """Has `import` find the user's modules as this run has read them, and then no more.
 
-        The current folder is searched only here, and last: a file in it must not replace a module of a library,
-        unless the scenario names it.
+        The current folder is searched only here, and last: a file in it must not replace a module
+        of a library, unless the scenario names it.
         """
         with _ACTIVE:
             current = os.getcwd()
@@ -218,7 +220,10 @@ class OwnCode:
         return {name_of(path, self._roots): source for path, source in self.sources.items()}
 
     def keep(self, folder: Path) -> dict[str, str]:
-        """Writes the sources into a run's results. @return SHA-256 of the modules that were read, by `name_of`"""
+        """Writes the sources into a run's results.
+
+        @return SHA-256 of the modules that were read, by `name_of`
+        """
         scripts = {
             name_of(path, self._roots): text.encode()
             for part in self._used
@@ -240,7 +245,8 @@ def _refusal(use: Use, expected: str, got: str = "", hint: str = "") -> _core.Sc
 
 
 def with_script(uses: Sequence[Use], objects: Objects) -> Objects:
-    """The objects, and the parts that a scenario names in the script that runs: to import that would run it again.
+    """The objects, and the parts that a scenario names in the script that runs: to import that
+    would run it again.
 
     @throws RuntimeError within the import of a module that a scenario names
     """
@@ -262,7 +268,9 @@ def with_script(uses: Sequence[Use], objects: Objects) -> Objects:
 
 
 def sources_of(part: Any) -> Mapping[str, str]:
-    """The text of the script or of the notebook's cell in which an object was written, by the name of its file."""
+    """The text of the script or of the notebook's cell in which an object was written, by the name
+    of its file.
+    """
     while isinstance(part, partial):
         part = part.func
     members = (

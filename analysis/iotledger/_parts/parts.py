@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""How the simulator's calls reach the functions and classes that users write, for each kind of part."""
+"""How the simulator's calls reach the functions and classes that users write, for each kind of
+part.
+"""
 
 from __future__ import annotations
 
@@ -33,7 +35,9 @@ class Request(NamedTuple):
 
 
 class Load(NamedTuple):
-    """A worker's progress in a workload round, as passed to its rate controller. Each worker has a controller."""
+    """A worker's progress in a workload round, as passed to its rate controller. Each worker has a
+    controller.
+    """
 
     elapsed: float
     """Time since the start of the round [s]."""
@@ -67,7 +71,9 @@ KINDS = {  # by the names of the simulator's OwnKind
 
 
 class Recipe:
-    """A part of the user's: a function, a class of which each participant gets an object, or one object for all."""
+    """A part of the user's: a function, a class of which each participant gets an object, or one
+    object for all.
+    """
 
     def __init__(self, kind: str, part: Any):
         self.kind = KINDS[kind]
@@ -80,7 +86,9 @@ class Recipe:
         ] = {}  # whether a method has the parameter NODE, by name; "": the part itself
 
     def check(self, parameters: Parameters) -> None:
-        """@throws TypeError, in words that follow "expected", if it cannot be called with these parameters"""
+        """@throws TypeError, in words that follow "expected", if it cannot be called with these
+        parameters
+        """
         method, arguments, may_await = self.kind
         if not self.is_function and (
             not hasattr(self.part, method) if method else not _functions(self.part)
@@ -179,7 +187,9 @@ def _functions(contract: Any) -> list[str]:
 
 
 class Handler:
-    """Runs the handler of a provider's services. The simulator calls these methods, as those of a ServiceHandler."""
+    """Runs the handler of a provider's services. The simulator calls these methods, as those of a
+    ServiceHandler.
+    """
 
     def __init__(self, node: Participant, make: Callable[[], Callable[[Request], Any]]):
         """@param make returns the function that handles, anew after each crash"""
@@ -328,7 +338,9 @@ def _checked(duration: Any) -> float:
 
 
 def _guarded(node: Participant, function: Callable[..., Any]) -> Callable[..., Any]:
-    """The same function, whose exception ends the run as one of this participant. It returns None then."""
+    """The same function, whose exception ends the run as one of this participant. It returns None
+    then.
+    """
 
     def call(*arguments: Any) -> Any:
         try:

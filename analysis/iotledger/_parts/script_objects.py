@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Functions, classes and other objects that a script puts into a scenario, and their way to a sweep's processes."""
+"""Functions, classes and other objects that a script puts into a scenario, and their way to a
+sweep's processes.
+"""
 
 from __future__ import annotations
 
@@ -25,7 +27,9 @@ class Objects(dict[str, Any]):
     """Such objects, by the names that stand for them in the scenario: python:meter."""
 
     def put(self, value: Any) -> Any:
-        """A value that YAML can say: the same, with names in the place of other objects, which are added here."""
+        """A value that YAML can say: the same, with names in the place of other objects, which are
+        added here.
+        """
         if isinstance(value, Mapping):
             return {key: self.put(own) for key, own in value.items()}
         if isinstance(value, (list, tuple, range)):
@@ -57,7 +61,8 @@ class Objects(dict[str, Any]):
         )
 
     def named_in(self, scenario_yaml: str, parts: Collection[str]) -> tuple[str, ...]:
-        """The names of those that a scenario has: as one of its @p parts, or in their parameters."""
+        """The names of those that a scenario has: as one of its @p parts, or in their parameters.
+        """
         return tuple(
             name
             for name in sorted(self)
@@ -65,11 +70,11 @@ class Objects(dict[str, Any]):
         )
 
     def pickle(self) -> tuple[bytes, str, str]:
-        """The objects for another process, a digest that changes with them, and the digest of earlier releases,
-        which also changes with the folder of the script.
+        """The objects for another process, a digest that changes with them, and the digest of
+        earlier releases, which also changes with the folder of the script.
 
-        What is written in a script or a notebook travels whole, with the values of the globals that it uses. Of what
-        a module has, only the name travels.
+        What is written in a script or a notebook travels whole, with the values of the globals that
+        it uses. Of what a module has, only the name travels.
 
         @throws ValueError if one cannot travel
         """

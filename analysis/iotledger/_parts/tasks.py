@@ -1,7 +1,8 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Coroutines in simulated time: what they await, how they run, and what every participant can do."""
+"""Coroutines in simulated time: what they await, how they run, and what every participant can do.
+"""
 
 from __future__ import annotations
 
@@ -45,7 +46,9 @@ class Crashed(BaseException):
 
 
 class Future(_core.Future, Generic[T]):
-    """An operation that has started in the simulation. You can `await` its result now, later, or never."""
+    """An operation that has started in the simulation. You can `await` its result now, later, or
+    never.
+    """
 
     __slots__ = ()
 
@@ -56,7 +59,9 @@ class Future(_core.Future, Generic[T]):
             ...
 
     def __bool__(self) -> bool:
-        """Always True. Testing a call without `await`, as in `if node.receive():`, raises TypeError."""
+        """Always True. Testing a call without `await`, as in `if node.receive():`, raises
+        TypeError.
+        """
         if not isinstance(self, Task):
             mistakes.check_truth_test(
                 sys._getframe(1), (Participant, *Participant.__subclasses__())
@@ -68,7 +73,9 @@ class Future(_core.Future, Generic[T]):
 
 
 class Task(Future[T]):
-    """A coroutine that runs concurrently with the other tasks of its node. `await` it for its return value."""
+    """A coroutine that runs concurrently with the other tasks of its node. `await` it for its
+    return value.
+    """
 
     __slots__ = ("_owner", "_paused")
 
@@ -82,11 +89,15 @@ class Task(Future[T]):
         owner._tasks[self] = None
 
     def cancel(self) -> None:
-        """Stops the task at its current `await`; its `finally` blocks run. Awaiting a cancelled task returns None."""
+        """Stops the task at its current `await`; its `finally` blocks run. Awaiting a cancelled
+        task returns None.
+        """
         self._interrupt(GeneratorExit())
 
     def _settle(self, how: str, value: Any) -> None:
-        """Called by `_step` when the coroutine has returned or raised @p value, or yielded what is no Future."""
+        """Called by `_step` when the coroutine has returned or raised @p value, or yielded what is
+        no Future.
+        """
         if how == "returned":
             self._end(value)
             return
@@ -165,7 +176,9 @@ class Stage:
 
 
 class Participant:
-    """The node that a plug-in runs on. A plug-in receives it if it declares a parameter named `node`."""
+    """The node that a plug-in runs on. A plug-in receives it if it declares a parameter named
+    `node`.
+    """
 
     name: str
     """The node's name in the scenario and the results, such as meter7."""
@@ -194,7 +207,9 @@ class Participant:
 
     @cached_property
     def random(self) -> numpy.random.Generator:
-        """The node's own NumPy Generator. It is seeded from the scenario's seed, the run number and the node's name."""
+        """The node's own NumPy Generator. It is seeded from the scenario's seed, the run number and
+        the node's name.
+        """
         import numpy
 
         return numpy.random.default_rng([*self._stage.seeds, *f"{self._kind}:{self.name}".encode()])
@@ -209,8 +224,8 @@ class Participant:
     def compute(self, work: Duration) -> Future[None]:
         """Occupies one core of the node's host: `await node.compute("20ms")`.
 
-        `work` is the CPU time on a core of speed 1. The work takes longer on a slow or busy host, and is counted in
-        resources.csv.
+        `work` is the CPU time on a core of speed 1. The work takes longer on a slow or busy host,
+        and is counted in resources.csv.
         """
         if self._processor is None:
             raise RuntimeError(f"a {self._kind} has no machine to compute on")
@@ -221,7 +236,9 @@ class Participant:
         return future
 
     def spawn(self, coroutine: Coroutine[Any, Any, T]) -> Task[T]:
-        """Starts a concurrent task: `node.spawn(listen(node))`. The task is stopped if its node crashes or stops."""
+        """Starts a concurrent task: `node.spawn(listen(node))`. The task is stopped if its node
+        crashes or stops.
+        """
         task = self._add(coroutine)
         if self._is_stopping:
             task.cancel()
@@ -254,7 +271,9 @@ class Participant:
     def _perform(
         self, function: Callable[..., Any], *arguments: Any, then: Callable[[Any], None]
     ) -> None:
-        """Calls a function of the user's, which may be async, and passes its result on unless it is stopped."""
+        """Calls a function of the user's, which may be async, and passes its result on unless it is
+        stopped.
+        """
 
         async def follow() -> None:
             result = function(*arguments)
@@ -281,7 +300,9 @@ class Participant:
         )
 
     def _drop_sleep(self) -> None:
-        """Called by the simulator when the future of the latest `sleep` is freed before anybody has awaited it."""
+        """Called by the simulator when the future of the latest `sleep` is freed before anybody has
+        awaited it.
+        """
         frame = sys._getframe(1)
         if mistakes.is_discarding(frame):
             self._fail(

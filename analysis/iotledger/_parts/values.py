@@ -40,7 +40,8 @@ def size_of(size: Size) -> int:
 
 
 def to_bytes(value: Any) -> bytes:
-    """Bytes as they are, a text in UTF-8, a number as text, None as nothing, and anything else as JSON.
+    """Bytes as they are, a text in UTF-8, a number as text, None as nothing, and anything else as
+    JSON.
 
     @throws TypeError if JSON has no form for it
     """

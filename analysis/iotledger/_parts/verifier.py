@@ -15,15 +15,16 @@ from .values import to_line
 
 
 class Verifier(Participant):
-    """The device on which a key verification strategy runs. The strategy receives it as its parameter `node`:
+    """The device on which a key verification strategy runs. The strategy receives it as its
+    parameter `node`:
 
         class Majority:
             async def verify(self, owner: str, key: bytes, node: il.Verifier) -> bool:
                 answers = await node.ask(5)
                 return len(answers.errors) < answers.replies / 2
 
-    `verify` returns True to accept the key, and False or a description of the problem to reject it. It can also return
-    the result of `ask`.
+    `verify` returns True to accept the key, and False or a description of the problem to reject it.
+    It can also return the result of `ask`.
     """
 
     def __init__(self, stage: Stage, name: str, number: int, device: _core.Verifier):
@@ -39,11 +40,12 @@ class Verifier(Participant):
         return [f"device{number}" for number in self._device.others()]
 
     def ask(self, witnesses: int | Iterable[str] | None = None) -> Future[Verdict]:
-        """Asks other devices (witnesses) to confirm the key, and waits for their answers or `verificationTimeout`.
+        """Asks other devices (witnesses) to confirm the key, and waits for their answers or
+        `verificationTimeout`.
 
-        `witnesses` is a list of names from `others`, or the number of witnesses to choose at random. Each witness gets
-        its own message, as in the built-in strategy `quorum`. Without `witnesses`, one message asks all devices, as in
-        the strategy `broadcast`.
+        `witnesses` is a list of names from `others`, or the number of witnesses to choose at
+        random. Each witness gets its own message, as in the built-in strategy `quorum`. Without
+        `witnesses`, one message asks all devices, as in the strategy `broadcast`.
         """
         if self._asking and not self._asking.done:
             raise RuntimeError("expected one question at a time: await the last one first")
@@ -77,7 +79,9 @@ class Verifier(Participant):
 
 
 class Strategy:
-    """Runs a strategy on a device. The simulator calls these methods, as those of its VerificationStrategy."""
+    """Runs a strategy on a device. The simulator calls these methods, as those of its
+    VerificationStrategy.
+    """
 
     def __init__(self, node: Verifier, make: Callable[[], Callable[[str, bytes], Any]]):
         """@param make returns the function that verifies, anew after each crash"""

@@ -37,7 +37,9 @@ class Claim(Future[T]):
 
 
 class Queue(Generic[T]):
-    """A first-in, first-out queue between the tasks of one device, like `asyncio.Queue`. `node.queue()` creates one."""
+    """A first-in, first-out queue between the tasks of one device, like `asyncio.Queue`.
+    `node.queue()` creates one.
+    """
 
     maxsize: int
     """Maximum number of items, or 0 if there is no limit."""
@@ -66,7 +68,9 @@ class Queue(Generic[T]):
         return 0 < self.maxsize <= len(self._items)
 
     def put(self, item: T) -> Future[None]:
-        """Appends an item. If the queue is full, the item waits for room: `await queue.put(reading)`."""
+        """Appends an item. If the queue is full, the item waits for room:
+        `await queue.put(reading)`.
+        """
         self._node._count_instant()
         claim: Claim[None] = Claim()
         if self.full() or self._putters:
@@ -78,7 +82,9 @@ class Queue(Generic[T]):
         return claim
 
     def get(self, timeout: Duration | None = None) -> Future[T | None]:
-        """Waits for the oldest item and removes it, or returns None after `timeout`: `await queue.get("5s")`."""
+        """Waits for the oldest item and removes it, or returns None after `timeout`:
+        `await queue.get("5s")`.
+        """
         time = None if timeout is None else seconds(timeout)
         claim: Claim[T | None] = Claim()
         while self._getters and self._getters[0].done:
@@ -123,7 +129,9 @@ class Queue(Generic[T]):
         claim._finish(item)
 
     def _serve_soon(self) -> None:
-        """Tasks that wait go on in an event of their own, so that none runs in the middle of another."""
+        """Tasks that wait go on in an event of their own, so that none runs in the middle of
+        another.
+        """
         if (self._getters or self._putters) and not self._is_due:
             self._is_due = True
             self._node._run.after(0, self._serve)
@@ -194,7 +202,9 @@ class First(Future[tuple[int, Any]]):
         self._release(None)
 
     def _release(self, winner: int | None) -> None:
-        """Stops waiting for the others. The last goes first, so that what they give back is in its old order."""
+        """Stops waiting for the others. The last goes first, so that what they give back is in its
+        old order.
+        """
         choices, self._choices = self._choices, [] if winner is None else [self._choices[winner]]
         tasks, self._tasks = self._tasks, {}
         for place, choice in reversed(list(enumerate(choices))):

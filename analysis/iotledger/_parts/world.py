@@ -17,8 +17,8 @@ from .values import Duration, seconds
 class Controls:
     """Inspects a running simulation and injects faults into it.
 
-    A fault starts immediately, and has the same effect as an entry of `faults`. `nodes` is a name or a glob, such as
-    meter*.
+    A fault starts immediately, and has the same effect as an entry of `faults`. `nodes` is a name
+    or a glob, such as meter*.
     """
 
     devices: Mapping[str, Node]
@@ -40,8 +40,9 @@ class Controls:
         self._add_fault("crash", nodes, duration)
 
     def shut_down(self, nodes: str, duration: Duration | None = None) -> None:
-        """Injects the fault `stop`: asks the programs of nodes to exit, as SIGTERM does. They restart after
-        `duration`, but not before they have exited; without it, they stay down."""
+        """Injects the fault `stop`: asks the programs of nodes to exit, as SIGTERM does. They
+        restart after `duration`, but not before they have exited; without it, they stay down.
+        """
         self._add_fault("stop", nodes, duration)
 
     def restart(self, nodes: str) -> None:
@@ -49,11 +50,15 @@ class Controls:
         self._add_fault("restart", nodes, None)
 
     def link_down(self, nodes: str, duration: Duration | None = None) -> None:
-        """Takes down the links of nodes. They come back up after `duration`; without it, they stay down."""
+        """Takes down the links of nodes. They come back up after `duration`; without it, they stay
+        down.
+        """
         self._add_fault("link-down", nodes, duration)
 
     def freeze(self, nodes: str, duration: Duration | None = None) -> None:
-        """Stops the programs of nodes, as SIGSTOP does. They continue after `duration`; without it, they never do."""
+        """Stops the programs of nodes, as SIGSTOP does. They continue after `duration`; without it,
+        they never do.
+        """
         self._add_fault("freeze", nodes, duration)
 
     def partition(
@@ -64,8 +69,9 @@ class Controls:
         others: str | Sequence[str] = (),
         one_way: bool = False,
     ) -> None:
-        """Separates nodes, or a site, from `others` (default: all). The partition ends after `duration`, or else never.
-        With `one_way`, only what `nodes` send is dropped."""
+        """Separates nodes, or a site, from `others` (default: all). The partition ends after
+        `duration`, or else never. With `one_way`, only what `nodes` send is dropped.
+        """
         self._add_fault("partition", nodes, duration, others, oneWay="true" if one_way else "false")
 
     def degrade(
@@ -78,8 +84,9 @@ class Controls:
         max_rate: str | None = None,
         others: str | Sequence[str] = (),
     ) -> None:
-        """Adds delay and loss to the links of nodes, or limits their rate, for `duration`; without it, permanently.
-        If `nodes` is a site, the fault affects its links to the sites in `others` (default: all).
+        """Adds delay and loss to the links of nodes, or limits their rate, for `duration`; without
+        it, permanently. If `nodes` is a site, the fault affects its links to the sites in `others`
+        (default: all).
         """
         fields = {
             "delay": None if delay is None else f"{seconds(delay):.9f}s",

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The answer of a result: its question, the figures that answer it, and whether it meets its requirement."""
+"""The answer of a result: its question, the figures that answer it, and whether it meets its
+requirement.
+"""
 
 from __future__ import annotations
 
@@ -48,7 +50,8 @@ _made: weakref.WeakKeyDictionary[Tables, tuple[list[Any], Answer]] = weakref.Wea
 
 @dataclass(frozen=True)
 class Answer:
-    """What a result says about its scenario's question. `print(answer)` shows it as the command does.
+    """What a result says about its scenario's question. `print(answer)` shows it as the command
+    does.
 
         answer = il.run("telemetry").answer
         print(answer.sentences, answer.figures[0].values)
@@ -98,7 +101,9 @@ class Answer:
 
     @property
     def is_met(self) -> bool | None:
-        """Whether all points meet the requirement. None without one, or if runs are missing and none has failed."""
+        """Whether all points meet the requirement. None without one, or if runs are missing and
+        none has failed.
+        """
         return False if self.failed else True if self.checks and not self.unfinished else None
 
     @property
@@ -169,7 +174,10 @@ class Answer:
 
 
 def of(tables: Tables, summary: pd.DataFrame, scenario: Mapping[str, Any]) -> Answer:
-    """The answer in some tables. The terminal and the report get the same one. @param scenario resolved"""
+    """The answer in some tables. The terminal and the report get the same one.
+
+    @param scenario resolved
+    """
     asked = [scenario.get(key) for key in ASKING]
     if tables not in _made or _made[tables][0] != asked:
         _made[tables] = asked, _make(tables, summary, scenario)
@@ -310,7 +318,9 @@ def _bottleneck(reader: Reader, places: Places, tables: Tables) -> str:
 
 
 def _other_bottleneck(reader: Reader, places: Places, tables: Tables) -> str:
-    """What holds traffic back although nothing is saturated, at the first point that has such a thing."""
+    """What holds traffic back although nothing is saturated, at the first point that has such a
+    thing.
+    """
     limited = tables.events[tables.events["event"] == restrictions.RATE_LIMITED]
     found = {
         int(point): text
@@ -357,7 +367,9 @@ def _tell_stalled(figures: Sequence[Figure], runs: gate.Runs, tables: Tables) ->
 
 
 def _failures(reader: Reader, places: Places, tables: Tables) -> list[str]:
-    """Each kind of failure at the point that has most of it. Counts are over that point's repetitions."""
+    """Each kind of failure at the point that has most of it. Counts are over that point's
+    repetitions.
+    """
     kinds: dict[tuple[str, str], list[tuple[int, int, Any]]] = {}
     for count, point, kind, how, nodes in reader.failures:
         kinds.setdefault((kind, how), []).append((count, point, nodes))

@@ -95,7 +95,8 @@ NEVER_ENDED = "never ended"
 
 @dataclass(frozen=True)
 class Figure:
-    """A statistic of one quantity at each point. A point at which it was not measured has no value."""
+    """A statistic of one quantity at each point. A point at which it was not measured has no value.
+    """
 
     label: str
     """Such as `p95 latency of create`."""
@@ -192,7 +193,9 @@ class Reader:
 
     @cached_property
     def failing_rounds(self) -> list[str]:
-        """The summary's prefixes of the rounds whose throughput, which is Caliper's, includes many failures."""
+        """The summary's prefixes of the rounds whose throughput, which is Caliper's, includes many
+        failures.
+        """
         return [
             flow.prefix
             for flow in self._flows
@@ -201,7 +204,8 @@ class Reader:
         ]
 
     def read(self, term: Term, is_default: bool = False) -> list[Figure]:
-        """A figure for each flow or quantity that a term names; none if the result has no such thing.
+        """A figure for each flow or quantity that a term names; none if the result has no such
+        thing.
 
         @param is_default whether the program chose the term, which then leaves out what says little
         """
@@ -338,7 +342,8 @@ class Reader:
         )
 
     def _loss(self, flow: _Flow, quantity: str) -> Figure:
-        """The share that failed, or that succeeded. Of MQTT messages it is the message balance's."""
+        """The share that failed, or that succeeded. Of MQTT messages it is the message balance's.
+        """
         activity, name = flow.activity, f"balance.{flow.activity.balance_group(flow.name)}.loss"
         if name in self._rows:
             pairs = {point: (row["mean"], row["ci95"]) for point, row in self._rows[name].items()}
@@ -457,7 +462,9 @@ class Reader:
 
     @cached_property
     def _accepted(self) -> dict[int, dict[str, float]]:
-        """The share of the attempts that succeeded, by point and attack, of those whose attempts the result counts."""
+        """The share of the attempts that succeeded, by point and attack, of those whose attempts
+        the result counts.
+        """
         parts: dict[int, dict[str, float]] = {}
         for name, rows in self._rows.items():
             attack, _, last = name.rpartition(".")
@@ -475,7 +482,9 @@ class Reader:
 
     @property
     def unjudged(self) -> list[str]:
-        """The attacks that took place, and of which `successful attacks` says nothing at some point."""
+        """The attacks that took place, and of which `successful attacks` says nothing at some
+        point.
+        """
         events = self._tables.events[self._tables.events["event"].isin(list(ATTACKING))]
         return sorted(
             {
@@ -486,7 +495,8 @@ class Reader:
         )
 
     def _attacks(self) -> Figure:
-        """How many kinds of attack were accepted at least once. The parts are the accepted shares."""
+        """How many kinds of attack were accepted at least once. The parts are the accepted shares.
+        """
         parts = self._accepted
         names = {
             point: [attack for attack, share in own.items() if share > 0]
@@ -585,7 +595,9 @@ class Reader:
             )
 
     def _without_unended(self, pause: Figure) -> Figure:
-        """The length of a pause that never ended only tells how long clients wait, so it is not compared."""
+        """The length of a pause that never ended only tells how long clients wait, so it is not
+        compared.
+        """
         unended = {
             point: NEVER_ENDED
             + f" in {round(row['mean'] * row['count'])} of {row['count']:.0f} runs"
@@ -614,7 +626,9 @@ def _of_runs(values: Mapping[int, Sequence[float]]) -> tuple[dict[int, float], d
 
 
 def _largest(label: str, unit: str, parts: Mapping[int, Mapping[str, float]]) -> Figure:
-    """The largest part at each point. Parts that are exactly as large are named together, unless all are 0."""
+    """The largest part at each point. Parts that are exactly as large are named together, unless
+    all are 0.
+    """
     ordered = {
         point: dict(sorted(own.items(), key=lambda part: -part[1])) for point, own in parts.items()
     }

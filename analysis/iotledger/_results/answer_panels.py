@@ -75,7 +75,8 @@ def _of_sweep(entry: Sequence[Figure], tables: Tables, frame: Frame) -> Section:
 
 
 def _of_parts(figure: Figure, labels: dict[int, str]) -> Section:
-    """Stages, causes or attacks. The first two add up, and are stacked if there are several points."""
+    """Stages, causes or attacks. The first two add up, and are stacked if there are several points.
+    """
     is_sum, is_time = figure.statistic != "count", figure.unit == "s"
     heading = (
         f"mean latency{figure.subject and f' of {figure.subject}'} by stage"
@@ -120,7 +121,9 @@ def _of_parts(figure: Figure, labels: dict[int, str]) -> Section:
 
 
 def _of_one_point(entries: Sequence[Sequence[Figure]], tables: Tables) -> Iterator[Section]:
-    """Bars where there is something to compare; else the run over time, and the distribution of latency."""
+    """Bars where there is something to compare; else the run over time, and the distribution of
+    latency.
+    """
     point, has_faults = min(entries[0][0].values) if entries else 0, bool(events.faults(tables))
     entries = [
         found for entry in entries if (found := [own for own in entry if point in own.values])

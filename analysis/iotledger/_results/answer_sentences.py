@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """The answer in one or two sentences, which say no more than the figures show.
 
-Two values differ only if they are written differently and their confidence intervals do not overlap.
+Two values differ only if they are written differently and their confidence intervals do not
+overlap.
 """
 
 from __future__ import annotations
@@ -88,7 +89,9 @@ class Places:
         return ""
 
     def along_axis(self, points: Collection[int]) -> list[int]:
-        """Some points in the order of the only swept key; none unless its values are quantities of one unit."""
+        """Some points in the order of the only swept key; none unless its values are quantities of
+        one unit.
+        """
         if len(self.axes) != 1:
             return []
         numbers = {

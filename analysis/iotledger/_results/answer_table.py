@@ -30,8 +30,9 @@ Cell = tuple[Figure, int] | None  # a figure at a point
 def of_figures(
     entries: Sequence[Sequence[Figure]], tables: Tables, sentences: Sequence[str]
 ) -> Table:
-    """A row for each point. Of a single point a row for each flow; or else for each stage, cause or attack, if the
-    sentences have all other figures."""
+    """A row for each point. Of a single point a row for each flow; or else for each stage, cause or
+    attack, if the sentences have all other figures.
+    """
     figures = [own for entry in entries for own in entry]
     points = [point.number for point in tables.points]
     if len(points) == 1 and (

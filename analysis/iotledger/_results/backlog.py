@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What the MQTT messages tell that are still in flight when a trial ends. They have no latency, and are not lost."""
+"""What the MQTT messages tell that are still in flight when a trial ends. They have no latency, and
+are not lost.
+"""
 
 from __future__ import annotations
 
@@ -35,8 +37,11 @@ def of_rows(
 ) -> Backlog | None:
     """The backlog, if it grows or is old.
 
-    @param rows of telemetry.csv or deliveries.csv @param share of all rows that these are @param end of the run [s]
-    @param settling share of the time in which queues fill @param tail share of the messages that may be old
+    @param rows of telemetry.csv or deliveries.csv
+    @param share of all rows that these are
+    @param end of the run [s]
+    @param settling share of the time in which queues fill
+    @param tail share of the messages that may be old
     """
     waits = is_pending(rows)
     if not waits.any():
@@ -51,7 +56,9 @@ def of_rows(
 
 
 def _growth(sent: NDArray[np.float64], ended: NDArray[np.float64], settling: float) -> float:
-    """Compares the smallest backlog of each quarter, which a burst or a subscriber's sleep does not raise."""
+    """Compares the smallest backlog of each quarter, which a burst or a subscriber's sleep does not
+    raise.
+    """
     edges = np.linspace(sent[0] + settling * (sent[-1] - sent[0]), sent[-1], 5)
     times = np.union1d(edges, sent)
     counts = np.searchsorted(sent, times) - np.searchsorted(ended, times)  # just before each time
@@ -70,7 +77,8 @@ def _growth(sent: NDArray[np.float64], ended: NDArray[np.float64], settling: flo
 
 
 def without_subscriber(tables: Tables) -> Iterator[Backlog]:
-    """Of groups to which nobody subscribes, only the balance has all messages, and it has no times."""
+    """Of groups to which nobody subscribes, only the balance has all messages, and it has no times.
+    """
     for _, rows in tables.balance.groupby("group"):
         waiting, sent = int(rows.loc[is_pending(rows), "count"].sum()), int(rows["count"].sum())
         if (rows["subscriber"] == "").all() and waiting > max(CHANCE * math.sqrt(sent), sent / 5):

@@ -1,7 +1,8 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The conditions of `find` and `require`, such as `p95 latency < 1s and loss < 1%`, and the quantities of `answer`.
+"""The conditions of `find` and `require`, such as `p95 latency < 1s and loss < 1%`, and the
+quantities of `answer`.
 
 They are checked before anything runs, so this module loads no large library.
 """
@@ -47,7 +48,8 @@ STATISTICS = {
 }
 PERCENTILE = re.compile(r"p\d\d?(\.\d+)?")
 BATTERY = "battery life"
-# As in `mean publisher battery life`, or as the summary names it. One word alone may be what a program records.
+# As in `mean publisher battery life`, or as the summary names it. One word alone may be what a
+# program records.
 OF_BATTERY = re.compile(
     r"(?i)\bbattery[ -]life(?:time)?\b|\bbattery\.(\S+)\.(?:shortest-)?life(?!\S)"
 )
@@ -107,7 +109,8 @@ HIGH_SHARES = (
 )  # ends of names in the summary
 LOW_SHARES = ("loss", "cpu", "halted", "forked")
 OF_FLOWS = ("latency", "loss", "success", "throughput")
-# What these can be of, in addition to the rounds and groups that a scenario names: by section, and less usual ones.
+# What these can be of, in addition to the rounds and groups that a scenario names: by section, and
+# less usual ones.
 FLOWS = {
     "traffic": ("telemetry",),
     "platform": ("request", "stream"),
@@ -161,7 +164,8 @@ UNANSWERED = 0.05  # above this share a mean counts as infinite, as a 95th perce
 BEYOND = (
     20  # operations beyond a percentile, or failed ones at the allowed share, that a trial needs
 )
-# The share of operations that a trial resolves at least, and in place of a single one, which only a full run can show.
+# The share of operations that a trial resolves at least, and in place of a single one, which only a
+# full run can show.
 WIDEST_TAIL, EXTREME_TAIL = 0.01, 0.001
 
 
@@ -240,7 +244,10 @@ class Demand(NamedTuple):
     samples: float  # how many operations a trial needs
 
     def fatal_growth(self, length: float) -> float:
-        """How fast a queue has to grow to break the condition within some time [s/s]. @param length [s]; 0: never"""
+        """How fast a queue has to grow to break the condition within some time [s/s].
+
+        @param length [s]; 0: never
+        """
         return (
             min(filter(None, (self.latency / length, self.loss)), default=math.inf)
             if length
@@ -424,7 +431,8 @@ def requirement_of(scenario: Mapping[str, Any]) -> str:
 
 
 def check(scenario: Any) -> list[str]:
-    """What is wrong with the keys `answer` and `require`, as far as that is known before a run: a line for each error.
+    """What is wrong with the keys `answer` and `require`, as far as that is known before a run: a
+    line for each error.
 
     @param scenario a `Scenario`, or the compiled one
     """
@@ -451,7 +459,8 @@ def check(scenario: Any) -> list[str]:
 
 
 def warnings_of(scenario: Any) -> list[str]:
-    """A line for each entry of a valid `answer` that the scenario cannot have, as when --set has replaced its rounds.
+    """A line for each entry of a valid `answer` that the scenario cannot have, as when --set has
+    replaced its rounds.
 
     Such a scenario runs, and its answer leaves the entry out.
     """
@@ -472,7 +481,10 @@ def refuse_errors(scenario: Any) -> None:
 
 
 def _check_name(term: Term | Clause, tree: Mapping[str, Any]) -> None:
-    """Refuses a misspelled name. Device programs may record quantities of any name. @param tree resolved scenario"""
+    """Refuses a misspelled name. Device programs may record quantities of any name.
+
+    @param tree resolved scenario
+    """
     if (
         "devices" in tree
         or term.quantity in (*QUANTITIES, STAGE, CAUSE, ATTACKS)
@@ -492,7 +504,9 @@ def _check_name(term: Term | Clause, tree: Mapping[str, Any]) -> None:
 
 
 def _unknown_flow(term: Term | Clause, tree: Mapping[str, Any]) -> str:
-    """What is wrong if a term is about a flow or a battery that a resolved scenario cannot have; else nothing."""
+    """What is wrong if a term is about a flow or a battery that a resolved scenario cannot have;
+    else nothing.
+    """
     if term.quantity == BATTERY:
         return missing_battery(term, tree)
     renames = any(
@@ -525,7 +539,8 @@ def _unknown_flow(term: Term | Clause, tree: Mapping[str, Any]) -> str:
 
 
 def missing_battery(term: Term | Clause, tree: Mapping[str, Any]) -> str:
-    """What is wrong if a resolved scenario has no battery that a term can be about; else nothing."""
+    """What is wrong if a resolved scenario has no battery that a term can be about; else nothing.
+    """
     if any(re.match(r"hosts(\.[^.]+)?(\.battery|$)", str(key)) for key in tree.get("sweep") or ()):
         return ""
     hosts = [str(name) for name, own in (tree.get("hosts") or {}).items() if "battery" in own]
@@ -574,7 +589,9 @@ def _known(word: str) -> str:
 
 
 def measure(clause: Clause, outcome: Outcome, clauses: Sequence[Clause]) -> float:
-    """The worst value of a clause's quantity in a run. @throws ValueError if the scenario has no such quantity"""
+    """The worst value of a clause's quantity in a run. @throws ValueError if the scenario has no
+    such quantity
+    """
     quantity, subject = clause.quantity, clause.subject.lower()
     flows = named(outcome.flows, subject) if subject else outcome.main
     values: list[float] = []
@@ -642,7 +659,9 @@ def _limits_loss_of(clause: Clause, flow: Flow, outcome: Outcome) -> bool:
 
 
 def named(flows: Sequence[AnyFlow], subject: str) -> list[AnyFlow]:
-    """The flows that a subject in lower case stands for: one by its name, or all of a table or kind of rows."""
+    """The flows that a subject in lower case stands for: one by its name, or all of a table or kind
+    of rows.
+    """
     return [flow for flow in flows if subject == flow.name.lower()] or [
         flow
         for flow in flows
@@ -680,7 +699,9 @@ def is_named(name: str, term: Term | Clause) -> bool:
 
 
 def _latency(flow: Flow, statistic: str, counts_lost: bool) -> float:
-    """@param counts_lost whether what got no answer is endlessly late; else only what ended well counts"""
+    """@param counts_lost whether what got no answer is endlessly late; else only what ended well
+    counts
+    """
     rows = flow.rows if counts_lost else flow.rows[flow.rows["good"]]
     times = rows["latency_s"].where(rows["answered"], math.inf)
     if times.empty:

@@ -1,7 +1,8 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Whether each point of a result meets the scenario's `require`. It does if each of its runs does."""
+"""Whether each point of a result meets the scenario's `require`. It does if each of its runs does.
+"""
 
 from __future__ import annotations
 
@@ -105,7 +106,9 @@ class _TablesOfRun(Tables):
 
 
 class _OutcomeOfRun(Outcome):
-    """Takes its summary and its counts from those of all runs, which count every row of a sampled table."""
+    """Takes its summary and its counts from those of all runs, which count every row of a sampled
+    table.
+    """
 
     def __init__(self, runs: Runs, point: Point, run: int, publishers: Sequence[int]):
         super().__init__(_TablesOfRun(runs, point, run), publishers=publishers)
@@ -152,7 +155,9 @@ def _check(clause: Clause, outcome: Outcome, clauses: Sequence[Clause], run: int
 
 
 def _flow_with(value: float, clause: Clause, outcome: Outcome, clauses: Sequence[Clause]) -> str:
-    """The flow, or the entry of `traffic.publishers`, that has a clause's worst value; empty if there is no choice."""
+    """The flow, or the entry of `traffic.publishers`, that has a clause's worst value; empty if
+    there is no choice.
+    """
     if clause.quantity in ("loss", "success"):
         for entry, loss in outcome.entry_losses.items():
             if value == (loss if clause.quantity == "loss" else 1 - loss):

@@ -64,7 +64,8 @@ class Flow:
         return first + SETTLING * (last - first), last
 
     def growth(self, fatal: float, tail: float) -> float:
-        """By how much latency rises in a second [s/s], if it does so from quarter to quarter; else 0.
+        """By how much latency rises in a second [s/s], if it does so from quarter to quarter; else
+        0.
 
         @param fatal, tail as `Outcome` has them
         """
@@ -107,7 +108,9 @@ class Flow:
 
 
 def count_by_publisher(tables: Tables, name: str) -> pd.DataFrame:
-    """Of all messages in a table that arrived or failed: `count` and `bad` by `point`, `run` and `publisher`."""
+    """Of all messages in a table that arrived or failed: `count` and `bad` by `point`, `run` and
+    `publisher`.
+    """
     return pd.concat(
         map(_by_publisher, tables.pieces(name, ["publisher", "outcome", "cause"])),
         ignore_index=True,
@@ -133,7 +136,8 @@ class Outcome:
         tail: float = 0.0,
         publishers: Sequence[int] = (),
     ):
-        """@param fatal growth of latency [s/s] that counts although it is below GROWING, as this run was shortened
+        """@param fatal growth of latency [s/s] that counts although it is below GROWING, as this
+        run was shortened
         @param tail share of the slowest operations that the condition leaves out
         @param publishers how many each entry of `traffic.publishers` has
         """
@@ -189,9 +193,11 @@ class Outcome:
     def losses(self, flows: list[Flow], subject: str) -> list[float]:
         """The share that failed of each flow. Of MQTT messages it is the message balance's.
 
-        A group for which that has no figure counts as lost if its messages are overdue, or if nothing else is known.
+        A group for which that has no figure counts as lost if its messages are overdue, or if
+        nothing else is known.
 
-        @param subject of a clause, in lower case; empty: also of the messages of all other groups but attackers
+        @param subject of a clause, in lower case; empty: also of the messages of all other groups
+            but attackers
         """
         every = balance.losses(self.tables)
         known = {group: loss for group, loss in every.items() if not math.isnan(loss)}
@@ -251,7 +257,9 @@ class Outcome:
 
     @cached_property
     def entry_losses(self) -> dict[str, float]:
-        """The share that failed of each entry of `traffic.publishers`, if there are several: the balance pools them."""
+        """The share that failed of each entry of `traffic.publishers`, if there are several: the
+        balance pools them.
+        """
         if len(self._publishers) < 2:
             return {}
         tables = {"telemetry": self.tables.telemetry, "deliveries": self.tables.deliveries}
@@ -273,7 +281,9 @@ class Outcome:
         return summary.summarise(self.tables).set_index("quantity")
 
     def slowest(self, flow: Flow) -> float:
-        """The maximum latency of all successes of a flow [s], also if only a part of its rows was kept."""
+        """The maximum latency of all successes of a flow [s], also if only a part of its rows was
+        kept.
+        """
         name = flow.rows[flow.activity.group].iloc[0] if flow.activity.group else ""
         return float(self.summary["max"].get(f"{flow.activity.prefix.format(name)}.latency", 0.0))
 
@@ -291,7 +301,8 @@ class Outcome:
 
     @cached_property
     def growth(self) -> float:
-        """Of the flow whose latency rises fastest, or would if its messages in flight had arrived."""
+        """Of the flow whose latency rises fastest, or would if its messages in flight had arrived.
+        """
         growth = max((flow.growth(self._fatal, self._tail) for flow in self.main), default=0.0)
         return growth or (self.backlog.growth if self.backlog else 0.0)
 

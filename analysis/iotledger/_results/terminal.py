@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""An answer as the terminal shows it: in 25 lines of 100 columns, with the paths that the command adds."""
+"""An answer as the terminal shows it: in 25 lines of 100 columns, with the paths that the command
+adds.
+"""
 
 from __future__ import annotations
 
@@ -31,7 +33,9 @@ RULE = "─"
 
 
 def lines(answer: Answer) -> list[str]:
-    """Question, answer, table, bottleneck, failures, trust and warnings; then the requirement, if there is one."""
+    """Question, answer, table, bottleneck, failures, trust and warnings; then the requirement, if
+    there is one.
+    """
     top = [*_wrap(answer.question), *_wrap(" ".join(answer.sentences))]
     table = _table(answer, answer.table)
     for most, is_brief in ((MOST_FAILURES, False), (MOST_FAILURES, True), (2, True), (1, True)):
@@ -59,12 +63,19 @@ def lines(answer: Answer) -> list[str]:
 def trust_lines(
     trust: Trust, label: str = "trust:", indent: int = INDENT, is_brief: bool = False
 ) -> list[str]:
-    """The entry that says how far to trust a result, if anything is known. @param is_brief whether room is short"""
+    """The entry that says how far to trust a result, if anything is known.
+
+    @param is_brief whether room is short
+    """
     return _wrap(trust.brief if is_brief else trust.text, label, indent)
 
 
 def _bottom(answer: Answer, most: int, is_brief: bool, is_clipped: bool = False) -> list[str]:
-    """@param most kinds of failures @param is_clipped whether each has only one line @param is_brief of trust"""
+    """@param most kinds of failures
+
+    @param is_clipped whether each has only one line
+    @param is_brief of trust
+    """
     said = _wrap(answer.bottleneck, "bottleneck:") if answer.bottleneck else []
     for place, line in enumerate(answer.failures[:most] or ["nothing"], 1):
         rest = sum(answer.failure_counts[place:])
@@ -102,9 +113,11 @@ def _requirement(answer: Answer) -> list[str]:
 
 
 def _table(answer: Answer, table: Table, room: int | None = None, rest: str = "") -> list[str]:
-    """The first columns of a table, as many as fit, and a note. @param rest what else only the report has
+    """The first columns of a table, as many as fit, and a note.
+    @param rest what else only the report has
 
-    @param room lines at most; the rows that are shown then reach from the first to the last, or are those that failed
+    @param room lines at most; the rows that are shown then reach from the first to the last, or are
+        those that failed
     """
     if not answer.figures:
         return []
@@ -134,7 +147,9 @@ def _table(answer: Answer, table: Table, room: int | None = None, rest: str = ""
 
 
 def _failing_rows(answer: Answer, table: Table) -> list[int]:
-    """The places of the rows that are of flows with failures, the highest share first; none in a sweep."""
+    """The places of the rows that are of flows with failures, the highest share first; none in a
+    sweep.
+    """
     shares = {
         own.subject: max(own.values.values(), default=0.0)
         for own in answer.figures
@@ -147,7 +162,9 @@ def _failing_rows(answer: Answer, table: Table) -> list[int]:
 
 
 def _grid(answer: Answer) -> list[str]:
-    """The main figure alone, with a column for each value of one swept key; nothing unless several are swept."""
+    """The main figure alone, with a column for each value of one swept key; nothing unless several
+    are swept.
+    """
     table, keys = answer.table, answer.table.text_columns
     if keys < 2 or len(answer.points) < 2 or not answer.figures:
         return []
@@ -185,7 +202,9 @@ def _note(notes: Sequence[str]) -> list[str]:
 
 
 def _draw(table: Table, columns: int) -> tuple[list[str], list[str]]:
-    """The lines of the head and of the rows, with the first columns. Heads are folded as far as the width needs."""
+    """The lines of the head and of the rows, with the first columns. Heads are folded as far as the
+    width needs.
+    """
     cells = [[_plain(str(row[place])) for row in table.rows] for place in range(columns)]
     names = [_plain(name) for name in table.head[:columns]]
     least = [max(map(len, own), default=0) for own in cells]
@@ -229,7 +248,9 @@ def _plain(text: str) -> str:
 
 
 def labeled(label: str, text: str) -> list[str]:
-    """The lines of an entry such as `note:`, for other commands. Without a label, the text is not indented."""
+    """The lines of an entry such as `note:`, for other commands. Without a label, the text is not
+    indented.
+    """
     return _wrap(text, label)
 
 

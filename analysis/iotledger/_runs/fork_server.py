@@ -3,11 +3,13 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """A fork server: one process loads a program, and forks a child for each request.
 
-A new interpreter needs about 0.1 s to load the simulator, and a fork needs 2 ms. The fork server of `multiprocessing`
-does not fit, as it cannot have an environment of its own, such as another allocator, and imports the user's script.
+A new interpreter needs about 0.1 s to load the simulator, and a fork needs 2 ms. The fork server of
+`multiprocessing` does not fit, as it cannot have an environment of its own, such as another
+allocator, and imports the user's script.
 
-The server's standard input is a Unix socket. For each child, the client sends file descriptors through it: a socket
-for the request and the exit code, the child's log, and any that the child is to inherit.
+The server's standard input is a Unix socket. For each child, the client sends file descriptors
+through it: a socket for the request and the exit code, the child's log, and any that the child is
+to inherit.
 """
 
 from __future__ import annotations
@@ -36,7 +38,10 @@ class Server:
     def __init__(
         self, command: Sequence[str], environment: Mapping[str, str], directory: str, log: int
     ):
-        """@param command a program that calls `serve` @param log gets what it prints before its first child"""
+        """@param command a program that calls `serve`
+
+        @param log gets what it prints before its first child
+        """
         import subprocess  # the server does not need it
 
         self._socket, theirs = socket.socketpair()
@@ -61,7 +66,9 @@ class Server:
         return Child(own, self.process)
 
     def close(self) -> None:
-        """Ends the server, and waits for it, so that its children count in the CPU time of this process."""
+        """Ends the server, and waits for it, so that its children count in the CPU time of this
+        process.
+        """
         with self._socket:
             self._socket.shutdown(socket.SHUT_WR)
         self.process.wait()
@@ -75,7 +82,10 @@ class Child:
         self._server = server
 
     def wait(self) -> int:
-        """Waits for its end. @return its return code as `subprocess` has it, or the server's if that ended first"""
+        """Waits for its end.
+
+        @return its return code as `subprocess` has it, or the server's if that ended first
+        """
         with self._answer, contextlib.suppress(ConnectionError):
             if code := self._answer.recv(16):
                 return int(code)
@@ -93,12 +103,14 @@ class Servers:
         self._lock = threading.Lock()
         self._users = 0
         self._servers: dict[Hashable, Server] = {}
-        # Of this process, when the first `kept` began. Other threads may change `os.environ`, as importing NumPy does.
+        # Of this process, when the first `kept` began. Other threads may change `os.environ`, as
+        # importing NumPy does.
         self.environment: dict[str, str] = {}
 
     @contextlib.contextmanager
     def kept(self) -> Iterator[None]:
-        """Keeps the servers, and `environment`, until the last such block of any thread has ended."""
+        """Keeps the servers, and `environment`, until the last such block of any thread has ended.
+        """
         with self._lock:
             if not self._users:
                 self.environment = dict(os.environ)
@@ -114,7 +126,9 @@ class Servers:
     def get(
         self, command: Sequence[str], environment: Mapping[str, str], directory: str, log: int
     ) -> Server:
-        """Within `kept`: the server for these arguments of `Server`, started if there is none or it has ended."""
+        """Within `kept`: the server for these arguments of `Server`, started if there is none or it
+        has ended.
+        """
         key = (tuple(command), frozenset(environment.items()), directory)
         with self._lock:
             if key in self._servers and self._servers[key].process.poll() is not None:

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Keys as `find` and `--set` take them: with entries of lists, as `traffic.publishers[1].payload`, or abbreviated."""
+"""Keys as `find` and `--set` take them: with entries of lists, as `traffic.publishers[1].payload`,
+or abbreviated.
+"""
 
 from __future__ import annotations
 
@@ -49,7 +51,9 @@ def singles() -> dict[str, str]:
 
 
 def _as_single(key: str, entries: list[Any]) -> str | None:
-    """The one value that comes closest to a list: the number of its entries, or a time off a matrix's diagonal."""
+    """The one value that comes closest to a list: the number of its entries, or a time off a
+    matrix's diagonal.
+    """
     if key not in singles() or not entries:
         return None
     if singles()[key] == "count":
@@ -84,7 +88,9 @@ def _places(value: Any, above: Place = Place((), (), None)) -> Iterator[Place]:
 
 
 def _fits(words: Sequence[str], place: Place) -> bool:
-    """Whether some words name a place: they name its last step, and any of those before, in their order."""
+    """Whether some words name a place: they name its last step, and any of those before, in their
+    order.
+    """
     steps = iter(place.words[:-1])
     return words[-1] in place.words[-1] and all(
         any(word in names for names in steps) for word in words[:-1]
@@ -104,8 +110,10 @@ def spell(place: Place, tree: Any) -> str:
 def match(tree: Any, written: str, given: Collection[str], is_single: bool = True) -> list[Place]:
     """All places that a key may mean.
 
-    @param tree a resolved scenario, each value as its text @param given keys that were written, not defaults
-    @param is_single whether it has to be a single value @throws ValueError if it names an entry that is not there
+    @param tree a resolved scenario, each value as its text
+    @param given keys that were written, not defaults
+    @param is_single whether it has to be a single value @throws ValueError if it names an entry
+        that is not there
     """
     places = [place for place in _places(tree) if place.text is not None or not is_single]
     words = WORD.findall(written.lower()) or [""]
@@ -122,7 +130,8 @@ def match(tree: Any, written: str, given: Collection[str], is_single: bool = Tru
 
 
 def find(tree: Any, written: str, given: Collection[str], is_single: bool = True) -> list[Place]:
-    """The places of one key; several if it is the same field of several entries, none if the scenario lacks it.
+    """The places of one key; several if it is the same field of several entries, none if the
+    scenario lacks it.
 
     @param is_single whether it has to be a single value, the same at all places
     @throws ValueError if it is ambiguous, and as `match` does
@@ -139,7 +148,9 @@ def find(tree: Any, written: str, given: Collection[str], is_single: bool = True
 def set_key(core: _core.Scenario, key: str, text: str, source: str) -> str:
     """Sets a key, which may be abbreviated or name an entry of a list.
 
-    @param text YAML @param source stands for the file in errors @return the key's full name, without entries
+    @param text YAML
+    @param source stands for the file in errors
+    @return the key's full name, without entries
     @throws ScenarioError; the scenario stays as it was
     """
     if keys := _each_named(core, key):
@@ -179,8 +190,8 @@ def set_key(core: _core.Scenario, key: str, text: str, source: str) -> str:
         depth = next(
             own for own in range(len(steps)) if ".".join(name.split(".")[:own]) in lists()
         )  # a list of one
-    # A list is set as a whole: if possible without its defaults, which may follow other keys. Rounds from a file of
-    # Caliper's need their section. Nodes keep the quotes of each value.
+    # A list is set as a whole: if possible without its defaults, which may follow other keys.
+    # Rounds from a file of Caliper's need their section. Nodes keep the quotes of each value.
     corners = _corners(core)
     for length, has_defaults in ((depth, False), (depth, True), (1, True)):
         whole = ".".join(map(str, steps[:length]))
@@ -209,7 +220,8 @@ def _each_named(core: _core.Scenario, key: str) -> list[str]:
 
 
 def _suggest_written(tree: Any, key: str, core: _core.Scenario) -> str:
-    """A hint for an ambiguous key, if the scenario sets only one of the keys that it may stand for."""
+    """A hint for an ambiguous key, if the scenario sets only one of the keys that it may stand for.
+    """
     with contextlib.suppress(ValueError):
         found = find(tree, key, core.written)
         if len(found) == 1 and "[" not in key and (name := spell(found[0], tree)) != key:
@@ -218,7 +230,9 @@ def _suggest_written(tree: Any, key: str, core: _core.Scenario) -> str:
 
 
 def _targets(tree: Any, key: str) -> list[tuple[str | int, ...]]:
-    """The steps to each place that a key sets. Behind an entry may follow fields that it does not have yet."""
+    """The steps to each place that a key sets. Behind an entry may follow fields that it does not
+    have yet.
+    """
     section, bracket, rest = key.rpartition("[")
     if not bracket:
         return [place.steps for place in find(tree, key, ())]
@@ -261,7 +275,9 @@ def _targets(tree: Any, key: str) -> list[tuple[str | int, ...]]:
 
 
 def _corners(core: _core.Scenario) -> list[str]:
-    """The resolved scenario, and then its points at which one swept key has its first or last value."""
+    """The resolved scenario, and then its points at which one swept key has its first or last
+    value.
+    """
     firsts = {axis.key: axis.values[0] for axis in core.axes}
     points = [firsts] * bool(firsts) + [{**firsts, axis.key: axis.values[-1]} for axis in core.axes]
     texts = [core.to_yaml()]
@@ -298,7 +314,9 @@ def _field(node: Any, key: str | int) -> Any:
 
 
 def _drop_followers(node: Any, other: Any) -> None:
-    """Drops the fields of entries that differ at another point of the sweep: they default to a swept key."""
+    """Drops the fields of entries that differ at another point of the sweep: they default to a
+    swept key.
+    """
     if isinstance(node, yaml.SequenceNode) and isinstance(other, yaml.SequenceNode):
         for pair in zip(node.value, other.value):
             _drop_followers(*pair)

@@ -1,7 +1,8 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Estimates from a scenario whether `--cores` makes its runs faster, and says why if it does not."""
+"""Estimates from a scenario whether `--cores` makes its runs faster, and says why if it does not.
+"""
 
 from __future__ import annotations
 
@@ -11,8 +12,9 @@ from typing import Iterable, Mapping, NamedTuple, Sequence
 from .. import _core
 from .._base.points import parse_quantity
 
-# CPU times [s], fitted to the `cpuSeconds` in the manifests of seven variants of bench/cores.yaml, with and without
-# `--cores`, on two cores of an AMD EPYC. On another machine their ratios matter most.
+# CPU times [s], fitted to the `cpuSeconds` in the manifests of seven variants of bench/cores.yaml,
+# with and without `--cores`, on two cores of an AMD EPYC. On another machine their ratios matter
+# most.
 CLIENT = {
     "tcp": 80e-6,
     "tls": 125e-6,
@@ -70,7 +72,8 @@ def estimate(scenario: _core.Scenario) -> Estimate:
     lookahead = nanoseconds / 1e9
     duration = min(_seconds_of(scenario, "traffic.duration"), _seconds_of(scenario, "timeLimit"))
     packets = sum(own["publisher_packets"] + own["other_packets"] for own in counts.values())
-    # A step is half a lookahead. Steps in which nothing happens are skipped, which leaves about one for each packet.
+    # A step is half a lookahead. Steps in which nothing happens are skipped, which leaves about one
+    # for each packet.
     steps = min(2 * (duration + _seconds_of(scenario, "traffic.startSpread")) / lookahead, packets)
     return Estimate(
         work,
@@ -90,7 +93,9 @@ def _seconds_of(scenario: _core.Scenario, key: str) -> float:
 def speedup(runs: Sequence[Estimate], cores: int, machine: int, jobs: int | None = None) -> float:
     """How many times faster the whole command is with `--cores`.
 
-    @param cores as the option has them @param machine how many cores there are @param jobs as the option has them
+    @param cores as the option has them
+    @param machine how many cores there are
+    @param jobs as the option has them
     """
     serial = COMMAND + sum(run.rows for run in runs)
     without = _schedule((run.seconds(0) for run in runs), min(jobs or machine, machine))
@@ -111,7 +116,8 @@ def _schedule(seconds: Iterable[float], jobs: int) -> float:
 
 
 def advise(runs: Sequence[Estimate], cores: int, machine: int, jobs: int | None = None) -> str:
-    """A warning if `--cores` is not worthwhile; else nothing. The arguments are those of `speedup`."""
+    """A warning if `--cores` is not worthwhile; else nothing. The arguments are those of `speedup`.
+    """
     expected = speedup(runs, cores, machine, jobs)
     if expected >= WORTHWHILE:
         return ""

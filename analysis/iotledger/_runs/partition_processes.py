@@ -35,7 +35,8 @@ class _Task(NamedTuple):
     run: int
     board: _core.StepBoard
     reports_steps: bool
-    # Whether the run must leave some cores to others. If not, all set up at once, and so end at nearly the same time.
+    # Whether the run must leave some cores to others. If not, all set up at once, and so end at
+    # nearly the same time.
     spares_cores: bool
     parent: int
 
@@ -53,7 +54,8 @@ class Processes:
     ):
         """Starts the processes.
 
-        @param folders for the tables, by partition @param cores how many of the processes work at a time
+        @param folders for the tables, by partition
+        @param cores how many of the processes work at a time
         @param reports_steps whether `next_steps` will be called
         """
         self._names = _core.partitioning(scenario)[0]
@@ -89,7 +91,10 @@ class Processes:
         return {partition: steps.popleft() for partition, steps in self._steps.items()}
 
     def finish(self) -> dict[int, dict[str, Any]]:
-        """Waits until the tables are written. @return the statistics, with `cpu_seconds` and `peak_rss_bytes`"""
+        """Waits until the tables are written.
+
+        @return the statistics, with `cpu_seconds` and `peak_rss_bytes`
+        """
         while len(self._statistics) < len(self._pipes):
             self._receive()
         return self._statistics
@@ -103,7 +108,8 @@ class Processes:
             os.waitpid(process, 0)
 
     def _receive(self) -> None:
-        """Waits for a message. @throws RuntimeError if a process has ended without its statistics"""
+        """Waits for a message. @throws RuntimeError if a process has ended without its statistics
+        """
         for number, _ in self._poll.poll():
             partition = self._partitions[number]
             try:
@@ -121,7 +127,9 @@ class Processes:
 
 
 def _simulate(task: _Task, partition: int, folder: Path, pipe: Connection) -> NoReturn:
-    """The life of a partition's process. It ends without destroying its simulation, which would take long."""
+    """The life of a partition's process. It ends without destroying its simulation, which would
+    take long.
+    """
 
     def send(message: Any) -> None:
         pipe.send_bytes(marshal.dumps(message))

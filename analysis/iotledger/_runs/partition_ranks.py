@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """One run on all processes of an MPI job.
 
-Each rank starts a worker for its partitions, as for any run, and carries what that exchanges. So a crash stays with
-the run, and no process that uses MPI forks.
+Each rank starts a worker for its partitions, as for any run, and carries what that exchanges. So a
+crash stays with the run, and no process that uses MPI forks.
 """
 
 from __future__ import annotations

@@ -20,7 +20,10 @@ Row = dict[str, str]
 
 
 def join(folders: Sequence[Path], out: Path) -> None:
-    """Writes each table that the first partition has. @param folders of the partitions, in their order"""
+    """Writes each table that the first partition has.
+
+    @param folders of the partitions, in their order
+    """
     for table in folders[0].iterdir():
         with contextlib.ExitStack() as stack, open(out / table.name, "wb") as target:
             sources = [stack.enter_context(open(folder / table.name, "rb")) for folder in folders]
@@ -54,7 +57,9 @@ def _add_counts(_columns: list[str], sources: Sequence[BinaryIO], target: Binary
 
 
 def _keep_fullest(columns: list[str], sources: Sequence[BinaryIO], target: BinaryIO) -> None:
-    """load.csv has one row for a kind and role at a time, though each partition has sampled its own nodes."""
+    """load.csv has one row for a kind and role at a time, though each partition has sampled its own
+    nodes.
+    """
     groups: defaultdict[tuple[str, str], list[Row]] = defaultdict(list)
     for source in sources:
         for row in csv.DictReader(map(bytes.decode, source), columns):
@@ -65,7 +70,9 @@ def _keep_fullest(columns: list[str], sources: Sequence[BinaryIO], target: Binar
 
 
 def _fullest(rows: Sequence[Row]) -> Iterator[Row]:
-    """Of rows whose times overlap: for the time between any two samples, the fullest node and the longest wait."""
+    """Of rows whose times overlap: for the time between any two samples, the fullest node and the
+    longest wait.
+    """
     texts = {float(row[column]): row[column] for row in rows for column in ("begin_s", "time_s")}
     times = sorted(texts)
     covering: list[list[Row]] = [[] for _ in times]

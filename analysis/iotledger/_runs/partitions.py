@@ -1,10 +1,11 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""One run on several cores or machines: its partitions simulate a step each, exchange their remote events, and go on.
+"""One run on several cores or machines: its partitions simulate a step each, exchange their remote
+events, and go on.
 
-The scenario decides what the partitions are and how long the lookahead is. So neither the number of cores nor that of
-machines changes a result.
+The scenario decides what the partitions are and how long the lookahead is. So neither the number of
+cores nor that of machines changes a result.
 """
 
 from __future__ import annotations

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""A run in this process that may call Python: its parts, its random numbers, its signals and its errors."""
+"""A run in this process that may call Python: its parts, its random numbers, its signals and its
+errors.
+"""
 
 from __future__ import annotations
 
@@ -26,7 +28,9 @@ def _heed() -> None:
 
 
 class GlobalRandom:
-    """What `random.random()` and `numpy.random.random()` draw from within a run. The caller keeps its own."""
+    """What `random.random()` and `numpy.random.random()` draw from within a run. The caller keeps
+    its own.
+    """
 
     def __init__(self, seed: int, number: int):
         import numpy
@@ -47,7 +51,8 @@ class GlobalRandom:
 class Session:
     """A run from its start to its tables.
 
-    The first exception of Python's ends the run. The method that was called closes the session, and raises it.
+    The first exception of Python's ends the run. The method that was called closes the session, and
+    raises it.
     """
 
     def __init__(
@@ -73,7 +78,10 @@ class Session:
         self.is_busy = False
 
     def start(self, pickled: bytes = b"") -> None:
-        """Loads the user's code and sets the run up. @param pickled the objects, if only their names were given"""
+        """Loads the user's code and sets the run up.
+
+        @param pickled the objects, if only their names were given
+        """
         with self._working():
             self._load(pickled)
             self.run.start()
@@ -88,10 +96,12 @@ class Session:
         end_name: str,
         limit: int,
     ) -> Any:
-        """Instead of `start`: simulates until an operation has ended. @return the steps of its critical path
+        """Instead of `start`: simulates until an operation has ended.
+        @return the steps of its critical path
 
-        The arguments are the fields of a TracedOperation, with times in nanoseconds and nodes by their names.
-        If more than `limit` steps happen while it lasts, the run stops there, and the result is None.
+        The arguments are the fields of a TracedOperation, with times in nanoseconds and nodes by
+        their names. If more than `limit` steps happen while it lasts, the run stops there, and the
+        result is None.
         """
         _core.load_component("python")
         with self._working():
@@ -115,7 +125,10 @@ class Session:
             steps()
 
     def finish(self) -> dict[str, Any]:
-        """Writes the tables and the user's code, and closes the session. @return the run's statistics"""
+        """Writes the tables and the user's code, and closes the session.
+
+        @return the run's statistics
+        """
         with self._working():
             self.stage.stop()
             statistics: dict[str, Any] = self.run.finish()

@@ -42,7 +42,8 @@ def run_point(
         with open(
             printed, "w", encoding="utf-8", errors="replace"
         ) as file, contextlib.redirect_stdout(file):
-            # The user's own modules take the place of their copies, too: they may open data beside them.
+            # The user's own modules take the place of their copies, too: they may open data beside
+            # them.
             scenario = load(scenario_file, {**dict(parcel["parts"]), **(originals or {})})
             session = Session(
                 scenario, run, Path(out_dir), traces, Objects(dict.fromkeys(parcel["names"]))

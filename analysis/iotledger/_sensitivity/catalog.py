@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The factors that a scenario has: its uncertain costs, its main settings, and those that a user names."""
+"""The factors that a scenario has: its uncertain costs, its main settings, and those that a user
+names.
+"""
 
 from __future__ import annotations
 
@@ -36,8 +38,8 @@ OF_LEDGER = {
     "ordering": "cost of ordering",
     "client": "cost of a client",
 }
-# If the scenario sets these, they are its author's estimates. Setting one changes what it covers (socket calls), so
-# their defaults are varied through the speed of the broker's host.
+# If the scenario sets these, they are its author's estimates. Setting one changes what it covers
+# (socket calls), so their defaults are varied through the speed of the broker's host.
 WRITTEN_COSTS = {
     "mqtt.packetCost": "broker's cost per packet",
     "mqtt.deliveryCost": "broker's cost per delivery",
@@ -86,7 +88,8 @@ OF_BFT = {
     "fabric.SmartBFT.RequestBatchMaxInterval": "batch timeout",
     "fabric.BatchSize.MaxMessageCount": "transactions per block",
 }
-# The timers that decide how long it takes to recover from a fault, by the key that says whether they are in use.
+# The timers that decide how long it takes to recover from a fault, by the key that says whether
+# they are in use.
 OF_FAULTS = {
     "mqtt": {"mqtt.reconnectDelay": "first wait before reconnecting"},
     "etcdraft": {"fabric.EtcdRaft.TickInterval": "unit of Raft's election timeout"},
@@ -109,7 +112,8 @@ class Catalog:
     def __init__(self, scenario: Scenario):
         self._scenario, self._tree = scenario, tree_of(scenario)
         self._written = scenario.core.written
-        # For each group of alike nodes: role, host, the entries of network.links that apply, and Wi-Fi cell.
+        # For each group of alike nodes: role, host, the entries of network.links that apply, and
+        # Wi-Fi cell.
         self._nodes = [
             (role, host, entries, cell)
             for (role, _, _, host, entries, cell), *_ in _core.alike_nodes(scenario.core)
@@ -118,7 +122,10 @@ class Catalog:
         self._cells = list(dict.fromkeys(cell for *_, cell in self._nodes if cell))
 
     def defaults(self, with_energy: bool) -> list[Factor]:
-        """The costs that are not 0, and then the main settings. @param with_energy whether a figure depends on it"""
+        """The costs that are not 0, and then the main settings.
+
+        @param with_energy whether a figure depends on it
+        """
         found = [
             *self._of_hosts("speed", "CPU speed"),
             *self._of_ledger(),
@@ -145,7 +152,8 @@ class Catalog:
     def named(self, written: str, values: Sequence[str], known: Sequence[Factor]) -> Factor:
         """The factor that a user names. With values, it may be any key.
 
-        @param known the defaults @throws ValueError if the name or all of the values do not fit the scenario
+        @param known the defaults @throws ValueError if the name or all of the values do not fit the
+            scenario
         """
         if FIXED.match(written):
             raise ValueError(f"{written}: expected a key that describes what is simulated")
@@ -213,7 +221,8 @@ class Catalog:
     def _of_hosts(
         self, field: str, meaning: str, roles: Sequence[str] | None = None
     ) -> Iterator[Factor]:
-        """Hosts whose names differ only in a number, and that have the same value, are one factor."""
+        """Hosts whose names differ only in a number, and that have the same value, are one factor.
+        """
         alike: dict[tuple[str, str], list[str]] = {}
         for host in dict.fromkeys(
             host for role, host, *_ in self._nodes if roles is None or role in roles
@@ -257,7 +266,9 @@ class Catalog:
         )
 
     def _links(self, field: str) -> dict[str, Tree]:
-        """The links from which some node takes a field, by key. A later entry overrides, and a profile replaces all."""
+        """The links from which some node takes a field, by key. A later entry overrides, and a
+        profile replaces all.
+        """
         network, found = self._tree["network"], {}
         for role, _, entries, cell in self._nodes:
             chain = (

@@ -16,8 +16,9 @@ from .variants import Range, Variant
 
 MATTERS, UNCLEAR, NEGLIGIBLE = "matters", "unclear", "negligible"
 NO_VALUE, REFUSED, FAILED = "no value", "refused", "failed"
-# Of twenty variants without any effect, one is outside its 95 % interval. So an effect has to be this many times the
-# half width. With five repetitions, chance reaches that in 0.5 % of the variants (Student's t = 5.55).
+# Of twenty variants without any effect, one is outside its 95 % interval. So an effect has to be
+# this many times the half width. With five repetitions, chance reaches that in 0.5 % of the
+# variants (Student's t = 5.55).
 MARGIN = 2.0
 
 
@@ -40,7 +41,9 @@ class Finding(NamedTuple):
 
     @property
     def verdict(self) -> str:
-        """A value with which the figure ceases to exist matters. Nothing is known of one that could not be run."""
+        """A value with which the figure ceases to exist matters. Nothing is known of one that could
+        not be run.
+        """
         verdicts = {own.verdict for own in self.effects}
         if verdicts & {MATTERS, NO_VALUE}:
             return MATTERS
@@ -79,7 +82,9 @@ class Tornado(NamedTuple):
 
 
 def smallest_change(figure: Figure, value: float, threshold: float) -> float:
-    """The smallest change that matters. That of a success rate is relative to its failures, as that of the loss is."""
+    """The smallest change that matters. That of a success rate is relative to its failures, as that
+    of the loss is.
+    """
     is_success = figure.is_share and figure.better == "higher"
     return threshold * abs(min(value, 1 - value) if is_success else value)
 
@@ -90,7 +95,8 @@ def judge(
     """Compares the runs that have the same random numbers.
 
     @param least the smallest change that matters
-    @param is_amount whether the figure changes in proportion, as a time does. Else it is a count or a share
+    @param is_amount whether the figure changes in proportion, as a time does. Else it is a count or
+        a share
     """
     if math.isnan(reading.value):
         return Effect(variant, NO_VALUE, note=reading.missing)
@@ -108,7 +114,8 @@ def judge(
         if math.isfinite(ratio.high):
             half = max(ratio.high - ratio.ratio, ratio.ratio - ratio.low) * baseline.value
     half = 0.0 if half <= tiny else half
-    # A percentile of all runs together need not change as those of the single runs do. Both have to agree.
+    # A percentile of all runs together need not change as those of the single runs do. Both have to
+    # agree.
     paired = own if differences and abs(own := mean_of(differences)) > tiny else 0.0
     lacking = sum(map(math.isnan, reading.runs))
     if (

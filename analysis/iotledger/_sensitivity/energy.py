@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The energy figures of a scenario as factors. No key names those of a profile, so a variant gets an edited copy."""
+"""The energy figures of a scenario as factors. No key names those of a profile, so a variant gets
+an edited copy.
+"""
 
 from __future__ import annotations
 
@@ -51,7 +53,11 @@ Tree = Mapping[str, Any]
 def factors(
     tree: Tree, hosts: Sequence[str], links: Mapping[str, Tree], cells: Sequence[str]
 ) -> Iterator[Factor]:
-    """@param tree the baseline @param hosts, cells the names of those with nodes @param links those in use, by key"""
+    """@param tree the baseline
+
+    @param hosts, cells the names of those with nodes
+    @param links those in use, by key
+    """
     sleeps = "devices" in tree or any(
         own.get("sleep") == "true" for own in groups_of(tree, "traffic", "publishers")
     )
@@ -122,7 +128,10 @@ def _of_profile(
 
 
 def _read(name: str, section: str) -> Tree:
-    """A profile that the simulator has accepted, with each value as its text. @param section that names it"""
+    """A profile that the simulator has accepted, with each value as its text.
+
+    @param section that names it
+    """
     path = profile_facts.find_file(section, name, Path())
     top = accuracy.compose(path.read_bytes(), str(path))
     if not top:

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""A factor is a value that a study varies: a key, one field of several entries, or a figure of a profile."""
+"""A factor is a value that a study varies: a key, one field of several entries, or a figure of a
+profile.
+"""
 
 from __future__ import annotations
 
@@ -15,7 +17,8 @@ from .._base.points import QUANTITY, UNITS
 from .._find.limit_key import Key, Steps, at
 
 COST, SETTING = "cost", "setting"
-# The keys that describe the machines and the network, which an architect measures. All others are chosen.
+# The keys that describe the machines and the network, which an architect measures. All others are
+# chosen.
 COSTS = re.compile(
     r"hosts\..+\.(speed|wakeTime|(disk|power)\.\w+|battery\.(usable|selfDischarge|voltage))"
     r"|fabric\.cost(s|Factors\.\w+)|(?!mqtt\.rateLimit).*\.profile|.*(Cost|\.(compute|act|pin)Time)"
@@ -55,7 +58,10 @@ def kind_of(key: str) -> str:
 
 
 def of_key(key: Key, tree: Mapping[str, Any], meaning: str = "") -> Factor:
-    """A key that holds a number. Several entries keep their proportions, as in `find`. @param tree the baseline"""
+    """A key that holds a number. Several entries keep their proportions, as in `find`.
+
+    @param tree the baseline
+    """
     key = replace(
         key,
         is_long=key.unit == "s" and key.value >= LONG_TIME,
@@ -136,7 +142,9 @@ def of_quantity(keys: list[str], name: str, value: str, meaning: str = "") -> Fa
 
 
 def of_delays(matrix: list[list[str]]) -> Factor:
-    """The delays between sites, which keep their proportions. The factor's value is the longest of them."""
+    """The delays between sites, which keep their proportions. The factor's value is the longest of
+    them.
+    """
     key = Key("network.topology.delays", (), "s", False, 0.0, math.inf, 0.01)
     longest = max(key.read(cell) for row in matrix for cell in row)
 

@@ -45,8 +45,10 @@ class _Runs(NamedTuple):
 
 
 def choose(plan: Plan, entries: Sequence[str]) -> list[Figure]:
-    """The figures of a study, the main one first. @param plan of the baseline, whose runs are finished
-    @param entries that a user names; none: those of the scenario's answer @throws ValueError if it has no such figure
+    """The figures of a study, the main one first.
+    @param plan of the baseline, whose runs are finished
+    @param entries that a user names; none: those of the scenario's answer @throws ValueError if it
+        has no such figure
     """
     with tempfile.TemporaryDirectory(prefix="iot-ledger-") as folder:
         tables = _merged([_whole(plan)], Path(folder))
@@ -95,7 +97,9 @@ def _whole(plan: Plan) -> _Runs:
 
 
 def _batches(every: Sequence[_Runs]) -> Iterator[list[_Runs]]:
-    """Those that have the same tables are read together, as points of a sweep. That is several times faster."""
+    """Those that have the same tables are read together, as points of a sweep. That is several
+    times faster.
+    """
     batches: dict[frozenset[str], list[_Runs]] = {}
     sizes: Counter[frozenset[str]] = Counter()
     for own in every:

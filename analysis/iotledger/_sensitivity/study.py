@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""`sensitivity`: varies each uncertain cost and each main setting in turn, and tells which of them move the answer."""
+"""`sensitivity`: varies each uncertain cost and each main setting in turn, and tells which of them
+move the answer.
+"""
 
 from __future__ import annotations
 
@@ -39,8 +41,9 @@ from .variants import Variant, Wishes
 from .wording import Findings
 
 THRESHOLD = 0.05  # our choice: `find` resolves a limit to the same share
-# Repetitions. The baseline has FEW first. If its figures then vary by less than the threshold, as many usually tell an
-# effect of that size from chance, because the variants share its random numbers.
+# Repetitions. The baseline has FEW first. If its figures then vary by less than the threshold, as
+# many usually tell an effect of that size from chance, because the variants share its random
+# numbers.
 FEW, MANY = 3, 5
 OF_ENERGY = re.compile(r"(?i)energy|battery|power")  # in the name of a figure
 
@@ -90,7 +93,8 @@ class Sensitivity:
         return tornado_plot.draw(known[figure or self.figure])
 
     def to_dict(self) -> dict[str, Any]:
-        """Returns what `sensitivity --json` prints of the study. A number that is missing is NaN."""
+        """Returns what `sensitivity --json` prints of the study. A number that is missing is NaN.
+        """
         found = self._findings
         return {
             "question": found.question,
@@ -127,7 +131,10 @@ class Study:
         threshold: float = THRESHOLD,
         as_written: bool = False,
     ):
-        """Checks what is asked. @param entries the figures, as the key `answer` names them @throws ValueError"""
+        """Checks what is asked.
+
+        @param entries the figures, as the key `answer` names them @throws ValueError
+        """
         if not 0 < threshold < 1:
             raise ValueError(
                 f"threshold: expected a share between 0 and 1, such as 0.05, got '{threshold}'"
@@ -172,7 +179,8 @@ class Study:
     ) -> Sensitivity:
         """Makes the runs that are not in a folder yet, and writes the study's files there.
 
-        @throws FileExistsError if the folder has other results, ValueError if the scenario has no such figure,
+        @throws FileExistsError if the folder has other results, ValueError if the scenario has no
+            such figure,
                 SweepError if a run of the baseline fails, SweepInterrupted
         """
         with sweeps.locked(out), SERVERS.kept():
@@ -249,7 +257,9 @@ class Study:
     def _repetitions(
         self, pilot: sweeps.Plan, figures: Sequence[Figure], say: Callable[[str], None]
     ) -> int:
-        """A main figure that is a count or a share is never steady: a few runs say little about rare events."""
+        """A main figure that is a count or a share is never steady: a few runs say little about
+        rare events.
+        """
         if self._few == self._many:
             return self._few
         spreads = {
@@ -276,7 +286,9 @@ class Study:
         baseline: sweeps.Plan,
         ran: Sequence[tuple[Variant, sweeps.Plan | None, str]],
     ) -> list[effects.Tornado]:
-        """@param ran each variant with its plan, unless it is refused, and the error of a run that failed"""
+        """@param ran each variant with its plan, unless it is refused, and the error of a run that
+        failed
+        """
         finished = {own.name: plan for own, plan, error in ran if plan and not error}
         bases, *others = readings.of_plans([baseline, *finished.values()], figures)
         read = dict(zip(finished, others))
@@ -353,7 +365,9 @@ def _plan(scenario: Scenario, out: Path, repetitions: int) -> sweeps.Plan:
 
 
 def _make_runs(plans: Sequence[sweeps.Plan], jobs: int | None, progress: Progress | None) -> None:
-    """Runs of another scenario are replaced. Further repetitions of the same one stay. @throws as `make_runs` does"""
+    """Runs of another scenario are replaced. Further repetitions of the same one stay. @throws as
+    `make_runs` does
+    """
     with contextlib.ExitStack() as locks:
         waiting = []
         for plan in plans:
@@ -380,14 +394,16 @@ def sensitivity(
     devices: Mapping[str, Any] | None = None,
     progress: bool = False,
 ) -> Sensitivity:
-    """Varies each uncertain cost and each main setting in turn, and tells which of them move the scenario's answer.
+    """Varies each uncertain cost and each main setting in turn, and tells which of them move the
+    scenario's answer.
 
         study = il.sensitivity("fabric-quickstart", "p95 create latency")
         print(study.measure, study.need_not_measure)
         study.plot().savefig("tornado.pdf")
 
-    Each factor is halved and doubled while all others keep their values, so interactions between factors are missed.
-    A variant that is refused, fails or lacks the figure is reported as such, and does not end the study.
+    Each factor is halved and doubled while all others keep their values, so interactions between
+    factors are missed. A variant that is refused, fails or lacks the figure is reported as such,
+    and does not end the study.
 
     Args:
         scenario: A `Scenario`, a file, or a dict with the structure of a scenario file. Of a sweep, the first point is

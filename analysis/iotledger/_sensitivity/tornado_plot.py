@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The tornado plot, for print and for the page: a bar from the baseline's value to that of each variant."""
+"""The tornado plot, for print and for the page: a bar from the baseline's value to that of each
+variant.
+"""
 
 from __future__ import annotations
 
@@ -189,7 +191,9 @@ def draw(tornado: Tornado) -> Any:
 def for_page(
     tornado: Tornado, findings: Sequence[Finding], heading: str = ""
 ) -> report_figures.Figure:
-    """Some factors as the JSON that plotly.js takes. Without a heading, it is small, and its labels are short."""
+    """Some factors as the JSON that plotly.js takes. Without a heading, it is small, and its labels
+    are short.
+    """
     axis, data = _Axis(tornado), []
     for (name, colour), side in zip(LEGEND, COLOURS):
         bars = [own for own in axis.bars(findings) if own.effect.variant.side == side]

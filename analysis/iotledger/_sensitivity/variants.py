@@ -20,8 +20,8 @@ from .catalog import Catalog
 from .factors import COST, Factor
 
 LOW, HIGH = "low", "high"
-# Our choice. Most of the shipped energy figures are within a factor of two of published measurements
-# (doc/radio-and-energy.rst). One range for all factors makes their effects comparable.
+# Our choice. Most of the shipped energy figures are within a factor of two of published
+# measurements (doc/radio-and-energy.rst). One range for all factors makes their effects comparable.
 TIMES = {LOW: 0.5, HIGH: 2.0}
 GIVEN = "given"
 OF_COSTS = "half and double, the default for an uncertain cost"

@@ -98,7 +98,9 @@ class Findings:
         return {name: own for name, own in found.items() if own[0] is not self.main}
 
     def names(self, kind: str, verdict: str) -> list[str]:
-        """The factors with a verdict on the main figure, without those that matter only for other figures."""
+        """The factors with a verdict on the main figure, without those that matter only for other
+        figures.
+        """
         others = self.elsewhere(kind)
         return [
             name
@@ -147,7 +149,9 @@ class Findings:
             )
 
     def _doubts(self) -> Iterator[Fact]:
-        """The factors whose effect chance could hide or explain: on the main figure, and else on another one."""
+        """The factors whose effect chance could hide or explain: on the main figure, and else on
+        another one.
+        """
         told = {
             name for kind in KINDS for name in (*self.names(kind, MATTERS), *self.elsewhere(kind))
         }
@@ -272,7 +276,10 @@ def tell_change(tornado: Tornado, effect: Effect, with_interval: bool = True) ->
 
 
 def table_of(tornado: Tornado, kind: str, is_full: bool = False) -> Table:
-    """A row for each variant of the costs or of the settings. @param is_full whether it has room for all reasons"""
+    """A row for each variant of the costs or of the settings.
+
+    @param is_full whether it has room for all reasons
+    """
     rows = []
     for finding in tornado.of_kind(kind):
         factor = finding.range.factor

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""`serve`: one run in real time, with ports for real programs. Its results are those of a sweep of one run."""
+"""`serve`: one run in real time, with ports for real programs. Its results are those of a sweep of
+one run.
+"""
 
 from __future__ import annotations
 
@@ -35,7 +37,8 @@ from .serve_sockets import Kind, Sockets
 from .serving import Limits, Serving
 
 USUAL_PORTS = {"mqtt": 1883, "mqtts": 8883, "fabric": 7051}  # IANA; Fabric's core.yaml
-# fabric-samples/test-network: the port of an organization's first server of each kind, by its domain.
+# fabric-samples/test-network: the port of an organization's first server of each kind, by its
+# domain.
 TEST_NETWORK = {
     "fabric": {"org1.example.com": 7051, "org2.example.com": 9051, "org3.example.com": 11051},
     "orderer": {"example.com": 7050},
@@ -126,7 +129,8 @@ class Wishes:
 
 
 def choose_point(scenario: _core.Scenario, wishes: Wishes) -> _core.Scenario:
-    """The scenario that is served: its sweep's first point, with ports to all that it has if none are named.
+    """The scenario that is served: its sweep's first point, with ports to all that it has if none
+    are named.
 
     @throws ValueError
     """
@@ -160,7 +164,8 @@ def choose_point(scenario: _core.Scenario, wishes: Wishes) -> _core.Scenario:
 
 
 def choose_folder(name: str) -> Path:
-    """results/NAME-served, or with the first number that is free: a recording cannot be made again."""
+    """results/NAME-served, or with the first number that is free: a recording cannot be made again.
+    """
     stem = Path("results") / file_name(f"{name}-served")[:240]
     numbered = (Path(f"{stem}-{number}") for number in itertools.count(2))
     return next(folder for folder in itertools.chain([stem], numbered) if not folder.exists())
@@ -317,10 +322,11 @@ def _open_ports(
     wishes: Wishes,
     stack: contextlib.ExitStack,
 ) -> list[tuple[serve_files.Port, socket.socket]]:
-    """Gives each port of the scenario a listener: the next that the command line names, or else one of our choice.
+    """Gives each port of the scenario a listener: the next that the command line names, or else one
+    of our choice.
 
-    That is the test network's port if it is asked for, the usual one for the first broker and the first peer if the
-    command line names no port for them at all, and otherwise a free one.
+    That is the test network's port if it is asked for, the usual one for the first broker and the
+    first peer if the command line names no port for them at all, and otherwise a free one.
     """
     opened: list[tuple[serve_files.Port, socket.socket]] = []
     for protocol, listeners in named.items():
@@ -333,7 +339,8 @@ def _open_ports(
                 f"--{protocol}: expected no more ports than the {len(ports)} of {servers}, "
                 f"got {len(listeners)}"
             )
-        # The others share the host of the first. Other machines reach only the protocols that the user opens to them.
+        # The others share the host of the first. Other machines reach only the protocols that the
+        # user opens to them.
         local = [
             own
             for own in named["fabric"]
@@ -403,7 +410,9 @@ def _stopped_by_signals(serving: Serving) -> Iterator[None]:
 
 
 class Status:
-    """Shows faults as they happen, and in a terminal a line with the time, the connections and the lag."""
+    """Shows faults as they happen, and in a terminal a line with the time, the connections and the
+    lag.
+    """
 
     def __init__(self, run: _core.Run, serving: Serving, sockets: Sockets):
         self._run = run

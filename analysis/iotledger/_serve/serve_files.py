@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What real programs need to reach a served run: its ports, certificates, identities and connection profiles."""
+"""What real programs need to reach a served run: its ports, certificates, identities and connection
+profiles.
+"""
 
 from __future__ import annotations
 
@@ -12,8 +14,8 @@ from typing import Any, Mapping, Sequence
 from .serve_address import LOOPBACK, Address
 
 FOLDER = "connect"  # in that of the results
-# By which programs on this machine reach a listener. With localhost, an SDK recognizes the nodes of its profile in the
-# answers of discovery.
+# By which programs on this machine reach a listener. With localhost, an SDK recognizes the nodes of
+# its profile in the answers of discovery.
 LOCAL_HOSTS = {LOOPBACK: "localhost", "0.0.0.0": "localhost", "::": "::1"}
 
 Port = Mapping[str, str]  # as `_core.Ports.describe` has it, with its `address`
@@ -77,9 +79,11 @@ def _first_ports(ports: Sequence[Port], protocol: str) -> dict[str, Port]:
 def _connection_profile(
     name: str, ports: Sequence[Port], credentials: Mapping[str, str], is_test_network: bool
 ) -> dict[str, Any]:
-    """Fabric's common connection profile for the clients of an organisation. It suffices without discovery.
+    """Fabric's common connection profile for the clients of an organisation. It suffices without
+    discovery.
 
-    @param is_test_network whether the nodes of channels get the names of discovery, NAME:PORT. The test network's
+    @param is_test_network whether the nodes of channels get the names of discovery, NAME:PORT. The
+        test network's
         profile lists no channels, so its applications know only these names.
     """
 
@@ -162,7 +166,9 @@ def _authority(port: Port, credentials: Mapping[str, str]) -> dict[str, Any]:
 
 
 def _enrollment_files(authority: Port, credentials: Mapping[str, str]) -> dict[str, str]:
-    """What scripts for the test network give fabric-ca-client, and copy into the MSP folder that it writes, by path."""
+    """What scripts for the test network give fabric-ca-client, and copy into the MSP folder that it
+    writes, by path.
+    """
     organization, domain = _organization_path(authority), authority["domain"]
     root = f"cacerts/localhost-{Address.parse(authority['address']).port}-{authority['caName']}.pem"  # its name for it
     units = {
@@ -209,7 +215,9 @@ def _wallet(peer: Port, credentials: Mapping[str, str]) -> dict[str, str]:
 def _caliper_network(
     folder: Path, peers: Sequence[Port], credentials: Mapping[str, str]
 ) -> dict[str, Any]:
-    """Caliper's network configuration, version 2. From the second channel on, a contract's ID ends in @CHANNEL."""
+    """Caliper's network configuration, version 2. From the second channel on, a contract's ID ends
+    in @CHANNEL.
+    """
     chaincodes = peers[0]["chaincodes"].split()
     channels = list(
         dict.fromkeys(channel for peer in peers for channel in peer["channels"].split())

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The real sockets of a run that is served. They pass bytes to and from its `Relay`, and never wait for a program."""
+"""The real sockets of a run that is served. They pass bytes to and from its `Relay`, and never wait
+for a program.
+"""
 
 from __future__ import annotations
 
@@ -41,7 +43,9 @@ class Kind(enum.IntEnum):
 
 @dataclass
 class Connection:
-    """A real connection. It lasts until the simulated one has ended, and the program has the last byte."""
+    """A real connection. It lasts until the simulated one has ended, and the program has the last
+    byte.
+    """
 
     number: int
     socket: socket.socket
@@ -97,7 +101,10 @@ class Sockets:
             self._epoll.poll(seconds)
 
     def receive(self, piece: int = PIECE) -> None:
-        """Feeds the simulation with what programs have done. @param piece [B] to read of each at most"""
+        """Feeds the simulation with what programs have done.
+
+        @param piece [B] to read of each at most
+        """
         for file, events in self._epoll.poll(0):
             if file in self._listeners:
                 self._accept(*self._listeners[file])
@@ -137,7 +144,9 @@ class Sockets:
             self._drop(self._connections[number], is_reset=True)
 
     def break_heaviest(self) -> None:
-        """Breaks off the connections that have carried most: those with half as much as the first, or more."""
+        """Breaks off the connections that have carried most: those with half as much as the first,
+        or more.
+        """
         most = max((connection.traffic for connection in self._connections.values()), default=0)
         for connection in [own for own in self._connections.values() if 2 * own.traffic >= most]:
             self.feed(Kind.ABORT, connection.number)

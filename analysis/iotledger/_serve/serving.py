@@ -96,12 +96,15 @@ class Serving:
         self._limits = limits
         self._most_memory = _resident_bytes() + limits.memory
         self._began = time.monotonic()
-        # What comes in waits until the simulation has caught up, so that no answer is early. Only a run that is
-        # marked for its lag takes it sooner.
+        # What comes in waits until the simulation has caught up, so that no answer is early. Only a
+        # run that is marked for its lag takes it sooner.
         sockets.clock = lambda: min(self._now(), run.now() + limits.lag * speed)
 
     def go(self, show: Callable[[float], None]) -> None:
-        """Simulates until the run ends or is stopped. @param show gets the latest lag [s] now and then"""
+        """Simulates until the run ends or is stopped.
+
+        @param show gets the latest lag [s] now and then
+        """
         run, ports, sockets = self._run, self._ports, self._sockets
         next_look = lag = highest = 0.0
         while not self.is_stopping:

@@ -1,7 +1,8 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The key `measured` of a profile: what its costs were measured on, the error found there, and the measured range.
+"""The key `measured` of a profile: what its costs were measured on, the error found there, and the
+measured range.
 
 doc/trust.rst describes the format. The simulator ignores the key, so this module checks it.
 """
@@ -73,7 +74,11 @@ PROPERTIES = {
 
 
 def error_of(errors: Iterable[float], of: str) -> dict[str, Any]:
-    """The entry `error`. @param errors at least one, each simulated / measured - 1 @param of what was compared"""
+    """The entry `error`.
+
+    @param errors at least one, each simulated / measured - 1
+    @param of what was compared
+    """
     sizes = [abs(float(own)) for own in errors]
     return {
         "of": of,
@@ -85,7 +90,9 @@ def error_of(errors: Iterable[float], of: str) -> dict[str, Any]:
 
 
 def check_file(path: str | os.PathLike[str]) -> Measured | None:
-    """The key `measured` of a profile, if it has one. @throws ValueError with file, line and key; OSError"""
+    """The key `measured` of a profile, if it has one. @throws ValueError with file, line and key;
+    OSError
+    """
     top = compose(Path(path).read_bytes(), str(path))
     return read(top[KEY], str(path)) if KEY in top else None
 
@@ -97,7 +104,8 @@ def decode(content: bytes) -> str:
 
 
 def compose(content: bytes, file: str) -> dict[str, yaml.Node]:
-    """The top-level entries of a profile; none if only the simulator's more lenient parser can read it.
+    """The top-level entries of a profile; none if only the simulator's more lenient parser can read
+    it.
 
     @throws ValueError if such a file has the key `measured`
     """

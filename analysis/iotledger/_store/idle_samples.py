@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Statistics over the samples of resources.csv, in which a long run has one row for many idle samples."""
+"""Statistics over the samples of resources.csv, in which a long run has one row for many idle
+samples.
+"""
 
 from __future__ import annotations
 

@@ -60,7 +60,8 @@ class Input(NamedTuple):
     notes: Mapping[str, bytes] = {}  # further files there, with their contents
 
     def origin(self, folder: Path) -> str:
-        """Where it is, seen from a result folder. That stays the same when a whole study is moved."""
+        """Where it is, seen from a result folder. That stays the same when a whole study is moved.
+        """
         return os.path.relpath(self.source, folder)
 
 
@@ -133,7 +134,10 @@ class Inputs:
     def __init__(
         self, scenario_yaml: str = "", points: Iterable[str] = (), is_single: bool = False
     ):
-        """@param scenario_yaml, points resolved @param is_single whether the result is one of `il.run`"""
+        """@param scenario_yaml, points resolved
+
+        @param is_single whether the result is one of `il.run`
+        """
         self.scenario_yaml = scenario_yaml
         self.modules: Mapping[str, bytes] = {}  # that the named ones import, by `modules.name_of`
         self._roots: dict[str, str] = {}  # the folder of copies, by root
@@ -147,7 +151,10 @@ class Inputs:
         return self._by_text[scenario_yaml]
 
     def stored(self, scenario_yaml: str, prefix: str = "") -> str:
-        """One of the resolved scenarios as the result has it. @param prefix from its place to the result folder"""
+        """One of the resolved scenarios as the result has it.
+
+        @param prefix from its place to the result folder
+        """
         values = {place: prefix + own.stored for place, own in self.of(scenario_yaml).items()}
         return (
             mentions.replace(scenario_yaml, lambda own: values.get(own.place))
@@ -156,7 +163,8 @@ class Inputs:
         )
 
     def origins(self, scenario_yaml: str, folder: Path) -> dict[str, str]:
-        """Where the files of a scenario were taken from, by their stored values; for the manifest."""
+        """Where the files of a scenario were taken from, by their stored values; for the manifest.
+        """
         return {own.stored: own.origin(folder) for own in self.of(scenario_yaml).values()}
 
     def roots(self, folder: Path, scenario_yaml: str | None = None) -> Roots:
@@ -172,7 +180,10 @@ class Inputs:
         )
 
     def parts(self, scenario_yaml: str, prefix: str) -> tuple[tuple[str, str], ...]:
-        """The stored and the resolved value of each plug-in of a scenario. @param prefix as `stored` has it"""
+        """The stored and the resolved value of each plug-in of a scenario.
+
+        @param prefix as `stored` has it
+        """
         return tuple(
             (prefix + own.stored, own.resolved)
             for own in self.of(scenario_yaml).values()
@@ -191,7 +202,9 @@ class Inputs:
             _add_module(name, text, self.roots(folder))
 
     def check_place(self, folder: Path) -> None:
-        """Refuses a folder where somebody's own files are in the place of copies. @throws FileExistsError"""
+        """Refuses a folder where somebody's own files are in the place of copies. @throws
+        FileExistsError
+        """
         for root, part in self._roots.items():
             place = folder / part
             if (
@@ -222,7 +235,9 @@ class Inputs:
         ]
 
     def remove_older(self, folder: Path) -> None:
-        """Removes the copies that a folder has, unless they are needed or were edited. Modules are copied anew."""
+        """Removes the copies that a folder has, unless they are needed or were edited. Modules are
+        copied anew.
+        """
         if not (folder / COPIES).is_file():
             return
         sources = [own.source.resolve() for own in self._all()]
@@ -347,7 +362,9 @@ def _parts_in(folder: Path) -> set[str]:
 
 @contextlib.contextmanager
 def _copies_in(folder: Path) -> Iterator[dict[str, str]]:
-    """The digests of the copies in a result folder by their names, to be changed by one process at a time."""
+    """The digests of the copies in a result folder by their names, to be changed by one process at
+    a time.
+    """
     handle = os.open(folder / FOLDER, os.O_RDONLY)
     try:
         with contextlib.suppress(OSError):  # without locks a name may get lost, and its copy stays
@@ -375,9 +392,11 @@ def _note_copies(folder: Path, names: list[str]) -> None:
 
 
 def leave_out_present(part: Path, folder: Path) -> None:
-    """Takes from a single run's files, which its manifest is to list, the copies that a folder has as somebody's own.
+    """Takes from a single run's files, which its manifest is to list, the copies that a folder has
+    as somebody's own.
 
-    @param part has the run's files @param folder where they go, without the files of an older result
+    @param part has the run's files
+    @param folder where they go, without the files of an older result
     """
     (part / COPIES).unlink(missing_ok=True)
     for name in manifest.files_in(part / FOLDER):
@@ -386,14 +405,18 @@ def leave_out_present(part: Path, folder: Path) -> None:
 
 
 def add_modules(run: Path, roots: Roots) -> None:
-    """Adds the modules that a finished run has read to the copies: some are imported only while it simulates."""
+    """Adds the modules that a finished run has read to the copies: some are imported only while it
+    simulates.
+    """
     folder = run / modules.FOLDER
     for path in folder.rglob("*.py") if roots else ():
         _add_module(path.relative_to(folder).as_posix(), path.read_bytes(), roots)
 
 
 def _add_module(name: str, text: bytes, roots: Roots) -> None:
-    """A module goes among the copies of its root. One from elsewhere on Python's path goes among those of all."""
+    """A module goes among the copies of its root. One from elsewhere on Python's path goes among
+    those of all.
+    """
     own = [copies for root, copies in roots if os.path.isfile(os.path.join(root, name))][:1]
     for copies in own or [copies for _, copies in roots]:
         target = Path(copies, name)
@@ -421,6 +444,8 @@ def _copy(source: Path, target: Path) -> bool:
 
 
 def _temporary(target: Path) -> Path:
-    """Where to write a file that appears whole or not at all, also if several runs write it at once."""
+    """Where to write a file that appears whole or not at all, also if several runs write it at
+    once.
+    """
     target.parent.mkdir(parents=True, exist_ok=True)
     return target.with_name(f".{uuid.uuid4().hex}.part")

@@ -23,7 +23,8 @@ KINDS = {
     **dict.fromkeys(FILE_KEYS, FILE),
     **dict.fromkeys(CODE_KEYS, CODE),
 }
-# The options of rate controllers are no keys of the schema, and controllers may stand within each other.
+# The options of rate controllers are no keys of the schema, and controllers may stand within each
+# other.
 CONTROLLER = re.compile(r"workload\.rounds\.rateControl(\.opts\.rateControllers?)*")
 PLUG_IN = re.compile(
     r"[^/]*|.+:[A-Za-z_][\w.-]*|.*\.py:[^/]*"
@@ -67,7 +68,9 @@ def replace(scenario_yaml: str, value_for: Callable[[Mention], str | None]) -> s
 
 
 def json_text(value: Any) -> str:
-    """JSON that is YAML, too, and stays JSON in `replace`. It takes a hundredth of the time of `yaml_text`."""
+    """JSON that is YAML, too, and stays JSON in `replace`. It takes a hundredth of the time of
+    `yaml_text`.
+    """
     return UNPRINTABLE.sub(
         lambda found: f"\\u{ord(found[0]):04x}", json.dumps(value, ensure_ascii=False)
     )
@@ -90,7 +93,9 @@ def _kind_of(keys: tuple[str, ...]) -> str | None:
 def _walk(
     node: yaml.Node, place: Place, keys: tuple[str, ...], recorded: dict[Place, list[str]]
 ) -> Iterator[Mention]:
-    """@param recorded templates that rounds so far have written, by the value of a sweep that they are in"""
+    """@param recorded templates that rounds so far have written, by the value of a sweep that they
+    are in
+    """
     if isinstance(node, yaml.ScalarNode):
         if kind := _kind_of(keys):
             kind = (

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Where a user's Python modules are, and what a result calls them. A root is a folder that they are imported from."""
+"""Where a user's Python modules are, and what a result calls them. A root is a folder that they are
+imported from.
+"""
 
 from __future__ import annotations
 
@@ -48,7 +50,8 @@ def search_path() -> tuple[str, ...]:
 def locate(reference: str, folders: Sequence[str] | None = None) -> Module | None:
     """The file of MODULE:NAME, if it is one of the user's.
 
-    @param folders to look in; by default `sys.path` and then the current one, which so goes before installed modules
+    @param folders to look in; by default `sys.path` and then the current one, which so goes before
+        installed modules
     """
     if folders is None:
         return locate(reference, sys.path) or locate(reference, [os.getcwd()])
@@ -73,7 +76,9 @@ def locate(reference: str, folders: Sequence[str] | None = None) -> Module | Non
 
 
 def name_of(path: str, roots: Sequence[str]) -> str:
-    """What a result calls a module's file: its path below a root, or else below a folder of `search_path`."""
+    """What a result calls a module's file: its path below a root, or else below a folder of
+    `search_path`.
+    """
     for folders in (roots, search_path()):
         if above := [folder for folder in folders if path.startswith(os.path.join(folder, ""))]:
             return Path(path).relative_to(max(above, key=len)).with_suffix(".py").as_posix()

@@ -1,7 +1,8 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The fields of events in results of earlier releases, which have them only in the sentence `detail`.
+"""The fields of events in results of earlier releases, which have them only in the sentence
+`detail`.
 
 No other module takes anything out of that sentence.
 """
@@ -11,7 +12,8 @@ from __future__ import annotations
 import pandas as pd
 
 TEXTS, NUMBERS = ("peer", "channel", "round", "code", "cause"), ("count", "seconds")
-# How b5a53e74 and earlier releases worded the events that the analysis reads, as far as it reads them.
+# How b5a53e74 and earlier releases worded the events that the analysis reads, as far as it reads
+# them.
 SENTENCES = {
     "backlog-overflow": r"(?P<count>\d+) ",
     "commits-resumed": r"(?P<channel>\S+)",
@@ -26,7 +28,8 @@ SENTENCES = {
 
 
 def with_fields(events: pd.DataFrame) -> pd.DataFrame:
-    """Fills in the fields of the runs that have none. A sweep may have kept such runs beside newer ones.
+    """Fills in the fields of the runs that have none. A sweep may have kept such runs beside newer
+    ones.
 
     @param events with `point`, `run` and all fields: empty texts, and no numbers
     """

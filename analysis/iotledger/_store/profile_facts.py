@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """What the profiles of a run say about their own accuracy.
 
-A run's manifest keeps these facts, so they outlive the files. Manifests of earlier releases have only digests: their
-facts come from a file that still has the digest.
+A run's manifest keeps these facts, so they outlive the files. Manifests of earlier releases have
+only digests: their facts come from a file that still has the digest.
 """
 
 from __future__ import annotations
@@ -22,7 +22,8 @@ from .accuracy import entries, text_of
 
 FIELD = "profileFacts"  # of a run's manifest
 BUILT_IN = PROFILES / "built-in" / "accuracy.yaml"  # of the costs that no profile has
-# ProfileFile's subfolders, by the beginning of the key; the first that fits counts. Host profiles have none.
+# ProfileFile's subfolders, by the beginning of the key; the first that fits counts. Host profiles
+# have none.
 FOLDERS = {
     "mqtt.rateLimit": "rate-limits",
     "mqtt": "brokers",
@@ -49,7 +50,8 @@ def name_in_manifest(key: str, value: str) -> str:
 def of_run(
     scenario: Mapping[str, Any], folder: Path, digests: Collection[str] | None = None
 ) -> dict[str, Facts]:
-    """The facts of each profile in a stored scenario. A profile that is gone, or has changed, is left out.
+    """The facts of each profile in a stored scenario. A profile that is gone, or has changed, is
+    left out.
 
     @param folder from which the scenario names its files
     @param digests of the profiles that a run of an earlier release used; None right after a run
@@ -67,7 +69,10 @@ def of_run(
 
 
 def check(scenario_yaml: str) -> list[str]:
-    """One line for each profile of the user's whose key `measured` is malformed. @param scenario_yaml resolved"""
+    """One line for each profile of the user's whose key `measured` is malformed.
+
+    @param scenario_yaml resolved
+    """
     errors = []
     for key, value in dict.fromkeys(
         (own.key, own.value) for own in mentions.find(scenario_yaml) if own.kind == mentions.PROFILE
@@ -145,8 +150,9 @@ def _is_same(content: bytes, value: str, digests: Collection[str]) -> bool:
 def _parse(content: bytes, file: str) -> Facts:
     """The facts in a profile. Each key is there only if it has something to say.
 
-    `measured`; `problem`, if that is malformed; `machine`, if `calibrate` measured the costs; `hasCouchDb`. Of a host
-    also `isBoard`, `estimated` (operations and power figures), `partlyEstimated`, `rsaBits` and `lender`.
+    `measured`; `problem`, if that is malformed; `machine`, if `calibrate` measured the costs;
+    `hasCouchDb`. Of a host also `isBoard`, `estimated` (operations and power figures),
+    `partlyEstimated`, `rsaBits` and `lender`.
     """
     facts: dict[str, Any] = {}
     top = {}

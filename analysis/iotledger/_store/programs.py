@@ -13,8 +13,8 @@ from pathlib import Path
 def files_of(path: Path) -> dict[str, Path]:
     """Those that count as part of a scenario, by their names from the folder above `path`.
 
-    They are the files of `ChaincodeFolder` in C++, which limits their number and size, but for hidden ones: `.npmrc`
-    and `.env` often contain secrets, and results are passed on.
+    They are the files of `ChaincodeFolder` in C++, which limits their number and size, but for
+    hidden ones: `.npmrc` and `.env` often contain secrets, and results are passed on.
     """
     if path.is_file():
         return {path.name: path}

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The columns of devices.csv, which users' programs name: which of them are text, and what the others measure."""
+"""The columns of devices.csv, which users' programs name: which of them are text, and what the
+others measure.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +29,8 @@ CHUNK = 250_000  # rows that are read at a time
 
 @interrupts.undisguised()
 def types_in(table: Path) -> dict[str, bool]:
-    """Whether each recorded column of a CSV file is text: one cell that is no number makes it so."""
+    """Whether each recorded column of a CSV file is text: one cell that is no number makes it so.
+    """
     types = dict.fromkeys(recorded(pd.read_csv(table, nrows=0).columns), False)
     if types:
         with pd.read_csv(
@@ -48,7 +51,9 @@ def recorded(columns: Iterable[str]) -> list[str]:
 
 
 def texts_with(types: dict[str, bool], texts: Iterable[str]) -> list[str]:
-    """The table's columns that are text. A recorded `target` may be a number, though it is among @p texts."""
+    """The table's columns that are text. A recorded `target` may be a number, though it is among @p
+    texts.
+    """
     return [name for name in dict.fromkeys((*texts, *types)) if types.get(name, True)]
 
 

@@ -1,9 +1,11 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Whether the files that a stored scenario names are those of today's scenario, though folders have moved.
+"""Whether the files that a stored scenario names are those of today's scenario, though folders have
+moved.
 
-Earlier releases stored absolute paths, and kept no copy but that of the code and of a served recording.
+Earlier releases stored absolute paths, and kept no copy but that of the code and of a served
+recording.
 """
 
 from __future__ import annotations
@@ -24,11 +26,14 @@ Files = Mapping[Place, Input]  # of today's scenario
 
 
 def resolve(stored_yaml: str, folder: Path, today: Files, origins: Mapping[str, str]) -> str:
-    """A stored scenario that names today's files where these are the same, and its others by absolute paths.
+    """A stored scenario that names today's files where these are the same, and its others by
+    absolute paths.
 
-    A file is the same if it has the same name, and the same contents or the same origin: then it was edited.
+    A file is the same if it has the same name, and the same contents or the same origin: then it
+    was edited.
 
-    @param folder of the result @param origins as its manifests have them
+    @param folder of the result
+    @param origins as its manifests have them
     """
 
     def value_for(own: Mention) -> str | None:
@@ -42,7 +47,8 @@ def resolve(stored_yaml: str, folder: Path, today: Files, origins: Mapping[str, 
             PurePath(file.resolved).name,
         ):
             digest = inputs.digest_of(own.kind, folder / path)
-            # Without an origin, no finished run has used the file, or an earlier release has made the runs.
+            # Without an origin, no finished run has used the file, or an earlier release has made
+            # the runs.
             has_same_origin = (
                 origins.get(stored) in (None, file.origin(folder)) if is_copy else not digest
             )
@@ -56,7 +62,8 @@ def resolve(stored_yaml: str, folder: Path, today: Files, origins: Mapping[str, 
 def has_same_contents(facts: Mapping[str, Any], today: Files, folders: Sequence[str]) -> bool:
     """Whether a run was made with files as they are today.
 
-    @param facts its manifest @param folders in which today's modules are looked for, the roots first
+    @param facts its manifest
+    @param folders in which today's modules are looked for, the roots first
     """
     code = dict(facts.get("codeDigests", {}))
     for own in mentions.find(mentions.json_text(facts["scenario"])) if today else ():
@@ -81,9 +88,11 @@ def has_same_contents(facts: Mapping[str, Any], today: Files, folders: Sequence[
 
 
 def load(core: Any, path: str) -> Any:
-    """Reads a scenario file. That of an earlier release's result names the files that the result keeps.
+    """Reads a scenario file. That of an earlier release's result names the files that the result
+    keeps.
 
-    That of any result names the original modules while their copies are the same: they may open data beside them.
+    That of any result names the original modules while their copies are the same: they may open
+    data beside them.
 
     @param core the module `iotledger._core`
     """
@@ -142,7 +151,9 @@ def _kept_file(mention: Mention, folder: Path, runs: Sequence[Path]) -> str | No
 
 
 def _original_code(mention: Mention, folder: Path, runs: Sequence[Path]) -> str | None:
-    """The value that names the original of a copied module, if its root has all the files that are among the copies."""
+    """The value that names the original of a copied module, if its root has all the files that are
+    among the copies.
+    """
     path, stored = inputs.path_in(mention), mention.value.removeprefix(inputs.UP)
     origins = (manifest.load(run.parent).get("origins", {}).get(stored) for run in runs)
     if not (part := inputs.PART.match(path)) or not (origin := next(filter(None, origins), None)):

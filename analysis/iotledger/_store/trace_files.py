@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """The files that `trace` writes into a result's folder, which must not outlive that result.
 
-Each holds a digest of its name and its content. So a file that the user has made, edited or renamed is not taken for
-one of them.
+Each holds a digest of its name and its content. So a file that the user has made, edited or renamed
+is not taken for one of them.
 """
 
 from __future__ import annotations

@@ -1,11 +1,12 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The files of a Caliper workspace that count as part of a scenario, and the note that leads from copies to them.
+"""The files of a Caliper workspace that count as part of a scenario, and the note that leads from
+copies to them.
 
-A workspace may hold anything, including results and packages. So only these files count: the modules of the rounds,
-the scripts in their folders, every file that a string in a counted script or in a round's arguments names, and the
-workspace's package.json, package-lock.json and caliper.yaml.
+A workspace may hold anything, including results and packages. So only these files count: the
+modules of the rounds, the scripts in their folders, every file that a string in a counted script or
+in a round's arguments names, and the workspace's package.json, package-lock.json and caliper.yaml.
 """
 
 from __future__ import annotations
@@ -53,7 +54,8 @@ def find_files(workspace: Path, scenario_yamls: Iterable[str]) -> list[Path]:
 
 
 def describe_origin(workspace: Path, names: Iterable[str]) -> bytes:
-    """The contents of ORIGIN. With it, a run finds the packages and all else that only the original has.
+    """The contents of ORIGIN. With it, a run finds the packages and all else that only the original
+    has.
 
     @param names of the files that count, relative to the workspace
     """
@@ -80,7 +82,9 @@ def _strings(value: Any) -> Iterator[str]:
 
 
 def _paths_in(script: str) -> Iterator[str]:
-    """The strings of a script, and what a list of strings gives when joined, as in path.join(…, 'data', 'a.csv')."""
+    """The strings of a script, and what a list of strings gives when joined, as in path.join(…,
+    'data', 'a.csv').
+    """
     yield from STRING.findall(script)
     for parts in re.findall(
         r"""['"][^'"\n]{1,255}['"](?:\s*,\s*['"][^'"\n]{1,255}['"])+""", script
@@ -89,7 +93,8 @@ def _paths_in(script: str) -> Iterator[str]:
 
 
 def _named(names: Iterable[str], folders: list[Path]) -> Iterator[Path]:
-    """The files that these names stand for. A leading slash is dropped, as in __dirname + '/a.csv'."""
+    """The files that these names stand for. A leading slash is dropped, as in __dirname + '/a.csv'.
+    """
     for name in set(names):
         for path in (
             os.path.normpath(f"{folder}/{name}{ending}") for folder in folders for ending in ENDINGS

@@ -37,7 +37,9 @@ WORDS = {
 
 
 class Anchors(Activity):
-    """Readings of `traffic` that subscribers should submit to the ledger, once for each such subscriber."""
+    """Readings of `traffic` that subscribers should submit to the ledger, once for each such
+    subscriber.
+    """
 
     name, chapter = "anchors", "Anchored readings"
     columns = (

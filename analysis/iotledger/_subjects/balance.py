@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """balance.csv: what became of every MQTT message, once for each subscriber.
 
-The terminal, the report, summary.csv and `find` all take their losses from here. A message has *failed* if it has a
-cause: it was lost, or it is still in flight at the end and an outage blocks its way.
+The terminal, the report, summary.csv and `find` all take their losses from here. A message has
+*failed* if it has a cause: it was lost, or it is still in flight at the end and an outage blocks
+its way.
 """
 
 from __future__ import annotations
@@ -68,7 +69,9 @@ class Balance(Subject):
                 yield Quantity(point, f"balance.{group}.loss", "1", shares, shares.index.to_frame())
 
     def cards(self, tables: Tables) -> Iterator[Card]:
-        """How many messages were lost, unless the cards of telemetry say the same; and how many wait."""
+        """How many messages were lost, unless the cards of telemetry say the same; and how many
+        wait.
+        """
         rows = tables.balance[tables.balance["outcome"] == LOST]
         is_told = (
             "telemetry" in tables
@@ -111,7 +114,8 @@ class Balance(Subject):
 def loss_of(rows: pd.DataFrame) -> float:
     """The share of one group's messages that failed; NaN if none has arrived or failed.
 
-    Messages that nobody subscribes to count only if there are no others; the broker is their destination then.
+    Messages that nobody subscribes to count only if there are no others; the broker is their
+    destination then.
     """
     is_wanted, outcomes = rows["subscriber"].to_numpy() != "", rows["outcome"].to_numpy()
     counts = rows["count"].to_numpy() * (is_wanted if is_wanted.any() else 1)
@@ -131,7 +135,9 @@ def label(group: str) -> str:
 
 
 def failures(tables: Tables) -> Iterator[tuple[int, int, str, str, list[str]]]:
-    """For each cause: how many messages failed, at which point, whose they were, how, and the affected nodes."""
+    """For each cause: how many messages failed, at which point, whose they were, how, and the
+    affected nodes.
+    """
     rows = tables.balance[tables.balance["cause"] != ""]
     for (point, group, outcome, cause), own in rows.groupby(["point", "group", "outcome", "cause"]):
         yield (
@@ -144,7 +150,9 @@ def failures(tables: Tables) -> Iterator[tuple[int, int, str, str, list[str]]]:
 
 
 def _in_flight(tables: Tables) -> Iterator[str]:
-    """A sentence for each group of which many messages have neither arrived nor failed at some point."""
+    """A sentence for each group of which many messages have neither arrived nor failed at some
+    point.
+    """
     for group, rows in tables.balance.groupby("group") if is_pending(tables.balance).any() else ():
         waiting = rows["count"].where(is_pending(rows), 0).groupby(rows["point"]).sum()
         counts = rows.groupby("point")["count"].sum()

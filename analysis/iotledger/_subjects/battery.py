@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""battery.csv: how long batteries last, what uses their energy, and whether the run is long enough to tell."""
+"""battery.csv: how long batteries last, what uses their energy, and whether the run is long enough
+to tell.
+"""
 
 from __future__ import annotations
 
@@ -37,8 +39,9 @@ USES = {
     "wake": ("wake_w", "wake-ups"),
     "self-discharge": ("self_discharge_w", "self-discharge"),
 }
-# Cycles that a measurement needs, by pattern. Whole cycles have no error at their ends; otherwise one event more or
-# less is 5 % of FEWEST_EVENTS. A Poisson count of 100 has a standard deviation of 10 %.
+# Cycles that a measurement needs, by pattern. Whole cycles have no error at their ends; otherwise
+# one event more or less is 5 % of FEWEST_EVENTS. A Poisson count of 100 has a standard deviation of
+# 10 %.
 FEWEST_EVENTS = 20
 FEWEST_CYCLES = {"periodic": 4, "irregular": FEWEST_EVENTS, "random": 100}
 MOST_DOWN = 0.05  # share of the measurement for which a node may be down, and so lengthen its life
@@ -53,9 +56,11 @@ class Battery(Subject):
     name = "battery"
 
     def read(self, tables: Tables) -> pd.DataFrame:
-        """If one battery of a host has no life because the run is too short, none has: it may be the shortest.
+        """If one battery of a host has no life because the run is too short, none has: it may be
+        the shortest.
 
-        Nor has a battery whose node was down, because it would gain from the energy that the node did not use.
+        Nor has a battery whose node was down, because it would gain from the energy that the node
+        did not use.
         """
         rows = super().read(tables)
         is_down = battery_gaps.downtimes(tables, rows) > MOST_DOWN * rows["measured_s"]
@@ -164,9 +169,11 @@ class Battery(Subject):
 
 
 def needed_duration(cycle: float, pattern: str, keep_alive: float) -> float:
-    """The duration of a load [s] that gives a reliable life. The arguments are as battery.csv explains them.
+    """The duration of a load [s] that gives a reliable life. The arguments are as battery.csv
+    explains them.
 
-    @param cycle [s]; 0: unknown @param keep_alive [s]; 0: no pings, or the same number in every cycle
+    @param cycle [s]; 0: unknown
+    @param keep_alive [s]; 0: no pings, or the same number in every cycle
     """
     measured = FEWEST_CYCLES.get(pattern, 0) * cycle
     if keep_alive:
@@ -202,7 +209,9 @@ def tell_uses(rows: pd.DataFrame) -> str:
 
 
 def tell_loss(tables: Tables) -> str:
-    """`21 % of the messages from group publisher fail`, of the worst group and point; nothing if none fails."""
+    """`21 % of the messages from group publisher fail`, of the worst group and point; nothing if
+    none fails.
+    """
     rows = tables.balance[tables.balance["point"].isin(_valid(tables)["point"])]
     groups = [
         own
@@ -313,7 +322,9 @@ def _doubts(tables: Tables) -> Iterator[str]:
 
 
 def _without_sleep_power(tables: Tables, rows: pd.DataFrame) -> pd.DataFrame:
-    """The batteries of a host whose programs slept without such a figure. `check` cannot know that they will sleep."""
+    """The batteries of a host whose programs slept without such a figure. `check` cannot know that
+    they will sleep.
+    """
     for (point, name), own in rows[(rows["pattern"] == "program") & (rows["sleep_w"] > 0)].groupby(
         ["point", "host"]
     ):
@@ -329,7 +340,9 @@ def _without_sleep_power(tables: Tables, rows: pd.DataFrame) -> pd.DataFrame:
 
 
 def _of_quiet_programs(tables: Tables, rows: pd.DataFrame) -> pd.DataFrame:
-    """The batteries of programmed devices, whose cycles only their messages tell, if there are too few of those."""
+    """The batteries of programmed devices, whose cycles only their messages tell, if there are too
+    few of those.
+    """
     keys = ["point", "run", "node"]
     rows = rows[rows["pattern"] == "program"]
     if rows.empty or tables.publishes.empty:

@@ -20,7 +20,9 @@ OUTAGES = ("crash", "stop", "restart", "freeze", "freeze-ended")  # events that 
 
 
 def downtimes(tables: Tables, batteries: pd.DataFrame) -> pd.Series[float]:
-    """For how long each battery's node did not run during its measurement [s]; of several nodes, the longest."""
+    """For how long each battery's node did not run during its measurement [s]; of several nodes,
+    the longest.
+    """
     times = pd.Series(0.0, batteries.index)
     events = tables.all_events[tables.all_events["event"].isin(OUTAGES)]
     if batteries.empty or events.empty:
@@ -36,8 +38,10 @@ def downtimes(tables: Tables, batteries: pd.DataFrame) -> pd.Series[float]:
 
 
 def are_silent(tables: Tables, batteries: pd.DataFrame) -> pd.Series[bool]:
-    """For the batteries of programs: whether all devices of the host published only outside the measurement, or slept
-    through it. Devices that never publish may have other work, such as receiving."""
+    """For the batteries of programs: whether all devices of the host published only outside the
+    measurement, or slept through it. Devices that never publish may have other work, such as
+    receiving.
+    """
     rows = batteries[batteries["pattern"] == "program"]
     if rows.empty or Publishes.name not in tables:
         return pd.Series(False, rows.index)
@@ -58,7 +62,9 @@ def are_silent(tables: Tables, batteries: pd.DataFrame) -> pd.Series[bool]:
 
 
 def _nodes(tables: Tables, batteries: pd.DataFrame) -> pd.DataFrame:
-    """A row for each node on a `battery` (its index), with the `begin` and `end` of the measurement [s]."""
+    """A row for each node on a `battery` (its index), with the `begin` and `end` of the measurement
+    [s].
+    """
     keys = ["point", "run", "host"]
     machines = pd.concat(
         rows.drop_duplicates() for rows in tables.pieces("resources", ["host", "node"])

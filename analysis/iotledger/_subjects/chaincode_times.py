@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """The real CPU time of a real chaincode's functions, compared with the simulated one.
 
-It is a fact of the machine, and differs from run to run. So it stands in each run's logs, and in no table or summary.
+It is a fact of the machine, and differs from run to run. So it stands in each run's logs, and in no
+table or summary.
 """
 
 from __future__ import annotations
@@ -33,7 +34,9 @@ WARNING = re.compile(r"chaincode( \S+)?: ")  # how a run's warning of a real cha
 
 
 def table_of(folder: Path) -> Table | None:
-    """A row for each function in the results of a run or a sweep, the slowest first; none without any."""
+    """A row for each function in the results of a run or a sweep, the slowest first; none without
+    any.
+    """
     runs: defaultdict[tuple[str, str], list[dict[str, Any]]] = defaultdict(list)
     for path in (folder / FILE, *sorted(folder.glob(f"[0-9]*/run*/{FILE}"))):
         with contextlib.suppress(OSError, ValueError):  # people delete logs

@@ -31,12 +31,14 @@ MOST_OPEN = 60  # rows of a table that is not folded away
 
 
 class Conflicts(Subject):
-    """Attempts at transactions that ended in a read conflict. They are shown with the transactions."""
+    """Attempts at transactions that ended in a read conflict. They are shown with the transactions.
+    """
 
     name = "conflicts"
 
     def warnings(self, tables: Tables) -> Iterator[str]:
-        """Names each round's key or range with the most conflicts, if it has at least half of them."""
+        """Names each round's key or range with the most conflicts, if it has at least half of them.
+        """
         reads = list(_by_key(tables, 1)) if len(tables.conflicts) else []
         totals = tables.conflicts.groupby(["point", "round"]).size() if reads else {}
         hot = [
@@ -79,7 +81,8 @@ def name_read(code: str, key: str, range_end: str) -> str:
 
 
 def _by_key(tables: Tables, most: int) -> Iterator[tuple[int, str, str, pd.DataFrame]]:
-    """Point, round, what was read, and its conflicts: the keys with most, then all others together."""
+    """Point, round, what was read, and its conflicts: the keys with most, then all others together.
+    """
     rows = tables.conflicts
     rows = rows.assign(
         collection=rows["collection"].fillna("") if "collection" in rows else ""
@@ -109,7 +112,9 @@ def _within_block(rows: pd.DataFrame) -> str:
 
 
 def _of_rounds(tables: Tables) -> Table:
-    """How many transactions each round had, how many conflicts, and how many transactions they cost in the end."""
+    """How many transactions each round had, how many conflicts, and how many transactions they cost
+    in the end.
+    """
     ends = tables.whole("transactions").ends
     counts = tables.conflicts.groupby(["point", "round"]).size()
     shown = {*tables.caliper["Name"], *tables.conflicts["round"]}
@@ -185,7 +190,9 @@ def show(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
 
 
 def print_keys(tables: Tables, _summary: pd.DataFrame) -> None:
-    """Prints the key with most conflicts of each round, and the others together; nothing if there were none."""
+    """Prints the key with most conflicts of each round, and the others together; nothing if there
+    were none.
+    """
     rows = [
         [*tables.values[point], label, read, f"{len(own):,}", _within_block(own)]
         for point, label, read, own in _by_key(tables, MOST_KEYS["terminal"])

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""deliveries.csv: how many of the messages from and to programmed devices arrived, and after how long."""
+"""deliveries.csv: how many of the messages from and to programmed devices arrived, and after how
+long.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +21,9 @@ if TYPE_CHECKING:
 
 
 class Deliveries(Activity):
-    """Messages from and to programmed devices, once for each subscriber. The balance counts their failures."""
+    """Messages from and to programmed devices, once for each subscriber. The balance counts their
+    failures.
+    """
 
     name, chapter = "deliveries", "Devices"
     columns = ("group", "publisher", "subscriber", "outcome", "cause", "sent_s", "latency_s")

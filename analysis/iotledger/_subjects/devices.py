@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""devices.csv: what the programs of devices recorded, as quantities, as counts of texts, and over time."""
+"""devices.csv: what the programs of devices recorded, as quantities, as counts of texts, and over
+time.
+"""
 
 from __future__ import annotations
 
@@ -36,7 +38,9 @@ GAP = 2.5  # a time without records that is this many times the usual one interr
 
 
 class Devices(Subject):
-    """What the programs of devices recorded, in the columns that they named. See `named_quantities`."""
+    """What the programs of devices recorded, in the columns that they named. See
+    `named_quantities`.
+    """
 
     name, chapter = "devices", "Devices"
     columns = ("group",)
@@ -77,7 +81,10 @@ class Devices(Subject):
 
 
 def named_quantities(tables: Tables, taken: Collection[str]) -> Iterator[tuple[str, Quantity]]:
-    """What summary.csv says of recorded numbers, and under which name. @param taken names of the other quantities"""
+    """What summary.csv says of recorded numbers, and under which name.
+
+    @param taken names of the other quantities
+    """
     found = [
         quantity
         for quantity in records.quantities(tables.devices, tables.recorded(texts=False))
@@ -108,7 +115,8 @@ def _names(tables: Tables, summary: pd.DataFrame) -> dict[str, str]:
 
 
 def _numbers(tables: Tables, summary: pd.DataFrame, most: int) -> Table:
-    """A row for each point and recorded quantity; its heading says if there are more than @p most."""
+    """A row for each point and recorded quantity; its heading says if there are more than @p most.
+    """
     own = summary[summary["quantity"].isin(_names(tables, summary).values())]
     rows = [
         [

@@ -52,7 +52,9 @@ class Disagreements(Subject):
     name = "disagreements"
 
     def warnings(self, tables: Tables) -> Iterator[str]:
-        """Names the functions that are not deterministic, since a test with a single peer cannot find them."""
+        """Names the functions that are not deterministic, since a test with a single peer cannot
+        find them.
+        """
         rows = tables.disagreements
         functions: dict[tuple[str, str], pd.DataFrame] = {}  # the most frequent kind of each
         for own in _by_kind(rows[rows["cause"] == "chaincode"]):
@@ -78,7 +80,9 @@ class Disagreements(Subject):
             )
 
     def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
-        """Prints a row for each function, cause and kind of difference; nothing if all endorsers agreed."""
+        """Prints a row for each function, cause and kind of difference; nothing if all endorsers
+        agreed.
+        """
         head, rows = _head(tables), [row[:-1] for row in _rows(tables)]
         if rows:
             print_table(TITLE, head, rows[:MOST_PRINTED], texts=head[len(tables.names) : -1])
@@ -142,7 +146,9 @@ def _name_keys(rows: pd.DataFrame) -> str:
 
 
 def _tell_values(row: dict[str, str]) -> str:
-    """What each of the two peers had. The table has clipped the values around their first difference."""
+    """What each of the two peers had. The table has clipped the values around their first
+    difference.
+    """
     is_lagging = row["cause"] in ("block-height", "unknown")
     return ", ".join(
         row[f"{side}peer"]

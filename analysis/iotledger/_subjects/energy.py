@@ -34,7 +34,9 @@ def is_known(tables: Tables) -> bool:
 
 
 def quantities(tables: Tables) -> Iterator[Quantity]:
-    """What summary.csv says of the joules for one reading, operation, message, request or transaction."""
+    """What summary.csv says of the joules for one reading, operation, message, request or
+    transaction.
+    """
     known = measured(tables.resources).dropna(subset=COLUMNS, how="all")
     for work, role, counts in _work(tables, set(known["role"])):
         samples = known[known["role"] == role]
@@ -59,7 +61,8 @@ def quantities(tables: Tables) -> Iterator[Quantity]:
 
 
 def _work(tables: Tables, roles: set[str]) -> Iterator[tuple[str, str, pd.Series]]:
-    """What some roles work for, the role, and how many of these each run has, however they ended."""
+    """What some roles work for, the role, and how many of these each run has, however they ended.
+    """
     # In the order of summary.csv.
     for activity in sorted(
         tables.activities, key=lambda own: (own.work != "reading", own.work == "message")
@@ -72,7 +75,9 @@ def _work(tables: Tables, roles: set[str]) -> Iterator[tuple[str, str, pd.Series
 
 
 def _in_workload(samples: pd.DataFrame, workload: pd.DataFrame) -> pd.DataFrame:
-    """The samples that overlap a ledger's workload, without the idle joules of the time before and after it."""
+    """The samples that overlap a ledger's workload, without the idle joules of the time before and
+    after it.
+    """
     rows = samples.merge(workload.reset_index(), on=RUN)
     overlap = np.minimum(rows["time_s"], rows["end"]) - np.maximum(rows["begin_s"], rows["begin"])
     outside = rows["idle_j"] * (1 - overlap / rows["measured_s"]).clip(lower=0)
@@ -82,7 +87,8 @@ def _in_workload(samples: pd.DataFrame, workload: pd.DataFrame) -> pd.DataFrame:
 
 
 def _subjects(summary: pd.DataFrame) -> list[tuple[str, str]]:
-    """The roles that have joules, each with what it works for, or with NODE if that is not counted."""
+    """The roles that have joules, each with what it works for, or with NODE if that is not counted.
+    """
     works: dict[str, dict[str, None]] = {}
     for name in summary.loc[summary["unit"] == "J", "quantity"].unique():
         _, role, *rest = name.split(".")

@@ -26,7 +26,9 @@ class Guests(Subject):
     name = "guests"
 
     def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
-        """Prints how many connections there were, how they ended, and their bytes; nothing without any."""
+        """Prints how many connections there were, how they ended, and their bytes; nothing without
+        any.
+        """
         table = _table(tables)
         if table.rows:
             print_table(TITLE, table.head, table.rows, texts=table.head[: table.text_columns])

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What TLS handshakes cost, from handshakes.csv, and how many times as much that is as with classical keys."""
+"""What TLS handshakes cost, from handshakes.csv, and how many times as much that is as with
+classical keys.
+"""
 
 from __future__ import annotations
 
@@ -84,7 +86,9 @@ def _quantities(point: int, role: str, rows: pd.DataFrame) -> Iterator[Quantity]
 
 
 def classical_points(tables: Tables) -> dict[int, int]:
-    """For each point with post-quantum keys, the first one without them that is otherwise the same, if there is one."""
+    """For each point with post-quantum keys, the first one without them that is otherwise the same,
+    if there is one.
+    """
     classical: dict[tuple[str, ...], int] = {}
     others = {}
     for point in tables.points:

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What each lie of compromised orderers achieved, judged by the transactions that were endorsed while it lasted."""
+"""What each lie of compromised orderers achieved, judged by the transactions that were endorsed
+while it lasted.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +21,8 @@ if TYPE_CHECKING:
 
 BEGAN, ENDED = "compromise", "compromise-ended"
 FORKS = ("fork", "forked")  # the events of orderers and of peers
-# A lie has delayed transactions if one waited this many times as long as any did before the first fault.
+# A lie has delayed transactions if one waited this many times as long as any did before the first
+# fault.
 NOTICEABLE = 2.0
 STOPPED = "stopped"
 UNDELIVERED = "ordered but not delivered"  # a cause in unconfirmed.csv

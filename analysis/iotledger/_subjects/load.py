@@ -113,7 +113,8 @@ class Load(Subject):
 
 
 class Use(NamedTuple):
-    """How full the things of one kind and role were in some time, such as the cores of the peers."""
+    """How full the things of one kind and role were in some time, such as the cores of the peers.
+    """
 
     kind: str
     role: str
@@ -136,9 +137,11 @@ class Use(NamedTuple):
 
 
 def uses(rows: pd.DataFrame, spans: pd.DataFrame) -> dict[int, list[Use]]:
-    """What was used at each point, the fullest first. `busy` is of the flow that used it most, over all repetitions.
+    """What was used at each point, the fullest first. `busy` is of the flow that used it most, over
+    all repetitions.
 
-    @param spans as `steady.spans` has them. The sample in which the work ends counts only until `idle`, however long
+    @param spans as `steady.spans` has them. The sample in which the work ends counts only until
+        `idle`, however long
            the run has waited afterwards
     """
     found: dict[int, dict[tuple[str, str], Use]] = {
@@ -173,7 +176,9 @@ def uses(rows: pd.DataFrame, spans: pd.DataFrame) -> dict[int, list[Use]]:
 
 
 def _add_couchdb(found: dict[tuple[str, str], Use]) -> None:
-    """Makes CouchDB's load a share of the CPU that it runs on. Where that is full, the commit only waits for it."""
+    """Makes CouchDB's load a share of the CPU that it runs on. Where that is full, the commit only
+    waits for it.
+    """
     couchdb = found.pop(("couchdb", "peer"), None)
     cpus = [key for key, use in found.items() if use.kind == "cpu" and use.busy > 0]
     if couchdb is None or not (
@@ -231,7 +236,9 @@ def fullest(found: Sequence[Use], family: str) -> Use | None:
 
 @once
 def of_points(tables: Tables) -> dict[int, list[Use]]:
-    """What was used at each point under steady load. Answers, conditions and the report all read this."""
+    """What was used at each point under steady load. Answers, conditions and the report all read
+    this.
+    """
     return uses(tables.load, steady.spans(tables)) if len(tables.load) else {}
 
 
@@ -291,7 +298,10 @@ def _over_time(tables: Tables, labels: dict[int, str]) -> Iterator[tuple[str, Fi
 def _curve(
     rows: pd.DataFrame, run: pd.DataFrame, column: str, node: str, label: str, colour: str
 ) -> Figure:
-    """The greatest value in each step of time. @param run all rows of the run, whose samples are the steps"""
+    """The greatest value in each step of time.
+
+    @param run all rows of the run, whose samples are the steps
+    """
     edges = np.unique(run[["begin", "end"]].to_numpy())
     edges = edges[step_edges(edges)]
     values, names = np.zeros(len(edges)), np.full(len(edges), "", dtype=object)

@@ -1,7 +1,8 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The simulated network: its nodes from resources.csv, and their links and faults from the resolved scenario.
+"""The simulated network: its nodes from resources.csv, and their links and faults from the resolved
+scenario.
 
 Where the points of a sweep differ, it shows the range of their values.
 """
@@ -43,7 +44,10 @@ MOST_FAULTS = 3  # lines below the picture
 
 
 def describe(tables: Tables, scenario: Tree, heading: str = "Simulated network") -> Network | None:
-    """The picture and its captions; nothing if the result names no node. @param scenario resolved"""
+    """The picture and its captions; nothing if the result names no node.
+
+    @param scenario resolved
+    """
     rows = tables.resources
     rows = rows[
         (rows["run"] == rows.groupby("point")["run"].transform("min"))

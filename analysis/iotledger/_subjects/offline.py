@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Why messages are late or lost although nothing is saturated: a device is asleep, or a NAT has dropped it."""
+"""Why messages are late or lost although nothing is saturated: a device is asleep, or a NAT has
+dropped it.
+"""
 
 from __future__ import annotations
 
@@ -54,9 +56,11 @@ def notes(tables: Tables) -> Iterator[str]:
 
 
 def tell_timeouts(tables: Tables) -> str:
-    """Which devices went offline before their work was done, and the setting that made them; else nothing.
+    """Which devices went offline before their work was done, and the setting that made them; else
+    nothing.
 
-    A device that cannot connect during a fault is left out, because a longer timeout is not the remedy.
+    A device that cannot connect during a fault is left out, because a longer timeout is not the
+    remedy.
     """
     events = tables.events
     rows = events[
@@ -77,7 +81,9 @@ def tell_timeouts(tables: Tables) -> str:
 
 
 def tell_nat(tables: Tables) -> str:
-    """The idle connections that NATs dropped, at the point that has most of them; nothing without any."""
+    """The idle connections that NATs dropped, at the point that has most of them; nothing without
+    any.
+    """
     rows = tables.events[tables.events["event"] == "nat-timeout"]
     if rows.empty:
         return ""
@@ -106,7 +112,9 @@ def _unreachable(tables: Tables) -> set[str]:
 
 
 def _has_psm(network: Mapping[str, Any], node: str) -> bool:
-    """An entry of `links` with a profile replaces the earlier settings. `link` is not for `traffic`'s subscribers."""
+    """An entry of `links` with a profile replaces the earlier settings. `link` is not for
+    `traffic`'s subscribers.
+    """
     has_psm = not node.startswith("subscriber") and network.get("link", {}).get("psm")
     for link in network.get("links", ()):
         if ("psm" in link or "profile" in link) and any(
@@ -117,7 +125,9 @@ def _has_psm(network: Mapping[str, Any], node: str) -> bool:
 
 
 def _never_connecting(tables: Tables) -> set[str]:
-    """The programmed devices whose messages wait for a connection that neither a fault nor the network has ended."""
+    """The programmed devices whose messages wait for a connection that neither a fault nor the
+    network has ended.
+    """
     rows, events = tables.balance, tables.events
     rows = rows[
         (rows["outcome"] == IN_FLIGHT)

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""unconfirmed.csv: what faults cost an ordering service in time and in transactions, whatever its consensus."""
+"""unconfirmed.csv: what faults cost an ordering service in time and in transactions, whatever its
+consensus.
+"""
 
 from __future__ import annotations
 
@@ -53,7 +55,9 @@ class Ordering(Subject):
                 yield Quantity(point, f"ordering.{name}", unit, own[name], own)
 
     def warnings(self, tables: Tables) -> Iterator[str]:
-        """Says where a pause is only a lower bound, where blocks reached no peer, and where the ledger has forked."""
+        """Says where a pause is only a lower bound, where blocks reached no peer, and where the
+        ledger has forked.
+        """
         runs = of_runs(tables)
         if len(halted := runs[runs["halted"] > 0]):
             yield f"ordering never resumed{where(tables, halted)}"
@@ -84,7 +88,9 @@ class Ordering(Subject):
 
 
 def of_runs(tables: Tables) -> pd.DataFrame:
-    """A row for each run in which a transaction was endorsed, with `point`, `run` and the columns of UNITS."""
+    """A row for each run in which a transaction was endorsed, with `point`, `run` and the columns
+    of UNITS.
+    """
     if tables not in _runs:
         rows, events = tables.unconfirmed, tables.events
         counts = [
@@ -115,7 +121,9 @@ def of_runs(tables: Tables) -> pd.DataFrame:
 
 
 def _has_only_refusals(tables: Tables) -> bool:
-    """Whether there was no fault, and orderers only refused transactions, as they do for a policy or a size limit."""
+    """Whether there was no fault, and orderers only refused transactions, as they do for a policy
+    or a size limit.
+    """
     outcomes = set(tables.unconfirmed["outcome"]) - {pauses.PENDING}
     return outcomes == {"refused"} and not any(
         own.startswith((*FAULTS, *lies.FORKS)) for own in tables.events["event"].unique()

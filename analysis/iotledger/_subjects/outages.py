@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What crashes and links that go down cost telemetry, from events.csv: messages lost, why, and for how long."""
+"""What crashes and links that go down cost telemetry, from events.csv: messages lost, why, and for
+how long.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +29,9 @@ COLUMNS = ("lost", "causes", "recovery time")
 
 
 def quantities(tables: Tables) -> Iterator[Quantity]:
-    """What summary.csv says of outages: losses have a value for each run, the others one for each outage."""
+    """What summary.csv says of outages: losses have a value for each run, the others one for each
+    outage.
+    """
     for point, own in tables.events[tables.events["event"].isin((LOST, HEARD))].groupby("point"):
         is_lost = own["event"] == LOST
         counts, heard = own["count"].fillna(0), own[~is_lost]

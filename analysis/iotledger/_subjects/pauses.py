@@ -1,10 +1,11 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The longest pause in ordering: how long transactions waited while the orderers agreed on no block.
+"""The longest pause in ordering: how long transactions waited while the orderers agreed on no
+block.
 
-A transaction waits from the end of its endorsement until its block is agreed on. If it reaches no block, it waits
-until its client gives up, or until the next block if that is earlier.
+A transaction waits from the end of its endorsement until its block is agreed on. If it reaches no
+block, it waits until its client gives up, or until the next block if that is earlier.
 """
 
 from __future__ import annotations
@@ -29,7 +30,9 @@ class Pause(NamedTuple):
 
 
 def of_runs(tables: Tables) -> dict[tuple[int, int], Pause]:
-    """The longest pause on any channel, by point and run. Runs in which nothing was endorsed have none."""
+    """The longest pause on any channel, by point and run. Runs in which nothing was endorsed have
+    none.
+    """
     unconfirmed, blocks = tables.unconfirmed, tables.blocks.dropna(subset=["agreed_s"])
     parts = (
         tables.pieces("transactions", ["channel"], ["endorsed_s", "block"])
@@ -61,7 +64,8 @@ def of_runs(tables: Tables) -> dict[tuple[int, int], Pause]:
 def longest(blocks: pd.DataFrame, failed: pd.DataFrame) -> Pause | None:
     """The longest pause of one channel; None if no transaction waited.
 
-    @param blocks in order of `agreed_s`, with `begin`: when their first transaction was endorsed, or infinity
+    @param blocks in order of `agreed_s`, with `begin`: when their first transaction was endorsed,
+        or infinity
     @param failed the rows of unconfirmed.csv that reached no block
     """
     agreed = blocks["agreed_s"].to_numpy(dtype=float)
@@ -80,6 +84,7 @@ def longest(blocks: pd.DataFrame, failed: pd.DataFrame) -> Pause | None:
     unended = float(last["end_s"].max() - last["endorsed_s"].min())
     if not len(pauses):
         return Pause(unended, True)
-    # The end of a run cuts an ordinary wait short, and a single refusal takes no time. Neither is a halt.
+    # The end of a run cuts an ordinary wait short, and a single refusal takes no time. Neither is a
+    # halt.
     usual = pauses.max() if (last["outcome"] == PENDING).all() else np.median(pauses)
     return Pause(max(unended, float(pauses.max())), bool(unended > usual))

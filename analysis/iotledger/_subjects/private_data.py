@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""How long peers held up blocks for private data, and what they lacked afterwards. It is read from the events."""
+"""How long peers held up blocks for private data, and what they lacked afterwards. It is read from
+the events.
+"""
 
 from __future__ import annotations
 
@@ -42,7 +44,8 @@ def _table(tables: Tables) -> Table:
 
 
 def print_waits(tables: Tables) -> None:
-    """Prints a row for each peer that waited for private data or lacked some; nothing if none did."""
+    """Prints a row for each peer that waited for private data or lacked some; nothing if none did.
+    """
     if (table := _table(tables)).rows:
         print_table(
             "blocks with late or missing private data",

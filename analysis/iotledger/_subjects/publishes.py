@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""publishes.csv: how many of the messages that programmed devices published went through, and after how long."""
+"""publishes.csv: how many of the messages that programmed devices published went through, and after
+how long.
+"""
 
 from __future__ import annotations
 
@@ -29,7 +31,9 @@ ACKS = ".publish"  # after the name of a group whose deliveries are a flow too
 
 
 class Publishes(Activity):
-    """Messages that programmed devices published, without those that were still under way at the end."""
+    """Messages that programmed devices published, without those that were still under way at the
+    end.
+    """
 
     name, chapter = "publishes", "Devices"
     columns = ("group", "node", "outcome", "start_s", "latency_s", "bytes", "qos")
@@ -66,7 +70,8 @@ class Publishes(Activity):
         return bool(is_stuck.any() and is_stuck[rows.groupby("node")["start_s"].idxmax()].all())
 
     def discarded(self, tables: Tables, flow: str, rows: pd.DataFrame) -> float:
-        """With subscribers, the deliveries are the main flow, and they lack these messages anyway."""
+        """With subscribers, the deliveries are the main flow, and they lack these messages anyway.
+        """
         counts = tables.balance[tables.balance["group"] == flow]
         if not counts["cause"].isin(DISCARDED).any() or (counts["subscriber"] != "").any():
             return 0.0

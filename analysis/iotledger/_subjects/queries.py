@@ -37,7 +37,9 @@ class Queries(Subject):
     )
 
     def warnings(self, tables: Tables) -> Iterator[str]:
-        """Names the queries without an index that examined the most documents, and more than they returned."""
+        """Names the queries without an index that examined the most documents, and more than they
+        returned.
+        """
         rows = tables.queries
         scans = rows[(rows["index"] == "") & (rows["examined"] > rows["returned"])]
         worst = scans.sort_values("examined", ascending=False, kind="stable").drop_duplicates(

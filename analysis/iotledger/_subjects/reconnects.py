@@ -52,7 +52,8 @@ def waits(events: pd.DataFrame) -> pd.DataFrame:
     """A row for each outage of a broker and each client that lost its connection by it.
 
     @param events of one run
-    @return `ended`: when the outage did [s]; `wait`: from then until the client was served [s], no number for never;
+    @return `ended`: when the outage did [s]; `wait`: from then until the client was served [s], no
+        number for never;
         `node`: the client
     """
     faults = events[events["event"].isin(FAULTS)]
@@ -86,7 +87,9 @@ def _outages(faults: pd.DataFrame) -> list[tuple[float, float]]:
 
 
 def _gaps(events: pd.DataFrame, broker: str) -> pd.DataFrame:
-    """When each client `lost` its connection to a broker, and when it was `restored`, in order of time."""
+    """When each client `lost` its connection to a broker, and when it was `restored`, in order of
+    time.
+    """
     rows = events[events["event"].isin((LOST, RESTORED))].astype({"node": str, "peer": str})
     rows = rows[(rows["peer"] == broker) & (rows["node"] != FIRST_BROKER)]
     gaps = pd.DataFrame(
@@ -96,14 +99,17 @@ def _gaps(events: pd.DataFrame, broker: str) -> pd.DataFrame:
             "restored": rows.groupby("node")["time_s"].shift(-1),
         }
     )
-    # A client that the broker never admits, as with a wrong password, has not lost its connection by an outage.
+    # A client that the broker never admits, as with a wrong password, has not lost its connection
+    # by an outage.
     is_locked_out = rows["cause"].astype(str).str.startswith(REFUSED) & gaps["restored"].isna()
     return gaps[(rows["event"] == LOST) & ~is_locked_out]
 
 
 @once
 def _of_points(tables: Tables) -> list[tuple[int, pd.DataFrame, pd.DataFrame]]:
-    """The points at which clients lost a broker by an outage: their events, and `waits` with the `run`."""
+    """The points at which clients lost a broker by an outage: their events, and `waits` with the
+    `run`.
+    """
     faults = tables.events[tables.events["event"].isin(FAULTS)]
     found = []
     for point in points_in(faults[faults["node"].astype(str).str.fullmatch(BROKER)]):
@@ -117,7 +123,9 @@ def _of_points(tables: Tables) -> list[tuple[int, pd.DataFrame, pd.DataFrame]]:
 
 
 def quantities(tables: Tables) -> Iterator[Quantity]:
-    """What summary.csv says of reconnects. Outages of several brokers that end together count as one."""
+    """What summary.csv says of reconnects. Outages of several brokers that end together count as
+    one.
+    """
     for point, events, rows in _of_points(tables):
         yield from _of_clients(point, "reconnect", rows)
         counts = events[events["event"] == OVERFLOW].groupby("run")["count"].sum()
@@ -141,7 +149,11 @@ def _of_clients(point: int, name: str, rows: pd.DataFrame) -> Iterator[Quantity]
 def _cells(
     found: Mapping[tuple[int, str], Mapping[str, Any]], point: int, name: str = "reconnect"
 ) -> list[str]:
-    """The COLUMNS of a point. @param found the summary, `by_quantity` @param name in front of the quantities"""
+    """The COLUMNS of a point.
+
+    @param found the summary, `by_quantity`
+    @param name in front of the quantities
+    """
     wait, last = found.get((point, f"{name}.wait")), found.get((point, f"{name}.last"))
     asked = found[point, f"{name}.success"]["count"]
     missing = asked - (wait["count"] if wait else 0)
@@ -195,7 +207,8 @@ def _table(tables: Tables, summary: pd.DataFrame) -> Table:
 
 
 def print_reconnects(tables: Tables, summary: pd.DataFrame) -> None:
-    """Prints how long the clients took, by point and role; nothing without an outage of a broker."""
+    """Prints how long the clients took, by point and role; nothing without an outage of a broker.
+    """
     if (table := _table(tables, summary)).rows:
         print_table(TITLE, table.head, table.rows, texts=("role",))
 

@@ -1,7 +1,8 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What brokers have refused, dropped or delayed because of their access control and their limits."""
+"""What brokers have refused, dropped or delayed because of their access control and their limits.
+"""
 
 from __future__ import annotations
 
@@ -27,7 +28,9 @@ def _rows(tables: Tables) -> pd.DataFrame:
 
 
 def quantities(tables: Tables) -> Iterator[Quantity]:
-    """`broker.denied` and `broker.rate-limited`: the packets of each run, at all points if any point has some."""
+    """`broker.denied` and `broker.rate-limited`: the packets of each run, at all points if any
+    point has some.
+    """
     for event, rows in _rows(tables).groupby("event"):
         for point, of_point in tables.load.groupby("point"):
             counts = rows[rows["point"] == point].groupby("run")["count"].sum()
@@ -38,7 +41,8 @@ def quantities(tables: Tables) -> Iterator[Quantity]:
 def tell_exceeded(rows: pd.DataFrame, wait: float) -> tuple[str, str]:
     """The key of the rate limit that affects most packets, and that limit as a bottleneck in words.
 
-    @param rows events `rate-limited`, at least one @param wait [s] the longest delay by a rate limit
+    @param rows events `rate-limited`, at least one
+    @param wait [s] the longest delay by a rate limit
     """
     cause = str(rows.groupby("cause")["count"].sum().idxmax())
     rows = rows[rows["cause"] == cause]

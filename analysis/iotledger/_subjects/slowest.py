@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """The slowest 1 % beside the rest: what the time of each went to, at each point.
 
-Both are of what succeeded, in all repetitions together. The parts are means, so they add up to the mean latency.
+Both are of what succeeded, in all repetitions together. The parts are means, so they add up to the
+mean latency.
 """
 
 from __future__ import annotations
@@ -53,7 +54,10 @@ class Split(NamedTuple):
 def _split(
     rows: pd.DataFrame, is_good: pd.Series, by: str, parts: Mapping[str, pd.Series]
 ) -> Iterator[Split]:
-    """Takes the slowest 1 %, rounded up, from the rest. @param by the column of the rows' kinds, if there are kinds"""
+    """Takes the slowest 1 %, rounded up, from the rest.
+
+    @param by the column of the rows' kinds, if there are kinds
+    """
     latencies, good = rows["latency_s"].to_numpy(dtype=float), is_good.to_numpy(dtype=bool)
     times = {name: values.to_numpy(dtype=float) for name, values in parts.items()}
 
@@ -148,7 +152,9 @@ def _part(group: Group, part: str) -> str:
 
 
 def _cause(own: Split) -> str:
-    """`network (85 %)`: the part that adds most to what the slowest take longer, and its share of that."""
+    """`network (85 %)`: the part that adds most to what the slowest take longer, and its share of
+    that.
+    """
     if own.rest is None or (longer := own.slowest.latency - own.rest.latency) < SAME:
         return ""
     more = {

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""When the flows of all runs were under steady load: without their warm-up, and without the pauses between them."""
+"""When the flows of all runs were under steady load: without their warm-up, and without the pauses
+between them.
+"""
 
 from __future__ import annotations
 
@@ -28,7 +30,8 @@ RUN = ["point", "run"]
 def judged(kind: Activity, rows: pd.DataFrame) -> pd.DataFrame:
     """The rows that succeeded or failed.
 
-    Messages in flight that may yet arrive as fast as others of their run have are left out. Older ones are unanswered.
+    Messages in flight that may yet arrive as fast as others of their run have are left out. Older
+    ones are unanswered.
     """
     if "cause" not in rows:
         return kind.counted(rows)
@@ -44,8 +47,10 @@ def judged(kind: Activity, rows: pd.DataFrame) -> pd.DataFrame:
 
 
 def spans(tables: Tables) -> pd.DataFrame:
-    """A row for each `point`, `run` and main `flow`: its steady time from `begin` to `end`, and `idle`, when all work
-    of the run had ended [s]. A run without such a time has one row for all of its samples."""
+    """A row for each `point`, `run` and main `flow`: its steady time from `begin` to `end`, and
+    `idle`, when all work of the run had ended [s]. A run without such a time has one row for all of
+    its samples.
+    """
     whole = (
         tables.load.groupby(RUN, as_index=False)
         .agg(end=("time_s", "max"))

@@ -47,13 +47,15 @@ class Subject:
     name: str  # of its file, without .csv
     chapter = WHOLE_RUN  # its heading in a report that has several
     columns: Sequence[str] = ()  # that are read, if not all that its section describes
-    # Columns with few different texts, which are categorical so that comparing them is fast. Group by them with
-    # `frames.groups`: pandas' groupby and value_counts may also list texts that the rows at hand do not have.
+    # Columns with few different texts, which are categorical so that comparing them is fast. Group
+    # by them with `frames.groups`: pandas' groupby and value_counts may also list texts that the
+    # rows at hand do not have.
     categorical: Sequence[str] = ()
     is_sampled = (
         False  # whether only a random part of a long table is kept; `measure` then sees all rows
     )
-    # Whether its numbers are all times. Up to 15 digits, which are 11 days, pandas' faster parser is exact too.
+    # Whether its numbers are all times. Up to 15 digits, which are 11 days, pandas' faster parser
+    # is exact too.
     has_only_times = False
 
     def read(self, tables: Tables) -> pd.DataFrame:
@@ -71,7 +73,9 @@ class Subject:
         )
 
     def counted_by(self, tables: Tables) -> Sequence[str]:
-        """Columns of text by which its rows are counted as they are read, so that `Tables.count` reads nothing."""
+        """Columns of text by which its rows are counted as they are read, so that `Tables.count`
+        reads nothing.
+        """
         return ()
 
     def prepare(self, tables: Tables, rows: pd.DataFrame) -> pd.DataFrame:
@@ -79,7 +83,9 @@ class Subject:
         return rows
 
     def is_needed(self, rows: pd.DataFrame) -> pd.Series[bool]:
-        """Which rows of a sampled table are always kept: one for each value of the first of `columns`."""
+        """Which rows of a sampled table are always kept: one for each value of the first of
+        `columns`.
+        """
         return ~rows.duplicated(["point", *self.columns[:1]])
 
     def measure(self, tables: Tables, rows: pd.DataFrame) -> Iterator[Quantity]:
@@ -109,7 +115,9 @@ class Subject:
 def once(
     find: Callable[Concatenate[Tables, Arguments], Found]
 ) -> Callable[Concatenate[Tables, Arguments], Found]:
-    """Makes a function of some tables remember its results for as long as these exist. Callers must not change them."""
+    """Makes a function of some tables remember its results for as long as these exist. Callers must
+    not change them.
+    """
 
     @functools.wraps(find)
     def remembering(
@@ -139,7 +147,9 @@ def latency_head(has_interval: bool) -> list[str]:
 
 
 def latency_cells(row: Mapping[str, Any] | None, has_interval: bool) -> list[str]:
-    """The mean, its confidence interval and the percentiles in a row of the summary; empty cells without one."""
+    """The mean, its confidence interval and the percentiles in a row of the summary; empty cells
+    without one.
+    """
     if row is None:
         return [""] * len(latency_head(has_interval))
     return [
@@ -150,7 +160,9 @@ def latency_cells(row: Mapping[str, Any] | None, has_interval: bool) -> list[str
 
 
 def confidence(row: Mapping[str, Any]) -> str:
-    """`11.8 to 12.9 ms`: the 95 % confidence interval of a mean that cannot be negative; empty if it has none."""
+    """`11.8 to 12.9 ms`: the 95 % confidence interval of a mean that cannot be negative; empty if
+    it has none.
+    """
     if math.isnan(row["ci95"]):
         return ""
     factor, unit = scale_for(row["mean"], row["unit"])

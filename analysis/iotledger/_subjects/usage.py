@@ -33,9 +33,11 @@ JOULES = (
 
 
 def measured(samples: pd.DataFrame) -> pd.DataFrame:
-    """The rows of resources.csv that count: not those of a time in which the run only waited for a timeout.
+    """The rows of resources.csv that count: not those of a time in which the run only waited for a
+    timeout.
 
-    Earlier releases wrote no `measured_s`, and measured all the time."""
+    Earlier releases wrote no `measured_s`, and measured all the time.
+    """
     lengths = samples["measured_s"].fillna(samples["time_s"] - samples["begin_s"])
     return selected(extended(samples, measured_s=lengths), lengths > 0)
 
@@ -48,7 +50,10 @@ def of_hosts(samples: pd.DataFrame) -> Iterator[Quantity]:
 
 
 def of_energy(samples: pd.DataFrame) -> Iterator[Quantity]:
-    """The joules of a node of each role in a whole run, and its mean power. @param samples all of each node"""
+    """The joules of a node of each role in a whole run, and its mean power.
+
+    @param samples all of each node
+    """
     columns = [column for _, column in JOULES]
     groups = samples.dropna(subset=columns, how="all").groupby(
         ["point", "run", "node", "role"], sort=False
@@ -63,8 +68,10 @@ def of_energy(samples: pd.DataFrame) -> Iterator[Quantity]:
 
 
 def of_nodes(samples: pd.DataFrame, workload: pd.DataFrame) -> Iterator[Quantity]:
-    """What the nodes and programs of each role used while a workload lasted. @param samples all of each node
-    @param workload its `begin` and `end` [s] by point and run"""
+    """What the nodes and programs of each role used while a workload lasted.
+    @param samples all of each node
+    @param workload its `begin` and `end` [s] by point and run
+    """
     for (point, role), nodes in _usage_of(samples, workload).groupby(["point", "role"]):
         if role in PROGRAMS:
             yield Quantity(point, f"{role}.cpu_time", "s", nodes["cpu_time"], nodes)

@@ -62,7 +62,9 @@ class Wifi(Subject):
             )
 
     def warnings(self, tables: Tables) -> Iterator[str]:
-        """Names stations that never associated, as all their traffic is lost, or is missing from the channel."""
+        """Names stations that never associated, as all their traffic is lost, or is missing from
+        the channel.
+        """
         rows = tables.wifi[tables.wifi["associated_s"].isna()]
         why = "it is out of range, or the run ended first."
         for cell, own in rows[rows["kind"] == "station"].groupby("cell"):
@@ -96,7 +98,9 @@ class Wifi(Subject):
 
 
 def tell_retry_drops(rows: pd.DataFrame) -> str:
-    """The cell whose stations give up most packets, as a bottleneck in words; empty if they give up few."""
+    """The cell whose stations give up most packets, as a bottleneck in words; empty if they give up
+    few.
+    """
     sums = rows[rows["kind"] == "station"].groupby("cell")[["packets", "retry_drops"]].sum()
     drops = sums.loc[
         sums["retry_drops"] >= (MANY_DROPS * sums["packets"]).clip(lower=FEWEST_DROPS),
@@ -111,7 +115,9 @@ def tell_retry_drops(rows: pd.DataFrame) -> str:
 
 
 def tell_out_of_range(rows: pd.DataFrame) -> str:
-    """The cell with most stations that never associated, as a bottleneck in words; empty if there are none."""
+    """The cell with most stations that never associated, as a bottleneck in words; empty if there
+    are none.
+    """
     counts = rows.loc[
         (rows["kind"] == "station") & rows["associated_s"].isna(), "cell"
     ].value_counts()

@@ -19,7 +19,8 @@ from .story import Story
 
 
 class CriticalPath:
-    """The critical path of a transaction, message or operation. `print` shows a waterfall chart; a notebook draws it.
+    """The critical path of a transaction, message or operation. `print` shows a waterfall chart; a
+    notebook draws it.
 
     Attributes:
         id: The row's id, such as `transactions:17`.
@@ -78,7 +79,9 @@ class CriticalPath:
         )
 
     def write(self, folder: str | os.PathLike[str]) -> list[Path]:
-        """Writes an HTML page, an SVG and a Perfetto JSON trace into a folder. Returns their paths in this order."""
+        """Writes an HTML page, an SVG and a Perfetto JSON trace into a folder. Returns their paths
+        in this order.
+        """
         stem = self.id.replace(":", "-")
         seal = f"<!-- {trace_files.BLANK} -->\n"
         texts = {
@@ -111,7 +114,8 @@ def trace(
     run: int | None = None,
     scenario: ScenarioLike | None = None,
 ) -> CriticalPath:
-    """Repeats one run of a result, and returns the critical path of one transaction, message or operation.
+    """Repeats one run of a result, and returns the critical path of one transaction, message or
+    operation.
 
         path = il.trace("results/fabric-quickstart")
         print(path.spans.groupby("kind")["duration_s"].sum())

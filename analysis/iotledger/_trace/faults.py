@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The faults that were in effect during an operation, from the events of its run and from its scenario."""
+"""The faults that were in effect during an operation, from the events of its run and from its
+scenario.
+"""
 
 from __future__ import annotations
 
@@ -30,7 +32,8 @@ ENDED_BY = {
     },
 }
 UNENDED = ("alter-data", "replay-token")  # they last, but no event tells their end
-# Attacks on key verification from nodes of their own, as in Fault::HasAttacker. No event tells their begin.
+# Attacks on key verification from nodes of their own, as in Fault::HasAttacker. No event tells
+# their begin.
 OF_ATTACKERS = ("flood", "replay", "revoked-certificate", "sybil")
 LOST, RESTORED = "connection-lost", "connection-restored"
 ELECTED = "leader-elected"  # no fault, but often what the operation waited for
@@ -48,9 +51,11 @@ class Fault(NamedTuple):
 def met_by(
     tables: Tables, row: Row, nodes: Collection[str], planned: Sequence[Mapping[str, Any]]
 ) -> list[Fault]:
-    """Those on the path first. A fault that is over counts while a node of the path is still disconnected.
+    """Those on the path first. A fault that is over counts while a node of the path is still
+    disconnected.
 
-    @param nodes of the path @param planned the scenario's `faults`, resolved
+    @param nodes of the path
+    @param planned the scenario's `faults`, resolved
     """
     found = list(_of_attackers(planned))
     origin = 0  # from which the times of the faults of nodes count

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Repeats the run of a row with the simulator's causes recorded, and checks that the row comes about again."""
+"""Repeats the run of a row with the simulator's causes recorded, and checks that the row comes
+about again.
+"""
 
 from __future__ import annotations
 
@@ -28,11 +30,12 @@ MOST_STEPS = 25_000_000  # of the graph of causes, in all nodes, while the opera
 def steps_of(row: Row, folder: Path, scenario: Scenario) -> list[Step]:
     """The critical path of a row. @param folder, scenario of its run
 
-    @throws ValueError if the run cannot be repeated, or comes to another result, or has more than MOST_STEPS
+    @throws ValueError if the run cannot be repeated, or comes to another result, or has more than
+        MOST_STEPS
     """
     doubt = _doubt(folder, scenario)
-    # A run that stops after the operation has most rows as the whole run has them, but not all. Where the times are
-    # likely to differ, only the whole run can tell.
+    # A run that stops after the operation has most rows as the whole run has them, but not all.
+    # Where the times are likely to differ, only the whole run can tell.
     for is_whole in (True,) if doubt else (False, True):
         with tempfile.TemporaryDirectory(prefix="iot-ledger-") as name:
             try:
@@ -98,7 +101,9 @@ def _repeat(scenario: Scenario, row: Row, folder: Path, is_whole: bool) -> list[
 
 
 def _doubt(folder: Path, scenario: Scenario) -> str:
-    """A reason to expect that the run in a folder is not reproduced, and the cure; empty if none is known."""
+    """A reason to expect that the run in a folder is not reproduced, and the cure; empty if none is
+    known.
+    """
     facts = manifest.load(folder)
     if "partitions" in facts:
         return (

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The row that is to be traced: found by its id or as the slowest, and found again in the repeated run."""
+"""The row that is to be traced: found by its id or as the slowest, and found again in the repeated
+run.
+"""
 
 from __future__ import annotations
 
@@ -16,8 +18,8 @@ from .._subjects import row_ids
 from .._subjects.outcomes import Activity
 from .._subjects.tables import Tables
 
-# Columns that name where an operation begins and where it ends; a table has one of the first, and at most one of the
-# second. Without one, the operation ends where it began.
+# Columns that name where an operation begins and where it ends; a table has one of the first, and
+# at most one of the second. Without one, the operation ends where it began.
 SOURCES = ("client", "publisher", "source", "application", "viewer", "node")
 TARGETS = ("receiver", "subscriber", "target")
 TRANSACTION = "transaction"  # what fabric-transaction.cc calls its begin and its end
@@ -147,7 +149,8 @@ def by_id(tables: Tables, text: str) -> Row:
 
 
 def slowest(tables: Tables, name: str | None, point: int | None, run: int | None) -> Row:
-    """The slowest row that succeeded, of one table or of all. @throws ValueError if there is none"""
+    """The slowest row that succeeded, of one table or of all. @throws ValueError if there is none
+    """
     found, longest = "", 0.0
     for activity in [_activity(tables, name)] if name else tables.activities:
         described = TABLES[activity.name]["columns"]

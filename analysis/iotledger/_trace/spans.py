@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The spans of a critical path, named for people, from the steps that bindings/python-causes.cc returns."""
+"""The spans of a critical path, named for people, from the steps that bindings/python-causes.cc
+returns.
+"""
 
 from __future__ import annotations
 
@@ -156,7 +158,9 @@ def _on_links(passage: Sequence[Span], receiver: str, size: int) -> Iterator[Spa
 
 
 def _name(kind: str, label: str) -> str:
-    """A label as it is, unless it is the mangled type of an event: that names the class whose timer it is."""
+    """A label as it is, unless it is the mangled type of an event: that names the class whose timer
+    it is.
+    """
     if kind != "timer" or "3ns3" not in label:
         return label or UNNAMED[kind]
     known = [(label.find(f"{len(owner)}{owner}"), name) for owner, name in TIMERS.items()]

@@ -3,13 +3,13 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """The critical path in Chrome's trace event format, which Perfetto opens.
 
-Source: Perfetto, docs/getting-started/other-formats.md, "Chrome JSON format". Times are microseconds. Complete events
-(X) of a thread must nest, so each node is a process, and each fault has a thread of its own. Flow events (s, f) draw
-the arrows from node to node.
+Source: Perfetto, docs/getting-started/other-formats.md, "Chrome JSON format". Times are
+microseconds. Complete events (X) of a thread must nest, so each node is a process, and each fault
+has a thread of its own. Flow events (s, f) draw the arrows from node to node.
 
-Source also: Perfetto, src/trace_processor/importers/json. It knows a thread by its number alone, binds a flow event to
-the span that is open on its thread, and drops a span that overlaps another. Some of its versions take `displayTimeUnit`
-for the unit of all times, so that key is left out.
+Source also: Perfetto, src/trace_processor/importers/json. It knows a thread by its number alone,
+binds a flow event to the span that is open on its thread, and drops a span that overlaps another.
+Some of its versions take `displayTimeUnit` for the unit of all times, so that key is left out.
 """
 
 from __future__ import annotations

@@ -74,7 +74,9 @@ class Line:
 
     @property
     def place(self) -> str:
-        """`a`, `a → b`, `a ↔ b` for a round trip, or `a … z` for the first and the last of more nodes."""
+        """`a`, `a → b`, `a ↔ b` for a round trip, or `a … z` for the first and the last of more
+        nodes.
+        """
         visits = [next(own) for _, own in itertools.groupby(self.spans, lambda span: span.place)]
         nodes = [
             node
@@ -100,7 +102,9 @@ class Line:
 
 
 def lines_of(spans: Sequence[Span], most: int) -> list[Line]:
-    """A line for each stay at a node and each passage; of too many, the shortest neighbours share one."""
+    """A line for each stay at a node and each passage; of too many, the shortest neighbours share
+    one.
+    """
     latency = spans[-1].end - spans[0].begin
     lines = [
         Line(list(own))

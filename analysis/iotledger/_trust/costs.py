@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The costs that each run of a result used: profiles and built-in models, and where the run leaves their range."""
+"""The costs that each run of a result used: profiles and built-in models, and where the run leaves
+their range.
+"""
 
 from __future__ import annotations
 
@@ -32,7 +34,8 @@ KINDS = {
     "mqtt.rateLimit": "rate limit",
     "fabric": "Fabric",
 }
-# How much a caveat counts, on the scale of `Departure.weight`. These weights only decide what is said first.
+# How much a caveat counts, on the scale of `Departure.weight`. These weights only decide what is
+# said first.
 WEIGHTS = {
     "host": 0.5,
     "broker": 1.0,
@@ -44,8 +47,9 @@ ESTIMATES = 2.0  # of a host profile with estimates in use
 UNKNOWN = 2.5  # of a profile that says nothing of itself
 SCALED = ON_BOARD = 3.0  # of a speed or a factor other than 1, and of a server's costs on a board
 REPEATED = 1.4  # of a host's speed where the costs of its program already name it
-# A broker that is busy less than this share of the time adds little to any latency, even if its costs are off by a
-# factor. Its caveats then count at most IDLE_BROKER, and otherwise at least BUSY_BROKER.
+# A broker that is busy less than this share of the time adds little to any latency, even if its
+# costs are off by a factor. Its caveats then count at most IDLE_BROKER, and otherwise at least
+# BUSY_BROKER.
 BUSY, IDLE_BROKER, BUSY_BROKER = 0.1, 1.9, 2.3
 
 
@@ -141,7 +145,9 @@ def _published(tables: Tables) -> dict[int, Tree]:
 
 
 def _runs(tables: Tables, point: Point) -> list[_Run]:
-    """The runs of a point that differ in their profiles: those kept from an earlier release may have had others."""
+    """The runs of a point that differ in their profiles: those kept from an earlier release may
+    have had others.
+    """
     top = tables.folder
     places = (
         [top / point.folder]
@@ -189,7 +195,8 @@ def _bounded(
 ) -> Use:
     """Adds where the costs of some programs leave their range.
 
-    @param roles of their nodes, first that of the property hostProfile @param most weight of a property
+    @param roles of their nodes, first that of the property hostProfile
+    @param most weight of a property
     """
     hosts = list(
         placement.hosts(point.scenario, {role: point.nodes.get(role, ()) for role in roles})

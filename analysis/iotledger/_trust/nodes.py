@@ -59,7 +59,9 @@ def have_unequal_hosts(scenario: Tree, peers: Sequence[str]) -> bool:
 
 
 def links(scenario: Tree, nodes: Nodes, key: str) -> Iterator[tuple[str, Tree]]:
-    """Each role with each link that sets a key for some of its nodes. A Wi-Fi cell is `{"cell": name}`."""
+    """Each role with each link that sets a key for some of its nodes. A Wi-Fi cell is
+    `{"cell": name}`.
+    """
     network = scenario.get("network") or {}
     chosen = [
         *(

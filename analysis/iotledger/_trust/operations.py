@@ -1,7 +1,8 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Which operations of a host profile the nodes of a role use, by the names of the profile's rows."""
+"""Which operations of a host profile the nodes of a role use, by the names of the profile's rows.
+"""
 
 from __future__ import annotations
 

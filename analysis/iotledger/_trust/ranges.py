@@ -1,7 +1,8 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The properties of a scenario that its costs depend on, and where they leave the range that was measured.
+"""The properties of a scenario that its costs depend on, and where they leave the range that was
+measured.
 
 `accuracy.PROPERTIES` lists them. A property that is not known is left out.
 """
@@ -22,8 +23,9 @@ from .nodes import LEDGER_ROLES, Nodes, Tree, entries_of
 if TYPE_CHECKING:
     from .._subjects.tables import Tables
 
-# A value leaves the range if it is so many times the maximum, or so many times smaller than the minimum. Both are our
-# choice: repeated real runs differ by less, and a smaller system rarely meets a cost that a larger one has hidden.
+# A value leaves the range if it is so many times the maximum, or so many times smaller than the
+# minimum. Both are our choice: repeated real runs differ by less, and a smaller system rarely meets
+# a cost that a larger one has hidden.
 ABOVE, BELOW = 1.5, 4.0
 WEIGHT_BELOW = 1.4  # as `Property.weight`
 MOST_LETTERS = 40  # of a name or a list of words
@@ -56,7 +58,11 @@ def of_ledger(tables: Tables, point: int = 1) -> Properties:
 
 
 def of_scenario(scenario: Tree, nodes: Nodes | None = None) -> Properties:
-    """The properties of a ledger, without its load. @param scenario resolved @param nodes of a run, if there is one"""
+    """The properties of a ledger, without its load.
+
+    @param scenario resolved
+    @param nodes of a run, if there is one
+    """
     fabric = scenario.get("fabric") or {}
     nodes = nodes or _ledger_nodes(scenario)
     hosts = [host for role, _, host in placement.hosts(scenario, {"peer": nodes.get("peer", ())})]
@@ -79,7 +85,9 @@ def of_scenario(scenario: Tree, nodes: Nodes | None = None) -> Properties:
 
 
 def loads(tables: Tables) -> dict[int, Properties]:
-    """The load of each point's ledger: the means of the reported round with the most, and of all blocks."""
+    """The load of each point's ledger: the means of the reported round with the most, and of all
+    blocks.
+    """
     found: dict[int, Properties] = {}
     rows = tables.transactions
     rows = rows.loc[
@@ -113,7 +121,10 @@ def loads(tables: Tables) -> dict[int, Properties]:
 
 
 def of_broker(scenario: Tree, nodes: Nodes, published: Tree) -> Properties:
-    """The properties of a point's brokers. @param published `bytes` and `qos` of what programmed devices published"""
+    """The properties of a point's brokers.
+
+    @param published `bytes` and `qos` of what programmed devices published
+    """
     mqtt, verification = scenario.get("mqtt") or {}, scenario.get("keyVerification") or {}
     senders = [
         *entries_of((scenario.get("traffic") or {}).get("publishers")),
@@ -140,7 +151,10 @@ def of_broker(scenario: Tree, nodes: Nodes, published: Tree) -> Properties:
 
 
 def join(each: Iterable[Mapping[str, Any]]) -> dict[str, Any]:
-    """The `range` of a profile that covers some runs. @param each the properties of a run, or an earlier range"""
+    """The `range` of a profile that covers some runs.
+
+    @param each the properties of a run, or an earlier range
+    """
     values: dict[str, list[Any]] = {}
     for properties in each:
         for name, value in properties.items():
@@ -215,7 +229,9 @@ def _profiles(hosts: Iterable[Tree]) -> list[str]:
 
 
 def _delay(scenario: Tree, nodes: Nodes) -> float:
-    """About the longest one-way delay between two of the nodes [s]: two links, and the way between sites."""
+    """About the longest one-way delay between two of the nodes [s]: two links, and the way between
+    sites.
+    """
     network = scenario.get("network") or {}
     topology = network.get("topology") or {}
     delays = [_number(link.get("delay")) for _, link in placement.links(scenario, nodes, "delay")]

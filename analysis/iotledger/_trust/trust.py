@@ -58,7 +58,8 @@ class Cost:
 
 @dataclass(frozen=True)
 class Trust:
-    """How far to trust a result. `str(trust)` is the entry `trust:` of the terminal, and `costs` has everything.
+    """How far to trust a result. `str(trust)` is the entry `trust:` of the terminal, and `costs`
+    has everything.
 
     trust = il.run("fabric-quickstart").answer.trust
     print(trust, [cost.outside for cost in trust.costs])
@@ -181,7 +182,9 @@ def _of(count: int, points: int) -> str:
 
 
 def _text(rows: Sequence[tuple[_Row, Cost]], lines: int) -> str:
-    """The sentences of the first cost, and of as many further ones with a notable caveat as there is room for."""
+    """The sentences of the first cost, and of as many further ones with a notable caveat as there
+    is room for.
+    """
     notable = [own for own in rows if own[0].weight >= NOTABLE] or rows[:1]
     said: list[str] = []
     for place, (row, cost) in enumerate(notable):

@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """A scenario as it was written, as a tree that can be edited.
 
-The simulator names a value by its file and line, which several values may share. So each value is handed to it with a
-number behind the name of its file, and its errors then name the value exactly.
+The simulator names a value by its file and line, which several values may share. So each value is
+handed to it with a number behind the name of its file, and its errors then name the value exactly.
 """
 
 from __future__ import annotations
@@ -100,7 +100,9 @@ class Draft:
         self._values: list[Value] = []  # by their numbers in the last scenario
 
     def scenario(self) -> _core.Scenario:
-        """The draft as it is now. Its messages have to go through `value_of` and `untagged`. @throws ScenarioError"""
+        """The draft as it is now. Its messages have to go through `value_of` and `untagged`.
+        @throws ScenarioError
+        """
         self._values = []
         return _core.from_written(self._pack(self.root))
 

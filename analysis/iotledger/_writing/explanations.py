@@ -331,7 +331,10 @@ def _in_full(topic: Topic) -> str:
 
 
 def _columns(rows: Iterable[tuple[str, str]], is_short: bool = False) -> list[str]:
-    """Names with their texts beside them. @param is_short whether each has one line, with its first sentence"""
+    """Names with their texts beside them.
+
+    @param is_short whether each has one line, with its first sentence
+    """
     rows = list(rows)
     width = max((len(name) for name, _ in rows), default=0)
     lines = []

@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """All errors and warnings of a scenario file.
 
-The simulator stops at the first error. To find the others, that one is repaired in a draft, and the simulator reads
-the draft again. So the errors are exactly those that `run` reports, and no rule is stated twice.
+The simulator stops at the first error. To find the others, that one is repaired in a draft, and the
+simulator reads the draft again. So the errors are exactly those that `run` reports, and no rule is
+stated twice.
 """
 
 from __future__ import annotations
@@ -47,7 +48,8 @@ def check(
     """Checks a file as `run` does, and simulates nothing.
 
     @param settings KEY=VALUE, as --set has them
-    @param compose makes the scenario, unless it is the file alone. Such a one has no draft to find further errors in
+    @param compose makes the scenario, unless it is the file alone. Such a one has no draft to find
+        further errors in
     """
     is_file = False
     try:

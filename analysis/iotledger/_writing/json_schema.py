@@ -1,10 +1,11 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Makes the JSON Schema of scenarios from the descriptions of their keys. doc/parameters.py writes it to a file.
+"""Makes the JSON Schema of scenarios from the descriptions of their keys. doc/parameters.py writes
+it to a file.
 
-Each key and each section has a definition, whose title is its dotted name. The schema checks names, types and the
-ranges of plain numbers. Relations between keys are left to the simulator.
+Each key and each section has a definition, whose title is its dotted name. The schema checks names,
+types and the ranges of plain numbers. Relations between keys are left to the simulator.
 """
 
 from __future__ import annotations
@@ -44,7 +45,10 @@ PLUG_IN: Schema = {"type": "string", "pattern": "^.+:[A-Za-z_][A-Za-z0-9_.-]*$"}
 
 
 def text_of(rows: Sequence[Row]) -> str:
-    """The schema as JSON, with a line for each definition. @param rows as `_core.schema` has them"""
+    """The schema as JSON, with a line for each definition.
+
+    @param rows as `_core.schema` has them
+    """
     maker = _Maker(rows)
     head = {
         "$schema": "http://json-schema.org/draft-07/schema#",
@@ -140,7 +144,8 @@ class _Maker:
         )
 
     def map_of(self, name: str) -> Schema:
-        """A map with its fields. An included file may add to a map, but not to an entry of a list."""
+        """A map with its fields. An included file may add to a map, but not to an entry of a list.
+        """
         fields = self.fields[name]
         schema: Schema = {
             "type": ["object", "null"],
@@ -189,7 +194,9 @@ class _Maker:
         return [{"type": ["array" if isinstance(example, list) else "object", "null"]}]
 
     def _dotted(self, is_swept: bool = False) -> dict[str, Schema]:
-        """What can be named with dots alone: also a field of the only group of nodes, and a plug-in's parameter."""
+        """What can be named with dots alone: also a field of the only group of nodes, and a
+        plug-in's parameter.
+        """
         found = {}
         for name in dict.fromkeys([*self.rows, *([] if is_swept else self.fields)]):
             row = self.rows.get(name, {})

@@ -15,7 +15,8 @@ from .._base.points import parse_quantity
 Row = Mapping[str, Any]  # of `_core.schema`
 
 RATE_CONTROL = "{ type: fixed-rate, opts: { tps: 50 } }"
-# As YAML, by the end of the key. Other keys have their example in their description, or it follows from their default.
+# As YAML, by the end of the key. Other keys have their example in their description, or it follows
+# from their default.
 WRITTEN = {
     "name": "plant",
     "include": "base.yaml",

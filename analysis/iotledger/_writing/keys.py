@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The keys and sections of scenarios, as the installed JSON Schema describes them. This needs no simulator."""
+"""The keys and sections of scenarios, as the installed JSON Schema describes them. This needs no
+simulator.
+"""
 
 from __future__ import annotations
 
@@ -16,7 +18,9 @@ Definition = Mapping[str, Any]
 
 @cache
 def definitions() -> dict[str, Definition]:
-    """All of them by dotted name, in which * is a name that the user chooses, and [] an entry of a list."""
+    """All of them by dotted name, in which * is a name that the user chooses, and [] an entry of a
+    list.
+    """
     return {
         own["title"]: own
         for own in json.loads(SCHEMA.read_text(encoding="utf-8"))["definitions"].values()
@@ -24,7 +28,9 @@ def definitions() -> dict[str, Definition]:
 
 
 def fields_of(name: str) -> list[str]:
-    """The keys and sections directly in a section, or in the entries of a list; of "", those at the top."""
+    """The keys and sections directly in a section, or in the entries of a list; of "", those at the
+    top.
+    """
     maps = (name, f"{name}[]", f"{name}.*")
     return [
         key
@@ -34,7 +40,9 @@ def fields_of(name: str) -> list[str]:
 
 
 def name_of(steps: Iterable[str]) -> str | None:
-    """The name of the definition for the keys that lead to a value, without positions in lists; None: there is none."""
+    """The name of the definition for the keys that lead to a value, without positions in lists;
+    None: there is none.
+    """
     name = ""
     for step in steps:
         known = (f"{name}.{step}".lstrip("."), f"{name}[].{step}", f"{name}.*")

@@ -33,10 +33,11 @@ FILE_FIELDS = (
 
 
 def create(target: Path, source: Path | None = None) -> list[Path]:
-    """Writes a scenario that runs as its source does, under the name of its own file. No file is overwritten.
+    """Writes a scenario that runs as its source does, under the name of its own file. No file is
+    overwritten.
 
-    The files that a shipped scenario names are copied beside it. Those of any other scenario stay where they are, and
-    the new scenario names them from its own folder.
+    The files that a shipped scenario names are copied beside it. Those of any other scenario stay
+    where they are, and the new scenario names them from its own folder.
 
     @return the files that were written
     @throws ValueError if the source is no scenario, OSError
@@ -95,7 +96,9 @@ def _parsed(text: str, source: Path) -> yaml.MappingNode:
 
 
 def _named(text: str, name: str, source: Path) -> str:
-    """The same text with this name. Without the key, a scenario would have the name of one that it includes."""
+    """The same text with this name. Without the key, a scenario would have the name of one that it
+    includes.
+    """
     top = _parsed(text, source)
     written = yaml_text([name])[1:-1]
     for key, value in top.value:
@@ -120,7 +123,9 @@ def _scalars(node: yaml.Node, key: str, seen: set[int]) -> Iterator[tuple[str, y
 
 
 def _named_files(source: Path, text: str) -> Iterator[tuple[yaml.Node, str, str]]:
-    """The values that name a file by a relative path: each with that path, and the :NAME of a plug-in behind it."""
+    """The values that name a file by a relative path: each with that path, and the :NAME of a
+    plug-in behind it.
+    """
     for key, node in _scalars(_parsed(text, source), "", set()):
         value = node.value
         module, colon, name = value.rpartition(":")

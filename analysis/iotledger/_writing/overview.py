@@ -29,7 +29,10 @@ MOST_NAMES = 3  # of organizations in a cell
 
 
 def node_rows(scenario: _core.Scenario) -> list[tuple[str, ...]]:
-    """A row for the nodes of a role that have all of HEAD in common. @param scenario without a sweep"""
+    """A row for the nodes of a role that have all of HEAD in common.
+
+    @param scenario without a sweep
+    """
     tree = yaml_texts(scenario.to_yaml())
     rows: list[tuple[str, ...]] = []
     for (role, domain, site, host, links, cell), first, last, count in _core.alike_nodes(scenario):
@@ -102,7 +105,10 @@ def _groups(tree: Tree) -> dict[str, list[Tree]]:
 
 
 def _organizations(tree: Tree, role: str, domain: str, numbers: Iterable[int]) -> list[str]:
-    """Those of some nodes of a role; none if they do not use the ledger. @param numbers of the nodes, from 0"""
+    """Those of some nodes of a role; none if they do not use the ledger.
+
+    @param numbers of the nodes, from 0
+    """
     by_domain = {own["name"].lower(): own["name"] for own in tree["fabric"]["organizations"]}
     in_turn = list(by_domain.values())
     if role == "peer":

@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """What `answer` and `require` can name: the general quantities, and the rows of summary.csv.
 
-The rows are read from the docstring of _results/summary.py, which is their only description. That module is not
-imported, because it loads pandas.
+The rows are read from the docstring of _results/summary.py, which is their only description. That
+module is not imported, because it loads pandas.
 """
 
 from __future__ import annotations
@@ -65,7 +65,9 @@ class Row(NamedTuple):
 
 @cache
 def rows() -> list[Row]:
-    """Each paragraph `Rows of …:` is followed by a list, whose items give names with their units in brackets."""
+    """Each paragraph `Rows of …:` is followed by a list, whose items give names with their units in
+    brackets.
+    """
     source = Path(conditions.__file__).with_name("summary.py").read_text(encoding="utf-8")
     paragraphs = (ast.get_docstring(ast.parse(source)) or "").split("\n\n")
     found: dict[str, Row] = {}
@@ -96,7 +98,9 @@ def rows() -> list[Row]:
 
 
 def _names(item: str, prefix: str) -> Iterator[tuple[str, str]]:
-    """The rows that an item names, with their units. Its stages, in backquotes or after a colon, have the first's."""
+    """The rows that an item names, with their units. Its stages, in backquotes or after a colon,
+    have the first's.
+    """
     named = [
         (name, unit)
         for names, unit in WITH_UNIT.findall(item)
@@ -114,7 +118,8 @@ def _names(item: str, prefix: str) -> Iterator[tuple[str, str]]:
 
 
 def rows_for(name: str) -> list[Row]:
-    """The descriptions of a row as a result names it: `create.latency`, `reconnect.publisher.wait`."""
+    """The descriptions of a row as a result names it: `create.latency`, `reconnect.publisher.wait`.
+    """
     steps = name.lower().split(".")
     wider = [steps]
     if (

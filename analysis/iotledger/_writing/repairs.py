@@ -3,8 +3,9 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Removes the cause of an error from a draft, so that the simulator gets to the next one.
 
-A misspelled key is renamed. A wrong value gives way to its default, or to an example. What the simulator then says
-may be due to the repair alone; `Repairs.follows` recognizes that, so that users see only their own mistakes.
+A misspelled key is renamed. A wrong value gives way to its default, or to an example. What the
+simulator then says may be due to the repair alone; `Repairs.follows` recognizes that, so that users
+see only their own mistakes.
 """
 
 from __future__ import annotations
@@ -152,7 +153,9 @@ class Repairs:
         return any(self._may_cause(changed, problem, value) for changed in self._changed)
 
     def _may_have_had_site(self, stem: str) -> bool:
-        """Whether a glob that was meant for some nodes is gone, or a repair has made or renamed them."""
+        """Whether a glob that was meant for some nodes is gone, or a repair has made or renamed
+        them.
+        """
         lost = [_stem(text) for text in self._lost_texts]
         if "" in lost or difflib.get_close_matches(stem, lost):
             return True
@@ -236,7 +239,10 @@ class Repairs:
         )
 
     def repair(self, problem: Problem) -> bool:
-        """Changes the draft so that the problem is gone, or else one step nearer to that. @return whether it could"""
+        """Changes the draft so that the problem is gone, or else one step nearer to that.
+
+        @return whether it could
+        """
         value = problem.value
         if not value:
             return False

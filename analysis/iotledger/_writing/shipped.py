@@ -1,7 +1,8 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The scenarios that come with the program, and how long scenarios take. This needs no simulator."""
+"""The scenarios that come with the program, and how long scenarios take. This needs no simulator.
+"""
 
 from __future__ import annotations
 
@@ -14,15 +15,17 @@ from .._base.points import Point, expand, yaml_value
 
 ESTIMATES = Path(__file__).with_name("estimates.json")  # doc/parameters.py writes it
 REPORT_SECONDS = 3.0  # CPU time [s] to start the command, merge the tables and write the report
-# CPU time [s] of setting a run up. These are rounded from `cpuSeconds` in the manifests of fabric-attacks,
-# fabric-connections and mtp-tamper.
+# CPU time [s] of setting a run up. These are rounded from `cpuSeconds` in the manifests of
+# fabric-attacks, fabric-connections and mtp-tamper.
 LEDGER_SECONDS = 0.5
 LEDGER_NODE_SECONDS = 0.007  # for its identity and its connections
 RSA_KEY_SECONDS = 0.3  # of each device, with crypto.execution: real
 
 
 class Effort(NamedTuple):
-    """What the runs of a scenario are expected to cost, by `points.expected_seconds` and their set-up."""
+    """What the runs of a scenario are expected to cost, by `points.expected_seconds` and their
+    set-up.
+    """
 
     runs: int
     total: float  # CPU time of all runs [s]
@@ -36,7 +39,8 @@ class Effort(NamedTuple):
         return cls(len(costs) * times, round(sum(costs) * times, 1), round(max(costs), 1))
 
     def duration(self, jobs: int) -> str:
-        """How long the command `run` takes with some runs at a time, to one digit: `20 s`, `3 min`."""
+        """How long the command `run` takes with some runs at a time, to one digit: `20 s`, `3 min`.
+        """
         seconds = REPORT_SECONDS + max(self.total / jobs, self.longest)
         factor, unit = (
             (3600, "h") if seconds >= 3300 else (60, "min") if seconds >= 55 else (1, "s")
@@ -45,7 +49,8 @@ class Effort(NamedTuple):
 
 
 def scenarios() -> list[tuple[str, str, Effort | None]]:
-    """The name, question and effort of each. One that was added to the folder later has no effort."""
+    """The name, question and effort of each. One that was added to the folder later has no effort.
+    """
     efforts = json.loads(ESTIMATES.read_text(encoding="utf-8"))
     return [
         (

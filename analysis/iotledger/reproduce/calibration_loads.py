@@ -19,8 +19,8 @@ from .._calibrate.fabric_log_figures import ROUNDED_OFF
 from .._runs.scenario import Scenario
 from . import fabric_3, fabric_3_runs, validation, validation_runs
 
-# The uncertainty of each fitted figure, as Figure has it. Repeated real runs differ by about a tenth; the stages of a
-# transaction also depend on details of scheduling that are not simulated.
+# The uncertainty of each fitted figure, as Figure has it. Repeated real runs differ by about a
+# tenth; the stages of a transaction also depend on details of scheduling that are not simulated.
 UNCERTAINTIES = {
     "throughput": 0.08,
     "latency beyond the batch timeout": 0.15,
@@ -38,7 +38,8 @@ UNCERTAINTIES = {
 }
 HELD_OUT = ("throughput", "mean latency", "p95 latency")
 UNITS = {"throughput": "1/s"}  # the others are in seconds
-# The columns of the figures: in the tables of Fabric 2.4, in seconds, and in those of Fabric 3.1, in milliseconds.
+# The columns of the figures: in the tables of Fabric 2.4, in seconds, and in those of Fabric 3.1,
+# in milliseconds.
 COLUMNS = {
     "throughput": ("tps", "rate"),
     "mean latency": ("lat_mean", "lat_mean_ms"),

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""A real Fabric 3.1 network with LevelDB and with CouchDB, compared with the simulator's (doc/couchdb.rst)."""
+"""A real Fabric 3.1 network with LevelDB and with CouchDB, compared with the simulator's
+(doc/couchdb.rst).
+"""
 
 from __future__ import annotations
 
@@ -245,7 +247,8 @@ def _measure(folder: Path, label: str, quantity: str) -> float:
     if quantity == "commit":
         blocks = pd.read_csv(folder / "blocks.csv")
         blocks = blocks[blocks["number"].isin(rows["block"])]
-        # The median of the faster peer, so that a garbage collection does not count as the database's time.
+        # The median of the faster peer, so that a garbage collection does not count as the
+        # database's time.
         return float((blocks["first_commit_s"] - blocks["agreed_s"]).median())
     resources = pd.read_csv(folder / "resources.csv")
     own = resources[

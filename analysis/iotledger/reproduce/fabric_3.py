@@ -231,7 +231,9 @@ def measure(folder: Path, real: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _measure_decisions(folder: Path, blocks: pd.DataFrame) -> pd.Series:
-    """[s] between a real leader's two log lines. A BFT leader writes the first one after verifying its proposal."""
+    """[s] between a real leader's two log lines. A BFT leader writes the first one after verifying
+    its proposal.
+    """
     if not (folder / "decisions.csv").exists():
         return blocks["agreed_s"] - blocks["cut_s"]
     decisions = pd.read_csv(folder / "decisions.csv")
@@ -334,7 +336,9 @@ def _compare_one(
 
 
 def _shares(rows: Sequence[Comparison]) -> list[Comparison]:
-    """BFT's throughput over Raft's, for the experiments whose names differ only in the ordering service."""
+    """BFT's throughput over Raft's, for the experiments whose names differ only in the ordering
+    service.
+    """
     rates = {row.source: row for row in rows if row.item == QUANTITIES["rate"].name}
     pairs = [
         (bft, rates.get(name.replace("bft", "raft")))
@@ -358,7 +362,9 @@ def _shares(rows: Sequence[Comparison]) -> list[Comparison]:
 
 
 def _spreads(experiments: Sequence[Experiment], column: str) -> list[float]:
-    """For each quiet experiment with repeats, by how much its largest real value exceeds its smallest [%]."""
+    """For each quiet experiment with repeats, by how much its largest real value exceeds its
+    smallest [%].
+    """
     values = (
         [derive(run)[column] for run in own.runs]
         for own in experiments

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What a simulated run's exported blocks and packet captures contain, by the columns of the real runs."""
+"""What a simulated run's exported blocks and packet captures contain, by the columns of the real
+runs.
+"""
 
 from __future__ import annotations
 
@@ -17,7 +19,9 @@ FILE_HEADER, RECORD_HEADER, PPP_HEADER = 24, 16, 2  # [B] of a pcap file
 
 
 def measure_traffic(folder: Path, begin: float, end: float) -> dict[str, float]:
-    """TCP payload [B] from begin to end [s], as the kernel counts it; nothing if the orderers were not captured."""
+    """TCP payload [B] from begin to end [s], as the kernel counts it; nothing if the orderers were
+    not captured.
+    """
     captures = [
         list(_segments(path.read_bytes())) for path in sorted(folder.glob("pcap/orderer*.pcap"))
     ]
@@ -42,7 +46,9 @@ def measure_traffic(folder: Path, begin: float, end: float) -> dict[str, float]:
 
 
 def _segments(capture: bytes) -> Iterator[tuple[float, bytes, bytes, int]]:
-    """Time [s], IPv4 source and destination, and payload [B] of each TCP segment of a capture with nanoseconds."""
+    """Time [s], IPv4 source and destination, and payload [B] of each TCP segment of a capture with
+    nanoseconds.
+    """
     place = FILE_HEADER
     while place < len(capture):
         seconds, nanoseconds, kept, length = struct.unpack_from("<4I", capture, place)
@@ -59,7 +65,8 @@ def _segments(capture: bytes) -> Iterator[tuple[float, bytes, bytes, int]]:
 
 
 def measure_metadata(folder: Path, numbers: Sequence[int]) -> dict[str, float]:
-    """Means over the exported blocks, which are messages common.Block; nothing if there are none."""
+    """Means over the exported blocks, which are messages common.Block; nothing if there are none.
+    """
     paths = [
         folder / block_export.FOLDER / "mychannel" / f"block_{number}.pb" for number in numbers
     ]
@@ -75,7 +82,9 @@ def measure_metadata(folder: Path, numbers: Sequence[int]) -> dict[str, float]:
 
 
 def _fields(message: bytes, number: int) -> Iterator[bytes]:
-    """The values of one field of a Protocol Buffers message whose fields all have a length and a number below 16."""
+    """The values of one field of a Protocol Buffers message whose fields all have a length and a
+    number below 16.
+    """
     place = 0
     while place < len(message):
         tag, size, shift = message[place], 0, 0

@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Crashed and frozen orderers of a real Fabric 3.1 network, compared with the simulator's.
 
-See doc/fabric-3-validation.rst. Real runs are not averaged, because repeats of a fault can end in different ways.
+See doc/fabric-3-validation.rst. Real runs are not averaged, because repeats of a fault can end in
+different ways.
 """
 
 from __future__ import annotations
@@ -31,8 +32,8 @@ QUANTITIES = {
     "failed_uncommitted": "of these not committed",
     "unanswered": "no commit status",
 }
-# An idle network is simulated as two transactions with the fault between them. It follows the first one by half the
-# time between two heartbeats of BFT, since the real phase is not known.
+# An idle network is simulated as two transactions with the fault between them. It follows the first
+# one by half the time between two heartbeats of BFT, since the real phase is not known.
 IDLE = {"rate": 1 / 80, "load_s": 160, "fault_s": 3.0}
 
 
@@ -51,7 +52,9 @@ class Count(Comparison):
 
 
 def run(out: Path, jobs: int | None, stream: IO[str] | None = None) -> None:
-    """Simulates every fault, prints the comparison and writes comparison.csv. @throws SweepError if a run failed"""
+    """Simulates every fault, prints the comparison and writes comparison.csv. @throws SweepError if
+    a run failed
+    """
     rows = compare(out, jobs, progress=for_stream())
     write_csv(rows, out / "comparison.csv")
     print_results(rows, stream)
@@ -121,8 +124,8 @@ def compare(
             if math.isnan(real[column]):
                 continue
             is_time = column.endswith("_s")
-            # BFT's timers are fixed. Raft's election timeout is random, and so is the back-off after which gRPC finds
-            # a restarted follower.
+            # BFT's timers are fixed. Raft's election timeout is random, and so is the back-off
+            # after which gRPC finds a restarted follower.
             needs_follower = real["fault"] == "crash" and real["back"] not in ("", "orderer1")
             limit = (
                 TIME_PERCENT
@@ -146,7 +149,10 @@ def compare(
 
 
 def measure(folder: Path, fault_s: float) -> dict[str, float]:
-    """A simulated run, by column of faults.csv. @param fault_s when the fault began, as the scenario counts [s]"""
+    """A simulated run, by column of faults.csv.
+
+    @param fault_s when the fault began, as the scenario counts [s]
+    """
     events = pd.read_csv(folder / "events.csv")
     table = pd.read_csv(folder / "transactions.csv")
     fault = events["time_s"][events["event"] == "load-began"].iloc[0] + fault_s

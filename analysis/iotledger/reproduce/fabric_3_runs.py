@@ -91,7 +91,8 @@ KEYS = {
         for name in ("RequestBatchMaxInterval", "RequestBatchMaxCount", "RequestBatchMaxBytes")
     },
 }
-# The real networks had ordered transactions before a run, so their gateways were connected to the orderers.
+# The real networks had ordered transactions before a run, so their gateways were connected to the
+# orderers.
 WARM_UP = {
     "label": "warm-up",
     "operation": "CreateAsset",
@@ -111,7 +112,8 @@ LOADS = ("closed", "closed with pauses", "poisson", "fixed")
 
 @dataclass(frozen=True)
 class Experiment:
-    """The runs that repeat one setting, each as its row of summary.csv. The first one is simulated."""
+    """The runs that repeat one setting, each as its row of summary.csv. The first one is simulated.
+    """
 
     name: str
     runs: Sequence[Mapping[str, Any]]
@@ -129,12 +131,16 @@ class Experiment:
 
     @property
     def is_quiet(self) -> bool:
-        """Whether the network had the machine to itself. If not, only counts and sizes can be compared."""
+        """Whether the network had the machine to itself. If not, only counts and sizes can be
+        compared.
+        """
         return not any(run["other_cores"] > QUIET for run in self.runs)
 
 
 def is_fabric_3(folder: Path) -> bool:
-    """Whether a folder's summary.csv has the columns of these runs, rather than those of Fabric 2.4."""
+    """Whether a folder's summary.csv has the columns of these runs, rather than those of Fabric
+    2.4.
+    """
     try:
         SavedTable(folder / "summary.csv", ("run", "ordering"), {})
     except (OSError, NoHeader):
@@ -145,7 +151,9 @@ def is_fabric_3(folder: Path) -> bool:
 
 
 def read_experiments(folder: Path = MEASURED) -> list[Experiment]:
-    """The runs of CreateAsset with LevelDB and two peers in a folder's summary.csv. @throws RunsError"""
+    """The runs of CreateAsset with LevelDB and two peers in a folder's summary.csv. @throws
+    RunsError
+    """
     path = folder / "summary.csv"
     repeats: dict[str, list[dict[str, Any]]] = {}
     try:
@@ -201,7 +209,8 @@ def _is_simulated(table: SavedTable, row: Row) -> bool:
 
 
 def _group(stem: str, runs: Sequence[dict[str, Any]]) -> dict[str, list[dict[str, Any]]]:
-    """Runs with similar names, by experiment. Only a group that has no rival is named by the stem."""
+    """Runs with similar names, by experiment. Only a group that has no rival is named by the stem.
+    """
     groups: list[list[dict[str, Any]]] = []
     for run in runs:
         if group := next((own for own in groups if _is_repeat(own[0], run)), None):
@@ -248,7 +257,9 @@ def _read_run(table: SavedTable, row: Row) -> dict[str, Any]:
 
 
 def _read_details(folder: Path, run: dict[str, Any], arrivals: dict[str, list[int]]) -> None:
-    """Adds the arrival times and first_block_s that a run lacks, if it has tables of its transactions and blocks."""
+    """Adds the arrival times and first_block_s that a run lacks, if it has tables of its
+    transactions and blocks.
+    """
     name, begin = run["run"], 0.0
     if times := sorted(_read_numbers(folder / f"{name}.csv", "t_submit")):
         begin = times[0]
@@ -274,7 +285,9 @@ def _read_numbers(path: Path, column: str) -> list[float]:
 
 
 def _invent_arrivals(run: Mapping[str, Any]) -> list[int]:
-    """For a run of one transaction at a time with unrecorded pauses: random pauses that give the measured rate."""
+    """For a run of one transaction at a time with unrecorded pauses: random pauses that give the
+    measured rate.
+    """
     pause = 1e3 / run["tps"] - run["lat_mean_ms"] if run["tps"] > 0 else math.nan  # [ms]
     if run["load"] != "closed with pauses" or run["in_flight"] != 1 or not pause > 0:
         return []
@@ -383,7 +396,8 @@ def make_scenario(experiment: Experiment, inputs: Path) -> Scenario:
         if value := row.get(column):
             scenario.set(key, value.replace(" ", "") if isinstance(value, str) else int(value))
     if has_phase:
-        # The batch timer has run freely since the warm-up's last decision. This pause gives it the real run's phase.
+        # The batch timer has run freely since the warm-up's last decision. This pause gives it the
+        # real run's phase.
         pause = PAUSE + -(PAUSE + COMMIT_LAG + row["first_block_s"]) % _get_interval(row)
         scenario.set("workload.roundPause", f"{pause:.3f}s")
     if not math.isnan(delay := row["relay_delay_ms"]):

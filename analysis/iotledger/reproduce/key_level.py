@@ -1,15 +1,18 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Replays calls with key-level endorsement policies that were made on a real network (doc/key-level-endorsement.rst).
+"""Replays calls with key-level endorsement policies that were made on a real network
+(doc/key-level-endorsement.rst).
 
-fabric-key-level.csv has the calls in their order, with the validation code and the size of each. The calls of a step
-were in one block. `named` has the organizations that the client chose as endorsers; if it is empty, the gateway chose.
+fabric-key-level.csv has the calls in their order, with the validation code and the size of each.
+The calls of a step were in one block. `named` has the organizations that the client chose as
+endorsers; if it is empty, the gateway chose.
 
-Source: one run of an unmodified Hyperledger Fabric v3.1.4, as native processes on one virtual machine with two cores.
-The network had two organizations with one peer each, one Raft orderer, LevelDB, TLS, identities from cryptogen and the
-endorsement policy MAJORITY. The chaincode `basic` was written in Go on the plain shim; `key-value` has its functions.
-Other work shared the machine, so no times are compared.
+Source: one run of an unmodified Hyperledger Fabric v3.1.4, as native processes on one virtual
+machine with two cores. The network had two organizations with one peer each, one Raft orderer,
+LevelDB, TLS, identities from cryptogen and the endorsement policy MAJORITY. The chaincode `basic`
+was written in Go on the plain shim; `key-value` has its functions. Other work shared the machine,
+so no times are compared.
 """
 
 from __future__ import annotations

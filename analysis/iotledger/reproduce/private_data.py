@@ -3,18 +3,21 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Private data on a real network, compared with the simulator's (doc/private-data.rst).
 
-Source: an unmodified Hyperledger Fabric v3.1.4, as native processes on one virtual machine with two cores of an AMD
-EPYC, over loopback. The network had two organizations with two peers each, Raft, LevelDB, TLS, identities from
-cryptogen and the endorsement policy MAJORITY. The chaincode `basic` was written in Go on the plain shim; `key-value`
-has its functions. Its collections are in fabric-private-collections.json.
+Source: an unmodified Hyperledger Fabric v3.1.4, as native processes on one virtual machine with two
+cores of an AMD EPYC, over loopback. The network had two organizations with two peers each, Raft,
+LevelDB, TLS, identities from cryptogen and the endorsement policy MAJORITY. The chaincode `basic`
+was written in Go on the plain shim; `key-value` has its functions. Its collections are in
+fabric-private-collections.json.
 
-fabric-private-calls.csv has calls in their order, made once, with one orderer. `named` has the organizations that the
-client chose; such a query went straight to a peer, and its status 500 is written as Unknown. The row `setup` stands for
-a write whose outcome was not recorded. Other work shared the machine, so these calls have no times.
+fabric-private-calls.csv has calls in their order, made once, with one orderer. `named` has the
+organizations that the client chose; such a query went straight to a peer, and its status 500 is
+written as Unknown. The row `setup` stands for a write whose outcome was not recorded. Other work
+shared the machine, so these calls have no times.
 
-fabric-private-runs.csv has runs that write 1,000 B per transaction, with four orderers and nothing else on the machine.
-Its speed varied by a quarter from minute to minute, so only the ratios of the runs that alternated every few seconds
-are judged. `cpu_peer_s` is the mean of the four peers. Bytes are TCP payload, summed over all connections.
+fabric-private-runs.csv has runs that write 1,000 B per transaction, with four orderers and nothing
+else on the machine. Its speed varied by a quarter from minute to minute, so only the ratios of the
+runs that alternated every few seconds are judged. `cpu_peer_s` is the mean of the four peers. Bytes
+are TCP payload, summed over all connections.
 """
 
 from __future__ import annotations
@@ -45,8 +48,9 @@ ENVELOPE_PERCENT = 0.5  # certificates and signatures vary by a few bytes
 TIMER_SECONDS = 1.5  # attempts to pull are 1 s apart
 RATIO_PERCENT = 15.0
 PEERS = 4
-# [s] Measured once each: how long two blocks waited for private data whose only holder was killed, on a network with
-# one peer per organization; and how long Endorse took with requiredPeerCount 1 and the only other member frozen.
+# [s] Measured once each: how long two blocks waited for private data whose only holder was killed,
+# on a network with one peer per organization; and how long Endorse took with requiredPeerCount 1
+# and the only other member frozen.
 FIRST_WAIT, SECOND_WAIT, FROZEN_ENDORSE = 61.05, 60.05, 33.03
 
 
@@ -80,7 +84,10 @@ def generalize(text: str) -> str:
 
 
 def compare_calls() -> list[Finding]:
-    """Replays the calls. @return findings on the outcome of each, and on the size of its envelope"""
+    """Replays the calls.
+
+    @return findings on the outcome of each, and on the size of its envelope
+    """
     calls = read_calls()
     outcomes: dict[int, Any] = {}
     begins: list[float] = []
@@ -152,7 +159,9 @@ def compare_calls() -> list[Finding]:
 
 
 def compare_timers() -> list[Finding]:
-    """Kills the only holder of two blocks' private data, and freezes a peer that has to acknowledge a push."""
+    """Kills the only holder of two blocks' private data, and freezes a peer that has to acknowledge
+    a push.
+    """
 
     async def write(node: Node, collection: str, count: int) -> None:
         begin = node.now
@@ -173,7 +182,8 @@ def compare_timers() -> list[Finding]:
         "maxPeerCount": 0,
         "endorsementPolicy": {"signaturePolicy": "OR('Org1MSP.peer')"},
     }
-    # The slow link lets the holder die after the orderer has the transactions, but before their blocks arrive.
+    # The slow link lets the holder die after the orderer has the transactions, but before their
+    # blocks arrive.
     events = single.run(
         make_scenario(
             {"organizations": 2, "BatchSize": {"MaxMessageCount": 1}, "collections": [unpushed]},

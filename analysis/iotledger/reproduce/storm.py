@@ -1,7 +1,8 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The reconnect storm (doc/reconnect-storm.rst): a real mosquitto beside the simulator, and what each remedy brings.
+"""The reconnect storm (doc/reconnect-storm.rst): a real mosquitto beside the simulator, and what
+each remedy brings.
 
 storm-mosquitto.csv holds what tools/record_storm.py measured.
 """
@@ -91,7 +92,11 @@ def changed(scenario: Scenario, *settings: Mapping[str, Any]) -> Scenario:
 def try_remedies(
     out: Path, jobs: int | None, settings: Mapping[str, Any] | None = None
 ) -> pd.DataFrame:
-    """Makes the runs that are not there yet. @param settings of all @return a row of texts for each remedy"""
+    """Makes the runs that are not there yet.
+
+    @param settings of all
+    @return a row of texts for each remedy
+    """
     shipped = Scenario.load(SCENARIOS / "broker-restart.yaml")
     first = shipped.at_point({key: values[0] for key, values in shipped.axes.items()})
     points = []
@@ -182,7 +187,10 @@ def on_loopback(connection: str) -> Scenario:
 
 
 def simulate_cpu(scenario: Scenario, leaves: bool = False) -> float:
-    """@param leaves the clients crash after their ClientHello @return the broker's CPU time for a client [s]"""
+    """@param leaves the clients crash after their ClientHello
+
+    @return the broker's CPU time for a client [s]
+    """
     scenario = changed(scenario, {"traffic.publishers.count": CROWD - 1})  # and the subscriber
     if leaves:  # The restart, SYN and its answer take 0.3 ms, a key share less than 0.2 ms.
         scenario.set(

@@ -1,7 +1,8 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""testbed.yaml: the keys of a scenario that describe a testbed's own overheads (doc/fabric-validation.rst).
+"""testbed.yaml: the keys of a scenario that describe a testbed's own overheads
+(doc/fabric-validation.rst).
 
     all: { hosts.testbed.cores: 4 }         in every run
     wan: { network.link.delay: 8ms }        in the runs of this mode; likewise lan

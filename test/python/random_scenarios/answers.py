@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Random values of the keys question, answer and require, and whether the answer agrees with the raw tables."""
+"""Random values of the keys question, answer and require, and whether the answer agrees with the
+raw tables.
+"""
 
 from __future__ import annotations
 
@@ -120,7 +122,9 @@ def find_faults(folder: Path, scenario: il.Scenario) -> Iterator[str]:
 
 
 def _faults_of_trust(folder: Path, resolved: str) -> Iterator[str]:
-    """The costs of a ledger and of a broker are named exactly if the scenario has one, and none is unknown."""
+    """The costs of a ledger and of a broker are named exactly if the scenario has one, and none is
+    unknown.
+    """
     tree = yaml.safe_load(resolved)
     manifest.write(
         folder, manifest.of_run(resolved, 1, {}, manifest.clocks(), ""), ()

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Whether the message balance adds up, judged by what brokers sent and what clients and programs received."""
+"""Whether the message balance adds up, judged by what brokers sent and what clients and programs
+received.
+"""
 
 from __future__ import annotations
 
@@ -75,7 +77,9 @@ def _check_rows(tables: Mapping[str, Rows]) -> Iterator[str]:
 
 
 def _check_programs(tables: Mapping[str, Rows]) -> Iterator[str]:
-    """What programs published is accounted for, and a listener's program has got what was delivered."""
+    """What programs published is accounted for, and a listener's program has got what was
+    delivered.
+    """
     published = tables.get("publishes", ())
     accounted = sum(_count(tables["balance"], "group")[group,] for group in ("talker", "sleeper"))
     if accounted < len(published):
@@ -89,7 +93,9 @@ def _check_programs(tables: Mapping[str, Rows]) -> Iterator[str]:
 
 
 def _check_clients(rows: Rows, seen: Mapping[str, Any]) -> Iterator[str]:
-    """Duplicates count once in the balance, and equal payloads once among the different ones: so these are bounds."""
+    """Duplicates count once in the balance, and equal payloads once among the different ones: so
+    these are bounds.
+    """
     if any(row["subscriber"].startswith("$share/") and row["outcome"] == "ok" for row in rows):
         return  # telemetry counts the members of a shared subscription as one
     delivered: Counter[str] = Counter()

@@ -18,7 +18,9 @@ CALM = 240  # [s] between the rounds: longer than gRPC's back-off and a heartbea
 
 
 class ConsensusDraw(Draw):
-    """Any outages of orderers and up to f liars during a first round, and a last round after they have ended."""
+    """Any outages of orderers and up to f liars during a first round, and a last round after they
+    have ended.
+    """
 
     def __init__(self, source: random.Random):
         self.source = source
@@ -83,7 +85,8 @@ class ConsensusDraw(Draw):
 def find_faults(
     scenario: il.Scenario, events: list[dict[str, str]], rows: list[dict[str, str]]
 ) -> Iterator[str]:
-    """Orderers agree at every commit, and the ledger goes on, unless a view change never ends (doc/bft.rst).
+    """Orderers agree at every commit, and the ledger goes on, unless a view change never ends
+    (doc/bft.rst).
 
     @param rows of transactions.csv
     """

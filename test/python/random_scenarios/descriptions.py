@@ -38,7 +38,9 @@ def find_faults(folder: Path) -> Iterator[str]:
 
 
 def _check_events(rows: list[dict[str, str]]) -> Iterator[str]:
-    """An event fills the fields that a section lists for it: all but those of which it says when they are empty."""
+    """An event fills the fields that a section lists for it: all but those of which it says when
+    they are empty.
+    """
     listed = _core.events()
     for name, filled in sorted(
         {(row["event"], tuple(field for field in FIELDS if row[field])) for row in rows}

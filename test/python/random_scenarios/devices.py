@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Random scenarios of programmed devices that publish and subscribe, alone or with telemetry or a ledger."""
+"""Random scenarios of programmed devices that publish and subscribe, alone or with telemetry or a
+ledger.
+"""
 
 from __future__ import annotations
 

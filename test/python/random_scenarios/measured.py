@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Compares a result with its own Caliper table and a peer's log, as if a real network had written them."""
+"""Compares a result with its own Caliper table and a peer's log, as if a real network had written
+them.
+"""
 
 from __future__ import annotations
 

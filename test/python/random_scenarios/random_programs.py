@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The programs of the devices in random scenarios. A copy of this file lies beside each such scenario."""
+"""The programs of the devices in random scenarios. A copy of this file lies beside each such
+scenario.
+"""
 
 
 async def talker(node, topic, qos, interval, burst, retain, is_numbered):

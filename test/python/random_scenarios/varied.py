@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Varies a random default factor of a scenario, as a user does, and compares the baseline with the scenario's run."""
+"""Varies a random default factor of a scenario, as a user does, and compares the baseline with the
+scenario's run.
+"""
 
 from __future__ import annotations
 
@@ -19,7 +21,10 @@ SHARE = 0.25  # of the scenarios, as a study takes two more runs
 
 
 def find_fault(folder: Path) -> str:
-    """@param folder with scenario.yaml and its results @return what is wrong, as `trial.Ending.fault` has it"""
+    """@param folder with scenario.yaml and its results
+
+    @return what is wrong, as `trial.Ending.fault` has it
+    """
     result = il.Result(folder / "results")
     draw = random.Random(result.manifest["eventsExecuted"])
     try:
