@@ -18,7 +18,10 @@ outputs:
       url: ${{ env.get("NS3_URL", default="https://www.nsnam.org/releases/ns-allinone-3.37.tar.bz2") }}
       sha256: dfa5ca1994ff3dbe1d4b23cef54e05e6079f5707a2ed6055f717bdd5b458c38d # of Debian's ns3_3.37.orig.tar.bz2
     build:
+      number: 1 # raise it with each change of this package: `package --conda` keeps one that it has built
       script:
+        # This header uses std::uint8_t, but does not include <cstdint>; GCC 14 rejects that.
+        - sed -i 's/^#include <variant>/#include <cstdint>\n&/' ns-${{ ns3 }}/src/wifi/model/sta-wifi-mac.h
         - >-
           cmake $CMAKE_ARGS -G Ninja -S ns-${{ ns3 }} -B built -DCMAKE_BUILD_TYPE=release
           "-DNS3_ENABLED_MODULES=internet;point-to-point;wifi" -DNS3_{EMU,GSL,GTK3,SQLITE,TAP,VISUALIZER,WARNINGS}=OFF
@@ -33,7 +36,7 @@ outputs:
         - ninja
         - pkg-config
     about:
-      summary: The modules internet and point-to-point of the network simulator ns-3, and what they need
+      summary: The modules internet, point-to-point and wifi of the network simulator ns-3, and what they need
       license: GPL-2.0-only
       license_file: ns-${{ ns3 }}/LICENSE
 
@@ -87,6 +90,7 @@ outputs:
       - script:
           - iot-ledger run quickstart
           - iot-ledger run fabric-quickstart
+          - iot-ledger run wifi-storm
           - python -c "import iotledger; assert iotledger.__version__ == '${{ version }}'"
     about:
       summary: Simulates secured IoT messaging with ns-3
