@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """One run in a process of its own: `python3 -m iotledger._runs.worker` is the fork server that `workers` starts.
 
-Each of its children gets a task as JSON, runs it and writes the run's files and its manifest
+Each of its children gets a `WorkerTask`, runs it and writes the run's files and its manifest
 into the task's folder. What goes wrong is said on standard error, with exit code 1, or with
 `workers.OWN_ERROR` for an exception of the user's code, or a real chaincode that has left a log.
 """
@@ -12,7 +12,6 @@ from __future__ import annotations
 
 import contextlib
 import importlib
-import json
 import os
 import platform
 import resource
@@ -22,10 +21,11 @@ import threading
 import time
 from functools import partial
 from pathlib import Path
-from typing import Any, Callable, Mapping
+from typing import Any, Callable, Mapping, Sequence
 
 from .._store import manifest
 from . import fork_server
+from .worker_task import WorkerTask
 
 REPORT_SECONDS = 0.5  # between two reports to the sweep
 
@@ -52,13 +52,13 @@ def load(path: str, originals: Mapping[str, str]) -> Any:
     return _core.Scenario.parse(text, path)
 
 
-def _find_programs(text: str, task: Mapping[str, Any], warn: Callable[[str], None]) -> dict[str, str]:
+def _find_programs(text: str, task: WorkerTask, warn: Callable[[str], None]) -> dict[str, str]:
     """The originals of a stored scenario's real chaincodes, as `load` takes them."""
-    if not task.get("origins"):
+    if not task.origins:
         return {}
     from .._store import inputs, mentions
 
-    folder, origins = Path(task["scenario"]).absolute().parents[1], dict(task["origins"])
+    folder, origins = Path(task.scenario).absolute().parents[1], task.origins
     return {own.value: path for own in mentions.find(text)
             if (path := inputs.original_program(own, folder, origins, warn))}
 
@@ -69,23 +69,21 @@ def find(reference: str) -> RunPoint:
     return getattr(importlib.import_module(module), name)
 
 
-def _run_point_of(task: Mapping[str, Any]) -> RunPoint:
-    parcel = task.get("parcel")
-    return partial(find("iotledger._runs.worker_parts:run_point"), parcel=parcel) if parcel else find(task["runPoint"])
+def _run_point_of(task: WorkerTask) -> RunPoint:
+    parcel = task.parcel
+    return partial(find("iotledger._runs.worker_parts:run_point"), parcel=parcel) if parcel else find(task.run_point)
 
 
-def execute(task: Mapping[str, Any]) -> None:
-    """Runs one task: `scenario` (file), `run`, `out` (folder), `digest`, `runPoint`, `traces`,
-    `warnings`, `written`, `origins`, `known` as `manifest.of_run` has it, `parcel` if it has parts in Python, and
-    `cores` and `rank` if it is cut."""
+def execute(task: WorkerTask, pipes: Sequence[int] = ()) -> None:
+    """Runs one task. @param pipes to the other ranks, if it has a rank"""
     began = manifest.clocks()
-    parcel = task.get("parcel")
+    parcel = task.parcel
     run = _run_point_of(task)
-    if task["traces"]["pcap"]:  # a file per node, all open at once
+    if task.traces["pcap"]:  # a file per node, all open at once
         most = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
         resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
-    text = Path(task["scenario"]).read_text(encoding="utf-8")
-    warnings = list(task["warnings"])
+    text = Path(task.scenario).read_text(encoding="utf-8")
+    warnings = list(task.warnings)
 
     def warn(line: str) -> None:
         warnings.append(line)
@@ -93,23 +91,23 @@ def execute(task: Mapping[str, Any]) -> None:
 
     if programs := _find_programs(text, task, warn):
         run = partial(run, originals=programs)
-    cores = task.get("cores", 0)
-    if manifest.run_digest(text, task["run"], parcel["digest"] if parcel else "", cores > 0) != task["digest"]:
+    cores = task.cores
+    if manifest.run_digest(text, task.run, parcel["digest"] if parcel else "", cores > 0) != task.digest:
         raise RuntimeError(f"{platform.node()}: expected the build of iot-ledger that began the sweep, got another")
-    statistics = _run_cut(task) if cores else run(task["scenario"], task["run"], task["out"], task["traces"])
+    statistics = _run_cut(task, pipes) if cores else run(task.scenario, task.run, task.out, task.traces)
     if statistics is None:
         return  # the first rank writes the manifest
-    facts = manifest.of_run(text, task["run"], statistics, began, task["digest"], task["traces"],
-                            warnings, task["written"], dict(task.get("origins", ())),
-                            Path(task["scenario"]).parent, task.get("known"))
-    manifest.write(task["out"], facts, manifest.files_in(task["out"]))
+    facts = manifest.of_run(text, task.run, statistics, began, task.digest, task.traces,
+                            warnings, task.written, task.origins,
+                            Path(task.scenario).parent, task.known)
+    manifest.write(task.out, facts, manifest.files_in(task.out))
 
 
-def _run_cut(task: Mapping[str, Any]) -> Mapping[str, Any] | None:
+def _run_cut(task: WorkerTask, pipes: Sequence[int]) -> Mapping[str, Any] | None:
     from . import partitions
 
-    return partitions.run(task["scenario"], task["run"], Path(task["out"]), task["cores"],
-                          partitions.Ranks.over_pipe(*task["rank"]) if task["rank"] else partitions.Ranks())
+    return partitions.run(task.scenario, task.run, Path(task.out), task.cores,
+                          partitions.Ranks.over_pipe(*task.rank, *pipes) if task.rank else partitions.Ranks())
 
 
 def _report(mark: Path) -> None:
@@ -130,26 +128,25 @@ def _report(mark: Path) -> None:
 def _prepare(request: bytes) -> None:
     """Loads what the first run needs in the fork server, so that all runs share it."""
     with contextlib.suppress(Exception):  # the run meets the same error, and reports it
-        task = json.loads(request)
+        task = WorkerTask.decode(request)
         _run_point_of(task)
-        text = Path(task["scenario"]).read_text(encoding="utf-8")
+        text = Path(task.scenario).read_text(encoding="utf-8")
         manifest.versions(text)
         from .. import _core
 
         for component in manifest.components_of(text):  # a later build must not mix with these libraries
             _core.load_component(component)
-        load(task["scenario"], {})
+        load(task.scenario, {})
 
 
 def main() -> int:
     """Entry point."""
     signal.signal(signal.SIGINT, signal.SIG_DFL)  # a run in C++ code could not stop otherwise
     request, pipes = fork_server.serve(_prepare)
-    task = json.loads(request)
-    task["rank"] = task["rank"] and (*task["rank"][:2], *pipes)
-    threading.Thread(target=_report, args=(Path(task["mark"]),), daemon=True).start()
+    task = WorkerTask.decode(request)
+    threading.Thread(target=_report, args=(Path(task.mark),), daemon=True).start()
     try:
-        execute(task)
+        execute(task, pipes)
     except (ValueError, RuntimeError, OSError) as error:
         said, _, log = str(error).partition("\n")
         if log and type(error).__name__ == "RunError":  # of a real chaincode
@@ -162,7 +159,7 @@ def main() -> int:
     except MemoryError:
         print("this machine does not have enough memory", file=sys.stderr)
         return 1
-    if not task.get("parcel"):  # only the user's code may have left Python something to do at its exit
+    if not task.parcel:  # only the user's code may have left Python something to do at its exit
         os._exit(0)
     return 0
 

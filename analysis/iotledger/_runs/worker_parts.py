@@ -39,15 +39,14 @@ def run_point(
         linecache.cache[name] = (len(text), None, text.splitlines(keepends=True), name)
     printed = Path(out_dir, PRINTED)
     try:
-        with open(
-            printed, "w", encoding="utf-8", errors="replace"
-        ) as file, contextlib.redirect_stdout(file):
-            # The user's own modules take the place of their copies, too: they may open data beside
-            # them.
+        with (
+            open(printed, "w", encoding="utf-8", errors="replace") as file,
+            contextlib.redirect_stdout(file),
+        ):
+            # The user's own modules replace their copies too, as they may open files next to them.
             scenario = load(scenario_file, {**dict(parcel["parts"]), **(originals or {})})
-            session = Session(
-                scenario, run, Path(out_dir), traces, Objects(dict.fromkeys(parcel["names"]))
-            )
+            objects = Objects(dict.fromkeys(parcel["names"]))
+            session = Session(scenario, run, Path(out_dir), traces, objects)
             session.start(base64.b64decode(parcel["pickled"]))
             session.advance()
             statistics = session.finish()

@@ -15,7 +15,6 @@ from __future__ import annotations
 
 import base64
 import glob
-import json
 import os
 import platform
 import shutil
@@ -33,6 +32,7 @@ from .._store import manifest
 from .._store.inputs import Roots, add_modules
 from .fork_server import SERVERS, Child
 from .partition_ranks import run_on_all
+from .worker_task import WorkerTask
 
 STDERR_LINES = 3  # last lines of a failed run's standard error that are shown
 OWN_ERROR = 3  # exit code of a run that the user's code has ended; its standard error is the traceback
@@ -161,12 +161,9 @@ def run_in_process(task: Task) -> Outcome:
 
 def _start_worker(task: Task, part: Path, rank: tuple[int, int, int] | None = None) -> Child:
     """Starts a run's process. @param rank of an MPI job: its number, how many there are, and a pipe to the others"""
-    request = {"scenario": task.scenario, "run": task.run, "out": str(part), "mark": str(task.mark),
-               "digest": task.digest, "runPoint": task.run_point, "traces": task.traces.arguments(),
-               "warnings": list(task.warnings), "written": task.written, "cores": task.cores, "rank": rank,
-               "origins": task.origins}
+    parcel = known = None
     if task.parcel:
-        request["parcel"] = {**asdict(task.parcel), "pickled": base64.b64encode(task.parcel.pickled).decode()}
+        parcel = {**asdict(task.parcel), "pickled": base64.b64encode(task.parcel.pickled).decode()}
     package = str(Path(__file__).resolve().parents[2])
     paths = [package, os.environ.get("PYTHONPATH", "")]
     environment = {"PYTHONHASHSEED": "0",  # so that a set of texts has the same order in each run
@@ -177,8 +174,12 @@ def _start_worker(task: Task, part: Path, rank: tuple[int, int, int] | None = No
                              log.fileno())
         if environment.get(OWN_PROFILES) == os.environ.get(OWN_PROFILES):  # else this process finds other profiles
             scenario = Path(task.directory, task.scenario)  # parsed here, so that the server need not load PyYAML
-            request["known"] = manifest.of_scenario(scenario.read_text(encoding="utf-8"), scenario.parent)
-        return server.fork(json.dumps(request).encode(), log.fileno(), rank[2:] if rank else ())
+            known = manifest.of_scenario(scenario.read_text(encoding="utf-8"), scenario.parent)
+        request = WorkerTask(
+            scenario=task.scenario, run=task.run, out=str(part), mark=str(task.mark), digest=task.digest,
+            run_point=task.run_point, traces=task.traces.arguments(), warnings=task.warnings, written=task.written,
+            origins=dict(task.origins), cores=task.cores, rank=rank[:2] if rank else None, parcel=parcel, known=known)
+        return server.fork(request.encode(), log.fileno(), rank[2:] if rank else ())
 
 
 def _failure(code: int, log: Path) -> str:
