@@ -21,13 +21,6 @@ packages=(
 dask_packages=(python3-distributed)
 mpi_packages=(python3-mpi4py openmpi-bin)
 
-# What only the tests need, to compare with: tshark judges packets, mosquitto and paho speak MQTT, doxygen is
-# what ns-3 makes its manual of classes with. nbclient and ipykernel run the gallery's notebook, and one of its
-# scripts needs optuna. mypy checks the package's types, and jedi completes its names as editors do.
-test_packages=(doxygen mosquitto{,-clients} tshark python3-docutils python3-pytest-xdist python3-venv python3-wheel git
-    python3-nbclient python3-ipykernel python3-optuna mypy python3-jedi chromium chromium-driver python3-selenium
-    python3-jsonschema python3-paho-mqtt python3-scipy python3-simpy3 "${dask_packages[@]}" "${mpi_packages[@]}")
-
 cmake_options=() # of the build in hand
 
 # Installs those of the named Debian packages that are missing. Silent when none is.

@@ -3,10 +3,11 @@
 # SPDX-License-Identifier: GPL-2.0-only
 
 # Lints sources, for the driver (which sets root, build, python set_up and build_targets): their format, what compilers
-# and linters warn of, and types. Those that tools/not-linted.txt names are left alone.
+# and linters warn of, types, and import cycles. Those that tools/not-linted.txt names are left alone.
 # shellcheck shell=bash disable=SC2154
 
-lint_packages=(clang-format clang-tidy shellcheck flake8 mypy python3-typeshed) # the last has the types of setuptools
+lint_packages=(clang-format clang-tidy shellcheck git black isort flake8 mypy
+    python3-typeshed) # the last has the types of setuptools
 
 list_linted() { # list_linted PATTERN...
     git ls-files "$@" | grep -vxFf tools/not-linted.txt
@@ -48,8 +49,20 @@ lint_unified() { # lint_unified FILE
         2>/dev/null
 }
 
+lint_black() { # lint_black FILE...
+    "$python" -m black --check --diff --fast --quiet --workers=1 "$@"
+}
+
+lint_isort() { # lint_isort FILE...
+    "$python" -m isort --check-only --diff "$@"
+}
+
 lint_python() { # lint_python FILE...
-    "$python" -m flake8 --max-line-length=120 "$@"
+    "$python" -m flake8 "$@"
+}
+
+lint_cycles() { # lint_cycles PACKAGE
+    "$python" tools/import_cycles.py "$1"
 }
 
 lint_types() { # lint_types FILE...
@@ -76,14 +89,17 @@ test_lint() { # test_lint REPORT (without .xml)
     set_up "${lint_packages[@]}"
     build_targets iot-ledger-protos
     unify_sources build/lint
-    local cases
+    local cases not_generated=':(exclude,attr:linguist-generated)' # see .gitattributes
     cases=$(
         export build python GLIBC_TUNABLES=glibc.malloc.hugetlb=1 # clang-tidy is faster with huge pages
-        export -f lint_cases lint_format lint_unified lint_python lint_types lint_shell
+        export -f lint_{cases,format,unified,black,isort,python,cycles,types,shell}
         {
+            list_linted '*.py' "$not_generated" | xargs echo black
             list_linted '*.py' | grep -v '^test/' | xargs echo types
             stat --format='%s unified %n' build/lint/*.cxx | sort -rn | cut -d ' ' -f 2- # the longest first
-            list_linted '*.py' | xargs echo python
+            list_linted '*.py' "$not_generated" | xargs echo python
+            list_linted '*.py' "$not_generated" | xargs echo isort
+            echo cycles analysis/iotledger
             list_linted '*.cc' '*.h' | xargs echo format
             list_linted '*.sh' iot-ledger .ci/run | xargs echo shell
         } | xargs -L 1 -P "$(nproc)" bash -c 'lint_cases "$@"' -

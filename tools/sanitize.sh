@@ -2,8 +2,8 @@
 #
 # SPDX-License-Identifier: GPL-2.0-only
 
-# The tests and the fuzzers under clang's sanitizers, for the driver (which sets root, build, python, die,
-# build_targets and step_back). Everything they make stays in build-sanitize/.
+# The tests and the fuzzers under clang's sanitizers, for the driver (which sets root, build, python, die and
+# build_targets). Everything they make stays in build-sanitize/.
 # shellcheck shell=bash disable=SC2154
 
 sanitized=$root/build-sanitize
@@ -24,12 +24,6 @@ build_sanitized() { # build_sanitized TARGET...
     # A folder that was configured without this option is configured again.
     grep -qsxF "IOT_LEDGER_TESTS_FROM:PATH=$plain" "$build/CMakeCache.txt" || rm -f -- "$build/build.ninja"
     build_targets "$@"
-}
-
-# Builds in the background, with the time that other tests leave to the cores. Who needs the result waits for
-# its lock, and meets any error again.
-prepare_sanitized() {
-    (step_back && build_sanitized iot-ledger-{unit,integration}-tests fuzzers) &>/dev/null &
 }
 
 # Lets one fuzzer run from its seeds and what it found before.

@@ -1,14 +1,23 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The lists that move tests to another suite, or leave them out of one, name existing tests."""
+"""Which tests belong to which suite, and which suites CI runs."""
 
 import fnmatch
 import re
+import shutil
 import subprocess
 from pathlib import Path
 
+import pytest
+
 ROOT = Path(__file__).resolve().parents[2]
+FAKE_DRIVER = """#!/bin/bash
+echo "called: $*"
+if [[ $* == "test lint" ]]; then :; {broken}
+fi
+echo "5 passed, 0 failed"
+"""
 
 
 def list_cpp_tests():
@@ -34,11 +43,55 @@ def test_every_pattern_of_the_long_tests_matches_a_cpp_test():
     assert [pattern for pattern in patterns if not fnmatch.filter(tests, pattern)] == []
 
 
-def test_every_file_that_newest_leaves_out_exists():
-    script = 'root=$1; source "$root/tools/test.sh"; echo "${not_newest[@]}"'
-    names = subprocess.check_output(["bash", "-c", script, "-", ROOT], text=True).split()
+def run_ci(folder, broken=""):
+    """Add a commit to a repository whose driver only reports its arguments, and run .ci/run."""
+    shutil.copytree(ROOT / ".ci", folder / ".ci", dirs_exist_ok=True)
+    (folder / "iot-ledger").write_text(FAKE_DRIVER.format(broken=broken))
+    (folder / "iot-ledger").chmod(0o755)
+    git = ["git", "-C", folder, "-c", "user.name=test", "-c", "user.email=test@example.org"]
+    subprocess.run([*git, "init", "--quiet"], check=True)
+    subprocess.run([*git, "commit", "--quiet", "--allow-empty", "--message=empty"], check=True)
+    return subprocess.run([folder / ".ci" / "run"], capture_output=True, text=True)
 
-    assert (
-        names
-        and [name for name in names if not (ROOT / f"test/python/test_{name}.py").exists()] == []
-    )
+
+def test_three_successive_commits_run_the_three_groups(tmp_path):
+    groups = set()
+    for _ in range(3):
+        done = run_ci(tmp_path)
+        default, lint, group = re.findall(r"called: (.*)", done.stdout)
+        groups.add(group)
+
+        assert (default, lint) == ("test", "test lint")
+        assert (done.returncode, done.stdout.splitlines()[-1]) == (0, "15 passed, 0 failed")
+
+    assert groups == {"test group 1", "test group 2", "test group 3"}
+
+
+@pytest.mark.parametrize(
+    "broken, total",
+    [
+        ("echo '3 passed, 2 failed'; exit 1", "13 passed, 2 failed"),
+        ("exit 1", "10 passed, 1 failed"),
+    ],
+    ids=["failed tests", "no count"],
+)
+def test_ci_continues_after_a_failed_step_and_fails(tmp_path, broken, total):
+    done = run_ci(tmp_path, broken=broken)
+
+    assert (done.returncode, done.stdout.splitlines()[-1]) == (1, total)
+
+
+def test_each_slow_suite_is_in_one_group():
+    script = 'root=$1; source "$root/tools/test.sh"; echo "${groups[@]}"'
+    suites = subprocess.check_output(["bash", "-c", script, "-", ROOT], text=True).split()
+
+    assert sorted(suites) == ["contrib", "fuzz", "long", "newest", "sanitize", "serve"]
+
+
+@pytest.mark.parametrize("arguments", [[], ["0"], ["4"], ["one"], ["1", "2"]], ids=str)
+def test_a_wrong_group_is_refused_in_one_line(arguments):
+    command = [ROOT / "iot-ledger", "test", "group", *arguments]
+    done = subprocess.run(command, capture_output=True, text=True)
+
+    assert done.returncode == 2
+    assert re.fullmatch(r"iot-ledger: 'test group' takes .*\n", done.stderr)
