@@ -16,11 +16,11 @@ ROOT = Path(__file__).resolve().parents[2]
 
 
 def load(name):
-    """The program doc/NAME.py, as a module."""
-    spec = importlib.util.spec_from_file_location(name, ROOT / "doc" / f"{name}.py")
+    """The program doc/scripts/NAME.py, as a module."""
+    spec = importlib.util.spec_from_file_location(name, ROOT / "doc" / "scripts" / f"{name}.py")
     module = importlib.util.module_from_spec(spec)
     with pytest.MonkeyPatch.context() as patch:
-        patch.syspath_prepend(ROOT / "doc")  # as when it is run
+        patch.syspath_prepend(ROOT / "doc" / "scripts")  # as when it is run
         spec.loader.exec_module(module)
     return module
 
@@ -63,8 +63,8 @@ def test_the_message_sequences_are_those_of_runs():
     sequences = load("sequences")
 
     for name, draw in sequences.PICTURES.items():
-        assert (ROOT / "doc" / name).read_text(encoding="utf-8") == draw(), name
-        assert f".. image:: {name}\n" in (ROOT / "doc" / "protocols.rst").read_text(encoding="utf-8")
+        assert (ROOT / "doc" / "images" / name).read_text(encoding="utf-8") == draw(), name
+        assert f".. image:: images/{name}\n" in (ROOT / "doc" / "protocols.rst").read_text(encoding="utf-8")
 
 
 def test_no_file_includes_one_of_a_layer_above():
@@ -137,7 +137,7 @@ def test_files_that_the_readme_names_are_there():
 
 @pytest.mark.long
 def test_doxygen_has_a_page_of_the_module_that_leads_to_its_classes(tmp_path):
-    settings = {"INPUT": "doc/iot-ledger.h model helper compatibility", "RECURSIVE": "YES", "FILE_PATTERNS": "*.h",
+    settings = {"INPUT": "doc/doxygen/iot-ledger.h model helper compatibility", "RECURSIVE": "YES", "FILE_PATTERNS": "*.h",
                 "GENERATE_HTML": "NO", "GENERATE_LATEX": "NO", "GENERATE_XML": "YES",
                 "XML_PROGRAMLISTING": "NO", "OUTPUT_DIRECTORY": tmp_path, "QUIET": "YES"}
     said = subprocess.run(["doxygen", "-"], cwd=ROOT, capture_output=True, text=True, check=True,
@@ -145,7 +145,7 @@ def test_doxygen_has_a_page_of_the_module_that_leads_to_its_classes(tmp_path):
 
     assert "ingroup" not in said
     page = (tmp_path / "xml" / "group__iot-ledger.xml").read_text(encoding="utf-8")
-    named = re.findall(r"ns3::iotledger::\w+", (ROOT / "doc" / "iot-ledger.h").read_text(encoding="utf-8"))
+    named = re.findall(r"ns3::iotledger::\w+", (ROOT / "doc" / "doxygen" / "iot-ledger.h").read_text(encoding="utf-8"))
     assert len(named) > 10
     for name in named:
         assert re.search(rf">{name}(\(\))?</ref>", page), name

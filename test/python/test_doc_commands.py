@@ -23,16 +23,10 @@ PAGES = [
     ROOT / "scenarios" / "README.md",
     *sorted((ROOT / "doc").glob("*.rst")),
 ]
-OF_THE_SCRIPT = {
-    "setup",
-    "build",
-    "install",
-    "package",
-    "test",
-    "help",
-    "--version",
-}  # Python does not parse these
-NOT_HERE = r"(profile|costs)=\S+\.yaml$|format=parquet$"  # needs the reader's own profile, or an optional program
+# Python does not parse these commands.
+OF_THE_SCRIPT = {"setup", "build", "install", "package", "test", "help", "--version"}
+# These settings need the reader's own profile, or an optional program.
+NOT_HERE = r"(profile|costs)=\S+\.yaml$|format=parquet$"
 PARSER = cli.make_parser()
 LAUNCHER = r"(?:(?:mpiexec|taskset|time) [^\n]*?)?"
 

@@ -207,7 +207,7 @@ def test_the_table_in_the_doc_is_what_the_command_finds(folder, tmp_path, capsys
     assert cli.main(["reproduce", "validation", "--runs", str(folder), "--out", str(out)]) == 0
 
     assert "a-unloaded-2s" in capsys.readouterr().out
-    doc = pd.read_csv(ROOT / "doc" / "fabric-validation.csv")
+    doc = pd.read_csv(ROOT / "doc" / "data" / "fabric-validation.csv")
     found = pd.read_csv(out / "validation" / "comparison.csv")
     assert list(found.columns) == list(doc.columns)
     pd.testing.assert_frame_equal(

@@ -44,7 +44,8 @@ GLOSSARY = {
     r"what (JSON|YAML) can say": "JSON-serializable",
     r"for good": "permanently",
     r"core-time": "CPU time",
-    r"organis(ation|ational)s?(?!\(s\))": "organization",  # an error of Fabric's has "organisation(s)"
+    # An error of Fabric's has "organisation(s)".
+    r"organis(ation|ational)s?(?!\(s\))": "organization",
     r"nothing worked": "no operation succeeded",
     r"expected a text|list of texts": "string",
     r"goes on (from there|with the)": "resume, continue",

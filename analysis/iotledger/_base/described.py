@@ -1,7 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What the sections of scenarios say of their faults, tables, events and files. doc/parameters.py writes this file."""
+"""What the sections of scenarios say of their faults, tables, events and files. doc/scripts/parameters.py writes this file."""
 
 from __future__ import annotations
 

@@ -1,9 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Draws doc/sequence-mtp.svg and doc/sequence-sscp.svg, the messages of one run of each protocol.
+"""Draws doc/images/sequence-mtp.svg and doc/images/sequence-sscp.svg, the messages of one run of each protocol.
 
-Run after `./iot-ledger build`: PYTHONPATH=analysis /usr/bin/python3 doc/sequences.py
+Run after `./iot-ledger build`: PYTHONPATH=analysis /usr/bin/python3 doc/scripts/sequences.py
 """
 
 from pathlib import Path
@@ -11,7 +11,7 @@ from pathlib import Path
 import iotledger as il
 from iotledger._subjects import sequence
 
-DOC = Path(__file__).parent
+DOC = Path(__file__).parents[1]
 SCENARIOS = DOC.parent / "scenarios"
 
 
@@ -41,4 +41,4 @@ PICTURES = {"sequence-mtp.svg": mtp, "sequence-sscp.svg": sscp}
 
 if __name__ == "__main__":
     for name, make in PICTURES.items():
-        (DOC / name).write_text(make(), encoding="utf-8")
+        (DOC / "images" / name).write_text(make(), encoding="utf-8")

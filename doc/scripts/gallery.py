@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Draws doc/gallery/*.png by running the programs of examples/gallery, and shows what they print.
 
-Run after `./iot-ledger build`: PYTHONPATH=analysis /usr/bin/python3 doc/gallery.py
+Run after `./iot-ledger build`: PYTHONPATH=analysis /usr/bin/python3 doc/scripts/gallery.py
 The notebook needs python3-nbclient and python3-ipykernel, and tune_batches.py needs python3-optuna.
 """
 
@@ -18,14 +18,15 @@ import nbformat
 from nbclient.client import execute
 from PIL import Image
 
-ROOT = Path(__file__).resolve().parents[1]
+ROOT = Path(__file__).resolve().parents[2]
 
 
 def run(program: Path, folder: str) -> str:
     """What a script or a notebook prints when it runs in a folder."""
     if program.suffix == ".py":
         return subprocess.check_output([sys.executable, program], cwd=folder, text=True)
-    notebook = execute(nbformat.read(program, as_version=4), cwd=folder)  # type: ignore[no-untyped-call]
+    source = nbformat.read(program, as_version=4)  # type: ignore[no-untyped-call]
+    notebook = execute(source, cwd=folder)
     shown = "".join(
         output.get("text", "") for cell in notebook.cells for output in cell.get("outputs", [])
     )

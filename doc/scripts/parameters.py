@@ -5,7 +5,7 @@
 analysis/iotledger/_base/described.py; and the JSON Schema of scenarios. All come from what the sections of scenarios
 say of themselves. It also writes the estimated run times that the command `list` shows.
 
-Run after `./iot-ledger build`: PYTHONPATH=analysis /usr/bin/python3 doc/parameters.py
+Run after `./iot-ledger build`: PYTHONPATH=analysis /usr/bin/python3 doc/scripts/parameters.py
 """
 
 import json
@@ -18,13 +18,13 @@ from iotledger import _core
 from iotledger._base.places import SCHEMA
 from iotledger._writing import json_schema, shipped
 
-TABLE = Path(__file__).with_name("parameters.rst")
-RESULTS = Path(__file__).with_name("tables.rst")
-MODULE = Path(__file__).parents[1] / "analysis" / "iotledger" / "_base" / "described.py"
+TABLE = Path(__file__).parents[1] / "parameters.rst"
+RESULTS = Path(__file__).parents[1] / "tables.rst"
+MODULE = Path(__file__).parents[2] / "analysis" / "iotledger" / "_base" / "described.py"
 HEAD = '''# Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What the sections of scenarios say of their faults, tables, events and files. doc/parameters.py writes this file."""
+"""What the sections of scenarios say of their faults, tables, events and files. doc/scripts/parameters.py writes this file."""
 
 from __future__ import annotations
 

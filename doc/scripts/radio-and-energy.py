@@ -4,7 +4,7 @@
 """Writes and prints the tables of doc/radio-and-energy.rst: the answers, the profiles, and
 published measurements.
 
-Run after `./iot-ledger build`: PYTHONPATH=analysis /usr/bin/python3 doc/radio-and-energy.py
+Run after `./iot-ledger build`: PYTHONPATH=analysis /usr/bin/python3 doc/scripts/radio-and-energy.py
 """
 
 import math
@@ -19,9 +19,9 @@ import csv_tables
 import iotledger as il
 from iotledger._base.text import human
 
-PAGE = Path(__file__).with_name("radio-and-energy.rst")
-SCENARIO = Path(__file__).parents[1] / "scenarios" / "radio-and-energy.yaml"
-ESP32 = Path(__file__).parents[1] / "profiles" / "esp32.yaml"
+PAGE = Path(__file__).parents[1] / "radio-and-energy.rst"
+SCENARIO = Path(__file__).parents[2] / "scenarios" / "radio-and-energy.yaml"
+ESP32 = Path(__file__).parents[2] / "profiles" / "esp32.yaml"
 PROFILES = ("wifi", "802.15.4", "lte-m", "nb-iot", "lorawan-backhaul")
 KEYS = ("rate", "downRate", "delay", "jitter", "loss", "duty", "wakeTime", "sleepAfter")
 LISTENERS = (
@@ -40,7 +40,8 @@ class Visit(NamedTuple):
 
     seconds: float  # until the first reading has arrived
     busy: float  # [J]
-    radio: float  # [J], until it sleeps again; of a radio that always listens, until the first reading has arrived
+    # [J] until the radio sleeps again or, if it always listens, until the first reading has arrived
+    radio: float
     idle: float  # [W]
 
     def charge(self) -> float:
@@ -282,8 +283,8 @@ def published() -> list[str]:
     return [
         "measurement,source,published,simulated,ratio",
         *(
-            f"{row.what},{row.source},{row.published:g} m{row.unit},{human(row.simulated, 'm' + row.unit)},"
-            f"{row.simulated / row.published:.2f}"
+            f"{row.what},{row.source},{row.published:g} m{row.unit},"
+            f"{human(row.simulated, 'm' + row.unit)},{row.simulated / row.published:.2f}"
             for row in comparisons()
         ),
     ]

@@ -4,7 +4,9 @@
 """Draws the plot of doc/fabric-validation.rst: simulated against measured values of the runs not
 used for fitting.
 
-Run after a change of doc/fabric-validation*.csv: /usr/bin/python3 doc/fabric-validation.py
+Run after a change of doc/data/fabric-validation*.csv:
+
+    /usr/bin/python3 doc/scripts/fabric-validation.py
 """
 
 from pathlib import Path
@@ -13,15 +15,17 @@ import pandas as pd
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
-PICTURE = Path(__file__).with_suffix(".png")
+DOC = Path(__file__).parents[1]
+PICTURE = DOC / "images" / "fabric-validation.png"
 NETWORKS = (
     ("fabric-validation.csv", "first network", "o"),
     ("fabric-validation-again.csv", "second network", "x"),
 )
+# The axis label for each value of the column `item`.
 QUANTITIES = {
     "throughput": "throughput [1/s]",
     "latency, mean": "mean latency [s]",
-}  # by the column `item`
+}
 TOLERANCE = 0.15
 MARGIN = 1.5  # factor by which the band extends beyond the measured values
 
@@ -30,7 +34,7 @@ def draw(panel: Axes, item: str) -> None:
     """Plots one quantity of both networks over the band of the tolerance."""
     measured: list[float] = []
     for name, network, marker in NETWORKS:
-        rows = pd.read_csv(PICTURE.with_name(name))
+        rows = pd.read_csv(DOC / "data" / name)
         rows = rows[(rows["condition"] == "check") & (rows["item"] == item)]
         panel.loglog(rows["published"], rows["simulated"], marker, markersize=5, label=network)
         measured.extend(rows["published"])

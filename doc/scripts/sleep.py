@@ -4,7 +4,7 @@
 """Writes and prints the tables of doc/sleep.rst: the ways to send a reading, and published
 measurements.
 
-Run after `./iot-ledger build`: PYTHONPATH=analysis /usr/bin/python3 doc/sleep.py
+Run after `./iot-ledger build`: PYTHONPATH=analysis /usr/bin/python3 doc/scripts/sleep.py
 """
 
 from functools import cache
@@ -17,8 +17,8 @@ import csv_tables
 import iotledger as il
 from iotledger._base.text import human
 
-PAGE = Path(__file__).with_name("sleep.rst")
-SCENARIO = Path(__file__).parents[1] / "scenarios" / "stay-or-sleep.yaml"
+PAGE = Path(__file__).parents[1] / "sleep.rst"
+SCENARIO = Path(__file__).parents[2] / "scenarios" / "stay-or-sleep.yaml"
 CONNECTED: dict[str, Any] = {
     "traffic.publishers.sleep": False,
     "mqtt.keepAlive": "20min",
@@ -26,9 +26,8 @@ CONNECTED: dict[str, Any] = {
 }
 ASLEEP = {**CONNECTED, "traffic.publishers.sleep": True}
 RESUMING = {**ASLEEP, "network.tls.resumption": True}
-WAYS: dict[
-    str, tuple[dict[str, Any], dict[str, Any]]
-] = {  # a point of the sweep, and what else is changed
+# For each way to send a reading: a point of the sweep, and what else is changed.
+WAYS: dict[str, tuple[dict[str, Any], dict[str, Any]]] = {
     "stay connected; keep-alive 1 min": ({**CONNECTED, "mqtt.keepAlive": "1min"}, {}),
     "stay connected; keep-alive 290 s": ({**CONNECTED, "mqtt.keepAlive": "290s"}, {}),
     "stay connected; keep-alive 20 min": (CONNECTED, {}),
@@ -148,16 +147,11 @@ def comparisons() -> list[Comparison]:
     """The measurements that the page names, each with a simulation of about the same."""
 
     def modem(sleep: bool, payload: str, link: dict[str, Any], **network: Any) -> float:
-        return (
-            1e3
-            * cycle(
-                "nrf9160", {"profile": "nb-iot", "psm": True, **link}, sleep, payload, **network
-            ).joules
-        )
+        link = {"profile": "nb-iot", "psm": True, **link}
+        return 1e3 * cycle("nrf9160", link, sleep, payload, **network).joules
 
-    plain, secured = cycle("esp32", {"profile": "wifi"}, True), cycle(
-        "esp32", {"profile": "wifi"}, True, **WITH_RSA
-    )
+    plain = cycle("esp32", {"profile": "wifi"}, True)
+    secured = cycle("esp32", {"profile": "wifi"}, True, **WITH_RSA)
     static = cycle("esp32", {"profile": "wifi", "joinTime": "664ms"}, True)
     early = {"releaseAssistance": True}
     return [
@@ -227,8 +221,9 @@ def published() -> list[str]:
     return [
         "measurement,source,published,simulated,ratio",
         *(
-            f"{row.what},{row.source},{row.published:g} m{row.unit},{row.simulated:.{int(row.simulated < 100)}f} "
-            f"m{row.unit},{row.simulated / row.published:.2f}"
+            f"{row.what},{row.source},{row.published:g} m{row.unit},"
+            f"{row.simulated:.{1 if row.simulated < 100 else 0}f} m{row.unit},"
+            f"{row.simulated / row.published:.2f}"
             for row in comparisons()
         ),
     ]

@@ -1,10 +1,10 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Draws doc/architecture.svg: which folder includes which, as the files say it, by Graphviz.
+"""Draws doc/images/architecture.svg: which folder includes which, as the files say it, by Graphviz.
 Prints the figures by which the structure is judged.
 
-Run after folders have changed: /usr/bin/python3 doc/architecture.py (needs the package graphviz).
+Run after folders have changed: /usr/bin/python3 doc/scripts/architecture.py (needs the package graphviz).
 """
 
 import ast
@@ -13,8 +13,8 @@ import re
 import subprocess
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[1]
-PICTURE = ROOT / "doc" / "architecture.svg"
+ROOT = Path(__file__).resolve().parents[2]
+PICTURE = ROOT / "doc" / "images" / "architecture.svg"
 
 # What each folder is for. A file includes files of its own folder and of rows below its row.
 LAYERS = [

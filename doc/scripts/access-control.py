@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Writes a table of doc/access-control.rst: who may do what on a ledger, as a run of scenarios/fabric-access.yaml shows it.
 
-Run after `./iot-ledger build`: PYTHONPATH=analysis /usr/bin/python3 doc/access-control.py
+Run after `./iot-ledger build`: PYTHONPATH=analysis /usr/bin/python3 doc/scripts/access-control.py
 """
 
 import re
@@ -13,8 +13,8 @@ from typing import NamedTuple
 import iotledger as il
 import yaml
 
-PAGE = Path(__file__).with_name("access-control.rst")
-SCENARIO = Path(__file__).parents[1] / "scenarios" / "fabric-access.yaml"
+PAGE = Path(__file__).parents[1] / "access-control.rst"
+SCENARIO = Path(__file__).parents[2] / "scenarios" / "fabric-access.yaml"
 ROLES = ("writer", "admin", "reader")
 
 
