@@ -93,7 +93,7 @@ def certify(openssl: str, folder: Path, kind: str) -> None:
             "-set_serial",
             "0x" + "40" * 16,
             *signer,
-            *(word for one in extensions for word in ("-addext", one)),
+            *(word for extension in extensions for word in ("-addext", extension)),
             "-keyout",
             folder / f"{file}.key",
             "-out",
@@ -110,7 +110,7 @@ def shake(openssl: str, folder: Path, group: str, kind: str, mutual: bool) -> li
         address = f"127.0.0.1:{free.getsockname()[1]}"
 
     def end(name: str) -> list[str]:
-        own = [
+        credentials = [
             "-cert",
             f"{folder}/{name}.pem",
             "-key",
@@ -131,7 +131,7 @@ def shake(openssl: str, folder: Path, group: str, kind: str, mutual: bool) -> li
             "-verifyCAfile",
             f"{folder}/root.pem",
             "-verify_return_error",
-            *(own if mutual or name == "broker" else []),
+            *(credentials if mutual or name == "broker" else []),
         ]
 
     with subprocess.Popen(
@@ -181,12 +181,13 @@ def shake(openssl: str, folder: Path, group: str, kind: str, mutual: bool) -> li
         (folder / "log").read_text(encoding="utf-8"),
         re.MULTILINE,
     ):
+        sender = 1 if way == "<<<" else 0  # the server or the client, as an index of sizes
         if what == "RecordHeader":
             record = HEADER + int("".join(first.split()[3:5]), 16)
             if first.startswith("14"):  # change_cipher_spec, whose content is not always logged
-                sizes[way == "<<<"] += record
+                sizes[sender] += record
         elif what == "Handshake":
-            sizes[2 if name == "NewSessionTicket" else way == "<<<"] += record
+            sizes[2 if name == "NewSessionTicket" else sender] += record
             record = 0
         elif what == "InnerContent" and first == "16" and way == ">>>":
             sizes[0] += record

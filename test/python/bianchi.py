@@ -15,7 +15,9 @@ from typing import NamedTuple
 import iotledger as il
 
 PACKET = 1500  # [B]
-ACK, CTS, RTS = 14, 14, 20  # [B]
+ACK = 14  # [B]
+CTS = 14  # [B]
+RTS = 20  # [B]
 LARGEST_WINDOW = 1024  # [slots]
 ATTEMPTS = 7  # ns-3's retry limit
 FIRST_SCAN = 0.12  # [s]
@@ -67,16 +69,17 @@ def model(standard, rate, stations, rts_cts=False, attempts=ATTEMPTS):
                 + phy.window
                 + collides * phy.window * sum((2 * collides) ** stage for stage in stages)
             )
-        low, high = (
-            (collides, high) if 1 - (1 - sends) ** (stations - 1) > collides else (low, collides)
-        )
+        if 1 - (1 - sends) ** (stations - 1) > collides:
+            low = collides
+        else:
+            high = collides
     idle = (1 - sends) ** stations
     success = stations * sends * (1 - sends) ** (stations - 1)
     difs = phy.sifs + (3 if phy.has_qos else 2) * phy.slot
-    data = duration(
-        standard, rate, PACKET + 8 + (30 if phy.has_qos else 28), is_data=True
-    )  # LLC, MAC header, FCS
-    ack_rate = max(own for own in ((1, 2) if standard == "802.11b" else (6, 12, 24)) if own <= rate)
+    overhead = 8 + (30 if phy.has_qos else 28)  # [B] of LLC, MAC header and FCS
+    data = duration(standard, rate, PACKET + overhead, is_data=True)
+    basic_rates = (1, 2) if standard == "802.11b" else (6, 12, 24)
+    ack_rate = max(basic_rate for basic_rate in basic_rates if basic_rate <= rate)
     exchange, first = data + phy.sifs + duration(standard, ack_rate, ACK), data
     if rts_cts:
         first = duration(standard, 6, RTS)
@@ -90,9 +93,8 @@ def simulate(standard, rate, stations, rts_cts=False, packets=1500):
     is stronger.
     """
     step = 0.005 if standard == "802.11n" else 0.003  # [s] between associations
-    start = (
-        FIRST_SCAN + (stations + 1) * step
-    )  # of background traffic; the cell's one node sends next to nothing
+    # The start of background traffic. The cell's one node sends next to nothing.
+    start = FIRST_SCAN + (stations + 1) * step
     seconds = start + packets * 8 * PACKET / model(standard, rate, stations, rts_cts)[0] / 1e6
     rows = il.run(
         {
@@ -126,7 +128,8 @@ def simulate(standard, rate, stations, rts_cts=False, packets=1500):
 
 if __name__ == "__main__":
     print(
-        "standard,rate,stations,RTS/CTS,simulated,model with retry limit,difference,plain model,difference"
+        "standard,rate,stations,RTS/CTS,simulated,model with retry limit,difference,"
+        "plain model,difference"
     )
     for case in (
         ("802.11a", 54, 1, False),

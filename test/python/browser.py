@@ -9,7 +9,8 @@ import shutil
 from selenium import webdriver
 from selenium.webdriver.chrome.service import Service
 
-DESKTOP, PHONE = (1366, 768), (390, 844)
+DESKTOP = (1366, 768)  # [px]
+PHONE = (390, 844)  # [px]
 FLAGS = (
     "--headless=new",
     "--no-sandbox",
@@ -29,8 +30,11 @@ BOXES = """return [...document.querySelectorAll(arguments[0])].map((element) => 
     const box = element.getBoundingClientRect();
     return [box.left, box.top, box.right, box.bottom];
 })"""
-CUT_TABLES = """return [...document.querySelectorAll(".scroll:not(.chart)")]
-    .filter((box) => box.scrollWidth > box.clientWidth).map((box) => box.querySelector("thead").innerText)"""
+CUT_TABLES = (
+    'return [...document.querySelectorAll(".scroll:not(.chart)")]\n'
+    "    .filter((box) => box.scrollWidth > box.clientWidth)"
+    '.map((box) => box.querySelector("thead").innerText)'
+)
 SETTLED = "document.fonts.ready.then(() => requestAnimationFrame(() => setTimeout(arguments[0])))"
 
 
@@ -55,8 +59,9 @@ class Browser:
         @return how many of the page's have no drawing
         """
         return self.driver.execute_script(
-            """dispatchEvent(new Event("beforeprint"));
-            return plots.filter((plot) => !document.getElementById(plot.id).querySelector(".main-svg")).length"""
+            'dispatchEvent(new Event("beforeprint"));\n'
+            "            return plots.filter("
+            '(plot) => !document.getElementById(plot.id).querySelector(".main-svg")).length'
         )
 
     def boxes(self, selector):

@@ -16,18 +16,23 @@ import subprocess
 import sys
 import time
 
-REGISTER, COMPLETED, ERROR, GET, PUT, DEL, KEEPALIVE, BATCH, MULTIPLE = (
-    1,
-    6,
-    7,
-    8,
-    9,
-    10,
-    18,
-    24,
-    25,
-)
-DATA, HEADERS, SETTINGS, PING, WINDOW_UPDATE = 0, 1, 4, 6, 8
+# Types of ChaincodeMessage
+REGISTER = 1
+COMPLETED = 6
+ERROR = 7
+GET = 8
+PUT = 9
+DEL = 10
+KEEPALIVE = 18
+BATCH = 24
+MULTIPLE = 25
+
+# Types of HTTP/2 frames
+DATA = 0
+HEADERS = 1
+SETTINGS = 4
+PING = 6
+WINDOW_UPDATE = 8
 
 
 def varint(number):

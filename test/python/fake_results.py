@@ -16,11 +16,12 @@ HEADS = {
     "publishes": "run,node,group,topic,qos,bytes,start_s,latency_s,outcome",
     "devices": "run,time_s,node,group",
     "events": "run,time_s,node,event,detail",
-    "resources": "run,time_s,host,node,role,cpu_util,rx_bytes,tx_bytes,disk_write_bytes,disk_read_bytes,memory_bytes,"
-    "process_cpu_s",
-    "transactions": "run,round,id,client,operation,kind,submit_s,endorsed_s,ordered_s,committed_s,end_s,latency_s,"
-    "block,code,envelope_bytes,proposal_bytes,response_bytes",
-    "blocks": "run,channel,number,reason,transactions,bytes,cut_s,agreed_s,first_commit_s,last_commit_s",
+    "resources": "run,time_s,host,node,role,cpu_util,rx_bytes,tx_bytes,"
+    "disk_write_bytes,disk_read_bytes,memory_bytes,process_cpu_s",
+    "transactions": "run,round,id,client,operation,kind,submit_s,endorsed_s,ordered_s,"
+    "committed_s,end_s,latency_s,block,code,envelope_bytes,proposal_bytes,response_bytes",
+    "blocks": "run,channel,number,reason,transactions,bytes,cut_s,agreed_s,"
+    "first_commit_s,last_commit_s",
     "telemetry": "run,publisher,receiver,topic,qos,bytes,sent_s,received_s,latency_s,outcome",
     "operations": "run,operation,source,target,outcome,start_s,end_s,latency_s,bytes",
     "load": "run,begin_s,time_s,kind,role,node,busy,queue,wait_s",

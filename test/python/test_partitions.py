@@ -82,9 +82,8 @@ def losses_of_connection(result):
 def test_a_broker_that_hears_nothing_waits_for_one_and_a_half_keep_alives(fidelity):
     lost = losses_of_connection(run(fidelity, cut("publisher1", oneWay=True)))
 
-    assert (
-        10 + 10 <= lost["publisher1"] <= 10 + 2 * 10
-    )  # a PINGREQ within one keep-alive, and one more for the answer
+    # A PINGREQ is sent within one keep-alive, and the answer may take one more.
+    assert 10 + 10 <= lost["publisher1"] <= 10 + 2 * 10
     # MQTT 5.0, 3.1.2.10. The last packet came within 1 s of the cut, and mosquitto looks every 6 s.
     assert 10 - 1 + 1.5 * 10 <= lost["broker"] <= 10 + 1.5 * 10 + 6
 
@@ -93,9 +92,8 @@ def test_a_broker_that_hears_nothing_waits_for_one_and_a_half_keep_alives(fideli
 def test_the_end_of_a_connection_passes_in_the_open_direction(fidelity):
     lost = losses_of_connection(run(fidelity, cut("broker", oneWay=True, **{"from": "publisher1"})))
 
-    assert lost["broker"] - lost["publisher1"] == pytest.approx(
-        0.005 + 0.005, abs=1e-4
-    )  # its link, and between sites
+    # The delays of the publisher's link and between the sites.
+    assert lost["broker"] - lost["publisher1"] == pytest.approx(0.005 + 0.005, abs=1e-4)
 
 
 @both
@@ -152,7 +150,7 @@ def test_a_sweep_warns_of_each_partition_that_separates_nothing():
     text = (
         PLANT
         + "sweep:\n  faults:\n"
-        + "".join(f"    - [{{ type: partition, node: {own}, at: 1s }}]\n" for own in faults)
+        + "".join(f"    - [{{ type: partition, node: {nodes}, at: 1s }}]\n" for nodes in faults)
     )
     last = text.count("\n")
 
@@ -232,7 +230,8 @@ def test_a_leader_without_a_majority_steps_down(fidelity):
     fabric: { orderers: 3, BatchTimeout: 500ms }
     workload:
       rounds:
-        - { label: a, operation: CreateAsset, txDuration: 30, rateControl: { type: fixed-rate, opts: { tps: 3 } } }
+        - { label: a, operation: CreateAsset, txDuration: 30,\
+ rateControl: { type: fixed-rate, opts: { tps: 3 } } }
     """
         )
         .set("network.fidelity", fidelity)

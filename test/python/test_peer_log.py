@@ -32,8 +32,8 @@ PARTS = re.compile(
 )
 WHEN = "2026-12-26T18:00:00.123456789Z"  # of a collector, which is not the peer's time
 ORDERER = (
-    "2026-12-26 17:51:39.900 UTC 0042 INFO [orderer.consensus.etcdraft] writeBlock -> Writing block [7] "
-    "(Raft index: 9) to ledger channel=mychannel node=1\n"
+    "2026-12-26 17:51:39.900 UTC 0042 INFO [orderer.consensus.etcdraft] writeBlock -> "
+    "Writing block [7] (Raft index: 9) to ledger channel=mychannel node=1\n"
 )
 
 
@@ -48,8 +48,11 @@ def read(tmp_path):
     return of
 
 
-def each(change, text=TEXT):
+def map_lines(change, text=TEXT):
     return "".join(f"{change(line)}\n" for line in text.splitlines())
+
+
+each = map_lines  # noqa: IOT1 (test_caliper_report.py imports this name)
 
 
 def structured(line):
@@ -98,7 +101,10 @@ def as_of_1_4(line):
 
 
 def line(second, message):
-    return f"2026-01-01 00:00:{second:06.3f} UTC {round(second * 1000):04x} INFO [kvledger] f -> {message}\n"
+    return (
+        f"2026-01-01 00:00:{second:06.3f} UTC {round(second * 1000):04x} "
+        f"INFO [kvledger] f -> {message}\n"
+    )
 
 
 def block(second, number, channel="a", validation=2):
@@ -166,40 +172,49 @@ FORMS = {
         f"escape as {escape!r}": (TEXT.replace("\x1b", escape), "")
         for escape in (r"\u001b", "^[", "#033", "")
     },
-    "docker logs -t": (each(f"{WHEN} {{}}".format), ""),
-    "compose": (each("\x1b[36mpeer0.org1  | \x1b[0m{}".format), "peer0.org1"),
-    "compose -t": (each(f"peer0.org1  | {WHEN} {{}}".format), "peer0.org1"),
-    "logspout": (each("   peer0.org1|{}".format), "peer0.org1"),
-    "json-file": (each(docker), ""),
-    "json-file in parts": (each(lambda own: f"{docker(own[:99], '')}\n{docker(own[99:])}"), ""),
-    "kubectl": (each(f"[pod/peer0-7d9/peer] {WHEN} {{}}".format), "peer0-7d9"),
-    "CRI": (each(f"{WHEN} stderr F {{}}".format), ""),
+    "docker logs -t": (map_lines(f"{WHEN} {{}}".format), ""),
+    "compose": (map_lines("\x1b[36mpeer0.org1  | \x1b[0m{}".format), "peer0.org1"),
+    "compose -t": (map_lines(f"peer0.org1  | {WHEN} {{}}".format), "peer0.org1"),
+    "logspout": (map_lines("   peer0.org1|{}".format), "peer0.org1"),
+    "json-file": (map_lines(docker), ""),
+    "json-file in parts": (
+        map_lines(lambda text: f"{docker(text[:99], '')}\n{docker(text[99:])}"),
+        "",
+    ),
+    "kubectl": (map_lines(f"[pod/peer0-7d9/peer] {WHEN} {{}}".format), "peer0-7d9"),
+    "CRI": (map_lines(f"{WHEN} stderr F {{}}".format), ""),
     "CRI in parts": (
-        each(
-            lambda own: f"{WHEN} stderr P {own[:99]}\n{WHEN} stdout F other\n"
-            f"{WHEN} stderr F {own[99:]}"
+        map_lines(
+            lambda text: f"{WHEN} stderr P {text[:99]}\n{WHEN} stdout F other\n"
+            f"{WHEN} stderr F {text[99:]}"
         ),
         "",
     ),
-    "syslog": (each("Dec 26 18:00:00 vm1 peer0[812]: {}".format).replace("\x1b", "#033"), "peer0"),
-    "RFC 5424": (each(f"<27>1 {WHEN} vm1 peer0 812 peer0 - {{}}".format), "peer0"),
+    "syslog": (
+        map_lines("Dec 26 18:00:00 vm1 peer0[812]: {}".format).replace("\x1b", "#033"),
+        "peer0",
+    ),
+    "RFC 5424": (map_lines(f"<27>1 {WHEN} vm1 peer0 812 peer0 - {{}}".format), "peer0"),
     "journalctl -o short-iso": (
-        each("2026-12-26T19:00:00+0100 vm1 peer0[812]: {}".format, PLAIN),
+        map_lines("2026-12-26T19:00:00+0100 vm1 peer0[812]: {}".format, PLAIN),
         "peer0",
     ),
     "journalctl -o json": (
-        each(lambda own: json.dumps({"CONTAINER_NAME": "p", "MESSAGE": list(own.encode())})),
+        map_lines(lambda text: json.dumps({"CONTAINER_NAME": "p", "MESSAGE": list(text.encode())})),
         "p",
     ),
-    "json": (each(as_json, PLAIN), ""),
-    "json, sorted": (each(lambda own: json.dumps(structured(own), sort_keys=True), PLAIN), ""),
-    "json in json-file": (each(lambda own: docker(as_json(own)), PLAIN), ""),
-    "json in compose": (each(lambda own: f"peer0 | {WHEN} {as_json(own)}", PLAIN), "peer0"),
-    "logfmt": (each(as_logfmt, PLAIN), ""),
-    "logfmt in kubectl": (each(lambda own: f"[pod/p/c] {as_logfmt(own)}", PLAIN), "p"),
-    "logfmt in json-file": (each(lambda own: docker(as_logfmt(own)), PLAIN), ""),
-    "1.4": (each(as_of_1_4, PLAIN), ""),
-    "1.4 in json-file": (each(lambda own: docker(as_of_1_4(own)), PLAIN), ""),
+    "json": (map_lines(as_json, PLAIN), ""),
+    "json, sorted": (
+        map_lines(lambda text: json.dumps(structured(text), sort_keys=True), PLAIN),
+        "",
+    ),
+    "json in json-file": (map_lines(lambda text: docker(as_json(text)), PLAIN), ""),
+    "json in compose": (map_lines(lambda text: f"peer0 | {WHEN} {as_json(text)}", PLAIN), "peer0"),
+    "logfmt": (map_lines(as_logfmt, PLAIN), ""),
+    "logfmt in kubectl": (map_lines(lambda text: f"[pod/p/c] {as_logfmt(text)}", PLAIN), "p"),
+    "logfmt in json-file": (map_lines(lambda text: docker(as_logfmt(text)), PLAIN), ""),
+    "1.4": (map_lines(as_of_1_4, PLAIN), ""),
+    "1.4 in json-file": (map_lines(lambda text: docker(as_of_1_4(text)), PLAIN), ""),
     "CET": (TEXT.replace(" 17:", " 18:").replace(" UTC ", " CET "), ""),
     "-0330": (TEXT.replace(" 17:51", " 14:21").replace(" UTC ", " -0330 "), ""),
     "PowerShell": (TEXT.replace("\n", "\r\n").encode("utf-16"), ""),
@@ -232,9 +247,8 @@ def test_each_form_means_what_the_peer_wrote(read, form):
             rtol=1e-14,
             atol=1e-9,
         )
-    assert bool(found.notes) == form.startswith(
-        "overlapping"
-    ) and found.is_chaincode_rounded == form.startswith("1.4")
+    assert bool(found.notes) == form.startswith("overlapping")
+    assert found.is_chaincode_rounded == form.startswith("1.4")
 
 
 @pytest.mark.parametrize(
@@ -272,22 +286,22 @@ def test_a_cut_last_line_is_right_or_ignored(read, last):
 
     for cut in (*range(-18, 0), -30):
         found = read(block(1, 1) + last[:cut])
-        assert all(
-            own.empty or own.equals(every)
-            for own, every in ((found.calls, whole.calls), (found.chaincode, whole.chaincode))
-        ), last[:cut]
+        pairs = ((found.calls, whole.calls), (found.chaincode, whole.chaincode))
+        assert all(table.empty or table.equals(complete) for table, complete in pairs), last[:cut]
     assert read(block(1, 1) + last[:-30]).notes == ["Ignored 1 incomplete line: line 3."]
 
 
 def test_interleaved_peers_orderers_and_channels_stay_apart(read):
     first, second = (
-        each(
+        map_lines(
             f"{name} | {{}}".format, block(1, 1, "a", time) + block(1, 1, "b", time + 1)
         ).splitlines(True)
         for name, time in (("p1", 10), ("p2", 20))
     )
 
-    log = read("".join(one + f"orderer | {ORDERER}" + other for one, other in zip(first, second)))
+    log = read(
+        "".join(of_p1 + f"orderer | {ORDERER}" + of_p2 for of_p1, of_p2 in zip(first, second))
+    )
 
     assert log.blocks.set_index(["peer", "channel"])["validation_s"].to_dict() == {
         ("p1", "a"): 0.010,
@@ -300,7 +314,7 @@ def test_interleaved_peers_orderers_and_channels_stay_apart(read):
 def test_peers_with_one_syslog_tag_are_named_by_their_hosts(read):
     log = read(
         "".join(
-            each(f"Jan  1 00:00:01 {host} peer[1]: {{}}".format, block(1, 1))
+            map_lines(f"Jan  1 00:00:01 {host} peer[1]: {{}}".format, block(1, 1))
             for host in ("vm1", "vm2")
         )
     )
@@ -311,9 +325,8 @@ def test_peers_with_one_syslog_tag_are_named_by_their_hosts(read):
 def test_a_restarted_peer_counts_the_validation_before_the_commit(read):
     log = read(
         line(1, "[a] Committed block [1] with 5 transaction(s) in 9ms")
-        + line(
-            1.1, "[a] Committed block [1] with 5 transaction(s)"
-        )  # of gossip, at the level DEBUG
+        # Gossip writes the next line, at the level DEBUG.
+        + line(1.1, "[a] Committed block [1] with 5 transaction(s)")
         + line(2, "[a] Validated block [2] in 99ms")
         + line(3, "Starting peer with ID=[p]")
         + block(4, 2)
@@ -354,11 +367,12 @@ def test_the_application_has_no_setup_and_no_failed_calls(read, has_times):
     )
 
     log = read(text if has_times else re.sub(r"(?m)^.* -> ", "", text))
-    own = log.application()
+    application = log.application()
 
-    assert list(zip(own.blocks["channel"], own.blocks["number"])) == [("b", 1), ("a", 2)]
-    assert list(own.chaincode["chaincode"]) == ["basic"]
-    assert list(own.calls["duration_s"]) == pytest.approx([0.002, 0.003, 0.006])
+    blocks = application.blocks
+    assert list(zip(blocks["channel"], blocks["number"])) == [("b", 1), ("a", 2)]
+    assert list(application.chaincode["chaincode"]) == ["basic"]
+    assert list(application.calls["duration_s"]) == pytest.approx([0.002, 0.003, 0.006])
     assert (len(log.blocks), len(log.calls), math.isnan(log.calls["time_s"][0])) == (
         4,
         7,
@@ -376,7 +390,7 @@ def test_a_cut_gzip_file_is_read_up_to_the_cut(read):
     "content, cause",
     [
         (ORDERER, "an orderer's log"),
-        (each(as_json, ORDERER), "an orderer's log"),
+        (map_lines(as_json, ORDERER), "an orderer's log"),
         (line(1, "slow").replace("INFO", "WARN"), "level WARN"),
         (
             docker('{"level":"warn","ts":1.5,"name":"gossip.comm","msg":"slow"}') + "\n",
@@ -392,7 +406,7 @@ def test_a_cut_gzip_file_is_read_up_to_the_cut(read):
         ("", "2>&1"),
         ("name: a scenario\n", "a Fabric peer's log or a Caliper report"),
     ],
-    ids=lambda own: str(own)[:20],
+    ids=lambda value: str(value)[:20],
 )
 def test_anything_else_is_refused_with_its_cause(read, content, cause):
     with pytest.raises(MeasurementError, match=rf"^\S+peer.log: [^\n]*{re.escape(cause)}[^\n]*$"):

@@ -87,9 +87,8 @@ def test_the_end_of_a_name_gives_panels_of_one_column_with_one_legend(study):
         "valve.publish",
         "valve.publish",
     ]
-    assert figure.axes[2].get_ylabel() == "mean success [%]" and list(
-        figure.axes[2].lines[0].get_ydata()
-    ) == [50, 50]
+    assert figure.axes[2].get_ylabel() == "mean success [%]"
+    assert list(figure.axes[2].lines[0].get_ydata()) == [50, 50]
     assert [text for text in texts(figure) if text.endswith("0ms")] == ["0ms", "10ms", "20ms"]
     assert figure.get_figwidth() <= 3.5
 
@@ -120,9 +119,8 @@ def test_a_run_without_values_is_a_gap_but_counts_as_none(tmp_path):
         lambda loss, run: [0.1, 0.1] if loss == "0" or (loss, run) == ("0.1", 1) else ["lost"],
     )
     (axes,) = result.plot("latency").axes
-    assert axes.get_xlabel() == "loss [%]" and list(axes.lines[0].get_xdata()) == pytest.approx(
-        [0, 10, 20]
-    )
+    assert axes.get_xlabel() == "loss [%]"
+    assert list(axes.lines[0].get_xdata()) == pytest.approx([0, 10, 20])
     assert list(axes.lines[0].get_ydata()) == pytest.approx([100, 100, math.nan], nan_ok=True)
     assert list(result.plot("latency", "count").axes[0].lines[0].get_ydata()) == [2, 1, 0]
 
@@ -134,9 +132,8 @@ def test_texts_are_bars_and_stay_as_users_wrote_them(tmp_path):
     assert texts(figure)[:5] == ["quorum", "plant:FirstUse", "python:FirstUse", "_Own", "$a_b$"]
     assert [bar.get_height() for bar in figure.axes[0].patches] == pytest.approx([150] * 5)
     low, high = figure.axes[0].collections[0].get_segments()[0][:, 1]
-    assert (high - low) / 2 == pytest.approx(
-        12.706 * 50, rel=1e-4
-    )  # t of one degree of freedom; 100 and 200 ms
+    # Student's t for one degree of freedom; the values are 100 and 200 ms.
+    assert (high - low) / 2 == pytest.approx(12.706 * 50, rel=1e-4)
 
 
 def test_a_legend_keeps_users_texts(tmp_path):
@@ -160,9 +157,9 @@ def test_a_single_run_has_a_bar_for_each_quantity(tmp_path):
 
 def test_text_is_text_in_files_also_of_the_callers_figure(study):
     before = dict(matplotlib.rcParams)
-    own = Figure()
-    assert study.plot("latency", ax=own.subplots(1, 2)) is own
-    for figure in (own, study.plot("latency")):
+    callers_figure = Figure()
+    assert study.plot("latency", ax=callers_figure.subplots(1, 2)) is callers_figure
+    for figure in (callers_figure, study.plot("latency")):
         assert "delay [ms]" in texts(figure)
         assert b"/FontFile2" in saved(figure, "pdf") and b"/Type3" not in saved(figure, "pdf")
     assert dict(matplotlib.rcParams) == before
@@ -182,7 +179,8 @@ def test_pages_of_a_pdf_are_written_as_their_fonts_are_embedded(study):
 def test_it_shows_in_a_notebook_and_neither_it_nor_a_report_needs_pyplot(study):
     code = (
         "import sys, iotledger as il, iotledger.plots; "
-        "print(il.Result(sys.argv[1]).plot('success')._repr_png_()[1:4], 'matplotlib.pyplot' in sys.modules)"
+        "print(il.Result(sys.argv[1]).plot('success')._repr_png_()[1:4], "
+        "'matplotlib.pyplot' in sys.modules)"
     )
     said = subprocess.run(
         [sys.executable, "-c", code, study.folder],

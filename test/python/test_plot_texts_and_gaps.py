@@ -32,8 +32,8 @@ def caliper(label):
 
 def transactions(label):
     return [
-        f"{label},{number},client1,CreateAsset,write,{number},{number}.1,{number}.2,{number}.5,{number}.5,0.5,1,"
-        "VALID,100,10,10"
+        f"{label},{number},client1,CreateAsset,write,{number},{number}.1,{number}.2,"
+        f"{number}.5,{number}.5,0.5,1,VALID,100,10,10"
         for number in range(3)
     ]
 
@@ -80,23 +80,16 @@ def test_the_report_has_no_markup_of_users(tmp_path):
     )
     assert scripts and not any("<!--" in script for script in scripts)
 
-    shown = [
-        json.loads(
-            script,
-            object_hook=lambda own: {
-                key: value for key, value in own.items() if key not in ("name", "legendgroup", "id")
-            },
-        )
-        for script in scripts
-    ]
+    def without_names(fields):
+        return {
+            key: value for key, value in fields.items() if key not in ("name", "legendgroup", "id")
+        }
+
+    shown = [json.loads(script, object_hook=without_names) for script in scripts]
     assert "&lt;s&gt;round" in str(shown) and "&amp;amp;" in str(shown)
     assert not re.search("<i>|<s>|<script>|topic %{y}", str(shown))
-    assert (
-        "of &#37;{y} within"
-        in report_figures.distributions([("%{y}", [1.0], [1.0])], "", "")["data"][0][
-            "hovertemplate"
-        ]
-    )
+    figure = report_figures.distributions([("%{y}", [1.0], [1.0])], "", "")
+    assert "of &#37;{y} within" in figure["data"][0]["hovertemplate"]
 
 
 def lines_of(times):
@@ -111,9 +104,8 @@ def lines_of(times):
     for trace in figure["data"]:
         assert [x is None for x in trace["x"]] == [y is None for y in trace["y"]]
         x = pd.Series(trace["x"], dtype=float)
-        found.append(
-            [(round(own.min()), round(own.max())) for _, own in x.groupby(x.isna().cumsum())]
-        )
+        pieces = x.groupby(x.isna().cumsum())
+        found.append([(round(piece.min()), round(piece.max())) for _, piece in pieces])
     assert found[0] == found[1]
     return found[0]
 

@@ -31,8 +31,8 @@ results: { handshakes: true }
 """
 DEVICES = "keyVerification: { devices: 3, rounds: 1, payload: 1000B, pairs: [[1, 2]] }\n"
 TOPIC = (
-    "keyVerification: { protocol: sscp, devices: 3, rounds: 1, payload: 1000B, registration: provisioned, "
-    "topics: [{ name: A, subscribers: [2] }], pairs: [[1, A]] }\n"
+    "keyVerification: { protocol: sscp, devices: 3, rounds: 1, payload: 1000B, "
+    "registration: provisioned, topics: [{ name: A, subscribers: [2] }], pairs: [[1, A]] }\n"
 )
 
 
@@ -64,16 +64,16 @@ def test_handshakes_have_the_bytes_of_a_real_openssl(real):
     """OpenSSL 3.0's ClientHello has 2 B more than 3.5's. Our tickets have a longer context, and so
     one more block.
     """
-    (own,) = shake(tls(real.group, real.certificate, real.mutual)).itertuples()
-    signatures = (
-        6 if real.certificate == "ecdsa-p256" else 0
-    )  # three of ECDSA, of 69 to 72 B each, against 71
-    assert own.rx_bytes == pytest.approx(real.client_bytes + 2, abs=signatures * real.mutual)
-    assert own.tx_bytes - real.server_bytes - real.ticket_bytes == pytest.approx(
+    (simulated,) = shake(tls(real.group, real.certificate, real.mutual)).itertuples()
+    # Three ECDSA signatures have 69 to 72 B each, compared with our 71 B.
+    signatures = 6 if real.certificate == "ecdsa-p256" else 0
+    client_tolerance = signatures if real.mutual else 0
+    assert simulated.rx_bytes == pytest.approx(real.client_bytes + 2, abs=client_tolerance)
+    assert simulated.tx_bytes - real.server_bytes - real.ticket_bytes == pytest.approx(
         16, abs=16 + signatures
     )
     if not signatures:  # then nothing but whole blocks of the two tickets can differ
-        assert own.tx_bytes - real.server_bytes - real.ticket_bytes in (0, 32)
+        assert simulated.tx_bytes - real.server_bytes - real.ticket_bytes in (0, 32)
 
 
 @pytest.mark.parametrize(
@@ -115,7 +115,7 @@ def test_on_a_slow_link_a_handshake_takes_its_bytes_over_the_rate(fidelity):
     (real,) = HANDSHAKES[
         (HANDSHAKES["certificate"] == "ml-dsa-44") & HANDSHAKES["mutual"]
     ].itertuples()
-    (own,) = shake(
+    (simulated,) = shake(
         {
             **tls(real.group, real.certificate),
             "network.fidelity": fidelity,
@@ -123,7 +123,7 @@ def test_on_a_slow_link_a_handshake_takes_its_bytes_over_the_rate(fidelity):
         }
     ).itertuples()
     sending = (real.client_bytes + real.server_bytes) * 1500 / 1448 * 8 / 100e3
-    assert own.latency_s == pytest.approx(sending + 5 * 0.05, rel=0.05)
+    assert simulated.latency_s == pytest.approx(sending + 5 * 0.05, rel=0.05)
 
 
 def test_a_resumed_handshake_has_ml_kem_but_no_certificates():
@@ -137,9 +137,9 @@ def test_a_resumed_handshake_has_ml_kem_but_no_certificates():
         }
     ).itertuples()
     assert (full.kind, resumed.kind) == ("full", "resumed")
-    assert (
-        1184 < resumed.rx_bytes < 1184 + 600 and 1088 < resumed.tx_bytes < 1088 + 600
-    )  # FIPS 203, table 3
+    # FIPS 203, table 3.
+    assert 1184 < resumed.rx_bytes < 1184 + 600
+    assert 1088 < resumed.tx_bytes < 1088 + 600
 
 
 def test_a_revoked_certificate_of_ml_dsa_is_refused():
@@ -158,8 +158,7 @@ def test_a_revoked_certificate_of_ml_dsa_is_refused():
 
 
 def sizes(text, key_type):
-    """The payloads of the broker's longest messages [B], by the first two levels of their topics.
-    """
+    """Return the broker's longest payloads [B], by the first two levels of their topics."""
     result = il.run(scenario(text, {"crypto.keyType": key_type}), messages=True)
     assert set(result.operations["outcome"]) == {"ok"}
     rows = result.messages
@@ -228,9 +227,8 @@ def test_a_topics_key_can_be_protected_by_ml_kem():
     result = il.run(
         scenario(TOPIC, {"crypto.keyType": "ml-kem-1024", "keyVerification.protectTopicKey": True})
     )
-    assert set(result.operations["outcome"]) == {"ok"} and "topic-send" in set(
-        result.operations["operation"]
-    )
+    assert set(result.operations["outcome"]) == {"ok"}
+    assert "topic-send" in set(result.operations["operation"])
 
 
 def test_real_execution_says_what_is_modelled():
@@ -257,12 +255,14 @@ def test_real_execution_says_what_is_modelled():
             "network.tls.version: expected 1.3 with ml-dsa-44",
         ),
         (
-            "network: { transport: tls, tls: { group: x25519-ml-kem-768 } }\nhosts: { broker: { profile: epyc-go-1.19 } }",
-            "network.tls.group: expected an algorithm with times in the profile epyc-go-1.19.*broker needs ml-kem-768-keygen",
+            "network: { transport: tls, tls: { group: x25519-ml-kem-768 } }\n"
+            "hosts: { broker: { profile: epyc-go-1.19 } }",
+            "network.tls.group: expected an algorithm with times in the profile epyc-go-1.19"
+            ".*broker needs ml-kem-768-keygen",
         ),
         (
-            "network: { transport: tls, tls: { certificate: ml-dsa-87, mutual: true } }\ncrypto: { profile: esp32 }\n"
-            "hosts: { broker: { profile: x86-server } }",
+            "network: { transport: tls, tls: { certificate: ml-dsa-87, mutual: true } }\n"
+            "crypto: { profile: esp32 }\nhosts: { broker: { profile: x86-server } }",
             "network.tls.certificate: .* esp32.*device1 needs ml-dsa-87-sign",
         ),
         (
@@ -329,11 +329,9 @@ def test_the_shipped_scenario_has_every_board_come_back_over_a_lossy_link():
     assert sorted(rows["client"].value_counts()) == [2] * 6  # with the subscriber
 
 
-CLASSICAL, HYBRID, POST_QUANTUM = (
-    ("x25519", "ecdsa-p256"),
-    ("x25519-ml-kem-768", "ecdsa-p256"),
-    ("ml-kem-768", "ml-dsa-44"),
-)
+CLASSICAL = ("x25519", "ecdsa-p256")
+HYBRID = ("x25519-ml-kem-768", "ecdsa-p256")
+POST_QUANTUM = ("ml-kem-768", "ml-dsa-44")
 
 
 def alone(keys, mutual=True, **settings):
@@ -370,10 +368,8 @@ def test_which_handshake_is_faster_depends_on_the_link_and_the_board_as_the_page
         ({"network.link.rate": "150kbps"}, POST_QUANTUM),
         ({"network.link.rate": "1Mbps", "hosts.publisher.profile": "raspberry-pi-4"}, CLASSICAL),
     ):
-        assert (
-            min((CLASSICAL, POST_QUANTUM), key=lambda keys, own=settings: alone(keys, **own))
-            == winner
-        )
+        times = {keys: alone(keys, **settings) for keys in (CLASSICAL, POST_QUANTUM)}
+        assert min(times, key=times.get) == winner
 
 
 def test_the_order_does_not_rest_on_the_rows_of_another_library(tmp_path):
@@ -385,8 +381,8 @@ def test_the_order_does_not_rest_on_the_rows_of_another_library(tmp_path):
         if "[bulk]" in row.get("source", ""):
             row.update(intercept="0ns", perByte="0ns")
     (tmp_path / "board.yaml").write_text(yaml.safe_dump(board))
-    own = {"hosts.publisher.profile": str(tmp_path / "board.yaml")}
-    assert alone(POST_QUANTUM, **own) > 1.1 * alone(CLASSICAL, **own)
+    settings = {"hosts.publisher.profile": str(tmp_path / "board.yaml")}
+    assert alone(POST_QUANTUM, **settings) > 1.1 * alone(CLASSICAL, **settings)
 
 
 @pytest.mark.long
@@ -462,7 +458,6 @@ def test_calibrate_extends_a_profile(tmp_path):
         yaml.safe_load(path.read_text(encoding="utf-8"))["operations"] for path in (old, new)
     )
     measured = {name for name, row in after.items() if row != before.get(name)}
-    assert len(measured) == 15 and all(
-        name.startswith("ml-") and after[name]["samples"] >= 3 for name in measured
-    )
+    assert len(measured) == 15
+    assert all(name.startswith("ml-") and after[name]["samples"] >= 3 for name in measured)
     assert len(shake({**tls("ml-kem-1024", "ml-dsa-87"), "crypto.profile": str(new)})) == 1

@@ -13,7 +13,8 @@ import pytest
 import iotledger as il
 from iotledger.reproduce import private_data
 
-BOTH, ORG1 = "OR('Org1MSP.member', 'Org2MSP.member')", "OR('Org1MSP.member')"
+BOTH = "OR('Org1MSP.member', 'Org2MSP.member')"
+ORG1 = "OR('Org1MSP.member')"
 BY_ORG1 = {"endorsementPolicy": {"signaturePolicy": "OR('Org1MSP.peer')"}}
 UNPUSHED = {"name": "c", "policy": BOTH, "maxPeerCount": 0, **BY_ORG1}
 UNAVAILABLE = "private data matching public hash version is not available"
@@ -112,7 +113,8 @@ def test_blocks_have_the_hashes_of_a_real_peer_and_no_private_value(tmp_path):
     blocks = b"".join(path.read_bytes() for path in tmp_path.rglob("blocks/**/*") if path.is_file())
 
     for real in (
-        "EkQKIM/ZwPX3f85F9LEDS3YbWaCuIUwIghUHFlL1VlmpOmXkGiAJ7LbryLzvxzP28uxE95Gr7tapnt8MwxUZY3iYrr1S2A==",
+        "EkQKIM/ZwPX3f85F9LEDS3YbWaCuIUwIghUHFlL1VlmpOmXk"
+        "GiAJ7LbryLzvxzP28uxE95Gr7tapnt8MwxUZY3iYrr1S2A==",
         "50JW9NWEXJZeXhi/8d3fz33B40Bi//gfXbWwWdXH6jg=",
         "EiYKIKtem9KG0SUG2ZW+VbgnupaULGei8Gv4u6QmD7xKyMiAEAEgAQ==",
         "aZPCqZdA+lvSaLo3ZbG6rQ30q90/KAnhYiz9IItNg3s=",
@@ -126,7 +128,8 @@ def test_a_conflict_names_collection_and_key():
         sent = [
             node.submit("GetPutPrivate", "c", "price", transient={"v": value}) for value in "ab"
         ]
-        assert sorted([(await one).code for one in sent]) == ["MVCC_READ_CONFLICT", "VALID"]
+        codes = [(await submission).code for submission in sent]
+        assert sorted(codes) == ["MVCC_READ_CONFLICT", "VALID"]
 
     result = run(program, [{"name": "c", "policy": ORG1, **BY_ORG1}])
 
@@ -147,10 +150,8 @@ def test_a_write_needs_the_policy_of_its_key_else_of_its_collection_else_of_the_
         assert await codes("c") == [True, False, True, True]
         assert await codes("byPath") == [False, True, True, True]
         assert await node.submit("SetPrivateEP", "c", "k", "Org2MSP")
-        assert [await read(node, "k", organization) for organization in (1, 2)] == [
-            "x",
-            "x",
-        ]  # with a new version
+        # The value has a new version.
+        assert [await read(node, "k", organization) for organization in (1, 2)] == ["x", "x"]
         assert "Org2MSP" in await read(node, "k", function="GetPrivateEP")
         assert await codes("c") == [False, True, True, True]
 
@@ -207,9 +208,8 @@ def test_required_peers_must_be_known_and_others_only_delay():
         await node.sleep(1)
         begin = node.now
         assert await put(node, "k", collection="optional")
-        assert node.now - begin == pytest.approx(
-            2 + 0.2, abs=0.1
-        )  # pushAckTimeout and BatchTimeout
+        # The sum of pushAckTimeout and BatchTimeout.
+        assert node.now - begin == pytest.approx(2 + 0.2, abs=0.1)
         assert (
             "Failed disseminating 1 out of 1 private dissemination plans"
             in (await put(node, "k")).error
@@ -257,9 +257,8 @@ def test_writes_to_the_transient_store_share_a_sync(tmp_path):
         {"costs": str(profile), "BatchTimeout": "3s", "BatchSize": {"MaxMessageCount": 20}},
     ).transactions
 
-    assert (
-        0.2 < (rows["endorsed_s"] - rows["submit_s"]).max() < 0.5
-    )  # one after the other, they would take 2 s
+    # One after the other, they would take 2 s.
+    assert 0.2 < (rows["endorsed_s"] - rows["submit_s"]).max() < 0.5
 
 
 def test_a_peer_that_was_down_pulls_what_it_missed_except_what_was_purged():
@@ -319,7 +318,7 @@ def test_missing_data_outlasts_a_restart_and_is_reconciled(reconciles):
 
     assert seen == [UNAVAILABLE, "x" if reconciles else UNAVAILABLE]
     assert events(result, "missing")["seconds"].tolist() == [pytest.approx(5, abs=0.1)]
-    assert events(result, "reconciled")["count"].tolist() == [1] * reconciles
+    assert events(result, "reconciled")["count"].tolist() == ([1] if reconciles else [])
 
 
 @pytest.mark.long

@@ -113,9 +113,8 @@ def test_a_broker_on_a_board_is_warned_of_the_costs_of_a_server(hosts):
         r"set hosts.(broker|edge).speed",
         warning,
     )
-    assert not warnings_of(
-        TRAFFIC, mqtt={"bridgedBrokers": 2}, **hosts
-    )  # the board's sockets set these costs
+    # The board's sockets set these costs.
+    assert not warnings_of(TRAFFIC, mqtt={"bridgedBrokers": 2}, **hosts)
 
 
 def test_costs_that_fit_their_host_get_no_warning(tmp_path):
@@ -124,21 +123,17 @@ def test_costs_that_fit_their_host_get_no_warning(tmp_path):
         mosquitto, hosts={"publisher": {"profile": "esp32"}, "broker": {"profile": "epyc-go-1.19"}}
     )
     assert not warnings_of(mosquitto, hosts={"broker": {"profile": "raspberry-pi-4", "speed": 0.2}})
-    own = tmp_path / "pi.yaml"
-    own.write_text(
+    profile = tmp_path / "pi.yaml"
+    profile.write_text(
         yaml.safe_dump(
             {**read("brokers/mosquitto"), "machine": "Raspberry Pi 4 Model B, 4 processors"}
         )
     )
     for board, count in (("raspberry-pi-4", 0), ("esp32", 1)):
-        assert (
-            len(
-                warnings_of(
-                    TRAFFIC, mqtt={"profile": str(own)}, hosts={"broker": {"profile": board}}
-                )
-            )
-            == count
+        found = warnings_of(
+            TRAFFIC, mqtt={"profile": str(profile)}, hosts={"broker": {"profile": board}}
         )
+        assert len(found) == count
 
 
 def test_speed_scales_the_costs_of_a_broker_profile():
@@ -258,9 +253,8 @@ def test_a_sweep_is_warned_of_a_radio_at_one_of_its_points():
 def test_links_that_were_chosen_for_servers_get_no_warning():
     assert not warnings_of(LEDGER, network={"link": {"delay": "50ms", "jitter": "5ms"}})
     assert not warnings_of(LEDGER, network={"links": [{"nodes": "peer*", "profile": "lte-m"}]})
-    assert not warnings_of(
-        TRAFFIC, network={"link": {"profile": "nb-iot"}}
-    )  # brokers have network.trunk
+    # Brokers have network.trunk.
+    assert not warnings_of(TRAFFIC, network={"link": {"profile": "nb-iot"}})
 
 
 @pytest.mark.parametrize("path", sorted((PROFILES / "links").iterdir()), ids=lambda path: path.stem)
@@ -271,9 +265,9 @@ def test_a_shipped_link_has_the_delay_and_the_energy_of_one_mode(path):
 def test_a_link_that_mixes_listening_and_sleeping_is_warned_of(tmp_path):
     (warning,) = warnings_of(TRAFFIC, network={"link": {"profile": "wifi", "sleepAfter": "50ms"}})
     assert "the energy of a sleeping radio but the delay of a listening one" in warning
-    own = read("links/802.15.4")
-    del own["energy"]["awake"]
-    (tmp_path / "own.yaml").write_text(yaml.safe_dump(own))
+    profile = read("links/802.15.4")
+    del profile["energy"]["awake"]
+    (tmp_path / "own.yaml").write_text(yaml.safe_dump(profile))
     (warning,) = warnings_of(
         TRAFFIC, network={"links": [{"nodes": "broker", "profile": str(tmp_path / "own.yaml")}]}
     )

@@ -40,12 +40,11 @@ def script(source, cwd):
 
 @pytest.mark.long
 def test_runs_in_threads_write_what_they_write_alone_while_another_thread_reads_scenarios(tmp_path):
-    assert (
-        script(
-            """
+    source = """
         from concurrent.futures import ThreadPoolExecutor
 
-        plant = {"traffic": {"duration": "2s", "publishers": {"count": 100}}, "network": {"transport": "tls"}}
+        plant = {"traffic": {"duration": "2s", "publishers": {"count": 100}},\
+ "network": {"transport": "tls"}}
 
         def files(run):
             return il.run(plant, run).manifest["files"]
@@ -55,11 +54,8 @@ def test_runs_in_threads_write_what_they_write_alone_while_another_thread_reads_
             while not runs[-1].done():
                 il.Scenario.of(plant).set("network.link.delay", "2ms").to_yaml()
         print([run.result() for run in runs] == [files(1), files(2)] * 6)
-        """,
-            tmp_path,
-        )
-        == "True\n"
-    )
+        """
+    assert script(source, tmp_path) == "True\n"
 
 
 @pytest.mark.long
@@ -67,9 +63,7 @@ def test_a_thread_reads_no_scenario_while_a_run_is_within_ns3(tmp_path):
     """The run stops in the middle of its work, where it writes a long table into a pipe that is
     full.
     """
-    assert (
-        script(
-            """
+    source = """
         import os, threading
         from iotledger import _core
 
@@ -86,17 +80,12 @@ def test_a_thread_reads_no_scenario_while_a_run_is_within_ns3(tmp_path):
         table.read()
         reader.join()
         print(scenario.seed)
-        """,
-            tmp_path,
-        )
-        == "True\n2\n"
-    )
+        """
+    assert script(source, tmp_path) == "True\n2\n"
 
 
 def test_another_thread_may_listen_to_a_run_and_pause_it(tmp_path):
-    assert (
-        script(
-            """
+    source = """
         import threading, time
 
         def interfere():
@@ -108,11 +97,8 @@ def test_another_thread_may_listen_to_a_run_and_pause_it(tmp_path):
         with il.Simulation(plant) as simulation:
             threading.Thread(target=interfere).start()
             print(simulation.run_until("800h"), simulation.now < 800 * 3600)
-        """,
-            tmp_path,
-        )
-        == "True True\n"
-    )
+        """
+    assert script(source, tmp_path) == "True True\n"
 
 
 @pytest.mark.long
@@ -121,39 +107,31 @@ def test_a_run_may_begin_while_another_thread_imports_its_parts(tmp_path):
         "import sys\nsys.importing.set()\nsys.begun.wait(0.5)\n"
         "async def meter(node):\n    node.record(value=1)\n"
     )
-    assert (
-        script(
-            """
+    source = """
         import sys, threading
         sys.importing, sys.begun = threading.Event(), threading.Event()
-        other = threading.Thread(target=il.run, args=({"devices": {"meter": {"program": "slow:meter"}}},))
+        other = threading.Thread(target=il.run,\
+ args=({"devices": {"meter": {"program": "slow:meter"}}},))
         other.start()
         sys.importing.wait()
         print(len(il.run(PLANT).telemetry))
-        """,
-            tmp_path,
-        )
-        == "30\n"
-    )
+        """
+    assert script(source, tmp_path) == "30\n"
 
 
 @pytest.mark.long
 def test_results_from_a_process_pool_outlive_it(tmp_path):
-    assert (
-        script(
-            """
+    source = """
         from concurrent.futures import ProcessPoolExecutor
 
         with ProcessPoolExecutor(1) as pool:
             results = list(pool.map(il.run, [PLANT, PLANT], [1, 2]))
             study = pool.submit(il.sweep, PLANT, repetitions=2).result()
             error = pool.submit(il.sweep, {"devices": {"a": {"program": repr}}}).exception()
-        print([len(result.telemetry) for result in (*results, study)], type(error).__name__, len(error.failures))
-        """,
-            tmp_path,
-        )
-        == "[30, 30, 60] SweepError 1\n"
-    )
+        print([len(result.telemetry) for result in (*results, study)],\
+ type(error).__name__, len(error.failures))
+        """
+    assert script(source, tmp_path) == "[30, 30, 60] SweepError 1\n"
 
 
 def test_a_pickled_result_has_files_of_its_own_unless_they_are_kept_anyway(tmp_path):
@@ -173,13 +151,8 @@ def test_a_pickled_result_has_files_of_its_own_unless_they_are_kept_anyway(tmp_p
 
 @pytest.mark.long
 def test_files_in_the_current_folder_replace_no_module_but_scenarios_may_name_them(tmp_path):
-    for name in (
-        "platform",
-        "queue",
-        "json",
-        "bottleneck",
-        "yaml",
-    ):  # pandas looks for a package `bottleneck`
+    # pandas looks for a package `bottleneck`.
+    for name in ("platform", "queue", "json", "bottleneck", "yaml"):
         (tmp_path / f"{name}.py").write_text("async def meter(node):\n    node.record(value=1)\n")
     (tmp_path / "studies").mkdir()
     (tmp_path / "plant.py").write_text("async def meter(node):\n    node.record(value=2)\n")

@@ -45,9 +45,8 @@ def test_each_function_has_its_own_acl_and_names_what_is_missing():
     )
 
     made = answers["made"]
-    assert (
-        answers["info"].value[:2] == f"\x08{made.block + 1:c}"
-    )  # field 1 of BlockchainInfo, the height
+    # Field 1 of BlockchainInfo is the height.
+    assert answers["info"].value[:2] == f"\x08{made.block + 1:c}"
     assert made.id in answers["block"].value
     assert answers["block"].value == answers["last"].value == answers["of id"].value
     for name, said in (

@@ -281,9 +281,8 @@ def test_a_reading_counts_once_however_many_receive_it():
     result = il.run(
         plant(hosts={"publisher": {"profile": "raspberry-pi-4"}}, subscribers=3, count=4)
     )
-    assert mean(result, "energy.publisher.reading") == pytest.approx(
-        2.7 * 10, rel=0.02
-    )  # every 10 s
+    # There is a reading every 10 s.
+    assert mean(result, "energy.publisher.reading") == pytest.approx(2.7 * 10, rel=0.02)
 
 
 @pytest.mark.long
@@ -344,12 +343,8 @@ def test_joules_of_a_transaction_are_those_of_the_workload():
 def test_terminal_and_report_have_joules_only_where_there_are_figures(tmp_path, capsys):
     for name, link in (("wire", "none"), ("radio", "nb-iot")):
         (tmp_path / f"{name}.yaml").write_text(yaml.safe_dump(plant({"profile": link})))
-        assert (
-            cli.main(
-                ["run", str(tmp_path / f"{name}.yaml"), "--out", str(tmp_path / name), "--all"]
-            )
-            == 0
-        )
+        arguments = ["run", str(tmp_path / f"{name}.yaml"), "--out", str(tmp_path / name), "--all"]
+        assert cli.main(arguments) == 0
         for text in (
             capsys.readouterr().out,
             (tmp_path / name / "report.html").read_text(encoding="utf-8"),
@@ -427,12 +422,11 @@ def test_the_page_tells_how_far_published_measurements_are_off(program):
 @pytest.mark.long
 def test_the_conclusions_of_the_page_hold(program):
     wifi, mesh, lte_m, nb_iot = (program.reading(profile) for profile in program.PROFILES[:4])
-    assert (
-        wifi.radio > 60 * 0.099 > mesh.radio > max(lte_m.radio, nb_iot.radio)
-    )  # a minute of an idle ESP32
-    assert (
-        nb_iot.latency > 1.07 > nb_iot.latency / 2 and lte_m.latency > 0.63 > lte_m.latency / 2
-    )  # wakeTime
+    # An idle ESP32 uses 60 * 0.099 J in a minute.
+    assert wifi.radio > 60 * 0.099 > mesh.radio > max(lte_m.radio, nb_iot.radio)
+    # The bounds are the profiles' wakeTime.
+    assert nb_iot.latency > 1.07 > nb_iot.latency / 2
+    assert lte_m.latency > 0.63 > lte_m.latency / 2
     assert program.reading("nb-iot", "tls").radio < 1.03 * nb_iot.radio
     seldom = (
         il.Scenario.load(program.SCENARIO)

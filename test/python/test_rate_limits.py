@@ -86,9 +86,8 @@ def test_delayed_messages_arrive_at_the_rate_of_the_limit(key, value, fidelity):
 
     result = il.run(load(limit, duration="2s", payload="994B", network={"fidelity": fidelity}))
 
-    assert len(arrived(result)) == 100 and list(limited(result)) == [
-        f"delayed by mqtt.rateLimit.{key}"
-    ]
+    assert len(arrived(result)) == 100
+    assert list(limited(result)) == [f"delayed by mqtt.rateLimit.{key}"]
     assert result.telemetry["latency_s"].max() == pytest.approx(100 / 20 - 1 - 99 * 0.02, abs=0.03)
 
 
@@ -115,9 +114,8 @@ def test_a_client_that_connects_too_often_is_refused_until_it_has_a_token():
 
     result = il.run(scenario)
 
-    assert limited(result) == {
-        "refused by mqtt.rateLimit.connects": 4
-    }  # at 2, 3, 5 and 9 s; admitted at 17 s
+    # Refused at 2, 3, 5 and 9 s; admitted at 17 s.
+    assert limited(result) == {"refused by mqtt.rateLimit.connects": 4}
     assert result.telemetry["latency_s"].max() == pytest.approx(17 - 2.5, abs=0.6)
 
 

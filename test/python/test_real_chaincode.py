@@ -98,21 +98,14 @@ def test_the_contract_in_javascript_gives_the_same_tables_as_its_twin_in_cpp(exa
         ("Call", "other", "Get", "x"),
     ]
     (real, first), (built_in, second) = (
-        run(own, calls, chaincodes={"other": {"chaincode": "key-value"}})
-        for own in (examples / "key-value", "key-value")
+        run(chaincode, calls, chaincodes={"other": {"chaincode": "key-value"}})
+        for chaincode in (examples / "key-value", "key-value")
     )
 
-    assert all(real), [own.error for own in real]
+    assert all(real), [end.error for end in real]
     assert real == built_in and tables(first) == tables(second)
-    assert [own.value.split()[0] for own in real[10:17]] == [
-        "0",
-        "99",
-        "100",
-        "101",
-        "200",
-        "150",
-        "55",
-    ]
+    counts = [end.value.split()[0] for end in real[10:17]]
+    assert counts == ["0", "99", "100", "101", "200", "150", "55"]
 
 
 def compare_with_twin(examples, calls, **fabric):
@@ -120,8 +113,8 @@ def compare_with_twin(examples, calls, **fabric):
     chaincode does
     """
     real, built_in = (
-        [(end.code, end.value) for end in run(own, calls, organizations=1, **fabric)[0]]
-        for own in (examples / "key-value", "key-value")
+        [(end.code, end.value) for end in run(chaincode, calls, organizations=1, **fabric)[0]]
+        for chaincode in (examples / "key-value", "key-value")
     )
     assert real == built_in and {code for code, _ in real} <= {"OK", "VALID"}
     return [value for _, value in real]
@@ -143,33 +136,36 @@ def test_the_contract_sets_and_reads_the_policy_of_a_key(examples):
 
 @needs_node
 def test_the_contract_keeps_private_data_as_its_twin_does(examples):
-    own = "_implicit_org_Org1MSP"
+    collection = "_implicit_org_Org1MSP"
     values = compare_with_twin(
         examples,
         [
-            ("!PutPrivate", own, "a"),
-            ("!PutPrivate", own, "b"),
-            ("GetPrivate", own, "a"),
-            ("GetPrivateHash", own, "a"),
-            ("RangePrivate", own, "a", "z"),
-            ("!SetPrivateEP", own, "a", "Org1MSP"),
-            ("!DelPrivate", own, "a"),
-            ("!PurgePrivate", own, "b"),
-            ("RangePrivate", own, "a", "z"),
+            ("!PutPrivate", collection, "a"),
+            ("!PutPrivate", collection, "b"),
+            ("GetPrivate", collection, "a"),
+            ("GetPrivateHash", collection, "a"),
+            ("RangePrivate", collection, "a", "z"),
+            ("!SetPrivateEP", collection, "a", "Org1MSP"),
+            ("!DelPrivate", collection, "a"),
+            ("!PurgePrivate", collection, "b"),
+            ("RangePrivate", collection, "a", "z"),
         ],
         version="2.5",
     )
 
-    assert (
-        values[2:5] == ["secret", hashlib.sha256(b"secret").hexdigest(), "2 12"]
-        and values[-1] == "0 0"
-    )
+    assert values[2:5] == ["secret", hashlib.sha256(b"secret").hexdigest(), "2 12"]
+    assert values[-1] == "0 0"
 
 
 @needs_node
 def test_the_contract_runs_on_a_bft_channel_with_public_and_private_data(examples):
-    own = "_implicit_org_Org1MSP"
-    calls = [("!Put", "a", "1"), ("Get", "a"), ("!PutPrivate", own, "b"), ("GetPrivate", own, "b")]
+    collection = "_implicit_org_Org1MSP"
+    calls = [
+        ("!Put", "a", "1"),
+        ("Get", "a"),
+        ("!PutPrivate", collection, "b"),
+        ("GetPrivate", collection, "b"),
+    ]
     values = compare_with_twin(examples, calls, OrdererType="BFT", orderers=4)
 
     assert (values[1], values[3]) == ("1", "secret")
@@ -201,9 +197,9 @@ def test_the_contract_sees_its_history_its_proposal_its_client_and_its_peer(exam
         ],
         organizations=organizations,
     )
-    history, proposal = (json.loads(own.value) for own in ends[2:4])
+    history, proposal = (json.loads(end.value) for end in ends[2:4])
 
-    assert [(own["txId"], own["value"], own["isDelete"]) for own in history] == [
+    assert [(change["txId"], change["value"], change["isDelete"]) for change in history] == [
         (ends[1].id, "", True),
         (ends[0].id, "1", False),
     ]
@@ -213,11 +209,9 @@ def test_the_contract_sees_its_history_its_proposal_its_client_and_its_peer(exam
         "auditor",
         "Org1MSP",
     )
-    assert (
-        len(proposal["nonce"]) == 48
-        and proposal["signatureBytes"] >= 70
-        and "CN=" in proposal["client"]
-    )
+    assert len(proposal["nonce"]) == 48
+    assert proposal["signatureBytes"] >= 70
+    assert "CN=" in proposal["client"]
     assert f"INVOKE_CHAINCODE failed: transaction ID: {ends[4].id}: " in ends[4].error
 
 
@@ -259,10 +253,9 @@ def test_writes_that_are_not_awaited_do_not_reach_the_next_endorser_of_a_shared_
     ]
     ends, result = run(examples / "key-value", calls, chaincodeProcess="shared")
 
-    assert all(ends) and [own.value for own in ends[-2:]] == ["written", "0 0"]
-    (late,) = (
-        line for line in result.manifest["warnings"] if "is an await missing?" in line
-    )  # not one for each key
+    assert all(ends) and [end.value for end in ends[-2:]] == ["written", "0 0"]
+    # There is one warning, not one for each key.
+    (late,) = (line for line in result.manifest["warnings"] if "is an await missing?" in line)
     assert 'for the key "b" after its function Forget had' in late
 
 
@@ -290,15 +283,13 @@ def test_only_couchdb_refuses_the_empty_key_that_the_shim_for_node_lets_pass(exa
             examples / "key-value",
             [("!Put", "", "1"), ("Get", "")],
             organizations=1,
-            stateDatabase=own,
+            stateDatabase=database,
         )[0]
-        for own in ("goleveldb", "CouchDB")
+        for database in ("goleveldb", "CouchDB")
     )
 
-    assert (
-        level[1].value == "1"
-        and "Empty string is not supported as a key by couchdb" in couch[0].error
-    )
+    assert level[1].value == "1"
+    assert "Empty string is not supported as a key by couchdb" in couch[0].error
 
 
 @needs_node
@@ -347,9 +338,8 @@ def test_the_meters_show_their_hot_key_and_their_clock(examples):
     succeeded = rows[rows["code"] == "VALID"].groupby("round", observed=True).size()
 
     assert succeeded["own-key"] == 100
-    assert succeeded["hot-key"] == len(
-        set(rows[rows["round"] == "hot-key"]["block"].dropna())
-    )  # one in each block
+    # One transaction succeeds in each block.
+    assert succeeded["hot-key"] == len(set(rows[rows["round"] == "hot-key"]["block"].dropna()))
     assert set(result.conflicts["key"]) == {"total"}
     assert succeeded.get("clock", 0) < 100  # two calls may fall into the same millisecond
 
@@ -366,12 +356,8 @@ def test_the_commands_of_the_page_work_in_turn_with_its_one_scenario(
     monkeypatch.chdir(tmp_path)
     first, second, search, crash = commands_in(page)
     said = []
-    for arguments in (
-        first,
-        second,
-        [*search, "--as-written", "--tries", "1"],
-        crash,
-    ):  # a search takes minutes
+    # A whole search takes minutes.
+    for arguments in (first, second, [*search, "--as-written", "--tries", "1"], crash):
         assert cli.main(arguments) == 0, capsys.readouterr()
         said.append(" ".join(capsys.readouterr().out.split()))
 
@@ -399,4 +385,4 @@ def test_the_counter_in_go(examples):
         version="3.1",
     )
 
-    assert [own.value for own in ends[2:]] == ["2", "1"]
+    assert [end.value for end in ends[2:]] == ["2", "1"]

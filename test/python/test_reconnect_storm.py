@@ -134,8 +134,7 @@ def test_all_are_served_although_the_broker_and_clients_crash_in_the_storm(fidel
 
 
 def test_a_client_gives_up_a_handshake_that_has_no_answer_for_its_keep_alive():
-    """As Paho, whose socket has the keep-alive as its time-out. The broker accepts only after 30 s.
-    """
+    """Paho uses the keep-alive as its socket's timeout too. The broker accepts only after 30 s."""
     events = events_of(
         2,
         {
@@ -178,11 +177,11 @@ def test_a_client_that_crashes_loses_its_tickets_whatever_the_key():
 def test_four_threads_or_brokers_share_the_handshakes():
     threads = {"mqtt.threads": 4, "hosts.broker.cores": 4}
     brokers = {"mqtt.bridgedBrokers": 4, "faults": [{**storm.RESTART, "node": "broker*"}]}
-    one, *shared = (
-        waits_of(100, RSA, {"hosts.broker.speed": 0.05}, own)[-1] - BACK
-        for own in ({}, threads, brokers)
+    single, *shared = (
+        waits_of(100, RSA, {"hosts.broker.speed": 0.05}, settings)[-1] - BACK
+        for settings in ({}, threads, brokers)
     )
-    assert shared == pytest.approx([one / 4] * 2, rel=0.1)
+    assert shared == pytest.approx([single / 4] * 2, rel=0.1)
 
 
 def test_the_brokers_work_and_its_storm_are_those_of_mosquitto():
@@ -196,26 +195,25 @@ def test_the_brokers_work_and_its_storm_are_those_of_mosquitto():
         ("rsa-2048", "last"),
     ]:
         assert rows[key].holds, rows[key]
-    slower = (
-        SIGNATURE - storm.read_recorded()["median"]["rsa-2048", "sign"]
-    )  # is the profile's machine
+    # By this much the profile's machine is slower.
+    slower = SIGNATURE - storm.read_recorded()["median"]["rsa-2048", "sign"]
     for row in (rows["rsa-2048", "cpu"], rows["rsa-2048", "left"]):
         assert row.simulated - slower == pytest.approx(row.published, rel=storm.LIMIT_PERCENT / 100)
 
 
 def test_every_remedy_runs_and_persistent_sessions_lose_no_reading(tmp_path):
+    # RSA's keys take longer to make than the run.
     small = {
         "traffic.publishers.count": 20,
         "traffic.publishers.interval": "10s",
         "traffic.duration": "3min",
         "network.tls.certificate": "ecdsa-p256",
-    }  # RSA's keys take longer to make than the run
+    }
     table = storm.try_remedies(tmp_path, 1, small).set_index("remedy")
     assert list(table.index) == list(storm.REMEDIES) and "never" not in table.to_numpy()
     assert table["readings lost"]["persistent sessions"] == "0"
-    assert int(table["readings lost"]["none"]) == pytest.approx(
-        20 * 31 / 10, abs=5
-    )  # They are back after 31 s.
+    # They are back after 31 s.
+    assert int(table["readings lost"]["none"]) == pytest.approx(20 * 31 / 10, abs=5)
 
 
 EVENTS = """point,run,time_s,node,event,detail
@@ -262,10 +260,8 @@ def test_summary_report_and_terminal_count_the_clients_that_an_outage_hit(tmp_pa
         (2, "reconnect.dropped"): 0,
     }
     page = (tmp_path / "report.html").read_text(encoding="utf-8")
-    assert (
-        ">173 s</td>" in page
-        and ">1 of 2 never reconnected</td>" in page
-        and "Clients reconnected after" in page
-    )
+    assert ">173 s</td>" in page
+    assert ">1 of 2 never reconnected</td>" in page
+    assert "Clients reconnected after" in page
     report.print_summary(Tables(tmp_path, points))
     assert re.search(r" 2 .* 87.0 s .* 173 s .* 1,500", capsys.readouterr().out)

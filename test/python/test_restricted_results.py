@@ -27,9 +27,8 @@ def meters(**mqtt):
     answer = il.run(
         {"mqtt": mqtt, "devices": {"duration": "10s", "meter": {"program": meter, "count": 2}}}
     ).answer
-    return next(own.values[1] for own in answer.figures if own.unit == "1/s"), " ".join(
-        answer.warnings
-    )
+    rate = next(figure.values[1] for figure in answer.figures if figure.unit == "1/s")
+    return rate, " ".join(answer.warnings)
 
 
 def test_the_throughput_of_devices_excludes_what_the_acl_discards():
@@ -121,16 +120,12 @@ def test_reports_and_comparisons_hide_passwords(tmp_path, capsys):
         )
         assert cli.main(["run", str(tmp_path / "s.yaml"), "--out", str(tmp_path / name)]) == 0
 
-    assert (
-        cli.main(
-            ["compare", str(tmp_path / "a"), str(tmp_path / "b"), "--out", str(tmp_path / "c")]
-        )
-        == 0
-    )
+    arguments = ["compare", str(tmp_path / "a"), str(tmp_path / "b"), "--out", str(tmp_path / "c")]
+    assert cli.main(arguments) == 0
 
     texts = [
         capsys.readouterr().out,
-        *((tmp_path / own).read_text() for own in ("a/report.html", "c/comparison.html")),
+        *((tmp_path / page).read_text() for page in ("a/report.html", "c/comparison.html")),
     ]
     assert all("MADEUP" not in text and "(hidden)" in text for text in texts)
 

@@ -13,8 +13,8 @@ import pytest
 import iotledger as il
 
 NO_SORT = (
-    "error handling CouchDB request. Error:no_usable_index,  Status Code:400,  Reason:No index exists for this "
-    "sort, try indexing by the sort fields."
+    "error handling CouchDB request. Error:no_usable_index,  Status Code:400,  "
+    "Reason:No index exists for this sort, try indexing by the sort fields."
 )
 
 
@@ -73,9 +73,8 @@ def ask(documents, calls, **fabric):
     async def caller(node):
         for batch in documents if isinstance(documents, list) else [documents]:
             assert await node.submit("store", json.dumps(batch))
-            await node.evaluate(
-                "keys", '{"selector": {"warm": 1}}'
-            )  # later batches change parsed documents
+            # Later batches change parsed documents.
+            await node.evaluate("keys", '{"selector": {"warm": 1}}')
         for function, *arguments in calls:
             answer = await node.evaluate(function, *map(json.dumps, arguments))
             answers.append(json.loads(answer.value) if answer else answer.error)
@@ -247,24 +246,17 @@ def test_an_index_has_the_order_of_couchdb_s_collation():
 
 def test_indexes_change_the_documents_examined_but_not_the_matches():
     source = random.Random(2)
-    batches = [
-        {
-            f"k{source.randrange(150):03}": source.choice(
-                [
-                    None,
-                    *[
-                        {
-                            field: source.randrange(6)
-                            for field in source.sample("xyz", source.choice((2, 3, 3)))
-                        }
-                    ]
-                    * 9,
-                ]
-            )
-            for _ in range(150)
-        }
-        for _ in range(2)
-    ]
+
+    def draw_batch():
+        batch = {}
+        for _ in range(150):
+            key = f"k{source.randrange(150):03}"
+            fields = source.sample("xyz", source.choice((2, 3, 3)))
+            document = {field: source.randrange(6) for field in fields}
+            batch[key] = source.choice([None] + [document] * 9)  # one in ten deletes the key
+        return batch
+
+    batches = [draw_batch() for _ in range(2)]
     stored = {key: value for key, value in {**batches[0], **batches[1]}.items() if value}
     tests = {
         "$eq": int.__eq__,
@@ -274,32 +266,36 @@ def test_indexes_change_the_documents_examined_but_not_the_matches():
         "$gte": int.__ge__,
         "$ne": int.__ne__,
     }
-    selectors = [
-        {
-            field: {
-                name: source.randrange(6)
-                for name in source.sample(list(tests), source.choice((1, 1, 2)))
-            }
-            for field in source.sample("xyz", source.choice((1, 2)))
-        }
-        for _ in range(60)
-    ]
+
+    def draw_selector():
+        selector = {}
+        for field in source.sample("xyz", source.choice((1, 2))):
+            operators = source.sample(list(tests), source.choice((1, 1, 2)))
+            selector[field] = {name: source.randrange(6) for name in operators}
+        return selector
+
+    def matches(value, selector):
+        return all(
+            field in value and tests[name](value[field], bound)
+            for field, conditions in selector.items()
+            for name, bound in conditions.items()
+        )
+
+    selectors = [draw_selector() for _ in range(60)]
 
     answers, rows = ask(
-        batches, [("keys", {"selector": own}) for own in selectors], indexes=["x", ["y", "z"]]
+        batches,
+        [("keys", {"selector": selector}) for selector in selectors],
+        indexes=["x", ["y", "z"]],
     )
 
     for selector, keys, (_, row) in zip(selectors, answers, rows.iterrows()):
-        assert sorted(keys) == sorted(
-            key
-            for key, value in stored.items()
-            if all(
-                field in value and tests[name](value[field], bound)
-                for field, conditions in selector.items()
-                for name, bound in conditions.items()
-            )
-        ), selector
-        assert row["index"] == ("x" if "x" in selector else "y+z" if len(selector) == 2 else "")
+        expected = [key for key, value in stored.items() if matches(value, selector)]
+        assert sorted(keys) == sorted(expected), selector
+        if "x" in selector:
+            assert row["index"] == "x"
+        else:
+            assert row["index"] == ("y+z" if len(selector) == 2 else "")
         assert row["returned"] == len(keys) <= row["examined"] <= len(stored)
         assert row["index"] or row["examined"] == len(stored)
         assert list(selector.get("x", ())) != ["$eq"] or row["examined"] == sum(
@@ -345,9 +341,8 @@ def test_the_planner_chooses_as_couchdb_does():
 
     answers, rows = ask(SHELF, [("keys", case[0]) for case in cases], indexes=INDEXES)
 
-    assert [*rows[["index", "examined", "returned"]].itertuples(index=False, name=None)] == [
-        own[1:] for own in cases
-    ]
+    plans = rows[["index", "examined", "returned"]].itertuples(index=False, name=None)
+    assert list(plans) == [case[1:] for case in cases]
     assert answers[3] == ["k11", "k08", "k05", "k02"] and answers[-1] == ["k11", "k10"]
     assert rows["query"].iloc[3] == '{"owner": ?, "type": ?} sort ["size"]'
 
@@ -510,7 +505,9 @@ def test_the_calls_of_the_measured_network_have_its_answers(database, expected):
 
 def test_json_is_rewritten_as_go_does_but_a_write_leaves_its_own_bytes_in_the_cache():
     values = {
-        '{"n": [1e3, 1e21, 1e-7, 0.10, 12345678901234567890], "<": "\\u00e9"}': '{"\\u003c":"é","n":[1000,1e+21,1e-7,0.1,12345678901234567000]}',
+        '{"n": [1e3, 1e21, 1e-7, 0.10, 12345678901234567890], "<": "\\u00e9"}': (
+            '{"\\u003c":"é","n":[1000,1e+21,1e-7,0.1,12345678901234567000]}'
+        ),
         "[2, 1]": "[2, 1]",
         '{"a": ': '{"a": ',
     }

@@ -84,16 +84,11 @@ def test_a_saved_table_means_what_the_clean_one_does(clean, tmp_path, text):
 def test_anything_else_is_refused_in_one_line_before_a_run(tmp_path, capsys, text, said):
     (tmp_path / "summary.csv").write_text(text, encoding="utf-8")
 
-    assert (
-        cli.main(
-            ["reproduce", "validation", "--runs", str(tmp_path), "--out", str(tmp_path / "out")]
-        )
-        == 2
-    )
+    arguments = ["reproduce", "validation", "--runs", str(tmp_path), "--out", str(tmp_path / "out")]
+    assert cli.main(arguments) == 2
     (line,) = capsys.readouterr().err.splitlines()
-    assert (
-        line.startswith(f"{tmp_path / 'summary.csv'}: {said}") and not (tmp_path / "out").exists()
-    )
+    assert line.startswith(f"{tmp_path / 'summary.csv'}: {said}")
+    assert not (tmp_path / "out").exists()
 
 
 def test_a_file_of_transactions_is_read_the_same_way(tmp_path):

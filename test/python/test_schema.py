@@ -48,7 +48,7 @@ def test_every_shipped_scenario_and_example_is_valid():
     }
 
     assert len(found) > 45
-    assert {name: own for name, own in found.items() if own} == {}
+    assert {name: errors for name, errors in found.items() if errors} == {}
 
 
 @pytest.mark.parametrize("number", range(15))
@@ -62,13 +62,16 @@ def test_a_random_scenario_is_valid(number):
         "keyVerification:",
         "traffic.publishers.count: 3",
         SENSOR + "network: { link.delay: 5 ms, topology: star }",
-        "traffic: { publishers: [{ count: 2 }, { payload: 100 }] }\nnetwork: { link: { loss: 1%, delay: 0 } }",
+        "traffic: { publishers: [{ count: 2 }, { payload: 100 }] }\n"
+        "network: { link: { loss: 1%, delay: 0 } }",
         SENSOR + "network: { link: wifi, tls: { version: 1.2 } }",
         SENSOR + "faults: [{ type: crash, node: [broker, publisher1] }]",
         SENSOR
         + "sweep: { hosts.broker.cores: [1, 2], traffic.publishers.count: [1, 2], repetitions: 2 }",
-        "keyVerification: { protocol: sscp, topics: { count: 1, subscribersPerTopic: 2 }, verification: quorum }",
-        "devices: { duration: 1s, meter: { program: 'a:b' } }\nsweep: { devices.meter.parameters.x: [1, 2] }",
+        "keyVerification: { protocol: sscp, topics: { count: 1, subscribersPerTopic: 2 }, "
+        "verification: quorum }",
+        "devices: { duration: 1s, meter: { program: 'a:b' } }\n"
+        "sweep: { devices.meter.parameters.x: [1, 2] }",
         "devices.duration: 1s\ndevices.meter.program: 'a:b'",
         LEDGER + "fabric: { organizations: 16 }",
         LEDGER + "fabric: { organizations: [Farm, { name: Mill }] }",

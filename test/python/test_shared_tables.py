@@ -114,9 +114,8 @@ def test_a_shared_run_is_merged_with_later_runs_as_if_it_were_not(tmp_path, no_r
         )
     publish(shared)
     before = contents(shared / RUN)
-    os.link(
-        shared / RUN / "events.csv", shared / "events.csv.part"
-    )  # as a killed process may leave it
+    # A killed process may leave this link.
+    os.link(shared / RUN / "events.csv", shared / "events.csv.part")
 
     assert publish(shared, 2) == publish(plain, 2)
     for out in (plain, shared):
@@ -138,7 +137,7 @@ def test_a_kill_at_any_moment_leaves_the_run_valid(tmp_path, monkeypatch, no_rep
         merged = publish(tmp_path / "whole")
 
     assert any(
-        len({own.startswith(b"point") for own in contents(out / RUN).values()}) == 2
+        len({content.startswith(b"point") for content in contents(out / RUN).values()}) == 2
         for out in moments
     )
     for out in moments:

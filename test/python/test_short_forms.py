@@ -138,9 +138,8 @@ def test_a_sweep_over_the_number_of_organizations_has_a_numeric_axis():
 
     sizes = result.transactions.groupby("fabric.organizations")["envelope_bytes"].mean()
     assert list(sizes.index) == [1, 2, 10]
-    assert sizes[10] - sizes[2] == pytest.approx(
-        8 * (sizes[2] - sizes[1]), rel=0.02
-    )  # an endorsement of each
+    # Each organization adds an endorsement.
+    assert sizes[10] - sizes[2] == pytest.approx(8 * (sizes[2] - sizes[1]), rel=0.02)
     assert list(result.plot("create.latency").axes[0].lines[0].get_xdata()) == [1, 2, 10]
 
 
@@ -148,7 +147,8 @@ def test_short_forms_can_be_set_and_then_changed_in_part():
     scenario = (
         il.Scenario.of(LEDGER).set("organizations", 3).set("fabric.organizations[Org3].peers", 2)
     )
-    assert [own["peers"] for own in resolved(scenario)["fabric"]["organizations"]] == [1, 1, 2]
+    organizations = resolved(scenario)["fabric"]["organizations"]
+    assert [organization["peers"] for organization in organizations] == [1, 1, 2]
 
     scenario = il.Scenario.of({**TRAFFIC, "network.link": "wifi"}).set("network.link.loss", 0.5)
     link = resolved(scenario)["network"]["link"]
@@ -167,9 +167,8 @@ def test_find_searches_the_number_of_organizations(quick):
 
     assert (limit.key, limit.value, limit.beyond) == ("fabric.organizations", 3, 4)
     assert limit.tries["fabric.organizations"].max() == 4  # no costly leap
-    with pytest.raises(
-        ValueError, match="--set fabric.organizations=2"
-    ):  # it would drop each one's second peer
+    # It would drop each organization's second peer.
+    with pytest.raises(ValueError, match="--set fabric.organizations=2"):
         il.find(LEDGER, "organizations", "max latency < 1s")
 
 
@@ -202,14 +201,13 @@ def test_find_searches_the_number_of_organizations(quick):
     ],
 )
 def test_a_list_of_nodes_gives_the_results_of_a_fault_for_each(base, faults):
-    each = [{**fault, "node": node} for fault in faults for node in fault["node"]]
+    single_faults = [{**fault, "node": node} for fault in faults for node in fault["node"]]
     listed = tables({**base, "faults": faults})
 
-    assert listed == tables({**base, "faults": each})
+    assert listed == tables({**base, "faults": single_faults})
     assert all(f",{fault['type']},".encode() in listed["events.csv"] for fault in faults)
-    changed = resolved(il.Scenario.of({**base, "faults": faults}).set("faults[1].at", "4s"))[
-        "faults"
-    ]
+    scenario = il.Scenario.of({**base, "faults": faults}).set("faults[1].at", "4s")
+    changed = resolved(scenario)["faults"]
     assert changed[1]["node"] == faults[1]["node"] and changed[1]["at"] == "4s" != changed[0]["at"]
 
 

@@ -51,9 +51,8 @@ def test_the_board_is_asleep_booting_or_idle(fidelity):
     (row,) = used(il.run(sleepers(fidelity=fidelity))).itertuples()
     asleep, booting, awake = row.sleep_j / 0.001, row.wake_j / 0.1, row.idle_j / 0.1
     assert booting == pytest.approx(10 * 0.3)
-    assert awake == pytest.approx(
-        10 * 8 * ONE_WAY, abs=0.05
-    )  # SYN, CONNECT, PUBLISH, DISCONNECT, and their answers
+    # SYN, CONNECT, PUBLISH, DISCONNECT, and their answers.
+    assert awake == pytest.approx(10 * 8 * ONE_WAY, abs=0.05)
     assert asleep + booting + awake == pytest.approx(row.measured_s)
     assert row.energy_j == pytest.approx(row.sleep_j + row.wake_j + row.idle_j)
 
@@ -188,9 +187,8 @@ def test_power_save_delays_only_packets_to_the_node(own_link, fidelity):  # noqa
         plant(fidelity=fidelity, links=[{"nodes": "subscriber1", **link}], interval="1010ms")
     )
     waits = latencies(down) - latencies(down).min()
-    assert waits.mean() == pytest.approx(0.045, abs=0.002) and waits.max() == pytest.approx(
-        0.09, abs=0.002
-    )
+    assert waits.mean() == pytest.approx(0.045, abs=0.002)
+    assert waits.max() == pytest.approx(0.09, abs=0.002)
     (row,) = used(down, "subscriber").itertuples()
     assert row.radio_j == pytest.approx(row.measured_s / 0.1 * 0.001, rel=0.02)
     assert latencies(il.run(plant(link, fidelity, interval="1010ms"))).max() < ONE_WAY + 0.003

@@ -25,9 +25,8 @@ def told(folder, points=POINTS[:1], **tables):
         (folder / f"{name}.csv").write_text("\n".join([*lines, ""]), encoding="utf-8")
     found = Tables(folder, points)
     page = report.page(found, summary.summarise(found), 1, "name: x")
-    (section,) = [
-        own for _, sections in page["chapters"] for own in sections if "Tail latency" in own.heading
-    ]
+    sections = [section for _, chapter in page["chapters"] for section in chapter]
+    (section,) = [section for section in sections if "Tail latency" in section.heading]
     return [dict(zip(section.tables[0].head, row, strict=True)) for row in section.tables[0].rows]
 
 
@@ -37,14 +36,17 @@ def cells(rows, *heads):
 
 def test_each_point_has_its_own_slowest_and_their_own_cause(tmp_path):
     def line(point, network, broker, outcome="ok"):
-        return f"{point},1,pubcheck,a,b,0,{network + broker},{network + broker},{outcome},0,0,{network},{broker},0,1"
+        return (
+            f"{point},1,pubcheck,a,b,0,{network + broker},{network + broker},{outcome},"
+            f"0,0,{network},{broker},0,1"
+        )
 
     rows = told(
         tmp_path,
         POINTS,
         operations=[
-            "point,run,operation,source,target,start_s,end_s,latency_s,outcome,keygen_s,crypto_s,network_s,broker_s,"
-            "device_s,bytes",
+            "point,run,operation,source,target,start_s,end_s,latency_s,outcome,"
+            "keygen_s,crypto_s,network_s,broker_s,device_s,bytes",
             line(1, 6, 1),
             *[line(1, 2, 1)] * 198,
             line(1, 4, 3),
@@ -103,9 +105,9 @@ def test_the_commit_of_a_transaction_is_divided_by_its_block(tmp_path, channels,
 
 def test_requests_have_their_steps(tmp_path):
     def line(act):
+        act_place = list(REQUEST_STEPS).index("act")
         ends = [
-            act * (place >= list(REQUEST_STEPS).index("act")) + place + 1
-            for place in range(len(REQUEST_STEPS))
+            (act if place >= act_place else 0) + place + 1 for place in range(len(REQUEST_STEPS))
         ]
         return f"1,0,{','.join(map(str, ends))},{ends[-1]},ok"
 
@@ -166,13 +168,10 @@ def plant(fidelity="message", subscribers=None, publishers=None, **more):
 def test_the_ways_of_telemetry_are_those_of_its_links(scenario):
     rows = il.run(scenario).telemetry
 
-    assert len(rows) >= 40 and list(rows[PARTS].sum(axis=1, skipna=False)) == pytest.approx(
-        list(rows["latency_s"])
-    )
-    assert (
-        rows["to_broker_s"].between(0.030, 0.031).all()
-        and rows["to_subscriber_s"].between(0.070, 0.071).all()
-    )
+    assert len(rows) >= 40
+    assert list(rows[PARTS].sum(axis=1, skipna=False)) == pytest.approx(list(rows["latency_s"]))
+    assert rows["to_broker_s"].between(0.030, 0.031).all()
+    assert rows["to_subscriber_s"].between(0.070, 0.071).all()
 
 
 def test_a_queue_in_the_broker_is_time_in_the_broker(tmp_path):
@@ -190,7 +189,7 @@ def test_a_queue_in_the_broker_is_time_in_the_broker(tmp_path):
     assert told(tmp_path)[0]["main cause"].startswith("in the broker")
 
 
-def test_a_message_that_waits_for_its_subscriber_is_in_the_broker_and_a_lost_one_tells_how_far_it_came():
+def test_a_message_that_waits_for_its_subscriber_is_in_the_broker_and_a_lost_one_tells_how_far_it_came():  # noqa: E501
     faults = [{"type": "crash", "node": "subscriber1", "at": "5s", "until": "15s"}]
     kept, lost = (
         il.run(plant(subscribers={"count": 1}, mqtt={"qos": qos}, faults=faults)).telemetry
@@ -200,8 +199,6 @@ def test_a_message_that_waits_for_its_subscriber_is_in_the_broker_and_a_lost_one
     late = kept.query("latency_s > 1")
     assert len(late) > 10 and (late["latency_s"] - late["in_broker_s"] < 0.5).all()
     lost = lost.query("outcome == 'lost'")
-    assert (
-        len(lost) > 10
-        and lost["to_broker_s"].notna().all()
-        and lost["to_subscriber_s"].isna().all()
-    )
+    assert len(lost) > 10
+    assert lost["to_broker_s"].notna().all()
+    assert lost["to_subscriber_s"].isna().all()

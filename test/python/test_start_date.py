@@ -17,7 +17,8 @@ fabric: { startDate: %s, organizations: 2, orderers: 1, BatchTimeout: 100ms }
 workload:
   sdk: %s
   operations: { tell: { function: tell, arguments: ["${time}"] } }
-  rounds: [{ label: r, operation: tell, txNumber: 1, rateControl: { type: fixed-rate, opts: { tps: 1 } } }]
+  rounds: [{ label: r, operation: tell, txNumber: 1,\
+ rateControl: { type: fixed-rate, opts: { tps: 1 } } }]
 """
 SEEN = []
 
@@ -58,9 +59,11 @@ def test_timestamps_and_the_placeholder_count_from_the_date(tmp_path, written, m
 @pytest.mark.newest
 def test_dates_are_texts_in_stored_results_and_can_be_swept(tmp_path, capsys):
     (tmp_path / "s.yaml").write_text(
-        "network: { fidelity: message }\nfabric: { organizations: 1, orderers: 1, chaincode: key-value }\n"
+        "network: { fidelity: message }\n"
+        "fabric: { organizations: 1, orderers: 1, chaincode: key-value }\n"
         "workload:\n  operations: { put: { function: Put, arguments: [2024-01-01, a] } }\n"
-        "  rounds: [{ label: r, operation: put, txNumber: 1, rateControl: { type: fixed-rate, opts: { tps: 1 } } }]\n"
+        "  rounds: [{ label: r, operation: put, txNumber: 1, "
+        "rateControl: { type: fixed-rate, opts: { tps: 1 } } }]\n"
         "sweep: { fabric.startDate: [2027-03-01, 2028-03-01T10:00:00Z] }\n"
     )
     command = ["run", str(tmp_path / "s.yaml"), "--out", str(tmp_path / "out"), "--jobs", "1"]
@@ -76,8 +79,8 @@ def test_dates_are_texts_in_stored_results_and_can_be_swept(tmp_path, capsys):
     "scenario, date",
     [
         *(
-            ("fabric-quickstart", own)
-            for own in (
+            ("fabric-quickstart", date)
+            for date in (
                 "now",
                 "2027-02-29",
                 "2027-13-01",

@@ -193,9 +193,9 @@ def test_a_new_simulation_closes_the_one_before_but_waits_for_another_threads():
     results = []
     thread = threading.Thread(target=lambda: results.append(il.run(PLANT)))
     thread.start()
-    own = second.finish()
+    second_result = second.finish()
     thread.join()
 
     with pytest.raises(RuntimeError, match="this run is over"):
         first.run_for(1)
-    assert tables(own) == tables(results[0])
+    assert tables(second_result) == tables(results[0])

@@ -23,7 +23,8 @@ network: { fidelity: message, link: { rate: 1Gbps, delay: 1ms } }
 crypto: { execution: modelled }
 fabric: { organizations: [{ name: Org1 }, { name: Org2 }], orderers: 3, BatchTimeout: 2s }
 workload:
-  rounds: [{ label: make, operation: CreateAsset, txDuration: 14, rateControl: { type: fixed-rate, opts: { tps: 2 } } }]
+  rounds: [{ label: make, operation: CreateAsset, txDuration: 14,\
+ rateControl: { type: fixed-rate, opts: { tps: 2 } } }]
 """
 QUEUE = """
 network: { fidelity: message, link: { rate: 1Gbps, delay: 5ms } }
@@ -102,8 +103,8 @@ def test_a_stop_ends_a_freeze_and_misses_a_node_that_is_down():
         fault("restart", "publisher1", 5),
     )
 
-    own = result.events.query("node == 'publisher1' and time_s <= 5")
-    assert list(own["event"]) == [
+    publisher_events = result.events.query("node == 'publisher1' and time_s <= 5")
+    assert list(publisher_events["event"]) == [
         "freeze",
         "stop",
         "freeze-ended",
@@ -189,9 +190,8 @@ def test_a_stopped_reader_is_replaced_at_the_next_heartbeat_and_a_crashed_one_af
 def test_the_shipped_scenario_gains_by_a_stop_only_in_the_queue(quick, tmp_path):
     result = il.sweep(il.Scenario.load(SHIPPED), out=tmp_path, jobs=1)
 
-    crashed_queue, stopped_queue, crashed_leader, stopped_leader = result.requests.groupby("point")[
-        "latency_s"
-    ].max()
+    slowest = result.requests.groupby("point")["latency_s"].max()
+    crashed_queue, stopped_queue, crashed_leader, stopped_leader = slowest
     assert crashed_queue > 7 - 2  # fenced after 7 to 9 s; each application sends every 2 s
     assert stopped_queue < 2
     assert stopped_leader == crashed_leader

@@ -1,7 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What a chaincode can ask of its peer. The rules are those of Fabric's core/chaincode/handler.go.
+"""What a chaincode can ask of its peer.
+
+The rules are those of Fabric's core/chaincode/handler.go.
 """
 
 import base64
@@ -39,7 +41,10 @@ class Probe:
 
     def page_and_write(self, state, first):
         for step in (first, "page" if first == "write" else "write"):
-            state.page(1) if step == "page" else self.put(state, "a", "b")
+            if step == "page":
+                state.page(1)
+            else:
+                self.put(state, "a", "b")
 
     def first_of_range(self, state):
         state["first"] = list(itertools.islice(state.scan(prefix="k"), 3))
@@ -165,9 +170,9 @@ def test_history_bytes_and_statuses():
             sent.append((node.now, await node.submit(*call)))
             await node.sleep(1)
         history = (await ask(node, "history", "a"))[::-1]
-        assert [own[0] for own in history] == [transaction.id for _, transaction in sent]
+        assert [change[0] for change in history] == [transaction.id for _, transaction in sent]
         assert history[2][1] - history[0][1] == pytest.approx(sent[2][0] - sent[0][0], abs=0.005)
-        assert [own[2] for own in history] == ["\udcff\0\udcfe", None, "\udc80"]
+        assert [change[2] for change in history] == ["\udcff\0\udcfe", None, "\udc80"]
         assert (await node.evaluate("get", "a")).value == "\udc80"
         assert (await node.submit("answer", 399))[:3] == (True, "VALID", "made")
         assert (await node.evaluate("answer", 400)).error.endswith("chaincode response 400, a note")
@@ -246,9 +251,8 @@ def test_key_value_stores_and_counts():
             ("CreateAsset", "z", "red", 1, "Tom", 2),
         ):
             assert await node.submit(*call)
-        assert (
-            await value("Range", "k", "l") == "30 2160"
-        )  # as for the 30 documents of the measured chaincode
+        # As for the 30 documents of the measured chaincode.
+        assert await value("Range", "k", "l") == "30 2160"
         assert await value("RangePage", "k", "l", 10, "k000005") == "10 720 k000015"
         assert [await value("Get", key) for key in "ab"] == ["", "x"]
         assert json.loads(await value("Get", "z"))["Owner"] == "Tom"
@@ -295,7 +299,7 @@ def test_certificates_carry_the_attributes_of_the_scenario(execution):
         "User1@org2.example.com": ("Org2MSP", {}),
         "caller1@org1.example.com": ("Org1MSP", {"role": "meter", "abac.creator": "true"}),
     }
-    client, (own, go, node, other) = seen["User1@org1.example.com"]
+    client, (identity, go, node, other) = seen["User1@org1.example.com"]
 
     def openssl(*options):
         return subprocess.run(
@@ -314,7 +318,7 @@ def test_certificates_carry_the_attributes_of_the_scenario(execution):
         '{"attrs":{"abac.creator":"true","role":"maker"}}'
         in openssl("-text").partition("1.2.3.4.5.6.7.8.1")[2]
     )
-    assert (own, base64.b64decode(go).decode(), node) == (
+    assert (identity, base64.b64decode(go).decode(), node) == (
         client.id,
         joined("RFC2253"),
         joined("compat"),
@@ -349,9 +353,9 @@ def test_a_further_chaincode_has_its_own_keys_and_policy():
 
     sizes = result.transactions.groupby("round")["envelope_bytes"].max()
     assert len(result.transactions) == 8 + 4
-    assert (
-        sizes["token/Put"] < 3500 and sizes["any/Put"] < 3500
-    )  # one endorsement; two take 4,000 B
+    # One endorsement; two take 4,000 B.
+    assert sizes["token/Put"] < 3500
+    assert sizes["any/Put"] < 3500
 
 
 def test_a_further_chaincode_has_its_own_collections_and_indexes():

@@ -32,10 +32,10 @@ ROUND = {
 
 
 def made(scenario, **settings):
-    own = il.Scenario.of(scenario)
+    changed = il.Scenario.of(scenario)
     for key, value in settings.items():
-        own.set(key, value)
-    return own
+        changed.set(key, value)
+    return changed
 
 
 def means(result):
@@ -85,9 +85,8 @@ def test_the_rows_of_a_wait_are_marked_and_a_sensor_keeps_one_row():
     assert sensor.idle_j == pytest.approx(30e-6 * sensor.measured_s)
     assert broker["measured_s"].sum() == pytest.approx(sensor.measured_s)
     assert list(broker["measured_s"] > 0) == list(broker["time_s"] <= sensor.measured_s)
-    assert broker["idle_j"].sum() == pytest.approx(
-        40 * sensor.time_s
-    )  # its rows of the wait are complete
+    # The broker's rows of the wait are complete.
+    assert broker["idle_j"].sum() == pytest.approx(40 * sensor.time_s)
 
 
 def test_a_wait_that_the_time_limit_ends_does_not_count():
@@ -104,10 +103,8 @@ def test_a_wait_that_ends_in_a_delivery_counts():
     result = il.run(late)
     assert means(result)["telemetry.delivery"] == 1
     for _, rows in result.resources.groupby("node"):
-        assert (
-            rows["measured_s"].sum() == pytest.approx(rows["time_s"].max())
-            and rows["time_s"].max() > 700
-        )
+        assert rows["measured_s"].sum() == pytest.approx(rows["time_s"].max())
+        assert rows["time_s"].max() > 700
 
 
 def test_a_wait_for_a_node_that_never_connects_does_not_count():
@@ -217,7 +214,7 @@ def test_partitions_leave_out_the_same_time():
         "traffic": {"duration": "200s", "publishers": {"count": 3, "interval": "1min"}},
     }
     short, long = with_timeouts(
-        bridged, "traffic.patience", ("10s", "70s"), lambda own: il.sweep(own, cores=2)
+        bridged, "traffic.patience", ("10s", "70s"), lambda scenario: il.sweep(scenario, cores=2)
     )
     assert usage(short)["energy.broker.reading"] == pytest.approx(
         usage(long)["energy.broker.reading"], rel=0.001

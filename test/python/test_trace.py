@@ -131,9 +131,8 @@ def test_links_of_an_idle_network_take_their_delay_and_size_by_rate(fidelity):
         [8 * size / 1e6, 0.010, 8 * size / 10e6, 0.002], abs=NS
     )
     work = path.spans.query("node == 'broker' and kind == 'computation'")
-    assert work["duration_s"].tolist() == pytest.approx(
-        [0.003, 0.004], abs=2e-5
-    )  # the socket costs a little more
+    # The socket costs a little more.
+    assert work["duration_s"].tolist() == pytest.approx([0.003, 0.004], abs=2e-5)
     assert work["duration_s"].sum() == pytest.approx(result.telemetry.loc[5, "in_broker_s"], abs=NS)
     check_whole(path, *result.telemetry.loc[5, ["sent_s", "latency_s"]])
 
@@ -212,9 +211,8 @@ def test_under_load_a_message_passes_the_times_of_its_own_row(fidelity):
         assert passes(path, row["sent_s"] + row["to_broker_s"] + row["in_broker_s"])
         assert passes(path, row["sent_s"] + row["to_broker_s"])
         assert set(path.spans["node"]) - {row["receiver"]} == {row["publisher"], "broker"}
-        assert total(path, kind="propagation", peer="broker") == pytest.approx(
-            0.012, abs=NS
-        )  # one way, once
+        # One way, once.
+        assert total(path, kind="propagation", peer="broker") == pytest.approx(0.012, abs=NS)
 
 
 @FIDELITIES
@@ -293,9 +291,8 @@ def test_the_packets_of_an_earlier_message_are_a_queue():
     }
     path = il.trace(il.run(scenario), scenario=scenario)
 
-    assert total(path, name="link queue", link="a1") == pytest.approx(
-        8 * 8000 / 1e6, abs=0.012
-    )  # one packet
+    # The wait is for one packet.
+    assert total(path, name="link queue", link="a1") == pytest.approx(8 * 8000 / 1e6, abs=0.012)
     assert total(path, kind="transmission", node="a1", link="a1") == pytest.approx(
         8 * 3000 / 1e6, abs=0.012
     )
@@ -307,9 +304,8 @@ def test_the_first_call_waits_for_its_connection(fidelity):
 
     path = il.trace(result, "transactions:0")  # its gateway has not called this orderer yet
 
-    assert total(path, name="wait for a connection") == pytest.approx(
-        2 * 0.004, abs=5e-4
-    )  # TCP's handshake, HTTP/2's
+    # The handshakes of TCP and of HTTP/2.
+    assert total(path, name="wait for a connection") == pytest.approx(2 * 0.004, abs=5e-4)
     assert total(path, name="gRPC send queue and flow control") < 0.001
 
 
@@ -358,9 +354,8 @@ def test_attacks_without_an_event_at_their_begin_are_faults():
         }
     )
 
-    path = il.trace(
-        result, f"operations:{result.operations['latency_s'].where(lambda own: own < 30).idxmax()}"
-    )
+    slowest = result.operations["latency_s"].where(lambda latency: latency < 30).idxmax()
+    path = il.trace(result, f"operations:{slowest}")
 
     assert sorted(path.faults.fillna(-1).values.tolist()) == [
         ["flood", "attacker1", 0.001, 60],
@@ -421,9 +416,8 @@ def test_perfetto_reads_each_span_to_the_nanosecond(requests, tmp_path):
         begin + length for _, begin, length in spans[:-1]
     ]
     named = [(event["tid"], event["pid"]) for event in events if event["name"] == "thread_name"]
-    assert len(dict(named)) == len(named) and set(named) == {
-        (event["tid"], event["pid"]) for event in events
-    }
+    assert len(dict(named)) == len(named)
+    assert set(named) == {(event["tid"], event["pid"]) for event in events}
     for flow in (event for event in events if event["ph"] in "sf"):
         assert any(
             tid == flow["tid"] and 0 <= int(flow["ts"] * 1000) - begin < length
@@ -474,7 +468,8 @@ def test_the_report_has_the_command_for_the_slowest_rows_of_each_table(study, re
 @pytest.mark.long
 def test_the_commands_of_the_report_count_unfinished_messages(quick, tmp_path):
     (tmp_path / "endless.py").write_text(
-        "async def meter(node):\n    while True:\n        await node.publish('t', size=50, qos=1)\n",
+        "async def meter(node):\n    while True:\n"
+        "        await node.publish('t', size=50, qos=1)\n",
         encoding="utf-8",
     )
     (tmp_path / "plant.yaml").write_text(
@@ -535,24 +530,16 @@ def test_the_command_writes_three_files_and_leaves_the_result_as_it_is(study, ca
     rows = il.Result(study).publishes.query("point == 2 and run == 2")
     index = rows["latency_s"].idxmax()
 
-    assert (
-        cli.main(
-            ["trace", str(study), "--slowest", "--table", "publishes", "--point", "2", "--run", "2"]
-        )
-        == 0
-    )
+    selection = ["--slowest", "--table", "publishes", "--point", "2", "--run", "2"]
+    assert cli.main(["trace", str(study), *selection]) == 0
 
     lines = capsys.readouterr().out.splitlines()
     assert f"publishes:{index} of plant, delay 50ms, run 2" in lines[1]
     assert len(lines) <= 25 and max(len(line) for line in lines[:-3]) <= 100
     assert contents(study) == before
     stem = study / "traces" / f"publishes-{index}"
-    texts = [
-        own.text
-        for own in ElementTree.parse(stem.with_suffix(".svg")).iter(
-            "{http://www.w3.org/2000/svg}text"
-        )
-    ]
+    drawing = ElementTree.parse(stem.with_suffix(".svg"))
+    texts = [element.text for element in drawing.iter("{http://www.w3.org/2000/svg}text")]
     assert texts[0].startswith(f"<b>&' from {rows.loc[index, 'node']}")
     assert "<b>" not in stem.with_suffix(".html").read_text(encoding="utf-8")
     events = json.loads(stem.with_suffix(".json").read_text(encoding="utf-8"))["traceEvents"]

@@ -49,7 +49,7 @@ MEASURED = """measured:
 
 
 def costs_of(result):
-    return {own.title.removeprefix("the "): own for own in result.answer.trust.costs}
+    return {cost.title.removeprefix("the "): cost for cost in result.answer.trust.costs}
 
 
 def own_copy(path, shipped, measured=""):
@@ -71,8 +71,7 @@ def page(name):
 
 @pytest.fixture(scope="module")
 def study(tmp_path_factory):
-    """A sweep over organizations with a Fabric profile of the user's, which is deleted afterwards.
-    """
+    """A sweep over organizations with a user's Fabric profile, which is deleted afterwards."""
     folder = tmp_path_factory.mktemp("trust")
     scenario = {
         **LEDGER,
@@ -110,17 +109,16 @@ def test_the_load_is_that_of_the_raw_tables(study):
 
 
 def test_a_joined_range_can_be_read_and_covers_its_runs(study, tmp_path):
-    each = [ranges.of_ledger(study._tables(), point) for point in (1, 2)]
-    joined = ranges.join(each)
+    per_point = [ranges.of_ledger(study._tables(), point) for point in (1, 2)]
+    joined = ranges.join(per_point)
     error = accuracy.error_of([0.1, -0.2, 0.05, -0.15], "latency")
     (tmp_path / "a.yaml").write_text(
         yaml.safe_dump({"measured": {"setup": "x", "error": error, "range": joined}})
     )
     read = accuracy.check_file(tmp_path / "a.yaml")
 
-    assert (joined["organizations"], joined["orderers"]) == ([2, 4], 3) and ranges.join(
-        [joined, *each]
-    ) == joined
+    assert (joined["organizations"], joined["orderers"]) == ([2, 4], 3)
+    assert ranges.join([joined, *per_point]) == joined
     assert read["error"] == {
         "of": "latency",
         "values": 4,
@@ -128,7 +126,8 @@ def test_a_joined_range_can_be_read_and_covers_its_runs(study, tmp_path):
         "within15": 0.75,
         "largest": 0.2,
     }
-    assert not [own for properties in each for own in ranges.departures(properties, read["range"])]
+    for properties in per_point:
+        assert not list(ranges.departures(properties, read["range"]))
 
 
 @pytest.mark.parametrize(
@@ -141,7 +140,8 @@ def test_a_joined_range_can_be_read_and_covers_its_runs(study, tmp_path):
     ],
 )
 def test_only_a_large_step_leaves_the_range(tps, said):
-    assert [own.text for own in ranges.departures({"tps": tps}, {"tps": [10, 80]})] == said
+    departures = ranges.departures({"tps": tps}, {"tps": [10, 80]})
+    assert [departure.text for departure in departures] == said
 
 
 def test_a_moved_result_keeps_its_facts_also_without_its_copies_or_while_unfinished(
@@ -187,8 +187,8 @@ def test_only_the_costs_and_operations_in_use_are_named():
         "network.links": [{"nodes": "publisher*", "profile": "none"}],
     }
     plain, secured = (
-        costs_of(il.run({**TRAFFIC, **board, **wired, "network.transport": own}))
-        for own in ("tcp", "tls")
+        costs_of(il.run({**TRAFFIC, **board, **wired, "network.transport": transport}))
+        for transport in ("tcp", "tls")
     )
     rows = yaml.safe_load((PROFILES / "esp32.yaml").read_text(encoding="utf-8"))["operations"]
 
@@ -198,10 +198,8 @@ def test_only_the_costs_and_operations_in_use_are_named():
         "default broker cost model",
     }
     assert plain["host profile esp32"].estimated == ["busy power", "socket-read", "socket-write"]
-    assert (
-        secured["host profile esp32"].estimated[0] == "x509-verify"
-        and rows["x509-verify"]["estimated"] is True
-    )
+    assert secured["host profile esp32"].estimated[0] == "x509-verify"
+    assert rows["x509-verify"]["estimated"] is True
     assert "aes-256-gcm-encrypt" in secured["host profile esp32"].partly_estimated
 
 
@@ -268,10 +266,8 @@ def test_own_profiles_without_the_key_and_those_of_calibrate(tmp_path):
     )
     assert found["host profile host"].basis == "measured on AMD EPYC, 2 processors, Linux x86_64"
     assert found["broker profile broker"].basis == "measured on none on made up"
-    assert (
-        found["broker profile broker"].error["fitted"]
-        and not found["broker profile broker"].outside
-    )
+    assert found["broker profile broker"].error["fitted"]
+    assert not found["broker profile broker"].outside
 
 
 @pytest.mark.parametrize(
@@ -343,7 +339,7 @@ def test_run_compare_and_find_print_the_line_and_end_their_json_with_it(
         "run", "a.yaml", "--set", "sweep={network.link.profile: [lte-m, wifi]}", "--out", "b"
     )
     assert f"trust: {swept['text']}" in said
-    assert {own["profile"]: own["points"] for own in swept["costs"]} == {
+    assert {cost["profile"]: cost["points"] for cost in swept["costs"]} == {
         None: [1, 2],
         "lte-m": [1],
         "wifi": [2],
@@ -433,9 +429,8 @@ def test_the_facts_of_the_broker_and_of_the_defaults_are_those_of_their_measurem
         profile_facts.built_in()[name]["measured"]["range"] for name in ("Fabric", "broker")
     )
 
-    assert {key: error[key] for key in ("mean", "largest")} == yaml.safe_load(text)["cpu"]["busy"][
-        "residual"
-    ]
+    residual = yaml.safe_load(text)["cpu"]["busy"]["residual"]
+    assert {key: error[key] for key in ("mean", "largest")} == residual
     assert 2 * error["values"] == len(re.findall(r"(?m)^#   \d .*us$", text))  # busy and isolated
     for key, column in (("tps", "tps"), ("envelopeBytes", "env_bytes_mean")):
         assert fabric[key] == pytest.approx([runs[column].min(), runs[column].max()], rel=0.005)

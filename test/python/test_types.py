@@ -91,19 +91,17 @@ def test_an_editor_completes_names(typed, names, tmp_path, monkeypatch):
 
 def test_help_describes_all_that_is_public():
     for name in il.__all__:
-        thing = getattr(il, name)
-        members = (
-            [
+        public = getattr(il, name)
+        members = []
+        if inspect.isclass(public):
+            members = [
                 member
-                for called, member in vars(thing).items()
+                for called, member in vars(public).items()
                 if not called.startswith("_")
                 and (inspect.isfunction(member) or isinstance(member, property))
             ]
-            if inspect.isclass(thing)
-            else []
-        )
 
         assert name in dir(il)
-        assert [each for each in (thing, *members) if not inspect.getdoc(each)] == []
-    for thing in (il.run, il.sweep, il.Node, il.Simulation, il.Result, il.State):
-        assert not re.search(r"@(param|throws|return)", pydoc.render_doc(thing)), thing
+        assert [member for member in (public, *members) if not inspect.getdoc(member)] == []
+    for public in (il.run, il.sweep, il.Node, il.Simulation, il.Result, il.State):
+        assert not re.search(r"@(param|throws|return)", pydoc.render_doc(public)), public

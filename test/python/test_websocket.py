@@ -15,20 +15,17 @@ from test_pcap import judge, tshark
 from test_trace import HEADERS, check_whole
 
 FIDELITIES = pytest.mark.parametrize("fidelity", ["packet", "message"])
-RATE, DELAY = (
-    1e6,
-    0.05,
-)  # [bit/s] and [s] of the publisher's link; all other links take almost no time
+# The publisher's link. All other links take almost no time.
+RATE = 1e6  # [bit/s]
+DELAY = 0.05  # [s]
 SENSOR = """
 network: { link: { rate: 100Gbps, delay: 0s }, trunk: { rate: 100Gbps, delay: 0s },
            links: [{ nodes: publisher, rate: 1Mbps, delay: 50ms }] }
 mqtt: { webSocket: true, qos: 1 }
 traffic: { duration: 6s, publishers: { count: 1, topic: t, payload: 100B, interval: 2s } }
 """
-REQUEST, RESPONSE = (
-    209,
-    159,
-)  # [B] of the upgrade, as paho sends it to broker:80 and as mosquitto answers
+REQUEST = 209  # [B] of the upgrade, as paho sends it to broker:80
+RESPONSE = 159  # [B] of mosquitto's answer
 
 
 def sensor(settings=()):
@@ -68,9 +65,8 @@ def test_tshark_finds_mqtt_in_the_frames_and_nothing_wrong(capture):
     rows = tshark(capture, "websocket.opcode", "data.data", filter="tcp.stream == 0 && websocket")
 
     assert not judge(capture)[0]
-    assert [opcode for opcodes, _ in rows for opcode in opcodes] == ["2"] * 5 + [
-        "8"
-    ] * 2  # binary, and Close
+    expected = ["2"] * 5 + ["8"] * 2  # binary, and Close
+    assert [opcode for opcodes, _ in rows for opcode in opcodes] == expected
     # CONNECT, CONNACK, PUBLISH, PUBACK and DISCONNECT, which tshark has unmasked
     assert [payload[:2] for _, payloads in rows for payload in payloads] == [
         "10",
@@ -85,13 +81,11 @@ def test_mosquitto_answers_a_simulated_client_with_the_bytes_of_the_simulated_br
     requests, answers = conversation
     listener = ["protocol websockets", "socket_domain ipv4"]
     with Mosquitto(["allow_anonymous true"], listeners=2, first_listener=listener) as real:
-        with socket.create_connection(("127.0.0.1", real.port), timeout=20) as own, own.makefile(
-            "rb"
-        ) as file:
-            for request, answer in zip(
-                requests[:3], answers[:3], strict=True
-            ):  # upgrade, CONNECT, PUBLISH
-                own.sendall(request)
+        connection = socket.create_connection(("127.0.0.1", real.port), timeout=20)
+        with connection, connection.makefile("rb") as file:
+            # The upgrade, CONNECT and PUBLISH.
+            for request, answer in zip(requests[:3], answers[:3], strict=True):
+                connection.sendall(request)
                 assert (
                     file.read(len(answer)).replace(b"Upgrade: WebSocket", b"Upgrade: websocket")
                     == answer
@@ -127,20 +121,20 @@ def test_the_request_has_the_fields_that_paho_sends(conversation):
     ],
 )
 def test_a_packet_takes_longer_by_its_frame_header(fidelity, transport, payload, header):
+    # The PUBLISH has 7 B more than its payload.
     settings = {
         "network.fidelity": fidelity,
         "network.transport": transport,
         "traffic.publishers.payload": f"{payload}B",
-    }  # the PUBLISH has 7 B more
+    }
 
     assert added("to_broker_s", settings) == pytest.approx(8 * header / RATE, abs=1e-6)
 
 
 @FIDELITIES
 def test_a_connection_takes_longer_by_the_round_trip_of_the_upgrade(fidelity):
-    sent = (
-        REQUEST + RESPONSE + 2 * HEADERS + 6 + 2 + 6
-    )  # and the headers of CONNECT, CONNACK and PUBLISH
+    # The last three terms are the frame headers of CONNECT, CONNACK and PUBLISH.
+    sent = REQUEST + RESPONSE + 2 * HEADERS + 6 + 2 + 6
 
     assert added(
         "to_broker_s", {"network.fidelity": fidelity, "traffic.publishers.sleep": True}
@@ -165,9 +159,8 @@ def test_large_messages_cross_bridges_and_lossy_links_after_an_outage(fidelity, 
         )
     )
 
-    assert (
-        result.events["event"] == "connection-restored"
-    ).sum() == 2  # the publisher and the subscriber
+    # The publisher and the subscriber.
+    assert (result.events["event"] == "connection-restored").sum() == 2
     assert list(result.telemetry["outcome"].iloc[-2:]) == ["ok", "ok"]
 
 
@@ -204,7 +197,8 @@ def test_a_trace_follows_a_message_through_its_frames(fidelity):
 def test_the_number_of_cores_changes_no_row(quick):
     scenario = il.Scenario.parse(
         """
-        network: { fidelity: message, transport: tls, topology: { type: star }, trunk: { delay: 5ms } }
+        network: { fidelity: message, transport: tls, topology: { type: star },\
+ trunk: { delay: 5ms } }
         mqtt: { webSocket: true, bridgedBrokers: 2 }
         traffic: { duration: 3s, publishers: { count: 20, interval: 1s } }"""
     )

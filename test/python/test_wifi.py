@@ -71,9 +71,8 @@ def test_the_retry_limit_lowers_the_throughput_of_the_model(stations, lower):
         bianchi.model("802.11a", 54, stations, attempts=count)[0] for count in (7, 100, None)
     )
 
-    assert generous == pytest.approx(plain) and 1 - limited / plain == pytest.approx(
-        lower, abs=0.001
-    )
+    assert generous == pytest.approx(plain)
+    assert 1 - limited / plain == pytest.approx(lower, abs=0.001)
 
 
 def test_background_stations_wait_until_all_have_scanned_and_are_named_if_they_never_associate():
@@ -277,13 +276,12 @@ def test_with_power_save_a_packet_waits_for_a_beacon_and_dozing_is_free(dtim):
     )
 
     latency, seconds = result.telemetry["latency_s"], result.wifi["time_s"].max()
-    assert (
-        latency.mean() == pytest.approx(dtim * BEACON / 2, rel=0.2)
-        and latency.max() < dtim * BEACON + 0.01
-    )
+    assert latency.mean() == pytest.approx(dtim * BEACON / 2, rel=0.2)
+    assert latency.max() < dtim * BEACON + 0.01
+    # The radio also wakes for TCP's delayed ACK.
     assert radio_energy(result, "subscriber1") == pytest.approx(
         seconds / (dtim * BEACON) * 0.02 + len(latency) * 2 * 0.01, rel=0.03
-    )  # and for TCP's delayed ACK
+    )
 
 
 @levels
@@ -315,9 +313,8 @@ def test_the_nat_settings_of_a_station_get_no_warning(link, keys):
 
     warnings = il.Scenario.of(scenario(network=network)).warnings
 
-    assert len(warnings) == len(keys) and all(
-        key in warning for key, warning in zip(keys, warnings)
-    )
+    assert len(warnings) == len(keys)
+    assert all(key in warning for key, warning in zip(keys, warnings))
 
 
 @pytest.mark.parametrize(
@@ -382,9 +379,8 @@ def test_devices_verify_keys_through_a_cell():
     )
 
     assert set(result.operations["outcome"]) == {"ok"}
-    assert (
-        result.operations["latency_s"].max() > 2 * 30 * 1024 * 8 / 6e6
-    )  # up and down on one channel
+    # Both directions share one channel.
+    assert result.operations["latency_s"].max() > 2 * 30 * 1024 * 8 / 6e6
 
 
 @pytest.mark.parametrize(
@@ -539,8 +535,6 @@ def test_the_runtime_does_not_depend_on_the_library():
         check=True,
     ).stdout
 
-    assert (
-        "libiot-ledger-base.so" in inputs
-        and "iot-ledger-wifi" not in inputs
-        and "libns3-wifi" not in inputs
-    )
+    assert "libiot-ledger-base.so" in inputs
+    assert "iot-ledger-wifi" not in inputs
+    assert "libns3-wifi" not in inputs

@@ -1,8 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""From a blank file to a run: the commands list, init, check and explain, and the hints of errors.
-"""
+"""From a blank file to a run: the commands list, init, check and explain, and error hints."""
 
 import functools
 import re
@@ -53,7 +52,8 @@ fabric:
   EtcdRaft: { ElectionTick: 30, HeartbeatTick: 20 }
 workload:
   rounds:
-    - { label: a, operation: CreateAsset, txNumber: 5, rateControl: { type: fixed-rate, opts: { tps: 5 } } }
+    - { label: a, operation: CreateAsset, txNumber: 5,\
+ rateControl: { type: fixed-rate, opts: { tps: 5 } } }
     - { label: b, operation: ReadAsset, txDuration: 2s, rateControl: { type: fixed-load } }
 traffic:
   duration: 2min
@@ -244,9 +244,8 @@ def test_check_describes_the_runs_and_simulates_nothing(command):
         "x86-server, 4 cores",
         "Farm",
     )
-    assert rows["sensor1 to sensor20"][1] == "Warsaw" and rows["sensor1 to sensor20"][2].startswith(
-        "nb-iot: "
-    )
+    assert rows["sensor1 to sensor20"][1] == "Warsaw"
+    assert rows["sensor1 to sensor20"][2].startswith("nb-iot: ")
     assert rows["sensor1 to sensor20"][3:] == ("esp32, 1 core", "Farm, Mill")
 
 
@@ -416,7 +415,8 @@ def test_the_estimates_are_those_of_the_program():
 def test_list_init_and_explain_need_no_simulator():
     script = (
         "import sys; sys.modules['iotledger._core'] = None; from iotledger import cli\n"
-        "sys.exit(sum(map(cli.main, [['list'], ['init', 'a', '--from', 'caliper'], ['explain', 'fabric']])))"
+        "sys.exit(sum(map(cli.main, [['list'], ['init', 'a', '--from', 'caliper'], "
+        "['explain', 'fabric']])))"
     )
     package = str(Path(il.__file__).parents[1])
 
@@ -602,9 +602,9 @@ def test_explain_describes_each_quantity_in_the_words_of_the_manual():
     assert set(conditions.QUANTITIES) < set(quantities.MEANINGS)
     parts = [
         part
-        for name, own in quantities.MEANINGS.items()
+        for name, meaning in quantities.MEANINGS.items()
         if name != "success"
-        for part in own.split("; ")
+        for part in meaning.split("; ")
     ]
     assert [part for part in parts if part not in re.sub(r" <\S+>_+", "", manual)] == []
 
@@ -613,7 +613,8 @@ def test_a_row_of_nodes_lists_only_the_organizations_that_get_one():
     scenario = il.Scenario.parse(
         """
         fabric: { organizations: 16 }
-        devices: { a: { program: "plant:sensor", count: 2 }, b: { program: "plant:sensor", count: 3 } }
+        devices: { a: { program: "plant:sensor", count: 2 },\
+ b: { program: "plant:sensor", count: 3 } }
         workload: { clients: 10, rounds: [{ label: a, operation: CreateAsset, txNumber: 1,
                                             rateControl: { type: fixed-rate } }] }"""
     )
@@ -635,7 +636,8 @@ def test_the_organizations_of_devices_are_those_that_sign_their_transactions():
         """
         network: { fidelity: message }
         fabric: { organizations: 3, orderers: 1, chaincode: "own:Code" }
-        devices: { duration: 5s, z: { program: "own:sensor" }, b: { program: "own:sensor", organization: Org3 },
+        devices: { duration: 5s, z: { program: "own:sensor" },\
+ b: { program: "own:sensor", organization: Org3 },
                    a: { program: "own:sensor", ledger: true } }"""
     )
 

@@ -34,6 +34,12 @@ import members
 Use = tuple[str, str]  # name, C++
 CLASSES = (CursorKind.CLASS_DECL, CursorKind.STRUCT_DECL)
 ALIASES = (CursorKind.TYPE_ALIAS_DECL, CursorKind.TYPEDEF_DECL)
+MEMBERS = (
+    CursorKind.CXX_METHOD,
+    CursorKind.CONVERSION_FUNCTION,
+    CursorKind.CONSTRUCTOR,
+    CursorKind.FIELD_DECL,
+)
 TEMPLATES = (
     CursorKind.CLASS_TEMPLATE,
     CursorKind.FUNCTION_TEMPLATE,
@@ -65,38 +71,40 @@ def derive(owner: str, body: str) -> str:
 def argument_lists(function: Cursor) -> list[str]:
     """The arguments of a call: all of them, and those without a default."""
     arguments = list(function.get_arguments())
-    values = [f"Given<{spell(own.type)}>()" for own in arguments]
-    needed = sum(all(token.spelling != "=" for token in own.get_tokens()) for own in arguments)
+    values = [f"Given<{spell(argument.type)}>()" for argument in arguments]
+    needed = sum(
+        all(token.spelling != "=" for token in argument.get_tokens()) for argument in arguments
+    )
     return list(dict.fromkeys([", ".join(values), ", ".join(values[:needed])]))
 
 
 def calls(function: Cursor, callee: str) -> Iterator[str]:
     result = spell(function.result_type)
     for arguments in argument_lists(function):
-        yield f"{callee}({arguments});" if result == "void" else f"Expect<{result}>({callee}({arguments}));"
+        call = f"{callee}({arguments})"
+        yield f"{call};" if result == "void" else f"Expect<{result}>({call});"
 
 
 def override(method: Cursor) -> str:
-    arguments = ", ".join(spell(own.type) for own in method.get_arguments())
-    qualifier = " const" * method.is_const_method()
+    arguments = ", ".join(spell(argument.type) for argument in method.get_arguments())
+    qualifier = " const" if method.is_const_method() else ""
     return (
         f"TypeOf<{spell(method.result_type)}> {method.spelling}({arguments}){qualifier} override;"
     )
 
 
 def bases_of(record: Cursor) -> list[Cursor]:
-    return [own for own in record.get_children() if own.kind == CursorKind.CXX_BASE_SPECIFIER]
+    return [child for child in record.get_children() if child.kind == CursorKind.CXX_BASE_SPECIFIER]
 
 
 def pure_methods(record: Cursor) -> set[str]:
     """What a class that derives from this one has to override."""
-    methods = [own for own in record.get_children() if own.kind == CursorKind.CXX_METHOD]
+    methods = [child for child in record.get_children() if child.kind == CursorKind.CXX_METHOD]
     inherited = {
         text for base in bases_of(record) for text in pure_methods(base.type.get_declaration())
     }
-    return inherited - set(map(override, methods)) | {
-        override(own) for own in methods if own.is_pure_virtual_method()
-    }
+    pure = {override(method) for method in methods if method.is_pure_virtual_method()}
+    return (inherited - set(map(override, methods))) | pure
 
 
 def of_member(member: Cursor, owner: str) -> Iterator[str]:
@@ -110,48 +118,46 @@ def of_member(member: Cursor, owner: str) -> Iterator[str]:
         return
     if member.kind == CursorKind.CONSTRUCTOR:
         for arguments in argument_lists(member):
-            yield (
-                run(f"new {owner}({arguments});")
-                if is_public and not member.semantic_parent.is_abstract_record()
-                else derive(owner, f"Derived() : {owner}({arguments}) {{}}")
-            )
+            if is_public and not member.semantic_parent.is_abstract_record():
+                yield run(f"new {owner}({arguments});")
+            else:
+                yield derive(owner, f"Derived() : {owner}({arguments}) {{}}")
         return
     user = owner if is_public else "Derived"
     if member.kind == CursorKind.FIELD_DECL:
         statements = [f"Expect<TypeOf<{spell(member.type)}>&>(Given<{user}&>().{member.spelling});"]
     else:
         reference = "&&" if member.type.get_ref_qualifier() == RefQualifierKind.RVALUE else "&"
-        this = f"Given<{'const ' * member.is_const_method()}{user}{reference}>()."
-        statements = list(
-            calls(member, (f"{user}::" if member.is_static_method() else this) + member.spelling)
-        )
-    yield from (run(own) if is_public else derive(owner, run(own)) for own in statements)
+        qualifier = "const " if member.is_const_method() else ""
+        this = f"Given<{qualifier}{user}{reference}>()."
+        prefix = f"{user}::" if member.is_static_method() else this
+        statements = list(calls(member, prefix + member.spelling))
+    for statement in statements:
+        yield run(statement) if is_public else derive(owner, run(statement))
 
 
 def of_order(record: Cursor, name: str) -> Iterator[str]:
     """The fields of an aggregate keep their places. A new one between them moves the others, or
     gets a wrong value.
     """
-    fields = [own for own in record.get_children() if own.kind == CursorKind.FIELD_DECL]
-    if (
-        not fields
-        or any(own.access_specifier != AccessSpecifier.PUBLIC for own in fields)
-        or any(
-            own.kind == CursorKind.CONSTRUCTOR and not own.is_default_method()
-            for own in record.get_children()
-        )
-    ):
+    children = list(record.get_children())
+    fields = [child for child in children if child.kind == CursorKind.FIELD_DECL]
+    if not fields or any(field.access_specifier != AccessSpecifier.PUBLIC for field in fields):
         return
-    bases = [spell(own.type) for own in bases_of(record)]
-    values = ", ".join(
-        f"Given<{kind}>()" for kind in [*bases, *(spell(own.type) for own in fields)]
-    )
-    copies = " ".join(f"decltype({name}::{own.spelling}) {own.spelling};" for own in fields)
+    constructors = [child for child in children if child.kind == CursorKind.CONSTRUCTOR]
+    if not all(constructor.is_default_method() for constructor in constructors):
+        return
+    bases = [spell(base.type) for base in bases_of(record)]
+    kinds = bases + [spell(field.type) for field in fields]
+    values = ", ".join(f"Given<{kind}>()" for kind in kinds)
+    copies = " ".join(f"decltype({name}::{field.spelling}) {field.spelling};" for field in fields)
     places = " && ".join(
-        f"offsetof({name}, {own.spelling}) == offsetof(Then, {own.spelling})" for own in fields
+        f"offsetof({name}, {field.spelling}) == offsetof(Then, {field.spelling})"
+        for field in fields
     )
+    inheritance = f" : {', '.join(bases)}" if bases else ""
     yield (
-        f"struct Then{' : ' * bool(bases)}{', '.join(bases)} {{ {copies} }}; "
+        f"struct Then{inheritance} {{ {copies} }}; "
         f'static_assert({places}, "a new field goes last"); {run(f"new {name}{{{values}}};")}'
     )
 
@@ -159,9 +165,8 @@ def of_order(record: Cursor, name: str) -> Iterator[str]:
 def of_class(record: Cursor, name: str) -> Iterator[Use]:
     for base in bases_of(record):
         if base.access_specifier == AccessSpecifier.PUBLIC:
-            yield f"{name}: base {spell(base.type)}", run(
-                f"Expect<{spell(base.type)}*>(Given<{name}*>());"
-            )
+            kind = spell(base.type)
+            yield f"{name}: base {kind}", run(f"Expect<{kind}*>(Given<{name}*>());")
     if record.is_abstract_record():
         yield f"{name}: pure virtual methods", (
             derive(name, " ".join(sorted(pure_methods(record))))
@@ -173,49 +178,40 @@ def of_class(record: Cursor, name: str) -> Iterator[Use]:
         )
     yield from ((f"{name}: order of fields", code) for code in of_order(record, name))
     for member in record.get_children():
-        if (
-            member.kind
-            in (
-                CursorKind.CXX_METHOD,
-                CursorKind.CONVERSION_FUNCTION,
-                CursorKind.CONSTRUCTOR,
-                CursorKind.FIELD_DECL,
-            )
-            and member.availability != AvailabilityKind.NOT_AVAILABLE
-        ):
+        if member.kind in MEMBERS and member.availability != AvailabilityKind.NOT_AVAILABLE:
             yield from ((f"{name}::{member.spelling}", code) for code in of_member(member, name))
 
 
 def of_scope(scope: Cursor, prefix: str = "") -> Iterator[Use]:
     """The uses of what a namespace or a class declares."""
     is_class = scope.kind in CLASSES
-    for own in scope.get_children():
-        name = prefix + own.spelling
-        if own.access_specifier in (AccessSpecifier.PRIVATE, AccessSpecifier.PROTECTED):
+    for child in scope.get_children():
+        name = prefix + child.spelling
+        if child.access_specifier in (AccessSpecifier.PRIVATE, AccessSpecifier.PROTECTED):
             continue
-        if own.kind == CursorKind.NAMESPACE:
-            yield from of_scope(own, f"{name}::")
-        elif own.kind in CLASSES and own.is_definition() and own.spelling:
-            yield from of_class(own, spell(own.type))
-            yield from of_scope(own, f"{spell(own.type)}::")
-        elif own.kind == CursorKind.ENUM_DECL:
-            for value in own.get_children():
+        if child.kind == CursorKind.NAMESPACE:
+            yield from of_scope(child, f"{name}::")
+        elif child.kind in CLASSES and child.is_definition() and child.spelling:
+            yield from of_class(child, spell(child.type))
+            yield from of_scope(child, f"{spell(child.type)}::")
+        elif child.kind == CursorKind.ENUM_DECL:
+            for value in child.get_children():
                 if value.kind == CursorKind.ENUM_CONSTANT_DECL:
                     yield f"{name}::{value.spelling}", f"auto use = {name}::{value.spelling};"
-        elif own.kind in ALIASES:
+        elif child.kind in ALIASES:
             yield name, f"using Use = {name};"
-        elif own.kind == CursorKind.VAR_DECL:
-            kind = spell(own.type)
+        elif child.kind == CursorKind.VAR_DECL:
+            kind = spell(child.type)
             is_table = kind.startswith("const std::array<")  # it may get further rows
-            yield name, run(
-                f"{name}.at(0);" if is_table else f"Expect<const TypeOf<{kind}>&>({name});"
-            )
-        elif own.kind == CursorKind.FUNCTION_DECL:
-            yield from ((name, run(call)) for call in calls(own, name))
-        elif own.kind in TEMPLATES and own.semantic_parent.kind == scope.kind:
-            yield name, derive(
-                prefix[:-2], f"using {name};"
-            ) if is_class else f"using ns3::iotledger::{name};"
+            statement = f"{name}.at(0);" if is_table else f"Expect<const TypeOf<{kind}>&>({name});"
+            yield name, run(statement)
+        elif child.kind == CursorKind.FUNCTION_DECL:
+            yield from ((name, run(call)) for call in calls(child, name))
+        elif child.kind in TEMPLATES and child.semantic_parent.kind == scope.kind:
+            if is_class:
+                yield name, derive(prefix[:-2], f"using {name};")
+            else:
+                yield name, f"using ns3::iotledger::{name};"
 
 
 def list_uses(root: Path) -> dict[str, str]:
@@ -225,7 +221,12 @@ def list_uses(root: Path) -> dict[str, str]:
         unit = Index.create().parse(
             f"{folder}/ns3/iot-ledger-module.h", ["-xc++", "-std=c++17", f"-I{folder}"]
         )
-        if errors := [str(own) for own in unit.diagnostics if own.severity >= own.Error]:
+        errors = [
+            str(diagnostic)
+            for diagnostic in unit.diagnostics
+            if diagnostic.severity >= diagnostic.Error
+        ]
+        if errors:
             raise RuntimeError("\n".join(errors))
         scopes = [
             inner
@@ -235,10 +236,10 @@ def list_uses(root: Path) -> dict[str, str]:
             if inner.spelling == "iotledger"
         ]
         uses = {code: name for scope in scopes for name, code in of_scope(scope)}
-    for code, error in members.find_broken(
-        uses, root
-    ).items():  # it knows what is copyable, or an aggregate
-        if not (name := uses.pop(code, "")).endswith((*TRAITS, "order of fields")):
+    # The compiler knows what is copyable, or an aggregate.
+    for code, error in members.find_broken(uses, root).items():
+        name = uses.pop(code, "")
+        if not name.endswith((*TRAITS, "order of fields")):
             print(f"left out: {name}: {error}", file=sys.stderr)
     return uses
 

@@ -4,7 +4,7 @@
 """Checks that every use of a public C++ class that compiled with a release compiles today. It needs
 no build.
 
-    /usr/bin/python3 test/released/members.py        # prints what broke; exit code 1 if anything did
+    /usr/bin/python3 test/released/members.py    # prints what broke; exit code 1 if anything did
 
 RELEASE/members.txt.xz has one use on each line: its name, a tab, and C++. list_members.py writes
 that file.
@@ -65,7 +65,7 @@ def install_headers(root: Path, folder: Path) -> None:
     for header in headers:
         (folder / "ns3" / header.name).write_bytes(header.read_bytes())
     (folder / "ns3" / "iot-ledger-module.h").write_text(
-        "".join(f'#include "ns3/{own.name}"\n' for own in headers)
+        "".join(f'#include "ns3/{header.name}"\n' for header in headers)
     )
 
 

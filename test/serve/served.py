@@ -114,7 +114,7 @@ def packet(first, body=b""):
     length, size = bytearray(), len(body)
     while True:
         size, digit = divmod(size, 128)
-        length.append(digit | 128 * bool(size))
+        length.append((digit | 128) if size else digit)
         if not size:
             return bytes([first]) + length + body
 
@@ -126,20 +126,19 @@ def text(value):
 def publish(topic, payload, number=0, retain=False):
     """Of MQTT 3.1.1; with a number, at QoS 1."""
     identifier = number.to_bytes(2, "big") if number else b""
-    return packet(0x30 | 2 * bool(number) | retain, text(topic) + identifier + payload)
+    qos_flag = 2 if number else 0
+    return packet(0x30 | qos_flag | retain, text(topic) + identifier + payload)
 
 
 def connect(name, keep_alive=0, version=4):
-    return packet(
-        0x10,
-        text("MQTT") + bytes([version, 2, 0, keep_alive]) + b"\0" * (version == 5) + text(name),
-    )
+    properties = b"\0" if version == 5 else b""
+    return packet(0x10, text("MQTT") + bytes([version, 2, 0, keep_alive]) + properties + text(name))
 
 
 class Client:
     """A connection that sends and expects what a test says."""
 
-    def __init__(self, port, name=None, wrap=lambda own: own, **options):
+    def __init__(self, port, name=None, wrap=lambda plain: plain, **options):
         self.socket = wrap(socket.create_connection(("127.0.0.1", port), timeout=20))
         self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         self.file = self.socket.makefile("rb")
@@ -150,8 +149,7 @@ class Client:
             assert first == 0x20 and body[1] == 0
 
     def read(self):
-        """@return the first byte and the body of the next packet; None at the end of the connection
-        """
+        """Return the next packet's first byte and body, or None if the connection has ended."""
         with contextlib.suppress(ConnectionResetError):
             if first := self.file.read(1):
                 size = shift = 0

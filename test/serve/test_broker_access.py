@@ -72,16 +72,15 @@ def until_ping(client):
 
 
 def answers_of(port):
-    """The CONNACK for each login, then what each client receives when each publishes on each topic.
-    """
+    """Return each login's CONNACK, then what each client receives if all publish on all topics."""
     logins = [("ann", "0123"), ("ann", "123"), ("ann", None), ("eve", "0123"), (None, None)]
-    connacks = [
-        connect(port, version, f"c{version}{number}", user=user, password=password, keep_alive=60)[
-            1
-        ]
-        for version in (4, 5)
-        for number, (user, password) in enumerate(logins)
-    ]
+    connacks = []
+    for version in (4, 5):
+        for number, (user, password) in enumerate(logins):
+            client_id = f"c{version}{number}"
+            connacks.append(
+                connect(port, version, client_id, user=user, password=password, keep_alive=60)[1]
+            )
     clients = [
         connect(port, 5, name, user=user, password=USERS.get(user))[0]
         for name, user in [("a/c", "ann"), ("b", "bob"), ("b/c", "bob"), ("n", None)]
@@ -111,17 +110,14 @@ def test_logins_and_topics_are_judged_as_by_mosquitto(tmp_path):
 
     assert answers == expected
     assert [body[1] for _, body in answers[0]] == [0, 5, 5, 5, 0, 0, 0x87, 0x87, 0x87, 0]
-    assert (
-        OPEN not in served.stderr
-        and "wrong password" in served.stderr
-        and "0123" not in served.stderr
-    )
+    assert OPEN not in served.stderr
+    assert "wrong password" in served.stderr
+    assert "0123" not in served.stderr
     served.check_replay()
 
 
 def last_words(port, stop):
-    """What a connected subscriber receives when the broker stops while another client has a will.
-    """
+    """Return what a subscriber receives when the broker stops while another client has a will."""
     watcher = connect(port, 5, "watcher")[0]
     watcher.send(packets.subscribe(5, 1, ("gone", 0)))
     assert watcher.read()[0] == 0x90

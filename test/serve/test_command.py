@@ -140,8 +140,9 @@ def test_faults_reach_real_programs_and_the_replay_is_the_same(tmp_path, fidelit
     scenario = (
         "traffic: { duration: 30s, publishers: { count: 5, interval: 1s } }\n"
         "network: { link: { delay: 10ms, loss: 0.02 } }\n"
-        "faults: [{ type: link-down, node: guest1, at: 6s, until: 8s }, { type: crash, node: broker, at: 14s, "
-        "until: 18s }, { type: crash, node: guest1, at: 24s }]\n"
+        "faults: [{ type: link-down, node: guest1, at: 6s, until: 8s }, "
+        "{ type: crash, node: broker, at: 14s, until: 18s }, "
+        "{ type: crash, node: guest1, at: 24s }]\n"
     )
     with Served(
         tmp_path, scenario, "--mqtt", 0, "--speed", 4, "--set", f"network.fidelity={fidelity}"
@@ -199,11 +200,9 @@ def test_recording_outlasts_a_kill_and_a_move_and_tells_of_another_scenario(tmp_
     assert rows_of(tmp_path / "again/guests.csv")[0]["from_program_bytes"] == str(17 + 8 + 2)
     (moved / "recording.bin").write_bytes(b"iot-ledger recording 1\n" + bytes(30))
     done = command("run", moved / "scenario.yaml", "--out", tmp_path / "damaged")
-    assert (
-        done.returncode == 2
-        and "serve.recording: expected a recording" in done.stderr
-        and "damaged" in done.stderr
-    )
+    assert done.returncode == 2
+    assert "serve.recording: expected a recording" in done.stderr
+    assert "damaged" in done.stderr
 
 
 def test_replay_in_another_network_warns(tmp_path):
@@ -291,13 +290,12 @@ def test_real_client_beside_many_simulated_devices(tmp_path, fidelity, devices):
 
         median = sorted(trips)[len(trips) // 2]
         print(
-            f"{devices} devices by {fidelity}s: ports open after {served.start_seconds:.1f} s; round trip of 20 ms: "
-            f"{median * 1e3:.1f} ms; lag [ms]:",
+            f"{devices} devices by {fidelity}s: ports open after {served.start_seconds:.1f} s; "
+            f"round trip of 20 ms: {median * 1e3:.1f} ms; lag [ms]:",
             *(f"{name} {value * 1e3:.1f}" for name, value in lag.items()),
         )
-        assert (
-            min(trips) >= 0.02 or lag["max"] > 0.05
-        )  # no answer is early in a run that is not marked
+        # No answer is early in a run that is not marked.
+        assert min(trips) >= 0.02 or lag["max"] > 0.05
         assert (
             len({row["publisher"] for row in served.table("telemetry") if row["outcome"] == "ok"})
             == devices

@@ -67,7 +67,8 @@ def test_sdk_submits_evaluates_and_hears_events(tmp_path, network, execution, or
 
         assert re.match("GatewayError .*no peers available", seen.pop("ofNobody"))
         assert re.fullmatch(
-            "EndorseError 10 ABORTED: failed to endorse transaction, see attached details for more info"
+            "EndorseError 10 ABORTED: failed to endorse transaction, "
+            "see attached details for more info"
             rf"(; Org1MSP peer[02].org1.example.com:({served.ports[0]}|{served.ports[1]}) "
             "chaincode response 500, [^;]*nothing.*)+",
             seen.pop("unknown"),
@@ -79,8 +80,8 @@ def test_sdk_submits_evaluates_and_hears_events(tmp_path, network, execution, or
             "transactionsInBlock": 1,
             "value": "5",
             "ofOrg2": "5",
-            "codes": [0, 11],
-        }  # VALID, MVCC_READ_CONFLICT
+            "codes": [0, 11],  # VALID, MVCC_READ_CONFLICT
+        }
         served.check_replay()
 
 
@@ -102,7 +103,8 @@ def test_peer_speaks_h2_by_alpn_and_outlasts_nonsense(tmp_path):
             connect("localhost", "http/1.1")
         for number in range(50):
             with connect("127.0.0.1", "h2") as rough, contextlib.suppress(OSError):
-                rough.sendall(PREFACE * (number % 2) + draw.randbytes(20_000))
+                preface = PREFACE if number % 2 else b""
+                rough.sendall(preface + draw.randbytes(20_000))
         with connect("peer1.org1.example.com", "h2") as good:
             good.sendall(PREFACE)
 
@@ -133,12 +135,8 @@ def test_caliper_reports_what_the_simulated_caliper_does(tmp_path):
             cwd=workspace,
         )
         lag = served.stop()["lagSeconds"]
-    assert (
-        command(
-            "run", EXAMPLES / "simulated-caliper.yaml", "--out", tmp_path / "simulated"
-        ).returncode
-        == 0
-    )
+    finished = command("run", EXAMPLES / "simulated-caliper.yaml", "--out", tmp_path / "simulated")
+    assert finished.returncode == 0
 
     head, *rounds = (
         [cell.strip() for cell in line.split("|")[1:-1]]
@@ -160,9 +158,9 @@ def test_caliper_reports_what_the_simulated_caliper_does(tmp_path):
             simulated["Succ"],
             "0",
         ]
-        for name in ("Send Rate (TPS)", "Avg Latency (s)", "Throughput (TPS)") * (
-            real["Name"] != "warm-up"
-        ):
+        if real["Name"] == "warm-up":
+            continue
+        for name in ("Send Rate (TPS)", "Avg Latency (s)", "Throughput (TPS)"):
             assert (
                 abs(float(real[name]) - float(simulated[name]))
                 <= 0.1 * float(simulated[name]) + ROUNDED

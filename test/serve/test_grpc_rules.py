@@ -96,10 +96,11 @@ class Client:
             ":path": path,
             "content-type": "application/grpc",
         }
+        # RFC 7541, section 6.2.2.
         block = b"".join(
             bytes([0, len(name)]) + name.encode() + bytes([len(value)]) + value.encode()
             for name, value in headers.items()
-        )  # RFC 7541, section 6.2.2
+        )
         self.send(HEADERS, block, END_HEADERS, 1)
 
     def request(self, message):
@@ -190,9 +191,8 @@ def test_an_open_call_is_answered_after_the_clients_goaway(served):
         client.send(GOAWAY, bytes(8))
 
         assert client.seek() == FORBIDDEN
-        assert HEADERS in [
-            kind for kind, _ in client.frames()
-        ]  # the trailers, and then the end of the connection
+        # The trailers, and then the end of the connection.
+        assert HEADERS in [kind for kind, _ in client.frames()]
 
 
 def test_the_fourth_ping_within_a_minute_ends_the_connection(served):
@@ -201,6 +201,5 @@ def test_the_fourth_ping_within_a_minute_ends_the_connection(served):
             client.send(PING, b"12345678")
             assert client.next(PING) == b"12345678"
 
-        assert list(client.frames()) == [
-            (GOAWAY, bytes(7) + b"\x0btoo_many_pings")
-        ]  # ENHANCE_YOUR_CALM
+        # The error code 0x0b is ENHANCE_YOUR_CALM.
+        assert list(client.frames()) == [(GOAWAY, bytes(7) + b"\x0btoo_many_pings")]

@@ -13,33 +13,40 @@ from test_fabric_programs import CHAINCODE
 APPLICATION = """
 const { client, network } = require(process.argv[1])(process.argv[2]);
 const endorse = (key, options) =>
-    network.getContract('Counter').newProposal('add', { arguments: [key, '1'], ...options }).endorse();
+    network.getContract('Counter').newProposal('add', { arguments: [key, '1'], ...options })\
+.endorse();
 const alone = { endorsingOrganizations: ['Org1MSP'] };
 Promise.all([endorse('door'), endorse('door'), endorse('door'), endorse('own', alone)])
-    .then((all) => Promise.all(all.map(async (own) => (await (await own.submit()).getStatus()).code)))
+    .then((all) => Promise.all(all.map(async (own) =>\
+ (await (await own.submit()).getStatus()).code)))
     .then((codes) => console.log(JSON.stringify(codes))).finally(() => client.close());
 """
 ENROLLED = """
 const { Gateway } = require('fabric-network-2');
-const profile = require(`${process.argv[2]}/peerOrganizations/org1.example.com/connection-org1.json`);
-require(process.argv[1])(profile, { enrollmentID: 'meter7', affiliation: 'org1' }).then(async ({ identity }) => {
+const profile = require(`${process.argv[2]}/peerOrganizations/\
+org1.example.com/connection-org1.json`);
+require(process.argv[1])(profile, { enrollmentID: 'meter7', affiliation: 'org1' })\
+.then(async ({ identity }) => {
     const gateway = new Gateway();
     await gateway.connect(profile, { identity, discovery: { enabled: false } });
     const network = await gateway.getNetwork('mychannel');
     const transaction = network.getContract('Counter').createTransaction('add');
-    await transaction.setEndorsingPeers(network.getChannel().getEndorsers('Org1MSP')).submit('own', '1')
+    await transaction.setEndorsingPeers(network.getChannel().getEndorsers('Org1MSP'))\
+.submit('own', '1')
         .catch((error) => console.log(JSON.stringify(error.transactionCode)));
     process.exit();
 });
 """
 SCENARIO = """
 network: { fidelity: message, transport: tls }
-fabric: { chaincode: 'own:Counter', organizations: 2, orderers: 1, BatchTimeout: 100ms, startDate: %s }
+fabric: { chaincode: 'own:Counter', organizations: 2, orderers: 1,\
+ BatchTimeout: 100ms, startDate: %s }
 """
 WORKLOAD = """
 workload:
   operations: { add: { function: add, arguments: [gate, "1"] } }
-  rounds: [{ label: r, operation: add, txNumber: 5, rateControl: { type: fixed-rate, opts: { tps: 1000 } } }]
+  rounds: [{ label: r, operation: add, txNumber: 5,\
+ rateControl: { type: fixed-rate, opts: { tps: 1000 } } }]
 """
 
 
@@ -60,12 +67,8 @@ def call(application, module, served):
 def test_conflicts_and_other_invalid_transactions_are_counted_and_their_keys_named(tmp_path):
     (tmp_path / "own.py").write_text(CHAINCODE)
     with Served(tmp_path, SCENARIO % "2025-06-01", "--fabric", 0) as served:
-        assert sorted(call(APPLICATION, "connect.js", served)) == [
-            0,
-            10,
-            11,
-            11,
-        ]  # TxValidationCode
+        # The numbers are values of TxValidationCode.
+        assert sorted(call(APPLICATION, "connect.js", served)) == [0, 10, 11, 11]
         assert call(ENROLLED, "enroll.js", served) == "ENDORSEMENT_POLICY_FAILURE"
         served.stop()
 
@@ -95,6 +98,5 @@ def test_conflicts_of_simulated_clients_are_not_those_of_real_programs(tmp_path)
     ) as served:
         served.wait()
 
-    assert {row["round"] for row in served.table("conflicts")} == {
-        "r"
-    } and "real programs:" not in served.stdout
+    assert {row["round"] for row in served.table("conflicts")} == {"r"}
+    assert "real programs:" not in served.stdout

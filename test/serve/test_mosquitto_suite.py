@@ -48,20 +48,20 @@ def outcomes(tmp_path_factory):
     folder = tmp_path_factory.mktemp("mosquitto")
     tests = shutil.copytree(SOURCE, folder / "test", ignore_dangling_symlinks=True)
     (folder / "broker.yaml").write_text("name: broker\n")
-    stand_in = (
-        folder / "stand-in"
-    )  # called with -v -p PORT. It is killed, as a report would take longer than the test
+    # This is called with -v -p PORT. It is killed, as a report would take longer than the test.
+    stand_in = folder / "stand-in"
     stand_in.write_text(
         f"#!/bin/sh\nsetpriv --pdeathsig KILL {shlex.join(PROGRAM)} serve {folder}/broker.yaml "
         f'--mqtt "$3" --out "{folder}/port$3-$$" >/dev/null &\nwait\n'
     )
     stand_in.chmod(0o755)
     starter = tests / "mosq_test.py"
+    # The range counts the attempts, 0.1 s apart, until the port is open.
     starter.write_text(
         re.sub(
             r"/usr/sbin/mosquitto|\.\./\.\./src/mosquitto", str(stand_in), starter.read_text()
         ).replace("range(0, 20)", "range(0, 100)")
-    )  # tries, 0.1 s apart, until the port is open
+    )
 
     def run(port, name):
         done = subprocess.run(
@@ -79,9 +79,8 @@ def outcomes(tmp_path_factory):
 
 
 def test_all_scripts_are_chosen_and_the_list_names_no_others(outcomes):
-    print(
-        f"mosquitto's tests: {sum(code == 0 for code, _, _ in outcomes.values())} of {len(NAMES)} pass"
-    )
+    passed = sum(code == 0 for code, _, _ in outcomes.values())
+    print(f"mosquitto's tests: {passed} of {len(NAMES)} pass")
     assert len(NAMES) == 98 and set(DIFFERENCES) <= set(NAMES)
 
 

@@ -30,7 +30,10 @@ from served import (
 paho = pytest.importorskip("paho.mqtt.client")
 
 LOSSY = "network: { link: { delay: 100ms, loss: 0.05 } }\n"
-SPEED, CLIENTS, MESSAGES, PAUSE = 4, 40, 25, 0.5  # the pause is in simulated seconds
+SPEED = 4  # simulated seconds per real second
+CLIENTS = 40
+MESSAGES = 25  # per client
+PAUSE = 0.5  # [simulated s]
 DEVICES = f"""
 async def publisher(node):
     await node.sleep(10)
@@ -58,7 +61,8 @@ def simulated_waits(tmp_path_factory):
 
 def waits_of_paho(port):
     def publish(number):
-        client = paho.Client(f"paho{number}", protocol=(paho.MQTTv311, paho.MQTTv5)[number % 2])
+        protocol = paho.MQTTv5 if number % 2 else paho.MQTTv311
+        client = paho.Client(f"paho{number}", protocol=protocol)
         connected, acknowledged = threading.Event(), threading.Semaphore(0)
         client.on_connect = lambda *_: connected.set()
         client.on_publish = lambda *_: acknowledged.release()
@@ -178,16 +182,17 @@ def test_mosquitto_s_clients_lose_nothing_over_a_lossy_link(tmp_path, version, t
             )
             heard = [line.strip() for line in subscriber.stdout if line.startswith("reading")]
         took = (time.monotonic() - began) * SPEED
+        # The simulated publishers may have begun only now.
         subprocess.run(
             ["mosquitto_sub", *common, "-t", "#", "-T", "real", "-C", "6", "-W", "60"],
             check=True,
             stdout=subprocess.DEVNULL,
-        )  # the simulated publishers may have begun only now
+        )
         served.stop()
 
-        assert (
-            heard == lines and took >= 6 * 0.2
-        )  # round trips: TCP, CONNECT, and two for each of the QoS 2 ways
+        # Round trips: TCP, CONNECT, and two for each of the QoS 2 ways.
+        assert heard == lines
+        assert took >= 6 * 0.2
         assert "ok" in [row["outcome"] for row in served.table("telemetry")]
         served.check_replay()
 
@@ -201,7 +206,7 @@ def test_broker_that_asks_for_certificates_refuses_a_program_without(tmp_path):
             Client(
                 served.port,
                 "nobody",
-                lambda own: context.wrap_socket(own, server_hostname="127.0.0.1"),
+                lambda plain: context.wrap_socket(plain, server_hostname="127.0.0.1"),
             )
 
 
@@ -240,10 +245,8 @@ def test_a_real_client_is_answered_only_after_the_fault(tmp_path, fault):
         Client(served.port, "patient")
         served.stop()
 
-        assert [float(row["time_s"]) for row in served.table("events")[:2]] == [
-            1e-6,
-            2,
-        ]  # the CONNACK came later
+        # The CONNACK came later.
+        assert [float(row["time_s"]) for row in served.table("events")[:2]] == [1e-6, 2]
         served.check_replay()
 
 
@@ -254,7 +257,8 @@ def test_real_mosquitto_bridges_to_the_simulated_broker(tmp_path, version):
         middle = Client(served.port, "middle").subscribe("b/#")
         (tmp_path / "edge.conf").write_text(
             f"listener {port} 127.0.0.1\nallow_anonymous true\nlog_type all\nconnection edge\n"
-            f"address 127.0.0.1:{served.port}\nbridge_protocol_version {version}\ntopic b/# both 0\n"
+            f"address 127.0.0.1:{served.port}\nbridge_protocol_version {version}\n"
+            "topic b/# both 0\n"
         )
         with subprocess.Popen(
             ["mosquitto", "-c", tmp_path / "edge.conf"], stderr=subprocess.PIPE, text=True
@@ -265,10 +269,8 @@ def test_real_mosquitto_bridges_to_the_simulated_broker(tmp_path, version):
                 edge.send(raw.publish("b/up", b"u"))
                 assert middle.read()[1] == b"\0\4b/upu"
                 middle.send(raw.publish("b/down", b"d", retain=True))
-                assert [edge.read()[1], edge.read()[1]] == [
-                    b"\0\4b/upu",
-                    b"\0\6b/downd",
-                ]  # no echo between them
+                # There is no echo between them.
+                assert [edge.read()[1], edge.read()[1]] == [b"\0\4b/upu", b"\0\6b/downd"]
                 assert Client(port, "late").subscribe("b/down").read() == (0x31, b"\0\6b/downd")
             finally:
                 broker.kill()
@@ -281,7 +283,8 @@ def test_real_mosquitto_bridges_to_the_simulated_broker(tmp_path, version):
 def test_simulated_devices_load_a_real_broker(tmp_path, fidelity):
     port = free_port()
     scenario = (
-        f"network: {{ fidelity: {fidelity}, transport: tls, link: {{ delay: 50ms, loss: 0.05 }} }}\n"
+        f"network: {{ fidelity: {fidelity}, transport: tls, "
+        f"link: {{ delay: 50ms, loss: 0.05 }} }}\n"
         "traffic: { duration: 8s, publishers: { count: 50, interval: 1s, qos: 1, payload: 2KB }, "
         "subscribers: { qos: 1 } }\n"
     )
@@ -302,7 +305,7 @@ def test_simulated_devices_load_a_real_broker(tmp_path, fidelity):
     rows = served.table("telemetry")
     latencies = sorted(float(row["latency_s"]) for row in rows)
     assert [row["outcome"] for row in rows] == ["ok"] * 400
-    assert (
-        0.05 < latencies[0] and latencies[-1] > 0.15
-    )  # the link's delay; a segment that was sent again
+    # The minimum is the link's delay; the maximum is that of a segment that was sent again.
+    assert 0.05 < latencies[0]
+    assert latencies[-1] > 0.15
     served.check_replay()  # without the broker

@@ -32,11 +32,10 @@ def test_nonsense_ends_its_connection_alone(tmp_path, fidelity, transport):
             if transport == "tls"
             else None
         )
-        wrap = (
-            (lambda own: context.wrap_socket(own, server_hostname="localhost"))
-            if context
-            else (lambda own: own)
-        )
+
+        def wrap(plain):
+            return context.wrap_socket(plain, server_hostname="localhost") if context else plain
+
         good = Client(served.port, "good", wrap)
         for nonsense in (
             b"GET / HTTP/1.1\r\n\r\n",
@@ -50,11 +49,10 @@ def test_nonsense_ends_its_connection_alone(tmp_path, fidelity, transport):
                 while client.socket.recv(100):  # an alert of TLS may come
                     pass
         for number in range(200):
-            client = Client(
-                served.port,
-                f"bad{number}" if number % 2 else None,
-                wrap if number % 2 else lambda own: own,
-            )
+            if number % 2:
+                client = Client(served.port, f"bad{number}", wrap)
+            else:
+                client = Client(served.port)
             with contextlib.suppress(OSError):
                 client.send(draw.randbytes(draw.choice([1, 10, 1000, 100_000])))
             client.close()
@@ -133,15 +131,18 @@ def test_flood_is_held_back_and_others_get_their_turn(tmp_path, fidelity):
 
         taken = max(int(row["from_program_bytes"]) for row in served.table("guests"))
         assert 3e6 < taken < 12e6  # Linux's buffers take 7 MB, and the broker 5 B for each 15 µs
-        assert (
-            grown < 100 and sorted(trips)[len(trips) // 2] < 0.5
-        )  # without turns, it would be many seconds
+        # Without turns, it would be many seconds.
+        assert grown < 100
+        assert sorted(trips)[len(trips) // 2] < 0.5
 
 
 @both_fidelities
 @pytest.mark.parametrize("loss", [0, 0.001])
 def test_subscriber_that_hangs_loses_what_does_not_fit_and_then_goes_on(tmp_path, fidelity, loss):
-    scenario = f"mqtt: {{ maxQueuedMessages: 10 }}\nnetwork: {{ link: {{ loss: {loss}, delay: 100us }} }}\n"
+    scenario = (
+        "mqtt: { maxQueuedMessages: 10 }\n"
+        f"network: {{ link: {{ loss: {loss}, delay: 100us }} }}\n"
+    )
     with serve(tmp_path, fidelity, scenario) as served:
         hanging = Client(served.port, "hanging").subscribe("t")
         publisher = Client(served.port, "publisher")
@@ -162,9 +163,9 @@ def test_subscriber_that_hangs_loses_what_does_not_fit_and_then_goes_on(tmp_path
             assert received[1][5:] == random.Random(numbers[-1]).randbytes(100_000)
         served.stop()
 
-        assert (
-            numbers == sorted(numbers) and 30 < len(numbers) < 250
-        )  # buffers of TCP hold the first
+        # TCP's buffers hold the first messages.
+        assert numbers == sorted(numbers)
+        assert 30 < len(numbers) < 250
         assert "message-dropped" in [row["event"] for row in served.table("events")]
         served.check_replay()
 
@@ -191,6 +192,5 @@ def test_memory_and_recording_stay_within_their_limits(tmp_path):
         warnings = str(served.stop()["warnings"])
 
         assert grown < 75 and "serve.maxMemory" in warnings
-        assert (
-            served.out / "recording.bin"
-        ).stat().st_size <= 2**20 and "serve.maxRecording" in warnings
+        assert (served.out / "recording.bin").stat().st_size <= 2**20
+        assert "serve.maxRecording" in warnings

@@ -20,7 +20,8 @@ from served import NODE, PROGRAM, Served, needs_node
 from test_fabric_programs import CHAINCODE, node
 
 LEDGER = (
-    "fabric: { chaincode: 'own:Counter', chaincodeName: counter, BatchTimeout: 100ms, orderers: 2,\n"
+    "fabric: { chaincode: 'own:Counter', chaincodeName: counter, "
+    "BatchTimeout: 100ms, orderers: 2,\n"
     "          organizations: [{ name: Org1, peers: 2 }, { name: Org2, peers: 2 }] }\n"
     "serve: { warmUp: 10s, fabric: [{ peer: '*.org1' }, { peer: peer2.org2 }] }\n"
 )
@@ -133,15 +134,11 @@ def test_authority_refuses_bad_requests_and_goes_on(tmp_path):
             assert ask("enroll", "[" * 20_000 + "]" * 20_000, admin) == (400, 31)
             assert ask("enroll", '{"caname": "ca-org1"}', admin) == (404, 19)
             assert ask("register", '{"id": "a"}', {}) == (401, 2)
-            assert ask("register", '{"id": "a"}', admin) == (
-                401,
-                20,
-            )  # it takes a signature, not a password
+            # It takes a signature, not a password.
+            assert ask("register", '{"id": "a"}', admin) == (401, 20)
             assert ask("idemix/credential", "", admin) == (404, 0)
-            assert ask("cainfo", iter([b'{"caname": ', b'"ca-org2"}']), {}) == (
-                200,
-                "ca-org2",
-            )  # in chunks
+            # The body is sent in chunks.
+            assert ask("cainfo", iter([b'{"caname": ', b'"ca-org2"}']), {}) == (200, "ca-org2")
         served.stop()
 
 
@@ -210,13 +207,16 @@ const { Gateway, Wallets } = require('fabric-network-2');
     const wallet = await Wallets.newFileSystemWallet('out/connect/wallet/org1');
     for (const enabled of [true, false]) {
         const gateway = new Gateway();
-        await gateway.connect(require('./out/connect/peerOrganizations/org1.example.com/connection-org1.json'),
-                              { wallet, identity: 'User1', discovery: { enabled, asLocalhost: true } });
+        await gateway.connect(require('./out/connect/peerOrganizations/\
+org1.example.com/connection-org1.json'),
+                              { wallet, identity: 'User1',\
+ discovery: { enabled, asLocalhost: true } });
         const network = await gateway.getNetwork('mychannel');
         await network.getContract('asset-transfer-basic')
             .submitTransaction('CreateAsset', `a${enabled}`, 'red', 1, 'Ada', 1);
         const channel = network.getChannel();
-        console.log([...channel.getEndorsers('Org1MSP'), ...channel.getEndorsers('Org2MSP'), ...channel.getCommitters()]
+        console.log([...channel.getEndorsers('Org1MSP'), ...channel.getEndorsers('Org2MSP'),\
+ ...channel.getCommitters()]
             .map((node) => node.name).join(' '));
     }
 })().catch(console.log).finally(process.exit);
@@ -232,16 +232,14 @@ const { Gateway, Wallets } = require('fabric-network-2');
 def test_option_opens_the_ports_of_the_test_network_with_its_files(tmp_path):
     serve_test_network(tmp_path, "fabric: {}\n", "--duration", "1ms")
 
-    assert (
-        ports_of(tmp_path / "out/connect").items()
-        >= {
-            ("fabric", "peer1.org1"): 7051,
-            ("fabric", "peer1.org2"): 9051,
-            ("orderer", "orderer1"): 7050,
-            ("ca", "peer1.org1"): 7054,
-            ("ca", "peer1.org2"): 8054,
-        }.items()
-    )
+    expected = {
+        ("fabric", "peer1.org1"): 7051,
+        ("fabric", "peer1.org2"): 9051,
+        ("orderer", "orderer1"): 7050,
+        ("ca", "peer1.org1"): 7054,
+        ("ca", "peer1.org2"): 8054,
+    }
+    assert ports_of(tmp_path / "out/connect").items() >= expected.items()
     folder = tmp_path / "out/connect/peerOrganizations/org2.example.com"
     profile = json.loads((folder / "connection-org2.json").read_text())
     peer = profile["peers"]["peer0.org2.example.com"]
@@ -251,9 +249,8 @@ def test_option_opens_the_ports_of_the_test_network_with_its_files(tmp_path):
         peer["tlsCACerts"]["pem"]
         in (tmp_path / "out/connect/fabric-ca/org2/tls-cert.pem").read_text()
     )
-    root = json.loads((folder / "msp/config.yaml").read_text())["NodeOUs"]["ClientOUIdentifier"][
-        "Certificate"
-    ]
+    node_ous = json.loads((folder / "msp/config.yaml").read_text())["NodeOUs"]
+    root = node_ous["ClientOUIdentifier"]["Certificate"]
     assert root == "cacerts/localhost-8054-ca-org2.pem" and (folder / "msp" / root).is_file()
     assert (
         peer["tlsCACerts"]["pem"]
@@ -267,7 +264,8 @@ def test_option_allows_purging_unless_an_older_version_is_chosen(tmp_path, key, 
     scenario = (
         f"fabric: {{ {key} organizations: 1, chaincode: key-value }}\n"
         "workload:\n"
-        "  operations: { purge: { function: PurgePrivate, arguments: [_implicit_org_Org1MSP, k] } }\n"
+        "  operations: { purge: { function: PurgePrivate, "
+        "arguments: [_implicit_org_Org1MSP, k] } }\n"
         "  rounds: [{ label: r, operation: purge, txNumber: 1,\n"
         "             rateControl: { type: fixed-rate, opts: { tps: 1 } } }]\n"
     )

@@ -16,7 +16,8 @@ paho = pytest.importorskip("paho.mqtt.client")
 NETWORK = "network: { link: { delay: 1ms } }\n"
 MQTT_JS = """
 (async () => {
-    for (const options of [{ protocolId: 'MQIsdp', protocolVersion: 3 }, {}, { protocolVersion: 5 }]) {
+    for (const options of [{ protocolId: 'MQIsdp', protocolVersion: 3 }, {},\
+ { protocolVersion: 5 }]) {
         const client = await require('mqtt').connectAsync(process.argv[1], options, false);
         await client.publishAsync('js', 'x'.repeat(200), { qos: 2 });
         await client.endAsync();
@@ -81,9 +82,8 @@ def frame(first, payload):
 def test_paho_exchanges_messages_with_simulated_clients_and_the_run_is_replayed(
     tmp_path, fidelity, transport, version
 ):
-    payloads = [
-        (bytes(range(256)) * 300)[:size] for size in (10, 200, 70_000)
-    ]  # a frame's three forms of length
+    # The sizes need a frame's three forms of length.
+    payloads = [(bytes(range(256)) * 300)[:size] for size in (10, 200, 70_000)]
     scenario = (
         NETWORK
         + "mqtt: { webSocket: true }\ntraffic: { publishers: { topic: sim, interval: 200ms } }\n"
@@ -108,9 +108,8 @@ def test_paho_exchanges_messages_with_simulated_clients_and_the_run_is_replayed(
         for payload in payloads:
             client.publish("real", payload, qos=1)
         client.loop_start()
-        assert [heard["real"].get(timeout=20) for _ in payloads] == payloads and heard["sim"].get(
-            timeout=20
-        )
+        assert [heard["real"].get(timeout=20) for _ in payloads] == payloads
+        assert heard["sim"].get(timeout=20)
         client.disconnect()
         client.loop_stop()
         served.stop()
@@ -186,7 +185,5 @@ def test_an_origin_with_a_path_is_refused(tmp_path):
         "serve", tmp_path / "s.yaml", "--mqtt", 0, "--duration", "1s", "--out", tmp_path / "out"
     )
 
-    assert (
-        done.returncode == 2
-        and "s.yaml:2: serve.origins: expected origins without a path" in done.stderr
-    )
+    assert done.returncode == 2
+    assert "s.yaml:2: serve.origins: expected origins without a path" in done.stderr

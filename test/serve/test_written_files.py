@@ -11,7 +11,10 @@ import signal
 from iotledger._serve.serving import Serving
 from served import Client, Served, packet, text
 
-SCENARIO = "network: { fidelity: message }\ntraffic: { duration: 10min, publishers: { count: 2, interval: 100ms } }\n"
+SCENARIO = (
+    "network: { fidelity: message }\n"
+    "traffic: { duration: 10min, publishers: { count: 2, interval: 100ms } }\n"
+)
 
 
 def test_no_cell_begins_with_the_identifier_of_a_guest(tmp_path):
@@ -39,11 +42,9 @@ def test_files_that_cannot_grow_are_told_at_once_and_end_the_run_in_one_line(tmp
 
         served.process.send_signal(signal.SIGINT)
         (last,) = served.process.stderr.read().splitlines()
-        assert (
-            served.process.wait() == 1
-            and last.startswith("iot-ledger: ")
-            and ".csv: cannot write: " in last
-        )
+        assert served.process.wait() == 1
+        assert last.startswith("iot-ledger: ")
+        assert ".csv: cannot write: " in last
 
 
 def test_a_full_disk_is_told_before_any_guest_sends(tmp_path, monkeypatch):

@@ -113,9 +113,8 @@ def find_faults(folder: Path, scenario: il.Scenario) -> Iterator[str]:
             yield f"the answer is not that of the rows: {figure}"
         if figure.is_share and not 0 <= figure.values[1] <= 1 + 1e-9:
             yield f"the answer has a share that is none: {figure}"
-    slowest = max(
-        (max(times[own.quantity]) for own in found.figures if own.quantity in times), default=0.0
-    )
+    quantities = [figure.quantity for figure in found.figures if figure.quantity in times]
+    slowest = max((max(times[quantity]) for quantity in quantities), default=0.0)
     for check in found.checks.get(1, ()):
         if check.clause.text == "max latency" and check.passed and slowest > check.clause.bound:
             yield f"the requirement passes in spite of a row: {slowest} s, {check}"
@@ -126,9 +125,8 @@ def _faults_of_trust(folder: Path, resolved: str) -> Iterator[str]:
     unknown.
     """
     tree = yaml.safe_load(resolved)
-    manifest.write(
-        folder, manifest.of_run(resolved, 1, {}, manifest.clocks(), ""), ()
-    )  # these runs write none
+    # These runs write no manifest.
+    manifest.write(folder, manifest.of_run(resolved, 1, {}, manifest.clocks(), ""), ())
     try:
         found = trust.of(Tables(folder))
         json.dumps(found.to_dict(), allow_nan=False)
@@ -137,9 +135,9 @@ def _faults_of_trust(folder: Path, resolved: str) -> Iterator[str]:
         return
     finally:
         (folder / manifest.NAME).unlink()
-    titles = " ".join(own.title for own in found.costs)
+    titles = " ".join(cost.title for cost in found.costs)
     if len(terminal.trust_lines(found)) not in (1, 2, 3) or any(
-        "is gone" in own.note for own in found.costs
+        "is gone" in cost.note for cost in found.costs
     ):
         yield f"the entry trust is badly written: {found}"
     for section, word in (("fabric", "Fabric"), ("mqtt", "broker")):

@@ -70,10 +70,12 @@ def _check_rows(tables: Mapping[str, Rows]) -> Iterator[str]:
     for key in sorted((listed - counted) + (counted - listed)):
         # Gateways, with their shared subscription, are no subscribers of `traffic`.
         has_no_rows = key[0] == "publisher" and key[1].startswith(("gateway", "$share/platform/"))
-        if (
-            key[0] in ("publisher", "talker") and not has_no_rows
-        ):  # of the others, only a part has rows
-            yield f"balance.csv: not as the rows of the messages: {counted[key]} against {listed[key]} of {key}"
+        # Of the other groups, only a part has rows.
+        if key[0] in ("publisher", "talker") and not has_no_rows:
+            yield (
+                "balance.csv: not as the rows of the messages: "
+                f"{counted[key]} against {listed[key]} of {key}"
+            )
 
 
 def _check_programs(tables: Mapping[str, Rows]) -> Iterator[str]:
@@ -83,13 +85,18 @@ def _check_programs(tables: Mapping[str, Rows]) -> Iterator[str]:
     published = tables.get("publishes", ())
     accounted = sum(_count(tables["balance"], "group")[group,] for group in ("talker", "sleeper"))
     if accounted < len(published):
-        yield f"balance.csv: messages are missing: {accounted} of {len(published)} that were published"
+        yield (
+            "balance.csv: messages are missing: "
+            f"{accounted} of {len(published)} that were published"
+        )
     delivered = _count(tables["balance"], "subscriber", "outcome")
-    for (node,), got in _count(
-        [row for row in tables.get("devices", ()) if row.get("got")], "node"
-    ).items():
+    receptions = [row for row in tables.get("devices", ()) if row.get("got")]
+    for (node,), got in _count(receptions, "node").items():
         if got and not delivered[node, "ok"]:
-            yield f"balance.csv: nothing is delivered, but a program has got messages: {node}, {got}"
+            yield (
+                "balance.csv: nothing is delivered, but a program has got messages: "
+                f"{node}, {got}"
+            )
 
 
 def _check_clients(rows: Rows, seen: Mapping[str, Any]) -> Iterator[str]:
@@ -102,16 +109,20 @@ def _check_clients(rows: Rows, seen: Mapping[str, Any]) -> Iterator[str]:
     accounted: Counter[str] = Counter()
     for row in rows:
         accounted[row["subscriber"]] += int(row["count"])
-        delivered[seen["nodes"].get(row["subscriber"])] += int(row["count"]) * (
-            row["outcome"] == "ok"
-        )
+        if row["outcome"] == "ok":
+            delivered[seen["nodes"].get(row["subscriber"])] += int(row["count"])
     for node in set(seen["nodes"].values()):
         most, least = seen["received"].get(node, (0, 0))
         if not least <= delivered[node] <= most:
-            yield f"balance.csv: not what a client received: {node}, {delivered[node]} against {least} to {most}"
-    has_shares = any(
-        name.startswith("$share/") for name in seen["filters"]
-    )  # another member may take one over
+            yield (
+                "balance.csv: not what a client received: "
+                f"{node}, {delivered[node]} against {least} to {most}"
+            )
+    # Another member of a shared subscription may take a message over.
+    has_shares = any(name.startswith("$share/") for name in seen["filters"])
     for client, (_, least) in seen["sent"].items():
         if accounted[client] < least and not has_shares and not client.startswith("broker"):
-            yield f"balance.csv: less than a broker sent: {client}, {accounted[client]} against {least}"
+            yield (
+                "balance.csv: less than a broker sent: "
+                f"{client}, {accounted[client]} against {least}"
+            )

@@ -29,9 +29,10 @@ def find_faults(folder: Path) -> Iterator[str]:
             yield f"{path.name}: a row has not a cell for each column"
         else:
             for (name, (kind, _, _)), cells in zip(columns.items(), zip(*rows)):
-                if wrong := kind in CELLS and [
-                    cell for cell in cells if not CELLS[kind].fullmatch(cell)
-                ]:
+                if kind not in CELLS:
+                    continue
+                wrong = [cell for cell in cells if not CELLS[kind].fullmatch(cell)]
+                if wrong:
                     yield f"{path.name}: not of the described type: {name} is {wrong[0]}"
             if path.stem == "events":
                 yield from _check_events([dict(zip(header, row)) for row in rows])

@@ -35,9 +35,8 @@ def find_fault(folder: Path) -> str:
         try:
             notes = read_peer_log(path).notes
         except MeasurementError as error:
-            notes = (
-                [] if "is empty" in str(error) else [str(error)]
-            )  # a peer may have been down all the time
+            # A peer may have been down all the time.
+            notes = [] if "is empty" in str(error) else [str(error)]
         if any("Ignored" in note or "expected" in note for note in notes):
             return f"a peer's log is not read whole: {notes}"
     return _find_fault_of_fit(folder)

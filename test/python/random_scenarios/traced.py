@@ -47,9 +47,8 @@ def find_fault(folder: Path) -> str:
     )
     if done.returncode:
         return f"trace fails: {name}:{index}: {done.stderr}"
-    events = json.loads((folder / "traces" / f"{name}-{index}.json").read_text(encoding="utf-8"))[
-        "traceEvents"
-    ]
+    trace_file = folder / "traces" / f"{name}-{index}.json"
+    events = json.loads(trace_file.read_text(encoding="utf-8"))["traceEvents"]
     time = 0  # [ns]
     for span in (
         event
