@@ -9,7 +9,7 @@ import iotledger as il
 
 
 def with_sites(*sites, **sections):
-    delays = [["0ms" if own is other else "50ms" for other in sites] for own in sites]
+    delays = [["0ms" if site is other else "50ms" for other in sites] for site in sites]
     return {
         "network": {
             "fidelity": "message",

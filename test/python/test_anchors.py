@@ -185,9 +185,8 @@ def test_every_reading_that_is_due_has_an_outcome_and_a_cause(settings, expected
     assert ends(result) == expected
     assert result.summary.set_index("quantity")["mean"]["anchor.success"] == pytest.approx(good / 6)
     listed = sum(count for count, *_ in failures.kinds_of(result._tables()))
-    assert (
-        listed == 6 - good + (result.telemetry["outcome"] != "ok").sum()
-    )  # and not again as transactions
+    # The failures are not listed again as transactions.
+    assert listed == 6 - good + (result.telemetry["outcome"] != "ok").sum()
 
 
 def test_an_anchor_that_is_pending_at_the_end_is_neither_success_nor_failure():
@@ -205,9 +204,8 @@ def test_the_wait_for_lost_readings_is_not_measured():
     )
 
     assert ends(result) == {("ok", ""): 4, ("lost", "link down"): 2}
-    assert (
-        result.resources.groupby(["node", "role"])["measured_s"].sum().max() < 60
-    )  # traffic.patience is 300 s
+    # traffic.patience is 300 s.
+    assert result.resources.groupby(["node", "role"])["measured_s"].sum().max() < 60
 
 
 def test_trace_follows_an_anchor_from_the_sensor_through_the_ledger(calm):
@@ -304,14 +302,11 @@ def test_only_the_site_that_is_cut_off_has_late_readings_and_shorter_battery_liv
     result = il.Result(tmp_path / "results" / FLEET.stem)
     readings, lives = result.telemetry, result.battery.set_index("node")["life_d"]
     late, is_polish = readings[readings["latency_s"] > 500], lives.index.str.endswith(".pl")
-    assert (
-        len(readings) == 30 * 5 == 10 * len(result.anchors) and (readings["outcome"] == "ok").all()
-    )
-    assert (
-        late["publisher"].str.endswith(".pl").all()
-        and late["publisher"].is_unique
-        and len(late) >= 8
-    )
+    assert len(readings) == 30 * 5 == 10 * len(result.anchors)
+    assert (readings["outcome"] == "ok").all()
+    assert late["publisher"].str.endswith(".pl").all()
+    assert late["publisher"].is_unique
+    assert len(late) >= 8
     assert lives[is_polish].median() < lives[~is_polish].min()
 
 

@@ -24,9 +24,8 @@ from iotledger._results import answer, conditions, report, summary
 from iotledger._subjects import load
 
 SHIPPED = sorted((Path(__file__).resolve().parents[2] / "scenarios").glob("*.yaml"))
-LEDGERS = [
-    path for path in SHIPPED if path.stem.startswith(("fabric-", "bft-"))
-]  # test_pcap.py checks the others
+# test_pcap.py checks the others.
+LEDGERS = [path for path in SHIPPED if path.stem.startswith(("fabric-", "bft-"))]
 PLANT = """name: plant
 network: { fidelity: message }
 traffic: { duration: 10s, publishers: { count: 4, interval: 1s } }
@@ -126,11 +125,8 @@ def test_the_sentence_of_a_sweep_says_what_its_values_show(values, said):
 
 @pytest.mark.parametrize("entry", ["mean latency", "p95 latency"])
 def test_what_lies_within_the_confidence_intervals_is_no_difference(entry):
-    means = {
-        "a": 5.0,
-        "b": 5.5,
-        "c": 50.0,
-    }  # three runs, one apart, have an interval of 4.30 / sqrt(3) = 2.48
+    # Three runs, one apart, have an interval of 4.30 / sqrt(3) = 2.48.
+    means = {"a": 5.0, "b": 5.5, "c": 50.0}
 
     close, far = (
         answer_of(
@@ -141,10 +137,8 @@ def test_what_lies_within_the_confidence_intervals_is_no_difference(entry):
 
     assert close.figures[0].ci95 == pytest.approx({1: 2.484, 2: 2.484}, abs=0.001)
     assert close.sentences[0].endswith("the differences are within the 95 % confidence intervals.")
-    assert (
-        "lowest with design a or b (" in far.sentences[0]
-        and "a tie), and highest with design c" in far.sentences[0]
-    )
+    assert "lowest with design a or b (" in far.sentences[0]
+    assert "a tie), and highest with design c" in far.sentences[0]
 
 
 def test_designs_are_named_by_what_they_share_and_never_added_up():
@@ -167,10 +161,8 @@ def test_where_nothing_succeeded_the_answer_says_so():
         {"design": ["a", "b"]}, lambda design, run: ["lost"] * 2, require="p95 latency < 1s"
     )
 
-    assert found.sentences[0].startswith("Nothing succeeded at any point") and found.passed == {
-        1: False,
-        2: False,
-    }
+    assert found.sentences[0].startswith("Nothing succeeded at any point")
+    assert found.passed == {1: False, 2: False}
     assert strict(json.dumps(found.to_dict()))["points"][0]["checks"][0]["value"] is None
 
 
@@ -190,11 +182,9 @@ def test_a_point_passes_only_if_each_of_its_runs_does():
 def test_a_requirement_on_what_the_result_lacks_fails():
     found = answer_of({"design": ["a"]}, lambda design, run: [1], require="create latency < 5s")
 
-    assert (
-        found.passed == {1: False}
-        and "not measured" in str(found)
-        and "got 'create'" in found.warnings[0]
-    )
+    assert found.passed == {1: False}
+    assert "not measured" in str(found)
+    assert "got 'create'" in found.warnings[0]
 
 
 def test_the_maximum_of_a_sampled_table_is_that_of_all_rows(monkeypatch):
@@ -285,7 +275,7 @@ def test_attacks_are_judged_by_name(events, said, unjudged):
     )
 
     assert found.sentences == [said]
-    assert [unjudged in line for line in found.warnings] == [True] * bool(unjudged)
+    assert [unjudged in line for line in found.warnings] == ([True] if unjudged else [])
 
 
 @pytest.mark.parametrize(
@@ -311,10 +301,8 @@ def test_what_devices_record_is_a_share_only_from_0_to_1():
         require="meter.charge > 20% and meter.open > 20%",
     )
 
-    assert [own.passed for own in found.checks[1]] == [
-        False,
-        True,
-    ] and "not a share" in found.warnings[0]
+    assert [check.passed for check in found.checks[1]] == [False, True]
+    assert "not a share" in found.warnings[0]
 
 
 @pytest.mark.parametrize(
@@ -365,7 +353,7 @@ def test_the_loss_in_a_sampled_table_is_that_of_all_rows_of_the_run(monkeypatch)
         traffic={"publishers": [{"count": 1}, {"count": 1}]},
     )
 
-    assert [own[0].value for own in found.checks.values()] == [0, 1 / 400]
+    assert [checks[0].value for checks in found.checks.values()] == [0, 1 / 400]
     assert (rare.checks[1][0].value, entries.checks[1][0].value) == (1, 0.5)
 
 
@@ -376,7 +364,7 @@ def test_a_mean_is_infinite_only_if_over_5_percent_are_lost():
         require="mean latency < 1s",
     )
 
-    assert [own[0].value for own in found.checks.values()] == [0.5, math.inf]
+    assert [checks[0].value for checks in found.checks.values()] == [0.5, math.inf]
     assert found.sentences[0].startswith("The mean latency of delivered messages is 500 ms")
     assert "count as infinite latency)" in str(found)
 
@@ -434,9 +422,9 @@ def test_an_unfinished_sweep_has_not_passed(capfd):
 
     printed, result = capfd.readouterr().out, il.Result("results/plant/unfinished")
     found, tables = result.answer, result._tables()
-    assert (
-        "only 1 of 2 runs" in printed and "pass" not in printed and printed.startswith(str(found))
-    )
+    assert "only 1 of 2 runs" in printed
+    assert "pass" not in printed
+    assert printed.startswith(str(found))
     assert not all(found.passed.values()) and found.to_dict()["passed"] is None
     verdict = report._opening(
         found, tables, summary.summarise(tables), result.manifest["scenario"]
@@ -470,9 +458,8 @@ def test_the_gate_and_its_json_agree_with_the_rows_and_rerun_nothing(capfd):
         assert point["checks"][0]["value"] == rows["latency_s"].max()
     assert [point["passed"] for point in said["points"]] == [True, False]
     assert result.answer.to_dict().items() <= said.items()
-    assert cli.main(["report", "results/plant"]) == 0 and capfd.readouterr().out.startswith(
-        str(result.answer)
-    )
+    assert cli.main(["report", "results/plant"]) == 0
+    assert capfd.readouterr().out.startswith(str(result.answer))
     assert run(asked) == 0 and "passed at all 2 points: loss = 0" in capfd.readouterr().out
 
 
@@ -515,42 +502,20 @@ def test_find_and_compare_print_json(capfd):
         il.run(il.Scenario.parse(PLANT).set("network.link.delay", delay), out=delay)
     Path("plant.yaml").write_text(PLANT)
 
-    assert (
-        cli.main(
-            ["compare", "1ms", "100ms", "--json", "--statistic", "max", "--quantity", "latency"]
-        )
-        == 0
-    )
+    arguments = ["1ms", "100ms", "--json", "--statistic", "max", "--quantity", "latency"]
+    assert cli.main(["compare", *arguments]) == 0
     printed = capfd.readouterr()
     said = strict(printed.out)
     (row,) = said["rows"]
-    assert (
-        said["verdict"] == "untested"
-        and "difference is in telemetry.latency max" in said["answer"][1]
-    )
+    assert said["verdict"] == "untested"
+    assert "difference is in telemetry.latency max" in said["answer"][1]
     assert " ".join(printed.err.split()).startswith(" ".join([said["question"], *said["answer"]]))
-    assert (
-        cli.main(
-            [
-                "find",
-                "plant.yaml",
-                "link.delay",
-                "--while",
-                "p95 latency < 1us",
-                "--tries",
-                "1",
-                "--json",
-                "--as-written",
-            ]
-        )
-        == 1
-    )
+    options = ["--while", "p95 latency < 1us", "--tries", "1", "--json", "--as-written"]
+    assert cli.main(["find", "plant.yaml", "link.delay", *options]) == 1
     limit = strict(capfd.readouterr().out)
 
-    assert (
-        row["b"] == pytest.approx(il.Result("100ms").telemetry["latency_s"].max())
-        and row["low"] is None
-    )
+    assert row["b"] == pytest.approx(il.Result("100ms").telemetry["latency_s"].max())
+    assert row["low"] is None
     assert (limit["value"], limit["unit"], [trial["holds"] for trial in limit["trials"]]) == (
         None,
         "s",
@@ -599,7 +564,7 @@ def test_check_names_all_errors():
     ],
 )
 def test_counts_and_labels_with_spaces_can_be_named(clause, meant):
-    assert [(own.subject, own.quantity) for own in conditions.parse(clause)] == [meant]
+    assert [(parsed.subject, parsed.quantity) for parsed in conditions.parse(clause)] == [meant]
 
 
 def test_an_including_file_inherits_the_requirement_but_not_the_question():
@@ -633,9 +598,8 @@ def test_a_shipped_ledger_has_the_quantities_that_it_names(path):
     }.items():
         scenario.set(key, value)
     if path.stem == "fabric-raft-failover":
-        scenario.set("workload.maxTxNumber", 1000).set(
-            "workload.maxTxDuration", "35s"
-        )  # until blocks resume
+        scenario.set("workload.maxTxNumber", 1000)
+        scenario.set("workload.maxTxDuration", "35s")  # until blocks resume
     if path.stem == "fabric-couchdb":
         scenario.set("fabric.stateDatabase", "CouchDB")  # LevelDB refuses rich queries
 
@@ -648,10 +612,8 @@ def test_a_flow_that_the_scenario_cannot_have_is_an_error_in_require_and_a_warni
     Path("a.yaml").write_text(PLANT + "answer: [p95 commit latency]")
     expected = "p95 commit latency: expected the latency of telemetry, got 'commit'"
 
-    assert (
-        cli.main(["check", "a.yaml"]) == 0
-        and f"a.yaml:4: answer: {expected}" in capsys.readouterr().err
-    )
+    assert cli.main(["check", "a.yaml"]) == 0
+    assert f"a.yaml:4: answer: {expected}" in capsys.readouterr().err
     assert cli.main(["run", "a.yaml", "--require", "p95 commit latency < 1s"]) == 2
     assert expected in capsys.readouterr().err and not Path("results").exists()
 
@@ -674,17 +636,15 @@ require: loss < 10%
     assert check.value == pytest.approx(
         (rows.loc[rows["publisher"] == "publisher7", "outcome"] != "ok").mean()
     )
-    assert (
-        check.flow == "traffic.publishers[1]"
-        and check.flow in str(found)
-        and len(found.figures) == 2
-    )
+    assert check.flow == "traffic.publishers[1]"
+    assert check.flow in str(found)
+    assert len(found.figures) == 2
 
 
 def test_a_trivial_difference_between_single_runs_is_no_trend():
     found = answer_of(
         {"network.link.delay": ["1ms", "2ms"]},
-        lambda values, _: [0.5 + 0.002 * ("2ms" in str(values))],
+        lambda values, _: [0.502 if "2ms" in str(values) else 0.5],
     )
 
     assert "about the same in every configuration (500 ms to 502 ms)" in found.sentences[0]

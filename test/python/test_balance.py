@@ -34,7 +34,8 @@ async def reader(node):
 FULL_QUEUE = """
 network: { fidelity: message }
 mqtt: { maxQueuedMessages: 100 }
-devices: { duration: 3min, sensor: { program: "parts:sensor" }, reader: { program: "parts:reader" } }
+devices: { duration: 3min, sensor: { program: "parts:sensor" }, \
+reader: { program: "parts:reader" } }
 faults: [{ type: link-down, node: reader1, at: 2s, until: 40s }]
 """
 HANDSHAKES = """
@@ -72,8 +73,8 @@ def sensor_of(qos, count=40, topic="t", **options):
 
 def reader_of(qos, *filters):
     async def reader(node):
-        for own in filters or ["t"]:
-            await node.subscribe(own, qos)
+        for topic_filter in filters or ["t"]:
+            await node.subscribe(topic_filter, qos)
         while message := await node.receive():
             node.record(number=message.payload.hex())
 
@@ -139,15 +140,14 @@ def test_terminal_report_summary_and_find_tell_what_a_full_queue_dropped(tmp_pat
         (out / "report.html").read_text(),
     )
     means = pandas.read_csv(out / "summary.csv").set_index("quantity")["mean"]
-    assert means[
-        [
-            "balance.delivered",
-            "balance.lost",
-            "balance.lost.dropped-by-the-broker",
-            "balance.sensor.loss",
-            "sensor.message.delivery",
-        ]
-    ].tolist() == [120, 180, 180, 0.6, 0.4]
+    quantities = [
+        "balance.delivered",
+        "balance.lost",
+        "balance.lost.dropped-by-the-broker",
+        "balance.sensor.loss",
+        "sensor.message.delivery",
+    ]
+    assert means[quantities].tolist() == [120, 180, 180, 0.6, 0.4]
     for condition, told in (
         ("loss < 1%", "loss 60 %"),
         ("loss < 70% and p50 latency < 1s", r"p50 latency \d\d.\d s"),
@@ -225,10 +225,8 @@ def test_each_message_is_delivered_or_has_a_cause(kind, node, cause, bridged, qo
         40 - got,
         {},
     )
-    is_delayed = bridged and (kind, node) == (
-        "link-down",
-        "broker",
-    )  # a bridge's keep-alive is 60 s
+    # A bridge's keep-alive is 60 s.
+    is_delayed = bridged and (kind, node) == ("link-down", "broker")
     assert qos > 0 or is_delayed or counts(result, "cause")[cause] >= 14
     assert "connection lost" not in counts(result, "cause")
 
@@ -301,10 +299,8 @@ def test_a_shared_subscription_is_owed_each_message_once(again):
         },
     )
 
-    assert (
-        counts(result, "outcome")["ok"] == len(result.devices)
-        and result.balance["count"].sum() == 40
-    )
+    assert counts(result, "outcome")["ok"] == len(result.devices)
+    assert result.balance["count"].sum() == 40
     assert (len(result.devices) == 40) == again
 
 
@@ -336,13 +332,10 @@ def test_devices_and_telemetry_hear_each_other():
     result = il.run(scenario, devices={"sensor": sensor_of(0, 7), "reader": reader_of(0, "plant")})
 
     found = counts(result, "group", "subscriber", "outcome")
-    assert (
-        found["publisher", "subscriber1", "ok"] == 20 and found["sensor", "subscriber1", "ok"] == 7
-    )
-    assert (
-        found["publisher", "reader1", "ok"] == len(result.devices)
-        and found["publisher", "reader1", "lost"] == 5
-    )
+    assert found["publisher", "subscriber1", "ok"] == 20
+    assert found["sensor", "subscriber1", "ok"] == 7
+    assert found["publisher", "reader1", "ok"] == len(result.devices)
+    assert found["publisher", "reader1", "lost"] == 5
 
 
 def test_key_verification_is_accounted_for():
@@ -422,19 +415,15 @@ def test_random_scenarios_see_a_balance_that_does_not_add_up():
     assert faults() == ""
     assert "not what a client received" in faults(received={"device1": (2, 2)})
     assert "less than a broker sent" in faults(sent={"device1": (4, 4)})
-    assert (
-        trial.find_fault(
-            """
+    text = """
 devices:
   duration: 20s
   talker: {program: "random_programs:talker",
-           parameters: {topic: alarm, qos: 1, interval: 1, burst: 3, retain: false, is_numbered: true}}
+           parameters: {topic: alarm, qos: 1, interval: 1, burst: 3, \
+retain: false, is_numbered: true}}
   listener: {program: "random_programs:listener", parameters: {topics: [alarm], qos: 1}}
-faults: [{type: restart, node: broker, at: 10s}]""",
-            thorough=False,
-        )
-        == ""
-    )
+faults: [{type: restart, node: broker, at: 10s}]"""
+    assert trial.find_fault(text, thorough=False) == ""
 
 
 def handshake_table(tmp_path, capfd, *settings):
@@ -467,10 +456,8 @@ def test_the_handshakes_of_devices_are_not_mixed_with_those_of_the_subscriber(tm
         == pytest.approx(0.5, abs=0.01)
     )
     assert means["handshake.subscriber.first"] < 0.01
-    assert re.fullmatch(r"50\d ms", rows["publisher"][1]) and set(rows) == {
-        "publisher",
-        "subscriber",
-    }
+    assert re.fullmatch(r"50\d ms", rows["publisher"][1])
+    assert set(rows) == {"publisher", "subscriber"}
 
 
 def test_a_device_that_never_gets_through_is_shown_as_such(tmp_path, capfd):
@@ -546,7 +533,7 @@ def alarm_at(time, size=0):
 def holds(result, condition):
     clauses = conditions.parse(condition)
     outcome = Outcome(Tables(result.folder))
-    return all(own.holds(conditions.measure(own, outcome, clauses)) for own in clauses)
+    return all(clause.holds(conditions.measure(clause, outcome, clauses)) for clause in clauses)
 
 
 @pytest.mark.parametrize(
@@ -566,11 +553,9 @@ def test_a_group_whose_only_message_has_just_left_has_no_loss_figure(others, sec
     assert "balance.alarm.loss" not in set(result.summary["quantity"])
     section = next(Balance().show(Tables(result.folder), None))
     assert section.tables[0].rows[0] == ["alarm", "0", "0", str(waiting), "0", "–"]
-    assert (
-        holds(result, "loss < 1%")
-        and holds(result, "p95 latency < 1s")
-        and not holds(result, "alarm loss < 1%")
-    )
+    assert holds(result, "loss < 1%")
+    assert holds(result, "p95 latency < 1s")
+    assert not holds(result, "alarm loss < 1%")
 
 
 @pytest.mark.parametrize(

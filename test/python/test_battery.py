@@ -13,8 +13,10 @@ from iotledger import cli
 from iotledger._results import conditions
 
 JOULES = 2.4 * 3600 * 3.6  # of 2400 mAh at 3.6 V
-IDLE, WAKE = 10e-6, 0.5  # [W] of the board, [J] for each time that the radio wakes
-DAY, YEAR = 86400, 365.25 * 86400
+IDLE = 10e-6  # [W] of the board
+WAKE = 0.5  # [J] for each time that the radio wakes
+DAY = 86400  # [s]
+YEAR = 365.25 * DAY  # [s]
 
 
 def life(interval, idle=IDLE, joules=JOULES):
@@ -30,17 +32,10 @@ def radio(tmp_path_factory):
         "link": {"rate": "1Mbps", "delay": "10ms", "wakeTime": "100ms", "sleepAfter": "1s"},
         "energy": {"wake": f"{WAKE}J"},
     }
-    path.write_text(
-        yaml.safe_dump(
-            {
-                "name": "radio",
-                **{
-                    part: {key: {"value": value, "source": "a test"} for key, value in own.items()}
-                    for part, own in figures.items()
-                },
-            }
-        )
-    )
+    profile = {"name": "radio"}
+    for part, values in figures.items():
+        profile[part] = {key: {"value": value, "source": "a test"} for key, value in values.items()}
+    path.write_text(yaml.safe_dump(profile))
     return str(path)
 
 
@@ -104,8 +99,7 @@ def test_pings_cost_what_readings_do(sensors):
 
 
 def sleeping(**publishers):
-    """Settings for boards that boot for a second at 20 mW, and draw a tenth of IDLE in deep sleep.
-    """
+    """Return settings for boards that boot for 1 s at 20 mW and draw IDLE / 10 in deep sleep."""
     return {
         "hosts.publisher.power": {"idle": "20mW", "busy": "20mW", "sleep": "1uW"},
         "hosts.publisher.wakeTime": "1s",
@@ -126,9 +120,8 @@ def test_a_sleeping_node_pays_for_each_boot_and_for_the_radio_once_in_a_batch(
 
     assert list(rows["wake_w"]) == pytest.approx([0.02 / 100] * 5)
     assert list(rows["radio_w"]) == pytest.approx([WAKE / 100 / batch] * 5)
-    assert (
-        (awake * 100 * batch).between(0.16, 0.25).all()
-    )  # [s] the radio's wakeTime, and three to six round trips
+    # The radio's wakeTime and three to six round trips, in seconds.
+    assert (awake * 100 * batch).between(0.16, 0.25).all()
     assert list(rows["sleep_w"]) == pytest.approx(list(1e-6 * (1 - 1 / 100 - awake)))
     assert list(rows["life_d"]) == pytest.approx(
         list(JOULES / DAY / rows[["idle_w", "radio_w", "sleep_w", "wake_w"]].sum(axis=1))
@@ -174,10 +167,8 @@ def test_a_battery_changes_no_other_result(sensors):
     without = il.run(tree)
     numbers = without.resources.select_dtypes("number").columns
 
-    assert (
-        with_them.telemetry.equals(without.telemetry)
-        and not (without.folder / "battery.csv").exists()
-    )
+    assert with_them.telemetry.equals(without.telemetry)
+    assert not (without.folder / "battery.csv").exists()
     assert with_them.resources[numbers].to_numpy() == pytest.approx(
         without.resources[numbers].to_numpy(), nan_ok=True
     )
@@ -257,7 +248,7 @@ def test_the_summary_has_the_mean_the_shortest_and_the_uses(sensors):
         )
     )
     means = result.summary.set_index("quantity")["mean"]
-    figures = {own.label: own.values[1] for own in result.answer.figures}
+    figures = {figure.label: figure.values[1] for figure in result.answer.figures}
 
     assert means["battery.publisher.life"] == pytest.approx((3 * life(200) + life(50)) / 4)
     assert means["battery.publisher.shortest-life"] == pytest.approx(life(50))
@@ -390,9 +381,8 @@ def test_the_command_prints_requires_reports_and_compares_a_sweep(sensors, tmp_p
 
     assert command(tmp_path, scenario, "run", "--all", "--require", "battery life > 50 days") != 0
     printed = " ".join(capfd.readouterr().out.split())
-    assert (
-        f"FAIL {life(100) / 2:.1f} days" in printed and "share of the battery's energy" in printed
-    )
+    assert f"FAIL {life(100) / 2:.1f} days" in printed
+    assert "share of the battery's energy" in printed
     assert "Battery life" in (tmp_path / "run" / "report.html").read_text(encoding="utf-8")
     rows = (
         il.compare(il.run(sensors(battery="1200mAh")), il.run(sensors()))
@@ -400,54 +390,33 @@ def test_the_command_prints_requires_reports_and_compares_a_sweep(sensors, tmp_p
         .set_index("quantity")
     )
     assert [
-        rows.at[f"battery.publisher.{own}", "ratio"] for own in ("life", "shortest-life")
+        rows.at[f"battery.publisher.{quantity}", "ratio"] for quantity in ("life", "shortest-life")
     ] == pytest.approx([2, 2])
 
 
 def test_several_cores_give_the_same_life(sensors, tmp_path):
-    assert (
-        command(
-            tmp_path,
-            sensors(
-                {
-                    "network.trunk.delay": "50ms",
-                    "mqtt.bridgedBrokers": 2,
-                    "network.topology.type": "star",
-                    "traffic.duration": "50s",
-                    "traffic.publishers.interval": "10s",
-                }
-            ),
-            "run",
-            "--cores",
-            "2",
-        )
-        == 0
-    )
+    settings = {
+        "network.trunk.delay": "50ms",
+        "mqtt.bridgedBrokers": 2,
+        "network.topology.type": "star",
+        "traffic.duration": "50s",
+        "traffic.publishers.interval": "10s",
+    }
+    assert command(tmp_path, sensors(settings), "run", "--cores", "2") == 0
     assert list(il.Result(tmp_path / "run").battery["life_d"]) == pytest.approx([life(10)] * 5)
 
 
 def test_find_gives_the_shortest_interval_that_lasts_five_years(sensors, tmp_path, capfd):
-    exact = (WAKE + 0.02 * 1.2) / (
-        JOULES / (5 * YEAR) - 1e-6
-    )  # the board boots for 1 s and is awake for 0.2 s
+    # The board boots for 1 s and is awake for 0.2 s.
+    exact = (WAKE + 0.02 * 1.2) / (JOULES / (5 * YEAR) - 1e-6)
 
-    assert (
-        command(
-            tmp_path,
-            sensors(sleeping()),
-            "find",
-            "publishers.interval",
-            "--while",
-            "battery life > 5 years",
-            "--json",
-        )
-        == 0
-    )
+    arguments = ["find", "publishers.interval", "--while", "battery life > 5 years", "--json"]
+    assert command(tmp_path, sensors(sleeping()), *arguments) == 0
     found = json.loads(capfd.readouterr().out)
     assert found["beyond"] < exact < found["value"] <= 1.05 * found["beyond"]
-    assert (
-        found["confirmed"] and found["kind"] == "battery" and "of which radio 9" in found["cause"]
-    )
+    assert found["confirmed"]
+    assert found["kind"] == "battery"
+    assert "of which radio 9" in found["cause"]
     assert len(found["trials"]) <= 5
 
 
@@ -466,9 +435,8 @@ def test_find_gives_the_shortest_keep_alive(quick, sensors):
         f"battery life > {life(40):.0f} days",
     )
 
-    assert (
-        limit.beyond < 50 <= limit.value <= 52.5
-    )  # below half the interval, there are two pings in each
+    # Below half the interval, there are two pings in each interval.
+    assert limit.beyond < 50 <= limit.value <= 52.5
 
 
 # A batch of 60 needs three round trips of 20 ms beyond the 140 ms of connecting.
@@ -551,9 +519,8 @@ def test_a_program_has_no_life_without_a_message_in_the_measurement(radio, perio
     result = il.run(devices(radio, reporting(period)))
 
     assert result.answer.is_met == has_life == ("published nothing" not in notes(result))
-    assert (
-        "set hosts.meter.power.sleep" in notes(result)
-    ) == has_life and "connect()" not in notes(result)
+    assert ("set hosts.meter.power.sleep" in notes(result)) == has_life
+    assert "connect()" not in notes(result)
 
 
 def test_a_missing_connect_is_named(radio):

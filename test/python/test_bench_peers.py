@@ -18,11 +18,13 @@ devices = int(options["devices"])
 messages = int(options["rounds"]) * (1 + 3 * devices)
 us = {{"verification-round": 1.5 + devices * 1e-4 if options.get("packets") == "false" else 40,
       "simgrid-round": 2 + devices * 0.01, "bare-tcp-round": 200}}[name]
-print(json.dumps(dict(messages=messages, cpu_s=messages * us * 1e-6, rss_bytes=1, compiler="GCC 1.2",
+print(json.dumps(dict(messages=messages, cpu_s=messages * us * 1e-6, \
+rss_bytes=1, compiler="GCC 1.2",
                       peer="SimGrid version 3.4" if name == "simgrid-round" else "")))
 """
 SCENARIO = """
-cpu = 90 if "million" in options["scenario"] else 0.8 if options["network.fidelity"] == '"message"' else 5
+cpu = 90 if "million" in options["scenario"] \
+else 0.8 if options["network.fidelity"] == '"message"' else 5
 print(json.dumps(dict(cpu_s=cpu, wall_s=1, simulated_s=1, events=1, rss_bytes=7 * 1024 ** 3)))
 """
 DRIVER = """
@@ -31,8 +33,10 @@ cores = int(sys.argv[-1]) if "--cores" in sys.argv else 0
 out.mkdir()
 (out / "telemetry.csv").write_text(str({table}))
 (out / "rows").write_bytes(b"x" * 2**20)
-os.link(out / "rows", out / "again") if "older" not in sys.argv[0] else (out / "again").write_bytes(b"x" * 2**20)
-(out / "manifest.json").write_text(json.dumps(dict(format=1, files=dict(), scenario=dict(), cpuSeconds=-1,
+os.link(out / "rows", out / "again") if "older" not in sys.argv[0] \
+else (out / "again").write_bytes(b"x" * 2**20)
+(out / "manifest.json").write_text(json.dumps(dict(format=1, files=dict(), \
+scenario=dict(), cpuSeconds=-1,
                                                    wallSeconds=(8, 9, {two})[cores])))
 """
 START = """#!{python} -S
@@ -76,11 +80,11 @@ def test_peers_are_compared_and_every_goal_is_judged(bench, tmp_path, capfd):
     assert bench(repetitions=2) == 0
 
     found = json.loads((tmp_path / "peers.json").read_text(encoding="utf-8"))
-    *own, simpy, cores = found["goals"]
-    assert [goal["value"] for goal in own] == pytest.approx(
+    *goals, simpy, cores = found["goals"]
+    assert [goal["value"] for goal in goals] == pytest.approx(
         [1.51 / 3, 2.5 / 1.51, 0.2, 0.4, 1.8, 90, 7]
     )
-    assert [goal["holds"] for goal in own] == [True, False, True, True, True, True, False]
+    assert [goal["holds"] for goal in goals] == [True, False, True, True, True, True, False]
     assert "SimPy" in simpy["goal"] and "--cores 2" in cores["goal"]
     cases = [said["case"] for said in found["measurements"]]
     assert (cases.count(bench_peers.TWO_CORES), cases.count(bench_peers.MILLION)) == (2, 1)
@@ -115,9 +119,8 @@ def test_whole_commands_are_compared_with_a_baseline(bench, tmp_path):
         found["rows"][[row.cost for row in bench_commands.ROWS].index(cost)]
         for cost in ("disk_mb", "outside_s")
     )
-    assert (disk["here"], disk["ratio"]) == pytest.approx(
-        (1.05, 0.5), rel=0.03
-    )  # a file with two names counts once
+    # A file with two names counts once.
+    assert (disk["here"], disk["ratio"]) == pytest.approx((1.05, 0.5), rel=0.03)
     assert outside["here"] > 1  # the manifest claims -1 s
 
 

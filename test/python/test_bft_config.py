@@ -12,7 +12,8 @@ LOAD = """
 network: { fidelity: message }
 crypto: { execution: modelled }
 workload:
-  rounds: [{ label: w, operation: CreateAsset, txNumber: 30, rateControl: { type: fixed-rate, opts: { tps: 20 } } }]
+  rounds: [{ label: w, operation: CreateAsset, txNumber: 30, \
+rateControl: { type: fixed-rate, opts: { tps: 20 } } }]
 """
 BOTH = "sweep: { fabric.OrdererType: [etcdraft, BFT] }"
 TIMER = "fabric.SmartBFT.RequestBatchMaxInterval"
@@ -62,7 +63,8 @@ Profiles:
         RequestPoolSize: 5000
         LeaderHeartbeatCount: 10
       ConsenterMapping:
-        - &One { ID: 1, Host: a, Port: 7050, MSPID: OrdererMSP, Identity: i, ClientTLSCert: c, ServerTLSCert: s }
+        - &One { ID: 1, Host: a, Port: 7050, MSPID: OrdererMSP, Identity: i, \
+ClientTLSCert: c, ServerTLSCert: s }
         - { <<: *One, ID: 2, Host: b }
         - { <<: *One, ID: 3, Host: c }
         - { <<: *One, ID: 4, Host: d }
@@ -92,8 +94,8 @@ def from_configtx(folder, text):
 def test_bft_defaults_to_fabric_3_and_four_orderers_and_raft_keeps_its_defaults():
     bft, raft = ledger("OrdererType: BFT"), ledger("")
 
-    assert [str(own.get("fabric.version")) for own in (bft, raft)] == ["3.1", "2.4"]
-    assert [int(own.get("fabric.orderers")) for own in (bft, raft)] == [4, 3]
+    assert [str(scenario.get("fabric.version")) for scenario in (bft, raft)] == ["3.1", "2.4"]
+    assert [int(scenario.get("fabric.orderers")) for scenario in (bft, raft)] == [4, 3]
     assert warned(bft) == warned(il.Scenario.parse(bft.to_yaml())) == []
 
 
@@ -248,9 +250,8 @@ def test_a_bft_profile_runs_with_the_limits_that_fabric_reads(tmp_path):
     ]
     result = il.run(scenario)
     assert list(result.transactions["code"]) == ["VALID"] * 30
-    assert (
-        result.blocks["transactions"].max() == 10
-    )  # 20 arrive in an interval, and RequestBatchMaxCount is 100
+    # In an interval 20 transactions arrive, and RequestBatchMaxCount is 100.
+    assert result.blocks["transactions"].max() == 10
 
 
 def test_a_profile_without_smartbft_has_the_pool_of_configtxgen(tmp_path):

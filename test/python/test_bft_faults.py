@@ -11,7 +11,8 @@ from random_scenarios import consensus, scenarios, trial
 from random_scenarios.draw import to_yaml
 
 BEGIN = 3  # [s] of every fault
-FORWARD, COMPLAIN = 2, 20  # [s] SmartBFT's defaults
+FORWARD = 2  # [s] SmartBFT's default
+COMPLAIN = 20  # [s] SmartBFT's default
 
 
 def simulate(folder, faults, seconds=30, orderers=4):
@@ -67,9 +68,8 @@ def test_the_answer_tells_of_a_fork_that_only_peers_see(tmp_path):
         seconds=6,
     )
 
-    assert events(result, "fork").empty and any(
-        "has forked" in warning for warning in result.answer.warnings
-    )
+    assert events(result, "fork").empty
+    assert any("has forked" in warning for warning in result.answer.warnings)
 
 
 def test_one_more_liar_keeps_the_leader_that_omits(tmp_path):
@@ -104,9 +104,8 @@ def test_a_restarted_follower_fetches_what_it_missed_and_completes_a_quorum(tmp_
     )
 
     assert events(result, "caught-up").query("node == 'orderer4'")["count"].sum() >= 2 * (8 - BEGIN)
-    assert (
-        set(result.transactions["code"]) == {"VALID"} and len(events(result, "leader-elected")) == 1
-    )
+    assert set(result.transactions["code"]) == {"VALID"}
+    assert len(events(result, "leader-elected")) == 1
 
 
 @pytest.mark.long

@@ -79,9 +79,9 @@ def test_a_peer_leaves_an_orderer_that_withholds_blocks_after_30_seconds(fidelit
     result = simulate(lie("withhold", 2, 3), fidelity=fidelity, timeouts={"commitStatus": "100s"})
 
     found = events(result, "censorship-suspected")
-    assert (
-        is_all_valid(result) and len(found) > 0 and set(found["peer"]) <= {"orderer2", "orderer3"}
-    )
+    assert is_all_valid(result)
+    assert len(found) > 0
+    assert set(found["peer"]) <= {"orderer2", "orderer3"}
     assert found["seconds"].between(30, 30.3).all()  # it checks a hundred times per timeout
     begin = events(result, "compromise")["time_s"].min()
     lacking = result.blocks.loc[result.blocks["agreed_s"] > begin, "agreed_s"].min()
@@ -105,15 +105,12 @@ def test_a_peer_tries_each_orderer_in_turn():
 
     found = events(result, "censorship-suspected")
     assert is_all_valid(result) and found["seconds"].between(1, 1.01).all()
-    assert not found.duplicated(["node", "peer"]).any() and set(found["peer"]) <= {
-        "orderer1",
-        "orderer2",
-        "orderer3",
-    }
+    assert not found.duplicated(["node", "peer"]).any()
+    assert set(found["peer"]) <= {"orderer1", "orderer2", "orderer3"}
     gaps = found.groupby("node")["time_s"].diff().dropna()
-    assert (
-        len(gaps) > 0 and gaps.between(1.1, 1.15).all()
-    )  # the back-off stays at 100 ms for a whole round
+    # The back-off stays at 100 ms for a whole round.
+    assert len(gaps) > 0
+    assert gaps.between(1.1, 1.15).all()
 
 
 def test_the_simple_policy_does_not_notice_withheld_blocks():
@@ -121,9 +118,8 @@ def test_the_simple_policy_does_not_notice_withheld_blocks():
         lie("withhold", 1, 2, 3, until="50s"), fabric={"deliveryclient": {"policy": "simple"}}
     )
 
-    assert (
-        events(result, "censorship-suspected").empty and result.transactions["latency_s"].max() > 45
-    )
+    assert events(result, "censorship-suspected").empty
+    assert result.transactions["latency_s"].max() > 45
 
 
 @pytest.mark.parametrize(
@@ -199,11 +195,9 @@ def test_a_direct_client_waits_two_seconds_if_it_has_chosen_a_follower():
     result = simulate(seconds=8, tps=0.25 * PEERS, sdk="fabric-network")
 
     waits = result.transactions["committed_s"] - result.transactions["ordered_s"]
-    assert (
-        is_all_valid(result)
-        and waits.between(2, 2.2).any()
-        and (waits.between(2, 2.2) | (waits < 0.2)).all()
-    )
+    assert is_all_valid(result)
+    assert waits.between(2, 2.2).any()
+    assert (waits.between(2, 2.2) | (waits < 0.2)).all()
 
 
 @both_fidelities
@@ -212,13 +206,10 @@ def test_a_configuration_update_reaches_the_peers(fidelity):
 
     rows = result.transactions
     late = rows[rows["submit_s"] > events(result, "revoke")["time_s"].min() + 4]
-    assert (
-        set(late.loc[late["code"] != "VALID", "client"]) == {"client1"}
-        and (late["code"] == "VALID").any()
-    )
-    assert (
-        events(result, "revoke-refused").empty and (result.blocks["reason"] == "config").sum() == 2
-    )
+    assert set(late.loc[late["code"] != "VALID", "client"]) == {"client1"}
+    assert (late["code"] == "VALID").any()
+    assert events(result, "revoke-refused").empty
+    assert (result.blocks["reason"] == "config").sum() == 2
 
 
 def test_blocks_are_not_gossiped():

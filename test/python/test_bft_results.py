@@ -16,7 +16,8 @@ from iotledger._subjects import lies, ordering, pauses
 from iotledger._subjects.tables import Tables
 
 ROOT = Path(__file__).resolve().parents[2]
-BEGIN, END = 3, 33  # [s] of every fault
+BEGIN = 3  # [s] of every fault
+END = 33  # [s] of every fault
 
 
 def simulate(folder, faults, seconds=40, fabric=(), **workload):
@@ -50,8 +51,7 @@ def lie_of(result):
 
 
 def count_ordered(result):
-    """The transactions in committed blocks, after the configuration and the chaincode's definition.
-    """
+    """Count the committed transactions after the configuration and the chaincode definition."""
     return result.blocks.query("number > 1 and first_commit_s > 0")["transactions"].sum()
 
 
@@ -168,15 +168,13 @@ def test_a_pause_that_never_ended_is_no_number_in_the_answer(tmp_path):
     answer = il.sweep(
         {**scenario, "sweep": {"faults": faults}}, out=tmp_path / "some", jobs=1
     ).answer
-    assert (
-        list(answer.figures[0].values) == [1]
-        and [row[1] for row in answer.table.rows[1:]] == ["never ended"] * 2
-    )
+    assert list(answer.figures[0].values) == [1]
+    assert [row[1] for row in answer.table.rows[1:]] == ["never ended"] * 2
     assert answer.sentences[0].startswith(
         "The longest pause in ordering never ended with faults crash or freeze; "
     )
     assert answer.passed == {1: True, 2: False, 3: False}
-    assert [own["figures"][0]["name"] for own in answer.to_dict()["points"]] == [
+    assert [point["figures"][0]["name"] for point in answer.to_dict()["points"]] == [
         None,
         "never ended",
         "never ended",
@@ -188,9 +186,8 @@ def test_a_pause_that_never_ended_is_no_number_in_the_answer(tmp_path):
     assert answer.sentences[-1] == "The longest pause in ordering never ended in any configuration."
 
     answer = il.run({**scenario, "faults": [crash]}, out=tmp_path / "one").answer
-    assert answer.sentences[
-        -1
-    ] == "The longest pause in ordering never ended." and "never ended" in str(answer)
+    assert answer.sentences[-1] == "The longest pause in ordering never ended."
+    assert "never ended" in str(answer)
 
 
 @pytest.mark.long
@@ -203,9 +200,8 @@ def test_withheld_transactions_are_said_to_be_ordered(tmp_path, fabric):
         fabric,
     )
 
-    rows, withheld = result.unconfirmed, result.blocks.query(
-        "agreed_s > 0 and first_commit_s != first_commit_s"
-    )
+    rows = result.unconfirmed
+    withheld = result.blocks.query("agreed_s > 0 and first_commit_s != first_commit_s")
     assert set(rows["outcome"]) == {"lost"} and set(rows["cause"]) == {"ordered but not delivered"}
     assert set(rows["ordered_block"]) == set(withheld["number"]) and rows["block"].isna().all()
     assert means(result)["undelivered"] == means(result)["lost"] == len(rows) > 5
@@ -221,7 +217,7 @@ def test_withheld_transactions_are_said_to_be_ordered(tmp_path, fabric):
         ({"type": "crash", "node": "leader"}, {"leader crashed"}),
         ({"type": "link-down", "node": "leader", "until": "1h"}, {"lost in forwarding"}),
     ],
-    ids=lambda own: str(own)[:20],
+    ids=lambda argument: str(argument)[:20],
 )
 def test_what_raft_loses_with_its_leader_has_a_cause(tmp_path, fault, causes):
     result = simulate(tmp_path, [{"until": "18s", **fault}], 30, {"BatchTimeout": "2s"})

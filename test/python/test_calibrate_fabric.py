@@ -28,11 +28,13 @@ EXAMPLE = Path(__file__).resolve().parents[2] / "examples" / "calibrate"
 OF_PEER = ("validation", "commit", "endorsement", "chaincode")
 NETWORK = """
 name: mine
-network: { fidelity: message, transport: tls, topology: { type: star }, link: { rate: 1Gbps, delay: 1ms } }
+network: { fidelity: message, transport: tls, topology: { type: star }, \
+link: { rate: 1Gbps, delay: 1ms } }
 fabric: { organizations: 2, orderers: 1, BatchTimeout: 200ms }
 workload:
   clients: 2
-  rounds: [{ label: create, operation: CreateAsset, txNumber: 150, rateControl: { type: poisson, opts: { tps: 30 } } }]
+  rounds: [{ label: create, operation: CreateAsset, txNumber: 150, \
+rateControl: { type: poisson, opts: { tps: 30 } } }]
 """
 HEAD = "Name,Succ,Fail,Avg Latency (s),Throughput (TPS)\n"
 
@@ -63,15 +65,12 @@ def quick_fixture(monkeypatch):
     "host, factors", [("peer", OF_PEER), ("orderer", ["ordering"]), ("client", ["client"])]
 )
 def test_doubled_factors_equal_cores_of_half_the_speed(host, factors, costs):
-    slow, scaled = (
-        run({"fabric.costs": costs, "create.txNumber": 20, "network.transport": "tcp", **own})
-        .transactions["latency_s"]
-        .tolist()
-        for own in (
-            {f"hosts.{host}.speed": 0.5},
-            {f"fabric.costFactors.{name}": 2 for name in factors},
-        )
-    )
+    def latencies(changes):
+        settings = {"fabric.costs": costs, "create.txNumber": 20, "network.transport": "tcp"}
+        return run({**settings, **changes}).transactions["latency_s"].tolist()
+
+    slow = latencies({f"hosts.{host}.speed": 0.5})
+    scaled = latencies({f"fabric.costFactors.{name}": 2 for name in factors})
 
     assert scaled == pytest.approx(slow, rel=1e-4)
 
@@ -82,13 +81,14 @@ def test_a_profile_scales_the_disk_and_lengthens_the_links(folder):
         "network: { AddedDelay: -600us }\n"
     )
 
+    # The profile leaves the orderer's disk alone.
     found = run(
         {
             "fabric.costs": str(folder / "costs.yaml"),
             "fabric.costFactors.disk": 2,
             "hosts.orderer.disk.syncLatency": "3ms",
         }
-    ).transactions  # the profile leaves this disk alone
+    ).transactions
     wanted = run(
         {
             "network.link.delay": "400us",
@@ -150,33 +150,21 @@ def test_a_simulated_log_has_the_durations_of_the_tables_rounded_down():
 def test_the_costs_of_peers_with_half_the_speed_are_recovered_from_their_log(folder, capsys):
     real = run({"hosts.peer.speed": 0.5, "results.peerLogs": True, "seed": 7}, folder / "real")
 
-    assert (
-        cli.main(
-            [
-                "calibrate",
-                "--fabric",
-                "mine.yaml",
-                "real/peer-logs/peer1.org1.log",
-                "real/caliper.csv",
-            ]
-        )
-        == 0
-    )
+    files = ["mine.yaml", "real/peer-logs/peer1.org1.log", "real/caliper.csv"]
+    assert cli.main(["calibrate", "--fabric", *files]) == 0
 
     profile = yaml.safe_load(Path("mine-costs.yaml").read_text())
     assert profile["factors"] == pytest.approx(
         {**{name.title(): 2 for name in OF_PEER}, "Disk": 1, "Ordering": 1, "Client": 1}, rel=0.1
     )
     errors = pd.read_csv("results/calibrate-mine-costs/errors.csv").query("use == 'held out'")
-    assert (
-        errors["error_before"].abs().median() > 0.3 and errors["error_after"].abs().median() < 0.1
-    )
+    assert errors["error_before"].abs().median() > 0.3
+    assert errors["error_after"].abs().median() < 0.1
     assert profile["measured"]["error"]["median"] == pytest.approx(
         errors["error_after"].abs().median(), abs=0.001
     )
-    assert (
-        "client" in profile["measured"]["note"] and "validation" not in profile["measured"]["note"]
-    )
+    assert "client" in profile["measured"]["note"]
+    assert "validation" not in profile["measured"]["note"]
     assert profile["measured"]["range"]["tps"] == pytest.approx(30, rel=0.15)
     assert Path("results/calibrate-mine-costs/errors.png").stat().st_size > 10_000
     assert "To determine client, add a Caliper round" in capsys.readouterr().out
@@ -203,29 +191,19 @@ def test_a_log_is_compared_with_the_peer_of_its_name_if_peers_differ(name, error
         notes,
     )
 
-    figure = next(own for own in load.figures if own.name == "validation per block, mean")
+    figure = next(figure for figure in load.figures if figure.name == "validation per block, mean")
     assert load.measure(result.folder, False)[figure.key] / figure.value - 1 == pytest.approx(
         error, abs=0.05
     )
-    assert ["different hosts" in note for note in notes] == [True] * bool(error)
+    assert ["different hosts" in note for note in notes] == ([True] if error else [])
     assert "different hosts" in il.compare(result, name).warnings[-1]
 
 
 @pytest.mark.long
 def test_a_fit_to_one_real_load_predicts_another(folder):
-    assert (
-        cli.main(
-            [
-                "calibrate",
-                "--fabric",
-                *(
-                    str(EXAMPLE / name)
-                    for name in ("network.yaml", "peer-10tps.log.gz", "report-10tps.csv")
-                ),
-            ]
-        )
-        == 0
-    )
+    names = ("network.yaml", "peer-10tps.log.gz", "report-10tps.csv")
+    files = [str(EXAMPLE / name) for name in names]
+    assert cli.main(["calibrate", "--fabric", *files]) == 0
 
     result = il.sweep(
         il.Scenario.load(EXAMPLE / "higher-load.yaml").set(
@@ -336,9 +314,8 @@ def test_bad_input_is_refused_in_one_line(arguments, message, capsys):
 
     assert cli.main(["calibrate", *arguments.split()]) == 2
 
-    (line,) = (
-        own for own in capsys.readouterr().err.splitlines() if not own.startswith("warning:")
-    )
+    lines = capsys.readouterr().err.splitlines()
+    (line,) = (line for line in lines if not line.startswith("warning:"))
     assert message in line and Path("mine.yaml").read_text() == NETWORK
 
 
@@ -397,9 +374,9 @@ def test_a_folder_of_runs_is_fitted_on_the_runs_marked_fit():
         n=100,
         cpu_client=None,
         **{column: None for column in rows if column.startswith(("cpu_peer", "cpu_cc"))},
-        tps=lambda own: own["tps"] / 2,
-        lat_mean=lambda own: own["lat_mean"] * 2,
-        lat_p95=lambda own: own["lat_p95"] * 2,
+        tps=lambda table: table["tps"] / 2,
+        lat_mean=lambda table: table["lat_mean"] * 2,
+        lat_p95=lambda table: table["lat_p95"] * 2,
     ).to_csv("summary.csv")
 
     assert cli.main(["calibrate", "--fabric", ".", "-o", "slow.yaml"]) == 0

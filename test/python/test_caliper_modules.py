@@ -28,7 +28,8 @@ EXAMPLE = Path(__file__).parents[2] / "examples" / "caliper"
 LEDGER = {"organizations": [{"name": "Org1", "peers": 1}], "orderers": 1, "BatchTimeout": "200ms"}
 MODULE = """\
 const { WorkloadModuleBase, CaliperUtils } = require('@hyperledger/caliper-core');
-const call = (contractFunction, ...contractArguments) => ({ contractId: 'basic', contractFunction, contractArguments });
+const call = (contractFunction, ...contractArguments) => \
+({ contractId: 'basic', contractFunction, contractArguments });
 const create = (id) => call('CreateAsset', id, 'blue', '5', 'Ada', '300');
 const say = (value) => console.log(JSON.stringify(value));
 let count = 0;
@@ -55,10 +56,10 @@ def scenario(
             "label": f"r{number}",
             "module": "load.js",
             "rateControl": rate(10),
-            **({} if "txDuration" in own else {"txNumber": 4}),
-            **own,
+            **({} if "txDuration" in settings else {"txNumber": 4}),
+            **settings,
         }
-        for number, own in enumerate(rounds)
+        for number, settings in enumerate(rounds)
     ]
     return {
         "network": {"fidelity": "message"},
@@ -72,8 +73,12 @@ def run(folder, written, **options):
     out = folder / f"out{len(list(folder.glob('out*')))}"
     result = il.run(written, out=out, **options)
     lines = (out / "caliper.log").read_text().splitlines() if (out / "caliper.log").exists() else []
-    words = [line.split(" ", 4) for line in lines if "[connector]" not in line]
-    return result, [(float(own[0]), int(own[3][:-1]), json.loads(own[4])) for own in words]
+    said = []
+    for line in lines:
+        if "[connector]" not in line:
+            time, _, _, worker, value = line.split(" ", 4)
+            said.append((float(time), int(worker[:-1]), json.loads(value)))
+    return result, said
 
 
 def command(folder, *arguments):
@@ -90,7 +95,7 @@ def workers_in(folder):
         except OSError:
             return False
 
-    return [own.name for own in Path("/proc").glob("[0-9]*") if is_in(own)]
+    return [process.name for process in Path("/proc").glob("[0-9]*") if is_in(process)]
 
 
 @pytest.mark.parametrize(
@@ -136,7 +141,8 @@ def test_only_the_requests_of_the_round_itself_count_and_the_module_gets_their_r
             rounds=[{"txNumber": 3}],
             submit="""const all = await this.send(['a', 'b', 'absent'].map(
                       (id) => ({ ...call('ReadAsset', id), readOnly: true })));
-                  say(all.map((own) => [own.GetStatus(), own.GetResult().length && JSON.parse(own.GetResult()).ID]));
+                  say(all.map((reply) => [reply.GetStatus(), \
+reply.GetResult().length && JSON.parse(reply.GetResult()).ID]));
                   const last = await this.send(create('c'));
                   say([last.GetID().length, last.GetTimeFinal() - last.GetTimeCreate()]);""",
             clean_up="this.send(call('DeleteAsset', 'a'));",
@@ -144,11 +150,12 @@ def test_only_the_requests_of_the_round_itself_count_and_the_module_gets_their_r
     )
 
     rows = result.transactions
+    # The call that reaches txNumber goes on.
     assert rows.groupby("round", sort=False, observed=True).size().to_dict() == {
         "r0-prepare": 2,
         "r0": 4,
         "r0-cleanup": 1,
-    }  # the call that reaches txNumber goes on
+    }
     assert result.caliper[["Name", "Succ", "Fail"]].values.tolist() == [["r0", 3, 1]]
     assert said[0][2] == [["success", "a"], ["success", "b"], ["failed", 0]]
     written = rows.query("round == 'r0' and kind == 'write'").iloc[0]
@@ -172,7 +179,7 @@ def test_clocks_and_timers_are_simulated_and_each_worker_keeps_its_own_globals(t
              new Date().toISOString()]);"""
     _, said = run(tmp_path, scenario(tmp_path, initialize=initialize, rounds=[{}, {}], workers=2))
 
-    assert [own[2][:3] for own in said] == [[0, 0, 0], [1, 0, 0], [0, 1, 2], [1, 1, 2]]
+    assert [value[:3] for _, _, value in said] == [[0, 0, 0], [1, 0, 0], [0, 1, 2], [1, 1, 2]]
     for time, _, (*_, ticks, passed, has_read, date) in said:
         assert (ticks, passed, has_read) == ([4000, 8000], 10500, True)
         since = pd.Timestamp(date) - pd.Timestamp("2026-01-01T00:00Z")
@@ -180,7 +187,10 @@ def test_clocks_and_timers_are_simulated_and_each_worker_keeps_its_own_globals(t
 
 
 def test_a_module_sees_the_start_date_and_the_fields_of_calipers_connector(tmp_path):
-    initialize = "say([this.sutAdapter.bcType, this.sutAdapter.workerIndex, new Date().toISOString().slice(0, 10)]);"
+    initialize = (
+        "say([this.sutAdapter.bcType, this.sutAdapter.workerIndex, "
+        "new Date().toISOString().slice(0, 10)]);"
+    )
     _, said = run(
         tmp_path,
         scenario(
@@ -188,7 +198,9 @@ def test_a_module_sees_the_start_date_and_the_fields_of_calipers_connector(tmp_p
         ),
     )
 
-    assert [own[2] for own in said] == [["fabric", worker, "2040-05-06"] for worker in (0, 1)]
+    assert [value for _, _, value in said] == [
+        ["fabric", worker, "2040-05-06"] for worker in (0, 1)
+    ]
 
 
 def test_random_numbers_follow_from_seed_run_and_worker(tmp_path):
@@ -196,18 +208,20 @@ def test_random_numbers_follow_from_seed_run_and_worker(tmp_path):
         tmp_path,
         workers=2,
         initialize="""const crypto = require('crypto');
-        say([Math.random(), crypto.randomUUID(), crypto.randomBytes(8).toString('hex'), crypto.randomInt(1e9),
+        say([Math.random(), crypto.randomUUID(), crypto.randomBytes(8).toString('hex'), \
+crypto.randomInt(1e9),
              crypto.webcrypto.getRandomValues(new Uint32Array(2)).join()]);""",
     )
     first, again, other = (run(tmp_path, written, run=number)[1] for number in (1, 1, 2))
 
     assert first == again
-    assert len({value for own in first + other for value in own[2]}) == 4 * 5
+    assert len({value for _, _, values in first + other for value in values}) == 4 * 5
 
 
 def test_arguments_keep_their_types_and_order_in_the_resolved_scenario(tmp_path):
     scenario(tmp_path, initialize="say(this.roundArguments);")
-    arguments = """{ <<: *shared, text: "100", flag: True, word: 'false', hex: 0x10, big: 1_000, none: null, empty: '',
+    arguments = """{ <<: *shared, text: "100", flag: True, word: 'false', \
+hex: 0x10, big: 1_000, none: null, empty: '',
         zip: '007', json: '{"a": 1}', quote: "it's", inner: { z: [1, "2", 1.5], a: é } }"""
     (tmp_path / "bench.yaml").write_text(
         f"""shared: &shared {{ number: 100, text: 5 }}
@@ -265,17 +279,21 @@ def test_the_network_file_names_channels_contracts_and_identities_that_all_worke
         rounds=[{"txNumber": 2}],
         submit="""
         for (const more of [{}, { invokerIdentity: 'max', contractId: 'other' },
-                            { invokerMspId: 'MillMSP', channel: 'south' }, { invokerIdentity: 'eve' },
+                            { invokerMspId: 'MillMSP', channel: 'south' }, \
+{ invokerIdentity: 'eve' },
                             { contractId: 'absent' }]) {
-            await this.send({ ...call('Who'), transientMap: { note: 'é' }, readOnly: true, ...more })
-                .then((own) => say(own.GetResult().toString()), (error) => say(error.message));
+            await this.send({ ...call('Who'), transientMap: { note: 'é' }, \
+readOnly: true, ...more })
+                .then((reply) => say(reply.GetResult().toString()), (error) => say(error.message));
         }
-        await this.send({ ...call('Who'), transientMap: { note: '' }, targetPeers: ['peer0.mill.example.com'] });""",
+        await this.send({ ...call('Who'), transientMap: { note: '' }, \
+targetPeers: ['peer0.mill.example.com'] });""",
     )
 
     class Who:
         def Who(self, state):
-            return f"{state.channel} {state.transient['note'].decode()} {state.client.msp} {state.client.name}"
+            note = state.transient["note"].decode()
+            return f"{state.channel} {note} {state.client.msp} {state.client.name}"
 
     written["fabric"] = {
         "orderers": 1,
@@ -285,9 +303,10 @@ def test_the_network_file_names_channels_contracts_and_identities_that_all_worke
     }
     result, said = run(tmp_path, written)
 
-    first, second = ([own[2] for own in said if own[1] == worker] for worker in (0, 1))
+    first = [value for _, worker, value in said if worker == 0]
+    second = [value for _, worker, value in said if worker == 1]
     assert first == second
-    assert [own.split()[:3] for own in first[:3]] == [
+    assert [reply.split()[:3] for reply in first[:3]] == [
         ["mychannel1", "é", "FarmMSP"],
         ["mychannel2", "é", "FarmMSP"],
         ["mychannel2", "é", "MillMSP"],
@@ -300,7 +319,7 @@ def test_the_network_file_names_channels_contracts_and_identities_that_all_worke
     assert set(result.transactions.query("kind == 'write'")["code"]) == {
         "ENDORSEMENT_POLICY_FAILURE"
     }
-    assert not any(b"SECRET" in own.read_bytes() for own in (tmp_path / "out0").glob("*.*"))
+    assert not any(b"SECRET" in path.read_bytes() for path in (tmp_path / "out0").glob("*.*"))
 
 
 def test_a_module_sees_a_crash_and_the_time_limit_ends_its_round(tmp_path):
@@ -345,9 +364,11 @@ def test_a_module_sees_a_crash_and_the_time_limit_ends_its_round(tmp_path):
         ({"submit": "process.reallyExit(4);"}, "Node.js has ended with exit code 4"),
         (
             {
-                "submit": "say('asking'); JSON.parse((await this.send(call('ReadAsset', 'none'))).GetResult());"
+                "submit": "say('asking'); "
+                "JSON.parse((await this.send(call('ReadAsset', 'none'))).GetResult());"
             },
-            r'(?s)end of JSON input.*\n.*worker 0: "asking".*ReadAsset failed: .*none does not exist',
+            r'(?s)end of JSON input.*\n.*worker 0: "asking".*'
+            r"ReadAsset failed: .*none does not exist",
         ),
     ],
 )
@@ -391,12 +412,12 @@ def test_qscc_is_the_system_chaincode_and_workers_agree_on_the_main_contract(tmp
             initialize=f"""
         say((await this.send({info})).GetStatus());
         await this.send({{ ...create('x'), contractId: ['basic', 'other'][this.workerIndex] }})
-            .then((own) => say(own.GetStatus()), (error) => say(error.message));""",
+            .then((reply) => say(reply.GetStatus()), (error) => say(error.message));""",
         ),
     )
 
-    assert [own[2] for own in said if own[1] == 0] == ["success", "success"]
-    assert [own[2] for own in said if own[1] == 1] == [
+    assert [value for _, worker, value in said if worker == 0] == ["success", "success"]
+    assert [value for _, worker, value in said if worker == 1] == [
         "success",
         "the contract other has no chaincode, because fabric.chaincode already stands for basic: "
         "add it to fabric.chaincodes",
@@ -433,11 +454,10 @@ def test_without_a_network_file_all_workers_have_the_same_identities(tmp_path):
         ),
     )
 
-    assert len(unnamed) == 6 and len({own[2][1] for own in unnamed}) == 1
-    assert (
-        len(named) == 4
-        and len({tuple(own[2]) for own in named}) == len({own[2][1] for own in named}) == 2
-    )
+    assert len(unnamed) == 6 and len({value[1] for _, _, value in unnamed}) == 1
+    values = [tuple(value) for _, _, value in named]
+    assert len(named) == 4
+    assert len(set(values)) == len({value[1] for value in values}) == 2
 
 
 def test_settings_come_from_memory_the_environment_and_caliper_yaml(tmp_path, monkeypatch):
@@ -448,19 +468,21 @@ def test_settings_come_from_memory_the_environment_and_caliper_yaml(tmp_path, mo
         initialize="""const { ConfigUtil } = require('@hyperledger/caliper-core');
         ConfigUtil.set('caliper-own-set', [1]);
         for (const name of ['set', 'size', 'absent', 'color']) {
-            try { say(ConfigUtil.get(`caliper-own-${name}`, 'none')); } catch (error) { say(error.message); }
+            try { say(ConfigUtil.get(`caliper-own-${name}`, 'none')); } \
+catch (error) { say(error.message); }
         }""",
     )
-    assert [own[2] for own in run(tmp_path, written)[1]] == [
+    assert [value for _, _, value in run(tmp_path, written)[1]] == [
         [1],
         5,
         "none",
-        "reading caliper-own-color from caliper.yaml needs @hyperledger/caliper-core in the workspace",
+        "reading caliper-own-color from caliper.yaml needs @hyperledger/caliper-core "
+        "in the workspace",
     ]
     packages = EXAMPLE.parents[1] / "build" / "npm" / "node_modules"
     if packages.is_dir():
         (tmp_path / "node_modules").symlink_to(packages)
-        assert [own[2] for own in run(tmp_path, written)[1]] == [[1], 5, "none", "blue"]
+        assert [value for _, _, value in run(tmp_path, written)[1]] == [[1], 5, "none", "blue"]
 
 
 def test_each_run_writes_into_a_workspace_of_its_own(quick, tmp_path):
@@ -482,12 +504,13 @@ def test_each_run_writes_into_a_workspace_of_its_own(quick, tmp_path):
         done = command(study, "run", "s.yaml", "--out", tmp_path / "out")
         assert done.returncode == 0, done.stderr
         return [
-            (own.name, own.read_text(), own.stat().st_mtime_ns)
-            for own in sorted(tmp_path.glob("out/*/run*/workspace/**/*.*"))
+            (path.name, path.read_text(), path.stat().st_mtime_ns)
+            for path in sorted(tmp_path.glob("out/*/run*/workspace/**/*.*"))
         ]
 
     first = written_files()
-    assert [own[:2] for own in first] == [("count.txt", "xx"), ("seen.csv", "sevenseven")] * 2
+    contents = [(name, text) for name, text, _ in first]
+    assert contents == [("count.txt", "xx"), ("seen.csv", "sevenseven")] * 2
     assert (study / "count.txt").read_text() == "" and not any((study / "logs").iterdir())
     assert written_files() == first  # no run is repeated
     assert not workers_in(study)
@@ -520,9 +543,9 @@ def test_check_takes_a_benchmark_and_names_the_settings_that_have_no_effect(tmp_
         assert name in done.stderr
     (workspace / "workloads" / "transfer.js").unlink()
     done = command(tmp_path, "check", workspace / "benchmarks" / "assets.yaml")
-    assert (
-        done.returncode == 2 and "assets.yaml:13: " in done.stderr and "transfer.js" in done.stderr
-    )
+    assert done.returncode == 2
+    assert "assets.yaml:13: " in done.stderr
+    assert "transfer.js" in done.stderr
 
 
 @needs_node
@@ -531,7 +554,8 @@ def test_a_workspace_calls_real_chaincode_with_one_command(quick, examples):  # 
         examples,
         submit="await this.send(call('Record', 'meter', '230'));",
         clean_up="""
-        say(JSON.parse((await this.send({ ...call('Readings', 'meter'), readOnly: true })).GetResult()).length);""",
+        say(JSON.parse((await this.send({ ...call('Readings', 'meter'), \
+readOnly: true })).GetResult()).length);""",
     )
     (examples / "bench.yaml").write_text(
         json.dumps(

@@ -21,7 +21,7 @@ from iotledger import cli
 from iotledger._measured.files import MeasurementError, read_measurement
 from iotledger._results import report
 from iotledger._subjects.tables import Tables
-from test_peer_log import block, chaincode, docker, each
+from test_peer_log import block, chaincode, docker, map_lines
 
 HEAD = [
     "Name",
@@ -58,9 +58,9 @@ def console(rows=ROWS, has_summary=True):
         f"{STAMP}### docker resource stats ###'\n{STAMP}\n{framed(RESOURCES)}\n"
         for row in rows
     )
-    return (
-        text + f"{STAMP}### All test results ###\n{STAMP}\n{framed([HEAD, *rows])}\n" * has_summary
-    )
+    if has_summary:
+        text += f"{STAMP}### All test results ###\n{STAMP}\n{framed([HEAD, *rows])}\n"
+    return text
 
 
 def table(rows):
@@ -79,10 +79,12 @@ def page(rows=ROWS):
     of resources.
     """
     return (
-        "<!doctype html>\n<script>let a = '<td>1</td>';</script><html><title>Hyperledger Caliper Report</title>"
+        "<!doctype html>\n<script>let a = '<td>1</td>';</script>"
+        "<html><title>Hyperledger Caliper Report</title>"
         + table([HEAD, *rows]).replace("<table>", "<table><h3>Summary of performance metrics</h3>")
         + "".join(
-            f"<h2>Benchmark round</h2><pre>tps: 5</pre><h3>Performance metrics for x</h3>{table([HEAD, row])}"
+            "<h2>Benchmark round</h2><pre>tps: 5</pre><h3>Performance metrics for x</h3>"
+            f"{table([HEAD, row])}"
             f"<h3>Resource utilization</h3><table><tr>{table(RESOURCES)}</tr></table>"
             for row in rows
         )
@@ -112,8 +114,8 @@ FORMS = {
     "console": console(),
     "interrupted": console(has_summary=False),
     "PowerShell": console().encode("utf-16"),
-    "compose": each("caliper  | 2026-01-01T10:00:00Z {}".format, console()),
-    "json-file": each(docker, console()),
+    "compose": map_lines("caliper  | 2026-01-01T10:00:00Z {}".format, console()),
+    "json-file": map_lines(docker, console()),
     "JSON log": json.dumps({"label": "caliper", "message": "\t\n" + framed([HEAD, *ROWS])}) + "\n",
     "the frame alone": framed([HEAD, *ROWS]),
     "Markdown": separated(" | ", [HEAD, [":--"] * 8, *ROWS]).replace("a|b", r"a\|b"),
@@ -122,7 +124,8 @@ FORMS = {
     "the whole page pasted": "Caliper report\nSummary of performance metrics\n"
     + separated("\t")
     + "".join(
-        f"Benchmark round\ntps: 5\nPerformance metrics for x\n{separated(chr(9), [HEAD, row, *RESOURCES])}"
+        "Benchmark round\ntps: 5\nPerformance metrics for x\n"
+        + separated("\t", [HEAD, row, *RESOURCES])
         for row in ROWS
     ),
     "spreadsheet": (
@@ -149,7 +152,7 @@ FORMS = {
                     "1",
                     *row[:3],
                     f"{row[3]} tps",
-                    *(own if own == "-" else f"{own} s" for own in (*row[4:7], row[4])),
+                    *(cell if cell == "-" else f"{cell} s" for cell in (*row[4:7], row[4])),
                     f"{row[7]} tps",
                 ]
                 for row in ROWS
@@ -164,9 +167,9 @@ FORMS = {
 def test_each_form_has_each_round_once(read, form):
     rounds = read(FORMS[form]).rounds
 
-    assert [own.name for own in rounds] == [row[0] for row in ROWS]
-    for own, row in zip(rounds, ROWS):
-        assert astuple(own)[1:] == pytest.approx(
+    assert [round_.name for round_ in rounds] == [row[0] for row in ROWS]
+    for round_, row in zip(rounds, ROWS):
+        assert astuple(round_)[1:] == pytest.approx(
             [*(float(cell.replace("-", "nan")) for cell in row[1:]), 0.01], nan_ok=True
         )
 
@@ -182,10 +185,10 @@ def test_units_resolution_and_missing_columns(read):
         "Name,Succ,Send Rate,AVG LATENCY (MS),Max Latency,Min Latency\nget,1,Infinity,6.5\n"
     )
 
-    [own] = found.rounds
+    [round_] = found.rounds
     assert found.notes == ["The table has no column Fail or Throughput."]
-    assert (own.avg_latency, own.latency_step) == pytest.approx((0.0065, 0.0001))
-    assert all(map(math.isnan, (own.fail, own.send_rate, own.throughput)))
+    assert (round_.avg_latency, round_.latency_step) == pytest.approx((0.0065, 0.0001))
+    assert all(map(math.isnan, (round_.fail, round_.send_rate, round_.throughput)))
 
 
 def test_a_cut_row_is_ignored_with_a_note(read):
@@ -195,9 +198,12 @@ def test_a_cut_row_is_ignored_with_a_note(read):
 
 
 def test_the_simulators_table_is_averaged_over_runs_but_not_over_points(read):
-    text = "point,run,Name,Succ,Fail,Avg Latency (s)\n1,1,a,10,0,0.25\n1,1,b,5,0,1\n1,2,a,20,0,0.75\n1,2,b,0,5,\n"
+    text = (
+        "point,run,Name,Succ,Fail,Avg Latency (s)\n"
+        "1,1,a,10,0,0.25\n1,1,b,5,0,1\n1,2,a,20,0,0.75\n1,2,b,0,5,\n"
+    )
 
-    assert [(own.name, own.succ, own.avg_latency) for own in read(text).rounds] == [
+    assert [(round_.name, round_.succ, round_.avg_latency) for round_ in read(text).rounds] == [
         ("a", 15, 0.5),
         ("b", 2.5, 1),
     ]
@@ -217,7 +223,7 @@ def test_the_simulators_table_is_averaged_over_runs_but_not_over_points(read):
         ),
         (separated(";").replace("1000", "1,000").replace(".", ",", 1), "it may mean"),
     ],
-    ids=lambda own: own[:20],
+    ids=lambda argument: argument[:20],
 )
 def test_a_wrong_table_is_refused_with_its_cause(read, content, cause):
     with pytest.raises(MeasurementError, match=cause):
@@ -271,10 +277,8 @@ def test_an_error_respects_the_rounding(simulated, capsys, written, latency, ver
 
     found.print("avg_latency")
 
-    assert (
-        list(found.select("avg_latency")["verdict"]) == [verdict]
-        and error in capsys.readouterr().out
-    )
+    assert list(found.select("avg_latency")["verdict"]) == [verdict]
+    assert error in capsys.readouterr().out
     assert found.answer().verdict == {"close": "agrees", "unclear": "unclear"}.get(
         verdict, "differs"
     )
@@ -308,14 +312,12 @@ def test_rounds_are_matched_by_label_or_else_by_position(simulated):
         ["Only the report has the round scan.", "Only the simulation has the round put."],
     )
     rows, notes = matched("x", "y")
-    assert (
-        rows == [["get", 0.5, 1], ["put", 1.5, 2]]
-        and "by position: x (measured) with get and y" in notes[0]
-    )
+    assert rows == [["get", 0.5, 1], ["put", 1.5, 2]]
+    assert "by position: x (measured) with get and y" in notes[0]
 
 
 @pytest.mark.parametrize(
-    "own, verdict, warning",
+    "cells, verdict, warning",
     [
         (
             "100,0,25,25",
@@ -327,13 +329,13 @@ def test_rounds_are_matched_by_label_or_else_by_position(simulated):
         ("80,20,50,50", "differs", ""),
     ],
 )
-def test_other_loads_and_failures_are_named(simulated, own, verdict, warning):
+def test_other_loads_and_failures_are_named(simulated, cells, verdict, warning):
     found = il.compare(
-        simulated([f"a,{own},1,0.1,0.5,49"]), measure("a,100,0,50.0,1.00,0.10,0.50,49.0")
+        simulated([f"a,{cells},1,0.1,0.5,49"]), measure("a,100,0,50.0,1.00,0.10,0.50,49.0")
     )
 
     assert found.answer().verdict == verdict
-    assert [warning in own for own in found.warnings] == [True] * bool(warning)
+    assert [warning in line for line in found.warnings] == ([True] if warning else [])
     assert ("failure rate of a is higher" in found.answer().sentences[0]) == (not warning)
 
 
@@ -358,12 +360,10 @@ def test_the_command_names_the_closest_point_and_keeps_text_as_text(simulated, c
         "Of 3 points, the closest has delay 5.",
     )
     rows = pd.read_csv(out / "comparison.csv").query("quantity == 'avg_latency'")
-    assert list(rows["error"]) == pytest.approx([-0.77, 0.03, 0.83]) and set(rows["round"]) == {
-        f"round {name}"
-    }
-    assert list(rows["ci95"]) == pytest.approx(
-        [12.706 * 0.005] * 3, rel=1e-3
-    )  # Student's t for two runs
+    assert list(rows["error"]) == pytest.approx([-0.77, 0.03, 0.83])
+    assert set(rows["round"]) == {f"round {name}"}
+    # The factor is Student's t for two runs.
+    assert list(rows["ci95"]) == pytest.approx([12.706 * 0.005] * 3, rel=1e-3)
     assert name in printed.err and (out / "comparison.png").stat().st_size > 0
     assert f">{html.escape(name)}<" in (out / "comparison.html").read_text(encoding="utf-8")
 
@@ -391,14 +391,18 @@ def test_the_command_refuses_in_one_line(simulated, capsys, arguments, cause):
 
 @pytest.mark.parametrize("has_columns", [True, False])
 def test_a_log_is_compared_with_the_blocks(simulated, monkeypatch, has_columns):
-    monkeypatch.setitem(HEADS, "blocks", HEADS["blocks"] + ",validation_s,commit_s" * has_columns)
+    if has_columns:
+        monkeypatch.setitem(HEADS, "blocks", HEADS["blocks"] + ",validation_s,commit_s")
+    blocks = []
+    for n, time, validation in ((1, 5, 0.9), (2, 11, 0.003), (3, 12, 0.004), (4, 13, 0.005)):
+        row = f"a,{n},timeout,1,1,{time},{time},{time},{time}"
+        if has_columns:
+            row += f",{validation},0.007"
+        blocks.append(row)
     result = write_run(
         Path("mine"),
         transactions=["r,1,c,op,write,10,10,10,14,14,4,1,VALID,1,1,1"],
-        blocks=[
-            f"a,{n},timeout,1,1,{time},{time},{time},{time}" + f",{validation},0.007" * has_columns
-            for n, time, validation in ((1, 5, 0.9), (2, 11, 0.003), (3, 12, 0.004), (4, 13, 0.005))
-        ],
+        blocks=blocks,
     )
     Path("peer.log").write_text(
         block(1, 1, validation=900)
@@ -437,12 +441,12 @@ def test_a_simulation_agrees_with_its_own_log_and_table(tmp_path):
         out=tmp_path / "mine",
     )
 
-    log, own = (
+    log, caliper = (
         il.compare(result, next(result.folder.glob(name)))
         for name in ("peer-logs/*.log", "caliper.csv")
     )
 
-    assert len(log.notes) == 1 and not log.warnings + own.warnings + own.notes
+    assert len(log.notes) == 1 and not log.warnings + caliper.warnings + caliper.notes
     times = log.select(["validation", "commit"])
     assert list(times["measured"]) == pytest.approx(list(times["simulated"]), abs=0.0005, rel=0.1)
-    assert (own.table["error"] == 0).all() and own.answer().verdict == "agrees"
+    assert (caliper.table["error"] == 0).all() and caliper.answer().verdict == "agrees"

@@ -128,12 +128,10 @@ def test_write_batches_and_multiple_keys_are_offered_from_fabric_3_1():
 def test_errors_are_worded_as_in_the_handler_of_a_peer():
     late, purge, error = answers(ledger(), "ask 16", "ask 23", "error")
 
-    assert late.startswith("QUERY_STATE_NEXT failed: transaction ID: ") and late.endswith(
-        ": query iterator not found"
-    )
-    assert purge.startswith("PURGE_PRIVATE_DATA failed: ") and purge.endswith(
-        ": only applicable for private data"
-    )
+    assert late.startswith("QUERY_STATE_NEXT failed: transaction ID: ")
+    assert late.endswith(": query iterator not found")
+    assert purge.startswith("PURGE_PRIVATE_DATA failed: ")
+    assert purge.endswith(": only applicable for private data")
     assert error.endswith("error in simulation: transaction returned with failure: no way")
 
 
@@ -182,8 +180,8 @@ def test_peers_have_a_process_for_all_their_channels_or_share_one(
 def test_a_peers_crash_resets_the_global_variables_of_its_chaincode():
     faults = [{"type": "crash", "node": "peer1.org1", "at": "2s", "until": "3s"}]
     first, second, third = (
-        own.split()
-        for own in answers({**ledger(organizations=1), "faults": faults}, "who", "who", 20, "who")
+        reply.split()
+        for reply in answers({**ledger(organizations=1), "faults": faults}, "who", "who", 20, "who")
     )
 
     assert first[:2] == second[:2] and (first[2], second[2]) == ("1", "2")
@@ -261,7 +259,10 @@ def test_the_command_prints_the_log_of_a_crashed_chaincode_and_keeps_it(tmp_path
 @pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGKILL])
 def test_no_process_outlives_a_run_that_is_interrupted_or_killed(tmp_path, number):
     scenario = load("hang", tmp_path / "pids", chaincodeTimeout="600s")
-    code = f"import signal, iotledger; signal.signal(2, signal.default_int_handler); iotledger.run({scenario!r})"
+    code = (
+        "import signal, iotledger; signal.signal(2, signal.default_int_handler); "
+        f"iotledger.run({scenario!r})"
+    )
     with subprocess.Popen(
         [sys.executable, "-c", code],
         stderr=subprocess.PIPE,
@@ -421,7 +422,7 @@ def test_a_build_that_installs_leaves_the_packages_of_the_user_alone(tmp_path, m
     packages = [package(folder / "node_modules" / name) for name in ("@s/a", "b")]
 
     assert answers(ledger(folder), "variable npm_package_version") == ["1.2.3"]
-    assert all((own / "start.sh").exists() for own in packages)
+    assert all((package / "start.sh").exists() for package in packages)
 
 
 def test_a_package_without_a_start_script_runs_with_a_warning(tmp_path, monkeypatch):
@@ -464,7 +465,7 @@ def test_the_build_and_the_copy_have_the_same_sources_and_no_results(tmp_path):
     (copy,) = result.folder.glob("inputs/*/cc")
     (built,) = tmp_path.glob("cache/chaincode/node-*/package.json")
     for top in (copy, built.parent):
-        assert {str(own.relative_to(top)) for own in top.rglob("[!.]*") if own.is_file()} == {
+        assert {str(path.relative_to(top)) for path in top.rglob("[!.]*") if path.is_file()} == {
             "package.json",
             "start.sh",
             *sources,
@@ -500,8 +501,8 @@ def test_find_expects_the_calls_of_a_real_chaincode_to_take_time():
     result = il.run(scenario)
     calls = limit_cost.count_calls(result.folder)
     with_calls, without = (
-        limit_cost.expect(scenario, 5, [limit_cost.Measured(scenario, 5, 0, 0, own)]).seconds
-        for own in (calls, 0)
+        limit_cost.expect(scenario, 5, [limit_cost.Measured(scenario, 5, 0, 0, count)]).seconds
+        for count in (calls, 0)
     )
 
     assert calls == 4 and with_calls - without == pytest.approx(4 * limit_cost.CALL_SECONDS)
@@ -607,7 +608,7 @@ def test_the_table_of_cpu_times_begins_with_the_slowest_function_however_seldom_
     )
 
     assert [row[1] for row in chaincode_times.table_of(tmp_path).rows] == [
-        f"f{own}" for own in range(12, 0, -1)
+        f"f{number}" for number in range(12, 0, -1)
     ]
 
 

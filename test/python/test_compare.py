@@ -59,14 +59,16 @@ def means(found):
 def test_of_a_hundred_intervals_95_have_the_true_ratio(count, is_paired):
     draw, tries, hits = random.Random(1), 2000, 0
     for _ in range(tries):
-        common = [draw.gauss(0, 1) * is_paired for _ in range(count)]
+        # Both cases draw the same random numbers; only pairs share this noise.
+        common = [draw.gauss(0, 1) for _ in range(count)]
+        if not is_paired:
+            common = [0.0] * count
         a, b = ([size * (10 + noise) + draw.gauss(0, 1) for noise in common] for size in (1, 1.5))
         found = ratios.of_pairs(a, b) if is_paired else ratios.of_means(Mean.of(a), Mean.of(b))
         hits += found.low <= 1.5 <= found.high
         assert (found.verdict == "higher") == (found.low > 1)
-    assert (
-        0.935 < hits / tries < (0.965 if is_paired or count > 3 else 0.985)
-    )  # Welch's freedom is rounded down
+    # Welch's degrees of freedom are rounded down.
+    assert 0.935 < hits / tries < (0.965 if is_paired or count > 3 else 0.985)
 
 
 @pytest.mark.parametrize("is_paired", [True, False])
@@ -78,9 +80,12 @@ def test_interval_and_verdict_agree_where_chance_could_make_a_zero(true, is_pair
         a, b = ([size * abs(draw.gauss(1, 0.5)) for _ in range(2)] for size in (1, true))
         found = ratios.of_pairs(a, b) if is_paired else ratios.of_means(Mean.of(a), Mean.of(b))
         hits += found.low <= true <= found.high
-        assert found.verdict == (
-            "higher" if found.low > 1 else "lower" if found.high < 1 else "unclear"
-        )
+        if found.low > 1:
+            assert found.verdict == "higher"
+        elif found.high < 1:
+            assert found.verdict == "lower"
+        else:
+            assert found.verdict == "unclear"
     assert hits / tries > 0.93
 
 
@@ -93,10 +98,8 @@ def test_the_verdict_is_that_of_the_t_test():
     """For these data, t is 4.06 in pairs, but only 1.86 by Welch: above and below the 2.26 and 2.11
     that it takes.
     """
-    assert (
-        ratios.of_pairs(*SLEEP).verdict == "higher"
-        and ratios.of_pairs(*SLEEP[::-1]).verdict == "lower"
-    )
+    assert ratios.of_pairs(*SLEEP).verdict == "higher"
+    assert ratios.of_pairs(*SLEEP[::-1]).verdict == "lower"
     assert ratios.of_means(*map(Mean.of, SLEEP)).verdict == "unclear"
     found = ratios.of_pairs(*SLEEP)
     assert 1 < found.low < found.ratio and found.high == math.inf  # the first may gain nothing
@@ -145,14 +148,11 @@ def test_a_folder_compared_with_its_copy_gives_one_also_if_an_earlier_release_wr
 
     table = pandas.read_csv("out/comparison.csv")
     summary = pandas.read_csv("a/result/summary.csv")
-    assert set(table["quantity"]) >= set(summary["quantity"]) and set(table["point_b"]) == set(
-        summary["point"]
-    )
-    assert (
-        (table["ratio"] == 1).all()
-        and (table["verdict"] == "same").all()
-        and (table["a"] == 0).any()
-    )
+    assert set(table["quantity"]) >= set(summary["quantity"])
+    assert set(table["point_b"]) == set(summary["point"])
+    assert (table["ratio"] == 1).all()
+    assert (table["verdict"] == "same").all()
+    assert (table["a"] == 0).any()
     assert (table.query("basis == 'pairs'")[["low", "high"]] == 1).all(axis=None)
     lines = [line for line in capsys.readouterr().out.splitlines() if " same " in line]
     assert len(lines) > 8 and all("│  1.00 │" in line for line in lines)
@@ -264,9 +264,8 @@ def test_real_runs_tell_how_their_scenarios_differ():
 
 
 def test_what_only_one_result_has_is_said(capsys):
-    a, b = write_run(Path("a"), publishes=published([1, 2])), write_run(
-        Path("b"), publishes=published(["lost"] * 2)
-    )
+    a = write_run(Path("a"), publishes=published([1, 2]))
+    b = write_run(Path("b"), publishes=published(["lost"] * 2))
 
     assert cli.main(["compare", "a", "b"]) == 0
 
@@ -288,11 +287,9 @@ def test_parquet_compares_with_csv():
         )
     )
 
-    assert (
-        Path("parquet/publishes.parquet").is_file()
-        and (found.table["ratio"] == 1).all()
-        and not found.differences
-    )
+    assert Path("parquet/publishes.parquet").is_file()
+    assert (found.table["ratio"] == 1).all()
+    assert not found.differences
 
 
 @pytest.mark.parametrize(
@@ -300,7 +297,8 @@ def test_parquet_compares_with_csv():
     [
         (
             ["a", "apart"],
-            "a (A) and apart (B): expected points with the same values, got qos 0, 1 in A and 2 in B",
+            "a (A) and apart (B): expected points with the same values, "
+            "got qos 0, 1 in A and 2 in B",
         ),
         (
             ["a", "other"],

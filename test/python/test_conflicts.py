@@ -18,10 +18,8 @@ from iotledger._results import summary
 from iotledger._subjects import conflicts
 from iotledger._subjects.tables import Tables
 
-ONE_PEER = {
-    "organizations": [{"name": "Org1", "peers": 1}],
-    "orderers": 1,
-}  # no endorser lags behind another
+# With one peer, no endorser lags behind another.
+ONE_PEER = {"organizations": [{"name": "Org1", "peers": 1}], "orderers": 1}
 
 
 def rate(tps):
@@ -29,8 +27,7 @@ def rate(tps):
 
 
 def ledger(keys, key, load, block=500, clients=4, fabric=ONE_PEER, **workload):
-    """Makes the assets k0, k1 …, then has the round `load` read and write one in each transaction.
-    """
+    """Create the assets k0, k1 …; each transaction of the round `load` reads and writes one."""
     made = "${client}" if key == "${client}" else "k${index}"
     return {
         "network": {"fidelity": "message"},
@@ -129,9 +126,8 @@ def test_each_retry_lets_one_more_of_those_through_that_began_together(retries, 
     assert result.conflicts.groupby("attempt").size().to_dict() == {
         attempt: count - attempt for attempt in range(1, min(retries + 2, count))
     }
-    assert list(valid["latency_s"]) == pytest.approx(
-        list(2 * valid["attempts"]), rel=0.15
-    )  # a batch timeout each
+    # Each attempt takes a batch timeout.
+    assert list(valid["latency_s"]) == pytest.approx(list(2 * valid["attempts"]), rel=0.15)
     assert result.caliper["Succ"][0] == retries + 1
     mean = result.summary.set_index("quantity")["mean"]
     assert sum(

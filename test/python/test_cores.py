@@ -144,15 +144,15 @@ def test_each_message_takes_as_long_as_in_one_piece(quick, cut, settings):
     whole, parted = il.run(scenario), il.sweep(scenario, cores=2)
     expected, got = in_order(whole), in_order(parted)
     assert len(got) == len(expected) > 0 and (got["outcome"] == "ok").all()
-    later = (
-        got["sent_s"] - expected["sent_s"]
-    )  # by the window in which all learn that all are ready
+    # Messages are later by the window in which all partitions learn that all are ready.
+    later = got["sent_s"] - expected["sent_s"]
     assert later.max() - later.min() < 1e-6 and later.min() == pytest.approx(0.02, abs=1e-3)
     for column in ("latency_s", "to_broker_s", "in_broker_s", "to_subscriber_s"):
         assert np.abs(got[column] - expected[column]).quantile(0.9) < 1e-4, column
         assert got[column].mean() == pytest.approx(expected[column].mean(), rel=0.02), column
     used = [
-        own.resources.groupby("node")[["rx_bytes", "tx_bytes"]].sum() for own in (parted, whole)
+        result.resources.groupby("node")[["rx_bytes", "tx_bytes"]].sum()
+        for result in (parted, whole)
     ]
     assert used[0].to_numpy() == pytest.approx(used[1].to_numpy(), rel=0.03, abs=120)
 
@@ -198,8 +198,8 @@ def test_load_has_one_row_for_a_kind_and_role_at_a_time(quick, cut):
     for _, rows in parted.load.groupby(["kind", "role"]):
         assert (rows["begin_s"].to_numpy()[1:] >= rows["time_s"].to_numpy()[:-1]).all()
     busy = [
-        own.load.query("kind == 'cpu' and role == 'broker' and 3 < time_s < 9")["busy"].mean()
-        for own in (parted, whole)
+        result.load.query("kind == 'cpu' and role == 'broker' and 3 < time_s < 9")["busy"].mean()
+        for result in (parted, whole)
     ]
     assert busy[0] == pytest.approx(busy[1], rel=0.05)
 
@@ -216,10 +216,12 @@ def test_nodes_that_the_broker_refuses_are_awaited_nowhere(quick, cut):
         },
     )
     whole, parted = il.run(scenario), il.sweep(scenario, cores=2)
-    given_up = [sorted(own.events.query("event == 'given-up'")["node"]) for own in (parted, whole)]
+    given_up = [
+        sorted(result.events.query("event == 'given-up'")["node"]) for result in (parted, whole)
+    ]
     assert given_up[0] == given_up[1] and "subscriber2" in given_up[0]
     assert list(in_order(parted)["outcome"]) == list(in_order(whole)["outcome"])
-    assert max(own.resources["time_s"].max() for own in (parted, whole)) < 100
+    assert max(result.resources["time_s"].max() for result in (parted, whole)) < 100
 
 
 def test_a_step_may_have_megabytes_of_remote_events(quick):
@@ -297,9 +299,9 @@ def test_each_partition_holds_its_own_nodes_alone(quick, tmp_path):
                 cores=cores,
                 out=out,
             )
-            peaks.append(
-                max(own["peakRssBytes"] for own in facts_in(out).get("partitions", [facts_in(out)]))
-            )
+            facts = facts_in(out)
+            partitions = facts.get("partitions", [facts])
+            peaks.append(max(partition["peakRssBytes"] for partition in partitions))
         return peaks[1] - peaks[0]
 
     assert grown(2) < 0.45 * grown(None)  # a quarter of the nodes, and names and links of all
@@ -311,7 +313,7 @@ def test_runs_are_kept_for_other_cores_but_not_for_none(quick, tmp_path):
         return facts_in(tmp_path)
 
     first = made(1)
-    assert [own["name"] for own in first["partitions"]] == ["cloud", "north", "south"]
+    assert [partition["name"] for partition in first["partitions"]] == ["cloud", "north", "south"]
     assert made(2) == first
     with pytest.warns(UserWarning, match="1 finished run with --cores is repeated without it"):
         assert "partitions" not in made(None)
@@ -375,8 +377,8 @@ def test_a_scenario_that_cannot_be_cut_says_why(cut, setting, key, why, tmp_path
 
 def descendants(process):
     lists = Path(f"/proc/{process}/task").glob("*/children")
-    children = [int(own) for path in lists for own in path.read_text().split()]
-    return [*children, *(own for child in children for own in descendants(child))]
+    children = [int(pid) for path in lists for pid in path.read_text().split()]
+    return [*children, *(pid for child in children for pid in descendants(child))]
 
 
 @pytest.mark.long
@@ -400,4 +402,4 @@ def test_a_partition_that_dies_ends_the_run_and_the_others(launcher, tmp_path):
     os.kill(max(family), signal.SIGKILL)
     said = process.communicate(timeout=60)[1]
     assert process.returncode == 1 and "the partition of " in said and "ended by SIGKILL" in said
-    assert not [own for own in family if Path(f"/proc/{own}/exe").exists()]
+    assert not [pid for pid in family if Path(f"/proc/{pid}/exe").exists()]

@@ -36,7 +36,7 @@ def delays(text):
 
 
 def column(scenario, name):
-    return [own[name] for own in _core.partition_work(scenario.core)]
+    return [work[name] for work in _core.partition_work(scenario.core)]
 
 
 def test_the_work_of_sites_follows_their_share_of_the_nodes():
@@ -122,8 +122,8 @@ def test_the_command_warns_before_it_starts_and_still_runs(tmp_path, capsys, mon
     settings = [part for key, value in SMALL.items() for part in ("--set", f"{key}={value}")]
     assert cli.main(["run", str(BENCH), "--cores", "2", "--out", str(tmp_path), *settings]) == 0
     assert capsys.readouterr().err.splitlines()[0] == (
-        "warning: this will probably be about as fast as without --cores: the simulation takes less than a second on "
-        "one core; omit --cores"
+        "warning: this will probably be about as fast as without --cores: "
+        "the simulation takes less than a second on one core; omit --cores"
     )
 
 

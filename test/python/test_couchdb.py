@@ -69,9 +69,9 @@ def test_the_measured_runs_are_met(tmp_path):
     # Where LevelDB was measured too, only the difference or the ratio tells of CouchDB: the rest is
     # Fabric 2.4.3's.
     of_leveldb = {(row.source, row.item) for row in rows if row.condition == "LevelDB"}
-    own = [row for row in rows if (row.source, row.item) not in of_leveldb]
-    assert len(own) == 12 and {row.role for row in own} == {"fit", "check"}
-    for row in own:  # a single repetition of a few dozen reads varies more
+    of_couchdb = [row for row in rows if (row.source, row.item) not in of_leveldb]
+    assert len(of_couchdb) == 12 and {row.role for row in of_couchdb} == {"fit", "check"}
+    for row in of_couchdb:  # a single repetition of a few dozen reads varies more
         assert abs(row.error_percent) <= (55 if row.source.startswith("1000 keys") else 30), row
 
 
@@ -80,11 +80,11 @@ def test_a_long_range_has_the_measured_time_if_the_chaincode_only_counts_its_res
     (tmp_path / "counting.yaml").write_text(
         shipped.replace("RangeResult: 54us", "RangeResult: 0us"), encoding="utf-8"
     )
-    own = couchdb.make_scenario("1000 keys", "LevelDB").set(
+    counting = couchdb.make_scenario("1000 keys", "LevelDB").set(
         "fabric.costs", str(tmp_path / "counting.yaml")
     )
 
-    latencies = il.run(own).transactions.groupby("round")["latency_s"].mean()
+    latencies = il.run(counting).transactions.groupby("round")["latency_s"].mean()
 
     assert latencies["range of 1000"] == pytest.approx(0.00876, rel=0.25)
 
@@ -203,11 +203,10 @@ def test_a_query_waits_for_its_index_unless_couchdb_has_had_time_to_update_it(tm
     costs = profile(tmp_path, IndexDocument="10ms")
     result = il.run(scenario(costs=costs, indexes="Owner"), devices={"caller": caller})
 
-    assert list(result.queries["duration_s"]) == pytest.approx(
-        [2.01, 0.01, 0.01, 0.01], abs=0.005
-    )  # on one core
-    own = result.resources[result.resources["role"] == "couchdb"]
-    assert own["process_cpu_s"].sum() == pytest.approx(4, abs=0.4)
+    # The queries run on one core.
+    assert list(result.queries["duration_s"]) == pytest.approx([2.01, 0.01, 0.01, 0.01], abs=0.005)
+    databases = result.resources[result.resources["role"] == "couchdb"]
+    assert databases["process_cpu_s"].sum() == pytest.approx(4, abs=0.4)
 
 
 def test_a_range_is_fetched_in_batches(tmp_path):
@@ -233,25 +232,12 @@ def test_a_range_is_fetched_in_batches(tmp_path):
 
 @pytest.mark.long
 def test_the_shipped_scenario_names_the_query_without_an_index(tmp_path, capsys):
-    assert (
-        cli.main(
-            [
-                "run",
-                str(ROOT / "scenarios/fabric-couchdb.yaml"),
-                "--out",
-                str(tmp_path),
-                "--jobs",
-                "1",
-            ]
-        )
-        == 0
-    )
+    path = ROOT / "scenarios/fabric-couchdb.yaml"
+    assert cli.main(["run", str(path), "--out", str(tmp_path), "--jobs", "1"]) == 0
 
     printed = " ".join("".join(capsys.readouterr()).split())
-    assert (
-        printed.count("no index serves") == 1
-        and "examined up to 2,100 documents, and returned 10" in printed
-    )
+    assert printed.count("no index serves") == 1
+    assert "examined up to 2,100 documents, and returned 10" in printed
     assert "Rich queries" in (tmp_path / "report.html").read_text(encoding="utf-8")
     rows = il.Result(tmp_path).queries.fillna("")
     assert {*rows[["index", "examined", "returned"]].itertuples(index=False, name=None)} == {
@@ -297,9 +283,9 @@ def test_couchdb_is_named_as_the_bottleneck(tmp_path, capsys, costs, call, cores
     "written, resolved", [("couchdb", "CouchDB"), ("goleveldb", "LevelDB"), ("leveldb", "LevelDB")]
 )
 def test_spellings(written, resolved):
-    own = il.Scenario.of({**scenario(stateDatabase=written), "workload": workload("Get", "a")})
+    parsed = il.Scenario.of({**scenario(stateDatabase=written), "workload": workload("Get", "a")})
 
-    assert own.get("fabric.stateDatabase") == resolved
+    assert parsed.get("fabric.stateDatabase") == resolved
 
 
 @pytest.mark.parametrize(
@@ -325,16 +311,16 @@ def test_the_indexes_in_a_chaincode_s_folder_are_read(tmp_path, folder):
     )
     path = tmp_path / "META-INF/statedb/couchdb" / folder / "owner.json"
     path.parent.mkdir(parents=True)
-    own = {**scenario(chaincode=str(tmp_path)), "workload": workload("Get", "a")}
+    written = {**scenario(chaincode=str(tmp_path)), "workload": workload("Get", "a")}
     path.write_text('{"index": {"fields": ["owner"]},\r\n"type": "json"}\r\n', encoding="utf-8-sig")
-    il.Scenario.of(own)
+    il.Scenario.of(written)
 
     path.write_text('{"index": {"field": ["owner"]}}')
 
     with pytest.raises(
         ValueError, match="owner.json: fabric.indexes: expected fields or partial_filter_selector"
     ):
-        il.Scenario.of(own)
+        il.Scenario.of(written)
 
 
 # Fabric v3.1.4, internal/ccmetadata/validators.go and statecouchdb.go

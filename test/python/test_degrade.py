@@ -15,7 +15,8 @@ network:
   topology:
     type: sites
     delays: 5ms
-    sites: [{ name: field, nodes: publisher1 }, { name: barn, nodes: publisher2 }, { name: office, nodes: "*" }]
+    sites: [{ name: field, nodes: publisher1 }, { name: barn, nodes: publisher2 }, \
+{ name: office, nodes: "*" }]
 mqtt: { noDelay: true }
 traffic: { duration: 40s, publishers: { count: 3, interval: 2s } }
 """
@@ -83,9 +84,8 @@ def test_nothing_overtakes_when_the_delay_falls(fidelity):
     rows = rows[rows["sent_s"].between(5.5, 7)].sort_values("sent_s")
 
     assert set(rows["outcome"]) == {"ok"}
-    assert (
-        rows["received_s"].cummax() - rows["received_s"]
-    ).max() < 1e-4  # also between the two connections
+    # The order also holds between the two connections.
+    assert (rows["received_s"].cummax() - rows["received_s"]).max() < 1e-4
 
 
 @both
@@ -108,9 +108,8 @@ def test_the_rate_is_limited(fidelity):
 )
 @pytest.mark.parametrize("rate", ["10bps", "1kbps"])
 def test_what_is_queued_goes_on_at_the_normal_rate_when_the_limit_ends(fidelity, nodes, rate):
-    result = run(
-        fidelity, degrade(nodes, 10, 14, maxRate=rate), payload="1000B", interval="1s"
-    )  # 8.6 s at 1 kbps
+    # A message takes 8.6 s at 1 kbps.
+    result = run(fidelity, degrade(nodes, 10, 14, maxRate=rate), payload="1000B", interval="1s")
     rows = result.telemetry[result.telemetry["publisher"] == "publisher1"]
     held = rows.loc[rows["sent_s"].between(10, 14), "received_s"]
 
@@ -140,10 +139,10 @@ def test_a_message_passes_through_the_rates_of_overlapping_faults(fidelity):
 @both
 def test_a_limited_link_is_busy_only_while_the_limit_lasts(fidelity):
     load = run(fidelity, degrade("publisher1", 10, 14, maxRate="10bps"), interval="1s").load
-    own = load[(load["node"] == "publisher1") & (load["kind"] == "sending")]
+    sending = load[(load["node"] == "publisher1") & (load["kind"] == "sending")]
 
     # From its first message after 10 s until 14 s.
-    assert 3 <= (own["busy"] * (own["time_s"] - own["begin_s"])).sum() <= 4.01
+    assert 3 <= (sending["busy"] * (sending["time_s"] - sending["begin_s"])).sum() <= 4.01
 
 
 @both
@@ -175,7 +174,7 @@ def test_the_share_of_messages_that_need_a_retransmission_is_the_loss(fidelity):
         .set("traffic.duration", "1000s")
         .set("faults", [degrade("publisher1", 0, 900, loss="10%")])
     )
-    rows = result.telemetry.assign(late=lambda own: own["latency_s"] > 0.1)
+    rows = result.telemetry.assign(late=lambda table: table["latency_s"] > 0.1)
     hit = (rows["publisher"] == "publisher1") & (rows["sent_s"] < 910)
 
     assert rows.loc[hit, "late"].mean() == pytest.approx(0.1, abs=0.03)  # three standard deviations
@@ -188,9 +187,8 @@ def test_a_connection_recovers_when_a_total_loss_ends(fidelity):
     held = rows[(rows["publisher"] == "publisher1") & rows["sent_s"].between(10, 15)]
 
     assert set(rows["outcome"]) == {"ok"}
-    assert (
-        held["received_s"].between(15, 15 + 5.5).all()
-    )  # the timeout doubles, so it is at most the time so far
+    # The timeout doubles, so it is at most the time so far.
+    assert held["received_s"].between(15, 15 + 5.5).all()
 
 
 @pytest.mark.long
@@ -199,7 +197,8 @@ def test_a_slow_leader_adds_a_round_trip_to_ordering():
     fabric: { orderers: 3, BatchSize: { MaxMessageCount: 1 } }
     workload:
       rounds:
-        - { label: a, operation: CreateAsset, txDuration: 20, rateControl: { type: fixed-rate, opts: { tps: 1 } } }
+        - { label: a, operation: CreateAsset, txDuration: 20, \
+rateControl: { type: fixed-rate, opts: { tps: 1 } } }
     """
 
     def latency(fidelity, *faults):

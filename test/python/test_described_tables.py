@@ -24,7 +24,8 @@ results: { handshakes: true }
 hosts: { publisher: { profile: esp32, battery: 2400mAh } }
 keyVerification: { devices: 3, rounds: 1 }
 traffic: { duration: 20s, publishers: { count: 2, interval: 500ms } }
-faults: [{ type: tamper-key, device: 1, target: 2 }, { type: crash, node: broker, at: 5s, until: 8s }]
+faults: [{ type: tamper-key, device: 1, target: 2 }, \
+{ type: crash, node: broker, at: 5s, until: 8s }]
 """,
     "cell": """
 wifi: { hall: { nodes: publisher*, background: { stations: 1, rate: 100kbps } } }
@@ -40,8 +41,10 @@ network: { fidelity: message }
 fabric: { orderers: 3, channels: 2, BatchTimeout: 200ms }
 workload:
   rounds:
-    - { label: make, operation: CreateAsset, txNumber: 40, rateControl: { type: fixed-rate, opts: { tps: 2 } } }
-    - { label: too far, operation: ReadAsset, txNumber: 43, rateControl: { type: fixed-rate, opts: { tps: 20 } } }
+    - { label: make, operation: CreateAsset, txNumber: 40, \
+rateControl: { type: fixed-rate, opts: { tps: 2 } } }
+    - { label: too far, operation: ReadAsset, txNumber: 43, \
+rateControl: { type: fixed-rate, opts: { tps: 20 } } }
 faults: [{ type: crash, node: leader, at: 2s }, { type: restart, node: orderer1, at: 1h }]
 """,
     "streams": """
@@ -168,9 +171,8 @@ def test_units_are_those_that_the_names_say():
 
 def test_a_name_is_read_as_text_only_if_no_table_has_numbers_under_it():
     assert {"topic", "peer", "round", "cause"} <= set(TEXTS)
-    assert not {"id", "code", "count"} & set(
-        TEXTS
-    )  # the code of a request may be a device's status
+    # The code of a request may be a device's status.
+    assert not {"id", "code", "count"} & set(TEXTS)
 
 
 def test_only_programs_of_devices_add_cells_past_the_description():
@@ -227,9 +229,8 @@ def test_the_fields_of_an_outage_agree_with_the_messages(results):
     again = messages[messages["received_s"] >= 8].groupby("publisher")["received_s"].min().max()
 
     assert causes and lost.groupby("cause")["count"].sum().to_dict() == causes
-    assert heard.seconds == pytest.approx(again - 8, abs=0.0005) and heard.detail.startswith(
-        f"{heard.seconds:.3f} s"
-    )
+    assert heard.seconds == pytest.approx(again - 8, abs=0.0005)
+    assert heard.detail.startswith(f"{heard.seconds:.3f} s")
     assert set(events.query("event == 'connection-lost' and node != 'broker'")["peer"]) == {
         "broker"
     }
@@ -239,9 +240,9 @@ def test_the_fields_of_failures_and_elections_agree_with_the_transactions(result
     events, rows = results["ledger"].events, results["ledger"].transactions
     failed = rows[~rows["code"].isin(("VALID", "OK"))].groupby(["round", "code"]).size().to_dict()
 
+    assert failed
     assert (
-        failed
-        and events[events["event"] == "failed"].groupby(["round", "code"])["count"].sum().to_dict()
+        events[events["event"] == "failed"].groupby(["round", "code"])["count"].sum().to_dict()
         == failed
     )
     assert set(events.loc[events["event"] == "leader-elected", "channel"]) == set(rows["channel"])
@@ -254,9 +255,7 @@ def test_with_two_channels_a_transaction_names_its_block_by_channel_and_number(r
     )
 
     assert rows["channel"].nunique() == 2 and len(joined) == len(rows)
-    assert (
-        rows.groupby("block")["channel"].nunique().max() == 2
-    )  # the number alone does not say which block
-    assert (joined["endorsed_s"] < joined["cut_s"]).all() and (
-        joined["first_commit_s"] < joined["committed_s"]
-    ).all()
+    # The number alone does not say which block it is.
+    assert rows.groupby("block")["channel"].nunique().max() == 2
+    assert (joined["endorsed_s"] < joined["cut_s"]).all()
+    assert (joined["first_commit_s"] < joined["committed_s"]).all()

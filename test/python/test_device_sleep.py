@@ -101,12 +101,10 @@ def test_a_device_uses_the_energy_of_a_sleeping_publisher(fidelity, link, transp
         }
     )
 
-    first, second = result.battery[
-        "life_d"
-    ]  # of the last eight cycles; the client ids have the same length
-    assert first == pytest.approx(
-        second, rel=0.02 if transport == "tls" else 1e-5
-    )  # the times of TLS are random
+    # The life is that of the last eight cycles; the client ids have the same length.
+    first, second = result.battery["life_d"]
+    # The times of TLS are random.
+    assert first == pytest.approx(second, rel=0.02 if transport == "tls" else 1e-5)
 
 
 @fidelities

@@ -60,10 +60,8 @@ def test_unfinished_messages_count_neither_for_nor_against_success(tmp_path, cap
     )
     assert len(result.publishes) == 7
     said = printed(found, capsys)
-    assert (
-        re.search(r" 4 .* 75 % .* 30\.0 ", said)
-        and "1 refused: valve1 (published messages of valve)" in said
-    )
+    assert re.search(r" 4 .* 75 % .* 30\.0 ", said)
+    assert "1 refused: valve1 (published messages of valve)" in said
     assert "<td>75 %</td>" in page(result) and failures.find(found) == {}
 
 
@@ -146,9 +144,8 @@ def test_a_recorded_name_that_is_taken_gives_way(tmp_path):
         "client.time": 6,
         "telemetry.record.latency_s": 8,
     }
-    assert "<td class=text>client</td><td>25 %</td></tr>" in page(
-        result
-    ) and ">client.record<" not in page(result)
+    assert "<td class=text>client</td><td>25 %</td></tr>" in page(result)
+    assert ">client.record<" not in page(result)
 
 
 @pytest.mark.long
@@ -185,11 +182,9 @@ def test_transactions_of_devices_are_told_without_calipers_table(tmp_path, capsy
     )
     assert means(result)["devices.latency"] == pytest.approx(0.3)
     assert re.search(r" 3 .* 66\.67 % .* 300 ", printed(found, capsys))
-    assert (
-        "<td>66.67 %</td>" in page(result)
-        and "Throughput" not in page(result)
-        and failures.find(found) == {}
-    )
+    assert "<td>66.67 %</td>" in page(result)
+    assert "Throughput" not in page(result)
+    assert failures.find(found) == {}
 
 
 def test_of_a_long_log_the_report_has_both_ends_and_still_lists_faults(tmp_path):

@@ -36,9 +36,9 @@ def test_a_queue_orders_its_tasks_as_that_of_asyncio_does(maxsize):
         steps = []
 
         async def produce():
-            for item in range(7):
-                await queue.put(item)
-                steps.append(("put", item, queue.qsize(), queue.full()))
+            for number in range(7):
+                await queue.put(number)
+                steps.append(("put", number, queue.qsize(), queue.full()))
 
         producer = spawn(produce())
         for _ in range(7):
@@ -62,8 +62,8 @@ def test_a_full_queue_slows_its_producer_down():
                 await queue.get()
 
         node.spawn(consume())
-        for item in range(4):
-            await queue.put(item)
+        for number in range(4):
+            await queue.put(number)
             times.append(node.now - start)
         with pytest.raises(asyncio.QueueFull):
             queue.put_nowait(4)
@@ -105,9 +105,8 @@ def test_first_returns_the_position_and_the_result_and_cancels_only_coroutines()
         answer = await node.first(task, wait(3), wait(2), node.sleep(5), node.receive())
         time = node.now - start
         await node.sleep(10)
-        await node.first(
-            task, node.sleep(5), wait(1)
-        )  # the task is done; the dropped sleep lacks no await
+        # The task is done; the dropped sleep lacks no await.
+        await node.first(task, node.sleep(5), wait(1))
         await node.sleep(10)
         return answer, round(time, 6), ended
 
@@ -220,6 +219,6 @@ def test_waiting_again_and_again_for_one_thing_needs_no_more_memory():
         for _ in range(2000):
             await node.first(node.sleep(0.01), node.lost())
         gc.collect()
-        return sum(type(each).__name__ == "Task" for each in gc.get_objects())
+        return sum(type(tracked).__name__ == "Task" for tracked in gc.get_objects())
 
     assert run(program) < 50

@@ -275,16 +275,13 @@ network: { fidelity: message }
 fabric: { orderers: 1, chaincode: "dice:Dice" }
 workload:
   operations: { roll: { function: roll } }
-  rounds: [{ label: roll, operation: roll, txNumber: 3, rateControl: { type: fixed-rate, opts: { tps: 5 } } }]
+  rounds: [{ label: roll, operation: roll, txNumber: 3, \
+rateControl: { type: fixed-rate, opts: { tps: 5 } } }]
 sweep: { fabric.BatchTimeout: [1s, 2s] }
 """
     )
-    assert (
-        cli.main(
-            ["run", str(tmp_path / "dice.yaml"), "--out", str(tmp_path / "out"), "--jobs", "1"]
-        )
-        == 1
-    )
+    arguments = ["run", str(tmp_path / "dice.yaml"), "--out", str(tmp_path / "out"), "--jobs", "1"]
+    assert cli.main(arguments) == 1
 
     said = " ".join("".join(capsys.readouterr()).split())
     assert '"roll" of Dice is not deterministic. In 6 proposals' in said and 'for "[red]"' in said

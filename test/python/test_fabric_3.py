@@ -35,15 +35,14 @@ def compare(out, *names):
 
 
 def test_repeats_of_a_run_have_the_same_settings():
-    experiments = {own.name: own for own in fabric_3_runs.read_experiments()}
+    experiments = {experiment.name: experiment for experiment in fabric_3_runs.read_experiments()}
 
     assert [run["run"] for run in experiments["raft4-k100"].runs] == ["raft4-k100", "raft4-r2-k100"]
     assert len(experiments["alt-bft4-full10"].runs) == 4
-    assert (
-        len(experiments["alt-bft4-full100"].runs) == 2
-    )  # in the other two, the timer cut the first block
+    # In the other two runs, the timer cut the first block.
+    assert len(experiments["alt-bft4-full100"].runs) == 2
     assert set(fabric_3_runs.FITTED) <= set(experiments)
-    for own in experiments.values():
+    for experiment in experiments.values():
         settings = (
             "ordering",
             "orderers",
@@ -52,10 +51,9 @@ def test_repeats_of_a_run_have_the_same_settings():
             "rate",
             *fabric_3_runs.KEYS.values(),
         )
-        assert (
-            len({tuple(str(run.get(column)) for column in settings) for run in own.runs}) == 1
-        ), own.name
-        assert len(own.arrivals) in (0, own.settings["n"])
+        distinct = {tuple(str(run.get(column)) for column in settings) for run in experiment.runs}
+        assert len(distinct) == 1, experiment.name
+        assert len(experiment.arrivals) in (0, experiment.settings["n"])
 
 
 def test_counts_and_sizes_of_raft_are_as_measured(tmp_path):
@@ -63,7 +61,9 @@ def test_counts_and_sizes_of_raft_are_as_measured(tmp_path):
 
     exact = [row for row in rows.values() if row.limit_percent == fabric_3.EXACT_PERCENT]
     assert {row.item for row in exact} == {
-        own.name for own in fabric_3.QUANTITIES.values() if own.limit == fabric_3.EXACT_PERCENT
+        quantity.name
+        for quantity in fabric_3.QUANTITIES.values()
+        if quantity.limit == fabric_3.EXACT_PERCENT
     }
     assert [row for row in exact if not row.holds] == []
     assert rows["raft4-d25-lone", "latency beyond the batch timeout"].holds
@@ -99,10 +99,10 @@ def test_counts_and_sizes_of_bft_are_as_measured(tmp_path):
 def test_saturated_bft_has_the_measured_share_of_rafts_throughput(tmp_path):
     rows = compare(tmp_path, "alt-bft4-full10", "alt-raft4-full10")
 
-    for item in ("throughput", "latency, mean", "CPU per transaction, peer"):
-        assert rows["alt-raft4-full10", item].holds, item
-    for item in (fabric_3.SHARE, "throughput", "CPU per transaction, follower"):
-        assert rows["alt-bft4-full10", item].holds, item
+    for quantity in ("throughput", "latency, mean", "CPU per transaction, peer"):
+        assert rows["alt-raft4-full10", quantity].holds, quantity
+    for quantity in (fabric_3.SHARE, "throughput", "CPU per transaction, follower"):
+        assert rows["alt-bft4-full10", quantity].holds, quantity
 
 
 def test_timers_of_bft_are_as_measured(tmp_path):
@@ -129,12 +129,8 @@ def test_own_runs_are_compared(tmp_path, capsys):
         HEADER + "mine,Raft,3,1s,5,closed,10,20,5\n", encoding="utf-8"
     )
 
-    assert (
-        cli.main(
-            ["reproduce", "validation", "--runs", str(tmp_path), "--out", str(tmp_path / "out")]
-        )
-        == 0
-    )
+    arguments = ["--runs", str(tmp_path), "--out", str(tmp_path / "out")]
+    assert cli.main(["reproduce", "validation", *arguments]) == 0
     assert "1 of 1 values of runs that were not fitted" in capsys.readouterr().out
 
 
@@ -145,7 +141,8 @@ def test_runs_with_similar_names_are_repeats_only_if_their_settings_agree(tmp_pa
     )
     (tmp_path / "summary.csv").write_text(HEADER + rows, encoding="utf-8")
 
-    assert {own.name: len(own.runs) for own in fabric_3_runs.read_experiments(tmp_path)} == {
+    experiments = fabric_3_runs.read_experiments(tmp_path)
+    assert {experiment.name: len(experiment.runs) for experiment in experiments} == {
         "size-4": 1,
         "size-7": 1,
         "same": 2,
@@ -160,8 +157,10 @@ def test_tables_of_transactions_and_blocks_give_the_arrivals_and_the_timers_phas
     So the transactions wait 0.3, 0.1 and 0.92 s for their blocks, and each takes about 0.05 s more.
     """
     (tmp_path / "summary.csv").write_text(
-        "run,ordering,orderers,state,BatchTimeout,MaxMessageCount,RequestBatchMaxInterval,load,rate,n,lat_mean_ms\n"
-        "mine,BFT,5,LevelDB,2s,10,1s,poisson,5,3,490\nother,BFT,5,CouchDB,2s,10,1s,poisson,5,3,510\n",
+        "run,ordering,orderers,state,BatchTimeout,MaxMessageCount,RequestBatchMaxInterval,"
+        "load,rate,n,lat_mean_ms\n"
+        "mine,BFT,5,LevelDB,2s,10,1s,poisson,5,3,490\n"
+        "other,BFT,5,CouchDB,2s,10,1s,poisson,5,3,510\n",
         encoding="utf-8",
     )
     (tmp_path / "runs").mkdir()
@@ -172,12 +171,8 @@ def test_tables_of_transactions_and_blocks_give_the_arrivals_and_the_timers_phas
         "tx,t_proposed\n2,0.4\n1,1.42\n", encoding="utf-8"
     )
 
-    assert (
-        cli.main(
-            ["reproduce", "validation", "--runs", str(tmp_path), "--out", str(tmp_path / "out")]
-        )
-        == 0
-    )
+    arguments = ["--runs", str(tmp_path), "--out", str(tmp_path / "out")]
+    assert cli.main(["reproduce", "validation", *arguments]) == 0
     printed = capsys.readouterr().out
     assert "1 of 1 values of runs that were not fitted" in printed
     assert "left out, as not CreateAsset with LevelDB and two peers: other" in printed
@@ -185,7 +180,8 @@ def test_tables_of_transactions_and_blocks_give_the_arrivals_and_the_timers_phas
 
 def test_unrecorded_pauses_give_the_measured_rate(tmp_path):
     (tmp_path / "summary.csv").write_text(
-        "run,ordering,orderers,delay_ms,BatchTimeout,MaxMessageCount,load,in_flight,n,tps,lat_mean_ms\n"
+        "run,ordering,orderers,delay_ms,BatchTimeout,MaxMessageCount,"
+        "load,in_flight,n,tps,lat_mean_ms\n"
         "mine,BFT,4,10,2s,10,closed with pauses,1,200,4,100\n",
         encoding="utf-8",
     )
@@ -209,9 +205,8 @@ def test_a_decision_begins_after_the_leader_has_verified_the_block(tmp_path):
     rows = bft.blocks.merge(bft.decisions, left_on="number", right_on="block")
     assert len(rows) == len(bft.blocks) and set(rows["leader"]) == {"orderer1"}
     assert (rows["proposed_s"] - rows["cut_s"] > 320e-6).all()  # the profile's SyncLatency
-    assert (rows["proposed_s"] < rows["agreed_s"]).all() and (
-        rows["agreed_s"] <= rows["decided_s"]
-    ).all()
+    assert (rows["proposed_s"] < rows["agreed_s"]).all()
+    assert (rows["agreed_s"] <= rows["decided_s"]).all()
     assert len(raft.blocks) and not (raft.folder / "decisions.csv").exists()
 
 
@@ -231,12 +226,8 @@ def test_a_decision_begins_after_the_leader_has_verified_the_block(tmp_path):
 def test_a_wrong_row_is_refused(row, message, tmp_path, capsys):
     (tmp_path / "summary.csv").write_text(HEADER + row + "\n", encoding="utf-8")
 
-    assert (
-        cli.main(
-            ["reproduce", "validation", "--runs", str(tmp_path), "--out", str(tmp_path / "out")]
-        )
-        == 2
-    )
+    arguments = ["--runs", str(tmp_path), "--out", str(tmp_path / "out")]
+    assert cli.main(["reproduce", "validation", *arguments]) == 2
     assert message in capsys.readouterr().err
 
 

@@ -51,7 +51,7 @@ class Formulas:
         return self.at({**dict(zip(NAMES, np.exp(changes))), "delay": changes[DELAY]})
 
     def probe(self, changes):
-        return [self.simulate(own) for own in changes]
+        return [self.simulate(change) for change in changes]
 
 
 def fit(formulas, real, noise=0.0, use=Use.FITTED):
@@ -65,7 +65,7 @@ def fit(formulas, real, noise=0.0, use=Use.FITTED):
     found = fabric_fit.fit(figures, network, -1.0, lambda _: None)
     return (
         {**dict(zip(NAMES, np.exp(found.changes))), "delay": found.changes[DELAY]},
-        {name for name, own in zip(NAMES, found.is_determined) if own},
+        {name for name, is_determined in zip(NAMES, found.is_determined) if is_determined},
     )
 
 
@@ -122,14 +122,14 @@ def test_held_out_figures_do_not_move_the_fit():
 def write_log(path, blocks):
     """@param blocks the transactions, validation time and commit time [ms] of each"""
     path.parent.mkdir(exist_ok=True)
-    path.write_text(
-        "".join(
-            f"2026-01-01 00:00:00.{number:03} UTC INFO [a] b -> [c] Validated block [{number}] in {int(validation)}ms\n"
-            f"2026-01-01 00:00:00.{number:03} UTC INFO [a] b -> [c] Committed block [{number}] with {size} transaction(s) "
-            f"in {int(commit)}ms\n"
-            for number, (size, validation, commit) in enumerate(blocks, 1)
-        )
-    )
+    lines = []
+    for number, (size, validation, commit) in enumerate(blocks, 1):
+        prefix = f"2026-01-01 00:00:00.{number:03} UTC INFO [a] b -> [c]"
+        lines += [
+            f"{prefix} Validated block [{number}] in {int(validation)}ms\n",
+            f"{prefix} Committed block [{number}] with {size} transaction(s) in {int(commit)}ms\n",
+        ]
+    path.write_text("".join(lines))
     return path
 
 
@@ -139,7 +139,7 @@ def test_rounding_down_and_a_stall_do_not_bias_a_typical_duration(tmp_path):
 
     log = read_peer_log(write_log(tmp_path / "a.log", blocks))
 
-    figures = {own.key: own.value for own in LogFigures([log], []).figures}
+    figures = {figure.key: figure.value for figure in LogFigures([log], []).figures}
 
     assert figures["commit per block, mean", Use.FITTED] == pytest.approx(2.5e-3, rel=0.03)
     assert figures["validation per block, typical", Use.FITTED] == pytest.approx(20.5e-3)
@@ -222,9 +222,9 @@ def test_a_part_of_a_report_is_held_out(count, asked, held_out):
 
     figures = fabric_round_figures.RoundFigures(rounds, ["4"], asked, is_alone=True).figures
 
-    assert {own.name for own in figures if own.use == Use.HELD_OUT} == held_out
+    assert {figure.name for figure in figures if figure.use == Use.HELD_OUT} == held_out
     assert all(
-        math.isfinite(own.uncertainty) and own.name not in held_out
-        for own in figures
-        if own.use == Use.FITTED
+        math.isfinite(figure.uncertainty) and figure.name not in held_out
+        for figure in figures
+        if figure.use == Use.FITTED
     )

@@ -55,7 +55,7 @@ def run(tmp_path, *functions, calls=10, **keys):
             "workload": {
                 "clients": 2,
                 "operations": {
-                    name: {"function": name, "arguments": ["${index}"] * (name == "store")}
+                    name: {"function": name, "arguments": ["${index}"] if name == "store" else []}
                     for name in functions
                 },
                 "rounds": [
@@ -73,34 +73,36 @@ def test_the_default_answer_has_the_failure_rate_the_hot_key_and_the_error(tmp_p
 
     answer = result.answer
     conflicts = (result.transactions["code"] == "MVCC_READ_CONFLICT").sum()
-    rates = {own.subject: own.values[1] for own in answer.figures if own.measure == "failure rate"}
+    rates = {
+        figure.subject: figure.values[1]
+        for figure in answer.figures
+        if figure.measure == "failure rate"
+    }
     assert answer.figures[0].measure == "failure rate" and conflicts >= 5
     assert rates == pytest.approx({"store": 0, "count": conflicts / 10, "search": 1})
     assert (
         f'{conflicts} of the {conflicts} read conflicts of count are on "fleet"' in answer.warnings
     )
     assert any(
-        "calls of search" in own
-        and "ExecuteQuery not supported for leveldb" in own
-        and own.endswith("CouchDB")
-        for own in answer.warnings
+        "calls of search" in warning
+        and "ExecuteQuery not supported for leveldb" in warning
+        and warning.endswith("CouchDB")
+        for warning in answer.warnings
     )
 
 
 def test_a_throughput_that_counts_failures_says_so(tmp_path):
     assert any(
-        "counts failed transactions" in own
-        for own in run(tmp_path, "count", answer=["throughput"]).answer.warnings
+        "counts failed transactions" in warning
+        for warning in run(tmp_path, "count", answer=["throughput"]).answer.warnings
     )
 
 
 def test_a_sound_contract_gets_no_note(tmp_path):
     answer = run(tmp_path, "store").answer
 
-    assert [own.measure for own in answer.figures[:2]] == [
-        "mean latency",
-        "throughput",
-    ] and not answer.warnings
+    assert [figure.measure for figure in answer.figures[:2]] == ["mean latency", "throughput"]
+    assert not answer.warnings
 
 
 def test_keys_can_be_abbreviated_in_a_scenario_with_collections():
@@ -140,10 +142,8 @@ def test_a_note_names_a_random_key_once_and_the_key_for_missing_collections(tmp_
 
     notes = "\n".join(result.answer.warnings)
     assert max(notes.count(key) for key in result.disagreements["key"]) == 1
-    assert (
-        re.search(r"prices could not be found.*fabric.collections", notes)
-        and "built-in" not in notes
-    )
+    assert re.search(r"prices could not be found.*fabric.collections", notes)
+    assert "built-in" not in notes
     assert [line.partition(";")[0] for line in result.answer.failures] == [
         "10 transactions of hide: ABORTED, chaincode error",
         "10 transactions of invent: ABORTED, not deterministic",
@@ -175,12 +175,14 @@ def test_refusals_by_a_policy_are_no_fault_of_the_ordering_service(tmp_path):
 
     assert list(result.unconfirmed["outcome"]) == ["refused"] * 5
     assert not result.summary["quantity"].str.startswith("ordering.").any()
-    assert not any("ordering" in own for own in result.answer.warnings)
+    assert not any("ordering" in warning for warning in result.answer.warnings)
 
 
 def test_a_function_that_the_default_chaincode_lacks_leads_to_the_option(tmp_path):
     assert any(
-        "built-in" in own and "add --chaincode" in own
-        for own in run(tmp_path, "count", fabric={}).answer.warnings
+        "built-in" in warning and "add --chaincode" in warning
+        for warning in run(tmp_path, "count", fabric={}).answer.warnings
     )
-    assert not any("built-in" in own for own in run(tmp_path / "own", "absent").answer.warnings)
+    assert not any(
+        "built-in" in warning for warning in run(tmp_path / "own", "absent").answer.warnings
+    )

@@ -24,16 +24,13 @@ SCENARIOS = (
 
 
 def crash_each_role(name, out):
-    """Has the last node of each role crash for a while, one role after the other; yields node and
-    result.
-    """
+    """Crash the last node of each role for a while, in turn; yield the node and the result."""
     scenario = make_small(name).set("network.fidelity", "message")
     if name == "sscp-topics":
-        scenario.set("crypto.topicRsaBits", 1024).set(
-            "crypto.rsaBits", 1024
-        )  # real keys take most of its time
+        # Real keys take most of this scenario's time.
+        scenario.set("crypto.topicRsaBits", 1024).set("crypto.rsaBits", 1024)
     plain = il.run(scenario, out=out / "plain")
-    own = yaml.safe_load(scenario.to_yaml())["faults"]
+    shipped_faults = yaml.safe_load(scenario.to_yaml())["faults"]
     start = plain.events.loc[plain.events["event"] == "load-began", "time_s"].sum()
     at = round((plain.resources["time_s"].max() - start) / 3, 3)
     nodes = (
@@ -43,7 +40,7 @@ def crash_each_role(name, out):
     )
     for node in nodes.unique():
         crash = {"type": "crash", "node": node, "at": f"{at}s", "until": f"{at * 1.5:.4f}s"}
-        yield node, il.run(scenario.copy().set("faults", [*own, crash]), out=out / node)
+        yield node, il.run(scenario.copy().set("faults", [*shipped_faults, crash]), out=out / node)
 
 
 @pytest.mark.long

@@ -76,9 +76,8 @@ def test_a_report_begins_with_the_question_the_verdict_and_the_losses_of_the_raw
     page, text, plots = read(outage.folder / "report.html")
     lost = (outage.telemetry["outcome"] != "ok").groupby(outage.telemetry["point"]).mean()
 
-    assert [word for word in page.words if word.strip()][
-        2
-    ] == QUESTION  # after the title and the scenario's name
+    words = [word for word in page.words if word.strip()]
+    assert words[2] == QUESTION  # after the title and the scenario's name
     assert f"{QUESTION} Failed at 1 of 2 points: loss < 0.1% {outage.answer.sentences[0]}" in text
     (bars,) = plots["answer-1"]["data"]
     assert bars["type"] == "bar" and bars["x"] == pytest.approx(list(100 * lost))
@@ -154,10 +153,8 @@ def test_the_picture_has_sites_and_stays_small_with_many_groups(tmp_path):
     )
     few = network.describe(Tables(tmp_path), {"network": sites})
 
-    assert (
-        many.picture.count("<g class='node") == network_picture.MOST_ROWS
-        and "1 more role" in many.caption
-    )
+    assert many.picture.count("<g class='node") == network_picture.MOST_ROWS
+    assert "1 more role" in many.caption
     assert re.findall("class=site[^>]*>([^<]+)", few.picture) == ["north", "south"]
     assert "<ga>" not in few.picture and "1 &lt;ga&gt;" in few.picture
 
@@ -171,16 +168,16 @@ def test_the_picture_keeps_three_sites_with_their_organizations_and_devices_on_t
         "network": {"topology": {"type": "sites", "sites": []}},
     }
     for number, (group, country) in enumerate(countries.items(), 1):
-        own = [
+        site_nodes = [
             (f"{group}1", group),
             (f"orderer{number}", "orderer"),
             (f"peer1.org{number}", "peer"),
         ]
-        nodes += own
+        nodes += site_nodes
         scenario["devices"][group] = {"organization": f"Org{number}"}
         scenario["fabric"]["organizations"].append({"name": f"Org{number}"})
         scenario["network"]["topology"]["sites"].append(
-            {"name": country, "nodes": [node for node, _ in own]}
+            {"name": country, "nodes": [node for node, _ in site_nodes]}
         )
     (tmp_path / "resources.csv").write_text(
         "run,time_s,node,role\n" + "".join(f"1,1,{node},{role}\n" for node, role in nodes),
@@ -233,7 +230,9 @@ def test_swept_lists_and_maps_have_short_distinct_labels(values, labels):
         },
         {
             "type: partition, node: B, at: 5s": "partition",
-            "type: partition, node: B, from: A, oneWay: true, at: 5s, until: 9s": "partition from A, one way, until 9s",
+            "type: partition, node: B, from: A, oneWay: true, at: 5s, until: 9s": (
+                "partition from A, one way, until 9s"
+            ),
         },
         {
             "type: crash, node: orderer1, at: 5s": "crash orderer1",
@@ -244,8 +243,12 @@ def test_swept_lists_and_maps_have_short_distinct_labels(values, labels):
             "type: crash, node: leader, at: 5s": "crash",
         },
         {
-            "type: crash, node: a, at: 1s}, {type: crash, node: b, at: 2s": "crash a at 1s + crash b at 2s",
-            "type: crash, node: a, at: 1s}, {type: freeze, node: b, at: 2s": "crash a at 1s + freeze b",
+            "type: crash, node: a, at: 1s}, {type: crash, node: b, at: 2s": (
+                "crash a at 1s + crash b at 2s"
+            ),
+            "type: crash, node: a, at: 1s}, {type: freeze, node: b, at: 2s": (
+                "crash a at 1s + freeze b"
+            ),
         },
     ],
 )
@@ -269,9 +272,8 @@ def test_a_swept_list_is_short_in_report_and_plot_and_whole_in_the_tables(tmp_pa
     )
     _, text, plots = read(tmp_path / "report.html")
 
-    assert "12 entries" in text and "Org11" not in text.partition("The resolved scenario")[0] + str(
-        plots
-    )
+    assert "12 entries" in text
+    assert "Org11" not in text.partition("The resolved scenario")[0] + str(plots)
     assert [tick.get_text() for tick in result.plot("latency").axes[0].get_xticklabels()] == [
         "4 entries",
         "12 entries",

@@ -50,9 +50,8 @@ def test_children_share_what_was_prepared_once_and_nothing_else(start, tmp_path)
     ]
     assert [child.wait() for child in children] == [0, 0, 0]
     (printed,) = {(tmp_path / name).read_text() for name in "abc"}
-    assert printed.endswith(
-        " ['prepared', 'ran'] 4\n"
-    )  # the standard streams, and the folder being listed
+    # The four are the standard streams and the folder being listed.
+    assert printed.endswith(" ['prepared', 'ran'] 4\n")
 
 
 def test_each_child_has_its_own_return_code_whichever_ends_first(start):
@@ -107,7 +106,8 @@ def test_a_command_starts_one_interpreter_for_all_runs_and_loads_no_slow_library
 import sys
 from iotledger.cli import main
 started = []
-sys.addaudithook(lambda event, arguments: event == "subprocess.Popen" and started.append(arguments[0]))
+sys.addaudithook(lambda event, arguments: event == "subprocess.Popen" \
+and started.append(arguments[0]))
 assert main(["run", "quickstart", "--set", "network.fidelity=message"]) == 0
 print(started.count(sys.executable), sorted({"matplotlib", "rich", "scipy"} & sys.modules.keys()))
 """

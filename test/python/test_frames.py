@@ -39,8 +39,8 @@ def test_groups_and_stretches_are_those_of_pandas(count, is_mixed, kind):
         {"run": rows["run"], "group": rows["group"]}, least=(np.fmin, rows["value"])
     )
 
-    assert [(key, list(own.index)) for key, own in found] == [
-        (key, list(own.index)) for key, own in expected
+    assert [(key, list(group.index)) for key, group in found] == [
+        (key, list(group.index)) for key, group in expected
     ]
     again = short.groupby(["run", "group"], sort=False)
     assert again["count"].sum().to_dict() == expected.size().to_dict()
@@ -54,10 +54,12 @@ def test_rows_that_follow_each_other_are_not_copied():
     found = [
         frames.selected(rows, rows["run"] > 0),
         frames.extended(rows, more=1),
-        *(own for _, own in frames.groups(rows, "run")),
+        *(group for _, group in frames.groups(rows, "run")),
     ]
 
-    assert all(np.shares_memory(own["value"].to_numpy(), rows["value"].to_numpy()) for own in found)
+    assert all(
+        np.shares_memory(frame["value"].to_numpy(), rows["value"].to_numpy()) for frame in found
+    )
     assert list(rows) == names
 
 
@@ -83,7 +85,8 @@ def test_outcomes_stay_categorical_if_each_piece_has_others(tmp_path, monkeypatc
     monkeypatch.setattr(tables, "CHUNK", 2)
     outcomes = ["ok", "ok", "lost", "lost", "in-flight"]
     result = write_run(
-        tmp_path, telemetry=[f"publisher1,subscriber1,t,0,1,1,2,1,{own}" for own in outcomes]
+        tmp_path,
+        telemetry=[f"publisher1,subscriber1,t,0,1,1,2,1,{outcome}" for outcome in outcomes],
     )
 
     found = tables.Tables(tmp_path).telemetry["outcome"]

@@ -19,7 +19,8 @@ fabric: { orderers: 3, BatchTimeout: 500ms }
 workload:
   workers: 2
   clients: 2
-  rounds: [{ label: a, operation: CreateAsset, txDuration: 25, rateControl: { type: fixed-rate, opts: { tps: 2 } } }]
+  rounds: [{ label: a, operation: CreateAsset, txDuration: 25, \
+rateControl: { type: fixed-rate, opts: { tps: 2 } } }]
 """
 PLATFORM = """
 fabric: { BatchTimeout: 500ms }
@@ -27,7 +28,8 @@ storage: { objects: { nodes: 2 }, queue: { brokers: 2, replicas: 2 } }
 platform:
   duration: 20s
   providers: [{ services: a }, { services: b }]
-  applications: [{ service: a, interval: 2s, data: objects }, { service: b, interval: 2s, data: queue }]
+  applications: [{ service: a, interval: 2s, data: objects }, \
+{ service: b, interval: 2s, data: queue }]
 """
 GATEWAYS = """
 fabric: { BatchTimeout: 500ms }
@@ -37,7 +39,10 @@ platform:
   providers: { count: 2, services: a }
   applications: { count: 2, service: a, interval: 2s }
 """
-KEYS = "keyVerification: { devices: 3, rounds: 400, payload: 1KB, verificationTimeout: 2s, operationTimeout: 5s }"
+KEYS = (
+    "keyVerification: { devices: 3, rounds: 400, payload: 1KB, "
+    "verificationTimeout: 2s, operationTimeout: 5s }"
+)
 
 
 def scenario(fidelity, text=PLANT):
@@ -79,12 +84,10 @@ def test_clients_notice_a_frozen_broker_only_by_their_keep_alive(fidelity):
     result = run(fidelity, freeze("broker"))
 
     for node in ("publisher1", "publisher2", "subscriber1"):
-        assert (
-            10 + 10 <= times(result, "connection-lost", node)[0] <= 10 + 2 * 10
-        )  # a PINGREQ, and no answer
-        assert times(result, "connection-restored", node)[0] == pytest.approx(
-            40, abs=0.01
-        )  # from the backlog
+        # The connection is lost after a PINGREQ that gets no answer.
+        assert 10 + 10 <= times(result, "connection-lost", node)[0] <= 10 + 2 * 10
+        # The connection is accepted from the backlog.
+        assert times(result, "connection-restored", node)[0] == pytest.approx(40, abs=0.01)
     assert min(times(result, "connection-lost", "broker")) == 40  # its overdue timers
     assert "reconnect.wait" in set(result.summary["quantity"])
 
@@ -124,9 +127,8 @@ def test_the_listen_backlog_limits_who_connects_to_a_frozen_broker(fidelity):
     text = "{ mqtt: { listenBacklog: 2 }, traffic: { startSpread: 2s, publishers: { count: 6 } } }"
     result = run(fidelity, freeze("broker", 0.001, 5), text=text)
 
-    assert times(result, "backlog-overflow") and not times(
-        run(fidelity, text=text), "backlog-overflow"
-    )
+    assert times(result, "backlog-overflow")
+    assert not times(run(fidelity, text=text), "backlog-overflow")
     assert set(result.telemetry["outcome"]) == {"ok"}
 
 
@@ -229,20 +231,16 @@ def test_only_the_frozen_node_stops_and_its_work_ends_later(
 def test_a_frozen_client_holds_up_only_its_own_transactions(workers, node, at):
     made = scenario("message", LEDGER).set("workload.workers", workers)
     calm, result = il.run(made).transactions, il.run(made.set("faults", [freeze(node, at, 15)]))
-    rows, (began,), (ended,) = (
-        result.transactions,
-        times(result, "freeze"),
-        times(result, "freeze-ended"),
-    )
+    rows = result.transactions
+    (began,) = times(result, "freeze")
+    (ended,) = times(result, "freeze-ended")
     is_held = (rows["client"] == node) & rows["submit_s"].between(began, ended)
 
-    assert sorted(rows["submit_s"]) == pytest.approx(
-        sorted(calm["submit_s"]), abs=0.05
-    )  # so the wait is latency
+    # The submit times stay the same, so the wait counts as latency.
+    assert sorted(rows["submit_s"]) == pytest.approx(sorted(calm["submit_s"]), abs=0.05)
     assert is_held.sum() >= 9 and rows.loc[is_held, "endorsed_s"].between(ended, ended + 1).all()
-    assert rows.loc[rows["client"] != node, "latency_s"].max() < 1 and set(rows["code"]) == {
-        "VALID"
-    }
+    assert rows.loc[rows["client"] != node, "latency_s"].max() < 1
+    assert set(rows["code"]) == {"VALID"}
 
 
 def test_key_verification_times_out_while_a_witness_is_frozen():
@@ -267,9 +265,8 @@ def test_a_python_device_sleeps_until_it_is_thawed():
         }
     )
 
-    assert woken["meter1"][1:] == [20, 24] and woken["meter2"][2] == pytest.approx(
-        woken["meter2"][0] + 8
-    )
+    assert woken["meter1"][1:] == [20, 24]
+    assert woken["meter2"][2] == pytest.approx(woken["meter2"][0] + 8)
 
 
 @both
@@ -298,13 +295,11 @@ def test_a_schedule_and_a_script_freeze_as_the_scenario_does(fidelity):
 )
 def test_a_freeze_that_never_comes_changes_nothing(fidelity, text, table):
     never = freeze("broker", 5000, 5001)
-    armed, plain = run(fidelity, never, text=text), run(
-        fidelity, {**never, "type": "link-down"}, text=text
-    )
+    armed = run(fidelity, never, text=text)
+    plain = run(fidelity, {**never, "type": "link-down"}, text=text)
 
-    assert getattr(armed, table).equals(getattr(plain, table)) and armed.resources.equals(
-        plain.resources
-    )
+    assert getattr(armed, table).equals(getattr(plain, table))
+    assert armed.resources.equals(plain.resources)
 
 
 def test_a_list_of_nodes_is_refused_by_name_in_python():

@@ -40,10 +40,8 @@ def test_a_program_of_the_gallery_prints_what_the_page_says_and_draws(
     )
     assert printed == textwrap.dedent(re.search(r"::\n\n((?:    .*\n)+)", section)[1])
     assert (tmp_path / f"{program.stem}.png").stat().st_size > 5000
-    assert (
-        f"gallery/{program.stem}.png" in section
-        and (ROOT / "doc" / "gallery" / f"{program.stem}.png").is_file()
-    )
+    assert f"gallery/{program.stem}.png" in section
+    assert (ROOT / "doc" / "gallery" / f"{program.stem}.png").is_file()
 
 
 @pytest.mark.long

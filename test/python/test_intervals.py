@@ -48,9 +48,8 @@ def test_the_link_is_an_m_d_1_queue_that_is_85_percent_utilized(runs):
     wait = utilization * service / (2 * (1 - utilization))  # Pollaczek and Khinchine
 
     assert utilization == pytest.approx(0.85, abs=0.015)
-    assert (
-        0.85 < (long_run_mean(runs) - runs[0]["latency_s"].min()) / wait < 1
-    )  # each run begins with an empty queue
+    # Each run begins with an empty queue.
+    assert 0.85 < (long_run_mean(runs) - runs[0]["latency_s"].min()) / wait < 1
 
 
 @pytest.mark.parametrize("repetitions", [2, 5, 10])
@@ -60,7 +59,7 @@ def test_the_interval_of_repetitions_contains_the_long_run_mean(runs, repetition
     for chosen in groups(repetitions):
         latencies = [runs[place]["latency_s"].to_numpy() for place in chosen]
         found = quantities.describe(
-            np.concatenate(latencies), np.repeat(chosen, [len(own) for own in latencies])
+            np.concatenate(latencies), np.repeat(chosen, [len(samples) for samples in latencies])
         )
         hits += abs(found["mean"] - truth) <= found["ci95"]
 

@@ -13,7 +13,9 @@ import iotledger as il
 from iotledger.reproduce import key_level
 
 ROOT = Path(__file__).resolve().parents[2]
-VALID, FAILURE, CONFLICT = "VALID", "ENDORSEMENT_POLICY_FAILURE", "MVCC_READ_CONFLICT"
+VALID = "VALID"
+FAILURE = "ENDORSEMENT_POLICY_FAILURE"
+CONFLICT = "MVCC_READ_CONFLICT"
 ENDORSEMENT = 900  # [B] of a certificate and a signature
 # The validation parameter that the real peer had in its read-write set for `SetEP b Org2MSP`.
 OF_ORG2 = base64.b64decode("EggSBggBEgIIABoNEgsKB09yZzJNU1AQAw==")
@@ -163,13 +165,8 @@ def test_gateway_collects_no_endorsement_to_spare():
     )
 
     assert codes(ended)[1:] == [[VALID] * 10, ["FAILED_PRECONDITION"]]
-    assert [3 + more for more in endorsements(result)[5:15]] == [
-        1,
-        1,
-        2,
-        2,
-        *[3] * 6,
-    ]  # MAJORITY is 3
+    # MAJORITY is 3.
+    assert [3 + more for more in endorsements(result)[5:15]] == [1, 1, 2, 2, *[3] * 6]
 
 
 def test_direct_client_asks_for_the_chaincodes_policy_unless_it_names_the_endorsers():
@@ -237,7 +234,8 @@ network: { fidelity: message }
 fabric: { organizations: 2, orderers: 1, chaincode: key-value }
 workload:
   operations: { set: { function: SetEP, arguments: [b, Org2MSP] } }
-  rounds: [{ label: set, operation: set, txNumber: 1, rateControl: { type: fixed-rate, opts: { tps: 1 } } }]
+  rounds: [{ label: set, operation: set, txNumber: 1, \
+rateControl: { type: fixed-rate, opts: { tps: 1 } } }]
 """
     )
     il.run(tmp_path / "set.yaml", out=tmp_path / "out", export_blocks=True)

@@ -13,7 +13,8 @@ from test_doc import ROOT
 
 TEXT = """
 network: {fidelity: message, links: [{nodes: subscriber1, rate: 1Mbps}]}
-traffic: {duration: 2s, publishers: [{count: 2, payload: 10B}, {topic: "007", payload: 20B}], subscribers: {count: 3}}
+traffic: {duration: 2s, publishers: [{count: 2, payload: 10B}, {topic: "007", payload: 20B}], \
+subscribers: {count: 3}}
 sweep: {traffic.startSpread: [1s, 2s]}
 """
 
@@ -41,9 +42,8 @@ def test_a_key_in_a_list_is_set_as_in_the_file(key, value, edits):
 
     changed, edited = il.Scenario.parse(TEXT).set(key, value), il.Scenario.parse(text)
 
-    assert (
-        changed.set("mqtt.qos", 1).to_yaml() == edited.set("mqtt.qos", 1).to_yaml()
-    )  # defaults still follow
+    # The defaults still follow.
+    assert changed.set("mqtt.qos", 1).to_yaml() == edited.set("mqtt.qos", 1).to_yaml()
 
 
 @pytest.mark.parametrize("publishers", [{"count": 2}, [{"count": 2}]])

@@ -16,7 +16,8 @@ network: { fidelity: message, link: { rate: 1Gbps, delay: 1ms } }
 fabric: { organizations: [{ name: Org1 }, { name: Org2 }], orderers: 3, BatchTimeout: 200ms }
 workload:
   clients: 2
-  rounds: [{ label: make, operation: CreateAsset, txDuration: 15, rateControl: { type: fixed-rate, opts: { tps: 4 } } }]
+  rounds: [{ label: make, operation: CreateAsset, txDuration: 15, \
+rateControl: { type: fixed-rate, opts: { tps: 4 } } }]
 """
 
 
@@ -79,12 +80,10 @@ def test_a_removed_leader_hands_over_on_every_channel_and_comes_back_at_until(sm
     assert (
         result.events.loc[result.events["event"].str.contains("consenter"), "node"].nunique() == 1
     )
-    assert (
-        times(result, "leader-elected")[-1] - times(result, "remove-consenter")[0] < 5
-    )  # no timeout of 10 ticks
-    lost = sum(
-        int(detail.split()[1]) for detail in details(result, "messages-lost")
-    )  # in its unfinished batches
+    # The election does not wait for a timeout of 10 ticks.
+    assert times(result, "leader-elected")[-1] - times(result, "remove-consenter")[0] < 5
+    # These messages were in the removed consenter's unfinished batches.
+    lost = sum(int(detail.split()[1]) for detail in details(result, "messages-lost"))
     assert result.transactions["code"].ne("VALID").sum() == lost
 
 

@@ -11,7 +11,8 @@ from iotledger import cli
 from iotledger._find import limit_cost
 from test_limit_trials import site, variants
 
-RATE, LOSS = "network.links[0].rate", "loss < 1%"
+RATE = "network.links[0].rate"
+LOSS = "loss < 1%"
 NEEDED = 10 * 8 * (1024 + 70)  # [bit/s] for ten messages of 1 KB in a second, with their headers
 
 
@@ -111,8 +112,8 @@ def test_a_run_says_how_many_messages_were_still_in_flight(tmp_path, capsys):
 
     outcomes = il.Result(tmp_path / "out").telemetry["outcome"]
     line = (
-        f"{(outcomes == 'in-flight').sum()} of {len(outcomes)} messages from group publisher were still in flight "
-        "at the end"
+        f"{(outcomes == 'in-flight').sum()} of {len(outcomes)} messages from group publisher "
+        "were still in flight at the end"
     )
     printed = capsys.readouterr().out
     assert line in printed and line in (tmp_path / "out" / "report.html").read_text()
@@ -207,8 +208,7 @@ def test_a_queue_that_overflows_gets_no_estimate(quick):
 
 
 def test_a_message_in_flight_is_at_least_as_late_as_it_is_old(quick):
-    """At 8 kbps, three quarters of all messages have been on their way for 11 s when the run ends.
-    """
+    """At 8 kbps, three quarters of all messages have been in flight for 11 s when the run ends."""
 
     async def late_burst(node):
         await node.sleep(1)

@@ -97,15 +97,11 @@ def test_a_round_is_shortened_only_as_far_as_its_faults_and_the_condition_allow(
     condition, more, seconds
 ):
     scenario = ledger(**more)
-    (own,) = scenario["workload"]["rounds"]
-    own["txDuration"] = 30 * own.pop("txNumber")
+    (round_,) = scenario["workload"]["rounds"]
+    round_["txDuration"] = 30 * round_.pop("txNumber")
 
-    assert (
-        variants(scenario, "tps", condition)
-        .quick(100)
-        .changes.get("workload.rounds[create].txDuration")
-        == seconds
-    )
+    trial = variants(scenario, "tps", condition).quick(100)
+    assert trial.changes.get("workload.rounds[create].txDuration") == seconds
 
 
 @pytest.mark.long
@@ -309,10 +305,8 @@ def test_the_only_group_is_also_the_first(publishers):
 
     search = limits.Search(scenario, "traffic.publishers[0].count", "p95 latency < 1s")
 
-    assert (
-        search.key == Key.of(scenario, COUNT)
-        and Key.of(scenario, "subscribers[0].count").value == 1
-    )
+    assert search.key == Key.of(scenario, COUNT)
+    assert Key.of(scenario, "subscribers[0].count").value == 1
     assert (
         "publisher7"
         in variants(scenario, "publishers[0].count", "p95 < 1s").quick(7).scenario.core.nodes
@@ -352,11 +346,9 @@ def test_an_expensive_trial_is_announced_with_its_cost_before_it_runs(monkeypatc
         il.find(scenario, COUNT, "p95 latency < 1s", start=50_000)
 
     said = capsys.readouterr().out
-    assert (
-        said.startswith("trying 50000: this takes about")
-        and " min " in said
-        and " GB of memory" in said
-    )
+    assert said.startswith("trying 50000: this takes about")
+    assert " min " in said
+    assert " GB of memory" in said
 
 
 def test_progress_follows_the_simulated_time(monkeypatch, capsys):
@@ -371,8 +363,7 @@ def test_progress_follows_the_simulated_time(monkeypatch, capsys):
 
 
 def draw_question(seed):
-    """A plant with one of five bottlenecks, in which about 20 to 60 messages a second are too many.
-    """
+    """Draw a plant with one of five bottlenecks and a limit of about 20 to 60 messages a second."""
     draw = random.Random(seed)
     capacity, size = draw.uniform(20, 60), draw.choice([100, 400, 1000])
     group = {
@@ -426,10 +417,8 @@ def test_a_full_run_meets_the_condition_at_nine_tenths_of_the_limit_and_breaks_i
 @pytest.mark.parametrize("further", ["max latency < 1s", "loss = 0", "p95 latency < 1s"])
 @pytest.mark.parametrize("condition", ["loss < 0.01%", "p99.99 latency < 1s"])
 def test_a_further_clause_asks_no_less_of_a_trial(condition, further):
-    alone, both = (
-        conditions.demand(conditions.parse(own))
-        for own in (condition, f"{condition} and {further}")
-    )
+    alone = conditions.demand(conditions.parse(condition))
+    both = conditions.demand(conditions.parse(f"{condition} and {further}"))
 
     assert alone.samples == both.samples == 20 / 0.0001
     assert both.fatal_growth(3600) <= alone.fatal_growth(3600)

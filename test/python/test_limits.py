@@ -58,10 +58,8 @@ def ledger(**more):
 
 def assert_close(limit, expected):
     assert limit.value == pytest.approx(expected, rel=0.05), limit.tries.to_string()
-    assert (
-        max(limit.beyond / limit.value, limit.value / limit.beyond) <= 1.05
-        and len(limit.tries) <= 10
-    )
+    assert max(limit.beyond / limit.value, limit.value / limit.beyond) <= 1.05
+    assert len(limit.tries) <= 10
 
 
 @pytest.mark.parametrize(
@@ -195,9 +193,8 @@ def test_without_a_limit_it_says_what_would_be_full_first():
     limit = il.find(scenario, COUNT, "p95 latency < 1s", start=1, tries=2)
 
     assert limit.beyond is None and str(limit).startswith("no limit")
-    assert "CPU of broker" in str(limit) and int(str(limit).split()[-1]) == pytest.approx(
-        1 / 250e-6, rel=0.1
-    )
+    assert "CPU of broker" in str(limit)
+    assert int(str(limit).split()[-1]) == pytest.approx(1 / 250e-6, rel=0.1)
 
 
 @pytest.mark.long
@@ -264,11 +261,9 @@ def test_a_time_out_is_named_where_nothing_is_full():
         ledger(**{"network.fidelity": "message"}), "fabric.BatchTimeout", "max latency < 2s"
     )
 
-    assert (
-        2 / 1.05 - 0.12 < limit.value < 2
-        and limit.kind == "time-out"
-        and "BatchTimeout" in limit.cause
-    )
+    assert 2 / 1.05 - 0.12 < limit.value < 2
+    assert limit.kind == "time-out"
+    assert "BatchTimeout" in limit.cause
 
 
 @pytest.mark.long
@@ -342,19 +337,16 @@ def test_the_command_says_the_limit_writes_its_tries_and_keeps_them(folder):
 
     printed, _, code = command(*arguments, cwd=folder)
     out = folder / "results" / "plant-limit"
-    table, made = (out / "limit.csv").read_text(), {
-        path: path.stat().st_mtime_ns for path in out.glob("**/run1/*.csv")
-    }
+    table = (out / "limit.csv").read_text()
+    made = {path: path.stat().st_mtime_ns for path in out.glob("**/run1/*.csv")}
     again, _, _ = call(*arguments, "--jobs", "1", cwd=folder)
 
     assert code == 0 and "\nbottleneck: the CPU of broker" in printed
     assert table.startswith(f"try,{COUNT},holds,p95_latency_s,growth,fullest_core,core_busy")
     assert table.count("\n") - 1 == printed.count("  passes  ") + printed.count("  fails   ")
     assert (folder / printed.partition("report:  ")[2].split()[0]).is_file()
-    assert (
-        again.partition("took")[0] == printed.partition("took")[0]
-        and (out / "limit.csv").read_text() == table
-    )
+    assert again.partition("took")[0] == printed.partition("took")[0]
+    assert (out / "limit.csv").read_text() == table
     assert made == {path: path.stat().st_mtime_ns for path in made}
 
 

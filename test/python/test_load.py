@@ -65,9 +65,8 @@ def test_use_is_the_rate_times_the_work(fidelity):
 def test_one_thread_is_full_on_a_machine_that_has_room_and_its_queue_grows_by_the_excess(fidelity):
     found = uses(plant(250, **{"network.fidelity": fidelity, "hosts.broker.cores": 4}))
 
-    assert found["thread", "broker"].busy > 0.97 and found["cpu", "broker"].busy == pytest.approx(
-        0.25, abs=0.01
-    )
+    assert found["thread", "broker"].busy > 0.97
+    assert found["cpu", "broker"].busy == pytest.approx(0.25, abs=0.01)
     assert found["inbox", "broker"].wait == pytest.approx(20 * (250 * 0.005 - 1), rel=0.25)
 
 

@@ -23,7 +23,10 @@ from iotledger._subjects.tables import Tables
 
 DAY = 86400
 LEDGER = "fabric: { orderers: 1 }\nresults: { interval: 1h }\n"
-ROUND = "{ label: %s, operation: CreateAsset, %s, rateControl: { type: fixed-rate, opts: { tps: 0.001 } } }"
+ROUND = (
+    "{ label: %s, operation: CreateAsset, %s, "
+    "rateControl: { type: fixed-rate, opts: { tps: 0.001 } } }"
+)
 THREE_DAYS = {
     "traffic.duration": "traffic: { duration: 3d, publishers: { interval: 1h } }",
     "devices.duration": "devices: { duration: 3d, meter: { program: 'plant:meter' } }",
@@ -88,8 +91,8 @@ def test_each_point_of_a_sweep_has_its_time_also_when_the_sweep_is_read_back():
     scenario = _core.Scenario.parse(text, "f.yaml")
 
     assert limit_of(scenario.at_point({"traffic.duration": "1h"})) == DAY
-    for own in (scenario, _core.Scenario.parse(scenario.to_yaml(), "f.yaml")):
-        assert limit_of(own.at_point({"traffic.duration": "3d"})) > 3 * DAY and not own.warnings
+    for sweep in (scenario, _core.Scenario.parse(scenario.to_yaml(), "f.yaml")):
+        assert limit_of(sweep.at_point({"traffic.duration": "3d"})) > 3 * DAY and not sweep.warnings
     assert _core.Scenario.parse(text + "timeLimit: 1d", "f.yaml").warnings == [
         "f.yaml:2: traffic.duration: the run ends earlier, at timeLimit: 86400s"
     ]
@@ -125,11 +128,9 @@ def test_idle_samples_that_share_a_row_lose_nothing(fidelity):
     lengths = np.diff([0, *rows["time_s"]])
     times = np.maximum(np.round(lengths / 0.01), 1).astype(int)
 
-    assert (
-        result.resources["time_s"].is_monotonic_increasing
-        and len(rows) < 4000
-        and (times[:3600] == 1).all()
-    )
+    assert result.resources["time_s"].is_monotonic_increasing
+    assert len(rows) < 4000
+    assert (times[:3600] == 1).all()
     assert not rows.loc[times > 1, ["cpu_util", "rx_bytes", "tx_bytes"]].to_numpy().any()
     assert (rows["memory_bytes"].diff()[times > 1] == 0).all()
     assert (rows["idle_j"] / lengths).tolist() == pytest.approx(
@@ -137,20 +138,18 @@ def test_idle_samples_that_share_a_row_lose_nothing(fidelity):
     )
     summary = result.summary.set_index("quantity")
     for name, column in (("broker.cpu", "cpu_util"), ("broker.memory", "memory_bytes")):
-        samples = pd.Series(np.repeat(rows[column].to_numpy(), times * (rows["measured_s"] > 0)))
-        assert summary.loc[
-            name, ["count", "mean", "stddev", "p50", "p99", "max"]
-        ].tolist() == pytest.approx(
-            [
-                len(samples),
-                samples.mean(),
-                samples.std(),
-                samples.median(),
-                samples.quantile(0.99),
-                samples.max(),
-            ],
-            rel=1e-3,
-        )
+        repeats = np.where(rows["measured_s"] > 0, times, 0)
+        samples = pd.Series(np.repeat(rows[column].to_numpy(), repeats))
+        expected = [
+            len(samples),
+            samples.mean(),
+            samples.std(),
+            samples.median(),
+            samples.quantile(0.99),
+            samples.max(),
+        ]
+        found = summary.loc[name, ["count", "mean", "stddev", "p50", "p99", "max"]]
+        assert found.tolist() == pytest.approx(expected, rel=1e-3)
     tables = Tables(result.folder)
     curve = resources._series(
         tables.of_first_run(tables.resources, "time_s"), "broker", "rx_bytes", True, "red"
@@ -161,7 +160,7 @@ def test_idle_samples_that_share_a_row_lose_nothing(fidelity):
     assert not any(
         rate
         for time, rate in zip(curve["x"], curve["y"])
-        if 50 < time < 100 and time - max(own for own in curve["x"] if own < time) > 4
+        if 50 < time < 100 and time - max(earlier for earlier in curve["x"] if earlier < time) > 4
     )
 
 
@@ -183,17 +182,18 @@ def test_servers_that_are_seldom_idle_for_long_get_a_warning_before_the_run(text
 
 @pytest.mark.long
 def test_reading_a_sweep_allocates_in_proportion_to_its_longest_list():
-    counters = glob.glob("/usr/lib/*/libmemusage.so") + glob.glob(
-        "/usr/lib*/libmemusage.so"
-    )  # of glibc
+    # This library is part of glibc.
+    counters = glob.glob("/usr/lib/*/libmemusage.so") + glob.glob("/usr/lib*/libmemusage.so")
     if not counters or "LD_PRELOAD" in os.environ:
         pytest.skip("nothing here counts allocated bytes")
     program = """if True:
         import sys
         from iotledger import _core
         values = [f"{number + 1}ms" for number in range(int(sys.argv[1]))]
-        scenario = _core.Scenario.parse("traffic: { publishers: {count: 1} }\\nsweep: { network.link.delay: [%s] }"
-                                        % ", ".join(values), "f" * 4000)  # each value has a copy of the file's name
+        scenario = _core.Scenario.parse("traffic: { publishers: {count: 1} }\\n\
+sweep: { network.link.delay: [%s] }"
+                                        % ", ".join(values), "f" * 4000)  \
+# each value has a copy of the file's name
         for value in values:
             scenario.at_point({"network.link.delay": value})"""
 

@@ -42,6 +42,5 @@ def test_endorsers_are_found_exactly_while_a_majority_lives(sdk, crashed, is_val
     assert len(before) >= 5 and before["code"].eq("VALID").all()
     assert len(after) >= 10 and after["code"].eq("VALID").eq(is_valid).all()
     sizes = rows["envelope_bytes"][rows["code"] == "VALID"]
-    assert (
-        sizes.max() - sizes.min() < 100
-    )  # none has a sixth endorsement, with its certificate of 800 B
+    # No transaction has a sixth endorsement, with its certificate of 800 B.
+    assert sizes.max() - sizes.min() < 100

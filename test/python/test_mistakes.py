@@ -48,7 +48,8 @@ TIME = "time.sleep lets no simulated time pass: write 'await node.sleep(…)'"
     [
         ("while True:\n  node.publish('a', 1)\n  node.sleep('5s')  # here", AWAIT),
         (
-            "for _ in range(3):\n  await node.sleep(1)\n  node.sleep(5)  # here\n  await node.publish('a')",
+            "for _ in range(3):\n  await node.sleep(1)\n  node.sleep(5)  # here\n"
+            "  await node.publish('a')",
             AWAIT,
         ),
         ("while True:\n  try: node.sleep(5)  # here\n  except Exception: pass", AWAIT),
@@ -164,9 +165,8 @@ def test_what_only_looks_like_a_mistake_runs():
             on={"MqttBroker.Connected": lambda _: time.sleep(0.001)},
         )
 
-    assert (
-        list(result.devices["at"]) == [pytest.approx(10, abs=0.1)] and len(result.publishes) == 2000
-    )
+    assert list(result.devices["at"]) == [pytest.approx(10, abs=0.1)]
+    assert len(result.publishes) == 2000
 
 
 def test_a_program_may_record_many_rows_at_one_time():
@@ -209,11 +209,9 @@ def test_the_command_shows_the_line(call, words, tmp_path):
 
     _, complaint, code = in_process.call("run", "plant.yaml", cwd=tmp_path)
 
-    assert (
-        code == 1
-        and f'meter.py", line 6, in meter\n    {call}\n' in complaint
-        and words in complaint
-    )
+    assert code == 1
+    assert f'meter.py", line 6, in meter\n    {call}\n' in complaint
+    assert words in complaint
 
 
 @pytest.mark.parametrize(
@@ -239,7 +237,8 @@ def test_a_future_in_a_variable_may_be_tested_with_a_warning():
     with pytest.warns(RuntimeWarning, match="'await' may be missing") as warned:
         result = il.run(SMALL, devices={"meter": part})
 
-    assert [own.filename for own in warned if own.category is RuntimeWarning] == [__file__]
+    files = [warning.filename for warning in warned if warning.category is RuntimeWarning]
+    assert files == [__file__]
     assert result.devices["both"].tolist() == [1]
 
 
@@ -262,6 +261,5 @@ def test_a_loop_of_calls_is_named_long_before_it_is_stopped(monkeypatch):
     with pytest.warns(RuntimeWarning, match="an endless loop needs 'await'") as warned:
         il.run({**SMALL, "devices": {"duration": "5s"}}, devices={"meter": part})
 
-    assert [(own.filename, own.lineno) for own in warned if own.category is RuntimeWarning] == [
-        ("mine.py", line)
-    ]
+    warnings = [warning for warning in warned if warning.category is RuntimeWarning]
+    assert [(warning.filename, warning.lineno) for warning in warnings] == [("mine.py", line)]

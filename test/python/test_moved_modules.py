@@ -37,7 +37,8 @@ def test_a_pickle_of_an_earlier_release_finds_its_classes():
 def test_the_command_line_and_an_old_path_load_no_library(tmp_path):
     program = (
         "import sys, iotledger.cli, iotledger.places; iotledger.cli.make_parser(); "
-        "print(iotledger.places.VERSION, sorted({'pandas', 'numpy', 'yaml', 'rich'} & set(sys.modules)))"
+        "print(iotledger.places.VERSION, "
+        "sorted({'pandas', 'numpy', 'yaml', 'rich'} & set(sys.modules)))"
     )
 
     assert python("-c", program, cwd=tmp_path).communicate() == (f"{il.__version__} []\n", "")

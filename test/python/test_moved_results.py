@@ -24,9 +24,8 @@ from iotledger._store import inputs, manifest, profile_facts
 from iotledger._subjects.tables import Tables
 
 ROOT = Path(__file__).resolve().parents[2]
-pytestmark = pytest.mark.filterwarnings(
-    "error::UserWarning"
-)  # such as that runs are of another build
+# A warning, such as that the runs are of another build, fails the test.
+pytestmark = pytest.mark.filterwarnings("error::UserWarning")
 
 FILES = {
     "scenario.yaml": """\
@@ -43,7 +42,10 @@ sweep: { network.link.profile: [a/radio.yaml, b/radio.yaml] }
     "plant.py": "async def meter(node):\n    import late\n    node.record(reading=late.READING)\n",
     "late.py": "READING = 1\n",
     "lib/__init__.py": "",
-    "lib/probe.py": "import plant\nfrom . import units\nasync def probe(node):\n    node.record(reading=units.UNIT)\n",
+    "lib/probe.py": (
+        "import plant\nfrom . import units\n"
+        "async def probe(node):\n    node.record(reading=units.UNIT)\n"
+    ),
     "lib/units.py": "UNIT = 5\n",
 }
 PROFILES = {
@@ -115,9 +117,8 @@ def test_no_file_of_a_result_names_the_folder_in_which_it_was_made(original):
 
     assert [path for path in files if str(original.parent).encode() in path.read_bytes()] == []
     assert facts["codeDigests"]["late.py"] == manifest.file_digest(original / "late.py")
-    assert (
-        facts["scenario"]["traffic"]["publishers"]["topic"] == "/etc/hostname"
-    )  # only looks like a file
+    # The topic only looks like a file.
+    assert facts["scenario"]["traffic"]["publishers"]["topic"] == "/etc/hostname"
 
 
 @pytest.mark.parametrize("keep", [False, True])
@@ -255,7 +256,10 @@ OTHER = {"network": {"fidelity": "message"}, "keyVerification": {"rounds": 1}}
 
 
 def meters(program):
-    return f'network: {{ fidelity: message }}\ndevices: {{ meter: {{ program: "{program}:meter" }} }}\n'
+    return (
+        "network: { fidelity: message }\n"
+        f'devices: {{ meter: {{ program: "{program}:meter" }} }}\n'
+    )
 
 
 def test_a_users_files_among_the_copies_stay(study):
@@ -402,12 +406,14 @@ Profiles:
 test:
   workers: { number: 2 }
   rounds:
-    - { label: a, txNumber: 4, workload: { module: create.js }, rateControl: { type: record-rate, opts: {
+    - { label: a, txNumber: 4, workload: { module: create.js }, \
+rateControl: { type: record-rate, opts: {
         pathTemplate: /tmp/own-<C>,
         rateController: { type: replay-rate, opts: { pathTemplate: rates/<C>/times-<R> } } } } }
     - { label: b, txNumber: 4, workload: { module: create.js },
         rateControl: { type: replay-rate, opts: { pathTemplate: /tmp/own-<C> } } }
-    - { label: c, txNumber: 4, workload: { module: create.js }, rateControl: { type: "pace:steady" } }
+    - { label: c, txNumber: 4, workload: { module: create.js }, \
+rateControl: { type: "pace:steady" } }
 """,
     "bench/rates/0/times-0": "0\n100\n",
     "bench/rates/1/times-0": "50\n700\n",
@@ -454,7 +460,9 @@ def test_a_scripts_own_objects_keep_their_runs_when_the_script_is_moved(tmp_path
 
 def test_a_replay_has_its_own_recording_and_never_replaces_another(tmp_path, capsys):
     with tarfile.open(ROOT / "test/released/b5a53e74/stored.tar.xz") as archive:
-        archive.extractall(tmp_path, [own for own in archive if own.name.startswith("./served")])
+        archive.extractall(
+            tmp_path, [member for member in archive if member.name.startswith("./served")]
+        )
     recording = (tmp_path / "served" / inputs.RECORDING).read_bytes()
     il.sweep(tmp_path / "served/scenario.yaml", out=tmp_path / "first")
     monday = (tmp_path / "first").rename(tmp_path / "monday")
@@ -468,6 +476,5 @@ def test_a_replay_has_its_own_recording_and_never_replaces_another(tmp_path, cap
     assert cli.main(["run", str(monday / "scenario.yaml"), "--out", str(tmp_path / "first")]) == 2
     assert "has another recording.bin" in capsys.readouterr().err
     assert (tmp_path / "first" / inputs.RECORDING).read_text() == "tuesday"
-    assert (monday / inputs.RECORDING).read_bytes() == recording and begin(
-        monday / "scenario.yaml", monday
-    ) == []
+    assert (monday / inputs.RECORDING).read_bytes() == recording
+    assert begin(monday / "scenario.yaml", monday) == []

@@ -113,12 +113,10 @@ def test_a_reconnect_storm_takes_one_password_hash_for_each_client():
 
     summary = il.run(scenario).summary.set_index("quantity")["mean"]
 
-    assert (
-        summary["reconnect.clients"] == 30
-    )  # with the subscriber, and without the client that is locked out
-    assert summary["reconnect.last"] == pytest.approx(
-        1 + 30 * 0.1, abs=0.05
-    )  # after a reconnect delay of 1 s
+    # The count includes the subscriber, but not the client that is locked out.
+    assert summary["reconnect.clients"] == 30
+    # The clients begin after a reconnect delay of 1 s.
+    assert summary["reconnect.last"] == pytest.approx(1 + 30 * 0.1, abs=0.05)
 
 
 @pytest.mark.parametrize(

@@ -186,13 +186,13 @@ def test_bridges_lose_and_restore_their_connections_as_other_clients_do(fault):
         },
     ).events
     for node in ("broker1", "broker2"):
-        own = events[(events["node"] == node) & events["event"].str.startswith("connection")]
-        assert list(own["event"]) == ["connection-lost", "connection-restored"]
+        of_node = events[(events["node"] == node) & events["event"].str.startswith("connection")]
+        assert list(of_node["event"]) == ["connection-lost", "connection-restored"]
     assert list(events.loc[events["event"] == "message-dropped", "node"]) == ["broker1"]
     waits = reconnects.waits(events)["wait"]
-    assert (
-        len(waits) == 2 and waits.between(0, 30 if fault == "crash" else 90).all()
-    )  # restart_timeout; keep-alive
+    # The bound is restart_timeout after a crash, and otherwise follows from the keep-alive.
+    assert len(waits) == 2
+    assert waits.between(0, 30 if fault == "crash" else 90).all()
 
 
 def test_bridge_has_its_rows_after_its_broker_has_lost_many_clients():

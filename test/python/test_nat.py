@@ -80,12 +80,10 @@ def test_a_silent_drop_is_noticed_after_two_keep_alives(level, transport):
     (expiry,) = times(result, "nat-timeout")
     silent = expiry - TIMEOUT  # since the end of the handshakes
     assert 0 < silent < 1
-    assert times(result, "connection-lost") == near(
-        silent + 2 * keep_alive
-    )  # PINGREQ, then its timeout
-    assert (
-        0 < times(result, "connection-lost", "broker")[0] - 1.5 * keep_alive < 7
-    )  # it looks every few seconds
+    # The client sends a PINGREQ, then waits for its timeout.
+    assert times(result, "connection-lost") == near(silent + 2 * keep_alive)
+    # The broker checks every few seconds.
+    assert 0 < times(result, "connection-lost", "broker")[0] - 1.5 * keep_alive < 7
     assert len(times(result, "connection-restored")) == 1
     event = result.events[result.events["event"] == "nat-timeout"].iloc[0]
     assert (event["peer"], event["seconds"]) == ("broker", TIMEOUT)

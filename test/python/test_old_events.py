@@ -66,15 +66,13 @@ def with_events(result, change):
 def test_either_the_fields_or_the_sentence_tell_all(scenario, quantities, change):
     result = il.run(scenario)
     tables = Tables(result.folder)
-    today, counts = summary.summarise(tables), [
-        row[-2] for row in attacks.rows_of(tables) if row[2] == "failed"
-    ]
+    today = summary.summarise(tables)
+    counts = [row[-2] for row in attacks.rows_of(tables) if row[2] == "failed"]
 
     changed = with_events(result, change)
 
-    assert (today.set_index("quantity").loc[quantities, "mean"] > 0).all() and bool(counts) == (
-        "fabric" in scenario
-    )
+    assert (today.set_index("quantity").loc[quantities, "mean"] > 0).all()
+    assert bool(counts) == ("fabric" in scenario)
     assert summary.summarise(changed).equals(today)
     assert [row[-2] for row in attacks.rows_of(changed) if row[2] == "failed"] == counts
 

@@ -130,9 +130,8 @@ def test_keep_does_not_keep_runs_of_other_code(quick, folder):
 
 @pytest.mark.long
 def test_the_same_seed_gives_the_same_files_in_other_processes(quick, folder):
-    tables = [
-        il.sweep(folder / "plant.yaml").devices for _ in range(3)
-    ]  # a set of texts has its order, too
+    # A set of strings has the same order in each process, too.
+    tables = [il.sweep(folder / "plant.yaml").devices for _ in range(3)]
 
     assert tables[0].equals(tables[1]) and tables[0].equals(tables[2])
     assert list(il.run(folder / "plant.yaml").devices["drawn"]) == list(tables[0]["drawn"])
@@ -156,7 +155,8 @@ class Meter:
 async def other(node):
     node.record(value=100)
 
-study = il.sweep({"devices": {"meter": {"program": Meter}}}, {"devices.meter.program": [Meter, other]}, out="out")
+study = il.sweep({"devices": {"meter": {"program": Meter}}}, \
+{"devices.meter.program": [Meter, other]}, out="out")
 print(*study.devices["value"])
 """
 
@@ -264,10 +264,8 @@ def test_a_sweep_raises_with_the_traceback_of_a_scripts_function():
     with pytest.raises(il.SweepError) as raised:
         il.sweep(SMALL, devices={"meter": meter})
 
-    assert (
-        'return {}["missing"]' in raised.value.__notes__[0]
-        and "in meter1, at 1." in raised.value.__notes__[0]
-    )
+    assert 'return {}["missing"]' in raised.value.__notes__[0]
+    assert "in meter1, at 1." in raised.value.__notes__[0]
 
 
 def fail(*arguments):
@@ -339,9 +337,8 @@ def test_an_exception_ends_the_run_with_its_traceback_and_the_next_run_is_right(
         il.run({"network": {"fidelity": "message"}, **sections}, out=tmp_path)
 
     assert traceback.extract_tb(raised.value.__traceback__)[-1].line == 'raise RuntimeError("mine")'
-    assert raised.value.__notes__[0].startswith(place) and raised.value.__notes__[0].endswith(
-        "s of simulated time"
-    )
+    assert raised.value.__notes__[0].startswith(place)
+    assert raised.value.__notes__[0].endswith("s of simulated time")
     assert not list(tmp_path.iterdir())
     assert il.run(plain).operations.equals(before)
 
@@ -405,7 +402,9 @@ def test_a_program_that_catches_everything_ends_and_a_node_may_outlive_its_run()
 
 
 ENDLESS = {
-    "all in C++": "{'timeLimit': '1000h', 'traffic': {'duration': '900h', 'publishers': {'count': 20}}}",
+    "all in C++": (
+        "{'timeLimit': '1000h', 'traffic': {'duration': '900h', 'publishers': {'count': 20}}}"
+    ),
     "a program that never awaits": "{'devices': {'a': {'program': spin}}}",
     "a program that catches everything": "{'devices': {'a': {'program': stubborn}}}",
 }
@@ -440,7 +439,8 @@ def test_an_interrupt_ends_a_run_that_would_last(scenario, tmp_path):
         threading.Thread(target=stop, daemon=True).start()
         for how in ("Ctrl-C", "an editor"):
             try:
-                il.run({scenario}, on={{"MqttBroker.Connected": lambda _: print("runs", flush=True)}}
+                il.run({scenario}, on={{"MqttBroker.Connected": \
+lambda _: print("runs", flush=True)}}
                        if "program" in {scenario!r} else print("runs", flush=True))
             except KeyboardInterrupt:
                 print(how, "then", len(il.run({{"keyVerification": {{"rounds": 1}}}}).operations))
@@ -494,9 +494,9 @@ def test_memory_is_flat_over_hundreds_of_runs(folder):
     ).communicate()
     early, late = map(int, said.split())
 
-    assert (
-        not complaint and late - early < 1_000_000
-    )  # 2 kB a run; each takes a hundred times as much
+    # The bound is 2 kB a run; each run takes a hundred times as much.
+    assert not complaint
+    assert late - early < 1_000_000
 
 
 @pytest.mark.long

@@ -72,10 +72,8 @@ def test_a_device_submits_to_a_chaincode_and_evaluates_it(fidelity):
     rows = result.devices
 
     assert list(rows["ok"]) == [1, 1, 0, 0, 0, 0, 1]
-    assert list(rows["value"][:2]) == [
-        "nothing",
-        "5",
-    ]  # as in Fabric, a call does not read its own writes
+    # As in Fabric, a call does not read its own writes.
+    assert list(rows["value"][:2]) == ["nothing", "5"]
     for row, words in (
         (2, "never falls"),
         (3, "never falls"),
@@ -84,9 +82,8 @@ def test_a_device_submits_to_a_chaincode_and_evaluates_it(fidelity):
     ):
         assert words in rows["error"][row]
     assert logged(result) == ['[null,"7","5"]']
-    assert (
-        list(result.transactions["round"].unique()) == ["devices"] and len(result.transactions) == 8
-    )
+    assert list(result.transactions["round"].unique()) == ["devices"]
+    assert len(result.transactions) == 8
 
 
 @pytest.mark.parametrize(
@@ -184,9 +181,8 @@ def test_the_twin_of_fixed_rate_gives_the_same_tables():
             self.tps = tps
 
         def decide(self, load):
-            return max(
-                load.submitted * load.workers / self.tps - load.elapsed, 1e-9
-            )  # it always sleeps
+            # The delay is positive, so the worker always sleeps.
+            return max(load.submitted * load.workers / self.tps - load.elapsed, 1e-9)
 
     def run(kind):
         return il.run(
@@ -346,13 +342,13 @@ def test_the_twin_of_a_timed_action_gives_the_same_times():
         return "x" * 10
 
     asking = [{"service": "light", "interval": "4s"}]
-    own = il.run(platform(asking, handler=light))
+    twin = il.run(platform(asking, handler=light))
     shipped = il.run(
         platform(asking, computeTime="30ms", actTime="200ms", variation=0, payload="10B")
     )
 
-    assert set(own.requests["outcome"]) == {"ok"}
-    assert files(own, "requests", "transactions") == files(shipped, "requests", "transactions")
+    assert set(twin.requests["outcome"]) == {"ok"}
+    assert files(twin, "requests", "transactions") == files(shipped, "requests", "transactions")
 
 
 @FIDELITIES
