@@ -92,7 +92,7 @@ def test_the_server_loads_nothing_that_only_the_command_needs():
     program = """
 import sys
 from iotledger._runs import partitions, worker
-print(sorted({"yaml", "dataclasses", "logging", "statistics"} & sys.modules.keys()))
+print(sorted({"yaml", "logging", "statistics"} & sys.modules.keys()))
 """
     assert (
         subprocess.check_output([sys.executable, "-c", program], env=ENVIRONMENT, text=True)

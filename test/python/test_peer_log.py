@@ -52,9 +52,6 @@ def map_lines(change, text=TEXT):
     return "".join(f"{change(line)}\n" for line in text.splitlines())
 
 
-each = map_lines  # noqa: IOT1 (test_caliper_report.py imports this name)
-
-
 def structured(line):
     """The fields that zap's production encoder writes for a line."""
     time, _, module, _, message, fields = PARTS.fullmatch(line).groups()

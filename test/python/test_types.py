@@ -44,6 +44,7 @@ follow_imports_for_stubs = True
 
 
 def test_the_types_of_the_compiled_part_are_those_that_the_tool_makes():
+    pytest.importorskip("mypy")  # the suite newest has none: other releases write other stubs
     spec = importlib.util.spec_from_file_location("stubs", ROOT / "tools" / "stubs.py")
     stubs = importlib.util.module_from_spec(spec)
     spec.loader.exec_module(stubs)
