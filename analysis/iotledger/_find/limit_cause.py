@@ -40,7 +40,9 @@ QUEUE, DROPPED = "mqtt.maxQueuedMessages", "dropped by the broker"
 # Of balance.csv; a timeout has a cause in turn.
 PLAIN_CAUSES = re.compile(f"{DROPPED}|refused|denied|down$|crashed|stopped")
 BLOCK, POOL = "fabric.BatchSize.MaxMessageCount", "fabric.SmartBFT.RequestPoolSize"
-DECIDING = 0.8  # share of the time that saturated BFT orderers spend from cuts to decisions; the rest is for writing
+# The share of the time that saturated BFT orderers spend from cuts to decisions; the rest is for
+# writing.
+DECIDING = 0.8
 NO_PARTS = ("latency", "cpu_time")  # among the times in a summary
 
 
@@ -135,7 +137,8 @@ def find(
             use.peak >= FULL and use.kind in FAMILIES["link"]
         ):  # a large message waits at its sender, not at the link
             return _of_use(use)._replace(
-                text=f"{use.name}, which is saturated intermittently (mean utilization {percent(use.busy)})"
+                text=f"{use.name}, which is saturated intermittently "
+                f"(mean utilization {percent(use.busy)})"
             )
     return _of_parts(over, {clause.subject.lower() for clause in broken}, tree)
 
@@ -198,13 +201,13 @@ def _of_balance(over: Outcome, under: Outcome | None, broken: Sequence[Clause]) 
     def shares(outcome: Outcome) -> dict[str, float]:
         rows = outcome.tables.balance[outcome.tables.balance["group"] != "attacker"]
         return {
-            str(cause): own["count"].sum() / rows["count"].sum()
-            for cause, own in rows.groupby("cause")
+            str(cause): of_cause["count"].sum() / rows["count"].sum()
+            for cause, of_cause in rows.groupby("cause")
             if cause
         }
 
     before, after = shares(under) if under else {}, shares(over)
-    cause = max(after, key=lambda own: after[own] - before.get(own, 0.0), default="")
+    cause = max(after, key=lambda name: after[name] - before.get(name, 0.0), default="")
     is_of_telemetry = {clause.subject.lower() for clause in broken} == {
         "telemetry"
     }  # other failures do not matter
@@ -251,7 +254,8 @@ def _of_failures(outcome: Outcome) -> Cause | None:
         else "queue"
         if re.search(r"(?i)limit|full|dropped", reason)
         else "failure",
-        f"{'timeouts: ' if is_late else ''}{percent(share)} end as {end}{reason and f' ({reason})'}",
+        f"{'timeouts: ' if is_late else ''}{percent(share)} end as {end}"
+        f"{reason and f' ({reason})'}",
     )
 
 
@@ -313,11 +317,11 @@ def next_full(cause: Cause, under: Outcome) -> tuple[float, str]:
     """
 
     def is_same(use: Use) -> bool:
-        own = cause.use
+        bottleneck = cause.use
         return bool(
-            own
-            and use.role == own.role
-            and any({use.kind, own.kind} <= set(kinds) for kinds in FAMILIES.values())
+            bottleneck
+            and use.role == bottleneck.role
+            and any({use.kind, bottleneck.kind} <= set(kinds) for kinds in FAMILIES.values())
         )
 
     full = max((use.busy for use in under.uses if is_same(use)), default=1.0)

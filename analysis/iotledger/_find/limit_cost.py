@@ -79,9 +79,9 @@ def expect(
         + core.transactions * TRANSACTION_BYTES
     )
     if earlier:
-        last, *others = sorted(earlier, key=lambda own: abs(math.log(own.load / load)))
+        last, *others = sorted(earlier, key=lambda trial: abs(math.log(trial.load / load)))
         scale = _work(scenario) / _work(last.scenario)
-        before = next((own for own in others if own.load < last.load < load), None)
+        before = next((trial for trial in others if trial.load < last.load < load), None)
         if is_parameter and not (before and last.load > APART * before.load):
             scale = max(scale, load / last.load)
         events, traffic = last.events * scale, last.traffic * scale
@@ -109,7 +109,11 @@ def expect(
 def count_calls(run: Path) -> int:
     """How often real chaincodes were called in the run in a folder."""
     path = run / "logs" / "functions.json"
-    return sum(own["calls"] for own in json.loads(path.read_bytes())) if path.is_file() else 0
+    return (
+        sum(function["calls"] for function in json.loads(path.read_bytes()))
+        if path.is_file()
+        else 0
+    )
 
 
 def _work(scenario: Scenario) -> float:

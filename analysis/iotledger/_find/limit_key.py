@@ -97,15 +97,16 @@ class Key:
         number
         """
         tree = tree_of(scenario)
-        written += ".capacity" * (written.lower().rpartition(".")[2] == "battery")
+        if written.lower().rpartition(".")[2] == "battery":
+            written += ".capacity"
         scaled = _scaled(key_places.match(tree, written, scenario.core.written), written)
         found = scaled or key_places.find(tree, written, scenario.core.written)
         if cell := next(
             filter(WIFI_RATE.fullmatch, (written, *(place.key for place in found))), None
         ):
             raise ValueError(
-                f"{cell}: expected a key with a continuous range, but a Wi-Fi standard has only a few "
-                "rates; compare them with a sweep instead"
+                f"{cell}: expected a key with a continuous range, but a Wi-Fi standard has "
+                "only a few rates; compare them with a sweep instead"
             )
         if not found:
             plain = re.sub(r"\[.*?\]", "", written)
@@ -127,26 +128,25 @@ class Key:
             )
         if found[0].key in key_places.singles():
             _check_single(scenario, tree, found[0])
-        each = [cls._at(place, key_places.spell(place, tree)) for place in found]
-        if len(each) == 1:
-            return each[0]
+        parts = [cls._at(place, key_places.spell(place, tree)) for place in found]
+        if len(parts) == 1:
+            return parts[0]
         key = replace(
-            each[0],
+            parts[0],
             name=found[0].key,
             places=tuple(place.steps for place in found),
-            groups=tuple(own.name for own in each),
+            groups=tuple(part.name for part in parts),
         )
         if not scaled:
             return key
-        if len({own.unit for own in each}) > 1:
-            raise ValueError(
-                f"{written}: expected values of one unit, got {', '.join(str(own.text) for own in found)}"
-            )
-        values = tuple(own.value for own in each)
+        if len({part.unit for part in parts}) > 1:
+            texts = ", ".join(str(place.text) for place in found)
+            raise ValueError(f"{written}: expected values of one unit, got {texts}")
+        values = tuple(part.value for part in parts)
         key = replace(
             key,
             name=_pattern(found) or written,
-            is_whole=all(own.is_whole for own in each),
+            is_whole=all(part.is_whole for part in parts),
             value=max(values),
             weights=values if any(values) else (1.0,) * len(values),
         )
@@ -195,9 +195,8 @@ class Key:
         """A value that a user has written, in the base unit. @throws ValueError"""
         quantity = parse_quantity(str(text)) or _parse_capacity(str(text))
         if quantity is None or quantity[1] not in ("", self.unit) or quantity[0] < 0:
-            raise ValueError(
-                f"{self.name}: expected a value such as {self.write(self.near(self.value))}, got '{text}'"
-            )
+            example = self.write(self.near(self.value))
+            raise ValueError(f"{self.name}: expected a value such as {example}, got '{text}'")
         return quantity[0]
 
     def near(self, value: float) -> float:
@@ -215,11 +214,13 @@ class Key:
         """As a scenario has it."""
         factor, unit = self._unit_for(value)
         number = value / factor
-        return f"{round(number) if math.isclose(number, round(number)) else float(f'{number:.9g}')}{unit}"
+        if math.isclose(number, round(number)):
+            return f"{round(number)}{unit}"
+        return f"{float(f'{number:.9g}')}{unit}"
 
     def _unit_for(self, value: float) -> tuple[float, str]:
         units = LONG_TIMES if self.is_long else UNITS[self.unit]
-        return next((own for own in units if value >= own[0]), units[-1])
+        return next(((factor, unit) for factor, unit in units if value >= factor), units[-1])
 
     def split(self, value: float) -> list[float]:
         """The value at each place."""
@@ -241,34 +242,34 @@ class Key:
         if not self.weights and not (self.groups and self.name.endswith(".count")):
             return self.write(value)
         words = zip(*(name.split(".") for name in self.groups))
-        first = next(number for number, own in enumerate(words) if len(set(own)) > 1)
-        each = ", ".join(
-            f"{name.split('.')[first]} {self.write(own)}"
-            for name, own in self.by_group(value).items()
+        first = next(number for number, column in enumerate(words) if len(set(column)) > 1)
+        breakdown = ", ".join(
+            f"{name.split('.')[first]} {self.write(part)}"
+            for name, part in self.by_group(value).items()
         )
         if self.weights:
-            return f"{self.write(value)}{' in total' * self.is_total} ({each})"
-        return f"{self.write(value)} ({each}; {self.write(value * len(self.places))} in total)"
+            total = " in total" if self.is_total else ""
+            return f"{self.write(value)}{total} ({breakdown})"
+        return f"{self.write(value)} ({breakdown}; {self.write(value * len(self.places))} in total)"
 
     def put(self, tree: dict[str, Any], value: float) -> dict[str, Any]:
         """A resolved scenario with this value."""
         tree = copy.deepcopy(tree)
-        for steps, own in zip(self.places, self.split(value)):
-            at(tree, steps[:-1])[steps[-1]] = self.write(own)
+        for steps, part in zip(self.places, self.split(value)):
+            at(tree, steps[:-1])[steps[-1]] = self.write(part)
         return tree
 
     def settings(self, tree: Mapping[str, Any]) -> dict[str, Any]:
         """What to set in a scenario for it to have the value that a resolved one has."""
         found = {}
-        for (
-            steps
-        ) in self.places:  # a list is set as a whole; rounds with what a file of Caliper's has set
+        # A list is set as a whole; rounds with what a file of Caliper's has set.
+        for steps in self.places:
             names = [str(step) for step in takewhile(lambda step: isinstance(step, str), steps)]
             length = next(
                 (
-                    own
-                    for own in range(1, len(names))
-                    if ".".join(names[:own]) in key_places.lists()
+                    depth
+                    for depth in range(1, len(names))
+                    if ".".join(names[:depth]) in key_places.lists()
                 ),
                 len(names),
             )
@@ -286,7 +287,7 @@ def apportion(total: int, weights: Sequence[float]) -> list[int]:
     sure = (total - 2 * len(weights)) / sum(weights)
     parts = [max(int(sure * weight), 1) if weight else 0 for weight in weights]
     for _ in range(total - sum(parts)):
-        parts[max(range(len(parts)), key=lambda own: weights[own] / (parts[own] + 0.5))] += 1
+        parts[max(range(len(parts)), key=lambda index: weights[index] / (parts[index] + 0.5))] += 1
     return parts
 
 
@@ -348,8 +349,10 @@ def _pattern(found: Sequence[Place]) -> str:
         return ""
     steps = zip(*(place.steps for place in found))
     return "".join(
-        ("[{}]" if isinstance(own[0], int) else ".{}").format(own[0] if len(set(own)) == 1 else "*")
-        for own in steps
+        ("[{}]" if isinstance(column[0], int) else ".{}").format(
+            column[0] if len(set(column)) == 1 else "*"
+        )
+        for column in steps
     )[1:]
 
 
@@ -363,8 +366,8 @@ def _check_single(scenario: Scenario, tree: Mapping[str, Any], place: Place) -> 
         ):
             return
     raise ValueError(
-        f"{place.key}: expected one value to search from, got a list that no single value represents; "
-        f"replace it, for example with --set {place.key}={place.text}"
+        f"{place.key}: expected one value to search from, got a list that no single value "
+        f"represents; replace it, for example with --set {place.key}={place.text}"
     )
 
 

@@ -11,6 +11,7 @@ from typing import Any, Mapping, NamedTuple
 
 from .._base.points import parse_quantity
 from .._results.conditions import Demand
+from .._subjects import battery
 from .._subjects.failures import groups_of
 
 Tree = Mapping[str, Any]  # a resolved scenario, each value as its text
@@ -31,6 +32,13 @@ OTHER_LOADS = (
     "platform",
     "serve",
 )  # sections with a timing of their own
+# Keys that set the time between a node's messages.
+INTERVAL = re.compile(r"(traffic|platform|devices)\..*\.(interval|period)")
+# The key of each section's groups of senders, and their role.
+SENDERS = {
+    "traffic": ("publishers", "publisher"),
+    "platform": ("applications", "application"),
+}
 
 
 def number(text: Any) -> float:
@@ -67,10 +75,10 @@ class _Group(NamedTuple):
 
 def _groups(tree: Tree) -> list[_Group]:
     filters = [
-        own
+        topic_filter
         for group in groups_of(tree, "traffic", "subscribers")
         if number(group["count"])
-        for own in group.get("topics") or ["#"]
+        for topic_filter in group.get("topics") or ["#"]
     ]
     found = []
     for group in groups_of(tree, "traffic", "publishers"):
@@ -81,7 +89,7 @@ def _groups(tree: Tree) -> list[_Group]:
                 max(interval, number(group.get("jitter"))),
                 rate,
                 rate * number(group["payload"]),
-                any(_matches(own, group["topic"]) for own in filters),
+                any(_matches(topic_filter, group["topic"]) for topic_filter in filters),
             )
         )
     return found
@@ -103,25 +111,25 @@ def of_traffic(tree: Tree, demand: Demand) -> float:
     written.
     """
     groups = _groups(tree)
-    received, payload = sum(own.messages for own in groups if own.is_received), sum(
-        own.payload for own in groups
-    )
+    received = sum(group.messages for group in groups if group.is_received)
+    payload = sum(group.payload for group in groups)
     if (
         not received
         or not demand.is_steady
         or has_faults(tree)
         or any(name in tree for name in OTHER_LOADS)
         or any(
-            own["arrivals"] not in ("periodic", "poisson")
-            for own in groups_of(tree, "traffic", "publishers")
+            group["arrivals"] not in ("periodic", "poisson")
+            for group in groups_of(tree, "traffic", "publishers")
         )
     ):
         return math.inf
     least = 0.0 if demand.loss else NEGLIGIBLE * demand.tail  # each group has a loss of its own
     periods = [
-        own.period
-        for own in groups
-        if own.messages and (own.messages >= least * received or own.payload >= least * payload)
+        group.period
+        for group in groups
+        if group.messages
+        and (group.messages >= least * received or group.payload >= least * payload)
     ]
     if tree["mqtt"].get("persistence") == "true":
         periods.append(number(tree["mqtt"].get("autosaveInterval")))
@@ -132,9 +140,59 @@ def left_out(tree: Tree) -> list[str]:
     """The groups of publishers that may send nothing within `traffic.duration`."""
     return [
         f"traffic.publishers[{place}]"
-        for place, own in enumerate(_groups(tree))
-        if own.messages and own.period > number(tree["traffic"]["duration"])
+        for place, group in enumerate(_groups(tree))
+        if group.messages and group.period > number(tree["traffic"]["duration"])
     ]
+
+
+def of_batteries(tree: Tree, key: str, value: float) -> dict[str, float]:
+    """Return how long each section has to run to tell the life of its nodes' batteries [s].
+
+    It follows BatteryRecorder.
+
+    @param key the name of the searched key
+    @param value of that key
+    """
+    hosts = {name: host for name, host in tree["hosts"].items() if "battery" in host}
+    keep_alive = number(tree.get("mqtt", {}).get("keepAlive"))
+    found = {}
+    for section, (name, role) in SENDERS.items():
+        if role in hosts or any("nodes" in host for host in hosts.values()):
+            found[section] = max(
+                (
+                    _of_group_batteries(group, keep_alive if section == "traffic" else 0.0)
+                    for group in groups_of(tree, section, name)
+                    if number(group["count"])
+                ),
+                default=0.0,
+            )
+    if "subscriber" in hosts:
+        found["traffic"] = max(
+            found.get("traffic", 0.0), battery.needed_duration(0.0, "", keep_alive)
+        )
+    # Only the key tells a program's cycle.
+    if key.startswith("devices.") and INTERVAL.fullmatch(key):
+        needed = battery.needed_duration(value, "irregular", 0.0)
+        found["devices"] = needed + number(tree["devices"]["startSpread"])
+    return {section: math.ceil(seconds) for section, seconds in found.items() if seconds}
+
+
+def _of_group_batteries(group: Tree, keep_alive: float) -> float:
+    sleeps, arrivals = group.get("sleep") == "true", group["arrivals"]
+    cycle = number(group.get("interval")) * (number(group["batch"]) if sleeps else 1)
+    if sleeps or (arrivals == "periodic" and number(group.get("qos"))):
+        keep_alive = 0.0
+    if arrivals == "periodic":
+        return battery.needed_duration(
+            cycle, "irregular" if number(group["jitter"]) else "periodic", keep_alive
+        )
+    if arrivals == "bursts":
+        cycle = number(group["burstLength"]) + number(group["pause"])
+    return (
+        battery.needed_duration(cycle, "random", keep_alive)
+        if arrivals in ("poisson", "bursts")
+        else 0.0
+    )
 
 
 def of_round(tree: Tree, rate: float, written: float, demand: Demand) -> float:
@@ -156,10 +214,12 @@ def of_round(tree: Tree, rate: float, written: float, demand: Demand) -> float:
     return max(settled, written if is_whole else min(demand.samples / rate, written))
 
 
-def written_round(own: Tree) -> float:
+def written_round(workload_round: Tree) -> float:
     """How long a round sends [s]; 0 if that depends on the run."""
-    rate = number(own.get("rateControl", {}).get("opts", {}).get("tps"))
-    return number(own.get("txDuration")) or (number(own.get("txNumber")) / rate if rate else 0.0)
+    rate = number(workload_round.get("rateControl", {}).get("opts", {}).get("tps"))
+    return number(workload_round.get("txDuration")) or (
+        number(workload_round.get("txNumber")) / rate if rate else 0.0
+    )
 
 
 def of_run(tree: Tree) -> float:

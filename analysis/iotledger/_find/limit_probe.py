@@ -36,7 +36,8 @@ class Suspect(NamedTuple):
 
     name: str
     settings: Mapping[str, Any]  # that remove it
-    cause: Cause | None  # None: nothing waits for it, but it may be full as soon as another is removed
+    # None: nothing waits for it, but it may be full as soon as another is removed.
+    cause: Cause | None
 
 
 def find(
@@ -60,10 +61,10 @@ def find(
     for suspect in (*suspects, *_last_resorts(tree, over)):
         if suspect.cause and helps(suspect):
             return suspect.cause
-    names = [own.name for own in suspects]
+    names = [suspect.name for suspect in suspects]
     together = Suspect(
         "all of these",
-        {key: value for own in suspects for key, value in own.settings.items()},
+        {key: value for suspect in suspects for key, value in suspect.settings.items()},
         Cause("queue", f"more than one of these at the same load: {', '.join(names)}"),
     )
     return together.cause if len(suspects) > 1 and over.outcome.growth and helps(together) else None
@@ -90,7 +91,9 @@ def _acknowledges(tree: Tree) -> bool:
         tree.get("platform", {}).get("gateways", {}),
         *groups_of(tree, "traffic", "publishers"),
     ]
-    return "mqtt" in tree and ("devices" in tree or any(number(own.get("qos")) for own in groups))
+    return "mqtt" in tree and (
+        "devices" in tree or any(number(group.get("qos")) for group in groups)
+    )
 
 
 def _windows(tree: Tree, over: Trial) -> Iterator[Suspect]:
@@ -122,8 +125,8 @@ def _windows(tree: Tree, over: Trial) -> Iterator[Suspect]:
         lifted,
         Cause(
             "queue",
-            f"the in-flight window of {_slowest(over) or 'a client'}, which is full: a message waits while "
-            f"{size} earlier ones are unacknowledged ({source})",
+            f"the in-flight window of {_slowest(over) or 'a client'}, which is full: a message "
+            f"waits while {size} earlier ones are unacknowledged ({source})",
             remedy,
         ),
     )
@@ -144,7 +147,8 @@ def _transport(tree: Tree, over: Trial) -> Iterator[Suspect]:
             Cause(
                 "queue",
                 f"a socket buffer, which is full: TCP sends at most "
-                f"{human(least, 'B') if least else 'the autotuning limit of Linux'} per round trip ({keys})",
+                f"{human(least, 'B') if least else 'the autotuning limit of Linux'} "
+                f"per round trip ({keys})",
                 f"twice {keys}" if least else "",
             ),
         )
@@ -158,8 +162,8 @@ def _transport(tree: Tree, over: Trial) -> Iterator[Suspect]:
             _of_links(network, ("link",), "duty", "1"),
             Cause(
                 "link",
-                f"the duty cycle of {_slowest(over) or 'a radio'}, which is exhausted: it may send only{share} of "
-                "the time",
+                f"the duty cycle of {_slowest(over) or 'a radio'}, which is exhausted: it may "
+                f"send only{share} of the time",
                 "twice the duty cycle" if min(duties) <= 0.5 else "",
             ),
         )
@@ -187,14 +191,14 @@ def _last_resorts(tree: Tree, over: Trial) -> Iterator[Suspect]:
             Cause("queue", "TCP's congestion window, which is full: packet loss keeps it small"),
         )
     if "traffic" in tree and _acknowledges(tree) and number(tree["mqtt"]["bridgedBrokers"]):
-        groups = [{**own, "qos": "0"} for own in groups_of(tree, "traffic", "publishers")]
+        groups = [{**group, "qos": "0"} for group in groups_of(tree, "traffic", "publishers")]
         yield Suspect(
             "the bridges' in-flight window",
             {"traffic.publishers": groups},
             Cause(
                 "queue",
-                "the in-flight window of a bridge between brokers, which is full: messages of QoS 1 and 2 wait "
-                "for acknowledgements",
+                "the in-flight window of a bridge between brokers, which is full: messages of "
+                "QoS 1 and 2 wait for acknowledgements",
             ),
         )
 

@@ -47,6 +47,7 @@ def tell_of_burst(tree: Tree) -> list[str]:
     if not number(tree["mqtt"]["rateLimit"].get("burst", "1s")):
         return []
     return [
-        f"caveat: the burst allowance ({SECTION}burst) absorbs a small excess in a short run, so a sustained load "
-        "reaches the rate limit earlier; a longer duration makes the result more exact"
+        f"caveat: the burst allowance ({SECTION}burst) absorbs a small excess in a short run, so "
+        "a sustained load reaches the rate limit earlier; a longer duration makes the result more "
+        "exact"
     ]

@@ -56,7 +56,7 @@ def write(
     shown = best or finding.over or tried[-1]
     scenario = shown.variant.tree
     plots = [
-        _of_clause(key, clause, [own.measured[place] for own in tried], tried, best)
+        _of_clause(key, clause, [trial.measured[place] for trial in tried], tried, best)
         for place, clause in enumerate(clauses)
     ]
     plots.append(
@@ -66,7 +66,7 @@ def write(
             tried,
             best,
             "percent",
-            [100 * own.outcome.uses[0].busy if own.outcome.uses else 0.0 for own in tried],
+            [100 * trial.outcome.uses[0].busy if trial.outcome.uses else 0.0 for trial in tried],
         )
     )
     facts = [] if best and finding.over else [Fact("Search", sentence(finding.limit))]
@@ -92,9 +92,13 @@ def write(
         shown.outcome.tables, scenario, f"Network of the trial with {key.write(shown.value)}"
     )
     box = trust.of(shown.outcome.tables).table
+    extreme = "minimum" if finding.is_least else "maximum"
+    answer = [_tell(key, finding)]
+    if finding.cause:
+        answer.append(f"The cause is {finding.cause}.")
     opening = Opening(
-        f"What is the {'minimum' if finding.is_least else 'maximum'} {key.name} that meets {finding.condition}?",
-        [_tell(key, finding), *[f"The cause is {finding.cause}."] * bool(finding.cause)],
+        f"What is the {extreme} {key.name} that meets {finding.condition}?",
+        answer,
         Verdict(
             "confirmed" if finding.is_confirmed else "not confirmed" if best else "never met",
             finding.is_confirmed,
@@ -108,8 +112,8 @@ def write(
         Section(
             "Trials",
             "Each row shows one value that the search tried, and the run that decided whether "
-            "the value passes. Even if it meets the condition, a value fails if a queue is still growing "
-            "at the end of the run. limit.csv has the same figures.",
+            "the value passes. Even if it meets the condition, a value fails if a queue is "
+            "still growing at the end of the run. limit.csv has the same figures.",
             tables=[_table(key, clauses, trials)],
         )
     ]
@@ -121,10 +125,10 @@ def write(
                 plots={
                     f"trials-{number}": {
                         **figure,
-                        "layout": {**figure["layout"], **layout(own.heading)},
+                        "layout": {**figure["layout"], **layout(panel.heading)},
                     }
-                    for number, own in enumerate(plots[2:], 1)
-                    for figure in (own.plots or {}).values()
+                    for number, panel in enumerate(plots[2:], 1)
+                    for figure in (panel.plots or {}).values()
                 },
             )
         )
@@ -154,14 +158,14 @@ def _table(key: Key, clauses: Sequence[Clause], trials: Sequence[tuple[Trial, bo
     rows = [
         [
             number,
-            key.write(own.value),
-            _result(own),
+            key.write(trial.value),
+            _result(trial),
             "unmodified" if is_as_written else "modified",
-            own.overload,
-            "".join(f"{use.name}: {percent(use.busy)}" for use in own.outcome.uses[:1]),
-            *(clause.tell(value) for clause, value in zip(clauses, own.measured)),
+            trial.overload,
+            "".join(f"{use.name}: {percent(use.busy)}" for use in trial.outcome.uses[:1]),
+            *(clause.tell(value) for clause, value in zip(clauses, trial.measured)),
         ]
-        for number, (own, is_as_written) in enumerate(trials, 1)
+        for number, (trial, is_as_written) in enumerate(trials, 1)
     ]
     return Table(
         [
@@ -212,12 +216,12 @@ def _panel(
     """A mark for each trial, with dashed lines at the bound and the limit. An infinite value is a
     triangle on top.
     """
-    factor, name = scale_for(max(own.value for own in trials), key.unit or "1")
+    factor, name = scale_for(max(trial.value for trial in trials), key.unit or "1")
     finite = [value for value in (*values, bound) if value is not None and math.isfinite(value)]
     top = 1.3 * max(finite, default=0.0) or 1.0
     data: list[Figure] = []
     for result, colour in COLOURS.items():
-        own = [
+        marked = [
             (trial, value)
             for trial, value in zip(trials, values)
             if _result(trial) == result and not math.isnan(value) and value != -math.inf
@@ -229,25 +233,36 @@ def _panel(
                 "name": result,
                 "legendgroup": result,
                 "cliponaxis": False,
-                "x": [trial.value / factor for trial, _ in own],
-                "y": [min(value, top) for _, value in own],
+                "x": [trial.value / factor for trial, _ in marked],
+                "y": [min(value, top) for _, value in marked],
                 "marker": {
                     "color": colour,
                     "size": 10,
                     "symbol": [
-                        MARKS[result] if value <= top else "triangle-up" for _, value in own
+                        MARKS[result] if value <= top else "triangle-up" for _, value in marked
                     ],
                 },
                 "text": [
-                    literal(f"{key.write(trial.value)}: {value:.3g} {unit}") for trial, value in own
+                    literal(f"{key.write(trial.value)}: {value:.3g} {unit}")
+                    for trial, value in marked
                 ],
                 "hovertemplate": "%{text}<extra></extra>",
             }
         )
-    across = panels.plain_scale([own.value / factor for own in trials])
-    shapes = [
-        {"type": "line", "xref": "paper", "x0": 0, "x1": 1, "y0": bound, "y1": bound, "line": GUIDE}
-    ] * (bound is not None)
+    across = panels.plain_scale([trial.value / factor for trial in trials])
+    shapes = []
+    if bound is not None:
+        shapes.append(
+            {
+                "type": "line",
+                "xref": "paper",
+                "x0": 0,
+                "x1": 1,
+                "y0": bound,
+                "y1": bound,
+                "line": GUIDE,
+            }
+        )
     notes = []
     if best:
         x = best.value / factor
@@ -278,5 +293,5 @@ def _panel(
             },
         },
         list(COLOURS.items()),
-        "A triangle marks an infinite value." * (math.inf in values),
+        "A triangle marks an infinite value." if math.inf in values else "",
     )

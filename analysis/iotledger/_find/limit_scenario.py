@@ -12,7 +12,7 @@ from typing import Any, Callable, Collection, Iterator, Mapping, NamedTuple
 from .._results.conditions import Demand
 from .._runs.scenario import Scenario
 from .._subjects.failures import groups_of
-from . import limit_battery, limit_length
+from . import limit_length
 from .limit_key import Key, at, tree_of
 from .limit_length import Tree, number
 
@@ -117,7 +117,7 @@ class Variants:
         the written one
         """
         tree = self._key.put(self._tree, value)
-        needed = limit_battery.durations(tree, self._key, value) if self._of_battery else {}
+        needed = limit_length.of_batteries(tree, self._key.name, value) if self._of_battery else {}
         extended = {}
         for section, seconds in needed.items():
             if (
@@ -143,14 +143,16 @@ class Variants:
             if duration + 1 <= number(tree["traffic"]["duration"]):
                 changes[DURATION] = tree["traffic"]["duration"] = f"{math.ceil(duration)}s"
         settings: dict[str, Any] = {**extended, **changes}
-        before = [limit_length.written_round(own) for own in self._rounds(tree)]
+        before = [
+            limit_length.written_round(workload_round) for workload_round in self._rounds(tree)
+        ]
         if stretch and all(
             self._is_free(f"workload.rounds{field}") for field in ("", ".txNumber", ".txDuration")
         ):
             changes.update(self._fit_rounds(tree, stretch))
         gains = [
-            limit_length.written_round(own) - length
-            for own, length in zip(self._rounds(tree), before)
+            limit_length.written_round(workload_round) - length
+            for workload_round, length in zip(self._rounds(tree), before)
         ]
         settings.update(self._key.settings(tree))
         return Variant(
@@ -225,8 +227,12 @@ class Variants:
                 rounds[place].pop("txNumber", None)
                 changed, field, text = [rounds[place]], "txDuration", str(seconds)
             else:  # earlier rounds of the same length may create what this one reads
-                changed = [own for own in rounds[: place + 1] if own.get("txNumber") == count]
+                changed = [
+                    workload_round
+                    for workload_round in rounds[: place + 1]
+                    if workload_round.get("txNumber") == count
+                ]
                 field, text = "txNumber", str(math.ceil(seconds * value))
-            for own in changed:
-                own[field] = text
-                yield f"workload.rounds[{own['label']}].{field}", text
+            for workload_round in changed:
+                workload_round[field] = text
+                yield f"workload.rounds[{workload_round['label']}].{field}", text

@@ -39,16 +39,19 @@ class Try(NamedTuple):
     is_over: bool  # the limit
     pressures: Mapping[str, float] = {}  # what rises with the load, and is 1 at its own limit
     served: float = 1.0  # share of the load that a full system has served
-    drain: float = 0.0  # a pressure that is a straight line over the load, also beyond the limit; 0: there is none
+    # A pressure that is a straight line over the load, also beyond the limit; 0: there is none.
+    drain: float = 0.0
 
 
 def enclosing(tries: Sequence[Try]) -> tuple[Try | None, Try | None]:
     """The least load that is over the limit, and the greatest below that one, as far as there are
     such.
     """
-    over = min((own for own in tries if own.is_over), key=lambda own: own.load, default=None)
-    below = [own for own in tries if not over or own.load < over.load]
-    return max(below, key=lambda own: own.load) if below else None, over
+    over = min(
+        (trial for trial in tries if trial.is_over), key=lambda trial: trial.load, default=None
+    )
+    below = [trial for trial in tries if not over or trial.load < over.load]
+    return max(below, key=lambda trial: trial.load) if below else None, over
 
 
 def next_loads(
@@ -84,8 +87,8 @@ def next_loads(
             root := _solve(
                 over,
                 min(
-                    (own for own in tries if own.load > over.load),
-                    key=lambda own: own.load,
+                    (trial for trial in tries if trial.load > over.load),
+                    key=lambda trial: trial.load,
                     default=Try(0.0, False),
                 ),
             )
@@ -180,8 +183,8 @@ def _extrapolate(tries: Sequence[Try], last: Try, scale: Callable[[float], float
         batches make work cheaper
     """
     before = max(
-        (own for own in tries if own.load < last.load),
-        key=lambda own: own.load,
+        (trial for trial in tries if trial.load < last.load),
+        key=lambda trial: trial.load,
         default=Try(0.0, False),
     )
     places = []

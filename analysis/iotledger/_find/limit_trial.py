@@ -100,19 +100,27 @@ class Runner:
         @throws ValueError if the scenario has nothing that the condition names, and what
             `sweeps.make_runs` does
         """
-        new = {_identify(own): own for own in variants if _identify(own) not in self._made}
+        new = {
+            _identify(variant): variant
+            for variant in variants
+            if _identify(variant) not in self._made
+        }
         if new:
-            values = " and ".join(dict.fromkeys(self.key.write(own.value) for own in new.values()))
+            values = " and ".join(
+                dict.fromkeys(self.key.write(variant.value) for variant in new.values())
+            )
             self._announce(doing.replace("{}", values), list(new.values()))
             for (identity, variant), plan in zip(
                 new.items(), self._make(list(new.values()), values)
             ):
                 self._made[identity] = self._judge(variant, plan)
-        return [self._made[_identify(own)] for own in variants]
+        return [self._made[_identify(variant)] for variant in variants]
 
     def _announce(self, text: str, variants: Sequence[Variant]) -> None:
-        costs = [self.expect(own) for own in variants]
-        cost = limit_cost.Cost(max(own.seconds for own in costs), sum(own.memory for own in costs))
+        costs = [self.expect(variant) for variant in variants]
+        seconds = max(cost.seconds for cost in costs)
+        memory = sum(cost.memory for cost in costs)
+        cost = limit_cost.Cost(seconds, memory)
         if self.say:
             self.say(
                 f"{text}: this takes {cost}; Ctrl-C keeps the finished trials"
@@ -125,9 +133,11 @@ class Runner:
     def _make(self, variants: Sequence[Variant], values: str) -> list[sweeps.Plan]:
         """Each is a sweep of one point, so that a run that is there is kept."""
         plans = []
-        for own in variants:
-            scenario = own.scenario.copy().set("sweep", None)
-            name = file_name(f"{self.key.write(own.value)}{own.label and f'-{own.label}'}")
+        for variant in variants:
+            scenario = variant.scenario.copy().set("sweep", None)
+            name = file_name(
+                f"{self.key.write(variant.value)}{variant.label and f'-{variant.label}'}"
+            )
             plans.append(
                 sweeps.make_plan(scenario.core, self.out / "tries" / name, objects=scenario.objects)
             )
@@ -137,7 +147,7 @@ class Runner:
                 locks.enter_context(sweeps.locked(plan.out))
             waiting = [task for plan in plans for task in sweeps.begin(plan, replace=True)]
             costs = {task: cost for plan in plans for task, cost in plan.costs.items()}
-            length = max(limit_length.of_run(own.tree) for own in variants)
+            length = max(limit_length.of_run(variant.tree) for variant in variants)
             display = self.progress()
             sweeps.make_runs(
                 sweeps.Plan(self.out, [], 1, costs),
@@ -151,20 +161,21 @@ class Runner:
         """Warns if a file that the scenario names, such as a chaincode, has been edited since an
         earlier trial.
         """
-        for own in (
-            file for text in plan.resolved.values() for file in plan.inputs.of(text).values()
-        ):
-            if self._digests.get(own.resolved, own.digest) != own.digest:
+        files = (file for text in plan.resolved.values() for file in plan.inputs.of(text).values())
+        for file in files:
+            if self._digests.get(file.resolved, file.digest) != file.digest:
                 warnings.warn(
-                    f"{own.source} has changed during the search, before the trial of {values}; run find "
-                    "again to repeat the earlier trials",
+                    f"{file.source} has changed during the search, before the trial of {values}; "
+                    "run find again to repeat the earlier trials",
                     stacklevel=2,
                 )
-            self._digests[own.resolved] = own.digest
+            self._digests[file.resolved] = file.digest
 
     def _judge(self, variant: Variant, plan: sweeps.Plan) -> Trial:
         folder, demand = Path(plan.tasks[0].folder), conditions.demand(self.clauses)
-        publishers = [int(own["count"]) for own in groups_of(variant.tree, "traffic", "publishers")]
+        publishers = [
+            int(group["count"]) for group in groups_of(variant.tree, "traffic", "publishers")
+        ]
         outcome = Outcome(
             Tables(folder, plan.points),
             demand.fatal_growth(variant.written),
@@ -182,7 +193,7 @@ class Runner:
             else ""
         )
         load = self.load(variant.value)
-        if all(own.load != load for own in self._measured):
+        if all(earlier.load != load for earlier in self._measured):
             traffic = float(outcome.tables.resources[["rx_bytes", "tx_bytes"]].sum().sum()) / 2
             self._measured.append(
                 limit_cost.Measured(
@@ -198,7 +209,7 @@ class Runner:
             plan,
             outcome,
             measured,
-            [clause for clause, own in zip(self.clauses, measured) if not clause.holds(own)],
+            [clause for clause, value in zip(self.clauses, measured) if not clause.holds(value)],
             overload,
         )
 

@@ -55,17 +55,18 @@ class Limit:
     key: str
     """The full name of the searched key."""
     value: float | None
-    """The last value that met the condition, in seconds, bytes, bit/s, mAh or Wh. None if no value met it."""
+    """The last value that met the condition, in seconds, bytes, bit/s, mAh or Wh. None if no value
+    met it."""
     beyond: float | None
     """The nearest value that failed. None if no value failed."""
     kind: str
-    """The kind of bottleneck: core, link, disk, queue, time-out, failure, clients, battery or latency. Empty without a
-    limit."""
+    """The kind of bottleneck: core, link, disk, queue, time-out, failure, clients, battery or
+    latency. Empty without a limit."""
     cause: str
     """A description of the bottleneck."""
     raised: float | None
-    """The estimated limit if the bottleneck had twice its capacity. None if it cannot be estimated, or if the
-    bottleneck is the searched key itself."""
+    """The estimated limit if the bottleneck had twice its capacity. None if it cannot be estimated,
+    or if the bottleneck is the searched key itself."""
     tries: pandas.DataFrame = field(repr=False)
     """The rows of limit.csv: one for each value that was tried."""
     result: Result | None = field(repr=False)
@@ -73,11 +74,14 @@ class Limit:
     text: str = field(repr=False)
     """The output of the command `find`, without the entry for `trust`."""
     confirmed: bool = False
-    """Whether the unmodified scenario met the condition with `value`. If not, `text` says what was run."""
+    """Whether the unmodified scenario met the condition with `value`. If not, `text` says what was
+    run."""
     groups: Mapping[str, float] = field(default_factory=dict)
-    """If the key stands for several groups or entries: the value of each at the limit, by its own key."""
+    """If the key stands for several groups or entries: the value of each at the limit, by its own
+    key."""
     trust: Trust = field(default=Trust(), repr=False)
-    """How far to trust the run with `value`, or the first that failed if no value met the condition."""
+    """How far to trust the run with `value`, or the first that failed if no value met the
+    condition."""
 
     def __str__(self) -> str:
         return self.text
@@ -94,7 +98,7 @@ class _Verdict(NamedTuple):
     @property
     def is_as_written(self) -> bool:
         """Whether the scenario as written was run with it."""
-        return any(own.is_as_written for own in (self.trial.variant, *self.checks))
+        return any(variant.is_as_written for variant in (self.trial.variant, *self.checks))
 
 
 class Search:
@@ -116,7 +120,7 @@ class Search:
         self.clauses = conditions.parse(condition)
         self.key = Key.of(scenario, key)
         self._condition = " ".join(condition.split())
-        of_battery = [own for own in self.clauses if own.quantity == conditions.BATTERY]
+        of_battery = [clause for clause in self.clauses if clause.quantity == conditions.BATTERY]
         for clause in of_battery:
             if missing := conditions.missing_battery(clause, tree_of(scenario)):
                 raise ValueError(f"condition: {missing}")
@@ -172,11 +176,11 @@ class Search:
         """
         under, over = self._enclosing(list(self._quick.values()))
         trusted = {
-            own.value
-            for own in self._quick.values()
-            if own.fails_surely or (own is under and not own.holds)
+            trial.value
+            for trial in self._quick.values()
+            if trial.fails_surely or (trial is under and not trial.holds)
         }  # too little throughput is no limit
-        values = [own.value for own in (under, over) if own and own.value not in trusted]
+        values = [trial.value for trial in (under, over) if trial and trial.value not in trusted]
         self._check(values, runner)
         trusted.update(values)
         if any(self._verdicts[value].trial.holds != self._quick[value].holds for value in values):
@@ -185,35 +189,40 @@ class Search:
                 values = self._next(
                     [self._verdicts[value].trial for value in trusted], most - len(trusted), misses
                 )
-                values = [own.value for own in self._fitting(values, runner)]
+                values = [variant.value for variant in self._fitting(values, runner)]
                 if not values:
                     break
                 self._check(values, runner)
                 trusted.update(values)
-        return [own.trial for value, own in self._verdicts.items() if value in trusted]
+        return [verdict.trial for value, verdict in self._verdicts.items() if value in trusted]
 
     def _check(self, values: Sequence[float], runner: Runner) -> None:
         checks = {
-            value: self._variants.checks(value, lambda own: runner.expect(own).seconds)
+            value: self._variants.checks(value, lambda variant: runner.expect(variant).seconds)
             for value in values
         }
-        is_whole = all(any(own.is_as_written for own in variants) for variants in checks.values())
+        is_whole = all(
+            any(variant.is_as_written for variant in variants) for variants in checks.values()
+        )
         trials = runner.run(
-            [own for variants in checks.values() for own in variants],
+            [variant for variants in checks.values() for variant in variants],
             f"checking {{}} {'in' if is_whole else 'closer to'} the unmodified scenario",
         )
         for value, variants in checks.items():
-            first, *others = (own for own in trials if own.value == value)
+            first, *others = (trial for trial in trials if trial.value == value)
             if (
                 first.variant.is_prolonged
             ):  # as written the round is a burst, in which queues may grow
                 others = [
-                    own if own.variant.is_prolonged else replace(own, overload="") for own in others
+                    trial if trial.variant.is_prolonged else replace(trial, overload="")
+                    for trial in others
                 ]
             verdict = _Verdict(
-                next((own for own in (first, *others) if not own.holds), first), variants
+                next((trial for trial in (first, *others) if not trial.holds), first), variants
             )
-            self._note(verdict, runner, next((own for own in others if verdict.trial.holds), None))
+            self._note(
+                verdict, runner, next((trial for trial in others if verdict.trial.holds), None)
+            )
 
     def _note(self, verdict: _Verdict, runner: Runner, shown: Trial | None = None) -> None:
         """Keeps what a value has shown, and says it if it is new.
@@ -236,7 +245,7 @@ class Search:
             return []
         farthest = self.key.stride * max(map(self._load, self._verdicts))
         loads = limit_search.next_loads(
-            [self._for_search(own) for own in trials],
+            [self._for_search(trial) for trial in trials],
             max(left, 0),
             lambda load: self._load(self.key.near(self._load(min(load, farthest)))),
             misses,
@@ -253,7 +262,11 @@ class Search:
                 variants.append(self._variants.quick(value))
             except ValueError as error:
                 self._refusal = f"the scenario rejects {self.key.write(value)} ({error})"
-        return variants[:1] if any(runner.expect(own).is_high for own in variants) else variants
+        return (
+            variants[:1]
+            if any(runner.expect(variant).is_high for variant in variants)
+            else variants
+        )
 
     def _shorten_leap(self, variants: list[Variant], runner: Runner) -> list[Variant]:
         """Goes half of a long way to a slow trial first: a window may be full long before any core
@@ -270,61 +283,62 @@ class Search:
         return self._shorten_leap(self._fitting([halfway], runner), runner)
 
     def _enclosing(self, trials: Sequence[Trial]) -> tuple[Trial | None, Trial | None]:
-        by_load = {self._load(own.value): own for own in trials}
-        under, over = limit_search.enclosing([self._for_search(own) for own in trials])
+        by_load = {self._load(trial.value): trial for trial in trials}
+        under, over = limit_search.enclosing([self._for_search(trial) for trial in trials])
         return by_load[under.load] if under else None, by_load[over.load] if over else None
 
-    def _for_search(self, own: Trial) -> limit_search.Try:
-        outcome = own.outcome
+    def _for_search(self, trial: Trial) -> limit_search.Try:
+        outcome = trial.outcome
         pressures = {f"{use.kind} {use.role}": use.busy for use in outcome.uses}
         has_slope = (
-            sum(each.trial.holds for each in self._verdicts.values()) > 1
+            sum(verdict.trial.holds for verdict in self._verdicts.values()) > 1
         )  # a latency does not begin at 0
-        for clause, value in zip(self.clauses, own.measured):
+        for clause, value in zip(self.clauses, trial.measured):
             if clause.is_upper and clause.bound > 0 and (clause.quantity in USED or has_slope):
                 pressures[clause.text] = value / clause.bound
-        if drain := limit_battery.drain(self.clauses, own):
+        if drain := limit_battery.drain(self.clauses, trial):
             pressures[conditions.BATTERY] = drain
         served = outcome.answered * outcome.sent / (1 + outcome.growth)
         # Too little throughput of a system that has room asks for more load, not for less.
         is_idle = served > 0.98 and all(
-            (each.quantity, each.is_upper) == ("throughput", False) for each in own.broken
+            (clause.quantity, clause.is_upper) == ("throughput", False) for clause in trial.broken
         )
         return limit_search.Try(
-            self._load(own.value),
-            bool(own.overload or (own.broken and not is_idle)),
+            self._load(trial.value),
+            bool(trial.overload or (trial.broken and not is_idle)),
             pressures,
             served,
             drain,
         )
 
-    def _tell_try(self, own: Trial, again: str) -> str:
+    def _tell_try(self, trial: Trial, again: str) -> str:
         said = [
             f"{clause.text} {clause.tell(value)}"
-            for clause, value in zip(self.clauses, own.measured)
+            for clause, value in zip(self.clauses, trial.measured)
         ]
-        said += [own.overload] if own.overload else []
+        said += [trial.overload] if trial.overload else []
         said += [
-            f"{use.name.removeprefix('the ')} {percent(use.busy)}" for use in own.outcome.uses[:1]
+            f"{use.name.removeprefix('the ')} {percent(use.busy)}" for use in trial.outcome.uses[:1]
         ]
-        return f"{self.key.write(own.value):>10}  {again}{'passes' if own.holds else 'fails '}  {', '.join(said)}"
+        result = "passes" if trial.holds else "fails "
+        return f"{self.key.write(trial.value):>10}  {again}{result}  {', '.join(said)}"
 
     def _table(self, out: Path) -> str:
         rows = []
         for number, verdict in enumerate(self._verdicts.values(), 1):
-            own = verdict.trial
-            row: dict[str, Any] = {"try": number, self.key.name: self.key.write(own.value)}
+            trial = verdict.trial
+            row: dict[str, Any] = {"try": number, self.key.name: self.key.write(trial.value)}
             if self.key.unit:
                 row[
                     f"{self.key.name}_{ENDINGS.get(self.key.unit, self.key.unit.lower())}"
-                ] = f"{own.value:.12g}"
-            row["holds"] = int(own.holds)
-            for clause, value in zip(self.clauses, own.measured):
+                ] = f"{trial.value:.12g}"
+            row["holds"] = int(trial.holds)
+            for clause, value in zip(self.clauses, trial.measured):
                 ending = f"_{ENDINGS[clause.unit]}" if clause.unit in ENDINGS else ""
                 row["_".join(clause.text.split()) + ending] = f"{value:.6g}"
-            row["growth"] = f"{own.outcome.growth:.3g}"
+            row["growth"] = f"{trial.outcome.growth:.3g}"
             for family in load.FAMILIES:
-                use = load.fullest(own.outcome.uses, family)
+                use = load.fullest(trial.outcome.uses, family)
                 row.update(
                     {
                         f"fullest_{family}": use and use.node,
@@ -334,15 +348,15 @@ class Search:
             rows.append(
                 {
                     **row,
-                    "folder": own.plan.out.relative_to(out),
+                    "folder": trial.plan.out.relative_to(out),
                     "as_written": int(verdict.is_as_written),
                 }
             )
             if self.key.weights:
                 rows[-1].update(
                     {
-                        name: self.key.write(each)
-                        for name, each in self.key.by_group(own.value).items()
+                        name: self.key.write(part)
+                        for name, part in self.key.by_group(trial.value).items()
                     }
                 )
         text = io.StringIO()
@@ -384,7 +398,7 @@ class Search:
                 outlook,
                 is_confirmed,
             ),
-            [(own.trial, own.is_as_written) for own in self._verdicts.values()],
+            [(verdict.trial, verdict.is_as_written) for verdict in self._verdicts.values()],
         )
         lines = [
             limit,
@@ -433,10 +447,10 @@ class Search:
         if verdict.is_as_written:
             return f"confirmed: the unmodified scenario meets the condition with {value}"
         runs = ", and with ".join(
-            " and ".join(f"{key} {text}" for key, text in own.changes.items() if key != CRYPTO)
-            for own in verdict.checks
+            " and ".join(f"{key} {text}" for key, text in variant.changes.items() if key != CRYPTO)
+            for variant in verdict.checks
         )
-        longest = max(verdict.checks, key=lambda own: limit_length.of_run(own.tree))
+        longest = max(verdict.checks, key=lambda variant: limit_length.of_run(variant.tree))
         missed = (
             ", ".join(limit_length.left_out(longest.tree)) if DURATION in longest.changes else ""
         )
@@ -445,7 +459,8 @@ class Search:
             why = f"The unmodified scenario takes {cost}; use --as-written to run it"
         except ValueError as error:
             why = f"The unmodified scenario rejects this value ({error})"
-        return f"not confirmed: {value} was run only with {runs}{missed and f', which may miss {missed}'}. {why}"
+        caveat = f", which may miss {missed}" if missed else ""
+        return f"not confirmed: {value} was run only with {runs}{caveat}. {why}"
 
     def _estimate_remedy(self, cause: limit_cause.Cause, best: Trial) -> tuple[float, str]:
         """The limit with twice as much of the bottleneck, and that in words."""
@@ -467,12 +482,13 @@ class Search:
         the fullest.
         """
         before = sorted(
-            (own.trial for own in self._verdicts.values()), key=lambda own: self._load(own.value)
+            (verdict.trial for verdict in self._verdicts.values()),
+            key=lambda trial: self._load(trial.value),
         )[-2:][0]
         earlier = {(use.kind, use.role): use.busy for use in before.outcome.uses}
         return [
-            f"{use.name} is busy {percent(use.busy)} of the time there, and would saturate at about "
-            f"{self.key.write(float(f'{self._load(self._load(last.value) / use.busy):.2g}'))}"
+            f"{use.name} is busy {percent(use.busy)} of the time there, and would saturate at "
+            f"about {self.key.write(float(f'{self._load(self._load(last.value) / use.busy):.2g}'))}"
             for use in last.outcome.uses
             if use.busy > 1.1 * earlier.get((use.kind, use.role), 1.0)
         ][:1]
@@ -480,7 +496,7 @@ class Search:
     def _tell_limit(self, best: Trial | None, over: Trial | None) -> str:
         name, write = self.key.name, self.key.write
         if not best:
-            values = [value for value, own in self._verdicts.items() if not own.trial.holds]
+            values = [value for value, verdict in self._verdicts.items() if not verdict.trial.holds]
             span = f"from {write(min(values))} to {write(max(values))}"
             more = (
                 "; a higher --tries may find one"
@@ -488,11 +504,12 @@ class Search:
                 else ""
             )
             hopeless = self._is_least and limit_battery.tell_hopeless(
-                self.key, self.clauses, [own.trial for own in self._verdicts.values()]
+                self.key, self.clauses, [verdict.trial for verdict in self._verdicts.values()]
             )
             more = f"; {hopeless}" if hopeless else "" if self._refusal else more
             return f"no limit: {self._condition} is not met by any {name} {span}{more}"
-        holds = f"{self._condition} is met {'down' if self._is_least else 'up'} to {name} {self.key.tell(best.value)}"
+        direction = "down" if self._is_least else "up"
+        holds = f"{self._condition} is met {direction} to {name} {self.key.tell(best.value)}"
         if not over:
             why = (
                 "a higher --tries may find one"
@@ -506,7 +523,8 @@ class Search:
         )
         more = "" if is_close else "; a higher --tries would narrow this down"
         return (
-            f"limit: {self.key.tell(best.value)} meets {self._condition}, but {write(over.value)} does not{more}\n"
+            f"limit: {self.key.tell(best.value)} meets {self._condition}, "
+            f"but {write(over.value)} does not{more}\n"
             f"key: {name}"
         )
 
@@ -540,21 +558,26 @@ def find(
     too long, it is skipped, and the result's `confirmed` is False.
 
     Args:
-        scenario: A `Scenario`, a file, or a dict with the structure of a scenario file. Its sweep is ignored.
-        key: A key with a numeric value, or an unambiguous part of its name. In a list, select the entry:
-            `workload.rounds[create].tps`. `devices.*.count` scales all device groups by the same factor, and the limit
-            is the total number of devices.
-        condition: Clauses joined by `and`, on latency, loss, success, throughput, cpu, link, disk, memory, battery
-            life, or any quantity of the summary: `p99 latency < 250ms and broker cpu < 70%`.
+        scenario: A `Scenario`, a file, or a dict with the structure of a scenario file. Its sweep
+            is ignored.
+        key: A key with a numeric value, or an unambiguous part of its name. In a list, select the
+            entry: `workload.rounds[create].tps`. `devices.*.count` scales all device groups by the
+            same factor, and the limit is the total number of devices.
+        condition: Clauses joined by `and`, on latency, loss, success, throughput, cpu, link, disk,
+            memory, battery life, or any quantity of the summary: `p99 latency < 250ms and broker
+            cpu < 70%`.
         start: The first value to try. Default: the scenario's value.
-        least: Whether to search for the minimum instead. This is the default for keys where a higher value makes the
-            condition easier to meet, such as a link's rate, a host's cores or a publisher's interval.
-        tries: Maximum number of values to try. If a value passes a short trial but fails the full run, the search may
-            try up to `tries` more values.
-        as_written: Whether each trial runs the full scenario, with only the key changed. Otherwise trials are only as
-            long as the condition requires, and simulate messages instead of packets where that is accurate.
+        least: Whether to search for the minimum instead. This is the default for keys where a
+            higher value makes the condition easier to meet, such as a link's rate, a host's cores
+            or a publisher's interval.
+        tries: Maximum number of values to try. If a value passes a short trial but fails the full
+            run, the search may try up to `tries` more values.
+        as_written: Whether each trial runs the full scenario, with only the key changed. Otherwise
+            trials are only as long as the condition requires, and simulate messages instead of
+            packets where that is accurate.
         jobs: Number of parallel processes. Default: one per core; the search uses at most two.
-        out: Folder for limit.csv, report.html and the trials. A repeated call reuses the finished runs in it.
+        out: Folder for limit.csv, report.html and the trials. A repeated call reuses the finished
+            runs in it.
         devices: As in `run`.
         progress: Whether to print a line before and after each trial, and show its progress.
 

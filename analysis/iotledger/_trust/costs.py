@@ -74,9 +74,9 @@ class Use:
         return max(
             [
                 WEIGHTS.get(self.kind, OTHER) if is_known else UNKNOWN,
-                ESTIMATES * bool(self.estimated),
+                ESTIMATES if self.estimated else 0.0,
                 self.least_weight,
-                *(own.weight for own in self.departures),
+                *(departure.weight for departure in self.departures),
             ]
         )
 
@@ -120,7 +120,7 @@ def by_point(tables: Tables) -> Iterator[tuple[int, Use]]:
     busiest = busy.mean().groupby("point").max() if busy.ngroups else {}
     for point in tables.points:
         for run in _runs(tables, point):
-            own = _Point(
+            known = _Point(
                 run.scenario,
                 run.profiles,
                 nodes.get(point.number, {}),
@@ -129,18 +129,18 @@ def by_point(tables: Tables) -> Iterator[tuple[int, Use]]:
                 busiest.get(point.number, 0.0) < BUSY,
             )
             for find in (_of_ledger, _of_links, _of_broker, _of_hosts, _of_services):
-                yield from ((point.number, use) for use in find(own))
+                yield from ((point.number, use) for use in find(known))
 
 
 def _published(tables: Tables) -> dict[int, Tree]:
     """The sizes and QoS levels of what programmed devices published."""
     rows = tables.publishes[["point", "bytes", "qos"]].dropna()
     return {
-        int(own["point"].iloc[0]): {
-            "bytes": [float(own["bytes"].max())],
-            "qos": own["qos"].unique().tolist(),
+        int(of_point["point"].iloc[0]): {
+            "bytes": [float(of_point["bytes"].max())],
+            "qos": of_point["qos"].unique().tolist(),
         }
-        for _, own in rows.groupby("point")
+        for _, of_point in rows.groupby("point")
     }
 
 
@@ -207,10 +207,12 @@ def _bounded(
         if role == roles[0]
     )
     found = [
-        own._replace(
-            weight=ON_BOARD if own.key == "hostProfile" and is_on_board else min(own.weight, most)
+        departure._replace(
+            weight=ON_BOARD
+            if departure.key == "hostProfile" and is_on_board
+            else min(departure.weight, most)
         )
-        for own in ranges.departures(
+        for departure in ranges.departures(
             properties, (use.facts or {}).get("measured", {}).get("range", {})
         )
     ]
@@ -218,7 +220,7 @@ def _bounded(
         use,
         departures=[
             *use.departures,
-            *(own for _, name, host in hosts for own in _speed(name, host)),
+            *(departure for _, name, host in hosts for departure in _speed(name, host)),
             *found,
         ],
     )
@@ -229,9 +231,9 @@ def _speed(name: str, host: Tree) -> list[Departure]:
 
 
 def _scaled(key: str, factor: float) -> list[Departure]:
-    return [Departure(key, f"{key} {factor:g} (measured: 1)", max(SCALED, factor, 1 / factor))] * (
-        factor != 1
-    )
+    if factor == 1:
+        return []
+    return [Departure(key, f"{key} {factor:g} (measured: 1)", max(SCALED, factor, 1 / factor))]
 
 
 def _of_ledger(point: _Point) -> Iterator[Use]:
@@ -243,9 +245,9 @@ def _of_ledger(point: _Point) -> Iterator[Use]:
         else point.use("fabric", fabric["costs"])
     )
     scaled = [
-        own
+        departure
         for name, factor in (fabric.get("costFactors") or {}).items()
-        for own in _scaled(f"fabric.costFactors.{name}", float(factor))
+        for departure in _scaled(f"fabric.costFactors.{name}", float(factor))
     ]
     yield _bounded(
         point,
@@ -297,13 +299,17 @@ def _of_hosts(point: _Point) -> Iterator[Use]:
         )
         facts, scaled = use.facts or {}, _speed(name, host)
         if role in (*LEDGER_ROLES, "broker"):
-            scaled = [own._replace(weight=REPEATED) for own in scaled]
+            scaled = [departure._replace(weight=REPEATED) for departure in scaled]
         # The simulator interpolates between the key sizes that a profile has.
         guessed = {
-            own
-            for own in used
+            operation
+            for operation in used
             if facts.get("lender")
-            or (" " in own and "rsaBits" in facts and own.partition(" ")[2] not in facts["rsaBits"])
+            or (
+                " " in operation
+                and "rsaBits" in facts
+                and operation.partition(" ")[2] not in facts["rsaBits"]
+            )
         }
         if facts.get("isBoard"):
             used |= {

@@ -69,7 +69,7 @@ def links(scenario: Tree, nodes: Nodes, key: str) -> Iterator[tuple[str, Tree]]:
             for name, cell in (scenario.get("wifi") or {}).items()
             if cell.get("enabled")
         ),
-        *(own for own in reversed(network.get("links") or ()) if key in own),
+        *(link for link in reversed(network.get("links") or ()) if key in link),
     ]
     for role, left in nodes.items():
         for link in chosen:
@@ -83,6 +83,6 @@ def links(scenario: Tree, nodes: Nodes, key: str) -> Iterator[tuple[str, Tree]]:
 
 def _without(names: Iterable[str], globs: Any) -> list[str]:
     matches = re.compile(
-        "|".join(fnmatch.translate(str(own)) for own in entries_of(globs))
+        "|".join(fnmatch.translate(str(glob)) for glob in entries_of(globs))
     ).fullmatch
     return [name for name in names if not matches(name)]

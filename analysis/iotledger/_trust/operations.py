@@ -30,12 +30,13 @@ def used(scenario: Tree, role: str) -> set[str]:
 def _of_sockets(scenario: Tree, role: str) -> tuple[str, ...]:
     """The costs of Fabric's programs and a broker profile include their socket calls."""
     if role == "broker":
-        return SOCKETS * bool((scenario.get("mqtt") or {}).get("profile", "none") == "none")
+        profile = (scenario.get("mqtt") or {}).get("profile", "none")
+        return SOCKETS if profile == "none" else ()
     has_streams = bool({"queue", "streaming"} & set(scenario.get("storage") or ()))
     is_client = "mqtt" in scenario and role not in WITHOUT_MQTT
-    return SOCKETS * (
-        is_client or role in ("queue", "reader", "camera") or has_streams and role in OF_PLATFORM
-    )
+    if is_client or role in ("queue", "reader", "camera") or (has_streams and role in OF_PLATFORM):
+        return SOCKETS
+    return ()
 
 
 def _of_tls(scenario: Tree, role: str) -> Iterator[str]:
@@ -47,32 +48,40 @@ def _of_tls(scenario: Tree, role: str) -> Iterator[str]:
     is_client = role not in ("broker", "ca")
     yield from ("sha-256", *_both_ways(tls.get("cipherSuite", "aes-256-gcm")))
     group = str(tls.get("group", "x25519"))
-    yield from ("x25519-keygen", "x25519-derive") * group.startswith("x25519")
-    yield from ("ecdsa-p256-keygen", "ecdh-p256-derive") * group.startswith("p-256")
+    if group.startswith("x25519"):
+        yield from ("x25519-keygen", "x25519-derive")
+    if group.startswith("p-256"):
+        yield from ("ecdsa-p256-keygen", "ecdh-p256-derive")
     for kem in re.findall(r"ml-kem-\d+", group):
-        yield from (*[f"{kem}-encaps"] * is_server, *[f"{kem}-keygen", f"{kem}-decaps"] * is_client)
+        if is_server:
+            yield f"{kem}-encaps"
+        if is_client:
+            yield from (f"{kem}-keygen", f"{kem}-decaps")
     key = str(tls.get("certificate", "ecdsa-p256"))
     sign, verify = (
         (f"rsa-oaep-decrypt {key[4:]}", f"rsa-oaep-encrypt {key[4:]}")
         if key.startswith("rsa-")
         else (f"{key}-sign", f"{key}-verify")
     )
-    yield from [sign] * bool(is_server or tls.get("mutual"))
-    yield from [verify, "x509-verify"] * bool(is_client or tls.get("mutual"))
-    yield from _both_ways("aes-256-cbc") * bool(
-        is_server and tls.get("resumption")
-    )  # of session tickets
+    if is_server or tls.get("mutual"):
+        yield sign
+    if is_client or tls.get("mutual"):
+        yield from (verify, "x509-verify")
+    if is_server and tls.get("resumption"):
+        yield from _both_ways("aes-256-cbc")  # of session tickets
 
 
 def _of_ledger(scenario: Tree, role: str) -> Iterator[str]:
     if "fabric" not in scenario:
         return
     if role in ("peer", "orderer", "ca"):
-        yield from ("ecdsa-p256-verify", *["x509-verify"] * (role != "ca"))
+        yield "ecdsa-p256-verify"
+        if role != "ca":
+            yield "x509-verify"
     strategy = (scenario.get("keyVerification") or {}).get("verification") or {}
     anchors = any(
-        own.get("anchorEvery")
-        for own in entries_of((scenario.get("traffic") or {}).get("subscribers"))
+        group.get("anchorEvery")
+        for group in entries_of((scenario.get("traffic") or {}).get("subscribers"))
     )
     if (
         role in ("peer", "orderer", "ca", "client", *OF_PLATFORM)
@@ -87,7 +96,7 @@ def _of_ledger(scenario: Tree, role: str) -> Iterator[str]:
         yield "sha-256"
     applications = entries_of((scenario.get("platform") or {}).get("applications"))
     if role in ("application", "provider") and any(
-        own.get("sealed") for own in applications
+        group.get("sealed") for group in applications
     ):  # HPKE
         yield from ("ecdsa-p256-keygen", "ecdh-p256-derive", *_both_ways("aes-256-gcm"))
 
@@ -97,7 +106,8 @@ def _of_key_verification(scenario: Tree, role: str) -> Iterator[str]:
     if not verification:
         return
     protocols = {
-        own.get("protocol") for own in entries_of((scenario.get("platform") or {}).get("gateways"))
+        gateway.get("protocol")
+        for gateway in entries_of((scenario.get("platform") or {}).get("gateways"))
     }
     is_device = (
         role == "device"
@@ -116,7 +126,8 @@ def _of_key_verification(scenario: Tree, role: str) -> Iterator[str]:
     if role == "broker" and has_topics and makes_keys:
         yield of_key("keygen", "topicRsaBits")
     if is_device:
-        yield from [of_key("keygen", "rsaBits")] * makes_keys
+        if makes_keys:
+            yield of_key("keygen", "rsaBits")
         yield from (
             of_key(step, "topicRsaBits" if has_topics else "rsaBits")
             for step in ("encaps", "decaps")

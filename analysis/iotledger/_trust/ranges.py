@@ -95,10 +95,12 @@ def loads(tables: Tables) -> dict[int, Properties]:
         ["point", "run", "round", "submit_s", "committed_s", "envelope_bytes"],
     ]
     preparing = {
-        own["label"]
+        workload_round["label"]
         for point in tables.points
-        for own in entries_of((tables.scenario(point.number).get("workload") or {}).get("rounds"))
-        if own.get("report") is False
+        for workload_round in entries_of(
+            (tables.scenario(point.number).get("workload") or {}).get("rounds")
+        )
+        if workload_round.get("report") is False
     }
     rows = rows[~rows["round"].isin(list(map(str, preparing)))]
     if rows.empty:
@@ -126,18 +128,20 @@ def of_broker(scenario: Tree, nodes: Nodes, published: Tree) -> Properties:
     @param published `bytes` and `qos` of what programmed devices published
     """
     mqtt, verification = scenario.get("mqtt") or {}, scenario.get("keyVerification") or {}
-    senders = [
-        *entries_of((scenario.get("traffic") or {}).get("publishers")),
-        *[verification] * bool(verification),
-    ]
+    senders = list(entries_of((scenario.get("traffic") or {}).get("publishers")))
+    if verification:
+        senders.append(verification)
     counts = {
         role: len(names) for role, names in nodes.items() if role not in (*WITHOUT_MQTT, "broker")
     }
     counts[DEVICE] = max(
         counts.get(DEVICE, 0), verification.get("devices", 0)
     )  # resources.csv may be sampled
-    sizes = [*(_number(own.get("payload")) for own in senders), *published.get("bytes", ())]
-    levels = {*(own.get("qos", mqtt.get("qos", 0)) for own in senders), *published.get("qos", ())}
+    sizes = [*(_number(sender.get("payload")) for sender in senders), *published.get("bytes", ())]
+    levels = {
+        *(sender.get("qos", mqtt.get("qos", 0)) for sender in senders),
+        *published.get("qos", ()),
+    }
     return {
         "clients": sum(counts.values()),
         "payloadBytes": max(sizes, default=0),
@@ -150,24 +154,24 @@ def of_broker(scenario: Tree, nodes: Nodes, published: Tree) -> Properties:
     }
 
 
-def join(each: Iterable[Mapping[str, Any]]) -> dict[str, Any]:
+def join(runs: Iterable[Mapping[str, Any]]) -> dict[str, Any]:
     """The `range` of a profile that covers some runs.
 
-    @param each the properties of a run, or an earlier range
+    @param runs the properties of each run, or an earlier range
     """
     values: dict[str, list[Any]] = {}
-    for properties in each:
+    for properties in runs:
         for name, value in properties.items():
             values.setdefault(name, []).extend(entries_of(value))
     found: dict[str, Any] = {}
     for name in filter(values.__contains__, PROPERTIES):
         if PROPERTIES[name].unit is None:
-            found[name] = [
-                own for _, own in sorted({str(own).lower(): own for own in values[name]}.items())
-            ]
+            by_text = {str(word).lower(): word for word in values[name]}
+            found[name] = [word for _, word in sorted(by_text.items())]
         else:
             ends = [
-                int(own) if own.is_integer() else own for own in sorted(map(_number, values[name]))
+                int(number) if number.is_integer() else number
+                for number in sorted(map(_number, values[name]))
             ]
             found[name] = ends[0] if ends[0] == ends[-1] else [ends[0], ends[-1]]
     return found
@@ -178,23 +182,25 @@ def departures(properties: Properties, measured: Mapping[str, Any]) -> Iterator[
     for name, known in measured.items():
         if name not in properties or name not in PROPERTIES:
             continue
-        own, value = PROPERTIES[name], properties[name]
-        if own.unit is None:
+        definition, value = PROPERTIES[name], properties[name]
+        if definition.unit is None:
             allowed = {word.lower() for word in known}
             if others := [
                 word for word in map(str, entries_of(value)) if word.lower() not in allowed
             ]:
                 yield Departure(
                     name,
-                    f"{own.phrase.format(_words(name, others, 'and'))} (measured: "
+                    f"{definition.phrase.format(_words(name, others, 'and'))} (measured: "
                     f"{_words(name, known, 'or')})",
-                    own.weight,
+                    definition.weight,
                 )
             continue
-        least, most, actual = (max(number, own.floor) for number in (*known, value))
+        least, most, actual = (max(number, definition.floor) for number in (*known, value))
         if actual >= ABOVE * most or actual * BELOW <= least:
-            span = " to ".join(dict.fromkeys(_amount(end, own.unit) for end in known))
-            phrase = re.sub(r"^(1 .*?)s\b", r"\1", own.phrase.format(_amount(value, own.unit)))
+            span = " to ".join(dict.fromkeys(_amount(end, definition.unit) for end in known))
+            phrase = re.sub(
+                r"^(1 .*?)s\b", r"\1", definition.phrase.format(_amount(value, definition.unit))
+            )
             yield Departure(
                 name,
                 f"{phrase} (measured: {span})",
@@ -212,9 +218,9 @@ def _ledger_nodes(scenario: Tree) -> Nodes:
     orderers = 1 if fabric.get("OrdererType") == "solo" else fabric.get("orderers", 0)
     return {
         "peer": [
-            f"peer{number + 1}.{str(own['name']).lower()}"
-            for own in fabric.get("organizations", ())
-            for number in range(own.get("peers", 1))
+            f"peer{number + 1}.{str(organization['name']).lower()}"
+            for organization in fabric.get("organizations", ())
+            for number in range(organization.get("peers", 1))
         ],
         "orderer": [f"orderer{number + 1}" for number in range(orderers)],
         "client": [
@@ -238,7 +244,11 @@ def _delay(scenario: Tree, nodes: Nodes) -> float:
     between = 0.0
     if topology.get("type") == "sites" and len(topology.get("sites") or ()) > 1:
         between = _number((network.get("trunk") or {}).get("delay")) + max(
-            (_number(own) for row in entries_of(topology.get("delays")) for own in entries_of(row)),
+            (
+                _number(delay)
+                for row in entries_of(topology.get("delays"))
+                for delay in entries_of(row)
+            ),
             default=0.0,
         )
     return float(f"{2 * max(delays, default=0.0) + between:.3g}")

@@ -66,7 +66,8 @@ class Trust:
     """
 
     text: str = ""
-    """The most important caveats, in at most three lines. Empty if the result does not say which costs it used."""
+    """The most important caveats, in at most three lines. Empty if the result does not say which
+    costs it used."""
     costs: Sequence[Cost] = field(default=(), repr=False)
     """Each profile and built-in cost model in use, that with the most important caveat first."""
     brief: str = field(default="", repr=False)
@@ -76,7 +77,7 @@ class Trust:
 
     def to_dict(self) -> dict[str, Any]:
         """What `--json` prints as the field `trust`."""
-        return {"text": self.text, "costs": [asdict(own) for own in self.costs]}
+        return {"text": self.text, "costs": [asdict(cost) for cost in self.costs]}
 
     def __str__(self) -> str:
         return self.text
@@ -102,19 +103,21 @@ class _Row:
         """For each property the one that is farthest out, and at how many points there is one."""
         by_key: dict[str, list[tuple[int, Departure]]] = {}
         for point, use in self.uses:
-            for own in use.departures:
-                by_key.setdefault(own.key, []).append((point, own))
+            for departure in use.departures:
+                by_key.setdefault(departure.key, []).append((point, departure))
         found = []
-        for each in by_key.values():
-            farthest = max((own for _, own in each), key=lambda own: own.weight)
+        for at_points in by_key.values():
+            farthest = max(
+                (departure for _, departure in at_points), key=lambda departure: departure.weight
+            )
             where = ""
             if (
-                len({own.text for _, own in each}) > 1
-                or len({point for point, _ in each}) < self.points
+                len({departure.text for _, departure in at_points}) > 1
+                or len({point for point, _ in at_points}) < self.points
             ):
-                where = f"; {_of(len({point for point, _ in each}), self.points)} outside)"
+                where = f"; {_of(len({point for point, _ in at_points}), self.points)} outside)"
             found.append(farthest._replace(text=farthest.text[:-1] + where) if where else farthest)
-        return sorted(found, key=lambda own: -own.weight)
+        return sorted(found, key=lambda departure: -departure.weight)
 
     def cost(self) -> Cost:
         facts = self.first.facts or {}
@@ -142,7 +145,7 @@ class _Row:
             if setup
             else "",
             measured.get("error"),
-            [own.text for own in self.departures],
+            [departure.text for departure in self.departures],
             sorted(
                 {
                     name for _, use in self.uses for name in use.estimated
@@ -163,7 +166,7 @@ def of(tables: Tables) -> Trust:
             found.setdefault(
                 (use.title, use.profile, use.facts is None), _Row([], len(tables.points))
             ).uses.append((point, use))
-        rows = [(row, row.cost()) for row in sorted(found.values(), key=lambda own: -own.weight)]
+        rows = [(row, row.cost()) for row in sorted(found.values(), key=lambda row: -row.weight)]
         _made[tables] = (
             Trust(
                 _text(rows, LONG),
@@ -185,23 +188,30 @@ def _text(rows: Sequence[tuple[_Row, Cost]], lines: int) -> str:
     """The sentences of the first cost, and of as many further ones with a notable caveat as there
     is room for.
     """
-    notable = [own for own in rows if own[0].weight >= NOTABLE] or rows[:1]
+    notable = [(row, cost) for row, cost in rows if row.weight >= NOTABLE] or rows[:1]
     said: list[str] = []
     for place, (row, cost) in enumerate(notable):
         versions = _sentences(row, cost)
         versions += (
             [] if said else [shortened(versions[-1], most) for most in (140, 100, 60)]
         )  # of a user's long names
-        after = [MORE] * (place + 1 < len(notable))
+        after = [MORE] if place + 1 < len(notable) else []
         if (
             not after
             and cost.error
             and row.departures
-            and all(own.weight < NOTABLE for own in row.departures)
+            and all(departure.weight < NOTABLE for departure in row.departures)
         ):
-            versions = [f"{own} The report lists minor differences." for own in versions] + versions
+            versions = [
+                f"{version} The report lists minor differences." for version in versions
+            ] + versions
         fitting = next(
-            (own for own in versions if len(wrapped(" ".join([*said, own, *after]))) <= lines), None
+            (
+                version
+                for version in versions
+                if len(wrapped(" ".join([*said, version, *after]))) <= lines
+            ),
+            None,
         )
         if not fitting:
             return " ".join([*said, MORE])
@@ -212,15 +222,15 @@ def _text(rows: Sequence[tuple[_Row, Cost]], lines: int) -> str:
 def _sentences(row: _Row, cost: Cost) -> list[str]:
     """What there is to say of a cost, in ever shorter versions."""
     title = _capital(cost.title)
-    outside = [own.text for own in row.departures if own.weight >= NOTABLE]
+    outside = [departure.text for departure in row.departures if departure.weight >= NOTABLE]
     error = cost.error or {}
-    briefly = (
-        f"gave {_ratios(error)} times the measured {shortened(error.get('of', 'values'), MOST_COMPARED)}"
-        if "ratios" in error
-        else f"had {_main_error(error)}"
-        if error
-        else ""
-    )
+    if "ratios" in error:
+        compared = shortened(error.get("of", "values"), MOST_COMPARED)
+        briefly = f"gave {_ratios(error)} times the measured {compared}"
+    elif error:
+        briefly = f"had {_main_error(error)}"
+    else:
+        briefly = ""
     if cost.basis:
         ending = (
             f"; it {briefly}"
@@ -243,16 +253,16 @@ def _sentences(row: _Row, cost: Cost) -> list[str]:
         f"{lead} {_some(outside or cost.estimated, most)}." for most in range(MOST_NAMED, 0, -1)
     ]
     where = "In the measured range, it" if outside else "It"
-    return [
-        *(f"{own} It {known}" for own in leads),
-        *[f"{leads[-1]} {where} {briefly}."] * bool(error),
-        leads[-1],
-    ]
+    versions = [f"{opening} It {known}" for opening in leads]
+    if error:
+        versions.append(f"{leads[-1]} {where} {briefly}.")
+    return [*versions, leads[-1]]
 
 
 def _some(names: Sequence[str], most: int) -> str:
     """The first few, and whether there are more."""
-    return listed(names[:most]) + ", among others" * (len(names) > most)
+    more = ", among others" if len(names) > most else ""
+    return listed(names[:most]) + more
 
 
 def _main_error(error: Mapping[str, Any]) -> str:
@@ -268,16 +278,13 @@ def _main_error(error: Mapping[str, Any]) -> str:
                 if key == "median" and "largest" in error
                 else ""
             )
-            return (
-                phrase.format(_percent(error[key]))
-                + largest
-                + " in the fit" * bool(error.get("fitted"))
-            )
+            fitted = " in the fit" if error.get("fitted") else ""
+            return phrase.format(_percent(error[key])) + largest + fitted
     raise AssertionError("`accuracy.read` asks for one of them")
 
 
 def _ratios(error: Mapping[str, Any]) -> str:
-    return " to ".join(dict.fromkeys(f"{own:.3g}" for own in error["ratios"]))
+    return " to ".join(dict.fromkeys(f"{ratio:.3g}" for ratio in error["ratios"]))
 
 
 def _percent(share: float) -> str:
@@ -293,7 +300,7 @@ def _table(rows: Sequence[tuple[_Row, Cost]], points: int) -> Table:
     for row, cost in rows:
         where = [
             listed(cost.roles),
-            f"at {len(cost.points)} of {points} points" * (len(cost.points) < points),
+            f"at {len(cost.points)} of {points} points" if len(cost.points) < points else "",
         ]
         users = ", ".join(filter(None, where))
         measured = (row.first.facts or {}).get("measured", {})
@@ -304,19 +311,22 @@ def _table(rows: Sequence[tuple[_Row, Cost]], points: int) -> Table:
             if measured
             else "Not known."
         )
-        here = [
-            f"Extrapolated to {listed(cost.outside)}."
-            if cost.outside
-            else "Within the measured range." * ("range" in measured),
-            f"Estimates: {', '.join(cost.estimated)}." * bool(cost.estimated),
-            f"Partly estimates: {', '.join(cost.partly_estimated)}." * bool(cost.partly_estimated),
-        ]
+        here = []
+        if cost.outside:
+            here.append(f"Extrapolated to {listed(cost.outside)}.")
+        elif "range" in measured:
+            here.append("Within the measured range.")
+        if cost.estimated:
+            here.append(f"Estimates: {', '.join(cost.estimated)}.")
+        if cost.partly_estimated:
+            here.append(f"Partly estimates: {', '.join(cost.partly_estimated)}.")
+        title = _capital(cost.title.removeprefix("the "))
         cells.append(
             [
-                _capital(cost.title.removeprefix("the ")) + f" ({users})" * bool(users),
+                f"{title} ({users})" if users else title,
                 f"{_capital(cost.basis)}. {cost.note}".strip() if cost.basis else cost.note,
-                " ".join(filter(None, [error, f"See {cost.source}." * bool(cost.source)])),
-                " ".join(filter(None, here)),
+                f"{error} See {cost.source}." if cost.source else error,
+                " ".join(here),
             ]
         )
     return Table(["costs", "basis", "error found there", "in this scenario"], cells, 4, HEADING)
@@ -341,10 +351,10 @@ def _tell_error(error: Mapping[str, Any]) -> str:
     ]
     about = [
         f"{error['values']:,} {noun(error['values'], 'values')}" if "values" in error else "",
-        "used in the fit" * bool(error.get("fitted")),
+        "used in the fit" if error.get("fitted") else "",
     ]
     scope = ", ".join(filter(None, about))
-    return (
-        f"{_capital(error.get('of', 'values'))}{f' ({scope})' * bool(scope)}: "
-        f"{', '.join(filter(None, figures))}."
-    )
+    subject = _capital(error.get("of", "values"))
+    if scope:
+        subject += f" ({scope})"
+    return f"{subject}: {', '.join(filter(None, figures))}."

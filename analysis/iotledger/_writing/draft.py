@@ -40,14 +40,14 @@ class Value:
     @property
     def steps(self) -> list[str]:
         """The keys that lead to it. A swept value has those of the key that it is for."""
-        steps = [own.key for own in self.lineage if own.key is not None]
+        steps = [value.key for value in self.lineage if value.key is not None]
         if len(steps) > 1 and steps[0] == "sweep" and steps[1] != "repetitions":
             return [*steps[1].split("."), *steps[2:]]
         return steps
 
     def child(self, key: str) -> Value | None:
         """The value of a key of a map."""
-        return next((own for own in self.children if own.key == key), None)
+        return next((child for child in self.children if child.key == key), None)
 
     def at(self, dotted: str) -> Value | None:
         """The value of a key of maps within each other."""
@@ -58,8 +58,8 @@ class Value:
     def walk(self) -> Iterator[Value]:
         """This value, and all within it."""
         yield self
-        for own in self.children:
-            yield from own.walk()
+        for child in self.children:
+            yield from child.walk()
 
     def add(self, key: str | None, value: Value) -> Value:
         """Adds an entry to a map, or with the key None an item to a list. @return the value"""
@@ -85,9 +85,9 @@ class Value:
             else str(data)
         )
         self.children, self.is_stand_in = [], True
-        items = [(None, own) for own in data] if self.kind == LIST else []
-        for key, own in data.items() if self.kind == MAP else items:
-            self.add(key, Value(NOTHING, self.place).become(own))
+        items = [(None, content) for content in data] if self.kind == LIST else []
+        for key, content in data.items() if self.kind == MAP else items:
+            self.add(key, Value(NOTHING, self.place).become(content))
         return self
 
 
@@ -115,16 +115,16 @@ class Draft:
         self._values.append(value)
         tag = f"#@{len(self._values) - 1}@"
         items, entries = [], []
-        for own in value.children:
-            if own.key is None:
-                items.append(self._pack(own))
+        for child in value.children:
+            if child.key is None:
+                items.append(self._pack(child))
             else:
                 entries.append(
                     (
-                        own.key,
-                        f"{own.key_place[0]}#@{len(self._values)}@",
-                        own.key_place[1],
-                        self._pack(own),
+                        child.key,
+                        f"{child.key_place[0]}#@{len(self._values)}@",
+                        child.key_place[1],
+                        self._pack(child),
                     )
                 )
         return value.kind, value.place[0] + tag, value.place[1], value.text, items, entries
@@ -140,6 +140,6 @@ def _unpack(packed: tuple[Any, ...]) -> Value:
     value = Value(kind, (file, line), text)
     for item in items:
         value.add(None, _unpack(item))
-    for key, key_file, key_line, own in entries:
-        value.add(key, _unpack(own)).key_place = (key_file, key_line)
+    for key, key_file, key_line, child in entries:
+        value.add(key, _unpack(child)).key_place = (key_file, key_line)
     return value

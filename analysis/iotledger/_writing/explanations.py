@@ -69,12 +69,11 @@ def explain(asked: str) -> str:
                 *_columns(timeouts, is_short=True),
             ]
         )
-    own = keys.name_of(
-        re.sub(r"\[.*?\]", "", asked).split(".")
-    )  # hosts.broker.cores is hosts.*.cores
+    # hosts.broker.cores is hosts.*.cores
+    key_name = keys.name_of(re.sub(r"\[.*?\]", "", asked).split("."))
     measured = [] if asked.endswith(".csv") else _measured(asked, topics)
-    own = None if measured else own and own.removesuffix(".*")
-    found = [topic for topic in topics if _words(topic.name) == words or topic.name == own]
+    key_name = None if measured else key_name and key_name.removesuffix(".*")
+    found = [topic for topic in topics if _words(topic.name) == words or topic.name == key_name]
     if asked.endswith(".csv"):
         found = [topic for topic in found if topic.kind == "table"]
     ending = [
@@ -87,7 +86,7 @@ def explain(asked: str) -> str:
     found = [
         topic
         for topic in found
-        if topic.name not in (own.name for own in measured) or topic.kind != ROW
+        if topic.name not in (quantity.name for quantity in measured) or topic.kind != ROW
     ]
     if not found and not ending and not measured:
         raise ValueError(
@@ -101,10 +100,11 @@ def explain(asked: str) -> str:
         found, ending = ending, []
     parts = [_in_full(topic) for topic in (*measured, *found)]
     if ending and not asked.endswith(".csv"):
-        title = f"{'Other names' if parts else 'Several names'} end in '{asked}'. Explain one by its full name:"
+        names = "Other names" if parts else "Several names"
+        title = f"{names} end in '{asked}'. Explain one by its full name:"
         parts.append(
             "\n".join(
-                [title, *_columns(((own.name, own.meaning) for own in ending), is_short=True)]
+                [title, *_columns(((topic.name, topic.meaning) for topic in ending), is_short=True)]
             )
         )
     return "\n\n".join(parts)
@@ -121,28 +121,28 @@ def _measured(asked: str, topics: list[Topic]) -> list[Topic]:
         written = next(
             (word for word in term.text.split() if "." in word and term.statistic != word), ""
         )
-        rows = [_row(own) for own in quantities.rows_for(written or name)]
+        rows = [_row(row) for row in quantities.rows_for(written or name)]
         if term.quantity == conditions.OF_EVENTS and term.subject in EVENTS:
-            own = [
+            matching = [
                 _quantity(quantities.EVENT_COUNT),
-                *(own for own in topics if own.name == term.subject),
+                *(topic for topic in topics if topic.name == term.subject),
             ]
         elif term.quantity in quantities.MEANINGS and not (rows and written):
-            own = [_quantity(term.quantity)]
+            matching = [_quantity(term.quantity)]
         else:
-            own = rows or [
-                own
-                for own in topics
-                if own.kind == ROW
+            matching = rows or [
+                topic
+                for topic in topics
+                if topic.kind == ROW
                 and not term.subject
                 and term.statistic
-                and own.name.endswith(f".{name}")
+                and topic.name.endswith(f".{name}")
             ]
         percentile = term.statistic[1:] if conditions.PERCENTILE.fullmatch(term.statistic) else ""
         said = f"the value that {percentile} % do not exceed" if percentile else ""
         found += [
             topic._replace(facts=[(term.statistic, said), *topic.facts]) if said else topic
-            for topic in own
+            for topic in matching
         ]
     return found
 
@@ -167,7 +167,7 @@ def _quantity(name: str) -> Topic:
         f"{meaning[0].upper()}{meaning[1:]}.",
         [
             ("unit", UNITS.get(unit, unit)),
-            ("subject", f"optional: {subject} {name}" * bool(unit)),
+            ("subject", f"optional: {subject} {name}" if unit else ""),
             ("synonyms", synonyms),
         ],
         [],
@@ -203,10 +203,13 @@ def _hint(words: list[str], topics: list[Topic]) -> str:
         return "known here: " + ", ".join(key.rpartition(".")[2] for key in fields)
     word = re.compile(rf"\b{re.escape(words[-1])}", re.IGNORECASE)
     named = [
-        own.name for own in topics if words[-1] in own.name.lower() or word.search(own.meaning)
+        topic.name
+        for topic in topics
+        if words[-1] in topic.name.lower() or word.search(topic.meaning)
     ]
     if named and len(words[-1]) > 2:
-        return f"the word occurs in {', '.join(named[:8])}{' and others' * (len(named) > 8)}"
+        more = " and others" if len(named) > 8 else ""
+        return f"the word occurs in {', '.join(named[:8])}{more}"
     return "explain without a name lists the sections"
 
 
@@ -216,12 +219,13 @@ def _topics() -> list[Topic]:
 
 
 def _describe_all() -> Iterator[Topic]:
-    for name, own in keys.definitions().items():
+    for name, definition in keys.definitions().items():
         if not name.endswith(("[]", "*")):
-            yield _key(name, own)
+            yield _key(name, definition)
     for name, variants in FAULT_TYPES.items():
         for needs, fault in variants.items():
-            fields = ["at", *["node"] * bool(fault["node"]), *fault["fields"].split()]
+            fields = ["at", "node"] if fault["node"] else ["at"]
+            fields += fault["fields"].split()
             facts = [("needs", needs), ("node", fault["node"])]
             yield Topic(
                 name,
@@ -260,21 +264,21 @@ def _describe_all() -> Iterator[Topic]:
     )
 
 
-def _key(name: str, own: keys.Definition) -> Topic:
-    if "description" not in own:
+def _key(name: str, definition: keys.Definition) -> Topic:
+    if "description" not in definition:
         return Topic(name, "section", "", [], _members(name))
-    values = own["x-expected"]
-    if "x-plug-in" in own and "MODULE" not in values:
-        values += f", or MODULE:NAME of your own {own['x-plug-in']}"
-    if own.get("x-plug-in") == "chaincode":
+    values = definition["x-expected"]
+    if "x-plug-in" in definition and "MODULE" not in values:
+        values += f", or MODULE:NAME of your own {definition['x-plug-in']}"
+    if definition.get("x-plug-in") == "chaincode":
         values += ", or the path or address of a real one"
-    default = yaml_text(own["default"]) if "default" in own else ""
-    if "Default" in own["description"]:
+    default = yaml_text(definition["default"]) if "default" in definition else ""
+    if "Default" in definition["description"]:
         default = default and f"{default}, unless the text above says otherwise"
     elif not default:
         default = "not set"
     facts = [("default", default), ("values", values)]
-    for example in own.get("examples", ()):
+    for example in definition.get("examples", ()):
         facts.append(("example", _in_scenario(name, example)))
         if not re.search(r"[*\[]", name) and name != "include":
             facts.append(("or", f"--set {shlex.quote(f'{name}={yaml_text(example)}')}"))
@@ -296,12 +300,12 @@ def _key(name: str, own: keys.Definition) -> Topic:
                 "any row of summary.csv, with a statistic; explain summary.csv lists them",
             )
         )
-    return Topic(name, "key", own["description"], facts, members)
+    return Topic(name, "key", definition["description"], facts, members)
 
 
 def _members(name: str) -> list[tuple[str, str]]:
     def meaning(key: str) -> str:
-        inner = ", ".join(own.rpartition(".")[2] for own in keys.fields_of(key))
+        inner = ", ".join(field.rpartition(".")[2] for field in keys.fields_of(key))
         return str(keys.definitions()[key].get("description", f"Section with {inner}"))
 
     return sorted(

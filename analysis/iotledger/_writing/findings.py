@@ -83,7 +83,7 @@ def _check_draft(path: str, settings: Sequence[str], first: str) -> Findings:
     repairs = Repairs(draft)
     withheld = []
 
-    def own(messages: Iterable[str]) -> Iterator[str]:
+    def users_mistakes(messages: Iterable[str]) -> Iterator[str]:
         for message in messages:
             if not repairs.follows(problem := repairs.read(message)):
                 yield untagged(message)
@@ -96,13 +96,13 @@ def _check_draft(path: str, settings: Sequence[str], first: str) -> Findings:
             refusals = _apply(scenario, settings)
             points = expand(scenario)
         except ValueError as error:
-            found.errors += own([_one_line(error)])
+            found.errors += users_mistakes([_one_line(error)])
             if not repairs.repair(repairs.read(_one_line(error))):
                 break
         else:
-            found.errors += own([*refusals, *_check_in_python(scenario, points)])
+            found.errors += users_mistakes([*refusals, *_check_in_python(scenario, points)])
             found.is_complete = not withheld and not repairs.hide_keys
-            found.warnings += own(scenario.warnings)
+            found.warnings += users_mistakes(scenario.warnings)
             break
     return found
 
@@ -166,9 +166,9 @@ def _describe(error: BaseException) -> str:
     if isinstance(error, SyntaxError):
         return f"{error.filename}:{error.lineno}: {type(error).__name__}: {error.msg}"
     frames = [
-        own
-        for own in traceback.extract_tb(error.__traceback__)
-        if not own.filename.startswith(OURS)
+        frame
+        for frame in traceback.extract_tb(error.__traceback__)
+        if not frame.filename.startswith(OURS)
     ]
     place = f"{frames[0].filename}:{frames[0].lineno}: " if frames else ""
     return f"{place}{type(error).__name__}: {_one_line(error)}"

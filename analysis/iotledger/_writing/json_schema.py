@@ -90,16 +90,20 @@ def _any_of(forms: list[Schema]) -> Schema:
 def _scalar(form: str, row: Row) -> Schema:
     if row["choices"] or row["own"]:
         values = list(
-            dict.fromkeys(own for text in row["choices"] for own in (yaml.safe_load(text), text))
+            dict.fromkeys(
+                value for text in row["choices"] for value in (yaml.safe_load(text), text)
+            )
         )
         in_python = row["own"] not in (
             "",
             "consensus",
         )  # only a C++ program can register a consensus
-        return _any_of(
-            [{"enum": values}] * bool(values)
-            + [PROGRAM if row["own"] == "chaincode" else PLUG_IN] * in_python
-        )
+        forms: list[Schema] = []
+        if values:
+            forms.append({"enum": values})
+        if in_python:
+            forms.append(PROGRAM if row["own"] == "chaincode" else PLUG_IN)
+        return _any_of(forms)
     schema = dict(FORMS[form])
     if form in ("count", "number"):
         schema |= {
@@ -144,8 +148,7 @@ class _Maker:
         )
 
     def map_of(self, name: str) -> Schema:
-        """A map with its fields. An included file may add to a map, but not to an entry of a list.
-        """
+        """A map with its fields. An included file may add to a map, but not to a list's entry."""
         fields = self.fields[name]
         schema: Schema = {
             "type": ["object", "null"],
@@ -161,8 +164,8 @@ class _Maker:
             # Dotted keys are patterns, which editors accept but do not offer.
             start = f"{name}." if name else ""
             schema["patternProperties"] = {
-                _pattern(key[len(start) :]): own
-                for key, own in self._dotted().items()
+                _pattern(key[len(start) :]): form
+                for key, form in self._dotted().items()
                 if key.startswith(start) and "." in key[len(start) :]
             }
         return schema
@@ -221,8 +224,8 @@ class _Maker:
 
     def _sweep(self) -> Schema:
         axes = {
-            key: {"type": "array", "minItems": 1, "items": own}
-            for key, own in self._dotted(True).items()
+            key: {"type": "array", "minItems": 1, "items": form}
+            for key, form in self._dotted(True).items()
             if key.partition(".")[0] != "sweep"
         }
         return {
@@ -230,9 +233,9 @@ class _Maker:
             "additionalProperties": False,
             "properties": {
                 "repetitions": _ref("sweep.repetitions"),
-                **{key: own for key, own in axes.items() if "*" not in key},
+                **{key: form for key, form in axes.items() if "*" not in key},
             },
-            "patternProperties": {_pattern(key): own for key, own in axes.items() if "*" in key},
+            "patternProperties": {_pattern(key): form for key, form in axes.items() if "*" in key},
         }
 
 

@@ -83,7 +83,9 @@ WRITTEN = {
     "fabric.costs": "costs.yaml",
     "costFactors.disk": "2",
     "mqtt.profile": "broker.yaml",
-    "workload.rounds": f"[{{ label: create, operation: CreateAsset, txNumber: 100, rateControl: {RATE_CONTROL} }}]",
+    "workload.rounds": (
+        f"[{{ label: create, operation: CreateAsset, txNumber: 100, rateControl: {RATE_CONTROL} }}]"
+    ),
     "rounds[].label": "create",
     "rounds[].description": "Creates the assets",
     "rounds[].operation": "CreateAsset",
@@ -175,7 +177,7 @@ def example_of(row: Row) -> Any:
         return yaml.safe_load(WRITTEN[max(ends, key=len)])
     if row["choices"]:
         return yaml.safe_load(
-            next((own for own in row["choices"] if own != row["default"]), row["default"])
+            next((choice for choice in row["choices"] if choice != row["default"]), row["default"])
         )
     if row["type"] == "flag":
         return row["default"] != "true"
@@ -200,8 +202,8 @@ def _other_quantity(row: Row) -> str:
     low, high = bounds_of(row)
     doubled = re.sub(r"^\d+", lambda number: str(2 * int(number[0])), row["default"])
     fitting = [
-        own
-        for own in (doubled, FIRST[row["type"]], high, low)
-        if amount(own) > 0 and amount(low) <= amount(own) <= amount(high or own)
+        candidate
+        for candidate in (doubled, FIRST[row["type"]], high, low)
+        if amount(candidate) > 0 and amount(low) <= amount(candidate) <= amount(high or candidate)
     ]
-    return next((own for own in fitting if own != row["default"]), fitting[0])
+    return next((candidate for candidate in fitting if candidate != row["default"]), fitting[0])

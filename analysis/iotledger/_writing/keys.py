@@ -22,8 +22,8 @@ def definitions() -> dict[str, Definition]:
     list.
     """
     return {
-        own["title"]: own
-        for own in json.loads(SCHEMA.read_text(encoding="utf-8"))["definitions"].values()
+        definition["title"]: definition
+        for definition in json.loads(SCHEMA.read_text(encoding="utf-8"))["definitions"].values()
     }
 
 
@@ -46,7 +46,7 @@ def name_of(steps: Iterable[str]) -> str | None:
     name = ""
     for step in steps:
         known = (f"{name}.{step}".lstrip("."), f"{name}[].{step}", f"{name}.*")
-        if not (name := next((own for own in known if own in definitions()), "")):
+        if not (name := next((candidate for candidate in known if candidate in definitions()), "")):
             return None
     return name
 

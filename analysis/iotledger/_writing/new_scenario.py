@@ -47,8 +47,8 @@ def create(target: Path, source: Path | None = None) -> list[Path]:
     files = {}
     if source.resolve().parent == places.SCENARIOS.resolve():
         files = {
-            target.parent / own.relative_to(source.parent): own.read_bytes()
-            for own in _needed(source)
+            target.parent / needed.relative_to(source.parent): needed.read_bytes()
+            for needed in _needed(source)
         }
     elif source != FIRST:
         text = _with_paths_from(target.parent, source, text)
@@ -116,10 +116,10 @@ def _scalars(node: yaml.Node, key: str, seen: set[int]) -> Iterator[tuple[str, y
     seen.add(id(node))
     if isinstance(node, yaml.ScalarNode):
         yield key, node
-    for own in node.value if isinstance(node, yaml.SequenceNode) else ():
-        yield from _scalars(own, key, seen)
-    for name, own in node.value if isinstance(node, yaml.MappingNode) else ():
-        yield from _scalars(own, str(name.value).rpartition(".")[2], seen)
+    for child in node.value if isinstance(node, yaml.SequenceNode) else ():
+        yield from _scalars(child, key, seen)
+    for name, child in node.value if isinstance(node, yaml.MappingNode) else ():
+        yield from _scalars(child, str(name.value).rpartition(".")[2], seen)
 
 
 def _named_files(source: Path, text: str) -> Iterator[tuple[yaml.Node, str, str]]:
@@ -134,13 +134,17 @@ def _named_files(source: Path, text: str) -> Iterator[tuple[yaml.Node, str, str]
             [(value, "")] if key in FILE_FIELDS or value.endswith(".yaml") or "/" in value else []
         )
         paths += [
-            (own, colon + name) for own in (module, f"{plain}.py", f"{plain}/__init__.py") if module
+            (candidate, colon + name)
+            for candidate in (module, f"{plain}.py", f"{plain}/__init__.py")
+            if module
         ]
         for path, end in paths if key not in ("name", "question", "topic", "topics") else ():
             matches = glob.glob(
                 "*".join(map(glob.escape, MARK.split(path))), root_dir=source.parent
             )
-            if not os.path.isabs(path) and any((source.parent / own).is_file() for own in matches):
+            if not os.path.isabs(path) and any(
+                (source.parent / match).is_file() for match in matches
+            ):
                 yield node, path, end
                 break
 
@@ -148,16 +152,17 @@ def _named_files(source: Path, text: str) -> Iterator[tuple[yaml.Node, str, str]
 def _needed(source: Path) -> Iterator[Path]:
     """The files that a shipped scenario names, and those that the scenarios among them name."""
     for _, path, _ in _named_files(source, _read(source)):
-        yield (own := source.parent / path)
-        if own.parent == source.parent and own.suffix == ".yaml":
-            yield from _needed(own)
+        file = source.parent / path
+        yield file
+        if file.parent == source.parent and file.suffix == ".yaml":
+            yield from _needed(file)
 
 
 def _with_paths_from(folder: Path, source: Path, text: str) -> str:
     if folder.resolve() == source.parent.resolve():
         return text
     for node, path, end in sorted(
-        _named_files(source, text), key=lambda own: -own[0].start_mark.index
+        _named_files(source, text), key=lambda mention: -mention[0].start_mark.index
     ):
         moved = os.path.join(os.path.relpath(source.parent.resolve(), folder.resolve()), path)
         anchor = re.match(r"(&\S+\s+)?", text[node.start_mark.index :])

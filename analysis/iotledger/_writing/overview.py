@@ -88,7 +88,8 @@ def _cell(name: str, cell: Tree) -> str:
 def _machine(name: str, host: Tree) -> str:
     speed = f", speed {host['speed']}" if host["speed"] != "1" else ""
     shared = f", sharing hosts.{name}" if host["shared"] == "true" else ""
-    return f"{host['profile'].rpartition('/')[2]}, {host['cores']} {noun(host['cores'], 'cores')}{speed}{shared}"
+    profile = host["profile"].rpartition("/")[2]
+    return f"{profile}, {host['cores']} {noun(host['cores'], 'cores')}{speed}{shared}"
 
 
 def _groups(tree: Tree) -> dict[str, list[Tree]]:
@@ -98,9 +99,9 @@ def _groups(tree: Tree) -> dict[str, list[Tree]]:
         role: platform.get(f"{role}s", []) for role in ("provider", "application")
     } | tree.get("devices", {})
     return {
-        role: own if isinstance(own, list) else [own]
-        for role, own in listed.items()
-        if not isinstance(own, str)
+        role: groups if isinstance(groups, list) else [groups]
+        for role, groups in listed.items()
+        if not isinstance(groups, str)
     }
 
 
@@ -109,7 +110,10 @@ def _organizations(tree: Tree, role: str, domain: str, numbers: Iterable[int]) -
 
     @param numbers of the nodes, from 0
     """
-    by_domain = {own["name"].lower(): own["name"] for own in tree["fabric"]["organizations"]}
+    by_domain = {
+        organization["name"].lower(): organization["name"]
+        for organization in tree["fabric"]["organizations"]
+    }
     in_turn = list(by_domain.values())
     if role == "peer":
         return [by_domain[domain]]
@@ -147,13 +151,15 @@ def _of_groups(tree: Tree, role: str, in_turn: Sequence[str], numbers: set[int])
     names: list[str] = []
     begin = 0
     for group in groups[role]:
-        own = [number for number in range(begin, begin + int(group["count"])) if number in numbers]
+        members = [
+            number for number in range(begin, begin + int(group["count"])) if number in numbers
+        ]
         begin += int(group["count"])
-        if own and group.get("ledger") != "false":
+        if members and group.get("ledger") != "false":
             names += group.get("organizations") or (
                 [group["organization"]]
                 if "organization" in group
-                else [in_turn[(before + number) % len(in_turn)] for number in own]
+                else [in_turn[(before + number) % len(in_turn)] for number in members]
             )
     return names
 

@@ -21,12 +21,18 @@ from .._results import conditions
 EVENT_COUNT = f"NAME {conditions.OF_EVENTS}"
 ONLY_IN_ANSWER = (conditions.STAGE, conditions.CAUSE, conditions.ATTACKS)
 MEANINGS = {  # as in doc/results.rst and doc/limits.rst
-    "latency": "the mean (default), median, max or a percentile of the latency of successful operations",
-    "loss": "the failure rate; for MQTT, the share of messages that failed to reach their subscribers",
+    "latency": (
+        "the mean (default), median, max or a percentile of the latency of successful operations"
+    ),
+    "loss": (
+        "the failure rate; for MQTT, the share of messages that failed to reach their subscribers"
+    ),
     "success": "the success rate, which is 1 minus the failure rate",
-    "throughput": "successes per second after the warm-up (the first fifth of the traffic); for a round of a workload, "
-    "Caliper's throughput, which counts failed transactions too and has no warm-up; "
-    "in a condition, only successes after the warm-up count, even for a workload round",
+    "throughput": (
+        "successes per second after the warm-up (the first fifth of the traffic); for a round of a "
+        "workload, Caliper's throughput, which counts failed transactions too and has no warm-up; "
+        "in a condition, only successes after the warm-up count, even for a workload round"
+    ),
     **dict.fromkeys(
         conditions.USED, "the utilization of the busiest node, among all nodes or those of one role"
     ),
@@ -35,8 +41,10 @@ MEANINGS = {  # as in doc/results.rst and doc/limits.rst
     EVENT_COUNT: "how many events of that name a run has",
     conditions.STAGE: "the stage with the largest mean share of the latency",
     conditions.CAUSE: "the most frequent cause of failures",
-    conditions.ATTACKS: "which of replay, sybil, flood and revoked-certificate the broker or a device accepted at "
-    "least once, and tampered-send if a device sent with a wrong key",
+    conditions.ATTACKS: (
+        "which of replay, sybil, flood and revoked-certificate the broker or a device accepted at "
+        "least once, and tampered-send if a device sent with a wrong key"
+    ),
 }
 PARTS = (
     "keygen",
@@ -118,19 +126,20 @@ def _names(item: str, prefix: str) -> Iterator[tuple[str, str]]:
 
 
 def rows_for(name: str) -> list[Row]:
-    """The descriptions of a row as a result names it: `create.latency`, `reconnect.publisher.wait`.
-    """
+    """Describe a row of a result, such as `create.latency` or `reconnect.publisher.wait`."""
     steps = name.lower().split(".")
     wider = [steps]
     if (
         len(steps) > 2
     ):  # without the role or the unit of work before the last step, or without a cause at the end
         wider += [[*steps[:-2], steps[-1]], *(steps[:end] for end in range(len(steps) - 1, 1, -1))]
-    names = [".".join(own) for own in wider]
+    names = [".".join(kept_steps) for kept_steps in wider]
     for is_literal, candidates in ((True, names), (False, names[:1])):
-        for own in candidates:
+        for candidate in candidates:
             found = [
-                row for row in rows() if row.name.startswith("<") != is_literal and row.matches(own)
+                row
+                for row in rows()
+                if row.name.startswith("<") != is_literal and row.matches(candidate)
             ]
             if steps[0] == "devices":  # the round of their transactions
                 found = [row for row in found if row.name.startswith("<label>")]
@@ -144,8 +153,8 @@ def terms(text: str) -> list[conditions.Term]:
     try:
         if conditions.CLAUSE.fullmatch(text):
             return [
-                conditions.Term(own.text, own.statistic, own.subject, own.quantity)
-                for own in conditions.parse(text)
+                conditions.Term(clause.text, clause.statistic, clause.subject, clause.quantity)
+                for clause in conditions.parse(text)
             ]
         return [conditions.parse_term(text)]
     except ValueError:

@@ -96,10 +96,10 @@ class Repairs:
     def hide_keys(self) -> bool:
         """Whether a section or a group is gone whose keys the simulator may not have seen."""
         return any(
-            own.children
-            and not own.is_stand_in
-            and (own in self._unknown or (own.key and len(own.steps) <= 2))
-            for own in self._changed
+            changed.children
+            and not changed.is_stand_in
+            and (changed in self._unknown or (changed.key and len(changed.steps) <= 2))
+            for changed in self._changed
         )
 
     def read(self, message: str) -> Problem:
@@ -117,7 +117,7 @@ class Repairs:
                 value, missing = inner, missing[1:]
             if value.kind in (LIST, SCALAR):
                 value, missing = (
-                    next((own for own in value.children if got and own.text == got), value),
+                    next((child for child in value.children if got and child.text == got), value),
                     [],
                 )
         return Problem(key, said.get("expected", ""), got, said.get("hint", ""), value, missing)
@@ -126,9 +126,9 @@ class Repairs:
         """The value that names another file, such as Caliper's."""
         return next(
             (
-                own
-                for own in self._draft.root.walk()
-                if own.text and os.path.basename(own.text) == os.path.basename(file)
+                value
+                for value in self._draft.root.walk()
+                if value.text and os.path.basename(value.text) == os.path.basename(file)
             ),
             None,
         )
@@ -143,7 +143,10 @@ class Repairs:
         if problem.got.startswith(NO_SITE):
             return self._may_have_had_site(_stem(problem.got.removeprefix(NO_SITE)))
         if problem.expected.startswith("a key that goes with"):
-            return any(own.parent is self._draft.root and own.kind == MAP for own in self._changed)
+            return any(
+                changed.parent is self._draft.root and changed.kind == MAP
+                for changed in self._changed
+            )
         if problem.expected == UNKNOWN and keys.fields_of(
             keys.name_of(value.steps[:-1]) or "?" * len(value.steps[1:])
         ):
@@ -161,12 +164,15 @@ class Repairs:
             return True
         if stem == "peer":
             return any(
-                "organizations" in own.steps[1:2] and own.key in (None, "name", "organizations")
-                for own in self._changed
+                "organizations" in changed.steps[1:2]
+                and changed.key in (None, "name", "organizations")
+                for changed in self._changed
             )
         return any(
-            own.is_stand_in and own.kind == MAP and (len(own.steps) == 1 or f"{stem}s" == own.key)
-            for own in self._changed
+            changed.is_stand_in
+            and changed.kind == MAP
+            and (len(changed.steps) == 1 or f"{stem}s" == changed.key)
+            for changed in self._changed
         )
 
     def _names_doubted_node(self, problem: Problem, value: Value) -> bool:
@@ -178,11 +184,11 @@ class Repairs:
             "(?i)organi[sz]ation|MSP", problem.expected
         ):
             return any(
-                "organizations" in own.steps
-                and own.key != "peers"
-                and value not in own.lineage
-                and value.steps[:2] != own.steps[:2]
-                for own in self._changed
+                "organizations" in changed.steps
+                and changed.key != "peers"
+                and value not in changed.lineage
+                and value.steps[:2] != changed.steps[:2]
+                for changed in self._changed
             )
         return steps[-1] in NAME_DEVICES and "device" in self._doubted
 
@@ -216,8 +222,8 @@ class Repairs:
         if changed in self._unknown:
             return False
         if any(
-            problem.key.endswith(f".{own}") and f"{own}s" in changed.steps
-            for own in ("service", "topic")
+            problem.key.endswith(f".{field}") and f"{field}s" in changed.steps
+            for field in ("service", "topic")
         ):
             return True  # it may be gone from its list
         if problem.key.endswith((".operation", ".operations")) and {
@@ -225,7 +231,14 @@ class Repairs:
             "operations",
         } & set(changed.steps[:2]):
             return True
-        entry = next((own for own in changed.lineage[:-1] if own.key is None and own.parent), None)
+        entry = next(
+            (
+                ancestor
+                for ancestor in changed.lineage[:-1]
+                if ancestor.key is None and ancestor.parent
+            ),
+            None,
+        )
         is_near = (
             entry in value.lineage
             if entry
@@ -260,13 +273,15 @@ class Repairs:
         if problem.expected.startswith(NO_SECTION) and self._add_stand_in(
             self._draft.root, [problem.key]
         ):
-            return True  # the error is at the section that needs this one, whose keys are still to be read
+            # The error is at the section that needs this one, whose keys are still to be read.
+            return True
         if (
             problem.key == "workload"
             and problem.expected.startswith(NO_SECTION)
             and self._add_stand_in(self._draft.root, ["serve"])
         ):
-            return True  # the example of a workload does not fit the chaincode, and a served ledger needs none
+            # The example of a workload does not fit the chaincode, and a served ledger needs none.
+            return True
         if problem.missing and self._add_stand_in(value, problem.missing):
             return True
         if not value.parent:
@@ -319,7 +334,7 @@ class Repairs:
                 return False
         else:
             sections, key = [], ".".join(
-                meant[1] if own == problem.got else own for own in value.key.split(".")
+                meant[1] if step == problem.got else step for step in value.key.split(".")
             )
         parent = self._draft.root if sections else value.parent
         for step in sections:
@@ -339,8 +354,8 @@ class Repairs:
             return None
         if value.kind == SCALAR and problem.expected.startswith("one of "):
             choices = {
-                own.lower(): own
-                for own in re.split(", | or ", problem.expected.removeprefix("one of "))
+                choice.lower(): choice
+                for choice in re.split(", | or ", problem.expected.removeprefix("one of "))
             }
             if near := difflib.get_close_matches(value.text.lower(), choices, 1):
                 return choices[near[0]]
@@ -364,9 +379,9 @@ class Repairs:
             and not (value.is_stand_in and value.key is None)
         ):
             self._lost_texts += [
-                own.text for own in value.walk() if own.text and "nodes" in own.steps
+                inner.text for inner in value.walk() if inner.text and "nodes" in inner.steps
             ] or [""]
-        words = {own.key for own in value.walk() if own.key} | {steps[-1]}
+        words = {inner.key for inner in value.walk() if inner.key} | {steps[-1]}
         is_unknown = value in self._unknown
         is_group = steps[0] == "devices" and len(steps) == 2
         if not (

@@ -39,8 +39,7 @@ class Effort(NamedTuple):
         return cls(len(costs) * times, round(sum(costs) * times, 1), round(max(costs), 1))
 
     def duration(self, jobs: int) -> str:
-        """How long the command `run` takes with some runs at a time, to one digit: `20 s`, `3 min`.
-        """
+        """How long `run` takes with some runs at a time, to one digit: `20 s`, `3 min`."""
         seconds = REPORT_SECONDS + max(self.total / jobs, self.longest)
         factor, unit = (
             (3600, "h") if seconds >= 3300 else (60, "min") if seconds >= 55 else (1, "s")
@@ -49,8 +48,7 @@ class Effort(NamedTuple):
 
 
 def scenarios() -> list[tuple[str, str, Effort | None]]:
-    """The name, question and effort of each. One that was added to the folder later has no effort.
-    """
+    """The name, question and effort of each. One added to the folder later has no effort."""
     efforts = json.loads(ESTIMATES.read_text(encoding="utf-8"))
     return [
         (
@@ -65,20 +63,26 @@ def scenarios() -> list[tuple[str, str, Effort | None]]:
 def estimates_text(load: Callable[[str], Any]) -> str:
     """What the file ESTIMATES should contain. @param load `_core.Scenario.load`"""
     loaded = ((path.stem, load(str(path))) for path in _paths())
-    lines = (f' "{name}": {json.dumps(Effort.of(own, expand(own)))}' for name, own in loaded)
+    lines = (
+        f' "{name}": {json.dumps(Effort.of(scenario, expand(scenario)))}'
+        for name, scenario in loaded
+    )
     return "{\n" + ",\n".join(lines) + "\n}\n"
 
 
 def _set_up_seconds(scenario: Any, point: Point) -> float:
     if not scenario.has("fabric") and "execution: real" not in point.yaml:
         return 0.0
-    own = scenario.at_point(point.values)
-    seconds = LEDGER_SECONDS + len(own.nodes) * LEDGER_NODE_SECONDS if own.has("fabric") else 0.0
-    if own.has("keyVerification") and (own.get("crypto.execution"), own.get("crypto.keyType")) == (
-        "real",
-        "rsa",
-    ):
-        seconds += int(own.get("keyVerification.devices")) * RSA_KEY_SECONDS
+    at_point = scenario.at_point(point.values)
+    seconds = (
+        LEDGER_SECONDS + len(at_point.nodes) * LEDGER_NODE_SECONDS
+        if at_point.has("fabric")
+        else 0.0
+    )
+    if at_point.has("keyVerification"):
+        crypto = at_point.get("crypto.execution"), at_point.get("crypto.keyType")
+        if crypto == ("real", "rsa"):
+            seconds += int(at_point.get("keyVerification.devices")) * RSA_KEY_SECONDS
     return seconds
 
 
