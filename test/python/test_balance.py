@@ -34,8 +34,10 @@ async def reader(node):
 FULL_QUEUE = """
 network: { fidelity: message }
 mqtt: { maxQueuedMessages: 100 }
-devices: { duration: 3min, sensor: { program: "parts:sensor" }, \
-reader: { program: "parts:reader" } }
+devices:
+  duration: 3min
+  sensor: { program: "parts:sensor" }
+  reader: { program: "parts:reader" }
 faults: [{ type: link-down, node: reader1, at: 2s, until: 40s }]
 """
 HANDSHAKES = """
@@ -418,9 +420,9 @@ def test_random_scenarios_see_a_balance_that_does_not_add_up():
     text = """
 devices:
   duration: 20s
-  talker: {program: "random_programs:talker",
-           parameters: {topic: alarm, qos: 1, interval: 1, burst: 3, \
-retain: false, is_numbered: true}}
+  talker:
+    program: "random_programs:talker"
+    parameters: {topic: alarm, qos: 1, interval: 1, burst: 3, retain: false, is_numbered: true}
   listener: {program: "random_programs:listener", parameters: {topics: [alarm], qos: 1}}
 faults: [{type: restart, node: broker, at: 10s}]"""
     assert trial.find_fault(text, thorough=False) == ""

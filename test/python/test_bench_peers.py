@@ -18,13 +18,17 @@ devices = int(options["devices"])
 messages = int(options["rounds"]) * (1 + 3 * devices)
 us = {{"verification-round": 1.5 + devices * 1e-4 if options.get("packets") == "false" else 40,
       "simgrid-round": 2 + devices * 0.01, "bare-tcp-round": 200}}[name]
-print(json.dumps(dict(messages=messages, cpu_s=messages * us * 1e-6, \
-rss_bytes=1, compiler="GCC 1.2",
+print(json.dumps(dict(messages=messages, cpu_s=messages * us * 1e-6,
+                      rss_bytes=1, compiler="GCC 1.2",
                       peer="SimGrid version 3.4" if name == "simgrid-round" else "")))
 """
 SCENARIO = """
-cpu = 90 if "million" in options["scenario"] \
-else 0.8 if options["network.fidelity"] == '"message"' else 5
+if "million" in options["scenario"]:
+    cpu = 90
+elif options["network.fidelity"] == '"message"':
+    cpu = 0.8
+else:
+    cpu = 5
 print(json.dumps(dict(cpu_s=cpu, wall_s=1, simulated_s=1, events=1, rss_bytes=7 * 1024 ** 3)))
 """
 DRIVER = """
@@ -33,11 +37,13 @@ cores = int(sys.argv[-1]) if "--cores" in sys.argv else 0
 out.mkdir()
 (out / "telemetry.csv").write_text(str({table}))
 (out / "rows").write_bytes(b"x" * 2**20)
-os.link(out / "rows", out / "again") if "older" not in sys.argv[0] \
-else (out / "again").write_bytes(b"x" * 2**20)
-(out / "manifest.json").write_text(json.dumps(dict(format=1, files=dict(), \
-scenario=dict(), cpuSeconds=-1,
-                                                   wallSeconds=(8, 9, {two})[cores])))
+if "older" in sys.argv[0]:
+    (out / "again").write_bytes(b"x" * 2**20)
+else:
+    os.link(out / "rows", out / "again")
+manifest = dict(format=1, files=dict(), scenario=dict(), cpuSeconds=-1,
+                wallSeconds=(8, 9, {two})[cores])
+(out / "manifest.json").write_text(json.dumps(manifest))
 """
 START = """#!{python} -S
 import json, os, pathlib, sys

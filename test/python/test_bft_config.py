@@ -12,8 +12,9 @@ LOAD = """
 network: { fidelity: message }
 crypto: { execution: modelled }
 workload:
-  rounds: [{ label: w, operation: CreateAsset, txNumber: 30, \
-rateControl: { type: fixed-rate, opts: { tps: 20 } } }]
+  rounds:
+    - { label: w, operation: CreateAsset, txNumber: 30,
+        rateControl: { type: fixed-rate, opts: { tps: 20 } } }
 """
 BOTH = "sweep: { fabric.OrdererType: [etcdraft, BFT] }"
 TIMER = "fabric.SmartBFT.RequestBatchMaxInterval"
@@ -63,8 +64,8 @@ Profiles:
         RequestPoolSize: 5000
         LeaderHeartbeatCount: 10
       ConsenterMapping:
-        - &One { ID: 1, Host: a, Port: 7050, MSPID: OrdererMSP, Identity: i, \
-ClientTLSCert: c, ServerTLSCert: s }
+        - &One { ID: 1, Host: a, Port: 7050, MSPID: OrdererMSP, Identity: i,
+                 ClientTLSCert: c, ServerTLSCert: s }
         - { <<: *One, ID: 2, Host: b }
         - { <<: *One, ID: 3, Host: c }
         - { <<: *One, ID: 4, Host: d }

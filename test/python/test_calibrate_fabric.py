@@ -28,13 +28,17 @@ EXAMPLE = Path(__file__).resolve().parents[2] / "examples" / "calibrate"
 OF_PEER = ("validation", "commit", "endorsement", "chaincode")
 NETWORK = """
 name: mine
-network: { fidelity: message, transport: tls, topology: { type: star }, \
-link: { rate: 1Gbps, delay: 1ms } }
+network:
+  fidelity: message
+  transport: tls
+  topology: { type: star }
+  link: { rate: 1Gbps, delay: 1ms }
 fabric: { organizations: 2, orderers: 1, BatchTimeout: 200ms }
 workload:
   clients: 2
-  rounds: [{ label: create, operation: CreateAsset, txNumber: 150, \
-rateControl: { type: poisson, opts: { tps: 30 } } }]
+  rounds:
+    - { label: create, operation: CreateAsset, txNumber: 150,
+        rateControl: { type: poisson, opts: { tps: 30 } } }
 """
 HEAD = "Name,Succ,Fail,Avg Latency (s),Throughput (TPS)\n"
 

@@ -28,8 +28,8 @@ EXAMPLE = Path(__file__).parents[2] / "examples" / "caliper"
 LEDGER = {"organizations": [{"name": "Org1", "peers": 1}], "orderers": 1, "BatchTimeout": "200ms"}
 MODULE = """\
 const { WorkloadModuleBase, CaliperUtils } = require('@hyperledger/caliper-core');
-const call = (contractFunction, ...contractArguments) => \
-({ contractId: 'basic', contractFunction, contractArguments });
+const call = (contractFunction, ...contractArguments) =>
+    ({ contractId: 'basic', contractFunction, contractArguments });
 const create = (id) => call('CreateAsset', id, 'blue', '5', 'Ada', '300');
 const say = (value) => console.log(JSON.stringify(value));
 let count = 0;
@@ -141,8 +141,9 @@ def test_only_the_requests_of_the_round_itself_count_and_the_module_gets_their_r
             rounds=[{"txNumber": 3}],
             submit="""const all = await this.send(['a', 'b', 'absent'].map(
                       (id) => ({ ...call('ReadAsset', id), readOnly: true })));
-                  say(all.map((reply) => [reply.GetStatus(), \
-reply.GetResult().length && JSON.parse(reply.GetResult()).ID]));
+                  say(all.map((reply) => [
+                      reply.GetStatus(),
+                      reply.GetResult().length && JSON.parse(reply.GetResult()).ID]));
                   const last = await this.send(create('c'));
                   say([last.GetID().length, last.GetTimeFinal() - last.GetTimeCreate()]);""",
             clean_up="this.send(call('DeleteAsset', 'a'));",
@@ -208,8 +209,8 @@ def test_random_numbers_follow_from_seed_run_and_worker(tmp_path):
         tmp_path,
         workers=2,
         initialize="""const crypto = require('crypto');
-        say([Math.random(), crypto.randomUUID(), crypto.randomBytes(8).toString('hex'), \
-crypto.randomInt(1e9),
+        say([Math.random(), crypto.randomUUID(), crypto.randomBytes(8).toString('hex'),
+             crypto.randomInt(1e9),
              crypto.webcrypto.getRandomValues(new Uint32Array(2)).join()]);""",
     )
     first, again, other = (run(tmp_path, written, run=number)[1] for number in (1, 1, 2))
@@ -220,8 +221,8 @@ crypto.randomInt(1e9),
 
 def test_arguments_keep_their_types_and_order_in_the_resolved_scenario(tmp_path):
     scenario(tmp_path, initialize="say(this.roundArguments);")
-    arguments = """{ <<: *shared, text: "100", flag: True, word: 'false', \
-hex: 0x10, big: 1_000, none: null, empty: '',
+    arguments = """{ <<: *shared, text: "100", flag: True, word: 'false',
+        hex: 0x10, big: 1_000, none: null, empty: '',
         zip: '007', json: '{"a": 1}', quote: "it's", inner: { z: [1, "2", 1.5], a: é } }"""
     (tmp_path / "bench.yaml").write_text(
         f"""shared: &shared {{ number: 100, text: 5 }}
@@ -279,15 +280,14 @@ def test_the_network_file_names_channels_contracts_and_identities_that_all_worke
         rounds=[{"txNumber": 2}],
         submit="""
         for (const more of [{}, { invokerIdentity: 'max', contractId: 'other' },
-                            { invokerMspId: 'MillMSP', channel: 'south' }, \
-{ invokerIdentity: 'eve' },
-                            { contractId: 'absent' }]) {
-            await this.send({ ...call('Who'), transientMap: { note: 'é' }, \
-readOnly: true, ...more })
+                            { invokerMspId: 'MillMSP', channel: 'south' },
+                            { invokerIdentity: 'eve' }, { contractId: 'absent' }]) {
+            await this.send({ ...call('Who'), transientMap: { note: 'é' },
+                              readOnly: true, ...more })
                 .then((reply) => say(reply.GetResult().toString()), (error) => say(error.message));
         }
-        await this.send({ ...call('Who'), transientMap: { note: '' }, \
-targetPeers: ['peer0.mill.example.com'] });""",
+        await this.send({ ...call('Who'), transientMap: { note: '' },
+                          targetPeers: ['peer0.mill.example.com'] });""",
     )
 
     class Who:
@@ -346,11 +346,11 @@ def test_a_module_sees_a_crash_and_the_time_limit_ends_its_round(tmp_path):
     [
         (
             {"submit": "null.x;"},
-            r"load.js, round r0, worker 0: TypeError: .* at .*submitTransaction \(.*load.js:9:",
+            r"load.js, round r0, worker 0: TypeError: .* at .*submitTransaction \(.*load.js:10:",
         ),
         (
             {"initialize": "setTimeout(() => { throw new RangeError('late'); }, 50);"},
-            r"RangeError: late \| at .*load.js:8:",
+            r"RangeError: late \| at .*load.js:9:",
         ),
         (
             {"initialize": "await new Promise(() => {});"},
@@ -358,9 +358,9 @@ def test_a_module_sees_a_crash_and_the_time_limit_ends_its_round(tmp_path):
         ),
         (
             {"submit": "for (;;) {}", "moduleTimeout": "2s"},
-            r"workload.moduleTimeout, 2s \| at submitTransaction \(.*load.js:9:",
+            r"workload.moduleTimeout, 2s \| at submitTransaction \(.*load.js:10:",
         ),
-        ({"submit": "process.exit(3);"}, r"process.exit\(3\).*load.js:9:"),
+        ({"submit": "process.exit(3);"}, r"process.exit\(3\).*load.js:10:"),
         ({"submit": "process.reallyExit(4);"}, "Node.js has ended with exit code 4"),
         (
             {
@@ -468,8 +468,11 @@ def test_settings_come_from_memory_the_environment_and_caliper_yaml(tmp_path, mo
         initialize="""const { ConfigUtil } = require('@hyperledger/caliper-core');
         ConfigUtil.set('caliper-own-set', [1]);
         for (const name of ['set', 'size', 'absent', 'color']) {
-            try { say(ConfigUtil.get(`caliper-own-${name}`, 'none')); } \
-catch (error) { say(error.message); }
+            try {
+                say(ConfigUtil.get(`caliper-own-${name}`, 'none'));
+            } catch (error) {
+                say(error.message);
+            }
         }""",
     )
     assert [value for _, _, value in run(tmp_path, written)[1]] == [
@@ -554,8 +557,8 @@ def test_a_workspace_calls_real_chaincode_with_one_command(quick, examples):  # 
         examples,
         submit="await this.send(call('Record', 'meter', '230'));",
         clean_up="""
-        say(JSON.parse((await this.send({ ...call('Readings', 'meter'), \
-readOnly: true })).GetResult()).length);""",
+        const reply = await this.send({ ...call('Readings', 'meter'), readOnly: true });
+        say(JSON.parse(reply.GetResult()).length);""",
     )
     (examples / "bench.yaml").write_text(
         json.dumps(

@@ -15,8 +15,10 @@ network:
   topology:
     type: sites
     delays: 5ms
-    sites: [{ name: field, nodes: publisher1 }, { name: barn, nodes: publisher2 }, \
-{ name: office, nodes: "*" }]
+    sites:
+      - { name: field, nodes: publisher1 }
+      - { name: barn, nodes: publisher2 }
+      - { name: office, nodes: "*" }
 mqtt: { noDelay: true }
 traffic: { duration: 40s, publishers: { count: 3, interval: 2s } }
 """
@@ -197,8 +199,8 @@ def test_a_slow_leader_adds_a_round_trip_to_ordering():
     fabric: { orderers: 3, BatchSize: { MaxMessageCount: 1 } }
     workload:
       rounds:
-        - { label: a, operation: CreateAsset, txDuration: 20, \
-rateControl: { type: fixed-rate, opts: { tps: 1 } } }
+        - { label: a, operation: CreateAsset, txDuration: 20,
+            rateControl: { type: fixed-rate, opts: { tps: 1 } } }
     """
 
     def latency(fidelity, *faults):

@@ -24,8 +24,9 @@ results: { handshakes: true }
 hosts: { publisher: { profile: esp32, battery: 2400mAh } }
 keyVerification: { devices: 3, rounds: 1 }
 traffic: { duration: 20s, publishers: { count: 2, interval: 500ms } }
-faults: [{ type: tamper-key, device: 1, target: 2 }, \
-{ type: crash, node: broker, at: 5s, until: 8s }]
+faults:
+  - { type: tamper-key, device: 1, target: 2 }
+  - { type: crash, node: broker, at: 5s, until: 8s }
 """,
     "cell": """
 wifi: { hall: { nodes: publisher*, background: { stations: 1, rate: 100kbps } } }
@@ -41,10 +42,10 @@ network: { fidelity: message }
 fabric: { orderers: 3, channels: 2, BatchTimeout: 200ms }
 workload:
   rounds:
-    - { label: make, operation: CreateAsset, txNumber: 40, \
-rateControl: { type: fixed-rate, opts: { tps: 2 } } }
-    - { label: too far, operation: ReadAsset, txNumber: 43, \
-rateControl: { type: fixed-rate, opts: { tps: 20 } } }
+    - { label: make, operation: CreateAsset, txNumber: 40,
+        rateControl: { type: fixed-rate, opts: { tps: 2 } } }
+    - { label: too far, operation: ReadAsset, txNumber: 43,
+        rateControl: { type: fixed-rate, opts: { tps: 20 } } }
 faults: [{ type: crash, node: leader, at: 2s }, { type: restart, node: orderer1, at: 1h }]
 """,
     "streams": """

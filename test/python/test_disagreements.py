@@ -275,8 +275,9 @@ network: { fidelity: message }
 fabric: { orderers: 1, chaincode: "dice:Dice" }
 workload:
   operations: { roll: { function: roll } }
-  rounds: [{ label: roll, operation: roll, txNumber: 3, \
-rateControl: { type: fixed-rate, opts: { tps: 5 } } }]
+  rounds:
+    - { label: roll, operation: roll, txNumber: 3,
+        rateControl: { type: fixed-rate, opts: { tps: 5 } } }
 sweep: { fabric.BatchTimeout: [1s, 2s] }
 """
     )

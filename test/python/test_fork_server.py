@@ -106,8 +106,10 @@ def test_a_command_starts_one_interpreter_for_all_runs_and_loads_no_slow_library
 import sys
 from iotledger.cli import main
 started = []
-sys.addaudithook(lambda event, arguments: event == "subprocess.Popen" \
-and started.append(arguments[0]))
+def record_start(event, arguments):
+    if event == "subprocess.Popen":
+        started.append(arguments[0])
+sys.addaudithook(record_start)
 assert main(["run", "quickstart", "--set", "network.fidelity=message"]) == 0
 print(started.count(sys.executable), sorted({"matplotlib", "rich", "scipy"} & sys.modules.keys()))
 """

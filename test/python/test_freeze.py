@@ -19,8 +19,9 @@ fabric: { orderers: 3, BatchTimeout: 500ms }
 workload:
   workers: 2
   clients: 2
-  rounds: [{ label: a, operation: CreateAsset, txDuration: 25, \
-rateControl: { type: fixed-rate, opts: { tps: 2 } } }]
+  rounds:
+    - { label: a, operation: CreateAsset, txDuration: 25,
+        rateControl: { type: fixed-rate, opts: { tps: 2 } } }
 """
 PLATFORM = """
 fabric: { BatchTimeout: 500ms }
@@ -28,8 +29,9 @@ storage: { objects: { nodes: 2 }, queue: { brokers: 2, replicas: 2 } }
 platform:
   duration: 20s
   providers: [{ services: a }, { services: b }]
-  applications: [{ service: a, interval: 2s, data: objects }, \
-{ service: b, interval: 2s, data: queue }]
+  applications:
+    - { service: a, interval: 2s, data: objects }
+    - { service: b, interval: 2s, data: queue }
 """
 GATEWAYS = """
 fabric: { BatchTimeout: 500ms }

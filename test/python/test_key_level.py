@@ -234,8 +234,9 @@ network: { fidelity: message }
 fabric: { organizations: 2, orderers: 1, chaincode: key-value }
 workload:
   operations: { set: { function: SetEP, arguments: [b, Org2MSP] } }
-  rounds: [{ label: set, operation: set, txNumber: 1, \
-rateControl: { type: fixed-rate, opts: { tps: 1 } } }]
+  rounds:
+    - { label: set, operation: set, txNumber: 1,
+        rateControl: { type: fixed-rate, opts: { tps: 1 } } }
 """
     )
     il.run(tmp_path / "set.yaml", out=tmp_path / "out", export_blocks=True)

@@ -13,8 +13,10 @@ from test_doc import ROOT
 
 TEXT = """
 network: {fidelity: message, links: [{nodes: subscriber1, rate: 1Mbps}]}
-traffic: {duration: 2s, publishers: [{count: 2, payload: 10B}, {topic: "007", payload: 20B}], \
-subscribers: {count: 3}}
+traffic:
+  duration: 2s
+  publishers: [{count: 2, payload: 10B}, {topic: "007", payload: 20B}]
+  subscribers: {count: 3}
 sweep: {traffic.startSpread: [1s, 2s]}
 """
 

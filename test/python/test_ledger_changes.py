@@ -16,8 +16,9 @@ network: { fidelity: message, link: { rate: 1Gbps, delay: 1ms } }
 fabric: { organizations: [{ name: Org1 }, { name: Org2 }], orderers: 3, BatchTimeout: 200ms }
 workload:
   clients: 2
-  rounds: [{ label: make, operation: CreateAsset, txDuration: 15, \
-rateControl: { type: fixed-rate, opts: { tps: 4 } } }]
+  rounds:
+    - { label: make, operation: CreateAsset, txDuration: 15,
+        rateControl: { type: fixed-rate, opts: { tps: 4 } } }
 """
 
 

@@ -190,10 +190,9 @@ def test_reading_a_sweep_allocates_in_proportion_to_its_longest_list():
         import sys
         from iotledger import _core
         values = [f"{number + 1}ms" for number in range(int(sys.argv[1]))]
-        scenario = _core.Scenario.parse("traffic: { publishers: {count: 1} }\\n\
-sweep: { network.link.delay: [%s] }"
-                                        % ", ".join(values), "f" * 4000)  \
-# each value has a copy of the file's name
+        text = "traffic: { publishers: {count: 1} }\\nsweep: { network.link.delay: [%s] }"
+        # Each value has a copy of the file's name.
+        scenario = _core.Scenario.parse(text % ", ".join(values), "f" * 4000)
         for value in values:
             scenario.at_point({"network.link.delay": value})"""
 

@@ -406,14 +406,14 @@ Profiles:
 test:
   workers: { number: 2 }
   rounds:
-    - { label: a, txNumber: 4, workload: { module: create.js }, \
-rateControl: { type: record-rate, opts: {
-        pathTemplate: /tmp/own-<C>,
-        rateController: { type: replay-rate, opts: { pathTemplate: rates/<C>/times-<R> } } } } }
+    - { label: a, txNumber: 4, workload: { module: create.js },
+        rateControl: { type: record-rate, opts: {
+          pathTemplate: /tmp/own-<C>,
+          rateController: { type: replay-rate, opts: { pathTemplate: rates/<C>/times-<R> } } } } }
     - { label: b, txNumber: 4, workload: { module: create.js },
         rateControl: { type: replay-rate, opts: { pathTemplate: /tmp/own-<C> } } }
-    - { label: c, txNumber: 4, workload: { module: create.js }, \
-rateControl: { type: "pace:steady" } }
+    - { label: c, txNumber: 4, workload: { module: create.js },
+        rateControl: { type: "pace:steady" } }
 """,
     "bench/rates/0/times-0": "0\n100\n",
     "bench/rates/1/times-0": "50\n700\n",

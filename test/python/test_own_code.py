@@ -155,8 +155,8 @@ class Meter:
 async def other(node):
     node.record(value=100)
 
-study = il.sweep({"devices": {"meter": {"program": Meter}}}, \
-{"devices.meter.program": [Meter, other]}, out="out")
+study = il.sweep({"devices": {"meter": {"program": Meter}}},
+                 {"devices.meter.program": [Meter, other]}, out="out")
 print(*study.devices["value"])
 """
 
@@ -439,8 +439,8 @@ def test_an_interrupt_ends_a_run_that_would_last(scenario, tmp_path):
         threading.Thread(target=stop, daemon=True).start()
         for how in ("Ctrl-C", "an editor"):
             try:
-                il.run({scenario}, on={{"MqttBroker.Connected": \
-lambda _: print("runs", flush=True)}}
+                il.run({scenario},
+                       on={{"MqttBroker.Connected": lambda _: print("runs", flush=True)}}
                        if "program" in {scenario!r} else print("runs", flush=True))
             except KeyboardInterrupt:
                 print(how, "then", len(il.run({{"keyVerification": {{"rounds": 1}}}}).operations))

@@ -230,8 +230,8 @@ def test_a_leader_without_a_majority_steps_down(fidelity):
     fabric: { orderers: 3, BatchTimeout: 500ms }
     workload:
       rounds:
-        - { label: a, operation: CreateAsset, txDuration: 30,\
- rateControl: { type: fixed-rate, opts: { tps: 3 } } }
+        - { label: a, operation: CreateAsset, txDuration: 30,
+            rateControl: { type: fixed-rate, opts: { tps: 3 } } }
     """
         )
         .set("network.fidelity", fidelity)

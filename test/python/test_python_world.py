@@ -43,8 +43,10 @@ def test_runs_in_threads_write_what_they_write_alone_while_another_thread_reads_
     source = """
         from concurrent.futures import ThreadPoolExecutor
 
-        plant = {"traffic": {"duration": "2s", "publishers": {"count": 100}},\
- "network": {"transport": "tls"}}
+        plant = {
+            "traffic": {"duration": "2s", "publishers": {"count": 100}},
+            "network": {"transport": "tls"},
+        }
 
         def files(run):
             return il.run(plant, run).manifest["files"]
@@ -110,8 +112,9 @@ def test_a_run_may_begin_while_another_thread_imports_its_parts(tmp_path):
     source = """
         import sys, threading
         sys.importing, sys.begun = threading.Event(), threading.Event()
-        other = threading.Thread(target=il.run,\
- args=({"devices": {"meter": {"program": "slow:meter"}}},))
+        other = threading.Thread(
+            target=il.run, args=({"devices": {"meter": {"program": "slow:meter"}}},)
+        )
         other.start()
         sys.importing.wait()
         print(len(il.run(PLANT).telemetry))
@@ -128,8 +131,8 @@ def test_results_from_a_process_pool_outlive_it(tmp_path):
             results = list(pool.map(il.run, [PLANT, PLANT], [1, 2]))
             study = pool.submit(il.sweep, PLANT, repetitions=2).result()
             error = pool.submit(il.sweep, {"devices": {"a": {"program": repr}}}).exception()
-        print([len(result.telemetry) for result in (*results, study)],\
- type(error).__name__, len(error.failures))
+        print([len(result.telemetry) for result in (*results, study)],
+              type(error).__name__, len(error.failures))
         """
     assert script(source, tmp_path) == "[30, 30, 60] SweepError 1\n"
 

@@ -17,8 +17,9 @@ fabric: { startDate: %s, organizations: 2, orderers: 1, BatchTimeout: 100ms }
 workload:
   sdk: %s
   operations: { tell: { function: tell, arguments: ["${time}"] } }
-  rounds: [{ label: r, operation: tell, txNumber: 1,\
- rateControl: { type: fixed-rate, opts: { tps: 1 } } }]
+  rounds:
+    - { label: r, operation: tell, txNumber: 1,
+        rateControl: { type: fixed-rate, opts: { tps: 1 } } }
 """
 SEEN = []
 

@@ -23,8 +23,9 @@ network: { fidelity: message, link: { rate: 1Gbps, delay: 1ms } }
 crypto: { execution: modelled }
 fabric: { organizations: [{ name: Org1 }, { name: Org2 }], orderers: 3, BatchTimeout: 2s }
 workload:
-  rounds: [{ label: make, operation: CreateAsset, txDuration: 14,\
- rateControl: { type: fixed-rate, opts: { tps: 2 } } }]
+  rounds:
+    - { label: make, operation: CreateAsset, txDuration: 14,
+        rateControl: { type: fixed-rate, opts: { tps: 2 } } }
 """
 QUEUE = """
 network: { fidelity: message, link: { rate: 1Gbps, delay: 5ms } }

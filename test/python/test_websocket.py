@@ -197,8 +197,11 @@ def test_a_trace_follows_a_message_through_its_frames(fidelity):
 def test_the_number_of_cores_changes_no_row(quick):
     scenario = il.Scenario.parse(
         """
-        network: { fidelity: message, transport: tls, topology: { type: star },\
- trunk: { delay: 5ms } }
+        network:
+          fidelity: message
+          transport: tls
+          topology: { type: star }
+          trunk: { delay: 5ms }
         mqtt: { webSocket: true, bridgedBrokers: 2 }
         traffic: { duration: 3s, publishers: { count: 20, interval: 1s } }"""
     )

@@ -52,8 +52,8 @@ fabric:
   EtcdRaft: { ElectionTick: 30, HeartbeatTick: 20 }
 workload:
   rounds:
-    - { label: a, operation: CreateAsset, txNumber: 5,\
- rateControl: { type: fixed-rate, opts: { tps: 5 } } }
+    - { label: a, operation: CreateAsset, txNumber: 5,
+        rateControl: { type: fixed-rate, opts: { tps: 5 } } }
     - { label: b, operation: ReadAsset, txDuration: 2s, rateControl: { type: fixed-load } }
 traffic:
   duration: 2min
@@ -613,8 +613,9 @@ def test_a_row_of_nodes_lists_only_the_organizations_that_get_one():
     scenario = il.Scenario.parse(
         """
         fabric: { organizations: 16 }
-        devices: { a: { program: "plant:sensor", count: 2 },\
- b: { program: "plant:sensor", count: 3 } }
+        devices:
+          a: { program: "plant:sensor", count: 2 }
+          b: { program: "plant:sensor", count: 3 }
         workload: { clients: 10, rounds: [{ label: a, operation: CreateAsset, txNumber: 1,
                                             rateControl: { type: fixed-rate } }] }"""
     )
@@ -636,9 +637,11 @@ def test_the_organizations_of_devices_are_those_that_sign_their_transactions():
         """
         network: { fidelity: message }
         fabric: { organizations: 3, orderers: 1, chaincode: "own:Code" }
-        devices: { duration: 5s, z: { program: "own:sensor" },\
- b: { program: "own:sensor", organization: Org3 },
-                   a: { program: "own:sensor", ledger: true } }"""
+        devices:
+          duration: 5s
+          z: { program: "own:sensor" }
+          b: { program: "own:sensor", organization: Org3 }
+          a: { program: "own:sensor", ledger: true }"""
     )
 
     rows = {row[0]: row[-1] for row in overview.node_rows(scenario.core)}

@@ -13,40 +13,46 @@ from test_fabric_programs import CHAINCODE
 APPLICATION = """
 const { client, network } = require(process.argv[1])(process.argv[2]);
 const endorse = (key, options) =>
-    network.getContract('Counter').newProposal('add', { arguments: [key, '1'], ...options })\
-.endorse();
+    network.getContract('Counter')
+        .newProposal('add', { arguments: [key, '1'], ...options })
+        .endorse();
 const alone = { endorsingOrganizations: ['Org1MSP'] };
 Promise.all([endorse('door'), endorse('door'), endorse('door'), endorse('own', alone)])
-    .then((all) => Promise.all(all.map(async (own) =>\
- (await (await own.submit()).getStatus()).code)))
+    .then((all) => Promise.all(all.map(async (transaction) =>
+        (await (await transaction.submit()).getStatus()).code)))
     .then((codes) => console.log(JSON.stringify(codes))).finally(() => client.close());
 """
 ENROLLED = """
 const { Gateway } = require('fabric-network-2');
-const profile = require(`${process.argv[2]}/peerOrganizations/\
-org1.example.com/connection-org1.json`);
-require(process.argv[1])(profile, { enrollmentID: 'meter7', affiliation: 'org1' })\
-.then(async ({ identity }) => {
+const profile = require(
+    `${process.argv[2]}/peerOrganizations/org1.example.com/connection-org1.json`);
+const enroll = require(process.argv[1]);
+enroll(profile, { enrollmentID: 'meter7', affiliation: 'org1' }).then(async ({ identity }) => {
     const gateway = new Gateway();
     await gateway.connect(profile, { identity, discovery: { enabled: false } });
     const network = await gateway.getNetwork('mychannel');
     const transaction = network.getContract('Counter').createTransaction('add');
-    await transaction.setEndorsingPeers(network.getChannel().getEndorsers('Org1MSP'))\
-.submit('own', '1')
+    await transaction.setEndorsingPeers(network.getChannel().getEndorsers('Org1MSP'))
+        .submit('own', '1')
         .catch((error) => console.log(JSON.stringify(error.transactionCode)));
     process.exit();
 });
 """
 SCENARIO = """
 network: { fidelity: message, transport: tls }
-fabric: { chaincode: 'own:Counter', organizations: 2, orderers: 1,\
- BatchTimeout: 100ms, startDate: %s }
+fabric:
+  chaincode: 'own:Counter'
+  organizations: 2
+  orderers: 1
+  BatchTimeout: 100ms
+  startDate: %s
 """
 WORKLOAD = """
 workload:
   operations: { add: { function: add, arguments: [gate, "1"] } }
-  rounds: [{ label: r, operation: add, txNumber: 5,\
- rateControl: { type: fixed-rate, opts: { tps: 1000 } } }]
+  rounds:
+    - { label: r, operation: add, txNumber: 5,
+        rateControl: { type: fixed-rate, opts: { tps: 1000 } } }
 """
 
 

@@ -28,8 +28,8 @@ const { client, network } = require(process.argv[1])(process.argv[2]);
     }
     const seen = [];
     for await (const event of events) {
-        const set = event.getPrivateDataMapMap().get(0)?.getNsPvtRwsetList()[0]\
-.getCollectionPvtRwsetList()[0];
+        const set = event.getPrivateDataMapMap().get(0)
+            ?.getNsPvtRwsetList()[0].getCollectionPvtRwsetList()[0];
         const hasValue = (bytes) => Buffer.from(bytes).includes('secret');
         const isInBlock = hasValue(event.getBlock().serializeBinary());
         seen.push([isInBlock, set?.getCollectionName(), set && hasValue(set.getRwset())]);

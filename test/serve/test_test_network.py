@@ -207,17 +207,16 @@ const { Gateway, Wallets } = require('fabric-network-2');
     const wallet = await Wallets.newFileSystemWallet('out/connect/wallet/org1');
     for (const enabled of [true, false]) {
         const gateway = new Gateway();
-        await gateway.connect(require('./out/connect/peerOrganizations/\
-org1.example.com/connection-org1.json'),
-                              { wallet, identity: 'User1',\
- discovery: { enabled, asLocalhost: true } });
+        await gateway.connect(
+            require('./out/connect/peerOrganizations/org1.example.com/connection-org1.json'),
+            { wallet, identity: 'User1', discovery: { enabled, asLocalhost: true } });
         const network = await gateway.getNetwork('mychannel');
         await network.getContract('asset-transfer-basic')
             .submitTransaction('CreateAsset', `a${enabled}`, 'red', 1, 'Ada', 1);
         const channel = network.getChannel();
-        console.log([...channel.getEndorsers('Org1MSP'), ...channel.getEndorsers('Org2MSP'),\
- ...channel.getCommitters()]
-            .map((node) => node.name).join(' '));
+        const nodes = [...channel.getEndorsers('Org1MSP'), ...channel.getEndorsers('Org2MSP'),
+                       ...channel.getCommitters()];
+        console.log(nodes.map((node) => node.name).join(' '));
     }
 })().catch(console.log).finally(process.exit);
 """,

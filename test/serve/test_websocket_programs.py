@@ -16,8 +16,8 @@ paho = pytest.importorskip("paho.mqtt.client")
 NETWORK = "network: { link: { delay: 1ms } }\n"
 MQTT_JS = """
 (async () => {
-    for (const options of [{ protocolId: 'MQIsdp', protocolVersion: 3 }, {},\
- { protocolVersion: 5 }]) {
+    const versions = [{ protocolId: 'MQIsdp', protocolVersion: 3 }, {}, { protocolVersion: 5 }];
+    for (const options of versions) {
         const client = await require('mqtt').connectAsync(process.argv[1], options, false);
         await client.publishAsync('js', 'x'.repeat(200), { qos: 2 });
         await client.endAsync();
