@@ -34,14 +34,14 @@ def add_parser(commands: Commands) -> None:
             "peers",
             "all",
         ),
-        help="which benchmark to run. answer: the overhead that 'iot-ledger run' adds to a simulation; "
-        "verification: a key verification round, compared with plain ns-3; ledger: the simulator's cost "
-        "per Fabric transaction; scale: large simulations; python: device programs in Python, compared "
-        "with C++; chaincode: a call of a real chaincode; bft: BFT ordering, compared with Raft; "
-        "commands: whole commands, compared with a model in SimPy, which this benchmark installs; "
-        "build: the compile time of a first run; peers: the benchmark 'commands', and a comparison with "
-        "the simulator SimGrid, which this benchmark installs; all (the default): every benchmark "
-        "except 'commands', 'build' and 'peers'",
+        help="which benchmark to run. answer: the overhead that 'iot-ledger run' adds to a "
+        "simulation; verification: a key verification round, compared with plain ns-3; ledger: the "
+        "simulator's cost per Fabric transaction; scale: large simulations; python: device "
+        "programs in Python, compared with C++; chaincode: a call of a real chaincode; bft: BFT "
+        "ordering, compared with Raft; commands: whole commands, compared with a model in SimPy, "
+        "which this benchmark installs; build: the compile time of a first run; peers: the "
+        "benchmark 'commands', and a comparison with the simulator SimGrid, which this benchmark "
+        "installs; all (the default): every benchmark except 'commands', 'build' and 'peers'",
     )
     bench.add_argument(
         "--repetitions",
@@ -92,7 +92,8 @@ def execute(options: argparse.Namespace) -> int:
         )
     if baseline and not (baseline / places.DRIVER.name).is_file():
         raise BadInput(
-            f"--baseline: expected a folder with the script {places.DRIVER.name}, got '{options.baseline}'"
+            f"--baseline: expected a folder with the script {places.DRIVER.name}, got "
+            f"'{options.baseline}'"
         )
     try:
         for name, part in (

@@ -1,9 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""`calibrate`: measures the crypto operations of this machine or a broker on it, or fits the costs
-of Fabric.
-"""
+"""`calibrate`: measures this machine's crypto operations or a broker, or fits Fabric's costs."""
 
 from __future__ import annotations
 
@@ -60,8 +58,8 @@ def add_parser(commands: Commands) -> None:
         nargs="+",
         action="append",
         type=to_path,
-        help="a scenario that describes the real network and its workload, followed by the peer logs "
-        "and the Caliper report of that workload; repeat the option for each further workload",
+        help="a scenario that describes the real network and its workload, followed by the peer "
+        "logs and the Caliper report of that workload; repeat the option for each further workload",
     )
     fabric.add_argument(
         "--hold-out",
@@ -89,29 +87,32 @@ def execute(options: argparse.Namespace) -> int:
     """Executes the command. @return the exit code"""
     from .._base import progress
 
-    others = (
-        ("broker", "openssl", "extend")
-        if options.fabric
-        else ("hold_out", "settings", "seed", "jobs")
-    )
-    if other := next((name for name in others if getattr(options, name)), ""):
-        flag = other.replace("_", "-").replace("settings", "set")
-        raise BadInput(f"--{flag}: expected {'no ' * bool(options.fabric)}--fabric with it")
+    if options.fabric:
+        conflicting = ["broker", "openssl", "extend"]
+        expected = "no --fabric"
+    else:
+        conflicting = ["hold_out", "settings", "seed", "jobs"]
+        expected = "--fabric"
+    for name in conflicting:
+        if getattr(options, name):
+            flag = name.replace("_", "-").replace("settings", "set")
+            raise BadInput(f"--{flag}: expected {expected} with it")
     if options.fabric:
         return calibrate_fabric.execute(options)
     kind = options.broker or "profile"
     output = options.output or Path(f"{kind}-{platform.node() or 'host'}.yaml")
     if output.is_dir() or not output.parent.is_dir():
         raise BadInput(f"{output}: expected a file in a folder that exists")
-    more = {name: str(value) for name in ("openssl", "extend") if (value := getattr(options, name))}
-    if more and options.broker:
-        raise BadInput(f"--{next(iter(more))}: expected no --broker with it")
+    paths = {"openssl": options.openssl, "extend": options.extend}
+    keywords = {name: str(path) for name, path in paths.items() if path}
+    if keywords and options.broker:
+        raise BadInput(f"--{next(iter(keywords))}: expected no --broker with it")
     measure: Callable[..., None] = _calibrate_broker if options.broker else simulator().calibrate
     shown = progress.Steps(sys.stderr)
     try:
-        measure(str(output), shown.update, **more)
+        measure(str(output), shown.update, **keywords)
     except ValueError as error:
-        if not more:
+        if not keywords:
             raise
         raise BadInput(one_line(error)) from None
     except (OSError, RuntimeError) as error:
@@ -127,9 +128,11 @@ def _calibrate_broker(path: str, progress: Callable[[str, float], None]) -> None
     """Writes the profile of the broker, named as its file is."""
     from .._calibrate import broker_calibration, broker_profile
 
-    output, draft = Path(path), Path(f"{path}.part")
+    output = Path(path)
+    draft = Path(f"{path}.part")
     try:
-        with open(draft, "w", encoding="utf-8") as file:  # can it be? Measuring takes minutes
+        # Open the file first, to fail early: measuring takes minutes.
+        with open(draft, "w", encoding="utf-8") as file:
             costs = broker_calibration.calibrate(progress)
             file.write(broker_profile.write_profile(output.stem, costs))
         draft.replace(output)

@@ -24,10 +24,8 @@ if TYPE_CHECKING:
     from .._calibrate.fabric_profile import Profile
 
 MEASUREMENTS = (".html", ".htm", ".csv", ".log", ".gz")  # endings that no scenario has
-STARTS = {
-    "2": "epyc-2-core",
-    "3": "epyc-2-core-3.1",
-}  # the bundled profiles, by Fabric's major version
+# The bundled profiles, by Fabric's major version.
+STARTS = {"2": "epyc-2-core", "3": "epyc-2-core-3.1"}
 MOST_LETTERS = 50  # of what the profile says it was measured on
 
 
@@ -55,12 +53,10 @@ def execute(options: argparse.Namespace) -> int:
     fabric_output.print_calibration(calibration)
     sys.stdout.flush()
     warn(calibration.warnings)
-    first = options.fabric[0]
-    _write(
-        calibration,
-        output,
-        shortened(f"the network of {first[len(first) > 1].resolve().name}", MOST_LETTERS),
-    )
+    first, *files = options.fabric[0]
+    source = files[0] if files else first
+    setup = shortened(f"the network of {source.resolve().name}", MOST_LETTERS)
+    _write(calibration, output, setup)
     return DONE
 
 
@@ -77,30 +73,32 @@ def _read_loads(options: argparse.Namespace, inputs: Path) -> list[Load]:
         if first.is_dir() and not files:
             found = calibration_loads.read_loads(first, inputs)
             for load in found:
-                for key, _, value in (own.partition("=") for own in options.settings):
+                for setting in options.settings:
+                    key, _, value = setting.partition("=")
                     key_places.set_key(load.scenario.core, key.strip(), value, "--set")
         elif files:
             path = places.find_scenario(first)
             if path.suffix.lower() in MEASUREMENTS:
                 raise BadInput(
-                    f"--fabric: expected the scenario first, then the logs and the report, got '{first}'"
+                    "--fabric: expected the scenario first, then the logs and the report, got "
+                    f"'{first}'"
                 )
-            scenario = Scenario(
-                load_scenario(argparse.Namespace(**vars(options), scenario=path, pcap=[]))
-            )
+            scenario_options = argparse.Namespace(**vars(options), scenario=path, pcap=[])
+            scenario = Scenario(load_scenario(scenario_options))
             notes += scenario.warnings
-            load, own = read_load(str(first), scenario, files, options.hold_out, notes)
-            found, labels = [load], labels + own
+            load, load_labels = read_load(str(first), scenario, files, options.hold_out, notes)
+            found = [load]
+            labels += load_labels
         else:
             raise BadInput(
-                f"--fabric: expected a scenario, followed by a peer's log or a Caliper report, got only "
-                f"'{first}'"
+                "--fabric: expected a scenario, followed by a peer's log or a Caliper report, got "
+                f"only '{first}'"
             )
         for load in found:  # the same scenario may have been measured twice
-            count = sum(own.name.partition(" #")[0] == load.name for own in loads)
-            loads.append(
-                dataclasses.replace(load, name=f"{load.name} #{count + 1}") if count else load
-            )
+            count = sum(earlier.name.partition(" #")[0] == load.name for earlier in loads)
+            if count:
+                load = dataclasses.replace(load, name=f"{load.name} #{count + 1}")
+            loads.append(load)
     if unknown := [label for label in options.hold_out or () if label not in (*labels, "none")]:
         raise BadInput(
             f"--hold-out: expected none or a round of the Caliper report "
@@ -120,18 +118,18 @@ def _find_start(loads: Sequence[Load]) -> Profile:
             f"fabric.costs: expected the same profile in all scenarios, got {listed(names)}"
         )
     version = str(loads[0].scenario.get("fabric.version"))
-    if names[0] in ("none", *STARTS.values()) and names[0] != (
-        best := STARTS.get(version[0], names[0])
-    ):
-        warn(
-            [
-                f"for Fabric {version}, start from fabric.costs: {best}, which was measured on that major version"
-            ]
-        )
-    return Profile(
-        None if names[0] == "none" else profile_facts.find_file("fabric.costs", names[0], Path()),
-        any(load.scenario.get("fabric.stateDatabase") == "CouchDB" for load in loads),
-    )
+    name = names[0]
+    if name in ("none", *STARTS.values()):
+        best = STARTS.get(version[0], name)
+        if name != best:
+            advice = (
+                f"for Fabric {version}, start from fabric.costs: {best}, "
+                "which was measured on that major version"
+            )
+            warn([advice])
+    path = None if name == "none" else profile_facts.find_file("fabric.costs", name, Path())
+    has_couchdb = any(load.scenario.get("fabric.stateDatabase") == "CouchDB" for load in loads)
+    return Profile(path, has_couchdb)
 
 
 def _check_output(options: argparse.Namespace) -> Path:

@@ -1,8 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The arguments with which `run`, `check` and `find` take a Caliper workspace instead of a
-scenario.
+"""The arguments with which `run`, `check` and `find` take a Caliper workspace as the scenario.
 
 They become the keys `workload.caliper`, `workload.workspace`, `workload.network` and
 `fabric.chaincode`.
@@ -25,10 +24,8 @@ LARGEST = 1 << 20  # [B] of a file that is looked into
 # Of a scenario that the arguments alone describe. The test network of fabric-samples uses TLS.
 NETWORK = {"fidelity": "message", "transport": "tls"}
 FLAGS = ("--caliper-workspace", "--caliper-networkconfig", "--caliper-benchconfig")
-IMPLIED = (
-    "--caliper-flow-only-test",
-    "--caliper-fabric-gateway-enabled",
-)  # of Caliper's usual commands
+# The flags of Caliper's usual commands.
+IMPLIED = ("--caliper-flow-only-test", "--caliper-fabric-gateway-enabled")
 # The sections of caliper.yaml that change what real Caliper measures.
 MEASURING = ("fabric", "rateControl", "worker", "flow")
 
@@ -46,32 +43,32 @@ def add(command: argparse.ArgumentParser, has_benchconfig: bool = False) -> None
         metavar="[ID=]PATH",
         action="append",
         default=[],
-        help="folder, executable or address of the chaincode; to deploy more than one chaincode, repeat "
-        "the option as ID=PATH, where ID is the chaincode's name",
+        help="folder, executable or address of the chaincode; to deploy more than one chaincode, "
+        "repeat the option as ID=PATH, where ID is the chaincode's name",
     )
     group.add_argument(
         "--caliper-workspace",
         metavar="DIR",
         type=to_path,
-        help="base folder for the paths of workload modules, the network file and the benchmark file "
-        "(default: the current folder if it contains the workload modules; otherwise the nearest "
-        "folder above the benchmark file that contains them)",
+        help="base folder for the paths of workload modules, the network file and the benchmark "
+        "file (default: the current folder if it contains the workload modules; otherwise the "
+        "nearest folder above the benchmark file that contains them)",
     )
     group.add_argument(
         "--caliper-networkconfig",
         metavar="FILE",
         type=to_path,
-        help="Caliper network configuration file with the channels, contracts and identities (default: "
-        "the file named in the workspace's caliper.yaml, or the only Fabric network file in "
-        "networks/)",
+        help="Caliper network configuration file with the channels, contracts and identities "
+        "(default: the file named in the workspace's caliper.yaml, or the only Fabric network file "
+        "in networks/)",
     )
     if has_benchconfig:
         group.add_argument(
             "--caliper-benchconfig",
             metavar="FILE",
             type=to_path,
-            help="Caliper benchmark file to run; if you also give a scenario, the scenario describes "
-            "the simulated network",
+            help="Caliper benchmark file to run; if you also give a scenario, the scenario "
+            "describes the simulated network",
         )
         for flag in IMPLIED:
             group.add_argument(flag, action="store_true", help=argparse.SUPPRESS)
@@ -79,21 +76,24 @@ def add(command: argparse.ArgumentParser, has_benchconfig: bool = False) -> None
 
 
 def without_other_flags(arguments: Sequence[str]) -> list[str]:
-    """The arguments without Caliper's other flags, and warns of those. As in Caliper, a value may
-    follow each.
+    """Return the arguments without Caliper's other flags, and warn about those.
+
+    As in Caliper, a value may follow each flag.
     """
-    kept, dropped, may_be_value = [], [], False
+    kept = []
+    dropped = []
+    may_be_value = False
     for text in arguments:
         flag = text.partition("=")[0]
-        is_other = flag.startswith("--caliper-") and not any(
-            own.startswith(flag) for own in FLAGS + IMPLIED
-        )
+        is_known = any(known.startswith(flag) for known in FLAGS + IMPLIED)
+        is_other = flag.startswith("--caliper-") and not is_known
         if is_other:
             dropped.append(flag)
         elif text.startswith("-") or not may_be_value:
             kept.append(text)
         may_be_value = is_other and flag == text
-    warn([f"{', '.join(dropped)}: no effect on the simulated Caliper"] if dropped else [])
+    if dropped:
+        warn([f"{', '.join(dropped)}: no effect on the simulated Caliper"])
     return kept
 
 
@@ -102,24 +102,27 @@ def load(core: Any, options: argparse.Namespace) -> Any | None:
 
     It sets `options.is_benchmark` and `options.benchmark`. @param core the module `iotledger._core`
     """
-    scenario, benchmark = options.scenario, getattr(options, "caliper_benchconfig", None)
-    workspace, network = getattr(options, "caliper_workspace", None), getattr(
-        options, "caliper_networkconfig", None
-    )
+    scenario = options.scenario
+    benchmark = getattr(options, "caliper_benchconfig", None)
+    workspace = getattr(options, "caliper_workspace", None)
+    network = getattr(options, "caliper_networkconfig", None)
     if workspace and not workspace.is_dir():
         raise BadInput(f"--caliper-workspace: expected a folder, got '{workspace}'")
     home = workspace or Path()
     if benchmark:
         benchmark = home / benchmark
     elif scenario and _is_benchmark(scenario):
-        scenario, benchmark = None, scenario
+        benchmark = scenario
+        scenario = None
     elif not scenario:
-        if not (benchmark := _configured(home, "benchconfig")):
-            raise BadInput(
-                f"{options.program}: the following arguments are required: SCENARIO.yaml"
-                + " or --caliper-benchconfig" * bool(workspace or network or options.chaincode)
-            )
-    options.is_benchmark, options.benchmark = bool(benchmark), benchmark
+        benchmark = _configured(home, "benchconfig")
+        if not benchmark:
+            required = "SCENARIO.yaml"
+            if workspace or network or options.chaincode:
+                required += " or --caliper-benchconfig"
+            raise BadInput(f"{options.program}: the following arguments are required: {required}")
+    options.is_benchmark = bool(benchmark)
+    options.benchmark = benchmark
     if benchmark:
         workspace = workspace or _find_workspace(benchmark)
         _warn_of_settings(workspace / "caliper.yaml")
@@ -137,15 +140,13 @@ def load(core: Any, options: argparse.Namespace) -> Any | None:
     if not keys:
         return None
     if scenario:
-        loaded = core.Scenario.load_with(
-            str(scenario), json.dumps(_nested(keys), ensure_ascii=False), SOURCE
-        )
+        defaults = json.dumps(_nested(keys), ensure_ascii=False)
+        loaded = core.Scenario.load_with(str(scenario), defaults, SOURCE)
         for key, value in keys.items():  # they override the file
             loaded.set(key, json.dumps(value, ensure_ascii=False), SOURCE)
         return loaded
-    if "fabric.chaincode" not in keys and not any(
-        own.startswith("fabric.chaincode") for own in options.settings
-    ):
+    sets_chaincode = any(setting.startswith("fabric.chaincode") for setting in options.settings)
+    if "fabric.chaincode" not in keys and not sets_chaincode:
         warn(["no --chaincode: the modules call the built-in asset-transfer-basic"])
     written = {"name": benchmark.stem, "network": NETWORK, "fabric": {}, **_nested(keys)}
     return core.Scenario.parse(json.dumps(written, ensure_ascii=False), SOURCE)
@@ -158,7 +159,9 @@ def _chaincode_keys(values: list[str]) -> dict[str, str]:
         name, source = named.groups() if named else ("", value)
         source = os.path.abspath(source) if os.path.exists(source) else source
         if not keys:
-            keys = {"fabric.chaincode": source, **({"fabric.chaincodeName": name} if name else {})}
+            keys["fabric.chaincode"] = source
+            if name:
+                keys["fabric.chaincodeName"] = name
         elif name:
             keys[f"fabric.chaincodes.{name}.chaincode"] = source
         else:
@@ -180,8 +183,9 @@ def _nested(keys: dict[str, str]) -> dict[str, Any]:
 
 
 def _peek(path: Path, word: bytes, *keys: str | int) -> Any:
-    """A value in a YAML file that contains this word; None if there is none. The simulator reports
-    what is wrong.
+    """Return a value in a YAML file that contains this word, or None.
+
+    Errors are ignored here, because the simulator reports them.
     """
     try:
         data = path.read_bytes() if path.is_file() and path.stat().st_size <= LARGEST else b""
@@ -218,30 +222,27 @@ def _warn_of_settings(path: Path) -> None:
         elif value is not None and f"--caliper-{key.replace('.', '-')}" not in IMPLIED:
             yield key
 
-    if keys := [
-        key
-        for name in MEASURING
-        for key in leaves(name, _peek(path, name.encode(), "caliper", name))
-    ]:
-        advice = "; set workload.timeouts" * any(".timeout." in key for key in keys)
+    keys: list[str] = []
+    for section in MEASURING:
+        keys += leaves(section, _peek(path, section.encode(), "caliper", section))
+    if keys:
+        advice = "; set workload.timeouts" if any(".timeout." in key for key in keys) else ""
         warn([f"{path}: {', '.join(keys)}: no effect on the simulated Caliper{advice}"])
 
 
 def _find_workspace(benchmark: Path) -> Path:
     module = _peek(benchmark, b"module", "test", "rounds", 0, "workload", "module")
-    folders = (Path(), *Path(os.path.abspath(benchmark)).parents) if isinstance(module, str) else ()
-    return next(
-        (own for own in folders if any(map(os.path.exists, (own / module, own / f"{module}.js")))),
-        Path(),
-    )
+    if isinstance(module, str):
+        for folder in (Path(), *Path(os.path.abspath(benchmark)).parents):
+            if os.path.exists(folder / module) or os.path.exists(folder / f"{module}.js"):
+                return folder
+    return Path()
 
 
 def _find_network(workspace: Path) -> Path | None:
     if configured := _configured(workspace, "networkconfig"):
         return configured
-    paths = (
-        path for pattern in ("*", "*/*") for path in sorted(workspace.glob(f"networks/{pattern}"))
-    )
+    paths = sorted(workspace.glob("networks/*")) + sorted(workspace.glob("networks/*/*"))
     found = [
         path
         for path in paths
@@ -249,10 +250,9 @@ def _find_network(workspace: Path) -> Path | None:
         and _peek(path, b"channelName", "caliper", "blockchain") == "fabric"
     ]
     if len(found) > 1:
-        warn(
-            [
-                f"{workspace / 'networks'}: none of its {len(found)} network files is used; "
-                "choose one with --caliper-networkconfig"
-            ]
+        warning = (
+            f"{workspace / 'networks'}: none of its {len(found)} network files is used; "
+            "choose one with --caliper-networkconfig"
         )
+        warn([warning])
     return found[0] if len(found) == 1 else None

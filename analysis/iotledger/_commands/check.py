@@ -22,7 +22,8 @@ def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     command = commands.add_parser(
         "check",
-        help="report a scenario's errors and warnings, and describe what the scenario would simulate",
+        help="report a scenario's errors and warnings, and describe what the scenario would "
+        "simulate",
         epilog="This command simulates nothing, but it imports the scenario's Python plug-ins. "
         "Exit code: 0 no errors, though there may be warnings; 2 errors.",
     )
@@ -55,12 +56,10 @@ def execute(options: argparse.Namespace) -> int:
         for name, lines in (("errors", found.errors), ("warnings", found.warnings))
     )
     if found.scenario is None:
-        rest = (
-            ""
-            if found.is_complete
-            else " Keys that depend on an error can be checked only after it is fixed."
-        )
-        print(f"{counts}.{rest}")
+        summary = f"{counts}."
+        if not found.is_complete:
+            summary += " Keys that depend on an error can be checked only after it is fixed."
+        print(summary)
         return BAD_INPUT
     print(f"{options.scenario or options.benchmark}: {counts}.")
     _describe(found.scenario, found.points, options.jobs or len(os.sched_getaffinity(0)))
@@ -93,9 +92,10 @@ def _describe(scenario: Any, points: Any, jobs: int) -> None:
     )
     print(f"runs:  {effort.runs}{product if effort.runs > 1 else ''}")
     unknown = "; plug-ins may take much longer" if any(point.own_parts for point in points) else ""
-    if any(own.kind == mentions.PROGRAM for own in mentions.find(points[0].yaml)):
+    if any(mention.kind is mentions.Kind.PROGRAM for mention in mentions.find(points[0].yaml)):
         unknown += "; a real chaincode adds its build, and some milliseconds for each call"
     jobs = min(jobs, effort.runs)
     print(
-        f"time:  about {effort.duration(jobs)} on {jobs} {noun(jobs, 'cores')} (a rough estimate{unknown})"
+        f"time:  about {effort.duration(jobs)} on {jobs} {noun(jobs, 'cores')} "
+        f"(a rough estimate{unknown})"
     )

@@ -22,7 +22,7 @@ JSON_FORMAT = 1  # of what --json prints; it rises if a field goes or changes it
 def load_scenario(options: argparse.Namespace, defaults: str = "") -> Any:
     """The scenario with the settings of the command line.
 
-    @param defaults YAML that holds where the file is silent
+    @param defaults YAML with values for the keys that the file does not set
     """
     core = simulator()
     from .._runs import key_places
@@ -30,11 +30,10 @@ def load_scenario(options: argparse.Namespace, defaults: str = "") -> Any:
 
     try:
         path = str(options.scenario)
-        scenario = (
-            core.Scenario.load_with(path, defaults, "serve")
-            if defaults
-            else caliper_options.load(core, options) or relocation.load(core, path)
-        )
+        if defaults:
+            scenario = core.Scenario.load_with(path, defaults, "serve")
+        else:
+            scenario = caliper_options.load(core, options) or relocation.load(core, path)
         options.set_keys = []  # by their full names
         for setting in options.settings:
             key, equals, value = setting.partition("=")
@@ -130,10 +129,11 @@ def with_json(
     command: Callable[[argparse.Namespace, dict[str, Any]], int]
 ) -> Callable[[argparse.Namespace], int]:
     """Gives a command its --json.
-    @param command puts the fields of its answer into a dict, and returns the exit code
 
     Whatever is printed meanwhile goes to standard error, also by users' code and the programs that
     it starts.
+
+    @param command puts the fields of its answer into a dict, and returns the exit code
     """
 
     def execute(options: argparse.Namespace) -> int:
@@ -159,9 +159,9 @@ def with_json(
 
 
 def _finite(value: Any) -> Any:
-    """The same with None for each number that JSON does not have."""
+    """Return a copy of a value with None for each number that JSON cannot represent."""
     if isinstance(value, dict):
-        return {key: _finite(own) for key, own in value.items()}
+        return {key: _finite(child) for key, child in value.items()}
     if isinstance(value, list):
-        return [_finite(own) for own in value]
+        return [_finite(child) for child in value]
     return None if isinstance(value, float) and not math.isfinite(value) else value

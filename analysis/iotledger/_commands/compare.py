@@ -1,9 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""`compare`: prints two results, or a result and a measurement, side by side, and writes their
-table and plot.
-"""
+"""`compare`: prints, tabulates and plots two results, or a result and a measurement."""
 
 from __future__ import annotations
 
@@ -37,8 +35,8 @@ def add_parser(commands: Commands) -> None:
         metavar="NAME",
         action="append",
         default=[],
-        help="show this quantity of summary.csv, or all quantities whose names end in NAME, such as "
-        "cpu (default: latencies, throughput, losses and success rates); with a measurement, a "
+        help="show this quantity of summary.csv, or all quantities whose names end in NAME, such "
+        "as cpu (default: latencies, throughput, losses and success rates); with a measurement, a "
         "quantity such as avg_latency or commit",
     )
     compare.add_argument(
@@ -87,7 +85,7 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
         results=str(out),
         differences={key: {"a": a, "b": b} for key, (a, b) in found.differences.items()},
         rows=found.select(options.quantity, options.statistic).to_dict("records"),
-        trust={side: own.to_dict() for side, own in zip("ab", found.trust)},
+        trust={side: trust.to_dict() for side, trust in zip("ab", found.trust)},
     )
     if isinstance(found, MeasuredComparison):
         fields.update(

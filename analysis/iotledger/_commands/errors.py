@@ -12,7 +12,11 @@ from typing import Any, Iterable
 
 from .._base.blame import is_blamed, print_blamed
 
-DONE, FAILED, BAD_INPUT = 0, 1, 2
+# Exit codes.
+DONE = 0
+FAILED = 1
+BAD_INPUT = 2
+
 NOT_INSTALLED = "its programs are not installed; run it as ./iot-ledger in the source directory"
 FAULTS = (errno.ENOSPC, errno.EDQUOT, errno.EFBIG, errno.EIO, errno.EPIPE)  # no user's mistake
 
@@ -39,7 +43,9 @@ def refuse(error: BaseException) -> int:
     if is_blamed(error):
         print_blamed(error)
         return BAD_INPUT
-    raise BadInput(error) if isinstance(error, ValueError) else error from None
+    if isinstance(error, ValueError):
+        raise BadInput(error) from None
+    raise error from None
 
 
 def tell_failures(error: Any, out: Path) -> int:
@@ -58,7 +64,9 @@ def tell_failures(error: Any, out: Path) -> int:
 
 
 def unwritable(error: OSError, out: Path) -> Exception:
-    """What to raise when results cannot be written: another folder helps, unless the disk is full.
+    """Return the error to raise when results cannot be written.
+
+    That is BadInput if another folder would help, and the same error if the disk is full.
     """
     error.filename = error.filename or str(out)
     if error.errno in FAULTS:

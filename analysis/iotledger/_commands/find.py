@@ -21,26 +21,26 @@ def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     find = commands.add_parser(
         "find",
-        help="search for the maximum or minimum value of a scenario key at which the results meet a condition, "
-        "and name the bottleneck",
-        epilog="Exit code: 0 at least one value meets the condition; 1 no value meets it, or a run failed; 2 bad usage "
-        "or bad input.",
+        help="search for the maximum or minimum value of a scenario key at which the results meet "
+        "a condition, and name the bottleneck",
+        epilog="Exit code: 0 at least one value meets the condition; 1 no value meets it, or a run "
+        "failed; 2 bad usage or bad input.",
     )
     add_scenario(find)
     find.add_argument(
         "key",
         metavar="KEY",
-        help="the scenario key to vary, such as traffic.publishers.count, or an unambiguous abbreviation "
-        "of a key, such as create.tps",
+        help="the scenario key to vary, such as traffic.publishers.count, or an unambiguous "
+        "abbreviation of a key, such as create.tps",
     )
     find.add_argument(
         "--while",
         metavar="CONDITION",
         dest="condition",
         required=True,
-        help="the condition that the results must meet, such as 'p95 latency < 1s and loss < 1%% and "
-        "broker cpu < 70%%'; a condition can also use the quantities success, throughput, link, disk, "
-        "memory, battery life, and any quantity of summary.csv",
+        help="the condition that the results must meet, such as 'p95 latency < 1s and loss < 1%% "
+        "and broker cpu < 70%%'; a condition can also use the quantities success, throughput, "
+        "link, disk, memory, battery life, and any quantity of summary.csv",
     )
     find.add_argument(
         "--from",
@@ -52,8 +52,8 @@ def add_parser(commands: Commands) -> None:
         "--least",
         action="store_const",
         const=True,
-        help="search for the minimum value that meets the condition (the default for keys that set a "
-        "capacity, such as link rates and cores)",
+        help="search for the minimum value that meets the condition (the default for keys that set "
+        "a capacity, such as link rates and cores)",
     )
     find.add_argument(
         "--greatest",
@@ -67,16 +67,16 @@ def add_parser(commands: Commands) -> None:
         metavar="N",
         type=to_count,
         default=10,
-        help="maximum number of values to try (default: 10); if a value passes in a shortened trial run "
-        "but fails with the full scenario, the search tries up to N more values with the full "
-        "scenario",
+        help="maximum number of values to try (default: 10); if a value passes in a shortened "
+        "trial run but fails with the full scenario, the search tries up to N more values with the "
+        "full scenario",
     )
     find.add_argument(
         "--as-written",
         action="store_true",
-        help="try each value with the full scenario, changing only the searched key; by default, trial "
-        "runs may be shortened, and may simulate the network at message level rather than packet "
-        "level",
+        help="try each value with the full scenario, changing only the searched key; by default, "
+        "trial runs may be shortened, and may simulate the network at message level rather than "
+        "packet level",
     )
     find.add_argument(
         "--out",
@@ -110,9 +110,8 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
         )
         warn(core.warnings)
         changes = ", ".join(f"{key} {value}" for key, value in search.changes.items())
-        print(
-            f"trials of {search.key.name}{changes and f', the first with {changes}'}:", flush=True
-        )
+        first = f", the first with {changes}" if changes else ""
+        print(f"trials of {search.key.name}{first}:", flush=True)
         limit = search.run(
             out,
             options.tries,
@@ -129,9 +128,9 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     except sweeps.SweepError as error:
         return tell_failures(error, out)
     except OSError as error:
-        raise unwritable(error, out) if error.errno else BadInput(
-            f"{error}; choose another with --out"
-        ) from None
+        if error.errno:
+            raise unwritable(error, out) from None
+        raise BadInput(f"{error}; choose another with --out") from None
     except (Exception, SystemExit) as error:
         return refuse(error)
     print(limit, *terminal.trust_lines(limit.trust, indent=len("trust: ")), sep="\n")

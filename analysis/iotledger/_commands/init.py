@@ -27,8 +27,8 @@ def add_parser(commands: Commands) -> None:
         metavar="SCENARIO",
         type=to_scenario,
         dest="source",
-        help="start from a copy of this file or shipped scenario ('iot-ledger list' shows the shipped "
-        "scenarios)",
+        help="start from a copy of this file or shipped scenario ('iot-ledger list' shows the "
+        "shipped scenarios)",
     )
     command.set_defaults(command=execute)
 

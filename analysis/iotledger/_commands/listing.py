@@ -33,16 +33,12 @@ def execute(options: argparse.Namespace) -> int:
     from .._writing import shipped
 
     cores = len(os.sched_getaffinity(0))
-    rows = [
-        (
-            name,
-            question,
-            str(effort.runs) if effort else "",
-            effort.duration(cores) if effort else "",
-        )
-        for name, question, effort in shipped.scenarios()
-        if options.word.lower() in f"{name} {question}".lower()
-    ]
+    rows = []
+    for name, question, effort in shipped.scenarios():
+        if options.word.lower() in f"{name} {question}".lower():
+            runs = str(effort.runs) if effort else ""
+            duration = effort.duration(cores) if effort else ""
+            rows.append((name, question, runs, duration))
     if not rows:
         print(f"No shipped scenario has '{options.word}' in its name or question.")
         return DONE
@@ -54,6 +50,7 @@ def execute(options: argparse.Namespace) -> int:
     )
     print(
         f"Times are rough estimates for {cores} {noun(cores, 'cores')}, not measurements.\n"
-        "Run one with `iot-ledger run SCENARIO`, or copy it with `iot-ledger init NAME --from SCENARIO`."
+        "Run one with `iot-ledger run SCENARIO`, or copy it with `iot-ledger init NAME --from "
+        "SCENARIO`."
     )
     return DONE

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""`report`: makes the merged files, the report and the plots anew."""
+"""`report`: makes the merged files, the report and the plots again."""
 
 from __future__ import annotations
 

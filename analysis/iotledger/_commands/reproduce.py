@@ -1,8 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""`reproduce`: compares the simulator with the papers' tables and figures, and with real networks.
-"""
+"""`reproduce`: compares the simulator with published tables and figures, and with real networks."""
 
 from __future__ import annotations
 
@@ -27,20 +26,20 @@ def add_parser(commands: Commands) -> None:
         nargs="?",
         default="all",
         choices=("mqtt", "fabric", "validation", "tcp", "storm", "fidelity", "all"),
-        help="what to compare the simulator with. mqtt: the key verification latencies published by "
-        "Hsu and Lu (WACV workshops 2024); fabric: the figures of the paper 'Secure Decentralized "
-        "IoT Service Platform using Consortium Blockchain'; validation: measurements of a real "
-        "Fabric network; tcp: Linux TCP over lossy links; storm: measurements of many clients "
-        "reconnecting at once to a real mosquitto broker, with and without countermeasures; "
-        "fidelity: a small version of every shipped scenario, simulated at packet level and at "
-        "message level; all (the default): all of these",
+        help="what to compare the simulator with. mqtt: the key verification latencies published "
+        "by Hsu and Lu (WACV workshops 2024); fabric: the figures of the paper 'Secure "
+        "Decentralized IoT Service Platform using Consortium Blockchain'; validation: measurements "
+        "of a real Fabric network; tcp: Linux TCP over lossy links; storm: measurements of many "
+        "clients reconnecting at once to a real mosquitto broker, with and without "
+        "countermeasures; fidelity: a small version of every shipped scenario, simulated at packet "
+        "level and at message level; all (the default): all of these",
     )
     reproduce.add_argument(
         "--runs",
         metavar="DIR",
         type=to_path,
-        help="for 'reproduce validation': a folder of measurements of a real Fabric network, with a "
-        "summary.csv (default: the bundled measurements)",
+        help="for 'reproduce validation': a folder of measurements of a real Fabric network, with "
+        "a summary.csv (default: the bundled measurements)",
     )
     reproduce.add_argument(
         "--jobs", metavar="N", type=to_count, help="number of parallel runs (default: one per core)"
@@ -121,7 +120,7 @@ def execute(options: argparse.Namespace) -> int:
 
 
 def _reproduce(out: Path, reproduce: Callable[[], object]) -> int:
-    """@return the exit code of one comparison, which writes to @p out."""
+    """Runs one comparison, which writes to @p out. @return the exit code"""
     from .._runs import sweeps
 
     try:

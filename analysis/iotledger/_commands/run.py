@@ -27,8 +27,9 @@ def add_parser(commands: Commands) -> None:
     run = commands.add_parser(
         "run",
         help="run a scenario; with a parameter sweep, run every combination of values",
-        epilog="Exit code: 0 success; 1 the required condition (--require, or the scenario's key 'require') is not "
-        "met, a run failed, or not a single operation succeeded; 2 bad usage or bad input.",
+        epilog="Exit code: 0 success; 1 the required condition (--require, or the scenario's key "
+        "'require') is not met, a run failed, or not a single operation succeeded; 2 bad usage or "
+        "bad input.",
     )
     add_scenario(run, is_optional=True)
     run.add_argument(
@@ -36,8 +37,8 @@ def add_parser(commands: Commands) -> None:
         metavar="CONDITION",
         action="append",
         default=[],
-        help="condition that every run must meet, such as 'p95 latency < 1s and loss < 0.1%%'; overrides "
-        "the scenario's key require (see doc/ci.rst)",
+        help="condition that every run must meet, such as 'p95 latency < 1s and loss < 0.1%%'; "
+        "overrides the scenario's key require (see doc/ci.rst)",
     )
     add_all(run)
     add_json(run)
@@ -46,16 +47,16 @@ def add_parser(commands: Commands) -> None:
         metavar="N",
         type=to_count,
         default=0,
-        help="local CPU cores per run, to simulate its sites or bridged "
-        "brokers in parallel; results do not depend on N, but can differ slightly from those without "
-        "--cores",
+        help="local CPU cores per run, to simulate its sites or bridged brokers in parallel; "
+        "results do not depend on N, but can differ slightly from those without --cores",
     )
     run.add_argument(
         "--executor",
         metavar="WHERE",
         type=_executor,
-        help="execute the runs on other machines, which must see the results folder under the same path; "
-        "WHERE is dask://HOST:PORT for a Dask cluster, or mpi if mpiexec started this command",
+        help="execute the runs on other machines, which must see the results folder under the same "
+        "path; WHERE is dask://HOST:PORT for a Dask cluster, or mpi if mpiexec started this "
+        "command",
     )
     run.add_argument(
         "--out",
@@ -66,14 +67,14 @@ def add_parser(commands: Commands) -> None:
     run.add_argument(
         "--replace",
         action="store_true",
-        help="delete runs with another scenario or other settings from the results folder, instead of "
-        "reporting an error; matching runs are reused",
+        help="delete runs with another scenario or other settings from the results folder, instead "
+        "of reporting an error; matching runs are reused",
     )
     run.add_argument(
         "--keep",
         action="store_true",
-        help="reuse finished runs in the results folder even if another build of the simulator produced "
-        "them; by default such runs are repeated, with a warning",
+        help="reuse finished runs in the results folder even if another build of the simulator "
+        "produced them; by default such runs are repeated, with a warning",
     )
     add_pcap(run)
     run.add_argument(
@@ -84,15 +85,15 @@ def add_parser(commands: Commands) -> None:
     run.add_argument(
         "--messages",
         action="store_true",
-        help="write every key verification message between a device and the broker to messages.csv, and "
-        "draw a sequence chart of the first verification in the report",
+        help="write every key verification message between a device and the broker to "
+        "messages.csv, and draw a sequence chart of the first verification in the report",
     )
     run.add_argument(
         "--export-blocks",
         metavar="DIR",
         type=to_path,
-        help="write the ledger's blocks to DIR as block_N.pb, which Fabric's own tools can read; the "
-        "blocks are from the first run of each sweep point",
+        help="write the ledger's blocks to DIR as block_N.pb, which Fabric's own tools can read; "
+        "the blocks are from the first run of each sweep point",
     )
     caliper_options.add(run, has_benchconfig=True)
     run.set_defaults(command=with_json(execute))
@@ -109,30 +110,20 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     began = time.monotonic()
     if options.jobs and options.executor:
         raise BadInput(
-            "--jobs: expected without --executor, whose workers decide how many runs execute in parallel"
+            "--jobs: expected without --executor, whose workers decide how many runs execute in "
+            "parallel"
         )
     scenario = load_scenario(options)
     out = options.out or Path("results") / file_name(scenario.name)
     printer = Printer(options.prints_all, options.is_benchmark)
     try:
         if options.require:
-            scenario.set(
-                "require",
-                json.dumps(" and ".join(options.require), ensure_ascii=False),
-                "--require",
-            )
+            condition = json.dumps(" and ".join(options.require), ensure_ascii=False)
+            scenario.set("require", condition, "--require")
+        exports_blocks = options.export_blocks is not None
+        traces = Traces(tuple(options.pcap), options.netanim, options.messages, exports_blocks)
         plan = sweeps.make_plan(
-            scenario,
-            out,
-            options.run_point,
-            Traces(
-                tuple(options.pcap),
-                options.netanim,
-                options.messages,
-                options.export_blocks is not None,
-            ),
-            options.keep,
-            cores=options.cores,
+            scenario, out, options.run_point, traces, options.keep, cores=options.cores
         )
         if options.export_blocks:
             block_export.prepare(options.export_blocks)
@@ -150,7 +141,8 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
         )
         for path in edited:
             print(
-                f"note: {path} had changed, so its earlier runs were replaced; another --out keeps both versions",
+                f"note: {path} had changed, so its earlier runs were replaced; another --out keeps "
+                "both versions",
                 file=sys.stderr,
             )
         if options.export_blocks:
@@ -171,17 +163,18 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
         ) from None
     except OSError as error:
         raise unwritable(error, out) from None
-    said = set(scenario.warnings)
-    warn(line for line in manifest.load(out)["warnings"] if line not in said)
+    already_warned = set(scenario.warnings)
+    warn(line for line in manifest.load(out)["warnings"] if line not in already_warned)
     recorded = {path.stem for path in out.glob("*/run*/pcap/*.pcap")}
     warn(
-        f"--pcap-nodes: no node with packets is called {nodes}, so nothing is recorded for that name"
+        f"--pcap-nodes: no node with packets is called {nodes}, so nothing is recorded for that "
+        "name"
         for nodes in options.pcap
         if not fnmatch.filter(recorded, nodes)
     )
     _tell_printed(plan)
-    for log in sorted(out.glob("*/run*/caliper.log"))[:1]:
-        print(f"log:     {log}")
+    if logs := sorted(out.glob("*/run*/caliper.log")):
+        print(f"log:     {logs[0]}")
     print(f"results: {out}/\nreport:  {out / 'report.html'}")
     if options.export_blocks:
         print(f"blocks:  {options.export_blocks}/")
@@ -198,20 +191,21 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
 
 
 def _tell_printed(plan: Any) -> None:
-    """Shows how what the user's code has printed begins, in the first run in which it has."""
+    """Shows the first lines that the user's code printed, from the first run that has any."""
     from .._runs.workers import PRINTED
 
     paths = sorted(Path(task.folder, PRINTED) for task in plan.tasks if task.parcel)
-    for path in [own for own in paths if own.is_file()][:1]:
-        with open(path, encoding="utf-8", errors="replace") as file:
-            sys.stdout.writelines(
-                f"  {line.rstrip()}\n" for line in itertools.islice(file, PRINTED_LINES)
-            )
-        print(f"printed: {path}")
+    paths = [path for path in paths if path.is_file()]
+    if not paths:
+        return
+    with open(paths[0], encoding="utf-8", errors="replace") as file:
+        for line in itertools.islice(file, PRINTED_LINES):
+            sys.stdout.write(f"  {line.rstrip()}\n")
+    print(f"printed: {paths[0]}")
 
 
 def _faster_way(scenario: Any, needs_packets: bool) -> str:
-    """What messages as a whole would save, if nothing needs their packets."""
+    """Return advice to simulate at message level, or "" if that does not apply to the scenario."""
     if (
         needs_packets
         or scenario.has("wifi")
@@ -221,19 +215,16 @@ def _faster_way(scenario: Any, needs_packets: bool) -> str:
         return ""
     from .._base.points import expected_gain
 
-    return f"about {expected_gain(scenario):.0f} times faster with --set network.fidelity=message (doc/fidelity.rst)"
+    gain = expected_gain(scenario)
+    return f"about {gain:.0f} times faster with --set network.fidelity=message (doc/fidelity.rst)"
 
 
 def _keep_source(source: Path | None, plan: Any) -> None:
     """Refuses to write over the scenario that is being run."""
     target = plan.out / "scenario.yaml"
-    if (
-        source
-        and target.exists()
-        and target.samefile(source)
-        and target.read_bytes()
-        not in (plan.scenario_yaml.encode(), plan.inputs.scenario_yaml.encode())
-    ):
+    if not source or not target.exists() or not target.samefile(source):
+        return
+    if target.read_bytes() not in (plan.scenario_yaml.encode(), plan.inputs.scenario_yaml.encode()):
         raise BadInput(
             f"{plan.out}: expected an output folder without the scenario itself; "
             "choose another with --out"

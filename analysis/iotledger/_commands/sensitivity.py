@@ -21,10 +21,10 @@ def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     command = commands.add_parser(
         "sensitivity",
-        help="vary each uncertain cost and each main setting in turn, and show which of them change the "
-        "scenario's answer",
-        epilog="Exit code: 0 success, also if some variants were refused or failed; 1 a run of the unmodified scenario "
-        "failed; 2 bad usage or bad input.",
+        help="vary each uncertain cost and each main setting in turn, and show which of them "
+        "change the scenario's answer",
+        epilog="Exit code: 0 success, also if some variants were refused or failed; 1 a run of the "
+        "unmodified scenario failed; 2 bad usage or bad input.",
     )
     add_scenario(command)
     command.add_argument(
@@ -66,8 +66,8 @@ def add_parser(commands: Commands) -> None:
     command.add_argument(
         "--as-written",
         action="store_true",
-        help="keep crypto.execution: real; by default it becomes modelled, which is faster and takes "
-        "the same simulated time",
+        help="keep crypto.execution: real; by default it becomes modelled, which is faster and "
+        "takes the same simulated time",
     )
     command.add_argument(
         "--out",
@@ -114,21 +114,22 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     except sweeps.SweepError as error:
         return tell_failures(error, out)
     except OSError as error:
-        raise unwritable(error, out) if error.errno else BadInput(
-            f"{error}; choose another with --out"
-        ) from None
+        if error.errno:
+            raise unwritable(error, out) from None
+        raise BadInput(f"{error}; choose another with --out") from None
     except (Exception, SystemExit) as error:
         return refuse(error)
-    print(
-        f"\n{found}\ntable:   {out / files.TABLE}\nplot:    {out / files.PLOT}\nreport:  {out / files.PAGE}"
-    )
+    print(f"\n{found}")
+    print(f"table:   {out / files.TABLE}")
+    print(f"plot:    {out / files.PLOT}")
+    print(f"report:  {out / files.PAGE}")
     print(f"took:    {progress.human_time(time.monotonic() - began)}")
     fields.update(found.to_dict(), scenario=core.name, results=str(out))
     return DONE
 
 
 def _to_share(text: str) -> float:
-    """A number without % could be a share or a percentage, so it is refused."""
+    """Return a percentage as a share. A number without % is ambiguous, so it is refused."""
     from .._base.points import parse_quantity
 
     quantity = parse_quantity(text) if text.endswith("%") else None

@@ -22,12 +22,13 @@ def add_parser(commands: Commands) -> None:
     serve = commands.add_parser(
         "serve",
         help="run a scenario in real time, with ports for real MQTT clients and Fabric SDKs",
-        epilog="By default, the command opens the standard port for MQTT, for a Fabric peer, or both, depending on the "
-        "scenario. Ctrl-C ends the run and writes its results. Exit code: 0 success; 1 the run failed, or does not "
-        "meet the scenario's requirement; 2 bad usage or bad input.",
+        epilog="By default, the command opens the standard port for MQTT, for a Fabric peer, or "
+        "both, depending on the scenario. Ctrl-C ends the run and writes its results. Exit code: 0 "
+        "success; 1 the run failed, or does not meet the scenario's requirement; 2 bad usage or "
+        "bad input.",
     )
     add_scenario(serve, has_jobs=False)
-    for protocol, server, each in (
+    for protocol, server, listener in (
         ("mqtt", "broker", "entry of serve.mqtt"),
         ("fabric", "peers", "entry of serve.fabric"),
         ("orderer", "orderers", "orderer"),
@@ -38,16 +39,16 @@ def add_parser(commands: Commands) -> None:
             metavar="PORT",
             action="extend",
             default=[],
-            type=lambda text: [_address(one) for one in text.split(",")],
-            help=f"PORT or HOST:PORT at which real programs reach the {server}; 0 picks a free port; "
-            f"a comma-separated list gives one port per {each}",
+            type=lambda text: [_address(address) for address in text.split(",")],
+            help=f"PORT or HOST:PORT at which real programs reach the {server}; 0 picks a free "
+            f"port; a comma-separated list gives one port per {listener}",
         )
     serve.add_argument(
         "--test-network",
         action="store_true",
-        help="use TLS and the ports of the fabric-samples test network: 7051 and 9051 for peers, 7050 "
-        "for an orderer, 7054 and 8054 for certificate authorities; without BFT, fabric.version "
-        "defaults to 2.5",
+        help="use TLS and the ports of the fabric-samples test network: 7051 and 9051 for peers, "
+        "7050 for an orderer, 7054 and 8054 for certificate authorities; without BFT, "
+        "fabric.version defaults to 2.5",
     )
     serve.add_argument(
         "--broker",
@@ -106,7 +107,8 @@ def execute(options: argparse.Namespace) -> int:
         options.ca,
         options.test_network,
     )
-    out, printer = options.out, Printer(options.prints_all)
+    out = options.out
+    printer = Printer(options.prints_all)
     try:
         wishes.check()
         scenario = load_scenario(options, wishes.section())
@@ -116,7 +118,8 @@ def execute(options: argparse.Namespace) -> int:
         out = out or serve.choose_folder(point.name)
         if (out / "scenario.yaml").exists() and (out / "scenario.yaml").samefile(options.scenario):
             raise BadInput(
-                f"{out}: expected an output folder without the scenario itself; choose another with --out"
+                f"{out}: expected an output folder without the scenario itself; choose another "
+                "with --out"
             )
         warn(point.warnings)
         facts = serve.serve(
@@ -127,8 +130,10 @@ def execute(options: argparse.Namespace) -> int:
             f"{one_line(error)}; choose another folder with --out, or add --replace"
         ) from None
     except core.RunError as error:
-        said, _, log = str(error).partition("\n")  # a real chaincode's
-        print(f"{log}\n\n" * bool(log) + f"failed: {said}", file=sys.stderr)
+        cause, _, log = str(error).partition("\n")  # the log is that of a real chaincode
+        if log:
+            print(f"{log}\n", file=sys.stderr)
+        print(f"failed: {cause}", file=sys.stderr)
         return FAILED
     except (Exception, SystemExit) as error:
         if isinstance(error, OSError) and not is_blamed(error):
@@ -136,9 +141,9 @@ def execute(options: argparse.Namespace) -> int:
         return refuse(error)
     warn(line for line in facts["warnings"] if line not in point.warnings)
     print(f"results: {out}/\nreport:  {out / 'report.html'}")
-    print(
-        f"replay:  iot-ledger run {shlex.quote(str(out / 'scenario.yaml'))} --out {shlex.quote(f'{out}-replayed')}"
-    )
+    scenario_file = shlex.quote(str(out / "scenario.yaml"))
+    replay_out = shlex.quote(f"{out}-replayed")
+    print(f"replay:  iot-ledger run {scenario_file} --out {replay_out}")
     return FAILED if printer.has_failed else DONE
 
 

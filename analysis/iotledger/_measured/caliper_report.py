@@ -27,19 +27,13 @@ KINDS = {
     "throughput": RATE,
 }
 LATENCY_STEP = 0.01  # [s]: Caliper writes latencies with two decimals
-TOTALS = (
-    "total",
-    "totals",
-    "sum",
-    "grand total",
-)  # names of a last row that somebody added in a spreadsheet
+# The names of a last row that somebody added in a spreadsheet.
+TOTALS = ("total", "totals", "sum", "grand total")
 
 
 @dataclass(frozen=True)
 class Round:
-    """A row of Caliper's summary. Latencies are in seconds, and rates per second. A missing value
-    is NaN.
-    """
+    """A row of Caliper's summary. Latencies are in seconds, rates per second; NaN means missing."""
 
     name: str
     succ: float
@@ -71,7 +65,7 @@ def read_caliper_report(path: str | os.PathLike[str]) -> CaliperReport:
 
 
 def parse(file: TextFile) -> CaliperReport:
-    """@throws MeasurementError"""
+    """Return the report in an open file. @throws MeasurementError"""
     try:
         tables = caliper_tables.find(file)
         found = [pair for table in tables for pair in _rounds(file.path, table)]
@@ -79,11 +73,8 @@ def parse(file: TextFile) -> CaliperReport:
         raise MeasurementError(str(error)) from None
     if not found:
         raise file.error(_why_empty(file.head))
-    if missing := [
-        name.replace("_", " ").title()
-        for name in KINDS
-        if not any(name in _known(own) for own in tables)
-    ]:
+    present = {name for table in tables for name in _known(table)}
+    if missing := [name.replace("_", " ").title() for name in KINDS if name not in present]:
         file.notes.append(f"The table has no column {listed(missing, 'or')}.")
     if len(points := {row.cells.get("point") for row, _ in found}) > 1:
         raise file.error(
@@ -91,18 +82,22 @@ def parse(file: TextFile) -> CaliperReport:
             "use the caliper.csv in the folder of one run"
         )
     runs: dict[str, list[Round]] = {}
-    for row, own in found:
-        runs.setdefault(row.cells.get("run", ""), []).append(own)
+    for row, round_ in found:
+        runs.setdefault(row.cells.get("run", ""), []).append(round_)
     rounds = _mean(list(runs.values()))
     if len(runs) > 1:
         file.notes.append(f"The values are the means of {len(runs)} runs.")
-    if (
-        len(rounds) > 1
-        and rounds[-1].name.lower() in TOTALS
-        and rounds[-1].succ == sum(r.succ for r in rounds[:-1])
-    ):
-        file.notes.append(f"Ignored the row {rounds.pop().name}, which is the sum of the others.")
+    if _ends_with_total(rounds):
+        total = rounds.pop()
+        file.notes.append(f"Ignored the row {total.name}, which is the sum of the others.")
     return CaliperReport(file.path, file.notes, rounds)
+
+
+def _ends_with_total(rounds: Sequence[Round]) -> bool:
+    """Return whether the last row is not a round, but the sum of the others."""
+    if len(rounds) < 2 or rounds[-1].name.lower() not in TOTALS:
+        return False
+    return rounds[-1].succ == sum(round_.succ for round_ in rounds[:-1])
 
 
 def _known(table: caliper_tables.Table) -> list[str]:
@@ -112,25 +107,15 @@ def _known(table: caliper_tables.Table) -> list[str]:
 
 
 def _rounds(path: Path, found: caliper_tables.Table) -> Iterator[tuple[Row, Round]]:
-    # The empty first cell keeps a name that begins with # from being a comment. Infinity is the
-    # rate of 1 request.
-    lines = [
-        (
-            number,
-            caliper_tables.quoted(
-                ["", *("-" if cell == "Infinity" else cell for cell in cells)],
-                found.separator.replace(" ", "\t"),
-            ),
-        )
-        for number, cells in [(found.line, found.headings), *found.rows]
-    ]
+    separator = found.separator.replace(" ", "\t")
+    lines = []
+    for number, written in [(found.line, found.headings), *found.rows]:
+        # Infinity is the rate of 1 request.
+        cells = ["-" if cell == "Infinity" else cell for cell in written]
+        # The empty first cell keeps a name that begins with # from being a comment.
+        lines.append((number, caliper_tables.quoted(["", *cells], separator)))
     table = SavedTable(path, _known(found), KINDS, lines)
-    steps = {
-        name: min(
-            (step for row in table.rows if (step := table.step(row, name)) > 0), default=math.inf
-        )
-        for name in LATENCIES
-    }
+    steps = {name: _finest_step(table, name) for name in LATENCIES}
     # A spreadsheet drops the zeros at the end of a number, so the other cells show better how it
     # was rounded.
     step = min(steps["avg_latency"], max(min(steps.values()), LATENCY_STEP))
@@ -148,18 +133,25 @@ def _rounds(path: Path, found: caliper_tables.Table) -> Iterator[tuple[Row, Roun
         )
 
 
+def _finest_step(table: SavedTable, column: str) -> float:
+    """Return the finest resolution of the numbers in a column, or infinity if it has none."""
+    steps = (table.step(row, column) for row in table.rows)
+    return min((step for step in steps if step > 0), default=math.inf)
+
+
 def _mean(runs: Sequence[Sequence[Round]]) -> list[Round]:
-    """Of each round over the runs that have it."""
+    """Return the mean of each round over the runs that have it."""
     repeated: dict[tuple[str, int], list[Round]] = {}
     for rounds in runs:
         seen: Counter[str] = Counter()
-        for own in rounds:
-            seen[own.name] += 1
-            repeated.setdefault((own.name, seen[own.name]), []).append(own)
-    return [
-        Round(name, *(_mean_of(values) for values in zip(*(astuple(own)[1:] for own in rounds))))
-        for (name, _), rounds in repeated.items()
-    ]
+        for round_ in rounds:
+            seen[round_.name] += 1
+            repeated.setdefault((round_.name, seen[round_.name]), []).append(round_)
+    means = []
+    for (name, _), rounds in repeated.items():
+        columns = zip(*(astuple(round_)[1:] for round_ in rounds))
+        means.append(Round(name, *map(_mean_of, columns)))
+    return means
 
 
 def _mean_of(values: Sequence[float]) -> float:
@@ -170,8 +162,9 @@ def _mean_of(values: Sequence[float]) -> float:
 def _why_empty(head: str) -> str:
     if not caliper_tables.is_page(head):
         return (
-            "expected Caliper's table, with a header such as Name, Succ, Fail, Send Rate, Avg Latency and a row "
-            "for each round, found none; Caliper prints it when a round has finished"
+            "expected Caliper's table, with a header such as Name, Succ, Fail, Send Rate, Avg "
+            "Latency and a row for each round, found none; Caliper prints it when a round has "
+            "finished"
         )
     if "Caliper Report" in head:
         return "the Caliper report has no finished round"

@@ -23,9 +23,8 @@ from typing import Iterable, Sequence
 from . import log_lines
 from .text_file import TextFile
 
-MOST_PAGE = (
-    64 * 2**20
-)  # characters of a page; a round with the charts of 20 containers takes about 30,000
+# Characters of a page; a round with the charts of 20 containers takes about 30,000.
+MOST_PAGE = 64 * 2**20
 MOST_ROWS = 100_000  # of all tables
 LONGEST = 2**13  # characters of a row
 FEWEST_COLUMNS = 3  # that make a header Caliper's
@@ -49,7 +48,8 @@ HINT = re.compile("succ|throughput|latency")  # in a header, in small letters
 SUMMARY = re.compile("summary of performance metrics|all test results")
 ROUND = re.compile("performance metrics for|# ?test result")
 PAGE = re.compile(
-    r"\s*(?:<\?xml[^>]*>\s*|<!--[^>]*>\s*)*<(?:!doctype html|html|head|body|meta|table|script|div)\b",
+    r"\s*(?:<\?xml[^>]*>\s*|<!--[^>]*>\s*)*"
+    r"<(?:!doctype html|html|head|body|meta|table|script|div)\b",
     re.IGNORECASE,
 )
 BARS = str.maketrans("│┃║", "|||")
@@ -63,8 +63,9 @@ Line = tuple[int, str]  # its number in the file, and its text
 
 @dataclass
 class Table:
-    """A table of performance. The headings that are Caliper's have their names in SPELLINGS, and
-    then their unit.
+    """A table of performance.
+
+    Caliper's headings are stored as their names in SPELLINGS, followed by their unit.
     """
 
     line: int
@@ -91,14 +92,15 @@ def has_header(head: str) -> bool:
 
 
 def find(file: TextFile) -> list[Table]:
-    """The tables that together have each round once; none if the file has none. @throws
-    MeasurementError
+    """Return the tables that together have each round once; none if the file has none.
+
+    @throws MeasurementError
     """
-    tables = _tables(
-        file, _page_lines(file) if is_page(file.head) else log_lines.unwrapped(file.lines())
-    )
+    lines = _page_lines(file) if is_page(file.head) else log_lines.unwrapped(file.lines())
+    tables = _tables(file, lines)
     if summaries := [table for table in tables if table.is_summary]:
-        if len(different := {tuple(cells for _, cells in table.rows) for table in summaries}) > 1:
+        different = {tuple(cells for _, cells in table.rows) for table in summaries}
+        if len(different) > 1:
             file.notes.append(
                 f"The file has the results of {len(different)} benchmarks. Only the last is used."
             )
@@ -114,87 +116,81 @@ def _count(tables: Sequence[Table]) -> Counter[tuple[str, ...]]:
 
 
 def _tables(file: TextFile, lines: Iterable[Line]) -> list[Table]:
-    """Those that have rows. A table ends at the title or the header of another."""
+    """Return the tables that have rows. A table ends at the title or the header of another."""
     tables = []
-    table, is_summary, rows = None, False, 0
+    table = None
+    is_summary = False  # whether the last title announced a summary
+    rows = 0
     for number, line in lines:
         line = log_lines.without_colours(line[:LONGEST]).translate(BARS)
         small = line.lower()
         if (title := SUMMARY.search(small)) or ROUND.search(small):
-            table, is_summary = None, bool(title)
+            table = None
+            is_summary = bool(title)
         elif HINT.search(small) and (found := _header(number, line)):
-            table, found.is_summary, is_summary = found, is_summary, False
+            table = found
+            table.is_summary = is_summary
+            is_summary = False
         elif table and table.separator in line and not RULE.search(line):
             cells = _cells(line, table)
-            filled, values = sum(map(bool, cells)), sum(
-                bool(VALUE.fullmatch(cell)) for cell in cells
-            )
+            filled = sum(map(bool, cells))
+            values = sum(bool(VALUE.fullmatch(cell)) for cell in cells)
+            is_short = len(cells) < len(table.headings)
             if not values:
-                table = None if filled >= FEWEST_COLUMNS else table
-            elif (
-                table.is_framed
-                and len(cells) < len(table.headings)
-                and not line.rstrip().endswith("|")
-            ):
+                if filled >= FEWEST_COLUMNS:
+                    table = None
+            elif table.is_framed and is_short and not line.rstrip().endswith("|"):
                 file.notes.append(f"Ignored an incomplete row: line {number}.")
             elif filled > 1 and (values > 1 or not cells[0].startswith("#")):
-                tables += [table] * (not table.rows)
+                if not table.rows:
+                    tables.append(table)
                 table.rows.append((number, tuple(cells)))
-                if (rows := rows + 1) > MOST_ROWS:
+                rows += 1
+                if rows > MOST_ROWS:
                     raise file.error(f"the table is too large: expected at most {MOST_ROWS:,} rows")
     return tables
 
 
 def _header(number: int, line: str) -> Table | None:
     """The table that a line begins, if it is a header."""
-    line = line.replace("\N{FULLWIDTH LEFT PARENTHESIS}", "(").replace(
-        "\N{FULLWIDTH RIGHT PARENTHESIS}", ")"
-    )
+    line = line.replace("\N{FULLWIDTH LEFT PARENTHESIS}", "(")
+    line = line.replace("\N{FULLWIDTH RIGHT PARENTHESIS}", ")")
     for separator in "|\t;, ":
-        cells = (
-            [match[0] for match in HEADING.finditer(line)]
-            if separator == " "
-            else _split(line, separator)
-        )
+        if separator == " ":
+            cells = [match[0] for match in HEADING.finditer(line)]
+        else:
+            cells = _split(line, separator)
         matches = [
             HEADING.fullmatch(" ".join(cell.strip("*").replace("_", " ").split())) for cell in cells
         ]
-        if (
-            sum(map(bool, matches)) < FEWEST_COLUMNS
-            or separator == " "
-            and HEADING.sub("", line).strip()
-        ):
+        if sum(map(bool, matches)) < FEWEST_COLUMNS:
             continue
-        headings = [
-            next(name for name in SPELLINGS if match[name]) + (match["unit"] or "").lower()
-            if match
-            else cell
-            for cell, match in zip(cells, matches)
-        ]
-        skipped = (
-            next(place for place, match in enumerate(matches) if match) if separator == "|" else 0
-        )
+        if separator == " " and HEADING.sub("", line).strip():  # the line has other words, too
+            continue
+        headings = [_heading(match) if match else cell for cell, match in zip(cells, matches)]
+        skipped = 0
+        if separator == "|":
+            skipped = next(place for place, match in enumerate(matches) if match)
         is_framed = separator == "|" and not cells[-1]
-        return Table(
-            number, headings[skipped : len(headings) - is_framed], separator, skipped, is_framed
-        )
+        if is_framed:
+            headings.pop()
+        return Table(number, headings[skipped:], separator, skipped, is_framed)
     return None
 
 
+def _heading(match: re.Match[str]) -> str:
+    """Return the name in SPELLINGS for a match of HEADING, followed by its unit."""
+    name = next(name for name in SPELLINGS if match[name])
+    return name + (match["unit"] or "").lower()
+
+
 def _cells(line: str, table: Table) -> list[str]:
-    """The cells of a line. Where nothing quotes a name, the name gets the cells that are too many.
-    """
+    """Return the cells of a line. Where nothing quotes a name, the name gets the surplus cells."""
     if table.separator == " ":
-        cells = (
-            re.sub(r"(?<=\d) (?=(?:tps|TPS|m?s)\b)", "", line)
-            .strip()
-            .rsplit(None, len(table.headings) - 1)
-        )
-        return (
-            cells
-            if len(cells) == len(table.headings) and all(map(VALUE.fullmatch, cells[1:]))
-            else []
-        )
+        line = re.sub(r"(?<=\d) (?=(?:tps|TPS|m?s)\b)", "", line)  # joins each number and its unit
+        cells = line.strip().rsplit(None, len(table.headings) - 1)
+        is_row = len(cells) == len(table.headings) and all(map(VALUE.fullmatch, cells[1:]))
+        return cells if is_row else []
     cells = _split(line, table.separator)[table.skipped :]
     if table.separator != "|":
         return cells
@@ -213,18 +209,18 @@ def _split(line: str, separator: str) -> list[str]:
             for cell in re.split(r"(?<!\\)\|", line)
         ]
     try:
-        return [
-            cell.strip()
-            for cell in next(csv.reader([line], delimiter=separator, skipinitialspace=True), [])
-        ]
+        reader = csv.reader([line], delimiter=separator, skipinitialspace=True)
+        return [cell.strip() for cell in next(reader, [])]
     except csv.Error:
         return []
 
 
 def _page_lines(file: TextFile) -> list[Line]:
-    page, size = _Page(), 0
+    page = _Page()
+    size = 0
     for chunk in file.chunks():
-        if (size := size + len(chunk)) > MOST_PAGE:
+        size += len(chunk)
+        if size > MOST_PAGE:
             raise file.error(f"the page is too large: expected at most {MOST_PAGE // 2**20} MB")
         try:
             page.feed(chunk)
@@ -250,7 +246,8 @@ class _Page(HTMLParser):
         if tag in ("tr", "h2", "h3"):
             self._end_row()
         if tag in ("td", "th", "h2", "h3"):
-            self._line = self._line if self._cells else self.getpos()[0]
+            if not self._cells:
+                self._line = self.getpos()[0]
             self._cells.append("")
             self._is_open = True
         elif tag == "br":
@@ -270,10 +267,10 @@ class _Page(HTMLParser):
 
     def _end_row(self) -> None:
         if self._cells:
-            self.lines.append(
-                (self._line, quoted([" ".join(cell.split()) for cell in self._cells], "\t"))
-            )
-        self._cells, self._is_open = [], False
+            cells = [" ".join(cell.split()) for cell in self._cells]
+            self.lines.append((self._line, quoted(cells, "\t")))
+        self._cells = []
+        self._is_open = False
 
 
 def quoted(cells: Iterable[str], separator: str) -> str:

@@ -15,9 +15,8 @@ from .text_file import MeasurementError, opened
 
 __all__ = ["MeasurementError", "read_measurement"]
 
-CALIPER_LOG = re.compile(
-    r'\[caliper\]|"label\\?": ?\\?"caliper'
-)  # the label of each line that Caliper logs
+# The label of each line that Caliper logs.
+CALIPER_LOG = re.compile(r'\[caliper\]|"label\\?": ?\\?"caliper')
 
 
 def read_measurement(path: str | os.PathLike[str]) -> PeerLog | CaliperReport:
@@ -26,10 +25,14 @@ def read_measurement(path: str | os.PathLike[str]) -> PeerLog | CaliperReport:
     @throws MeasurementError
     """
     with opened(path) as file:
-        if (
-            caliper_tables.is_page(file.head)
-            or "Committed block [" not in file.head
-            and (CALIPER_LOG.search(file.head) or caliper_tables.has_header(file.head))
-        ):
+        if _is_from_caliper(file.head):
             return caliper_report.parse(file)
         return peer_log.parse(file, "a Fabric peer's log or a Caliper report")
+
+
+def _is_from_caliper(head: str) -> bool:
+    if caliper_tables.is_page(head):
+        return True
+    if "Committed block [" in head:
+        return False
+    return bool(CALIPER_LOG.search(head)) or caliper_tables.has_header(head)

@@ -1,15 +1,15 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Removes what container runtimes, log collectors and terminals add to the lines that a program
-writes.
+"""Removes what container runtimes, log collectors and terminals add to a program's lines.
 
     peer0.org1  | LINE                                     docker compose logs
     peer0.org1|LINE                                        logspout
     [pod/peer0-7d9/peer] 2026-12-26T17:51:39.38Z LINE      kubectl logs --prefix --timestamps
-    2026-12-26T17:51:39.38Z stderr F LINE                  CRI; P instead of F marks a part of a line
+    2026-12-26T17:51:39.38Z stderr F LINE                  CRI; P instead of F marks a partial line
     Dec 26 17:51:39 host peer0[812]: LINE                  journalctl, syslog
-    {"log":"LINE\\n","stream":"stderr","time":"…"}          Docker's json-file; a part of a line has no \\n
+    {"log":"LINE\\n","stream":"stderr","time":"…"}          Docker's json-file; a partial line has
+                                                           no \\n
 """
 
 from __future__ import annotations
@@ -68,7 +68,8 @@ SOURCES = tuple(
         r"\[pod/(?P<name>[^/\s]+)/[^\]\s]+\] ",  # kubectl
         r"(?<!\S)(?P<name>[^\s|]+) *\|",  # docker compose, docker service, logspout
         r"^<\d+>1 \S+ (?P<host>\S+) (?P<name>\S+) ",  # syslog, RFC 5424
-        r":\d\d\S* (?:[A-Z]{3,5} )?(?P<host>[\w.-]+) (?P<name>[\w./@-]+)(?:\[\d+\])?: ",  # journalctl, traditional syslog
+        # journalctl, traditional syslog
+        r":\d\d\S* (?:[A-Z]{3,5} )?(?P<host>[\w.-]+) (?P<name>[\w./@-]+)(?:\[\d+\])?: ",
         r"^(?P<name>[\w./-]+\.(?:log|txt)):",  # grep in several files
     )
 )
@@ -84,14 +85,17 @@ def unwrapped(lines: Iterable[str]) -> Iterator[tuple[int, str]]:
         if line[0] == "{" and ENVELOPE.search(line) and (envelope := _envelope(line)):
             stream, prefix, text, is_whole = envelope
         elif (parts or " P " in line) and (match := CRI.match(line)):
-            stream, prefix, is_whole = match[2], f"{match[1]} F ", match[3] == "F"
+            stream = match[2]
+            prefix = f"{match[1]} F "
+            is_whole = match[3] == "F"
             text = line[match.end() :] if is_whole else line[match.end() :].rstrip("\n")
         else:
             yield number, line
             continue
         text = parts.pop(stream, "") + text
         if is_whole:
-            yield from ((number, f"{prefix}{own}\n") for own in text.rstrip("\r\n").split("\n"))
+            for inner_line in text.rstrip("\r\n").split("\n"):
+                yield number, f"{prefix}{inner_line}\n"
         else:
             parts[stream] = text[:MOST_PARTS]
 
@@ -112,7 +116,9 @@ def _envelope(line: str) -> tuple[str, str, str, bool] | None:
         or _inner(fields, "kubernetes", "pod_name")
         or _inner(fields, "attrs", "tag")
     )
-    prefix = (f"{name} | " if name else "") + (f"{fields['time']} " if "time" in fields else "")
+    prefix = f"{name} | " if name else ""
+    if "time" in fields:
+        prefix += f"{fields['time']} "
     is_docker = fields.keys() - {"attrs"} == {"log", "stream", "time"}
     return f"{name} {fields.get('stream')}", prefix, text, text.endswith("\n") or not is_docker
 
@@ -125,22 +131,25 @@ def without_colours(line: str) -> str:
     """A line without ANSI colour codes."""
     if "\x1b" in line:
         return ESCAPED.sub("", line).lstrip("\ufeff")
-    return (
-        COLOUR.sub("", line) if "0m" in line or "9m" in line else line.lstrip("\ufeff")
-    )  # codes that end a colour
+    if "0m" in line or "9m" in line:  # the codes that end a colour
+        return COLOUR.sub("", line)
+    return line.lstrip("\ufeff")
 
 
 def source_of(prefix: str) -> tuple[str, str]:
     """The host and the container that the start of a line names. Either may be empty."""
-    for pattern in SOURCES if prefix else ():
+    if not prefix:
+        return "", ""
+    for pattern in SOURCES:
         if match := pattern.search(prefix, 0, LONGEST_PREFIX):
             return match.groupdict().get("host", ""), match["name"]
     return "", ""
 
 
 def seconds_of(stamp: re.Match[str]) -> float:
-    """The Unix time of a match of STAMP; NaN if there is no such date. An unknown time zone is read
-    as UTC.
+    """Return the Unix time of a match of STAMP, or NaN if there is no such date.
+
+    An unknown time zone is read as UTC.
     """
     return _start_of_minute(stamp[1], stamp[3] or "") + float(stamp[2])
 
@@ -153,15 +162,11 @@ def is_known(zone: str) -> bool:
 @functools.lru_cache(maxsize=1024)
 def _start_of_minute(minute: str, zone: str) -> float:
     try:
-        start = (
-            datetime.fromisoformat(minute.replace("/", "-"))
-            .replace(tzinfo=timezone.utc)
-            .timestamp()
-        )
+        start = datetime.fromisoformat(minute.replace("/", "-"))
+        seconds = start.replace(tzinfo=timezone.utc).timestamp()
     except ValueError:
         return math.nan
     if zone.startswith(("+", "-")):
-        return start - int(f"{zone[0]}1") * (
-            int(zone[1:3]) * 3600 + int(zone[3:].lstrip(":") or 0) * 60
-        )
-    return start - ZONES.get(zone, 0) * 3600
+        offset = int(zone[1:3]) * 3600 + int(zone[3:].lstrip(":") or 0) * 60
+        return seconds - offset if zone[0] == "+" else seconds + offset
+    return seconds - ZONES.get(zone, 0) * 3600

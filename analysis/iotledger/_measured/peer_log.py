@@ -17,7 +17,7 @@ import pandas as pd
 
 from .._base.text import listed, noun
 from . import log_lines
-from .peer_messages import CALL, CHAINCODE, COMMITTED, START, VALIDATED, Messages
+from .peer_messages import Kind, Messages
 from .text_file import TextFile, opened
 
 SYSTEM_CHAINCODES = ("_lifecycle", "cscc", "qscc", "lscc")
@@ -35,7 +35,8 @@ BLOCK_COLUMNS = {
     "line": int,
 }
 LEVEL = re.compile(
-    r'(?:\b[0-9a-f]{3,} (?=\w{4} \[)|-> |"level" ?: ?"|\blevel=)((?i:debu|info|warn|erro|pani|fata))'
+    r'(?:\b[0-9a-f]{3,} (?=\w{4} \[)|-> |"level" ?: ?"|\blevel=)'
+    r"((?i:debu|info|warn|erro|pani|fata))"
 )
 ORDERER = re.compile(r'(?:\[|"name" ?: ?"|\bname=)orderer\.')
 PEER = re.compile(
@@ -51,8 +52,8 @@ class PeerLog:
     timestamp as Unix time, or NaN) and `line` (its number in the file), and these columns:
 
     * `blocks`: `channel`, `number`, `transactions`, `validation_s` and `commit_s`. Fabric rounds
-      both durations down to
-      milliseconds. The values of a missing line are NaN. The time is that of the commit, or else of the validation.
+      both durations down to milliseconds. The values of a missing line are NaN. The time is that of
+      the commit, or else of the validation.
     * `chaincode`: `channel`, `chaincode` and `duration_s`, which is rounded down as well.
     * `calls`: `method` (Endorse, Submit, Evaluate, CommitStatus or ProcessProposal), `code` and
       `duration_s`.
@@ -98,22 +99,23 @@ def read_peer_log(path: str | os.PathLike[str]) -> PeerLog:
 
 
 def parse(file: TextFile, expected: str) -> PeerLog:
-    """@param expected what the error for a file without any line of Fabric asks for @throws
-    MeasurementError
+    """Return the log in an open file.
+
+    @param expected what the error for a file without any line of Fabric asks for
+    @throws MeasurementError
     """
     messages = Messages()
     rows = messages.read(file.lines())
-    if (rows["kind"] == START).all():
-        raise file.error(
-            _why_empty(log_lines.without_colours(file.head).replace('\\"', '"'), messages, expected)
-        )
+    if (rows["kind"] == Kind.START).all():
+        head = log_lines.without_colours(file.head).replace('\\"', '"')
+        raise file.error(_why_empty(head, messages, expected))
     is_copy = rows.pop("digest").duplicated() & rows["time_s"].notna()
     if is_copy.any():
         rows = rows[~is_copy]
     if rows["time_s"].notna().all() and not rows["time_s"].is_monotonic_increasing:
         rows = rows.sort_values("time_s", kind="stable")
 
-    def table(kind: int, subject: str, name: str) -> pd.DataFrame:
+    def table(kind: Kind, subject: str, name: str) -> pd.DataFrame:
         names = {
             "peer": "peer",
             "time_s": "time_s",
@@ -122,25 +124,25 @@ def parse(file: TextFile, expected: str) -> PeerLog:
             "duration_s": "duration_s",
             "line": "line",
         }
-        return pd.DataFrame(
-            {new: rows[old][rows["kind"] == kind].to_numpy() for new, old in names.items()},
-            copy=False,
-        )
+        is_kind = rows["kind"] == kind
+        columns = {new: rows[old][is_kind].to_numpy() for new, old in names.items()}
+        return pd.DataFrame(columns, copy=False)
 
-    blocks = _blocks(rows[rows["kind"].isin((VALIDATED, COMMITTED))])
+    blocks = _blocks(rows[rows["kind"].isin((Kind.VALIDATED, Kind.COMMITTED))])
     return PeerLog(
         file.path,
         [*file.notes, *_notes(messages, rows, blocks, int(is_copy.sum()))],
         blocks,
-        table(CHAINCODE, "channel", "chaincode"),
-        table(CALL, "method", "code"),
+        table(Kind.CHAINCODE, "channel", "chaincode"),
+        table(Kind.CALL, "method", "code"),
         messages.is_rounded,
     )
 
 
 def _blocks(rows: pd.DataFrame) -> pd.DataFrame:
-    """Joins each commit with the last validation of its block. A peer that restarts validates a
-    block again.
+    """Joins each commit with the last validation of its block.
+
+    A peer that restarts validates a block again.
     """
     has_times = rows["time_s"].notna().all()
     if has_times:
@@ -148,62 +150,45 @@ def _blocks(rows: pd.DataFrame) -> pd.DataFrame:
     blocks: list[tuple[Any, ...]] = []
     waiting: dict[tuple[str, str, int], list[tuple[float, float, int]]] = {}
     interrupted = set()
-    for kind, peer, time, channel, number, transactions, duration, line in zip(
-        *(
-            rows[name]
-            for name in (
-                "kind",
-                "peer",
-                "time_s",
-                "subject",
-                "number",
-                "transactions",
-                "duration_s",
-                "line",
-            )
-        )
-    ):
+    names = ("kind", "peer", "time_s", "subject", "number", "transactions", "duration_s", "line")
+    columns = [rows[name] for name in names]
+    for kind, peer, time, channel, number, transactions, duration, line in zip(*columns):
         key = peer, channel, number
-        if kind == VALIDATED:
+        if kind == Kind.VALIDATED:
             waiting.setdefault(key, []).append((time, duration, line))
             continue
         validations = waiting.pop(key, [])
-        blocks.append(
-            (
-                peer,
-                time,
-                channel,
-                number,
-                transactions,
-                validations.pop()[1] if validations else math.nan,
-                duration,
-                line,
-            )
-        )
+        validation = validations.pop()[1] if validations else math.nan
+        blocks.append((peer, time, channel, number, transactions, validation, duration, line))
         if validations:  # before a restart, or by another peer that has no name either
             waiting[key] = validations
             interrupted.add(key)
-    blocks += [
-        (key[0], time, *key[1:], math.nan, duration, math.nan, line)
-        for key, (*_, (time, duration, line)) in waiting.items()
-        if key not in interrupted
-    ]
+    for key, validations in waiting.items():
+        if key not in interrupted:
+            peer, channel, number = key
+            time, validation, line = validations[-1]
+            blocks.append((peer, time, channel, number, math.nan, validation, math.nan, line))
     table = pd.DataFrame(blocks, columns=list(BLOCK_COLUMNS)).astype(BLOCK_COLUMNS)
     return table.sort_values("time_s" if has_times else "line", kind="stable", ignore_index=True)
 
 
 def _callers(chaincodes: pd.DataFrame, calls: pd.DataFrame, clock: str) -> Iterator[int]:
-    """The index of the call that ran each chaincode. A call does not name its chaincode, so this is
-    the first call of the same peer that began before the chaincode and ended after it.
+    """Yield the index of the call that ran each chaincode.
+
+    A call does not name its chaincode, so this is the first call of the same peer that began before
+    the chaincode and ended after it.
+
     @param clock the column that orders the rows
     """
-    for peer, own in chaincodes.groupby("peer"):
+    for peer, executions in chaincodes.groupby("peer"):
         candidates = calls[(calls["peer"] == peer) & calls["method"].isin(PROPOSALS)]
-        ends, lines, durations = (
-            candidates[name].to_numpy() for name in (clock, "line", "duration_s")
-        )
+        ends = candidates[clock].to_numpy()
+        lines = candidates["line"].to_numpy()
+        durations = candidates["duration_s"].to_numpy()
         taken = set()
-        for end, line, duration in zip(own[clock], own["line"], own["duration_s"]):
+        for end, line, duration in zip(
+            executions[clock], executions["line"], executions["duration_s"]
+        ):
             first = int(np.searchsorted(ends, end))
             for place in range(first, min(first + MOST_BETWEEN, len(ends))):
                 later = max(ends[place] - end - TICK, 0) if clock == "time_s" else 0
@@ -228,16 +213,15 @@ def _notes(
         )
     if copies:
         yield f"Ignored {copies:,} duplicate {noun(copies, 'lines')}."
-    if (rows["kind"] == START).any():
-        restarted = rows.loc[(rows["kind"] == START) & rows["peer"].duplicated(), "peer"].unique()
-        yield from (
-            f"{peer or 'The peer'} restarted, so its times may include catching up."
-            for peer in restarted
-        )
+    is_start = rows["kind"] == Kind.START
+    if is_start.any():
+        for peer in rows.loc[is_start & rows["peer"].duplicated(), "peer"].unique():
+            yield f"{peer or 'The peer'} restarted, so its times may include catching up."
     if again := int(blocks.duplicated(["peer", "channel", "number"]).sum()):
         yield (
-            f"{again:,} block {noun(again, 'numbers')} {'occur' if again > 1 else 'occurs'} again at another time, "
-            "so the file has the logs of several peers or networks. All of them are used."
+            f"{again:,} block {noun(again, 'numbers')} {'occur' if again > 1 else 'occurs'} again "
+            "at another time, so the file has the logs of several peers or networks. All of them "
+            "are used."
         )
     if unknown := sorted(zone for zone in messages.zones if not log_lines.is_known(zone)):
         yield f"Times in {listed(unknown)} are read as UTC. This does not affect durations."
@@ -248,8 +232,8 @@ def _why_empty(head: str, messages: Messages, expected: str) -> str:
     levels = {level.upper() for level in LEVEL.findall(head)}
     if messages.damaged:
         return (
-            f"line {messages.first_damaged}: expected a whole message of a peer, got an incomplete one, and there "
-            "is no other; save the log without wrapping or cutting its lines"
+            f"line {messages.first_damaged}: expected a whole message of a peer, got an incomplete "
+            "one, and there is no other; save the log without wrapping or cutting its lines"
         )
     if ORDERER.search(head) and not PEER.search(head):
         return (
@@ -262,7 +246,7 @@ def _why_empty(head: str, messages: Messages, expected: str) -> str:
         )
     if levels:
         return (
-            "the log has no blocks or calls; expected lines such as 'Committed block' or 'finished chaincode', "
-            "which a peer logs at level INFO while it processes transactions"
+            "the log has no blocks or calls; expected lines such as 'Committed block' or 'finished "
+            "chaincode', which a peer logs at level INFO while it processes transactions"
         )
     return f"expected {expected}, got other text"

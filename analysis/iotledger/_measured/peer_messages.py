@@ -23,6 +23,7 @@ import math
 import re
 from array import array
 from collections import Counter, defaultdict
+from enum import IntEnum
 from itertools import count
 from typing import Iterable
 
@@ -31,7 +32,17 @@ import pandas as pd
 
 from . import log_lines
 
-VALIDATED, COMMITTED, CHAINCODE, CALL, START = range(5)  # kinds of message
+
+class Kind(IntEnum):
+    """What a message reports. The column `kind` holds these numbers."""
+
+    VALIDATED = 0  # a block
+    COMMITTED = 1  # a block
+    CHAINCODE = 2
+    CALL = 3  # of gRPC
+    START = 4  # of the peer
+
+
 METHODS = ("Endorse", "Submit", "Evaluate", "CommitStatus", "ProcessProposal")
 # `subject` is a channel or a method, and `name` a chaincode or a code. `digest` tells a line from
 # all but its copies.
@@ -47,13 +58,11 @@ COLUMNS = {
     "transactions": "int32",
     "duration_s": "float64",
 }
-LONGEST = (
-    2**12
-)  # characters that are searched for a block or a chaincode, whose lines have about 300
+# Characters that are searched for a block or a chaincode, whose lines have about 300.
+LONGEST = 2**12
 HEADER = 100  # characters from the timestamp within which a line has its sequence number
-DIGEST = (
-    2**53 - 1
-)  # the bits of a hash that a double holds; among 4 million lines, two collide once in 1,000 logs
+# The bits of a hash that a double holds. Among 4 million lines, two collide once in 1,000 logs.
+DIGEST = 2**53 - 1
 
 
 def _field(key: str, value: str) -> re.Pattern[str]:
@@ -68,13 +77,12 @@ BLOCK = re.compile(
 NO_DURATION = re.compile(r'Committed block \[\d+\] with \d+ transaction\(s\)(?:"|\s*$)')
 FINISHED = re.compile(r"finished chaincode: (\S+) duration: (\d{1,12})ms")
 EXIT = re.compile(
-    r'\[([^\[\]\s]*)\]\[\w*\] Exit chaincode: (?:path:\S+ )?name:\\?"([\w+-]+)\\?"[^(]*\((\d{1,12})ms\)'
+    r"\[([^\[\]\s]*)\]\[\w*\] Exit chaincode: "
+    r'(?:path:\S+ )?name:\\?"([\w+-]+)\\?"[^(]*\((\d{1,12})ms\)'
 )
-CHANNEL, METHOD, CODE = (
-    _field("channel", r"([\w.-]*)"),
-    _field("grpc.method", r"(\w+)"),
-    _field("grpc.code", r"(\w+)"),
-)
+CHANNEL = _field("channel", r"([\w.-]*)")
+METHOD = _field("grpc.method", r"(\w+)")
+CODE = _field("grpc.code", r"(\w+)")
 # Go writes 1h2m3.5s, 6.08ms, 850µs or 90ns. The letter µ rarely survives a change of encoding.
 DURATION = _field(
     "grpc.call_duration",
@@ -82,9 +90,8 @@ DURATION = _field(
     r'(?:(m|n|u|[^\0-\x7f]+|\\u00[bB]5|M-BM-5|\?+)?(s))?(?=[\s",}]|$)',
 )
 SCALES = {None: 1.0, "m": 1e-3, "n": 1e-9}  # of a second; any other prefix is µ
-SEQUENCE = re.compile(
-    r" [0-9a-f]{3,} INFO | INFO [0-9a-f]{3,} "
-)  # the number of a line, in the default formats
+# The sequence number of a line, in the default formats.
+SEQUENCE = re.compile(r" [0-9a-f]{3,} INFO | INFO [0-9a-f]{3,} ")
 STRUCTURED = re.compile(
     r'(?:"ts" ?: ?|ts=(?<!\wts=))(\d{1,12}(?:\.\d+)?(?:[eE]\+?\d\d?)?)(?=[\s,}])'
 )
@@ -97,13 +104,11 @@ class Messages:
         self.damaged = 0  # lines that begin such a message, but do not complete it
         self.first_damaged = 0  # the number of the first
         self.zones: set[str] = set()
-        self.is_rounded = (
-            False  # whether chaincode durations are rounded to the nearest millisecond, as in 1.4
-        )
+        # Whether chaincode durations are rounded to the nearest millisecond, as in Fabric 1.4.
+        self.is_rounded = False
         self._cells = array("d")
-        self._moments: dict[
-            int, tuple[float, dict[int, int]]
-        ] = {}  # the last time of each source, and its lines
+        # The last time of each source, and how often each line has occurred at that time.
+        self._moments: dict[int, tuple[float, dict[int, int]]] = {}
         self._texts: dict[str, int] = defaultdict(count().__next__)
         self._sources: dict[tuple[str, str], int] = defaultdict(count().__next__)
 
@@ -118,9 +123,8 @@ class Messages:
                 is_read = self._block(number, log_lines.without_colours(line[:LONGEST]))
             elif "Starting peer with ID=" in line:
                 line = log_lines.without_colours(line)
-                is_read = self._add(
-                    number, line, line.find("Starting peer"), START, "", "", math.nan
-                )
+                start = line.find("Starting peer")
+                is_read = self._add(number, line, start, Kind.START, "", "", math.nan)
             else:
                 continue
             if not is_read:
@@ -136,7 +140,7 @@ class Messages:
             number,
             line,
             match.start(),
-            VALIDATED if validated else COMMITTED,
+            Kind.VALIDATED if validated else Kind.COMMITTED,
             channel,
             "",
             int(duration) / 1000,
@@ -146,59 +150,46 @@ class Messages:
 
     def _chaincode(self, number: int, line: str) -> bool:
         if match := FINISHED.search(line):
-            if (
-                not line.endswith("\n") and "txID" not in line
-            ):  # the file may end within the name of the channel
+            # The file may end within the name of the channel.
+            if not line.endswith("\n") and "txID" not in line:
                 return False
-            channel = CHANNEL.search(line, match.end()) or CHANNEL.search(line)
-            return self._add(
-                number,
-                line,
-                match.start(),
-                CHAINCODE,
-                channel[1] if channel else "",
-                match[1],
-                int(match[2]) / 1000,
-            )
-        if match := EXIT.search(line):
+            field = CHANNEL.search(line, match.end()) or CHANNEL.search(line)
+            channel = field[1] if field else ""
+            name, milliseconds = match.groups()
+        elif match := EXIT.search(line):
             self.is_rounded = True
-            return self._add(
-                number, line, match.start(), CHAINCODE, match[1], match[2], int(match[3]) / 1000
-            )
-        return False
+            channel, name, milliseconds = match.groups()
+        else:
+            return False
+        seconds = int(milliseconds) / 1000
+        return self._add(number, line, match.start(), Kind.CHAINCODE, channel, name, seconds)
 
     def _call(self, number: int, line: str) -> bool:
-        start = line.rfind(
-            "unary call completed"
-        )  # the last: a line that was cut off may precede it
-        begin = (
-            start if line.find("grpc.method", start) >= 0 else 0
-        )  # a collector may have sorted the fields
-        method, code, duration = (
-            METHOD.search(line, begin),
-            CODE.search(line, begin),
-            DURATION.search(line, begin),
-        )
+        # Take the last message, because a line that was cut off may precede it.
+        start = line.rfind("unary call completed")
+        # A collector may have sorted the fields, so that they precede the message.
+        begin = start if line.find("grpc.method", start) >= 0 else 0
+        method = METHOD.search(line, begin)
+        code = CODE.search(line, begin)
+        duration = DURATION.search(line, begin)
         if method and code and method[1] not in METHODS:
             return True
         if not method or not code or not duration:
             return False
         hours, minutes, digits, prefix, unit = duration.groups()
-        if not unit and (
-            duration.end() == len(line) or not STRUCTURED.search(line)
-        ):  # it is cut off
-            return False
+        if not unit and (duration.end() == len(line) or not STRUCTURED.search(line)):
+            return False  # the duration is cut off
         seconds = float(digits) * SCALES.get(prefix, 1e-6)
         if minutes:
             seconds += int(hours or 0) * 3600 + int(minutes) * 60
-        return self._add(number, line, start, CALL, method[1], code[1], seconds)
+        return self._add(number, line, start, Kind.CALL, method[1], code[1], seconds)
 
     def _add(
         self,
         number: int,
         line: str,
         start: int,
-        kind: int,
+        kind: Kind,
         subject: str,
         name: str,
         duration: float,
@@ -208,18 +199,18 @@ class Messages:
         """Adds a row. @param start of the message in the line"""
         field = STRUCTURED.search(line) if '"ts"' in line or "ts=" in line else None
         if field:
-            time, start = float(field[1]), line.find("{") if field[0][0] == '"' else field.start()
+            time = float(field[1])
+            start = line.find("{") if field[0][0] == '"' else field.start()
         elif stamps := list(log_lines.STAMP.finditer(line, 0, start)):
-            time, start = (
-                log_lines.seconds_of(stamps[-1]),
-                stamps[-1].start(),
-            )  # earlier ones are not the peer's own
-            self.zones.add(stamps[-1][3] or "")
+            stamp = stamps[-1]  # earlier ones are not the peer's own
+            time = log_lines.seconds_of(stamp)
+            start = stamp.start()
+            self.zones.add(stamp[3] or "")
         else:
             time = math.nan
         source = self._sources[log_lines.source_of(line[:start])]
         digest = hash((source, line[start:].rstrip()))  # the timestamp is part of this text
-        if kind == CALL and not field and not SEQUENCE.search(line, start, start + HEADER):
+        if kind is Kind.CALL and not field and not SEQUENCE.search(line, start, start + HEADER):
             digest = hash((digest, self._repeats(source, time, digest)))
         self._cells.extend(
             (
@@ -238,8 +229,9 @@ class Messages:
         return True
 
     def _repeats(self, source: int, time: float, digest: int) -> int:
-        """How often a line has occurred since the time last changed. Without a sequence number, two
-        calls in the same millisecond may have equal lines.
+        """Return how often a line has occurred since the time last changed.
+
+        Without a sequence number, two calls in the same millisecond may have equal lines.
         """
         if source not in self._moments or self._moments[source][0] != time:
             self._moments[source] = time, {}
@@ -248,10 +240,12 @@ class Messages:
         return seen[digest]
 
     def _table(self) -> pd.DataFrame:
-        """Texts are categories, and numbers are as narrow as they can be: a log may have millions
-        of rows.
+        """Return the rows that were added.
+
+        Texts are categories, and numbers as narrow as possible: a log may have millions of rows.
         """
-        cells, self._cells = np.frombuffer(self._cells).reshape(-1, len(COLUMNS)), array("d")
+        cells = np.frombuffer(self._cells).reshape(-1, len(COLUMNS))
+        self._cells = array("d")
         columns = {
             name: cells[:, place].astype(kind) for place, (name, kind) in enumerate(COLUMNS.items())
         }

@@ -15,17 +15,16 @@ MOST_NAMES = 8  # in a note
 
 
 def pair_rounds(report: CaliperReport, labels: Sequence[str]) -> tuple[dict[str, Round], list[str]]:
-    """The measured rounds by the labels of the simulated ones, and sentences on those that do not
-    match.
-    """
+    """Return the measured rounds by their simulated labels, and notes on rounds that differ."""
     measured = _by_label(report.rounds)
     pairs = {label: label for label in measured if label in labels}
     notes = []
     if not pairs:
         pairs = dict(zip(measured, labels))
+        matched = [f"{label} (measured) with {simulated}" for label, simulated in pairs.items()]
         notes.append(
             "No round has the same label on both sides, so rounds are matched by position: "
-            f"{list_some([f'{label} (measured) with {own}' for label, own in pairs.items()])}."
+            f"{list_some(matched)}."
         )
     for side, others in (
         ("report", [label for label in measured if label not in pairs]),
@@ -41,17 +40,20 @@ def pair_rounds(report: CaliperReport, labels: Sequence[str]) -> tuple[dict[str,
 def list_some(names: Sequence[str]) -> str:
     """The first few of some names from a user's file, without control characters."""
     shown = [clipped("".join(filter(str.isprintable, name))) for name in names[:MOST_NAMES]]
-    return listed([*shown, *[f"{len(names) - MOST_NAMES} more"] * (len(names) > MOST_NAMES)])
+    if len(names) > MOST_NAMES:
+        shown.append(f"{len(names) - MOST_NAMES} more")
+    return listed(shown)
 
 
 def _by_label(rounds: Sequence[Round]) -> dict[str, Round]:
     """Later rounds with the same label are numbered as the simulator numbers them: get, get-2."""
     found: dict[str, Round] = {}
-    written, numbers = {own.name for own in rounds}, Counter[str]()
-    for own in rounds:
-        label = own.name
-        while label in found or label != own.name and label in written:
-            numbers[own.name] += 1
-            label = f"{own.name}-{numbers[own.name] + 1}"
-        found[label] = own
+    written = {round_.name for round_ in rounds}
+    numbers: Counter[str] = Counter()
+    for round_ in rounds:
+        label = round_.name
+        while label in found or (label != round_.name and label in written):
+            numbers[round_.name] += 1
+            label = f"{round_.name}-{numbers[round_.name] + 1}"
+        found[label] = round_
     return found

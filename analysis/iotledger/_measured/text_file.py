@@ -1,9 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Reads a text file of any size once, from start to end, whatever its compression, encoding and
-line endings.
-"""
+"""Reads a text file of any size in one pass, whatever its compression, encoding and newlines."""
 
 from __future__ import annotations
 
@@ -21,9 +19,8 @@ from typing import Iterator
 CHUNK = 2**20  # [B] that are read at a time, and by which the kind of a file is recognized
 SAMPLE = 2**16  # characters by which text is told from binary data
 MOST_BYTES = 4 * 2**30  # of text: about 16 million lines of a log, which take minutes to read
-MOST_UNPRINTABLE = (
-    0.2  # share of the characters of a text; random bytes have about a half, or a ninth in cp1252
-)
+# A share of the characters of a text; random bytes have about a half, or a ninth in cp1252.
+MOST_UNPRINTABLE = 0.2
 GZIP = b"\x1f\x8b"
 ARCHIVES = {
     b"PK\x03\x04": "a zip archive or a workbook; unpack it, or save the sheet as CSV",
@@ -42,8 +39,9 @@ class MeasurementError(ValueError):
 
 
 class TextFile:
-    """An open file. `head` is its first megabyte, and `notes` says what was wrong with it once it
-    has been read.
+    """An open file.
+
+    `head` is its first megabyte. Once it has been read, `notes` says what was wrong with it.
     """
 
     def __init__(self, path: Path, stream: io.BufferedIOBase) -> None:
@@ -67,7 +65,7 @@ class TextFile:
             raise self.error("expected text, got binary data")
 
     def error(self, cause: str) -> MeasurementError:
-        """What to raise for this file."""
+        """Return the error to raise for this file."""
         return MeasurementError(f"{self.path}: {' '.join(cause.split())}")
 
     def chunks(self) -> Iterator[str]:
@@ -77,8 +75,9 @@ class TextFile:
         yield self._decoder.decode(b"", final=True)
 
     def lines(self) -> Iterator[str]:
-        """All lines, each with its newline if it has one. Of a line longer than a megabyte, the
-        middle is omitted.
+        """Yield all lines, each with its newline if it has one.
+
+        Of a line longer than a megabyte, the middle is omitted.
         """
         rest = ""
         for chunk in self.chunks():
@@ -95,7 +94,7 @@ class TextFile:
                 while len(data) < CHUNK and (more := stream.read1(CHUNK - len(data))):
                     data += more
             except (EOFError, zlib.error, gzip.BadGzipFile) as error:
-                if not isinstance(error, EOFError) or size == CHUNK and not data:
+                if not isinstance(error, EOFError) or (size == CHUNK and not data):
                     raise self.error(f"the gzip file is damaged ({error})") from None
                 self.notes.append("The gzip file is cut off, and was read up to that point.")
             if data and size > MOST_BYTES:
@@ -108,8 +107,9 @@ class TextFile:
 
 @contextmanager
 def opened(path: str | os.PathLike[str]) -> Iterator[TextFile]:
-    """Opens a file or a pipe. @throws MeasurementError, also in place of an OSError while the file
-    is read
+    """Opens a file or a pipe.
+
+    @throws MeasurementError, also in place of an OSError while the file is read
     """
     path = Path(path)
     try:
@@ -120,9 +120,8 @@ def opened(path: str | os.PathLike[str]) -> Iterator[TextFile]:
         with path.open("rb") as stream:
             if os.fstat(stream.fileno()).st_size > MOST_BYTES:
                 raise _too_large(path)
-            yield TextFile(
-                path, gzip.GzipFile(fileobj=stream) if stream.peek(2).startswith(GZIP) else stream
-            )
+            is_compressed = stream.peek(2).startswith(GZIP)
+            yield TextFile(path, gzip.GzipFile(fileobj=stream) if is_compressed else stream)
     except OSError as error:
         raise MeasurementError(f"{path}: {error.strerror or error}") from None
 
@@ -148,9 +147,8 @@ def _encoding(head: bytes) -> str:
 
 
 def _is_binary(head: bytes) -> bool:
-    """Zeros at the start do not count."""
+    """Return whether the start of a file is not text. Leading zeros do not count."""
     encoding = _encoding(head).replace("cp1252", "utf-8")
     text = head.decode(encoding, errors="replace").lstrip("\0")[:SAMPLE]
-    return len(re.findall("[\0-\x08\x0e-\x1a\x1c-\x1f\ufffd]", text)) >= MOST_UNPRINTABLE * len(
-        text
-    )
+    unprintable = re.findall("[\0-\x08\x0e-\x1a\x1c-\x1f\ufffd]", text)
+    return len(unprintable) >= MOST_UNPRINTABLE * len(text)

@@ -57,18 +57,16 @@ class Server:
 
     def fork(self, request: bytes, log: int, inherited: Sequence[int] = ()) -> Child:
         """Starts a child. @param log becomes its standard output and standard error"""
-        own, theirs = socket.socketpair()
+        ours, theirs = socket.socketpair()
         with contextlib.suppress(ConnectionError):  # the exit code says why
             with theirs:
                 socket.send_fds(self._socket, [b"\0"], [theirs.fileno(), log, *inherited])
-            own.sendall(request)
-            own.shutdown(socket.SHUT_WR)
-        return Child(own, self.process)
+            ours.sendall(request)
+            ours.shutdown(socket.SHUT_WR)
+        return Child(ours, self.process)
 
     def close(self) -> None:
-        """Ends the server, and waits for it, so that its children count in the CPU time of this
-        process.
-        """
+        """Ends the server and waits, so that its children count in this process's CPU time."""
         with self._socket:
             self._socket.shutdown(socket.SHUT_WR)
         self.process.wait()
@@ -109,8 +107,7 @@ class Servers:
 
     @contextlib.contextmanager
     def kept(self) -> Iterator[None]:
-        """Keeps the servers, and `environment`, until the last such block of any thread has ended.
-        """
+        """Keeps the servers and `environment` until the last such block of any thread has ended."""
         with self._lock:
             if not self._users:
                 self.environment = dict(os.environ)
@@ -126,8 +123,9 @@ class Servers:
     def get(
         self, command: Sequence[str], environment: Mapping[str, str], directory: str, log: int
     ) -> Server:
-        """Within `kept`: the server for these arguments of `Server`, started if there is none or it
-        has ended.
+        """Return the server for these arguments of `Server`. Call this only within `kept`.
+
+        A server is started if there is none, or if it has ended.
         """
         key = (tuple(command), frozenset(environment.items()), directory)
         with self._lock:
@@ -147,7 +145,8 @@ def serve(prepare: Callable[[bytes], None]) -> tuple[bytes, list[int]]:
     @param prepare called with the first request, to load what the children share
     @return in each child: its request, and the descriptors that it inherits
     """
-    client, server = socket.socket(fileno=os.dup(0)), os.getpid()
+    client = socket.socket(fileno=os.dup(0))
+    server = os.getpid()
     _redirect(os.open(os.devnull, os.O_RDONLY), 0)
     signals, wakeup = socket.socketpair()
     wakeup.setblocking(False)
@@ -162,7 +161,9 @@ def serve(prepare: Callable[[bytes], None]) -> tuple[bytes, list[int]]:
             continue
         if not (files := socket.recv_fds(client, 1, MOST_FILES)[1]):
             os._exit(0)
-        answer, log, inherited = socket.socket(fileno=files[0]), files[1], files[2:]
+        answer = socket.socket(fileno=files[0])
+        log = files[1]
+        inherited = files[2:]
         _redirect(log, 1, 2)
         with answer.makefile("rb") as stream:
             request = stream.read()
@@ -188,9 +189,12 @@ def serve(prepare: Callable[[bytes], None]) -> tuple[bytes, list[int]]:
 
 def _tell_ended(answers: dict[int, socket.socket]) -> None:
     """Sends the return code of each child that has ended."""
-    while answers and (ended := os.waitpid(-1, os.WNOHANG))[0]:
-        with answers.pop(ended[0]) as answer, contextlib.suppress(ConnectionError):
-            answer.sendall(b"%d" % os.waitstatus_to_exitcode(ended[1]))
+    while answers:
+        child, status = os.waitpid(-1, os.WNOHANG)
+        if not child:
+            return
+        with answers.pop(child) as answer, contextlib.suppress(ConnectionError):
+            answer.sendall(b"%d" % os.waitstatus_to_exitcode(status))
 
 
 def _redirect(file: int, *streams: int) -> None:

@@ -1,8 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Keys as `find` and `--set` take them: with entries of lists, as `traffic.publishers[1].payload`,
-or abbreviated.
+"""Keys as `find` and `--set` take them.
+
+They may be abbreviated, or name entries of lists, as `traffic.publishers[1].payload` does.
 """
 
 from __future__ import annotations
@@ -19,9 +20,8 @@ import yaml
 from .. import _core
 from .._base.points import yaml_texts
 
-MISNAMED = re.compile(
-    "expected (a known key|a scenario with a single group|a list of)"
-)  # as `core.set` says it
+# The errors of `core.set` for a key that may be abbreviated or may name an entry.
+MISNAMED = re.compile("expected (a known key|a scenario with a single group|a list of)")
 WORD = re.compile(r"[^.\[\]*\s]+")
 
 
@@ -34,7 +34,7 @@ class Place(NamedTuple):
 
     @property
     def key(self) -> str:
-        """Without its places in lists."""
+        """The dotted key, without positions in lists."""
         return ".".join(step for step in self.steps if isinstance(step, str))
 
 
@@ -51,8 +51,9 @@ def singles() -> dict[str, str]:
 
 
 def _as_single(key: str, entries: list[Any]) -> str | None:
-    """The one value that comes closest to a list: the number of its entries, or a time off a
-    matrix's diagonal.
+    """Return the single value that comes closest to a list, or None.
+
+    That is the number of its entries, or a time off the diagonal of a matrix.
     """
     if key not in singles() or not entries:
         return None
@@ -66,31 +67,26 @@ def _places(value: Any, above: Place = Place((), (), None)) -> Iterator[Place]:
         if above.key in lists() and isinstance(above.steps[-1], str):
             yield above
             above = above._replace(words=(*above.words, frozenset(["0"])))
-        yield from [above] if above.steps else []
-        for key, own in value.items():
-            yield from _places(
-                own, Place((*above.steps, key), (*above.words, frozenset([key.lower()])), None)
-            )
+        if above.steps:
+            yield above
+        for key, child in value.items():
+            words = (*above.words, frozenset([key.lower()]))
+            yield from _places(child, Place((*above.steps, key), words, None))
     elif isinstance(value, list):
-        yield above._replace(
-            text=_as_single(above.key, value) if isinstance(above.steps[-1], str) else None
-        )
-        for number, own in enumerate(value):
-            names = [
-                str(own[key]).lower()
-                for key in ("label", "name")
-                if isinstance(own, dict) and key in own
-            ]
-            words = (*above.words, frozenset([str(number), *names]))
-            yield from _places(own, Place((*above.steps, number), words, None))
+        text = _as_single(above.key, value) if isinstance(above.steps[-1], str) else None
+        yield above._replace(text=text)
+        for number, entry in enumerate(value):
+            names = [str(number)]
+            if isinstance(entry, dict):
+                names += [str(entry[key]).lower() for key in ("label", "name") if key in entry]
+            words = (*above.words, frozenset(names))
+            yield from _places(entry, Place((*above.steps, number), words, None))
     else:
         yield above._replace(text=value)
 
 
 def _fits(words: Sequence[str], place: Place) -> bool:
-    """Whether some words name a place: they name its last step, and any of those before, in their
-    order.
-    """
+    """Return whether words name the last step of a place, and any earlier steps in their order."""
     steps = iter(place.words[:-1])
     return words[-1] in place.words[-1] and all(
         any(word in names for names in steps) for word in words[:-1]
@@ -98,12 +94,16 @@ def _fits(words: Sequence[str], place: Place) -> bool:
 
 
 def spell(place: Place, tree: Any) -> str:
-    """`workload.rounds[create].txNumber`."""
+    """Return the full name of a place, such as `workload.rounds[create].txNumber`."""
     text = ""
     for step in place.steps:
         tree = tree[step]
-        name = (tree.get("label") or tree.get("name") if isinstance(tree, dict) else None) or step
-        text += f".{step}" if isinstance(step, str) else f"[{name}]"
+        if isinstance(step, str):
+            text += f".{step}"
+        elif isinstance(tree, dict):
+            text += f"[{tree.get('label') or tree.get('name') or step}]"
+        else:
+            text += f"[{step}]"
     return text[1:]
 
 
@@ -112,8 +112,8 @@ def match(tree: Any, written: str, given: Collection[str], is_single: bool = Tru
 
     @param tree a resolved scenario, each value as its text
     @param given keys that were written, not defaults
-    @param is_single whether it has to be a single value @throws ValueError if it names an entry
-        that is not there
+    @param is_single whether it has to be a single value
+    @throws ValueError if it names an entry that is not there
     """
     places = [place for place in _places(tree) if place.text is not None or not is_single]
     words = WORD.findall(written.lower()) or [""]
@@ -124,24 +124,26 @@ def match(tree: Any, written: str, given: Collection[str], is_single: bool = Tru
         plain = re.sub(r"\[.*?\]", "", written).lower().split(".")
         if others := [spell(place, tree) for place in places if _fits(plain, place)]:
             raise ValueError(
-                f"{written}: expected an entry that this scenario has, as in {', '.join(others[:4])}"
+                f"{written}: expected an entry that this scenario has, as in "
+                f"{', '.join(others[:4])}"
             )
     return found
 
 
 def find(tree: Any, written: str, given: Collection[str], is_single: bool = True) -> list[Place]:
-    """The places of one key; several if it is the same field of several entries, none if the
-    scenario lacks it.
+    """Return the places of one key.
+
+    There are several if it is the same field of several entries, and none if the scenario lacks it.
 
     @param is_single whether it has to be a single value, the same at all places
     @throws ValueError if it is ambiguous, and as `match` does
     """
     found = match(tree, written, given, is_single)
     if len({(place.key, place.text if is_single else None) for place in found}) > 1:
-        raise ValueError(
-            f"{written}: expected one key, found "
-            f"{', '.join(spell(place, tree) for place in found[:4])}{' …' * (len(found) > 4)}"
-        )
+        names = ", ".join(spell(place, tree) for place in found[:4])
+        if len(found) > 4:
+            names += " …"
+        raise ValueError(f"{written}: expected one key, found {names}")
     return found
 
 
@@ -153,10 +155,10 @@ def set_key(core: _core.Scenario, key: str, text: str, source: str) -> str:
     @return the key's full name, without entries
     @throws ScenarioError; the scenario stays as it was
     """
-    if keys := _each_named(core, key):
+    if keys := _expand_star(core, key):
         for scenario in (copy.copy(core), core):  # the copy refuses first
-            for own in keys:
-                scenario.set(own, text, source)
+            for full_key in keys:
+                scenario.set(full_key, text, source)
         return key
     if key.startswith("sweep.") or "[" not in key:
         try:
@@ -172,14 +174,16 @@ def set_key(core: _core.Scenario, key: str, text: str, source: str) -> str:
         targets = _targets(tree, key)
         value = _node_of(text if text.strip() else "null")
     except (ValueError, yaml.YAMLError) as error:
-        told = error if isinstance(error, ValueError) else f"{key}: expected YAML, got {text!r}"
-        raise _core.ScenarioError(f"{source}: {told}{_suggest_written(tree, key, core)}") from None
+        problem = error if isinstance(error, ValueError) else f"{key}: expected YAML, got {text!r}"
+        raise _core.ScenarioError(
+            f"{source}: {problem}{_suggest_written(tree, key, core)}"
+        ) from None
     if not targets:
-        core.set(key, text, source)  # which words the refusal
+        core.set(key, text, source)  # raises the simulator's own error
         return key
     steps = targets[0]
     name = ".".join(step for step in steps if isinstance(step, str))
-    depth = next((own for own, step in enumerate(steps) if isinstance(step, int)), 0)
+    depth = next((index for index, step in enumerate(steps) if isinstance(step, int)), 0)
     if not depth:
         try:
             core.set(name, text, source)
@@ -187,9 +191,9 @@ def set_key(core: _core.Scenario, key: str, text: str, source: str) -> str:
         except ValueError as error:
             if "a single group" not in str(error):
                 raise
-        depth = next(
-            own for own in range(len(steps)) if ".".join(name.split(".")[:own]) in lists()
-        )  # a list of one
+        # The key is within a list that has one entry.
+        keys = name.split(".")
+        depth = next(count for count in range(len(steps)) if ".".join(keys[:count]) in lists())
     # A list is set as a whole: if possible without its defaults, which may follow other keys.
     # Rounds from a file of Caliper's need their section. Nodes keep the quotes of each value.
     corners = _corners(core)
@@ -210,18 +214,17 @@ def set_key(core: _core.Scenario, key: str, text: str, source: str) -> str:
     )
 
 
-def _each_named(core: _core.Scenario, key: str) -> list[str]:
+def _expand_star(core: _core.Scenario, key: str) -> list[str]:
     """The key for each group or host, if it has * for the name, as `devices.*.count` does."""
     section, star, field = key.partition(".*.")
     if not star or not any(row["key"].startswith(section + star) for row in _core.schema()):
         return []
     named = yaml_texts(core.to_yaml()).get(section, {})
-    return [f"{section}.{name}.{field}" for name, own in named.items() if isinstance(own, dict)]
+    return [f"{section}.{name}.{field}" for name, body in named.items() if isinstance(body, dict)]
 
 
 def _suggest_written(tree: Any, key: str, core: _core.Scenario) -> str:
-    """A hint for an ambiguous key, if the scenario sets only one of the keys that it may stand for.
-    """
+    """Return a hint for an ambiguous key, if the scenario sets only one key that it may mean."""
     with contextlib.suppress(ValueError):
         found = find(tree, key, core.written)
         if len(found) == 1 and "[" not in key and (name := spell(found[0], tree)) != key:
@@ -230,33 +233,24 @@ def _suggest_written(tree: Any, key: str, core: _core.Scenario) -> str:
 
 
 def _targets(tree: Any, key: str) -> list[tuple[str | int, ...]]:
-    """The steps to each place that a key sets. Behind an entry may follow fields that it does not
-    have yet.
+    """Return the steps to each place that a key sets.
+
+    An entry of a list may be followed by fields that it does not have yet.
     """
     section, bracket, rest = key.rpartition("[")
     if not bracket:
         return [place.steps for place in find(tree, key, ())]
     entry, _, fields = rest.partition("]")
     named = [place.steps for place in find(tree, section, (), is_single=False)]
-    every = [
-        place
-        for place in _places(tree)
-        if (
-            place.steps[:-1] in named
-            if isinstance(place.steps[-1], int)
-            else place.steps in named and "0" in place.words[-1]
-        )
-    ]
+    candidates = [place for place in _places(tree) if _is_entry(place, named)]
     entries = [
         place.steps
-        for place in every
+        for place in candidates
         if not WORD.search(entry) or entry.strip().lower() in place.words[-1]
     ]
     if named and not entries:
-        raise ValueError(
-            f"{key}: expected an entry that this scenario has"
-            f"{''.join(f', as in {spell(place, tree)}' for place in every[-1:])}"
-        )
+        example = f", as in {spell(candidates[-1], tree)}" if candidates else ""
+        raise ValueError(f"{key}: expected an entry that this scenario has{example}")
     names = WORD.findall(fields)
     targets = []
     for steps in entries:
@@ -274,17 +268,22 @@ def _targets(tree: Any, key: str) -> list[tuple[str | int, ...]]:
     return targets
 
 
+def _is_entry(place: Place, named: Collection[tuple[str | int, ...]]) -> bool:
+    """Return whether a place is an entry of one of the named lists, or its single group."""
+    if isinstance(place.steps[-1], int):
+        return place.steps[:-1] in named
+    return place.steps in named and "0" in place.words[-1]
+
+
 def _corners(core: _core.Scenario) -> list[str]:
-    """The resolved scenario, and then its points at which one swept key has its first or last
-    value.
-    """
+    """Return the resolved scenario, then its points with a swept key at its first or last value."""
     firsts = {axis.key: axis.values[0] for axis in core.axes}
-    points = [firsts] * bool(firsts) + [{**firsts, axis.key: axis.values[-1]} for axis in core.axes]
+    points = [firsts] if firsts else []
+    points += [{**firsts, axis.key: axis.values[-1]} for axis in core.axes]
     texts = [core.to_yaml()]
     for point in points:
-        with contextlib.suppress(
-            ValueError
-        ):  # a scenario that is being edited may not be consistent yet
+        # A scenario that is being edited may not be consistent yet.
+        with contextlib.suppress(ValueError):
             texts.append(core.at_point(point).to_yaml())
     return texts
 
@@ -310,29 +309,26 @@ def _node_at(text: str, keys: Sequence[str | int]) -> Any:
 
 def _field(node: Any, key: str | int) -> Any:
     entries = node.value if isinstance(node, yaml.MappingNode) else []
-    return next((own for name, own in entries if name.value == key), None)
+    return next((child for name, child in entries if name.value == key), None)
 
 
 def _drop_followers(node: Any, other: Any) -> None:
-    """Drops the fields of entries that differ at another point of the sweep: they default to a
-    swept key.
+    """Drops the fields of entries that default to a swept key.
+
+    These are the fields that differ at another point of the sweep.
     """
     if isinstance(node, yaml.SequenceNode) and isinstance(other, yaml.SequenceNode):
         for pair in zip(node.value, other.value):
             _drop_followers(*pair)
     elif isinstance(node, yaml.MappingNode):
-        pairs = [(name, own, _field(other, name.value)) for name, own in node.value]
-        node.value = [
-            (name, own)
-            for name, own, theirs in pairs
-            if not (
-                isinstance(own, yaml.ScalarNode)
-                and theirs is not None
-                and own.value != theirs.value
-            )
-        ]
-        for _, own, theirs in pairs:
-            _drop_followers(own, theirs)
+        kept = []
+        for name, child in node.value:
+            theirs = _field(other, name.value)
+            is_comparable = isinstance(child, yaml.ScalarNode) and theirs is not None
+            if not is_comparable or child.value == theirs.value:
+                kept.append((name, child))
+            _drop_followers(child, theirs)
+        node.value = kept
 
 
 def _node_of(text: str, loader: Any = yaml.SafeLoader) -> Any:
@@ -351,25 +347,23 @@ def _put(node: Any, steps: Sequence[str | int], value: Any) -> Any:
     if isinstance(step, int):
         node.value[step] = _put(node.value[step], steps[1:], value)
         return node
-    entries = (
-        {name.value: (name, own) for name, own in node.value}
-        if isinstance(node, yaml.MappingNode)
-        else {}
-    )
-    name, own = entries.get(step, (yaml.ScalarNode("tag:yaml.org,2002:str", step), None))
-    entries[step] = (name, _put(own, steps[1:], value))
+    entries = {}
+    if isinstance(node, yaml.MappingNode):
+        entries = {name.value: (name, child) for name, child in node.value}
+    name, child = entries.get(step, (yaml.ScalarNode("tag:yaml.org,2002:str", step), None))
+    entries[step] = (name, _put(child, steps[1:], value))
     return yaml.MappingNode("tag:yaml.org,2002:map", list(entries.values()))
 
 
 def _drop_defaults(node: Any, key: str, given: Collection[str]) -> None:
     if isinstance(node, yaml.SequenceNode):
-        for own in node.value:
-            _drop_defaults(own, key, given)
+        for child in node.value:
+            _drop_defaults(child, key, given)
     elif isinstance(node, yaml.MappingNode):
         node.value = [
-            (name, own)
-            for name, own in node.value
-            if any(f"{each}.".startswith(f"{key}.{name.value}.") for each in given)
+            (name, child)
+            for name, child in node.value
+            if any(f"{given_key}.".startswith(f"{key}.{name.value}.") for given_key in given)
         ]
-        for name, own in node.value:
-            _drop_defaults(own, f"{key}.{name.value}", given)
+        for name, child in node.value:
+            _drop_defaults(child, f"{key}.{name.value}", given)

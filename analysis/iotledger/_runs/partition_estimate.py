@@ -1,8 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Estimates from a scenario whether `--cores` makes its runs faster, and says why if it does not.
-"""
+"""Estimates whether `--cores` makes the runs of a scenario faster, and says why if it does not."""
 
 from __future__ import annotations
 
@@ -15,10 +14,7 @@ from .._base.points import parse_quantity
 # CPU times [s], fitted to the `cpuSeconds` in the manifests of seven variants of bench/cores.yaml,
 # with and without `--cores`, on two cores of an AMD EPYC. On another machine their ratios matter
 # most.
-CLIENT = {
-    "tcp": 80e-6,
-    "tls": 125e-6,
-}  # to create a client and to connect it, by `network.transport`
+CLIENT = {"tcp": 80e-6, "tls": 125e-6}  # to create and connect a client, by `network.transport`
 ACCEPTED = {"tcp": 10e-6, "tls": 30e-6}  # to accept its connection
 PUBLISHER_PACKET = 3.5e-6
 OTHER_PACKET = 1.3e-6  # at a broker or a subscriber
@@ -46,8 +42,8 @@ class Estimate(NamedTuple):
         """The wall time of its simulation on some idle cores; 0: without `--cores`."""
         if not cores:
             return sum(self.work.values())
-        each = [self.work[name] + self.overhead[name] + self.stepping for name in self.work]
-        return max(sum(each) / cores, *each)
+        times = [self.work[name] + self.overhead[name] + self.stepping for name in self.work]
+        return max(sum(times) / cores, *times)
 
 
 def estimate(scenario: _core.Scenario) -> Estimate:
@@ -55,23 +51,21 @@ def estimate(scenario: _core.Scenario) -> Estimate:
     names, nanoseconds = _core.partitioning(scenario)
     counts = dict(zip(names, _core.partition_work(scenario)))
     transport = scenario.get("network.transport")
-    clients = sum(own["clients"] for own in counts.values())
-    work = {
-        name: own["clients"] * CLIENT[transport]
-        + own["accepted"] * ACCEPTED[transport]
-        + own["publisher_packets"] * PUBLISHER_PACKET
-        + own["other_packets"] * OTHER_PACKET
-        for name, own in counts.items()
-    }
-    overhead = {
-        name: PROCESS
-        + (clients - own["clients"]) * FOREIGN_NODE
-        + own["remote_packets"] * REMOTE_PACKET
-        for name, own in counts.items()
-    }
+    clients = sum(count["clients"] for count in counts.values())
+    work = {}
+    overhead = {}
+    for name, count in counts.items():
+        work[name] = (
+            count["clients"] * CLIENT[transport]
+            + count["accepted"] * ACCEPTED[transport]
+            + count["publisher_packets"] * PUBLISHER_PACKET
+            + count["other_packets"] * OTHER_PACKET
+        )
+        foreign = clients - count["clients"]
+        overhead[name] = PROCESS + foreign * FOREIGN_NODE + count["remote_packets"] * REMOTE_PACKET
     lookahead = nanoseconds / 1e9
     duration = min(_seconds_of(scenario, "traffic.duration"), _seconds_of(scenario, "timeLimit"))
-    packets = sum(own["publisher_packets"] + own["other_packets"] for own in counts.values())
+    packets = sum(count["publisher_packets"] + count["other_packets"] for count in counts.values())
     # A step is half a lookahead. Steps in which nothing happens are skipped, which leaves about one
     # for each packet.
     steps = min(2 * (duration + _seconds_of(scenario, "traffic.startSpread")) / lookahead, packets)
@@ -99,25 +93,22 @@ def speedup(runs: Sequence[Estimate], cores: int, machine: int, jobs: int | None
     """
     serial = COMMAND + sum(run.rows for run in runs)
     without = _schedule((run.seconds(0) for run in runs), min(jobs or machine, machine))
-    together = _schedule(
-        (run.seconds(min(cores, machine)) for run in runs), jobs or max(machine // cores, 1)
-    )
-    return (serial + without) / (
-        serial + max(together, sum(run.seconds(1) for run in runs) / machine)
-    )
+    runs_at_a_time = jobs or max(machine // cores, 1)
+    scheduled = _schedule((run.seconds(min(cores, machine)) for run in runs), runs_at_a_time)
+    all_cores_busy = sum(run.seconds(1) for run in runs) / machine
+    return (serial + without) / (serial + max(scheduled, all_cores_busy))
 
 
 def _schedule(seconds: Iterable[float], jobs: int) -> float:
-    """The wall time of runs of which some execute at a time, the longest first."""
+    """Return the wall time of runs of which `jobs` execute at a time, the longest first."""
     ends = [0.0] * jobs
-    for own in sorted(seconds, reverse=True):
-        heapq.heapreplace(ends, ends[0] + own)
+    for duration in sorted(seconds, reverse=True):
+        heapq.heapreplace(ends, ends[0] + duration)
     return max(ends)
 
 
 def advise(runs: Sequence[Estimate], cores: int, machine: int, jobs: int | None = None) -> str:
-    """A warning if `--cores` is not worthwhile; else nothing. The arguments are those of `speedup`.
-    """
+    """Return a warning if `--cores` is not worthwhile, or else "". Arguments as for `speedup`."""
     expected = speedup(runs, cores, machine, jobs)
     if expected >= WORTHWHILE:
         return ""
@@ -127,30 +118,33 @@ def advise(runs: Sequence[Estimate], cores: int, machine: int, jobs: int | None 
 
 def _explain(runs: Sequence[Estimate], cores: int, machine: int, jobs: int | None) -> str:
     """The main reason, and what to do. The longest run stands for all."""
-    run = max(runs, key=lambda own: own.seconds(0))
+    run = max(runs, key=lambda candidate: candidate.seconds(0))
     if machine == 1:
         return "only one core is available; omit --cores"
     if cores == 1:
         return "it simulates one partition at a time; omit --cores, or give it a larger number"
     if min(len(runs), jobs or machine) * 2 > machine and len(runs) > 1:
-        return f"the sweep's {len(runs)} runs already execute in parallel on the {machine} cores; omit --cores"
+        return (
+            f"the sweep's {len(runs)} runs already execute in parallel on the {machine} cores; "
+            "omit --cores"
+        )
     if run.stepping * len(run.work) > max(run.seconds(0) / 2, sum(run.overhead.values())):
         return (
-            f"the partitions synchronize twice per lookahead ({run.lookahead * 1e3:g} ms), and the number of "
-            f"messages per lookahead is only about {_round(run.messages_per_lookahead)}; omit --cores, or use "
-            "longer delays between the partitions"
+            f"the partitions synchronize twice per lookahead ({run.lookahead * 1e3:g} ms), and the "
+            f"number of messages per lookahead is only about {_round(run.messages_per_lookahead)}; "
+            "omit --cores, or use longer delays between the partitions"
         )
     if run.seconds(0) < COMMAND:
         return "the simulation takes less than a second on one core; omit --cores"
     largest = max(run.work, key=lambda name: run.work[name])
     if (share := run.work[largest] / run.seconds(0)) > 2 / 3:
         return (
-            f"the partition {largest} has about {round(share * 20) * 5} % of the work; omit --cores, or spread "
-            "the nodes more evenly"
+            f"the partition {largest} has about {round(share * 20) * 5} % of the work; omit "
+            "--cores, or spread the nodes more evenly"
         )
     return (
-        f"the {len(run.work)} partitions spend too much time on setting up and on exchanging messages; omit "
-        "--cores, or use more cores or fewer partitions"
+        f"the {len(run.work)} partitions spend too much time on setting up and on exchanging "
+        "messages; omit --cores, or use more cores or fewer partitions"
     )
 
 

@@ -62,26 +62,19 @@ class Processes:
         self.board = _core.StepBoard(len(self._names), min(cores, len(self._names)))
         self._pipes: dict[int, Connection] = {}
         self._ids: dict[int, int] = {}
-        self._steps: dict[int, deque[Step]] = {
-            partition: deque() for partition in folders
-        }  # not collected yet
+        # The steps that have not been collected yet.
+        self._steps: dict[int, deque[Step]] = {partition: deque() for partition in folders}
         self._statistics: dict[int, dict[str, Any]] = {}
         self._poll = select.poll()
-        task = _Task(
-            scenario,
-            run,
-            self.board,
-            reports_steps,
-            cores < len(os.sched_getaffinity(0)),
-            os.getpid(),
-        )
+        spares_cores = cores < len(os.sched_getaffinity(0))
+        task = _Task(scenario, run, self.board, reports_steps, spares_cores, os.getpid())
         for partition, folder in folders.items():
-            self._pipes[partition], own = Pipe(duplex=False)
+            self._pipes[partition], child_end = Pipe(duplex=False)
             if not (process := os.fork()):  # they share the scenario, and need not read it again
-                _simulate(task, partition, folder, own)
+                _simulate(task, partition, folder, child_end)
             self._ids[partition] = process
             self._poll.register(self._pipes[partition], select.POLLIN)
-            own.close()
+            child_end.close()
         self._partitions = {pipe.fileno(): partition for partition, pipe in self._pipes.items()}
 
     def next_steps(self) -> dict[int, Step]:
@@ -108,14 +101,14 @@ class Processes:
             os.waitpid(process, 0)
 
     def _receive(self) -> None:
-        """Waits for a message. @throws RuntimeError if a process has ended without its statistics
-        """
+        """Waits for a message. @throws RuntimeError if a process ended without its statistics"""
         for number, _ in self._poll.poll():
             partition = self._partitions[number]
             try:
                 message = marshal.loads(self._pipes[partition].recv_bytes())
             except (EOFError, OSError):
-                code = os.waitstatus_to_exitcode(os.waitpid(self._ids.pop(partition), 0)[1])
+                _, status = os.waitpid(self._ids.pop(partition), 0)
+                code = os.waitstatus_to_exitcode(status)
                 raise RuntimeError(
                     f"the partition of {self._names[partition]}: {how_ended(code)}"
                 ) from None
@@ -127,8 +120,9 @@ class Processes:
 
 
 def _simulate(task: _Task, partition: int, folder: Path, pipe: Connection) -> NoReturn:
-    """The life of a partition's process. It ends without destroying its simulation, which would
-    take long.
+    """Simulates a partition, and ends the process.
+
+    The simulation is not destroyed, because that would take long.
     """
 
     def send(message: Any) -> None:
@@ -144,9 +138,8 @@ def _simulate(task: _Task, partition: int, folder: Path, pipe: Connection) -> No
             task.board.await_turn(partition)
         run = _core.open_partition(task.scenario, task.run, str(folder), partition)
         run.start()
-        run.simulate_partition(
-            task.board, (lambda *step: send(step)) if task.reports_steps else None
-        )
+        report_step = (lambda *step: send(step)) if task.reports_steps else None
+        run.simulate_partition(task.board, report_step)
         statistics = run.finish()
         task.board.release_core()
         send(

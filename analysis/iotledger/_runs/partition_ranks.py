@@ -24,9 +24,8 @@ Start = Callable[[tuple[int, int, int]], Child]  # gets rank, size and the worke
 def run_on_all(start: Start) -> int:
     """Called on the first rank. @return the exit code of a worker, which is 0 if all are"""
     executor, count = join_job()
-    others = [
-        executor.submit(_take_part, start) for _ in range(count)
-    ]  # each takes one, as none ends before all do
+    # Each rank takes one task, because none ends before all do.
+    others = [executor.submit(_take_part, start) for _ in range(count)]
     codes = [_take_part(start), *(other.result() for other in others)]
     return int(max(codes, key=abs))
 
@@ -44,14 +43,18 @@ def _take_part(start: Start) -> int:
             process = start((ranks.Get_rank(), ranks.Get_size(), workers_end.fileno()))
     finally:  # without a worker, too: the others wait for this rank
         with pipe:
-            while all(told := ranks.alltoall(_receive(pipe) or [b""] * ranks.Get_size())):
+            while True:
+                outgoing = _receive(pipe) or [b""] * ranks.Get_size()
+                incoming = ranks.alltoall(outgoing)
+                if not all(incoming):  # some worker has ended
+                    break
                 with contextlib.suppress(ConnectionError):
-                    pipe.send(told)
+                    pipe.send(incoming)
     return process.wait()
 
 
 def _receive(pipe: Connection) -> list[bytes]:
-    """@return something for each rank; nothing once the worker has ended."""
+    """Return the worker's parcel for each rank, or an empty list once the worker has ended."""
     try:
         parcels: list[bytes] = pipe.recv()
     except (EOFError, ConnectionError):

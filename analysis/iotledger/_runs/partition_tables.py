@@ -29,7 +29,8 @@ def join(folders: Sequence[Path], out: Path) -> None:
             sources = [stack.enter_context(open(folder / table.name, "rb")) for folder in folders]
             header, *_ = [source.readline() for source in sources]
             target.write(header)
-            _JOINS[TABLES[table.stem]["join"]](header.decode().strip().split(","), sources, target)
+            join_rows = _JOINS[TABLES[table.stem]["join"]]
+            join_rows(header.decode().strip().split(","), sources, target)
 
 
 def _append(_columns: list[str], sources: Sequence[BinaryIO], target: BinaryIO) -> None:
@@ -50,36 +51,34 @@ def _add_counts(_columns: list[str], sources: Sequence[BinaryIO], target: Binary
         for *texts, count in csv.reader(map(bytes.decode, source)):
             counts[tuple(texts)] += int(count)
     text = io.StringIO()
-    csv.writer(text, lineterminator="\n").writerows(
-        [*texts, count] for texts, count in sorted(counts.items())
-    )
+    writer = csv.writer(text, lineterminator="\n")
+    writer.writerows([*texts, count] for texts, count in sorted(counts.items()))
     target.write(text.getvalue().encode())
 
 
-def _keep_fullest(columns: list[str], sources: Sequence[BinaryIO], target: BinaryIO) -> None:
-    """load.csv has one row for a kind and role at a time, though each partition has sampled its own
-    nodes.
+def _keep_busiest(columns: list[str], sources: Sequence[BinaryIO], target: BinaryIO) -> None:
+    """Joins load.csv, which has one row for a kind and role at a time.
+
+    Each partition has sampled only its own nodes.
     """
     groups: defaultdict[tuple[str, str], list[Row]] = defaultdict(list)
     for source in sources:
         for row in csv.DictReader(map(bytes.decode, source), columns):
             groups[row["kind"], row["role"]].append(row)
-    rows = [row for key in sorted(groups) for row in _fullest(groups[key])]
-    for row in sorted(rows, key=lambda own: float(own["time_s"])):
+    rows = [row for key in sorted(groups) for row in _busiest(groups[key])]
+    for row in sorted(rows, key=lambda row: float(row["time_s"])):
         target.write(",".join(row.values()).encode() + b"\n")  # names of nodes need no quotes
 
 
-def _fullest(rows: Sequence[Row]) -> Iterator[Row]:
-    """Of rows whose times overlap: for the time between any two samples, the fullest node and the
-    longest wait.
-    """
+def _busiest(rows: Sequence[Row]) -> Iterator[Row]:
+    """Yield the busiest node and the longest wait between any two samples of overlapping rows."""
     texts = {float(row[column]): row[column] for row in rows for column in ("begin_s", "time_s")}
     times = sorted(texts)
     covering: list[list[Row]] = [[] for _ in times]
     for row in rows:
-        for span in range(
-            bisect_left(times, float(row["begin_s"])), bisect_left(times, float(row["time_s"]))
-        ):
+        first = bisect_left(times, float(row["begin_s"]))
+        stop = bisect_left(times, float(row["time_s"]))
+        for span in range(first, stop):
             covering[span].append(row)
     for span, found in enumerate(covering):
         if found:
@@ -101,6 +100,6 @@ def _fullest(rows: Sequence[Row]) -> Iterator[Row]:
 _JOINS: dict[str, Callable[[list[str], Sequence[BinaryIO], BinaryIO], None]] = {
     "append": _append,
     "by-time": _sort_by_time,
-    "busiest": _keep_fullest,
+    "busiest": _keep_busiest,
     "add-counts": _add_counts,
 }

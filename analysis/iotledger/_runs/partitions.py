@@ -1,8 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""One run on several cores or machines: its partitions simulate a step each, exchange their remote
-events, and go on.
+"""One run on several cores or machines.
+
+Its partitions each simulate a step, exchange their remote events, and go on.
 
 The scenario decides what the partitions are and how long the lookahead is. So neither the number of
 cores nor that of machines changes a result.
@@ -19,7 +20,7 @@ from typing import Any, Callable, Mapping, NamedTuple
 
 from .. import _core
 from . import partition_tables
-from .partition_processes import Processes
+from .partition_processes import Processes, Step
 
 _board: _core.StepBoard | None = None  # of this process's run
 
@@ -27,15 +28,14 @@ _board: _core.StepBoard | None = None  # of this process's run
 class Ranks(NamedTuple):
     """The processes of an MPI job that share a run, or one alone. Partitions go to them in turn."""
 
-    own: int = 0
+    rank: int = 0  # of this process
     size: int = 1
-    exchange: Callable[
-        [list[Any]], list[Any]
-    ] = list  # gets something for each rank, returns something of each
+    # Takes a parcel for each rank, and returns a parcel from each.
+    exchange: Callable[[list[Any]], list[Any]] = list
 
     @staticmethod
-    def over_pipe(own: int, size: int, handle: int) -> Ranks:
-        """Those whose exchange `partition_ranks` carries."""
+    def over_pipe(rank: int, size: int, handle: int) -> Ranks:
+        """Return ranks that exchange their parcels through a pipe to `partition_ranks`."""
         pipe = Connection(handle)
 
         def exchange(parcels: list[Any]) -> list[Any]:
@@ -45,7 +45,7 @@ class Ranks(NamedTuple):
             except (EOFError, ConnectionError):
                 raise SystemExit(1) from None  # another rank has failed, and says why
 
-        return Ranks(own, size, exchange)
+        return Ranks(rank, size, exchange)
 
 
 def simulated_seconds() -> float:
@@ -56,27 +56,30 @@ def simulated_seconds() -> float:
 def run(
     scenario_file: str, number: int, out: Path, cores: int, ranks: Ranks
 ) -> dict[str, Any] | None:
-    """Does what `worker.run_point` does. @return the statistics; nothing on all ranks but the first
+    """Does what `worker.run_point` does.
 
     @param cores how many partitions simulate at a time on each rank
+    @return the statistics on the first rank, and None on all others
     """
     global _board
     scenario = _core.Scenario.load(scenario_file)
     names = _core.partitioning(scenario)[0]
     folders = [out / f".partition{partition}" for partition in range(len(names))]
-    own = {partition: folders[partition] for partition in range(ranks.own, len(names), ranks.size)}
-    with Processes(scenario, number, own, cores, reports_steps=ranks.size > 1) as processes:
+    local = {
+        partition: folders[partition] for partition in range(ranks.rank, len(names), ranks.size)
+    }
+    with Processes(scenario, number, local, cores, reports_steps=ranks.size > 1) as processes:
         _board = processes.board
         if ranks.size > 1:
             _relay(processes, ranks)
-        told = ranks.exchange([processes.finish()] * ranks.size)
-    if ranks.own > 0:
+        by_rank = ranks.exchange([processes.finish()] * ranks.size)
+    if ranks.rank > 0:
         return None
     partition_tables.join(folders, out)
     for folder in folders:
         shutil.rmtree(folder)
     return _sum_up(
-        {name: told[partition % ranks.size][partition] for partition, name in enumerate(names)}
+        {name: by_rank[partition % ranks.size][partition] for partition, name in enumerate(names)}
     )
 
 
@@ -89,16 +92,14 @@ def _relay(processes: Processes, ranks: Ranks) -> None:
             for receiver, batch in enumerate(batches)
         ]
 
+    def parcel_for(rank: int, ended: Mapping[int, Step]) -> list[Any]:
+        if rank == ranks.rank:
+            return []
+        return [(sender, step.state, select(step.batches, rank)) for sender, step in ended.items()]
+
     for number in itertools.count():
         ended = processes.next_steps()
-        for parcel in ranks.exchange(
-            [
-                [(sender, step.state, select(step.batches, rank)) for sender, step in ended.items()]
-                if rank != ranks.own
-                else []
-                for rank in range(ranks.size)
-            ]
-        ):
+        for parcel in ranks.exchange([parcel_for(rank, ended) for rank in range(ranks.size)]):
             for sender, state, batches in parcel:
                 processes.board.post(sender, state, batches)
         if processes.board.ends_run(number):
@@ -106,22 +107,26 @@ def _relay(processes: Processes, ranks: Ranks) -> None:
 
 
 def _sum_up(partitions: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:
-    """The statistics of the run. @param partitions theirs, by name"""
-    each = partitions.values()
+    """Return the statistics of the run. @param partitions their statistics, by name"""
+    digests: list[tuple[str, str]] = []
+    warnings: list[str] = []
+    for statistics in partitions.values():
+        digests += statistics["profile_digests"].items()
+        warnings += statistics["warnings"]
     return {
-        "events": sum(own["events"] for own in each),
-        "simulated_seconds": max(own["simulated_seconds"] for own in each),
-        "profile_digests": dict(
-            sorted(entry for own in each for entry in own["profile_digests"].items())
+        "events": sum(statistics["events"] for statistics in partitions.values()),
+        "simulated_seconds": max(
+            statistics["simulated_seconds"] for statistics in partitions.values()
         ),
-        "warnings": list(dict.fromkeys(line for own in each for line in own["warnings"])),
+        "profile_digests": dict(sorted(digests)),
+        "warnings": list(dict.fromkeys(warnings)),
         "partitions": [
             {
                 "name": name,
-                "eventsExecuted": own["events"],
-                "cpuSeconds": own["cpu_seconds"],
-                "peakRssBytes": own["peak_rss_bytes"],
+                "eventsExecuted": statistics["events"],
+                "cpuSeconds": statistics["cpu_seconds"],
+                "peakRssBytes": statistics["peak_rss_bytes"],
             }
-            for name, own in partitions.items()
+            for name, statistics in partitions.items()
         ],
     }

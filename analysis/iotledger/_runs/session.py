@@ -1,9 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""A run in this process that may call Python: its parts, its random numbers, its signals and its
-errors.
-"""
+"""A run in this process that may call Python: its plug-ins, random numbers, signals and errors."""
 
 from __future__ import annotations
 
@@ -28,8 +26,9 @@ def _heed() -> None:
 
 
 class GlobalRandom:
-    """What `random.random()` and `numpy.random.random()` draw from within a run. The caller keeps
-    its own.
+    """The states of `random.random()` and `numpy.random.random()` within a run.
+
+    The caller keeps its own states.
     """
 
     def __init__(self, seed: int, number: int):
@@ -43,7 +42,8 @@ class GlobalRandom:
 
     def swap(self) -> None:
         """Puts the run's states in the place of the caller's, or back."""
-        states, self._states = self._states, (random.getstate(), self._numpy.get_state())
+        states = self._states
+        self._states = (random.getstate(), self._numpy.get_state())
         random.setstate(states[0])
         self._numpy.set_state(states[1])
 
@@ -97,11 +97,12 @@ class Session:
         limit: int,
     ) -> Any:
         """Instead of `start`: simulates until an operation has ended.
-        @return the steps of its critical path
 
         The arguments are the fields of a TracedOperation, with times in nanoseconds and nodes by
         their names. If more than `limit` steps happen while it lasts, the run stops there, and the
         result is None.
+
+        @return the steps of its critical path
         """
         _core.load_component("python")
         with self._working():
@@ -178,8 +179,10 @@ class Session:
         except BaseException as error:
             failure = error
         self.is_busy = False
-        own = self.run.error()  # the user's comes first: it may be why another part has no result
-        failure = own if isinstance(own, BaseException) else failure
+        # The user's error comes first: it may be why another part has no result.
+        user_error = self.run.error()
+        if isinstance(user_error, BaseException):
+            failure = user_error
         if failure is not None:
             self.close()
             raise failure
@@ -201,4 +204,5 @@ class Session:
             for number in SIGNALS:
                 handler = signal.getsignal(number)
                 if callable(handler):
-                    stack.callback(signal.signal, number, signal.signal(number, watch(handler)))
+                    previous = signal.signal(number, watch(handler))
+                    stack.callback(signal.signal, number, previous)

@@ -23,11 +23,10 @@ from .._base.text import shortened
 
 KEY = "measured"
 TOLERANCE = 0.15  # of `within15`
-MOST_QUOTED = 60  # letters of a wrong value in an error
+MOST_QUOTED = 60  # characters of a wrong value that an error quotes
 
-Measured = dict[
-    str, Any
-]  # as in the file, with numbers in base units and each entry of `range` as a list
+# As in the file, with numbers in base units and each entry of `range` as a list.
+Measured = dict[str, Any]
 
 
 class Property(NamedTuple):
@@ -35,12 +34,10 @@ class Property(NamedTuple):
 
     phrase: str  # with {} for the value
     unit: str | None = None  # "", "s" or "B" of a number; None of a word
-    floor: float = (
-        0.0  # smaller values count as this one, because their differences do not change the costs
-    )
-    weight: float = (
-        0.0  # of a word: another one counts as much as a number that is so many times too large
-    )
+    # Smaller values count as this one, because their differences do not change the costs.
+    floor: float = 0.0
+    # Of a word: another word counts as much as a number that is so many times too large.
+    weight: float = 0.0
 
 
 PROPERTIES = {
@@ -59,13 +56,11 @@ PROPERTIES = {
     "delay": Property("a network delay of {}", "s", 5e-3),  # a local network
     "tps": Property("{} transactions per second", "", 1),
     "transactionsPerBlock": Property("{} transactions per block", "", 1),
-    "envelopeBytes": Property(
-        "transactions of {}", "B", 4096
-    ),  # certificates and signatures alone take about this
+    # Certificates and signatures alone take about 4 KB.
+    "envelopeBytes": Property("transactions of {}", "B", 4096),
     "clients": Property("{} MQTT clients", "", 1),
-    "payloadBytes": Property(
-        "payloads of {}", "B", 1024
-    ),  # the shipped broker profile has 0.6 us for 1 KB
+    # The shipped broker profile has 0.6 us for 1 KB.
+    "payloadBytes": Property("payloads of {}", "B", 1024),
     "qos": Property("QoS {}", weight=1.2),
     "threads": Property("{} broker threads", "", 1),
     "packetCost": Property("mqtt.packetCost {}", "s", 1e-6),
@@ -74,24 +69,25 @@ PROPERTIES = {
 
 
 def error_of(errors: Iterable[float], of: str) -> dict[str, Any]:
-    """The entry `error`.
+    """Return the entry `error` of a profile, with statistics of the absolute errors.
 
     @param errors at least one, each simulated / measured - 1
     @param of what was compared
     """
-    sizes = [abs(float(own)) for own in errors]
+    sizes = [abs(float(error)) for error in errors]
     return {
         "of": of,
         "values": len(sizes),
         "median": round(statistics.median(sizes), 3),
-        "within15": round(sum(own <= TOLERANCE for own in sizes) / len(sizes), 3),
+        "within15": round(sum(size <= TOLERANCE for size in sizes) / len(sizes), 3),
         "largest": round(max(sizes), 3),
     }
 
 
 def check_file(path: str | os.PathLike[str]) -> Measured | None:
-    """The key `measured` of a profile, if it has one. @throws ValueError with file, line and key;
-    OSError
+    """Return the checked key `measured` of a profile, or None if it has none.
+
+    @throws ValueError with file, line and key; OSError
     """
     top = compose(Path(path).read_bytes(), str(path))
     return read(top[KEY], str(path)) if KEY in top else None
@@ -104,8 +100,9 @@ def decode(content: bytes) -> str:
 
 
 def compose(content: bytes, file: str) -> dict[str, yaml.Node]:
-    """The top-level entries of a profile; none if only the simulator's more lenient parser can read
-    it.
+    """Return the top-level entries of a profile.
+
+    There are none if only the simulator's more lenient parser can read the file.
 
     @throws ValueError if such a file has the key `measured`
     """
@@ -116,22 +113,17 @@ def compose(content: bytes, file: str) -> dict[str, yaml.Node]:
     except yaml.YAMLError as error:
         if not re.search(f"^{KEY}:", text, re.MULTILINE):
             return {}
-        mark, problem = (
-            getattr(error, "problem_mark", None),
-            getattr(error, "problem", None) or "a control character",
-        )
-        raise ValueError(
-            f"{file}{f':{mark.line + 1}' if mark else ''}: expected valid YAML ({problem})"
-        ) from None
+        mark = getattr(error, "problem_mark", None)
+        problem = getattr(error, "problem", None) or "a control character"
+        location = f"{file}:{mark.line + 1}" if mark else file
+        raise ValueError(f"{location}: expected valid YAML ({problem})") from None
 
 
 def entries(node: yaml.Node | None) -> dict[str, yaml.Node]:
-    """The values of a map by key; none of anything else."""
-    return (
-        {text_of(key): value for key, value in node.value}
-        if isinstance(node, yaml.MappingNode)
-        else {}
-    )
+    """Return the values of a map by key; the result is empty for any other node."""
+    if not isinstance(node, yaml.MappingNode):
+        return {}
+    return {text_of(key): value for key, value in node.value}
 
 
 def text_of(node: yaml.Node | None) -> str:
@@ -142,17 +134,15 @@ def text_of(node: yaml.Node | None) -> str:
 
 def read(node: yaml.Node, file: str) -> Measured:
     """Checks the value of the key. @throws ValueError with file, line and key"""
-    return _Value(node, file, KEY).map(
-        {
-            "setup": _Value.text,
-            "estimated": _Value.flag,
-            "note": _Value.text,
-            "source": _Value.text,
-            "error": _error,
-            "range": _range,
-        },
-        "setup",
-    )
+    readers: dict[str, Callable[[_Value], Any]] = {
+        "setup": _Value.text,
+        "estimated": _Value.flag,
+        "note": _Value.text,
+        "source": _Value.text,
+        "error": _error,
+        "range": _range,
+    }
+    return _Value(node, file, KEY).map(readers, "setup")
 
 
 class _Value(NamedTuple):
@@ -162,19 +152,17 @@ class _Value(NamedTuple):
     file: str
     key: str
 
+    def location(self) -> str:
+        return f"{self.file}:{self.node.start_mark.line + 1}: {self.key}"
+
     def refuse(self, expected: str) -> ValueError:
-        got = (
-            "a map"
-            if isinstance(self.node, yaml.MappingNode)
-            else (
-                f"a list of {len(self.node.value)}"
-                if isinstance(self.node, yaml.SequenceNode)
-                else repr(shortened(text_of(self.node), MOST_QUOTED))
-            )
-        )
-        return ValueError(
-            f"{self.file}:{self.node.start_mark.line + 1}: {self.key}: expected {expected}, got {got}"
-        )
+        if isinstance(self.node, yaml.MappingNode):
+            got = "a map"
+        elif isinstance(self.node, yaml.SequenceNode):
+            got = f"a list of {len(self.node.value)}"
+        else:
+            got = repr(shortened(text_of(self.node), MOST_QUOTED))
+        return ValueError(f"{self.location()}: expected {expected}, got {got}")
 
     def map(self, readers: Mapping[str, Callable[[_Value], Any]], *needed: str) -> dict[str, Any]:
         if not isinstance(self.node, yaml.MappingNode):
@@ -188,17 +176,13 @@ class _Value(NamedTuple):
             found[name] = readers[name](_Value(value, self.file, f"{self.key}.{name}"))
         for name in needed:
             if name not in found:
-                raise ValueError(
-                    f"{self.file}:{self.node.start_mark.line + 1}: {self.key}: expected the key {name}"
-                )
+                raise ValueError(f"{self.location()}: expected the key {name}")
         return found
 
     def items(self) -> list[_Value]:
-        return (
-            [self._replace(node=own) for own in self.node.value]
-            if isinstance(self.node, yaml.SequenceNode)
-            else [self]
-        )
+        if not isinstance(self.node, yaml.SequenceNode):
+            return [self]
+        return [self._replace(node=child) for child in self.node.value]
 
     def text(self) -> str:
         if not (text := text_of(self.node)):
@@ -211,8 +195,8 @@ class _Value(NamedTuple):
         return text_of(self.node).lower() == "true"
 
     def number(self, unit: str = "") -> float:
-        value, own = parse_quantity(text_of(self.node)) or (-1.0, "")
-        if value < 0 or own not in ("", unit):
+        value, written_unit = parse_quantity(text_of(self.node)) or (-1.0, "")
+        if value < 0 or written_unit not in ("", unit):
             raise self.refuse(
                 {"": "a number from 0", "s": "a time such as 15ms", "B": "a size such as 4KB"}[unit]
             )
@@ -229,15 +213,15 @@ class _Value(NamedTuple):
         return self.number()
 
     def span(self, unit: str = "") -> list[float]:
-        ends = [own.number(unit) for own in self.items()]
+        ends = [end.number(unit) for end in self.items()]
         if len(ends) not in (1, 2) or ends[0] > ends[-1]:
             raise self.refuse("one value, or [minimum, maximum]")
         return [ends[0], ends[-1]]
 
     def words(self) -> list[str]:
-        if not (items := self.items()):
+        if not (values := self.items()):
             raise self.refuse("at least one value")
-        return [own.text() for own in items]
+        return [value.text() for value in values]
 
 
 def _error(value: _Value) -> dict[str, Any]:
@@ -260,6 +244,6 @@ def _error(value: _Value) -> dict[str, Any]:
 
 def _range(value: _Value) -> dict[str, Any]:
     def reader(unit: str | None) -> Callable[[_Value], Any]:
-        return lambda own: own.words() if unit is None else own.span(unit)
+        return lambda bounds: bounds.words() if unit is None else bounds.span(unit)
 
-    return value.map({name: reader(own.unit) for name, own in PROPERTIES.items()})
+    return value.map({name: reader(bounded.unit) for name, bounded in PROPERTIES.items()})

@@ -1,9 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Statistics over the samples of resources.csv, in which a long run has one row for many idle
-samples.
-"""
+"""Statistics over resources.csv, in which a long run has one row for many idle samples."""
 
 from __future__ import annotations
 
@@ -25,9 +23,8 @@ def count(rows: pd.DataFrame) -> pd.Series[int]:
     lengths = (rows["time_s"] - rows["begin_s"]).astype(float)
     nodes = [rows[column] for column in ("point", "run", "node", "role")]
     is_separate = lengths.groupby(nodes, sort=False).cumcount() < SEPARATE
-    interval = (
-        lengths.where(is_separate).groupby(nodes, sort=False).transform("median")
-    )  # a wait may split a sample
+    # The median, because a wait may split a sample.
+    interval = lengths.where(is_separate).groupby(nodes, sort=False).transform("median")
     samples = (lengths / interval).round().mask(is_separate, 1)
     return samples.clip(lower=1).astype("int64")
 
@@ -37,26 +34,29 @@ class Repeated:
 
     def __init__(self, values: NDArray[Any], times: NDArray[Any], runs: NDArray[Any]):
         """@param times how often each value counts @param runs the repetition of each"""
-        self._values, self._times, self._runs = values, times, runs
+        self._values = values
+        self._times = times
+        self._runs = runs
 
     def by_run(self) -> Iterator[tuple[int, Repeated]]:
-        """The same of each repetition by itself."""
+        """Yield the number of each repetition, and its values."""
         for run in np.unique(self._runs):
-            own = self._runs == run
-            yield int(run), Repeated(self._values[own], self._times[own], self._runs[own])
+            in_run = self._runs == run
+            yield int(run), Repeated(self._values[in_run], self._times[in_run], self._runs[in_run])
 
     def describe(self, _kept: NDArray[Any]) -> dict[str, float]:
-        """All of `quantities.COLUMNS`. Only repetitions give an interval."""
-        total, mean = int(self._times.sum()), self._mean()
+        """Return all statistics of `quantities.COLUMNS`. Only repetitions give an interval."""
+        total = int(self._times.sum())
+        mean = self._mean()
         squares = sum_of(np.square(self._values - mean) * self._times)
         order = np.argsort(self._values, kind="stable")
-        ordered, ends = self._values[order], np.cumsum(self._times[order])
+        ordered = self._values[order]
+        ends = np.cumsum(self._times[order])
 
         def percentile(share: float) -> float:
             place = share * (total - 1)
-            low, high = ordered[
-                np.searchsorted(ends, [math.floor(place), math.ceil(place)], "right")
-            ]
+            neighbours = np.searchsorted(ends, [math.floor(place), math.ceil(place)], "right")
+            low, high = ordered[neighbours]
             return float(low + (high - low) * (place - math.floor(place)))
 
         return {
@@ -66,7 +66,7 @@ class Repeated:
             "min": float(ordered[0]),
             **{f"p{share}": percentile(share / 100) for share in (50, 95, 99)},
             "max": float(ordered[-1]),
-            "ci95": half_width([own._mean() for _, own in self.by_run()]),
+            "ci95": half_width([repetition._mean() for _, repetition in self.by_run()]),
         }
 
     def _mean(self) -> float:

@@ -5,11 +5,14 @@
 
 A resolved scenario names files by absolute paths. A stored one names the copies, by relative paths:
 
-    inputs/DIGEST/board.yaml    a profile, a file of times, or recorded rates; other contents have another folder
+    inputs/DIGEST/board.yaml    a profile, a file of times, or recorded rates; other contents have
+                                another folder
     inputs/DIGEST/contract/     the sources of a real chaincode, or its executable
-    inputs/code/plant.py        the modules of one root, with those that they import; further roots are code2, code3
+    inputs/code/plant.py        the modules of one root, with those that they import; further roots
+                                are code2, code3
     inputs/DIGEST/workspace/    the files of a Caliper workspace that its modules use
-    inputs/.copies.json         the files that were copied here, with their SHA-256; no others are ever removed
+    inputs/.copies.json         the files that were copied here, with their SHA-256; no others are
+                                ever removed
     recording.bin               what `serve` has recorded
 
 `include`, configtx and Caliper files need no copy: a resolved scenario has their contents.
@@ -33,7 +36,7 @@ from typing import Callable, Iterable, Iterator, Mapping, NamedTuple
 
 from .._base.places import OWN_PROFILES
 from . import manifest, mentions, modules, profile_facts, programs, workspaces
-from .mentions import CODE, MARK, PROFILE, PROGRAM, TEMPLATE, Mention, Place
+from .mentions import MARK, Kind, Mention, Place
 
 FOLDER = "inputs"
 COPIES = f"{FOLDER}/.copies.json"
@@ -43,15 +46,14 @@ UP = "../"  # from the scenario of a point to the result folder
 PART = re.compile(rf"{FOLDER}/(?:[0-9a-f]{{12}}|code[0-9]*)(?=/)")  # a folder of copies
 MAY_NAME_FILES = re.compile(r"""[\s"'\[,]/|\w:[A-Za-z_]""")  # an absolute path, or MODULE:NAME
 
-Roots = tuple[
-    tuple[str, str], ...
-]  # each root of the user's modules, and the folder of their copies
+# Each root of the user's modules, and the folder of their copies.
+Roots = tuple[tuple[str, str], ...]
 
 
 class Input(NamedTuple):
     """A file that a scenario names."""
 
-    kind: str
+    kind: Kind
     resolved: str  # the value in the resolved scenario
     stored: str  # and in the stored one
     source: Path  # of a pathTemplate, with its marks
@@ -60,30 +62,29 @@ class Input(NamedTuple):
     notes: Mapping[str, bytes] = {}  # further files there, with their contents
 
     def origin(self, folder: Path) -> str:
-        """Where it is, seen from a result folder. That stays the same when a whole study is moved.
-        """
+        """Return its path relative to a result folder, which survives moving the whole study."""
         return os.path.relpath(self.source, folder)
 
 
 def path_in(mention: Mention) -> str:
-    """The path in a value, from the result folder: without the name of a plug-in."""
-    return (
-        mention.value.rpartition(":")[0] if mention.kind == CODE else mention.value
-    ).removeprefix(UP)
+    """Return the path in a value, relative to the result folder and without a plug-in's name."""
+    path = mention.value.rpartition(":")[0] if mention.kind is Kind.CODE else mention.value
+    return path.removeprefix(UP)
 
 
-def files_of(kind: str, path: Path) -> dict[str, Path]:
+def files_of(kind: Kind, path: Path) -> dict[str, Path]:
     """The files that a path stands for, by their names below the last folder without a mark."""
-    if kind == PROGRAM:
+    if kind is Kind.PROGRAM:
         return programs.files_of(path)
-    if kind != TEMPLATE or not MARK.search(str(path)):
+    if kind is not Kind.TEMPLATE or not MARK.search(str(path)):
         return {path.name: path} if path.is_file() else {}
-    base, pattern = _base_of(path), mentions.pattern_of(str(path))
+    base = _base_of(path)
+    pattern = mentions.pattern_of(str(path))
     found = sorted(glob.glob("*".join(map(glob.escape, MARK.split(str(path))))))
     return {
-        os.path.relpath(own, base): Path(own)
-        for own in found
-        if pattern.fullmatch(own) and os.path.isfile(own)
+        os.path.relpath(file, base): Path(file)
+        for file in found
+        if pattern.fullmatch(file) and os.path.isfile(file)
     }
 
 
@@ -91,10 +92,10 @@ def _base_of(template: Path) -> Path:
     return next(folder for folder in template.parents if not MARK.search(str(folder)))
 
 
-def digest_of(kind: str, path: Path) -> str:
+def digest_of(kind: Kind, path: Path) -> str:
     """SHA-256 of a file, or over those of a pathTemplate or a chaincode; empty if there is none."""
     digests = {name: manifest.file_digest(file) for name, file in files_of(kind, path).items()}
-    if kind in (TEMPLATE, PROGRAM) and digests:
+    if kind in (Kind.TEMPLATE, Kind.PROGRAM) and digests:
         return hashlib.sha256(repr(digests).encode()).hexdigest()
     return "".join(digests.values())
 
@@ -113,17 +114,17 @@ def original_program(
     @param warn is told if the original has been edited
     """
     stored = path_in(mention)
-    if mention.kind != PROGRAM or stored not in origins:
+    if mention.kind is not Kind.PROGRAM or stored not in origins:
         return None
     original = Path(os.path.normpath(folder.absolute() / origins[stored]))
-    digest = digest_of(PROGRAM, original)
+    digest = digest_of(Kind.PROGRAM, original)
     if digest[:12] == PurePath(stored).parts[1]:
         return str(original)
     if digest:
         warn(
-            f"{original} has changed since this result was begun, so its copy in {FOLDER}/ runs instead. The copy has "
-            "no hidden files, node_modules, vendor folder or files next to it; to use the original, run your own "
-            "scenario again"
+            f"{original} has changed since this result was begun, so its copy in {FOLDER}/ runs "
+            "instead. The copy has no hidden files, node_modules, vendor folder or files next to "
+            "it; to use the original, run your own scenario again"
         )
     return None
 
@@ -155,24 +156,19 @@ class Inputs:
 
         @param prefix from its place to the result folder
         """
-        values = {place: prefix + own.stored for place, own in self.of(scenario_yaml).items()}
-        return (
-            mentions.replace(scenario_yaml, lambda own: values.get(own.place))
-            if values
-            else scenario_yaml
-        )
+        values = {place: prefix + file.stored for place, file in self.of(scenario_yaml).items()}
+        if not values:
+            return scenario_yaml
+        return mentions.replace(scenario_yaml, lambda mention: values.get(mention.place))
 
     def origins(self, scenario_yaml: str, folder: Path) -> dict[str, str]:
-        """Where the files of a scenario were taken from, by their stored values; for the manifest.
-        """
-        return {own.stored: own.origin(folder) for own in self.of(scenario_yaml).values()}
+        """Return the origins of a scenario's files by their stored values, for the manifest."""
+        return {file.stored: file.origin(folder) for file in self.of(scenario_yaml).values()}
 
     def roots(self, folder: Path, scenario_yaml: str | None = None) -> Roots:
         """The roots of one scenario, or of all. @param folder of the result"""
-        used = {
-            _part_of(own)
-            for own in (self._all() if scenario_yaml is None else self.of(scenario_yaml).values())
-        }
+        files = self._all() if scenario_yaml is None else self.of(scenario_yaml).values()
+        used = {_part_of(file) for file in files}
         return tuple(
             (root, str(folder.absolute() / part))
             for root, part in self._roots.items()
@@ -185,25 +181,27 @@ class Inputs:
         @param prefix as `stored` has it
         """
         return tuple(
-            (prefix + own.stored, own.resolved)
-            for own in self.of(scenario_yaml).values()
-            if own.kind == CODE
+            (prefix + file.stored, file.resolved)
+            for file in self.of(scenario_yaml).values()
+            if file.kind is Kind.CODE
         )
 
     def write(self, folder: Path) -> None:
         """Makes the copies that a result folder lacks."""
-        sources = {name: source for own in self._all() for name, source in own.copies.items()}
+        sources = {name: source for file in self._all() for name, source in file.copies.items()}
         copied = [name for name, source in sources.items() if _copy(source, folder / name)]
-        for name, data in (note for own in self._all() for note in own.notes.items()):
-            _write(folder / name, data)
-            copied.append(name)
+        for file in self._all():
+            for name, data in file.notes.items():
+                _write(folder / name, data)
+                copied.append(name)
         _note_copies(folder, [name for name in copied if name != RECORDING])
         for name, text in self.modules.items():
             _add_module(name, text, self.roots(folder))
 
     def check_place(self, folder: Path) -> None:
-        """Refuses a folder where somebody's own files are in the place of copies. @throws
-        FileExistsError
+        """Refuses a folder that has the user's own files where the copies would go.
+
+        @throws FileExistsError
         """
         for root, part in self._roots.items():
             place = folder / part
@@ -219,37 +217,39 @@ class Inputs:
     def would_replace_recording(self, folder: Path) -> bool:
         """Whether `write` would replace another recording, which nobody can make again."""
         return any(
-            own.stored == RECORDING
-            and digest_of(own.kind, folder / RECORDING) not in ("", own.digest)
-            for own in self._all()
+            file.stored == RECORDING
+            and digest_of(file.kind, folder / RECORDING) not in ("", file.digest)
+            for file in self._all()
         )
 
     def edited_programs(self, folder: Path) -> list[Path]:
         """The real chaincodes of which a result folder has only a copy with other contents."""
         return [
-            own.source
-            for own in self._all()
-            if own.kind == PROGRAM
-            and not (folder / own.stored).exists()
-            and any(folder.glob(f"{FOLDER}/*/{glob.escape(own.source.name)}"))
+            file.source
+            for file in self._all()
+            if file.kind is Kind.PROGRAM
+            and not (folder / file.stored).exists()
+            and any(folder.glob(f"{FOLDER}/*/{glob.escape(file.source.name)}"))
         ]
 
     def remove_older(self, folder: Path) -> None:
-        """Removes the copies that a folder has, unless they are needed or were edited. Modules are
-        copied anew.
+        """Removes the copies that a folder has, unless they are needed or were edited.
+
+        Modules are copied again.
         """
         if not (folder / COPIES).is_file():
             return
-        sources = [own.source.resolve() for own in self._all()]
-        needed = {_part_of(own) for own in self._all() if own.kind != CODE}
+        sources = [file.source.resolve() for file in self._all()]
+        needed = {_part_of(file) for file in self._all() if file.kind is not Kind.CODE}
         with _copies_in(folder) as copies:
             for name in list(copies):
-                path, part = folder / name, "/".join(PurePath(name).parts[:2])
+                path = folder / name
+                part = "/".join(PurePath(name).parts[:2])
                 if part in needed or any(
                     source.is_relative_to((folder / part).resolve()) for source in sources
                 ):
                     continue
-                if copies.pop(name) == digest_of(CODE, path):
+                if copies.pop(name) == digest_of(Kind.CODE, path):
                     path.unlink(missing_ok=True)
                 with contextlib.suppress(OSError):  # it has other files, or is not there
                     for parent in PurePath(name).parents[:-2]:
@@ -258,21 +258,19 @@ class Inputs:
             (folder / FOLDER).rmdir()
 
     def _all(self) -> list[Input]:
-        return [own for own in self._known.values() if own]
+        return [file for file in self._known.values() if file]
 
     def _find(self, text: str) -> dict[Place, Input]:
+        if not MAY_NAME_FILES.search(text) and not os.environ.get(OWN_PROFILES):
+            return {}
         found = {}
-        for own in (
-            mentions.find(text)
-            if MAY_NAME_FILES.search(text) or os.environ.get(OWN_PROFILES)
-            else ()
-        ):
-            if (own.key, own.value) not in self._known:
-                self._known[own.key, own.value] = (
-                    self._read_code(own) if own.kind == CODE else self._read_data(own)
-                )
-            if file := self._known[own.key, own.value]:
-                found[own.place] = file
+        for mention in mentions.find(text):
+            key = (mention.key, mention.value)
+            if key not in self._known:
+                read = self._read_code if mention.kind is Kind.CODE else self._read_data
+                self._known[key] = read(mention)
+            if file := self._known[key]:
+                found[mention.place] = file
         return found
 
     def _read_code(self, mention: Mention) -> Input | None:
@@ -280,39 +278,35 @@ class Inputs:
         found = None if module in ("", "python", "__main__") else modules.locate(mention.value)
         if not found:
             return None
-        part = self._roots.setdefault(
-            str(found.root), f"{FOLDER}/code{len(self._roots) + 1 if self._roots else ''}"
-        )
+        number = str(len(self._roots) + 1) if self._roots else ""
+        part = self._roots.setdefault(str(found.root), f"{FOLDER}/code{number}")
         name = found.path.relative_to(found.root)
         names = [name, *(package / "__init__.py" for package in name.parents[:-1])]
         return Input(
-            CODE,
+            Kind.CODE,
             mention.value,
             f"{part}/{name}:{attribute}",
             found.path,
-            digest_of(CODE, found.path),
-            {f"{part}/{own}": found.root / own for own in names},
+            digest_of(Kind.CODE, found.path),
+            {f"{part}/{path}": found.root / path for path in names},
         )
 
     def _read_workspace(self, mention: Mention) -> Input:
         source = Path(mention.value)
-        files = {
-            os.path.relpath(own, source): own for own in workspaces.find_files(source, self._texts)
-        }
-        digest = hashlib.sha256(
-            repr({name: manifest.file_digest(own) for name, own in files.items()}).encode()
-        )
-        depth = max(
-            [1, *(PurePath(name).parts.count("..") for name in files)]
-        )  # for files outside of it
-        stored = f"{FOLDER}/{digest.hexdigest()[:12]}{'/workspace' * depth}"
+        paths = workspaces.find_files(source, self._texts)
+        files = {os.path.relpath(path, source): path for path in paths}
+        digests = {name: manifest.file_digest(path) for name, path in files.items()}
+        digest = hashlib.sha256(repr(digests).encode()).hexdigest()
+        # The copy is nested deeply enough to make room for the files outside the workspace.
+        depth = max([1, *(PurePath(name).parts.count("..") for name in files)])
+        stored = f"{FOLDER}/{digest[:12]}{'/workspace' * depth}"
         return Input(
             mention.kind,
             mention.value,
             stored,
             source,
-            digest.hexdigest(),
-            {os.path.normpath(f"{stored}/{name}"): own for name, own in files.items()},
+            digest,
+            {os.path.normpath(f"{stored}/{name}"): path for name, path in files.items()},
             {f"{stored}/{workspaces.ORIGIN}": workspaces.describe_origin(source, files)},
         )
 
@@ -321,9 +315,11 @@ class Inputs:
         if mention.key == workspaces.KEY and source.is_absolute():
             return self._read_workspace(mention)
         if not source.is_absolute():
-            if mention.kind != PROFILE or not (own := os.environ.get(OWN_PROFILES)):
+            user_profiles = os.environ.get(OWN_PROFILES)
+            if mention.kind is not Kind.PROFILE or not user_profiles:
                 return None
-            source = Path(own, profile_facts.folder_of(mention.key), f"{source}.yaml").absolute()
+            subfolder = profile_facts.folder_of(mention.key)
+            source = Path(user_profiles, subfolder, f"{source}.yaml").absolute()
         if not (digest := digest_of(mention.kind, source)):
             return None
         if mention.key == RECORDING_KEY and not self._has_recording:
@@ -332,14 +328,15 @@ class Inputs:
                 mention.kind, mention.value, RECORDING, source, digest, {RECORDING: source}
             )
         part = f"{FOLDER}/{digest[:12]}"
-        name = source.relative_to(_base_of(source)) if mention.kind == TEMPLATE else source.name
+        is_template = mention.kind is Kind.TEMPLATE
+        name = source.relative_to(_base_of(source)) if is_template else source.name
         return Input(
             mention.kind,
             mention.value,
             f"{part}/{name}",
             source,
             digest,
-            {f"{part}/{own}": file for own, file in files_of(mention.kind, source).items()},
+            {f"{part}/{below}": file for below, file in files_of(mention.kind, source).items()},
         )
 
 
@@ -349,21 +346,19 @@ def _part_of(file: Input) -> str:
 
 def _parts_in(folder: Path) -> set[str]:
     """The folders of copies that the result in a folder names."""
-    paths = (folder / "scenario.yaml", folder / manifest.NAME)
-    return {
-        part
-        for path in paths
-        if path.is_file()
-        for part in re.findall(
-            f'"({PART.pattern})', path.read_text(encoding="utf-8", errors="replace")
-        )
-    }
+    parts: set[str] = set()
+    for path in (folder / "scenario.yaml", folder / manifest.NAME):
+        if path.is_file():
+            text = path.read_text(encoding="utf-8", errors="replace")
+            parts.update(re.findall(f'"({PART.pattern})', text))
+    return parts
 
 
 @contextlib.contextmanager
 def _copies_in(folder: Path) -> Iterator[dict[str, str]]:
-    """The digests of the copies in a result folder by their names, to be changed by one process at
-    a time.
+    """Yield the digests of the copies in a result folder by name, and save the changes to them.
+
+    A lock admits one process at a time.
     """
     handle = os.open(folder / FOLDER, os.O_RDONLY)
     try:
@@ -392,33 +387,36 @@ def _note_copies(folder: Path, names: list[str]) -> None:
 
 
 def leave_out_present(part: Path, folder: Path) -> None:
-    """Takes from a single run's files, which its manifest is to list, the copies that a folder has
-    as somebody's own.
+    """Removes the copies among a single run's files that a folder already has as the user's own.
+
+    The run's manifest then does not list them.
 
     @param part has the run's files
     @param folder where they go, without the files of an older result
     """
     (part / COPIES).unlink(missing_ok=True)
     for name in manifest.files_in(part / FOLDER):
-        if digest_of(CODE, folder / FOLDER / name) == manifest.file_digest(part / FOLDER / name):
-            (part / FOLDER / name).unlink()
+        copy = part / FOLDER / name
+        if digest_of(Kind.CODE, folder / FOLDER / name) == manifest.file_digest(copy):
+            copy.unlink()
 
 
 def add_modules(run: Path, roots: Roots) -> None:
-    """Adds the modules that a finished run has read to the copies: some are imported only while it
-    simulates.
+    """Adds the modules that a finished run has read to the copies.
+
+    Some of them are imported only while the run simulates.
     """
+    if not roots:
+        return
     folder = run / modules.FOLDER
-    for path in folder.rglob("*.py") if roots else ():
+    for path in folder.rglob("*.py"):
         _add_module(path.relative_to(folder).as_posix(), path.read_bytes(), roots)
 
 
 def _add_module(name: str, text: bytes, roots: Roots) -> None:
-    """A module goes among the copies of its root. One from elsewhere on Python's path goes among
-    those of all.
-    """
-    own = [copies for root, copies in roots if os.path.isfile(os.path.join(root, name))][:1]
-    for copies in own or [copies for _, copies in roots]:
+    """Copies a module to the copies of its root, or of all roots if it is from elsewhere."""
+    matching = [copies for root, copies in roots if os.path.isfile(os.path.join(root, name))]
+    for copies in matching[:1] or [copies for _, copies in roots]:
         target = Path(copies, name)
         if not target.is_file() or target.read_bytes() != text:
             _write(target, text)
@@ -432,20 +430,17 @@ def _write(target: Path, text: bytes) -> None:
 
 
 def _copy(source: Path, target: Path) -> bool:
-    """@return whether the target was missing or had other contents"""
+    """Copies a file, and returns whether the target was missing or had other contents."""
     if target.is_file() and manifest.file_digest(target) == manifest.file_digest(source):
         return False
     temporary = shutil.copyfile(source, _temporary(target))
-    temporary.chmod(
-        temporary.stat().st_mode | source.stat().st_mode & 0o111
-    )  # an executable stays one
+    executable_bits = source.stat().st_mode & 0o111
+    temporary.chmod(temporary.stat().st_mode | executable_bits)
     os.replace(temporary, target)
     return True
 
 
 def _temporary(target: Path) -> Path:
-    """Where to write a file that appears whole or not at all, also if several runs write it at
-    once.
-    """
+    """Return a unique path for writing a file atomically, even if several runs write it at once."""
     target.parent.mkdir(parents=True, exist_ok=True)
     return target.with_name(f".{uuid.uuid4().hex}.part")

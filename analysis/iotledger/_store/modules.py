@@ -1,8 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Where a user's Python modules are, and what a result calls them. A root is a folder that they are
-imported from.
+"""Where a user's Python modules are, and what a result calls them.
+
+A root is a folder that they are imported from.
 """
 
 from __future__ import annotations
@@ -50,8 +51,8 @@ def search_path() -> tuple[str, ...]:
 def locate(reference: str, folders: Sequence[str] | None = None) -> Module | None:
     """The file of MODULE:NAME, if it is one of the user's.
 
-    @param folders to look in; by default `sys.path` and then the current one, which so goes before
-        installed modules
+    @param folders to look in; by default `sys.path` and then the current folder, whose modules
+        thereby override installed ones
     """
     if folders is None:
         return locate(reference, sys.path) or locate(reference, [os.getcwd()])
@@ -60,9 +61,8 @@ def locate(reference: str, folders: Sequence[str] | None = None) -> Module | Non
     if not name.endswith(".py"):
         spec: ModuleSpec | None = None
         for step in name.split("."):
-            spec = PathFinder.find_spec(
-                step, list(spec.submodule_search_locations or ()) if spec else folders
-            )
+            locations = list(spec.submodule_search_locations or ()) if spec else folders
+            spec = PathFinder.find_spec(step, locations)
             if spec is None:
                 return None
         path = Path(spec.origin if spec and spec.origin and is_users(spec.origin) else "")
@@ -71,13 +71,15 @@ def locate(reference: str, folders: Sequence[str] | None = None) -> Module | Non
     steps = [path.parent.name] if path.stem == "__init__" else [path.stem]
     root = path.parents[1] if path.stem == "__init__" else path.parent
     while (root / "__init__.py").is_file():
-        root, steps = root.parent, [root.name, *steps]
+        steps.insert(0, root.name)
+        root = root.parent
     return Module(path, root, ".".join(steps))
 
 
 def name_of(path: str, roots: Sequence[str]) -> str:
-    """What a result calls a module's file: its path below a root, or else below a folder of
-    `search_path`.
+    """Return the name of a module's file in a result.
+
+    That is its path below a root, or else below a folder of `search_path`.
     """
     for folders in (roots, search_path()):
         if above := [folder for folder in folders if path.startswith(os.path.join(folder, ""))]:
@@ -87,4 +89,8 @@ def name_of(path: str, roots: Sequence[str]) -> str:
 
 def find(name: str, folders: Sequence[str]) -> Path | None:
     """The file that a name of `name_of` stands for today."""
-    return next((path for folder in folders if (path := Path(folder, name)).is_file()), None)
+    for folder in folders:
+        path = Path(folder, name)
+        if path.is_file():
+            return path
+    return None

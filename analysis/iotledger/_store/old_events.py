@@ -1,8 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The fields of events in results of earlier releases, which have them only in the sentence
-`detail`.
+"""The fields of events in results of earlier releases, which have only the sentence `detail`.
 
 No other module takes anything out of that sentence.
 """
@@ -11,7 +10,8 @@ from __future__ import annotations
 
 import pandas as pd
 
-TEXTS, NUMBERS = ("peer", "channel", "round", "code", "cause"), ("count", "seconds")
+TEXTS = ("peer", "channel", "round", "code", "cause")
+NUMBERS = ("count", "seconds")
 # How b5a53e74 and earlier releases worded the events that the analysis reads, as far as it reads
 # them.
 SENTENCES = {
@@ -28,17 +28,16 @@ SENTENCES = {
 
 
 def with_fields(events: pd.DataFrame) -> pd.DataFrame:
-    """Fills in the fields of the runs that have none. A sweep may have kept such runs beside newer
-    ones.
+    """Fills in the fields of the runs that have none. A sweep may mix such runs with newer ones.
 
     @param events with `point`, `run` and all fields: empty texts, and no numbers
     """
     has_any = (events[list(TEXTS)] != "").any(axis=1) | events[list(NUMBERS)].notna().any(axis=1)
     old = events[~has_any.groupby([events["point"], events["run"]]).transform("any").astype(bool)]
     events = events.astype(dict.fromkeys(NUMBERS, float))
-    for event, own in old[old["event"].isin(SENTENCES)].groupby("event"):
-        for field, values in own["detail"].str.extract(f"(?s)^{SENTENCES[event]}").items():
-            events.loc[own.index, field] = (
+    for event, rows in old[old["event"].isin(SENTENCES)].groupby("event"):
+        for field, values in rows["detail"].str.extract(f"(?s)^{SENTENCES[event]}").items():
+            events.loc[rows.index, field] = (
                 values.astype(float) if field in NUMBERS else values.fillna("")
             )
     return events

@@ -30,9 +30,8 @@ FOLDERS = {
     "fabric": "fabric",
     "network": "links",
 }
-COPY = re.compile(
-    r"(?:\.\./)?inputs/([0-9a-f]{12})/[^/]+"
-)  # in a stored scenario, with the start of its digest
+# The path of a copy in a stored scenario, with the start of its digest.
+COPY = re.compile(r"(?:\.\./)?inputs/([0-9a-f]{12})/[^/]+")
 
 Facts = Mapping[str, Any]  # see `_parse`
 
@@ -50,8 +49,7 @@ def name_in_manifest(key: str, value: str) -> str:
 def of_run(
     scenario: Mapping[str, Any], folder: Path, digests: Collection[str] | None = None
 ) -> dict[str, Facts]:
-    """The facts of each profile in a stored scenario. A profile that is gone, or has changed, is
-    left out.
+    """Return the facts of each profile in a stored scenario, unless it is gone or has changed.
 
     @param folder from which the scenario names its files
     @param digests of the profiles that a run of an earlier release used; None right after a run
@@ -73,10 +71,13 @@ def check(scenario_yaml: str) -> list[str]:
 
     @param scenario_yaml resolved
     """
+    profiles = [
+        (mention.key, mention.value)
+        for mention in mentions.find(scenario_yaml)
+        if mention.kind is mentions.Kind.PROFILE
+    ]
     errors = []
-    for key, value in dict.fromkeys(
-        (own.key, own.value) for own in mentions.find(scenario_yaml) if own.kind == mentions.PROFILE
-    ):
+    for key, value in dict.fromkeys(profiles):
         path = find_file(key, value, Path())
         if (os.path.isabs(value) or not path.is_relative_to(PROFILES)) and path.is_file():
             try:
@@ -99,49 +100,45 @@ def built_in() -> dict[str, Facts]:
     """The facts of the costs that no profile has, by name: `title` and `measured`."""
     return {
         name: {
-            "title": text_of(entries(own)["title"]),
-            "measured": accuracy.read(entries(own)[accuracy.KEY], str(BUILT_IN)),
+            "title": text_of(entries(node)["title"]),
+            "measured": accuracy.read(entries(node)[accuracy.KEY], str(BUILT_IN)),
         }
-        for name, own in accuracy.compose(BUILT_IN.read_bytes(), str(BUILT_IN)).items()
+        for name, node in accuracy.compose(BUILT_IN.read_bytes(), str(BUILT_IN)).items()
     }
 
 
 def _named(scenario: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     """The keys of a point's scenario that name a profile, and their values."""
-    network, mqtt = scenario.get("network") or {}, scenario.get("mqtt") or {}
-    for key, values in (
-        ("hosts", [host.get("profile") for host in (scenario.get("hosts") or {}).values()]),
-        (
-            "network",
-            [
-                link.get("profile")
-                for link in (network.get("link") or {}, *(network.get("links") or ()))
-            ],
-        ),
-        ("mqtt", [mqtt.get("profile")]),
-        ("mqtt.rateLimit", [(mqtt.get("rateLimit") or {}).get("profile")]),
-        ("fabric", [(scenario.get("fabric") or {}).get("costs")]),
-    ):
-        yield from ((key, str(value)) for value in values if value not in (None, "none"))
+    network = scenario.get("network") or {}
+    mqtt = scenario.get("mqtt") or {}
+    hosts = (scenario.get("hosts") or {}).values()
+    links = (network.get("link") or {}, *(network.get("links") or ()))
+    profiles = {
+        "hosts": [host.get("profile") for host in hosts],
+        "network": [link.get("profile") for link in links],
+        "mqtt": [mqtt.get("profile")],
+        "mqtt.rateLimit": [(mqtt.get("rateLimit") or {}).get("profile")],
+        "fabric": [(scenario.get("fabric") or {}).get("costs")],
+    }
+    for key, values in profiles.items():
+        for value in values:
+            if value not in (None, "none"):
+                yield key, str(value)
 
 
 def find_file(key: str, value: str, folder: Path) -> Path:
     """The file that the simulator reads for a name or a path (ProfileFile)."""
     if "/" in value or value.endswith(".yaml"):
         return Path(os.path.normpath(folder / value))
-    own, shipped = (
-        Path(top, folder_of(key), f"{value}.yaml")
-        for top in (os.environ.get(OWN_PROFILES) or PROFILES, PROFILES)
-    )
-    return own if own.is_file() else shipped
+    name = Path(folder_of(key), f"{value}.yaml")
+    preferred = Path(os.environ.get(OWN_PROFILES) or PROFILES, name)
+    return preferred if preferred.is_file() else Path(PROFILES, name)
 
 
 def _is_same(content: bytes, value: str, digests: Collection[str]) -> bool:
     """Whether a run used these costs: the file may since have got the key `measured` at its end."""
-    whole, before = (
-        hashlib.sha256(own).hexdigest()
-        for own in (content, content.split(b"\nmeasured:")[0] + b"\n")
-    )
+    whole = hashlib.sha256(content).hexdigest()
+    before = hashlib.sha256(content.split(b"\nmeasured:")[0] + b"\n").hexdigest()
     copy = COPY.fullmatch(value)
     return whole in digests or before in digests or bool(copy and whole.startswith(copy[1]))
 
@@ -166,13 +163,9 @@ def _parse(content: bytes, file: str) -> Facts:
         sizes = entries(operation) if name.startswith("rsa-") else {"": operation}
         rows.update({f"{name} {bits}".strip(): entries(row) for bits, row in sizes.items()})
     is_calibrated = any("samples" in row for row in rows.values())
-    rows.update(
-        {
-            f"{name} power": entries(row)
-            for name, row in entries(top.get("energy")).items()
-            if name in ("idle", "busy") and "operations" in top
-        }
-    )
+    for name, row in entries(top.get("energy")).items():
+        if name in ("idle", "busy") and "operations" in top:
+            rows[f"{name} power"] = entries(row)
     marks = {name: text_of(row.get("estimated")).lower() for name, row in rows.items()}
     facts.update(
         machine=text_of(top.get("description") if is_calibrated else top.get("machine")),

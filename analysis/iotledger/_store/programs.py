@@ -11,7 +11,7 @@ from pathlib import Path
 
 
 def files_of(path: Path) -> dict[str, Path]:
-    """Those that count as part of a scenario, by their names from the folder above `path`.
+    """Return the files that count as part of a scenario, by their names from the parent of `path`.
 
     They are the files of `ChaincodeFolder` in C++, which limits their number and size, but for
     hidden ones: `.npmrc` and `.env` often contain secrets, and results are passed on.
@@ -21,35 +21,28 @@ def files_of(path: Path) -> dict[str, Path]:
     found = {}
     for folder, below, names in os.walk(path, followlinks=True):
         below[:] = [name for name in below if _has_sources(Path(folder, name), path)]
-        files = (Path(folder, name) for name in names if not name.startswith("."))
-        found.update(
-            {file.relative_to(path.parent).as_posix(): file for file in files if file.is_file()}
-        )
+        for name in names:
+            file = Path(folder, name)
+            if not name.startswith(".") and file.is_file():
+                found[file.relative_to(path.parent).as_posix()] = file
     return dict(sorted(found.items()))
 
 
 def _has_sources(folder: Path, top: Path) -> bool:
-    is_installed = (
-        folder.name == "node_modules" or folder == top / "vendor" and (top / "go.mod").exists()
-    )
-    return not (
-        is_installed
-        or folder.name.startswith(".")
-        or folder == top / "results"
-        or _is_result(folder)
-    )
+    if folder.name == "node_modules" or folder.name.startswith("."):
+        return False
+    if folder == top / "vendor" and (top / "go.mod").exists():
+        return False
+    return folder != top / "results" and not _is_result(folder)
 
 
 def _is_result(folder: Path) -> bool:
     has_scenario = (folder / "scenario.yaml").exists()
-    return (
-        _is_point(folder)
-        or (folder / "inputs" / ".copies.json").exists()
-        or (folder / "manifest.json").exists()
-        and (has_scenario or (folder / "inputs").exists())
-        or has_scenario
-        and any(map(_is_point, folder.iterdir()))
-    )
+    if _is_point(folder) or (folder / "inputs" / ".copies.json").exists():
+        return True
+    if (folder / "manifest.json").exists() and (has_scenario or (folder / "inputs").exists()):
+        return True
+    return has_scenario and any(map(_is_point, folder.iterdir()))
 
 
 def _is_point(folder: Path) -> bool:

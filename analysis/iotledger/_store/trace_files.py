@@ -25,13 +25,14 @@ def write(path: Path, text: str) -> None:
 
 
 def remove(result: Path) -> None:
-    """Removes those in a result's folder that are as they were written."""
+    """Removes the trace files in a result's folder that are unchanged since they were written."""
     folder = result / FOLDER
     if folder.is_symlink():  # it may have the traces of other results
         return
-    for path in [
-        path for ending in ("html", "svg", "json") for path in folder.glob(f"*-[0-9]*.{ending}")
-    ]:
+    paths: list[Path] = []
+    for ending in ("html", "svg", "json"):
+        paths += folder.glob(f"*-[0-9]*.{ending}")
+    for path in paths:
         with contextlib.suppress(OSError):
             content = path.read_bytes() if path.is_file() and not path.is_symlink() else b""
             if PREFIX in content and content == _sealed(path.name, content):

@@ -24,24 +24,22 @@ KEY = "workload.workspace"
 ORIGIN = ".origin.json"  # in a copied workspace; caliper-worker.js reads it
 SCRIPTS = (".js", ".cjs", ".mjs")
 ENDINGS = ("", ".js", ".json", "/index.js")  # that `require` tries
-STRING = re.compile(
-    r"""(?=['"`]([^'"`\n\0]{1,255})['"`])"""
-)  # overlapping, so that a stray quote hides none
+# The matches overlap, so that a stray quote hides no string.
+STRING = re.compile(r"""(?=['"`]([^'"`\n\0]{1,255})['"`])""")
+# Two or more strings with commas between them.
+STRING_LIST = re.compile(r"""['"][^'"\n]{1,255}['"](?:\s*,\s*['"][^'"\n]{1,255}['"])+""")
 
 
 def find_files(workspace: Path, scenario_yamls: Iterable[str]) -> list[Path]:
     """The files that the rounds of these resolved scenarios use, sorted."""
     pending = list(_named(["package.json", "package-lock.json", "caliper.yaml"], [workspace]))
     for text in scenario_yamls:
-        for own in _rounds(yaml_texts(text)):
-            for module in _named([own["module"]], [workspace]):
-                pending += [
-                    module,
-                    *(path for path in module.parent.iterdir() if path.suffix in SCRIPTS),
-                ]
-            pending += _named(
-                _strings(own.get("arguments", {})), [workspace, (workspace / own["module"]).parent]
-            )
+        for round_ in _rounds(yaml_texts(text)):
+            for module in _named([round_["module"]], [workspace]):
+                pending.append(module)
+                pending += [path for path in module.parent.iterdir() if path.suffix in SCRIPTS]
+            module_folder = (workspace / round_["module"]).parent
+            pending += _named(_strings(round_.get("arguments", {})), [workspace, module_folder])
     found: set[Path] = set()
     while pending:
         path = pending.pop()
@@ -54,8 +52,7 @@ def find_files(workspace: Path, scenario_yamls: Iterable[str]) -> list[Path]:
 
 
 def describe_origin(workspace: Path, names: Iterable[str]) -> bytes:
-    """The contents of ORIGIN. With it, a run finds the packages and all else that only the original
-    has.
+    """Return the contents of ORIGIN, by which a run finds packages and all else of the original.
 
     @param names of the files that count, relative to the workspace
     """
@@ -68,9 +65,9 @@ def _rounds(scenario: dict[str, Any]) -> Iterator[dict[str, Any]]:
     """The rounds that run a module, including swept ones."""
     swept = scenario.get("sweep", {}).get("workload.rounds", [])
     for rounds in (scenario.get("workload", {}).get("rounds", []), *swept):
-        yield from (
-            own for own in rounds if isinstance(own, dict) and isinstance(own.get("module"), str)
-        )
+        for round_ in rounds:
+            if isinstance(round_, dict) and isinstance(round_.get("module"), str):
+                yield round_
 
 
 def _strings(value: Any) -> Iterator[str]:
@@ -82,22 +79,20 @@ def _strings(value: Any) -> Iterator[str]:
 
 
 def _paths_in(script: str) -> Iterator[str]:
-    """The strings of a script, and what a list of strings gives when joined, as in path.join(…,
-    'data', 'a.csv').
+    """Yield the strings of a script, and its lists of strings joined into paths.
+
+    An example of such a list is path.join(…, 'data', 'a.csv').
     """
     yield from STRING.findall(script)
-    for parts in re.findall(
-        r"""['"][^'"\n]{1,255}['"](?:\s*,\s*['"][^'"\n]{1,255}['"])+""", script
-    ):
+    for parts in STRING_LIST.findall(script):
         yield "/".join(re.findall(r"""['"]([^'"]+)['"]""", parts))
 
 
 def _named(names: Iterable[str], folders: list[Path]) -> Iterator[Path]:
-    """The files that these names stand for. A leading slash is dropped, as in __dirname + '/a.csv'.
-    """
+    """Yield the files with these names. A leading slash is dropped, as in __dirname + '/a.csv'."""
     for name in set(names):
-        for path in (
-            os.path.normpath(f"{folder}/{name}{ending}") for folder in folders for ending in ENDINGS
-        ):
-            if os.path.isfile(path) and "node_modules" not in Path(name).parts:
-                yield Path(path)
+        for folder in folders:
+            for ending in ENDINGS:
+                path = os.path.normpath(f"{folder}/{name}{ending}")
+                if os.path.isfile(path) and "node_modules" not in Path(name).parts:
+                    yield Path(path)
