@@ -28,7 +28,7 @@ SENSORS = {
 
 
 def command(capfd, *arguments):
-    code = cli.main([str(own) for own in arguments])
+    code = cli.main([str(argument) for argument in arguments])
     return code, *capfd.readouterr()
 
 
@@ -71,7 +71,7 @@ def test_a_latency_made_of_a_link_delay_is_linear_in_it_and_equals_that_of_a_sep
 
     found = json.loads(printed)
     rows = {
-        (own["factor"], own["to"]): own for own in found["rows"] if own["figure"] == "mean latency"
+        (row["factor"], row["to"]): row for row in found["rows"] if row["figure"] == "mean latency"
     }
     assert code == 0 and found["value"] == pytest.approx(0.1, rel=0.005)
     assert [rows["network.link.delay", to]["change"] for to in ("50ms", "200ms")] == pytest.approx(
@@ -105,7 +105,7 @@ def test_a_latency_made_of_a_link_delay_is_linear_in_it_and_equals_that_of_a_sep
         capfd,
         "run",
         scenario,
-        *(f"--set={own}" for own in settings),
+        *(f"--set={setting}" for setting in settings),
         "--seed",
         "7",
         "--out",
@@ -207,22 +207,23 @@ def test_a_variant_that_fails_or_loses_everything_does_not_end_the_study(quick):
 
 
 def verdicts(effect, noise, repetitions):
-    """The share of each verdict on a figure of 1 that changes by some effect, with independent
-    normal noise.
+    """Return the share of each verdict on a figure of 1 that changes by some effect.
+
+    The runs have independent normal noise.
     """
-    source, found = random.Random(1), []
+    source = random.Random(1)
+
+    def draw_reading(mean):
+        runs = [mean * source.lognormvariate(0, noise) for _ in range(repetitions)]
+        return Reading(math.fsum(runs) / repetitions, runs)
+
+    found = []
     for _ in range(500):
-        base, own = (
-            [mean * source.lognormvariate(0, noise) for _ in range(repetitions)]
-            for mean in (1, 1 + effect)
-        )
-        base, own = (Reading(math.fsum(runs) / repetitions, runs) for runs in (base, own))
-        found.append(effects.judge(None, base, own, 0.05 * base.value, True).verdict)
-    return (
-        pd.Series(found)
-        .value_counts(normalize=True)
-        .reindex(["matters", "negligible"], fill_value=0.0)
-    )
+        base = draw_reading(1)
+        varied = draw_reading(1 + effect)
+        found.append(effects.judge(None, base, varied, 0.05 * base.value, True).verdict.value)
+    shares = pd.Series(found).value_counts(normalize=True)
+    return shares.reindex(["matters", "negligible"], fill_value=0.0)
 
 
 @pytest.mark.parametrize("noise", [0.01, 0.05, 0.3])
@@ -281,21 +282,19 @@ def test_the_default_factors_are_those_that_a_scenario_uses(
 ):
     scenario, ranges = factors_of(name, **settings)
 
-    names = [own.factor.name for own in ranges]
-    assert set(present.split()) <= set(names)
-    assert [own for own in names if any(word in own for word in absent.split())] == []
-    for own in variants.make(
-        scenario, [own for own in ranges if own.factor.name in present.split()], tmp_path
-    ):
-        assert own.scenario and own.scenario.to_yaml() != scenario.to_yaml(), own
+    by_name = {factor_range.factor.name: factor_range for factor_range in ranges}
+    assert set(present.split()) <= set(by_name)
+    assert [key for key in by_name if any(word in key for word in absent.split())] == []
+    expected = [factor_range for key, factor_range in by_name.items() if key in present.split()]
+    for variant in variants.make(scenario, expected, tmp_path):
+        assert variant.scenario and variant.scenario.to_yaml() != scenario.to_yaml(), variant
 
 
 def test_both_rates_of_a_link_profile_keep_their_ratio():
-    [rate] = [
-        own for own in factors_of("battery-life")[1] if own.factor.name == "network.link.rate"
-    ]
+    _, ranges = factors_of("battery-life")
+    [rate] = [candidate for candidate in ranges if candidate.factor.name == "network.link.rate"]
 
-    assert rate.factor.change(rate.values["low"]).settings == {
+    assert rate.factor.change(rate.values[variants.Side.LOW]).settings == {
         "network.link.downRate": "15kbps",
         "network.link.rate": "4kbps",
     }

@@ -1,8 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""`calibrate --fabric`: fits a cost profile to measurements of a real network (doc/calibrate.rst).
-"""
+"""`calibrate --fabric`: fits a cost profile to measurements of a network (doc/calibrate.rst)."""
 
 from __future__ import annotations
 
@@ -23,12 +22,11 @@ from .fabric_loads import Load, Use
 from .fabric_profile import LEAST, MOST, Profile
 from .fabric_trials import Trials
 
-OTHER_LOAD = 1.25  # ratio of a simulated and a measured count or rate from which the scenario has another load
+# The ratio of a simulated and a measured count or rate from which the scenario has another load.
+OTHER_LOAD = 1.25
 LEAST_DELAY = 0.1  # [ms] that is worth telling
-MISSED, PRECISE = (
-    1.5,
-    0.1,
-)  # a fit has failed if a figure of at most this uncertainty is off by more than that ratio
+MISSED = 1.5  # a fit has failed if a precise figure is off by more than this ratio
+PRECISE = 0.1  # the largest uncertainty of a precise figure
 POOR = 0.25  # error of a fitted figure that is worth a warning
 
 
@@ -47,9 +45,7 @@ class Calibration:
 
     @property
     def added_delay(self) -> str:
-        """What the profile adds to each link's delay, such as `-0.25 ms`; empty if that is next to
-        nothing.
-        """
+        """What the profile adds to each link's delay, such as `-0.25 ms`; empty if negligible."""
         delay = 1e3 * self.start.delay + self.fit.changes[DELAY]
         return f"{delay:.2f} ms" if abs(delay) >= LEAST_DELAY else ""
 
@@ -59,22 +55,20 @@ class Calibration:
 
     def to_profile(self, output: Path, setup: str) -> str:
         """The text of the fitted profile. @param setup what was measured, in a few words"""
-        undetermined = [cost.title for cost, own in zip(COSTS, self.fit.is_determined) if not own]
-        caveats = [
-            f"{listed(undetermined) or 'none'}.",
-            *["The scenario did not seem to describe the measured load."]
-            * bool(len(_differ(self.figures))),
-            *[f"The profile adds {self.added_delay} to the delay of each link."]
-            * bool(self.added_delay),
-            *["The fit had not converged."] * (not self.fit.has_converged),
+        undetermined = [
+            cost.title
+            for cost, is_determined in zip(COSTS, self.fit.is_determined)
+            if not is_determined
         ]
-        return self.start.to_text(
-            self.fit.changes,
-            output,
-            setup,
-            {**self._get_error(), "range": self.range},
-            " ".join(caveats),
-        )
+        caveats = [f"{listed(undetermined) or 'none'}."]
+        if len(_differ(self.figures)):
+            caveats.append("The scenario did not seem to describe the measured load.")
+        if self.added_delay:
+            caveats.append(f"The profile adds {self.added_delay} to the delay of each link.")
+        if not self.fit.has_converged:
+            caveats.append("The fit had not converged.")
+        measured = {**self._get_error(), "range": self.range}
+        return self.start.to_text(self.fit.changes, output, setup, measured, " ".join(caveats))
 
     def _get_error(self) -> dict[str, Any]:
         """The keys of `measured` that say how accurate the profile is."""
@@ -87,50 +81,52 @@ class Calibration:
                     "largest": round(float(missed["error_after"].abs().max()), 3),
                 }
             }
-        if (
-            not self.fit.is_determined.any()
-        ):  # a small error says nothing about costs that no figure depends on
+        if not self.fit.is_determined.any():
+            # A small error says nothing about costs that no figure depends on.
             return {"estimated": True}
         errors = self.select(Use.HELD_OUT)["error_after"]
-        return (
-            {"error": accuracy.error_of(errors, "measurements that were kept out of the fit")}
-            if len(errors)
-            else {}
-        )
+        if errors.empty:
+            return {}
+        return {"error": accuracy.error_of(errors, "measurements that were kept out of the fit")}
 
 
 def calibrate(
     loads: Sequence[Load], start: Profile, jobs: int | None, progress: Callable[[str, float], None]
 ) -> Calibration:
-    """@param progress is told of each step, and of the share of the work that is done
+    """Return the costs that fit the loads' measurements, with the errors before and after.
+
+    @param progress is told of each step, and of the share of the work that is done
     @throws ValueError if nothing can be fitted; SweepError, SweepInterrupted
     """
     figures = [figure for load in loads for figure in load.figures]
     if not any(load.has(Use.FITTED) for load in loads):
         raise ValueError("expected a measurement that can be fitted, got only held-out ones")
     shares = np.linspace(0, 1, fabric_fit.STEPS + 3)
-    lowest_delay = min(
-        -1e3 * (min(map(_get_link_delay, loads)) + start.delay), 0
-    )  # no link gets a negative delay
+    shortest_delay = min(map(_get_link_delay, loads)) + start.delay  # [s]
+    lowest_delay = min(-1e3 * shortest_delay, 0)  # [ms], so that no link gets a negative delay
+
+    def report_step(step: int) -> None:
+        progress(f"fitting, step {step} of at most {fabric_fit.STEPS}", shares[step])
+
     with tempfile.TemporaryDirectory(prefix="iot-ledger-fit-") as folder:
         trials = Trials(loads, start, Path(folder), jobs)
         progress(f"simulating with {start.title}", 0)
         before = trials.evaluate(np.zeros(len(COSTS)))
-        fit = fabric_fit.fit(
-            figures,
-            trials,
-            lowest_delay,
-            lambda step: progress(
-                f"fitting, step {step} of at most {fabric_fit.STEPS}", shares[step]
-            ),
-        )
+        fit = fabric_fit.fit(figures, trials, lowest_delay, report_step)
         progress("simulating with the fitted costs", shares[-2])
         after = trials.evaluate(fit.changes)
     table = pd.DataFrame(
         [
-            (load.name, own.name, own.use.value, own.unit, own.value, own.uncertainty)
+            (
+                load.name,
+                figure.name,
+                figure.use.value,
+                figure.unit,
+                figure.value,
+                figure.uncertainty,
+            )
             for load in loads
-            for own in load.figures
+            for figure in load.figures
         ],
         columns=["load", "figure", "use", "unit", "measured", "uncertainty"],
     )
@@ -140,27 +136,20 @@ def calibrate(
         error_before=before / table["measured"] - 1,
         error_after=after / table["measured"] - 1,
     )
-    return Calibration(
-        start,
-        fit,
-        table,
-        trials.get_range(fit.changes),
-        [
-            *trials.notes,
-            *_check(table),
-            *["the fit has not converged; repeat it with the new profile as fabric.costs"]
-            * (not fit.has_converged),
-            *(
-                f"the factor of {name} is outside the range of a profile, {LEAST:g} to {MOST:g}, and is cut off there; check "
-                "that the scenario describes the real network"
-                for name in start.list_clipped(fit.changes)
-            ),
-        ],
-    )
+    measured_range = trials.get_range(fit.changes)
+    warnings = [*trials.notes, *_check(table)]
+    if not fit.has_converged:
+        warnings.append("the fit has not converged; repeat it with the new profile as fabric.costs")
+    for name in start.list_clipped(fit.changes):
+        warnings.append(
+            f"the factor of {name} is outside the range of a profile, {LEAST:g} to {MOST:g}, and "
+            "is cut off there; check that the scenario describes the real network"
+        )
+    return Calibration(start, fit, table, measured_range, warnings)
 
 
 def _get_link_delay(load: Load) -> float:
-    """[s]; 0 if a link profile sets it."""
+    """Return the link delay of a load's scenario [s]; 0 if a link profile sets it."""
     try:
         return number(load.scenario.get("network.link.delay"))
     except KeyError:
@@ -201,13 +190,13 @@ def _check(figures: pd.DataFrame) -> list[str]:
             )
         if missed := list(_find_missed(rows)["figure"]):
             warnings.append(
-                f"the fit has failed to match {clipped(listed(missed))} of {load}, so do not rely on the "
-                "profile for such a load; a peer's log would show which cost is wrong"
+                f"the fit has failed to match {clipped(listed(missed))} of {load}, so do not "
+                "rely on the profile for such a load; a peer's log would show which cost is wrong"
             )
         fitted = rows[rows["use"] == Use.FITTED.value]
         if missing := list(fitted.loc[fitted["before"].isna(), "figure"]):
             warnings.append(
-                f"the simulation of {load} has no {clipped(listed(missing, 'or'))}, so the fit leaves that "
-                "out; check the scenario's operations and workload.sdk"
+                f"the simulation of {load} has no {clipped(listed(missing, 'or'))}, so the fit "
+                "leaves that out; check the scenario's operations and workload.sdk"
             )
     return warnings

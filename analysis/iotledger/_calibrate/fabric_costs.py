@@ -21,7 +21,8 @@ class Cost:
 
     name: str
     title: str
-    spread: float  # standard deviation of the change that is expected before any measurement; our judgement
+    # Standard deviation of the change that is expected before any measurement; our judgement.
+    spread: float
     advice: str  # the measurement that would determine it
     is_of_peer: bool = False  # whether it is CPU time on a peer's host
 
@@ -47,9 +48,10 @@ COSTS = (
     Cost("delay", "network delay", 2.0, GRPC),
 )
 # Places in a Vector. The costs before WAKING are a profile's `factors`.
-COMMIT, WAKING, DELAY = (
-    [cost.name for cost in COSTS].index(name) for name in ("commit", "waking", "delay")
-)
+_NAMES = [cost.name for cost in COSTS]
+COMMIT = _NAMES.index("commit")
+WAKING = _NAMES.index("waking")
+DELAY = _NAMES.index("delay")
 IS_FACTOR = np.arange(len(COSTS)) != DELAY
 # The fit's parameters are one for each cost, and a last one that all costs of a peer share: the
 # speed of its cores. changes = TIES @ parameters

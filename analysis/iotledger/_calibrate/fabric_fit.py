@@ -26,16 +26,22 @@ from .fabric_loads import Figure, Use
 Mask = NDArray[np.bool_]
 
 STEPS = 5  # full simulations after the first, at most
-PROBE = 0.6  # factor of a cost for its slopes. It is below 1, because a higher cost could saturate the network
+# The factor of a cost for its slopes. It is below 1, because a higher cost could saturate the
+# network.
+PROBE = 0.6
 PROBE_DELAY = 0.5  # [ms]
 LONGEST_STEP = math.log(12)  # of a factor
 FAR = math.log(1.35)  # change of a figure after which the slopes are found again
-NEAR = 0.5  # standard deviations: the fit ends when it has simulated figures so close to those of the solution
+# [standard deviations] The fit ends when it has simulated figures so close to the solution's.
+NEAR = 0.5
 GAIN = 2.0  # of the sum of squares, that a cost must bring in order to change (Akaike)
 REPAIR = 0.1  # or else the share by which it must bring a figure closer to its measurement
 OUTLIER = 2.0  # standard deviations, beyond which an error counts less than its square
-DETERMINED = 0.35  # largest standard deviation of a determined cost: of a factor's logarithm, or of the delay in ms
-NARROWED = 0.5  # and the largest share of the standard deviation that the cost had without the measurements
+# The largest standard deviation of a determined cost: of a factor's logarithm, or of the delay in
+# ms.
+DETERMINED = 0.35
+# It is also at most this share of the standard deviation that the cost had without measurements.
+NARROWED = 0.5
 Z = 1.96  # standard deviations of a 95 % interval
 LEAST_TIME = 0.1  # share of a simulated duration below which the linear model does not go
 
@@ -48,10 +54,10 @@ class Simulator(Protocol):
         """The runs that `simulate` averages."""
 
     def simulate(self, changes: Vector) -> Vector:
-        """Accurately."""
+        """Return accurate figures for one set of costs."""
 
     def probe(self, changes: Sequence[Vector]) -> list[Vector]:
-        """Quickly, for ratios."""
+        """Return quick figures for each set of costs. Only their ratios have a meaning."""
 
 
 @dataclass(frozen=True)
@@ -65,7 +71,7 @@ class Fit:
 
     @property
     def changes(self) -> Vector:
-        """Of COSTS."""
+        """The fitted change of each of COSTS."""
         return np.array(TIES @ self.parameters)
 
     @property
@@ -80,43 +86,44 @@ class Fit:
 
 
 class _Model:
-    """The fitted figures as durations (a throughput as the time per transaction), linear near some
-    costs.
+    """The fitted figures as durations, linear near some costs.
+
+    A throughput counts as the time per transaction.
     """
 
     def __init__(self, figures: Sequence[Figure], start: Vector, repetitions: int):
         """@param start the simulated figures at the starting costs"""
         self._places = [
-            place for place, own in enumerate(figures) if own.use == Use.FITTED and start[place] > 0
+            place
+            for place, figure in enumerate(figures)
+            if figure.use == Use.FITTED and start[place] > 0
         ]
         if not self._places:
             raise ValueError(
                 "expected a scenario whose simulation has one of the measured figures, got none"
             )
-        own = [figures[place] for place in self._places]
-        self._powers = np.array([-1 if figure.unit == "1/s" else 1 for figure in own])
-        self._measured = np.array([figure.value for figure in own]) ** self._powers
-        self._deviations = np.array([figure.uncertainty for figure in own]) * math.sqrt(
-            1 + 1 / repetitions
-        )
+        fitted = [figures[place] for place in self._places]
+        self._powers = np.array([-1 if figure.unit == "1/s" else 1 for figure in fitted])
+        self._measured = np.array([figure.value for figure in fitted]) ** self._powers
+        uncertainties = np.array([figure.uncertainty for figure in fitted])
+        self._deviations = uncertainties * math.sqrt(1 + 1 / repetitions)
         self.origin = np.zeros(len(COSTS))
-        self._slopes = np.zeros((len(own), len(COSTS)))
+        self._slopes = np.zeros((len(fitted), len(COSTS)))
         self._levels: list[Vector] = []
 
     def linearize(self, origin: Vector, simulator: Simulator) -> None:
         """Finds the slopes at some costs."""
         steps = np.where(IS_FACTOR, math.log(PROBE), max(PROBE_DELAY, abs(origin[DELAY]) / 2))
         base, *probes = map(self._to_times, simulator.probe([origin, *(origin + np.diag(steps))]))
-        self.origin, self._levels = origin, []
-        self._slopes = np.nan_to_num(
-            np.transpose([own / base - 1 for own in probes]) / self._to_linear(origin + steps),
-            posinf=0,
-            neginf=0,
-        )
+        self.origin = origin
+        self._levels = []
+        growths = np.transpose([probe / base - 1 for probe in probes])
+        self._slopes = np.nan_to_num(growths / self._to_linear(origin + steps), posinf=0, neginf=0)
 
     def correct(self, changes: Vector, simulated: Vector) -> None:
-        """Takes a full simulation into account. Nearby ones are averaged, as chance changes each by
-        a few percent.
+        """Take a full simulation into account.
+
+        Nearby ones are averaged, as chance changes each by a few percent.
         """
         self._levels.append(self._to_times(simulated) / self._get_growth(changes))
 
@@ -129,9 +136,7 @@ class _Model:
         return bool(np.all(self._get_differences(changes, others) < NEAR * self._deviations))
 
     def get_misfit(self, parameters: Vector, simulated: Vector) -> float:
-        """What the fit minimizes, for a simulation. It is infinite if the simulation lacks a
-        figure.
-        """
+        """Return what the fit minimizes, for a simulation; infinite if that lacks a figure."""
         return _sum_up(self._weigh(parameters, self._to_times(simulated)))
 
     def solve(self, start: Vector, lowest_delay: float) -> Fit:
@@ -150,9 +155,10 @@ class _Model:
             choices = []
             for place in np.flatnonzero(is_free):
                 fewer = is_free & (np.arange(len(SPREADS)) != place)
-                errors = self._weigh(own := self._solve(fewer, parameters, lowest_delay))
+                reduced = self._solve(fewer, parameters, lowest_delay)
+                errors = self._weigh(reduced)
                 if np.all(np.abs(errors[:count]) <= allowed):
-                    choices.append((_sum_up(errors), fewer, own))
+                    choices.append((_sum_up(errors), fewer, reduced))
             best = min(choices, key=lambda choice: choice[0], default=None)
             if not best or best[0] > _sum_up(self._weigh(parameters)) + GAIN * doubt:
                 return Fit(parameters, TIES @ full, np.sqrt(np.diag(covariance)))
@@ -165,7 +171,7 @@ class _Model:
         free = np.maximum(start[is_free], least + 1e-3)  # within the bounds
         if is_free.any():
             free = least_squares(
-                lambda own: self._weigh(expand @ own),
+                lambda values: self._weigh(expand @ values),
                 free,
                 bounds=(least, math.inf),
                 loss="soft_l1",
@@ -210,14 +216,17 @@ def fit(
     lowest_delay: float,
     report: Callable[[int], None],
 ) -> Fit:
-    """@param lowest_delay [ms] of the delay's change
+    """Return the costs with which the simulated figures come closest to the measured ones.
+
+    @param lowest_delay [ms] of the delay's change
     @param report is called with the number of each step
     @throws ValueError if no fitted figure is simulated
     """
     parameters = np.zeros(len(SPREADS))
     simulated = simulator.simulate(TIES @ parameters)
     model = _Model(figures, simulated, simulator.repetitions)
-    misfit, reach = model.get_misfit(parameters, simulated), 1.0
+    misfit = model.get_misfit(parameters, simulated)
+    reach = 1.0  # the share of the way to the solution that a step takes
     for step in range(1, STEPS + 1):
         report(step)
         changes = TIES @ parameters
@@ -228,20 +237,20 @@ def fit(
             visited.append(changes)
             model.correct(changes, simulated)
             solution = model.solve(parameters, lowest_delay)
-            if any(model.is_near(own, solution.changes) for own in visited):
+            if any(model.is_near(earlier, solution.changes) for earlier in visited):
                 return solution
         length = np.abs(solution.changes - changes)[IS_FACTOR].max()
-        trial = parameters + (solution.parameters - parameters) * reach / max(
-            1.0, length / LONGEST_STEP
-        )
+        stride = (solution.parameters - parameters) * reach / max(1.0, length / LONGEST_STEP)
+        trial = parameters + stride
         found = simulator.simulate(TIES @ trial)
+        trial_misfit = model.get_misfit(trial, found)
         # After a short step, a slightly worse misfit is chance.
-        if (own := model.get_misfit(trial, found)) > (
-            misfit if model.is_far(changes, TIES @ trial) else 2 * misfit + GAIN
-        ):
+        tolerated = misfit if model.is_far(changes, TIES @ trial) else 2 * misfit + GAIN
+        if trial_misfit > tolerated:
             reach /= 2  # the linear model does not hold that far
         else:
-            parameters, simulated, misfit, reach = trial, found, own, 1.0
+            parameters, simulated, misfit = trial, found, trial_misfit
+            reach = 1.0
     return replace(
         solution,
         parameters=parameters,

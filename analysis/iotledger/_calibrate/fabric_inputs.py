@@ -1,9 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Makes a load of a scenario and of the logs and reports that a real network wrote under its
-workload.
-"""
+"""Makes a load from a scenario and from the logs and reports of a real network that ran it."""
 
 from __future__ import annotations
 
@@ -17,16 +15,12 @@ from .._measured.peer_log import PeerLog
 from .._measured.rounds import pair_rounds
 from .._runs.scenario import Scenario
 from .._trust import nodes
-from .fabric_loads import Load, Simulated, Use
+from .fabric_loads import Figure, Load, Simulated, Use
 from .fabric_log_figures import FEWEST, LogFigures
 from .fabric_round_figures import RoundFigures
 
-CLOSED = (
-    "closed-loop",
-    "fixed-load",
-    "fixed-feedback-rate",
-    "maximum-rate",
-)  # controllers that react to answers
+# The rate controllers that react to answers.
+CLOSED = ("closed-loop", "fixed-load", "fixed-feedback-rate", "maximum-rate")
 
 
 def read_load(
@@ -36,10 +30,11 @@ def read_load(
     held_out: Collection[str] | None,
     notes: list[str],
 ) -> tuple[Load, list[str]]:
-    """@param name of the scenario's file
+    """Return the load, and the labels of the report's rounds.
+
+    @param name of the scenario's file
     @param held_out as RoundFigures has it
     @param notes gets warnings
-    @return the load, and the labels of the report's rounds
     @throws ValueError in one line
     """
     if not scenario.has("fabric"):
@@ -57,22 +52,28 @@ def read_load(
         raise ValueError(
             f"{reports[1].path}: expected one Caliper report for each --fabric, got a second"
         )
-    of_logs = LogFigures(logs, _select_peers(logs, scenario, notes)) if logs else None
-    if of_logs and not any(figure.use == Use.FITTED for figure in of_logs.figures):
-        raise ValueError(
-            f"{logs[0].path}: expected at least {FEWEST + 1} blocks or calls of an application chaincode"
-        )
-    of_rounds = (
-        RoundFigures(
-            _pair(reports[0], name, scenario, notes), _list_open_loops(scenario), held_out, not logs
-        )
-        if reports
-        else None
-    )
-    if of_rounds and not of_rounds.figures:
-        raise ValueError(
-            f"{reports[0].path}: expected a round with successful transactions, got none"
-        )
+    figures: list[Figure] = []
+    of_logs = None
+    if logs:
+        of_logs = LogFigures(logs, _select_peers(logs, scenario, notes))
+        if not any(figure.use == Use.FITTED for figure in of_logs.figures):
+            raise ValueError(
+                f"{logs[0].path}: expected at least {FEWEST + 1} blocks or calls of an application "
+                "chaincode"
+            )
+        figures += of_logs.figures
+    labels = []
+    of_rounds = None
+    if reports:
+        report = reports[0]
+        pairs = _pair(report, name, scenario, notes)
+        of_rounds = RoundFigures(pairs, _list_open_loops(scenario), held_out, is_alone=not logs)
+        if not of_rounds.figures:
+            raise ValueError(
+                f"{report.path}: expected a round with successful transactions, got none"
+            )
+        figures += of_rounds.figures
+        labels = [real.name for real in report.rounds]
 
     def measure(folder: Path, is_shortened: bool) -> Simulated:
         return {
@@ -80,11 +81,8 @@ def read_load(
             **(of_rounds.measure(folder, is_shortened) if of_rounds else {}),
         }
 
-    figures = [figure for own in (of_logs, of_rounds) if own for figure in own.figures]
-    return (
-        Load(scenario.name, scenario.set("results.peerLogs", bool(logs)), figures, measure),
-        [own.name for report in reports for own in report.rounds],
-    )
+    load = Load(scenario.name, scenario.set("results.peerLogs", bool(logs)), figures, measure)
+    return load, labels
 
 
 def _select_peers(logs: Sequence[PeerLog], scenario: Scenario, notes: list[str]) -> list[str]:
@@ -99,30 +97,32 @@ def _select_peers(logs: Sequence[PeerLog], scenario: Scenario, notes: list[str])
     if all(found):
         return found
     notes.append(
-        f"{logs[found.index('')].path}: the scenario's peers have different hosts, and the log is compared "
-        f"with their mean; to use one of them, name the file after that peer, as in {peers[0]}.log"
+        f"{logs[found.index('')].path}: the scenario's peers have different hosts, and the log is "
+        "compared with their mean; to use one of them, name the file after that peer, as in "
+        f"{peers[0]}.log"
     )
     return peers
 
 
 def _get_rounds(scenario: Scenario) -> list[dict[str, Any]]:
     rounds = yaml_value(scenario.to_yaml()).get("workload", {}).get("rounds") or ()
-    return [own for own in rounds if own.get("report", True)]
+    return [spec for spec in rounds if spec.get("report", True)]
 
 
 def _list_open_loops(scenario: Scenario) -> list[str]:
     return [
-        str(own["label"])
-        for own in _get_rounds(scenario)
-        if own.get("rateControl", {}).get("type") not in CLOSED
+        str(spec["label"])
+        for spec in _get_rounds(scenario)
+        if spec.get("rateControl", {}).get("type") not in CLOSED
     ]
 
 
 def _pair(
     report: CaliperReport, name: str, scenario: Scenario, notes: list[str]
 ) -> dict[str, Round]:
-    if not (labels := [str(own["label"]) for own in _get_rounds(scenario)]):
+    labels = [str(spec["label"]) for spec in _get_rounds(scenario)]
+    if not labels:
         raise ValueError(f"{name}: workload.rounds: expected the rounds of {report.path}, got none")
-    pairs, own = pair_rounds(report, labels)
-    notes += [f"{report.path}: {note}" for note in own]
+    pairs, pairing_notes = pair_rounds(report, labels)
+    notes += [f"{report.path}: {note}" for note in pairing_notes]
     return pairs

@@ -1,9 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What a fit compares: loads that ran on a real network, and the figures that were measured of
-each.
-"""
+"""What a fit compares: loads that ran on a real network, and the measured figures of each."""
 
 from __future__ import annotations
 
@@ -42,9 +40,8 @@ class Figure:
         return self.name, self.use
 
 
-Simulated = Mapping[
-    tuple[str, Use], float
-]  # by Figure.key; one that the run does not have is missing or NaN
+# The values of a run by Figure.key. One that the run does not have is missing or NaN.
+Simulated = Mapping[tuple[str, Use], float]
 
 
 @dataclass(frozen=True)
@@ -54,12 +51,10 @@ class Load:
     name: str
     scenario: Scenario  # without a sweep
     figures: Sequence[Figure]
-    measure: Callable[
-        [Path, bool], Simulated
-    ]  # reads the folder of a run; is told whether the rounds were shortened
-    may_shorten: bool = (
-        True  # whether figures of shortened rounds can be compared with the measured ones
-    )
+    # Reads the folder of a run. It is told whether the rounds were shortened.
+    measure: Callable[[Path, bool], Simulated]
+    # Whether figures of shortened rounds can be compared with the measured ones.
+    may_shorten: bool = True
 
     def has(self, use: Use) -> bool:
         """Whether one of its figures has this use."""

@@ -51,9 +51,9 @@ def print_calibration(calibration: Calibration) -> None:
     if calibration.added_delay:
         print(
             textwrap.fill(
-                f"The profile adds {calibration.added_delay} to the delay of each link, in every scenario "
-                "that uses it. To vary the delay later, move that time into the scenario's "
-                "network.link.delay, and calibrate again.",
+                f"The profile adds {calibration.added_delay} to the delay of each link, in every "
+                "scenario that uses it. To vary the delay later, move that time into the "
+                "scenario's network.link.delay, and calibrate again.",
                 WIDTH,
             )
         )
@@ -88,20 +88,17 @@ def print_calibration(calibration: Calibration) -> None:
 def to_csv(calibration: Calibration) -> str:
     """The table of all figures."""
     rows = calibration.figures
-    return str(
-        rows.assign(
-            load=rows["load"].map(as_text_cell), figure=rows["figure"].map(as_text_cell)
-        ).to_csv(index=False, float_format="%.6g", lineterminator="\n")
-    )
+    rows = rows.assign(load=rows["load"].map(as_text_cell), figure=rows["figure"].map(as_text_cell))
+    return str(rows.to_csv(index=False, float_format="%.6g", lineterminator="\n"))
 
 
 def draw(calibration: Calibration, path: Path) -> None:
     """Draws the error of each figure before and after the fit. @throws OSError"""
-    parts = {
-        title: rows
-        for title, use in (("kept out of the fit", Use.HELD_OUT), ("fitted", Use.FITTED))
-        if len(rows := calibration.select(use))
-    }
+    parts = {}
+    for title, use in (("kept out of the fit", Use.HELD_OUT), ("fitted", Use.FITTED)):
+        rows = calibration.select(use)
+        if len(rows):
+            parts[title] = rows
     heights = [min(len(rows), MOST_ROWS) + 1.5 for rows in parts.values()]
     with matplotlib.rc_context(chart_drawing.STYLE):
         figure = chart_drawing.blank(7.0, 1.3 + 0.22 * sum(heights))
@@ -110,31 +107,23 @@ def draw(calibration: Calibration, path: Path) -> None:
         )[:, 0]
         for axes, (title, rows) in zip(panels, parts.items()):
             is_named = len(rows) <= MOST_ROWS
-            rows = rows if is_named else rows.sort_values("error_after")
-            places, before, after = (
-                np.arange(len(rows)),
-                100 * rows["error_before"],
-                100 * rows["error_after"],
-            )
+            if not is_named:
+                rows = rows.sort_values("error_after")
+            places = np.arange(len(rows))
+            before = 100 * rows["error_before"]
+            after = 100 * rows["error_after"]
             band = axes.axvspan(-100 * TOLERANCE, 100 * TOLERANCE, color="#e8f1e8", lw=0, zorder=0)
             axes.axvline(0, color="#555555", lw=0.8)
             axes.hlines(places, before, after, color="#bbbbbb", lw=0.8)
+            after_color, before_color = CURVE_COLOURS[:2]
+            size = 5 if is_named else 2.5
             marks = [
-                axes.plot(
-                    errors,
-                    places,
-                    "o",
-                    color=color,
-                    mfc=color if is_filled else "white",
-                    ms=5 if is_named else 2.5,
-                )[0]
-                for errors, color, is_filled in zip(
-                    (before, after), CURVE_COLOURS[1::-1], (False, True)
-                )
+                *axes.plot(before, places, "o", color=before_color, mfc="white", ms=size),
+                *axes.plot(after, places, "o", color=after_color, mfc=after_color, ms=size),
             ]
-            names = [
-                plain(shortened(name, MOST_LETTERS)) for name in _name(calibration, rows)
-            ] * is_named
+            names = []
+            if is_named:
+                names = [plain(shortened(name, MOST_LETTERS)) for name in _name(calibration, rows)]
             axes.set_yticks(places[: len(names)], names)
             axes.set(
                 ylim=(len(rows) - 0.5, -0.5),
@@ -154,11 +143,10 @@ def draw(calibration: Calibration, path: Path) -> None:
 
 
 def _name(calibration: Calibration, rows: pd.DataFrame) -> list[str]:
-    return list(
-        rows["load"] + ", " + rows["figure"]
-        if calibration.figures["load"].nunique() > 1
-        else rows["figure"]
-    )
+    """Return the name of each figure, with that of its load if there are several loads."""
+    if calibration.figures["load"].nunique() > 1:
+        return list(rows["load"] + ", " + rows["figure"])
+    return list(rows["figure"])
 
 
 def _write_change(place: int, change: float) -> str:
@@ -178,30 +166,40 @@ def _tell_interval(calibration: Calibration, place: int) -> str:
         )
     if fit.parameters[place]:
         return "not determined; this change is a guess"
-    return "not determined; " + (
-        "scaled with the peer's other costs" if fit.changes[place] else "left unchanged"
-    )
+    if fit.changes[place]:
+        return "not determined; scaled with the peer's other costs"
+    return "not determined; left unchanged"
 
 
 def _sum_up(calibration: Calibration) -> list[str]:
-    rows, fitted = calibration.select(Use.HELD_OUT), calibration.select(Use.FITTED)
-    before, after = rows["error_before"].abs(), rows["error_after"].abs()
-    lines = [
-        f"On {len(rows)} {noun(len(rows), 'measurements')} kept out of the fit, the median error is "
-        f"{100 * after.median():.0f} % (before the fit: {100 * before.median():.0f} %) and the largest is "
-        f"{100 * after.max():.0f} % (before: {100 * before.max():.0f} %). Within {100 * TOLERANCE:.0f} %: "
-        f"{sum(after <= TOLERANCE)} (before: {sum(before <= TOLERANCE)})."
-        if len(rows)
-        else "There were too few measurements to keep some out of the fit, so the error of the profile is not known."
-    ]
-    if len(rows) and not calibration.fit.is_determined.any():
+    rows = calibration.select(Use.HELD_OUT)
+    lines = []
+    if len(rows):
+        before = rows["error_before"].abs()
+        after = rows["error_after"].abs()
         lines.append(
-            "No cost was determined, so that error says little about other loads, and the profile omits it."
+            f"On {len(rows)} {noun(len(rows), 'measurements')} kept out of the fit, "
+            f"the median error is {100 * after.median():.0f} % "
+            f"(before the fit: {100 * before.median():.0f} %) "
+            f"and the largest is {100 * after.max():.0f} % (before: {100 * before.max():.0f} %). "
+            f"Within {100 * TOLERANCE:.0f} %: {sum(after <= TOLERANCE)} "
+            f"(before: {sum(before <= TOLERANCE)})."
         )
+        if not calibration.fit.is_determined.any():
+            lines.append(
+                "No cost was determined, so that error says little about other loads, and the "
+                "profile omits it."
+            )
+    else:
+        lines.append(
+            "There were too few measurements to keep some out of the fit, so the error of the "
+            "profile is not known."
+        )
+    fitted = calibration.select(Use.FITTED)
     if poor := sum(fitted["error_after"].abs() > POOR):
         lines.append(
             f"{poor} of the {len(fitted)} fitted {noun(len(fitted), 'measurements')} "
-            f"{'is' if poor == 1 else 'are'} still off by more than {100 * POOR:.0f} %. Check that the "
-            "scenario has the real network's hosts, cores, state database and batch settings."
+            f"{'is' if poor == 1 else 'are'} still off by more than {100 * POOR:.0f} %. Check that "
+            "the scenario has the real network's hosts, cores, state database and batch settings."
         )
     return lines

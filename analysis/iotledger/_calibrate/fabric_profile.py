@@ -22,11 +22,13 @@ from .fabric_costs import COMMIT, COSTS, DELAY, WAKING, Vector
 LEAST, MOST = 0.01, 100.0  # of a factor in a profile
 OF_WAKING = ("WakeUpCost", "SleepCost", "ColdCost")  # in the section process
 UNDETERMINED = "Costs that the measurements did not determine:"  # a note up to here is the user's
-HEAD = """\
-# CPU and disk times of a Hyperledger Fabric network, written by `iot-ledger calibrate --fabric`. The sections `factors`
-# and `network` were fitted, as were the costs of waking up in `process`; `measured` gives the error of the fit.
-# All other values are {origin}.
-"""
+HEAD = (
+    "# CPU and disk times of a Hyperledger Fabric network, written by "
+    "`iot-ledger calibrate --fabric`. The sections `factors`\n"
+    "# and `network` were fitted, as were the costs of waking up in `process`; "
+    "`measured` gives the error of the fit.\n"
+    "# All other values are {origin}.\n"
+)
 
 
 class Profile:
@@ -37,7 +39,8 @@ class Profile:
         @param has_couchdb whether the measured network has it, so that its costs change with those
             of the commit
         """
-        self.path, self._has_couchdb = path, has_couchdb
+        self.path = path
+        self._has_couchdb = has_couchdb
         text = decode(path.read_bytes()) if path else "{}"
         self._head = "".join(
             itertools.takewhile(lambda line: line.startswith("#"), text.splitlines(keepends=True))
@@ -57,7 +60,7 @@ class Profile:
 
     @property
     def title(self) -> str:
-        """How a sentence calls it."""
+        """The profile's name as it appears in a sentence."""
         return f"the profile {self._keys['name']}" if self.path else "the built-in costs"
 
     def list_clipped(self, changes: Vector) -> list[str]:
@@ -82,7 +85,8 @@ class Profile:
         @param caveats sentences for its `note`, of which the first lists the costs that were not
             determined
         """
-        keys, head = dict(self._keys), self._head
+        keys = dict(self._keys)
+        head = self._head
         if not (output and self.path and output.resolve() == self.path.resolve()):
             head = HEAD.format(
                 origin="those of the starting profile" if self.path else "the built-in defaults"
@@ -114,14 +118,10 @@ class Profile:
             keys["factors"]["CouchDb"] = float(f"{np.clip(couchdb, LEAST, MOST):.3g}")
         keys["network"] = {"AddedDelay": f"{round(1e6 * self.delay + 1e3 * changes[DELAY])}us"}
         if measured is not None:
-            note = f"{str(texts.get('note', '')).partition(UNDETERMINED)[0].strip()} {UNDETERMINED} {caveats}".strip()
+            users_note = str(texts.get("note", "")).partition(UNDETERMINED)[0].strip()
+            note = f"{users_note} {UNDETERMINED} {caveats}".strip()
             keys["measured"] = {"setup": setup, **texts, "note": note, **measured}
-        return head + "".join(
-            f"{key}:\n" + "".join(f"  {name}: {yaml_text(own)}\n" for name, own in value.items())
-            if isinstance(value, dict) and value
-            else f"{key}: {yaml_text(value)}\n"
-            for key, value in keys.items()
-        )
+        return head + "".join(_write_key(key, value) for key, value in keys.items())
 
 
 def is_profile(path: Path) -> bool:
@@ -130,18 +130,23 @@ def is_profile(path: Path) -> bool:
         keys = yaml_value(decode(path.read_bytes()))
     except (yaml.YAMLError, ValueError):
         return False
-    return (
-        keys is None
-        or isinstance(keys, dict)
-        and {"name", "library"} <= set(keys)
-        and "operations" not in keys
-    )
+    if keys is None:
+        return True
+    return isinstance(keys, dict) and {"name", "library"} <= set(keys) and "operations" not in keys
+
+
+def _write_key(key: str, value: Any) -> str:
+    """Return a top-level key as YAML. A section has a line for each of its keys."""
+    if isinstance(value, dict) and value:
+        lines = [f"  {name}: {yaml_text(setting)}\n" for name, setting in value.items()]
+        return f"{key}:\n" + "".join(lines)
+    return f"{key}: {yaml_text(value)}\n"
 
 
 def _scale(value: Any, factor: float) -> Any:
     """A time, or a time for each role, multiplied."""
     if isinstance(value, dict):
-        return {role: _scale(own, factor) for role, own in value.items()}
+        return {role: _scale(time, factor) for role, time in value.items()}
     return f"{round(1e6 * _to_number(value) * factor)}us"
 
 

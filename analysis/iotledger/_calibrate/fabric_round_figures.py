@@ -15,11 +15,16 @@ import pandas as pd
 from .._measured.caliper_report import Round
 from .fabric_loads import Figure, Simulated, Use
 
-MODEL_ERROR = 0.03  # share by which a round's figure is expected to be off although the costs are right; our judgement
+# The share by which a round's figure is expected to be off although the costs are right; our
+# judgement.
+MODEL_ERROR = 0.03
 HELD_OUT = 3  # of so many rounds, the second is kept out of the fit
-FEWEST_STEPS = 3  # a latency is compared with the simulation only if it is so many times the report's resolution
+# A latency is compared with the simulation only if it is so many times the report's resolution.
+FEWEST_STEPS = 3
 SATURATED = 0.9  # share of the send rate below which a throughput shows the capacity of the network
-GROWTH = 1.25  # of the mean latency from one third of a round to the next, from which the round is overloaded
+# The growth of the mean latency from one third of a round to the next, from which the round is
+# overloaded.
+GROWTH = 1.25
 COLUMNS = {
     "mean latency": "Avg Latency (s)",
     "maximum latency": "Max Latency (s)",
@@ -46,32 +51,24 @@ class RoundFigures:
         @param is_alone whether there are no other measurements, of which a part could be held out
         """
         self.figures: list[Figure] = []
-        self._rounds = {label: own for label, own in rounds.items() if own.succ > 0}
-        for number, (label, own) in enumerate(self._rounds.items()):
-            is_held_out = (
-                own.name in held_out
-                if held_out is not None
-                else len(self._rounds) >= HELD_OUT and number % HELD_OUT == 1
-            )
-            self._add_round(
-                label, own, Use.HELD_OUT if is_held_out else Use.FITTED, label in open_loops
-            )
+        self._rounds = {label: real for label, real in rounds.items() if real.succ > 0}
+        for number, (label, real) in enumerate(self._rounds.items()):
+            if held_out is None:
+                is_held_out = len(self._rounds) >= HELD_OUT and number % HELD_OUT == 1
+            else:
+                is_held_out = real.name in held_out
+            use = Use.HELD_OUT if is_held_out else Use.FITTED
+            self._add_round(label, real, use, label in open_loops)
         if is_alone and not any(figure.use == Use.HELD_OUT for figure in self.figures):
-            self.figures += [
-                Figure(f"{label}: {name} latency", Use.HELD_OUT, value, "s")
-                for label, own in self._rounds.items()
-                for name, value in (("minimum", own.min_latency), ("maximum", own.max_latency))
-                if value >= FEWEST_STEPS * own.latency_step
-            ]
+            for label, real in self._rounds.items():
+                self._hold_out_extremes(label, real)
 
     def measure(self, folder: Path, is_shortened: bool) -> Simulated:
         """The same figures of a simulated run."""
         rows = pd.read_csv(folder / "caliper.csv", converters={"Name": str}).set_index("Name")
-        transactions = (
-            pd.read_csv(folder / "transactions.csv", converters={"round": str})
-            if is_shortened
-            else None
-        )
+        transactions = None
+        if is_shortened:
+            transactions = pd.read_csv(folder / "transactions.csv", converters={"round": str})
         found = {}
         for label, real in self._rounds.items():
             if label not in rows.index:
@@ -80,9 +77,8 @@ class RoundFigures:
             values = {name: float(row[column]) for name, column in COLUMNS.items()}
             values["success rate"] = row["Succ"] / max(row["Succ"] + row["Fail"], 1)
             if transactions is not None:
-                values.update(
-                    _lengthen(transactions[transactions["round"] == label], _count(real), values)
-                )
+                of_round = transactions[transactions["round"] == label]
+                values.update(_lengthen(of_round, _count(real), values))
             else:
                 values["transactions"] = row["Succ"] + row["Fail"]
             found.update(
@@ -92,54 +88,37 @@ class RoundFigures:
 
     def _add_round(self, label: str, real: Round, use: Use, is_open_loop: bool) -> None:
         count = _count(real)
-        if (
-            real.avg_latency
-            >= (real.latency_step if use == Use.FITTED else FEWEST_STEPS * real.latency_step)
-            > 0
-        ):
+        least_latency = real.latency_step if use == Use.FITTED else FEWEST_STEPS * real.latency_step
+        if real.avg_latency >= least_latency > 0:
             # The latencies, and the error of rounding, are taken to be uniform over their ranges.
             spread = np.nan_to_num(min(real.max_latency - real.min_latency, 3 * real.avg_latency))
-            chance = (
-                math.hypot(spread / math.sqrt(real.succ), real.latency_step)
-                / math.sqrt(12)
-                / real.avg_latency
-            )
+            deviation = math.hypot(spread / math.sqrt(real.succ), real.latency_step) / math.sqrt(12)
+            uncertainty = math.hypot(deviation / real.avg_latency, MODEL_ERROR)
             self.figures.append(
-                Figure(
-                    f"{label}: mean latency",
-                    use,
-                    real.avg_latency,
-                    "s",
-                    math.hypot(chance, MODEL_ERROR),
-                )
+                Figure(f"{label}: mean latency", use, real.avg_latency, "s", uncertainty)
             )
-        if (
-            use == Use.HELD_OUT
-            and is_open_loop
-            and not real.throughput < SATURATED * real.send_rate
-        ):
-            use = (
-                Use.LOAD
-            )  # the throughput merely repeats the send rate, and would flatter the error
+        is_saturated = real.throughput < SATURATED * real.send_rate
+        if use == Use.HELD_OUT and is_open_loop and not is_saturated:
+            # The throughput merely repeats the send rate, and would flatter the error.
+            use = Use.LOAD
         if real.throughput > 0:
+            uncertainty = math.hypot(1 / math.sqrt(count), MODEL_ERROR)
             self.figures.append(
-                Figure(
-                    f"{label}: throughput",
-                    use,
-                    real.throughput,
-                    "1/s",
-                    math.hypot(1 / math.sqrt(count), MODEL_ERROR),
-                )
+                Figure(f"{label}: throughput", use, real.throughput, "1/s", uncertainty)
             )
-        self.figures += [
-            Figure(f"{label}: {name}", Use.LOAD, value, unit)
-            for name, value, unit in (
-                ("send rate", real.send_rate, "1/s"),
-                ("transactions", count, ""),
-                ("success rate", real.succ / count, ""),
-            )
-            if value > 0
-        ]
+        for name, value, unit in (
+            ("send rate", real.send_rate, "1/s"),
+            ("transactions", count, ""),
+            ("success rate", real.succ / count, ""),
+        ):
+            if value > 0:
+                self.figures.append(Figure(f"{label}: {name}", Use.LOAD, value, unit))
+
+    def _hold_out_extremes(self, label: str, real: Round) -> None:
+        """Add the minimum and maximum latency of a round as figures that are not fitted."""
+        for name, value in (("minimum", real.min_latency), ("maximum", real.max_latency)):
+            if value >= FEWEST_STEPS * real.latency_step:
+                self.figures.append(Figure(f"{label}: {name} latency", Use.HELD_OUT, value, "s"))
 
 
 def _count(real: Round) -> float:
@@ -159,9 +138,8 @@ def _lengthen(
         return {}
     latencies = transactions.sort_values("submit_s")["latency_s"].to_numpy()
     first, second, third = (part.mean() for part in np.array_split(latencies, 3))
-    growth = (
-        1.5 * (third - first) if third > GROWTH * second > GROWTH**2 * first else 0.0
-    )  # [s] in the short round
+    is_overloaded = third > GROWTH * second > GROWTH**2 * first
+    growth = 1.5 * (third - first) if is_overloaded else 0.0  # [s] in the short round
     more = count / len(transactions) - 1
     sending = transactions["submit_s"].max() - transactions["submit_s"].min()
     duration = (

@@ -27,15 +27,18 @@ from .fabric_costs import Vector
 from .fabric_loads import Load, Use
 from .fabric_profile import Profile
 
-# Expected CPU time [s] of all loads: for one set of costs with all repetitions, and for one probe
-# of a slope. A fit has at most seven sets and five times ten probes.
-BUDGET, PROBE_BUDGET = 20.0, 2.0
-FEWEST_REPETITIONS, MOST_REPETITIONS = 2, 12
+# Expected CPU time [s] of all loads. A fit has at most seven sets and five times ten probes.
+BUDGET = 20.0  # for one set of costs with all repetitions
+PROBE_BUDGET = 2.0  # for one probe of a slope
+FEWEST_REPETITIONS = 2
+MOST_REPETITIONS = 12
 VALIDATION_REPETITIONS = 3  # of loads that cannot be shortened; as `reproduce validation` has
 MOST_DESCRIBED = 6  # repetitions whose load is averaged for the range
 USUAL_PEERS = 4  # for which expected_seconds holds
-# A shortened round keeps so many transactions, so many times those in flight, and so many blocks.
-FEWEST_TRANSACTIONS, FEWEST_TURNS, FEWEST_BLOCKS = 200, 3, 4
+# What a shortened round keeps at least.
+FEWEST_TRANSACTIONS = 200
+FEWEST_TURNS = 3  # times the transactions in flight
+FEWEST_BLOCKS = 4
 
 
 class _Outcome(NamedTuple):
@@ -52,22 +55,25 @@ class Trials:
 
     def __init__(self, loads: Sequence[Load], profile: Profile, folder: Path, jobs: int | None):
         """@param folder empty, for the runs"""
-        self._loads, self._profile, self._folder, self._jobs = loads, profile, folder, jobs
+        self._loads = loads
+        self._profile = profile
+        self._folder = folder
+        self._jobs = jobs
         self._results: dict[tuple[str, int, int], _Outcome] = {}  # by profile, load and repetitions
         self.notes: list[str] = []
         self._whole = self._fit_budget([load.scenario for load in loads])
         fitted = [place for place, load in enumerate(loads) if load.has(Use.FITTED)]
         quick = {place: _at_message_level(self._whole[place]) for place in fitted}
         share = PROBE_BUDGET / sum(map(_expect, quick.values()))
-        self._probes = {place: _shorten(own, share) for place, own in quick.items()}
+        self._probes = {place: _shorten(scenario, share) for place, scenario in quick.items()}
         self._probe_repetitions = int(np.clip(share, 1, MOST_REPETITIONS))
-        self._final = self._repetitions = int(
-            np.clip(BUDGET / sum(map(_expect, self._whole)), FEWEST_REPETITIONS, MOST_REPETITIONS)
-        )
-        if not all(
-            load.may_shorten for load in loads
-        ):  # there are many, whose errors of chance cancel
-            self._final, self._repetitions = VALIDATION_REPETITIONS, 1
+        affordable = BUDGET / sum(map(_expect, self._whole))
+        if all(load.may_shorten for load in loads):
+            self._final = int(np.clip(affordable, FEWEST_REPETITIONS, MOST_REPETITIONS))
+            self._repetitions = self._final
+        else:  # there are many loads, whose errors of chance cancel
+            self._final = VALIDATION_REPETITIONS
+            self._repetitions = 1
 
     @property
     def repetitions(self) -> int:
@@ -88,27 +94,24 @@ class Trials:
         )
 
     def simulate(self, changes: Vector) -> Vector:
-        """The loads that have fitted figures. @throws SweepError, SweepInterrupted"""
+        """Simulate the loads that have fitted figures. @throws SweepError, SweepInterrupted"""
         return self._repeat(changes, list(self._probes), self._repetitions)
 
     def evaluate(self, changes: Vector) -> Vector:
-        """All loads. @throws SweepError, SweepInterrupted"""
+        """Simulate all loads. @throws SweepError, SweepInterrupted"""
         return self._repeat(changes, range(len(self._loads)), self._final)
 
     def probe(self, changes: Sequence[Vector]) -> list[Vector]:
-        """Quick results, of which only the ratios have a meaning. @throws SweepError,
-        SweepInterrupted
+        """Return quick results, of which only the ratios have a meaning.
+
+        @throws SweepError, SweepInterrupted
         """
-        found = iter(
-            self._run(
-                [
-                    (own, place, scenario)
-                    for own in changes
-                    for place, scenario in self._probes.items()
-                ],
-                self._probe_repetitions,
-            )
-        )
+        trials = [
+            (costs, place, scenario)
+            for costs in changes
+            for place, scenario in self._probes.items()
+        ]
+        found = iter(self._run(trials, self._probe_repetitions))
         return [self._join({place: next(found).values for place in self._probes}) for _ in changes]
 
     def _repeat(self, changes: Vector, places: Sequence[int], repetitions: int) -> Vector:
@@ -138,7 +141,8 @@ class Trials:
     ) -> list[_Outcome]:
         if not trials:
             return []
-        points, out = [], self._folder / "runs"
+        points = []
+        out = self._folder / "runs"
         for count, (changes, _, scenario) in enumerate(trials, 1):
             costs = self._folder / f"costs-{count}.yaml"
             costs.write_text(self._profile.to_text(changes), encoding="utf-8")
@@ -149,17 +153,12 @@ class Trials:
             sweeps.make_runs(plan, sweeps.prepare(plan), self._jobs)
         found = []
         for point, (_, place, scenario) in zip(points, trials):
-            load, folders = self._loads[place], sorted((out / point.folder).glob("run*"))
+            load = self._loads[place]
+            folders = sorted((out / point.folder).glob("run*"))
             is_shortened = scenario.core.transactions < load.scenario.core.transactions
             runs = [load.measure(folder, is_shortened) for folder in folders]
-            values = (
-                pd.DataFrame(
-                    [[run.get(figure.key, math.nan) for figure in load.figures] for run in runs],
-                    dtype=float,
-                )
-                .mean()
-                .to_numpy()
-            )
+            rows = [[run.get(figure.key, math.nan) for figure in load.figures] for run in runs]
+            values = pd.DataFrame(rows, dtype=float).mean().to_numpy()
             found.append(_Outcome(values, _describe(folders[:MOST_DESCRIBED]) if describes else {}))
         shutil.rmtree(out)
         return found
@@ -173,35 +172,35 @@ class Trials:
         if not all(load.may_shorten for load in self._loads) or get_share() >= 1:
             return scenarios
         before = scenarios
-        scenarios = [_at_message_level(own) for own in scenarios]
+        scenarios = [_at_message_level(scenario) for scenario in scenarios]
         if any(
-            own.get("network.fidelity") != old.get("network.fidelity")
-            for own, old in zip(scenarios, before)
+            new.get("network.fidelity") != old.get("network.fidelity")
+            for new, old in zip(scenarios, before)
         ):
             self.notes.append(
                 "To save time, the fit simulates at message level (network.fidelity: message)."
             )
         share = get_share()
-        scenarios = [_shorten(own, share) for own in scenarios]
-        whole, short = (
-            sum(own.core.transactions for own in every) for every in (before, scenarios)
-        )
+        scenarios = [_shorten(scenario, share) for scenario in scenarios]
+        whole = sum(scenario.core.transactions for scenario in before)
+        short = sum(scenario.core.transactions for scenario in scenarios)
         if short < whole:
             self.notes.append(
-                f"To save time, the fit simulates about {short:,.0f} of the {whole:,.0f} transactions, "
-                "and extrapolates each round to its full length."
+                f"To save time, the fit simulates about {short:,.0f} of the {whole:,.0f} "
+                "transactions, and extrapolates each round to its full length."
             )
         return scenarios
 
 
 def _describe(runs: Sequence[Path]) -> dict[str, Any]:
-    each = [ranges.of_ledger(Result(run)._tables()) for run in runs]
-    return {
-        name: float(f"{np.mean([own[name] for own in each if name in own]):.3g}")
-        if isinstance(value, float)
-        else value
-        for name, value in each[0].items()
-    }
+    """Return the properties of the runs' network and load, with the mean of each float."""
+    by_run = [ranges.of_ledger(Result(run)._tables()) for run in runs]
+    described = dict(by_run[0])
+    for name, value in by_run[0].items():
+        if isinstance(value, float):
+            mean = np.mean([properties[name] for properties in by_run if name in properties])
+            described[name] = float(f"{mean:.3g}")
+    return described
 
 
 def _expect(scenario: Scenario) -> float:
@@ -218,8 +217,9 @@ def _at_message_level(scenario: Scenario) -> Scenario:
 
 
 def _shorten(scenario: Scenario, share: float) -> Scenario:
-    """The scenario with each round cut to about this share. Faults happen at fixed times, so they
-    forbid that.
+    """Return the scenario with each round cut to about this share.
+
+    Faults happen at fixed times, so a scenario with such faults stays as it is.
     """
     keys = yaml_value(scenario.to_yaml())
     rounds = keys.get("workload", {}).get("rounds")
@@ -229,23 +229,21 @@ def _shorten(scenario: Scenario, share: float) -> Scenario:
         or any(number(fault.get("at")) for fault in keys.get("faults") or ())
     ):
         return scenario
-    fabric, (_, timer) = keys["fabric"], batch_timer(keys)
-    options = [own.get("rateControl", {}).get("opts") or {} for own in rounds]
+    _, timer = batch_timer(keys)
+    options = [spec.get("rateControl", {}).get("opts") or {} for spec in rounds]
     in_flight = max(
-        number(own.get(name)) for own in options for name in ("slots", "transactionLoad")
+        number(opts.get(name)) for opts in options for name in ("slots", "transactionLoad")
     )
-    per_block = min(
-        timer * max(number(own.get("tps")) for own in options),
-        fabric["BatchSize"]["MaxMessageCount"],
-    )
+    highest_rate = max(number(opts.get("tps")) for opts in options)
+    per_block = min(timer * highest_rate, keys["fabric"]["BatchSize"]["MaxMessageCount"])
     # Rounds of the same length get the same length again, because one may read what another has
     # written.
     fewest = {
         "txNumber": max(FEWEST_TRANSACTIONS, FEWEST_TURNS * in_flight, FEWEST_BLOCKS * per_block),
         "txDuration": FEWEST_BLOCKS * max(timer, 1),
     }
-    for own in rounds:
+    for spec in rounds:
         for key, least in fewest.items():
-            if (length := number(own.get(key))) > least:
-                own[key] = math.ceil(max(share * length, least))
+            if (length := number(spec.get(key))) > least:
+                spec[key] = math.ceil(max(share * length, least))
     return scenario.copy().set("workload.rounds", rounds)

@@ -1,9 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The factors that a scenario has: its uncertain costs, its main settings, and those that a user
-names.
-"""
+"""The factors of a scenario: its uncertain costs, main settings, and those that a user names."""
 
 from __future__ import annotations
 
@@ -99,9 +97,8 @@ OF_FAULTS = {
     },
     "storage": {"storage.queue.sessionTimeout": "session timeout of a consumer"},
 }
-FIXED = re.compile(
-    r"(sweep|name|question|answer|require)\b"
-)  # they say what the study is, not what is simulated
+# These keys say what the study is, not what is simulated.
+FIXED = re.compile(r"(sweep|name|question|answer|require)\b")
 
 Tree = Mapping[str, Any]
 
@@ -110,7 +107,8 @@ class Catalog:
     """Finds factors in a scenario without a sweep."""
 
     def __init__(self, scenario: Scenario):
-        self._scenario, self._tree = scenario, tree_of(scenario)
+        self._scenario = scenario
+        self._tree = tree_of(scenario)
         self._written = scenario.core.written
         # For each group of alike nodes: role, host, the entries of network.links that apply, and
         # Wi-Fi cell.
@@ -126,22 +124,21 @@ class Catalog:
 
         @param with_energy whether a figure depends on it
         """
+        written = {key: meaning for key, meaning in WRITTEN_COSTS.items() if key in self._written}
         found = [
             *self._of_hosts("speed", "CPU speed"),
             *self._of_ledger(),
             *self._of_network(),
-            *self._of_keys(
-                {key: meaning for key, meaning in WRITTEN_COSTS.items() if key in self._written}
-            ),
+            *self._of_keys(written),
             *self._of_keys(MAIN_KEYS),
             *self._of_parameters(),
             *self._of_protocols(with_energy),
             *self._of_hosts("cores", "number of cores", self._parallel_roles()),
-            *(self._of_energy if with_energy else ()),
         ]
-        return sorted(
-            (own for own in found if factors.number_in(own.value)), key=lambda own: own.kind
-        )
+        if with_energy:
+            found += self._of_energy
+        nonzero = [factor for factor in found if factors.number_in(factor.value)]
+        return sorted(nonzero, key=lambda factor: factor.kind.value)
 
     def lossless(self) -> list[str]:
         """The keys of packet loss that are 0, of which half and double are 0 too."""
@@ -152,21 +149,22 @@ class Catalog:
     def named(self, written: str, values: Sequence[str], known: Sequence[Factor]) -> Factor:
         """The factor that a user names. With values, it may be any key.
 
-        @param known the defaults @throws ValueError if the name or all of the values do not fit the
-            scenario
+        @param known the defaults
+        @throws ValueError if the name or all of the values do not fit the scenario
         """
         if FIXED.match(written):
             raise ValueError(f"{written}: expected a key that describes what is simulated")
         known = [*known, *self._of_energy]
-        ending = [
-            own
-            for own in known
-            if ".energy." in own.name
-            and f".{own.name}".endswith(f".{written}")
-            and "energy." in written
-        ]
-        if found := [own for own in known if own.name == written][:1] or ending:
-            if len(names := list(dict.fromkeys(own.name for own in found))) > 1:
+        found = [factor for factor in known if factor.name == written][:1]
+        if not found and "energy." in written:
+            found = [
+                factor
+                for factor in known
+                if ".energy." in factor.name and f".{factor.name}".endswith(f".{written}")
+            ]
+        if found:
+            names = list(dict.fromkeys(factor.name for factor in found))
+            if len(names) > 1:
                 raise ValueError(f"{written}: expected one figure, found {', '.join(names)}")
             return found[0]
         try:
@@ -176,11 +174,12 @@ class Catalog:
                 return self._of_any_key(written, values)
             if "numeric value" in str(error) or "starting value" in str(error):
                 raise ValueError(
-                    f"{written}: expected a key with a numeric value in this scenario, or values to try: "
-                    f"{written}=LOW,HIGH"
+                    f"{written}: expected a key with a numeric value in this scenario, or values "
+                    f"to try: {written}=LOW,HIGH"
                 ) from None
             raise
-        return next((own for own in known if own.name == key.name), factors.of_key(key, self._tree))
+        of_key = factors.of_key(key, self._tree)
+        return next((factor for factor in known if factor.name == key.name), of_key)
 
     def _of_any_key(self, written: str, values: Sequence[str]) -> Factor:
         errors = []
@@ -192,20 +191,23 @@ class Catalog:
                 continue
             if FIXED.match(name):
                 raise ValueError(f"{name}: expected a key that describes what is simulated")
-            value, name = "", written if "[" in written else name
+            if "[" in written:
+                name = written
+            value = ""
             with contextlib.suppress(RuntimeError, ValueError):  # it has no value, or no single one
                 value = self._scenario.core.get(name)
-            return Factor(name, factors.kind_of(name), value, lambda own: Change({name: own}))
+            return Factor(
+                name, factors.kind_of(name), value, lambda new_value: Change({name: new_value})
+            )
         raise ValueError(str(errors[0]).removeprefix("vary: "))
 
     def _of_keys(self, meanings: Mapping[str, str]) -> Iterator[Factor]:
         for name, meaning in meanings.items():
-            if _has(
-                self._tree,
-                key_places.WORD.findall(name.replace("[*]", ""))
-                if ".*." not in name
-                else name.split(".")[:1],
-            ):
+            if ".*." in name:
+                words = name.split(".")[:1]
+            else:
+                words = key_places.WORD.findall(name.replace("[*]", ""))
+            if _has(self._tree, words):
                 with contextlib.suppress(ValueError):  # such as recorded times in place of a number
                     key = Key.of(self._scenario, name)
                     if not all(map(self._is_preparing, key.places)):
@@ -221,44 +223,32 @@ class Catalog:
     def _of_hosts(
         self, field: str, meaning: str, roles: Sequence[str] | None = None
     ) -> Iterator[Factor]:
-        """Hosts whose names differ only in a number, and that have the same value, are one factor.
+        """Yield a field of the hosts as factors.
+
+        Hosts whose names differ only in a number, and that have the same value, are one factor.
         """
+        used = [host for role, host, *_ in self._nodes if roles is None or role in roles]
         alike: dict[tuple[str, str], list[str]] = {}
-        for host in dict.fromkeys(
-            host for role, host, *_ in self._nodes if roles is None or role in roles
-        ):
-            alike.setdefault(
-                (host.rstrip("0123456789"), self._tree["hosts"][host][field]), []
-            ).append(host)
+        for host in dict.fromkeys(used):
+            stem = host.rstrip("0123456789")
+            value = self._tree["hosts"][host][field]
+            alike.setdefault((stem, value), []).append(host)
         for hosts in alike.values():
-            is_broker = field == "speed" and {
-                role for role, host, *_ in self._nodes if host in hosts
-            } == {"broker"}
+            hosted_roles = {role for role, host, *_ in self._nodes if host in hosts}
+            is_broker = field == "speed" and hosted_roles == {"broker"}
             said = "CPU speed, which scales all of the broker's costs" if is_broker else meaning
             key = Key.of(self._scenario, f"hosts.{hosts[0]}.{field}")
             name = key.name if len(hosts) == 1 else f"hosts.{hosts[0]}..{hosts[-1]}.{field}"
-            yield factors.of_key(
-                Key(
-                    name,
-                    tuple(("hosts", host, field) for host in hosts),
-                    key.unit,
-                    key.is_whole,
-                    key.least,
-                    key.greatest,
-                    key.value,
-                ),
-                self._tree,
-                said,
-            )
+            places = tuple(("hosts", host, field) for host in hosts)
+            joined = Key(name, places, key.unit, key.is_whole, key.least, key.greatest, key.value)
+            yield factors.of_key(joined, self._tree, said)
 
     def _parallel_roles(self) -> list[str]:
         """The roles of the servers that can use several cores."""
-        return [
-            "peer",
-            "orderer",
-            "gateway",
-            *["broker"] * (number(self._tree.get("mqtt", {}).get("threads")) > 1),
-        ]
+        roles = ["peer", "orderer", "gateway"]
+        if number(self._tree.get("mqtt", {}).get("threads")) > 1:
+            roles.append("broker")
+        return roles
 
     def _of_ledger(self) -> Iterator[Factor]:
         return self._of_keys(
@@ -266,22 +256,23 @@ class Catalog:
         )
 
     def _links(self, field: str) -> dict[str, Tree]:
-        """The links from which some node takes a field, by key. A later entry overrides, and a
-        profile replaces all.
+        """Return the links from which some node takes a field, by key.
+
+        A later entry overrides an earlier one, and a profile replaces all fields.
         """
-        network, found = self._tree["network"], {}
+        network = self._tree["network"]
+        found = {}
         for role, _, entries, cell in self._nodes:
-            chain = (
-                []
-                if cell
-                else [
-                    *[("network.link", network["link"])] * (role not in BACKBONE),
-                    *((f"network.links[{own}]", network["links"][own]) for own in entries),
-                ]
-            )
-            for key, link in [own for own in chain if field in own[1] or "profile" in own[1]][-1:]:
+            if cell:
+                continue
+            chain = [] if role in BACKBONE else [("network.link", network["link"])]
+            chain += [(f"network.links[{index}]", network["links"][index]) for index in entries]
+            for key, link in reversed(chain):
                 if field in link:
                     found[key] = link
+                    break
+                if "profile" in link:
+                    break
         return found
 
     def _of_network(self) -> Iterator[Factor]:
@@ -300,63 +291,42 @@ class Catalog:
             )
 
     def _of_parameters(self) -> Iterator[Factor]:
-        """The numbers that device programs take."""
-        return self._of_keys(
-            {
-                f"devices.{name}.parameters.{parameter}": "parameter of the program"
-                for name, group in self._tree.get("devices", {}).items()
-                if isinstance(group, dict)
-                for parameter, text in group.get("parameters", {}).items()
-                if number(text)
-            }
-        )
+        """Return the numbers that device programs take."""
+        meanings = {}
+        for name, group in self._tree.get("devices", {}).items():
+            if not isinstance(group, dict):
+                continue
+            for parameter, text in group.get("parameters", {}).items():
+                if number(text):
+                    meanings[f"devices.{name}.parameters.{parameter}"] = "parameter of the program"
+        return self._of_keys(meanings)
 
     def _of_protocols(self, with_energy: bool) -> Iterator[Factor]:
         tree = self._tree
         ordering = tree.get("fabric", {}).get("OrdererType")
         keys = dict(OF_BFT if ordering == "BFT" else OF_RAFT)
         if tree["faults"]:
-            keys.update(
-                {
-                    key: meaning
-                    for user, timers in OF_FAULTS.items()
-                    if user in (*tree, ordering)
-                    for key, meaning in timers.items()
-                }
-            )
+            for user, timers in OF_FAULTS.items():
+                if user in tree or user == ordering:
+                    keys.update(timers)
         if tree["faults"] or with_energy or self._links("natTimeout") or self._links("sleepAfter"):
             keys["mqtt.keepAlive"] = "keep-alive interval"
         if tree.get("keyVerification", {}).get("verification", {}).get("type") == "quorum":
             keys["keyVerification.verification.witnesses"] = "number of witnesses"
         if number(tree.get("platform", {}).get("gateways", {}).get("batchSize")) > 1:
-            keys.update(
-                {
-                    "platform.gateways.batchSize": "readings per transaction",
-                    "platform.gateways.batchTimeout": "batch timeout of a gateway",
-                }
-            )
+            keys["platform.gateways.batchSize"] = "readings per transaction"
+            keys["platform.gateways.batchTimeout"] = "batch timeout of a gateway"
         if with_energy:
-            keys.update(
-                {
-                    f"{key}.sleepAfter": "time until the radio sleeps"
-                    for key in self._links("sleepAfter")
-                }
-            )
-            keys.update(
-                {f"hosts.{host}.battery.capacity": "battery capacity" for host in tree["hosts"]}
-            )
+            for key in self._links("sleepAfter"):
+                keys[f"{key}.sleepAfter"] = "time until the radio sleeps"
+            for host in tree["hosts"]:
+                keys[f"hosts.{host}.battery.capacity"] = "battery capacity"
         return self._of_keys(keys)
 
     @cached_property
     def _of_energy(self) -> list[Factor]:
-        return list(
-            energy.factors(
-                self._tree,
-                list(dict.fromkeys(host for _, host, *_ in self._nodes)),
-                self._links("profile"),
-                self._cells,
-            )
-        )
+        hosts = list(dict.fromkeys(host for _, host, *_ in self._nodes))
+        return list(energy.factors(self._tree, hosts, self._links("profile"), self._cells))
 
 
 def _has(tree: Any, words: Sequence[str]) -> bool:
@@ -364,5 +334,6 @@ def _has(tree: Any, words: Sequence[str]) -> bool:
     if not words:
         return True
     if isinstance(tree, list):
-        return any(_has(own, words[words[0].isdecimal() :]) for own in tree)
+        rest = words[1:] if words[0].isdecimal() else words
+        return any(_has(entry, rest) for entry in tree)
     return isinstance(tree, dict) and words[0] in tree and _has(tree[words[0]], words[1:])

@@ -5,28 +5,42 @@
 
 from __future__ import annotations
 
+import enum
 import math
 from typing import NamedTuple, Sequence
 
 from .._base.quantities import half_width, mean_of
 from .._compare import ratios
 from .._results.answer_figures import Figure
+from .factors import Kind
 from .readings import Reading
 from .variants import Range, Variant
 
-MATTERS, UNCLEAR, NEGLIGIBLE = "matters", "unclear", "negligible"
-NO_VALUE, REFUSED, FAILED = "no value", "refused", "failed"
 # Of twenty variants without any effect, one is outside its 95 % interval. So an effect has to be
 # this many times the half width. With five repetitions, chance reaches that in 0.5 % of the
 # variants (Student's t = 5.55).
 MARGIN = 2.0
 
 
+class Verdict(enum.Enum):
+    """What a study concludes about a variant. A factor gets one of the first three."""
+
+    MATTERS = "matters"
+    UNCLEAR = "unclear"
+    NEGLIGIBLE = "negligible"
+    NO_VALUE = "no value"
+    REFUSED = "refused"
+    FAILED = "failed"
+
+
+RANKING = (Verdict.MATTERS, Verdict.UNCLEAR, Verdict.NEGLIGIBLE)  # the order of the findings
+
+
 class Effect(NamedTuple):
     """A figure of a variant, compared with the baseline."""
 
     variant: Variant
-    verdict: str
+    verdict: Verdict
     value: float = math.nan
     change: float = math.nan  # from the baseline's value, in the figure's unit
     ci95: float = math.nan  # half the width of the change's interval
@@ -40,25 +54,27 @@ class Finding(NamedTuple):
     effects: Sequence[Effect]
 
     @property
-    def verdict(self) -> str:
-        """A value with which the figure ceases to exist matters. Nothing is known of one that could
+    def verdict(self) -> Verdict:
+        """The verdict on the factor as a whole.
+
+        A value with which the figure ceases to exist matters. Nothing is known of one that could
         not be run.
         """
-        verdicts = {own.verdict for own in self.effects}
-        if verdicts & {MATTERS, NO_VALUE}:
-            return MATTERS
-        return NEGLIGIBLE if verdicts == {NEGLIGIBLE} else UNCLEAR
+        verdicts = {effect.verdict for effect in self.effects}
+        if verdicts & {Verdict.MATTERS, Verdict.NO_VALUE}:
+            return Verdict.MATTERS
+        return Verdict.NEGLIGIBLE if verdicts == {Verdict.NEGLIGIBLE} else Verdict.UNCLEAR
 
     @property
     def largest(self) -> Effect:
         """The effect that decides the verdict."""
         return max(
             self.effects,
-            key=lambda own: (
-                own.verdict == NO_VALUE,
-                own.verdict == MATTERS,
-                own.verdict != NEGLIGIBLE,
-                _size(own),
+            key=lambda effect: (
+                effect.verdict is Verdict.NO_VALUE,
+                effect.verdict is Verdict.MATTERS,
+                effect.verdict is not Verdict.NEGLIGIBLE,
+                _size(effect),
             ),
         )
 
@@ -72,18 +88,24 @@ class Tornado(NamedTuple):
     least: float  # the smallest change that matters
     findings: Sequence[Finding]  # those that matter first, each by its largest change
 
-    def of_kind(self, kind: str, verdict: str = "") -> list[Finding]:
-        """The findings of the costs or of the settings."""
+    def of_kind(self, kind: Kind, verdict: Verdict | None = None) -> list[Finding]:
+        """Return the findings of the costs or of the settings, optionally with one verdict only."""
         return [
-            own
-            for own in self.findings
-            if own.range.factor.kind == kind and verdict in ("", own.verdict)
+            finding
+            for finding in self.findings
+            if finding.range.factor.kind is kind and verdict in (None, finding.verdict)
         ]
+
+    def by_kind(self) -> dict[Kind, list[Finding]]:
+        """Return the findings of each kind that has any, the costs first."""
+        groups = {kind: self.of_kind(kind) for kind in Kind}
+        return {kind: findings for kind, findings in groups.items() if findings}
 
 
 def smallest_change(figure: Figure, value: float, threshold: float) -> float:
-    """The smallest change that matters. That of a success rate is relative to its failures, as that
-    of the loss is.
+    """Return the smallest change that matters.
+
+    That of a success rate is relative to its failures, as that of the loss is.
     """
     is_success = figure.is_share and figure.better == "higher"
     return threshold * abs(min(value, 1 - value) if is_success else value)
@@ -99,73 +121,63 @@ def judge(
         a share
     """
     if math.isnan(reading.value):
-        return Effect(variant, NO_VALUE, note=reading.missing)
-    tiny = ratios.ROUNDING * abs(baseline.value)
+        return Effect(variant, Verdict.NO_VALUE, note=reading.missing)
+    tolerance = ratios.ROUNDING * abs(baseline.value)
     pairs = [
-        (base, own) for base, own in zip(baseline.runs, reading.runs) if not math.isnan(own - base)
+        (base, varied)
+        for base, varied in zip(baseline.runs, reading.runs)
+        if not math.isnan(varied - base)
     ]
-    differences = [own - base for base, own in pairs]
-    change = own if abs(own := reading.value - baseline.value) > tiny else 0.0
+    differences = [varied - base for base, varied in pairs]
+    change = _ignore_rounding(reading.value - baseline.value, tolerance)
+
     half = half_width(differences)
-    if (
-        is_amount and len(pairs) > 1 and min(base for base, _ in pairs) > 0
-    ):  # the interval of `compare`
-        ratio = ratios.of_pairs(*zip(*pairs))
+    if is_amount and len(pairs) > 1 and min(base for base, _ in pairs) > 0:
+        ratio = ratios.of_pairs(*zip(*pairs))  # the interval of `compare`
         if math.isfinite(ratio.high):
             half = max(ratio.high - ratio.ratio, ratio.ratio - ratio.low) * baseline.value
-    half = 0.0 if half <= tiny else half
+    if half <= tolerance:
+        half = 0.0
+
     # A percentile of all runs together need not change as those of the single runs do. Both have to
     # agree.
-    paired = own if differences and abs(own := mean_of(differences)) > tiny else 0.0
-    lacking = sum(map(math.isnan, reading.runs))
-    if (
-        change * paired > 0
-        and abs(change) >= least
-        and min(abs(change), abs(paired)) > MARGIN * half
-    ):
-        verdict = MATTERS
-    elif max(abs(change), abs(paired)) + half <= least and lacking <= sum(
-        map(math.isnan, baseline.runs)
-    ):
-        verdict = NEGLIGIBLE
+    paired = _ignore_rounding(mean_of(differences), tolerance) if differences else 0.0
+    is_significant = change * paired > 0 and min(abs(change), abs(paired)) > MARGIN * half
+    is_small = max(abs(change), abs(paired)) + half <= least
+    lacking = _count_missing(reading)
+    if is_significant and abs(change) >= least:
+        verdict = Verdict.MATTERS
+    elif is_small and lacking <= _count_missing(baseline):
+        verdict = Verdict.NEGLIGIBLE
     else:
-        verdict = UNCLEAR
-    return Effect(
-        variant,
-        verdict,
-        reading.value,
-        change,
-        half,
-        f"no value in {lacking} of {len(reading.runs)} runs" * bool(lacking),
-    )
+        verdict = Verdict.UNCLEAR
+    note = f"no value in {lacking} of {len(reading.runs)} runs" if lacking else ""
+    return Effect(variant, verdict, reading.value, change, half, note)
 
 
 def rank(figure: Figure, baseline: Reading, least: float, effects: Sequence[Effect]) -> Tornado:
-    """Joins the effects of each factor."""
+    """Join the effects of each factor, and sort the factors by verdict and largest change."""
     by_factor: dict[str, list[Effect]] = {}
-    for own in effects:
-        by_factor.setdefault(own.variant.factor.name, []).append(own)
-    findings = sorted(
-        (Finding(own[0].variant.range, own) for own in by_factor.values()),
-        key=lambda own: (
-            (MATTERS, UNCLEAR, NEGLIGIBLE).index(own.verdict),
-            -max(map(_size, own.effects)),
-        ),
+    for effect in effects:
+        by_factor.setdefault(effect.variant.factor.name, []).append(effect)
+    findings = [Finding(group[0].variant.range, group) for group in by_factor.values()]
+    findings.sort(
+        key=lambda finding: (RANKING.index(finding.verdict), -max(map(_size, finding.effects)))
     )
-    return Tornado(
-        figure,
-        baseline.value,
-        half_width([own for own in baseline.runs if not math.isnan(own)]),
-        least,
-        findings,
-    )
+    ci95 = half_width([value for value in baseline.runs if not math.isnan(value)])
+    return Tornado(figure, baseline.value, ci95, least, findings)
+
+
+def _ignore_rounding(difference: float, tolerance: float) -> float:
+    return difference if abs(difference) > tolerance else 0.0
+
+
+def _count_missing(reading: Reading) -> int:
+    """Return the number of runs in which the figure has no value."""
+    return sum(map(math.isnan, reading.runs))
 
 
 def _size(effect: Effect) -> float:
-    return (
-        math.inf
-        if effect.verdict == NO_VALUE
-        else 0.0
-        if math.isnan(effect.change)
-        else abs(effect.change)
-    )
+    if effect.verdict is Verdict.NO_VALUE:
+        return math.inf
+    return 0.0 if math.isnan(effect.change) else abs(effect.change)

@@ -1,12 +1,11 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""A factor is a value that a study varies: a key, one field of several entries, or a figure of a
-profile.
-"""
+"""The values that a study varies: a key, one field of several entries, or a figure of a profile."""
 
 from __future__ import annotations
 
+import enum
 import json
 import math
 import re
@@ -16,24 +15,31 @@ from typing import Any, Callable, Mapping, NamedTuple
 from .._base.points import QUANTITY, UNITS
 from .._find.limit_key import Key, Steps, at
 
-COST, SETTING = "cost", "setting"
 # The keys that describe the machines and the network, which an architect measures. All others are
 # chosen.
 COSTS = re.compile(
     r"hosts\..+\.(speed|wakeTime|(disk|power)\.\w+|battery\.(usable|selfDischarge|voltage))"
     r"|fabric\.cost(s|Factors\.\w+)|(?!mqtt\.rateLimit).*\.profile|.*(Cost|\.(compute|act|pin)Time)"
-    r"|network\.(link|links\[.*\]|trunk|topology)\.(delays?|rate|downRate|loss|jitter|wakeTime|joinTime"
-    r"|sleepAfter|natTimeout)|keyVerification\.scheduling\.\w+"
+    r"|network\.(link|links\[.*\]|trunk|topology)\.(delays?|rate|downRate|loss|jitter|wakeTime"
+    r"|joinTime|sleepAfter|natTimeout)|keyVerification\.scheduling\.\w+"
     r"|wifi\..+\.(delay|joinTime|beaconTime|pathLossExponent|(power|background)\.\w+)"
 )
 LONG_TIME = 120.0  # [s] from which a time is written in minutes or hours
+
+
+class Kind(enum.Enum):
+    """Whether a factor is measured or chosen."""
+
+    COST = "cost"
+    SETTING = "setting"
 
 
 class Change(NamedTuple):
     """What turns the baseline into a variant."""
 
     settings: Mapping[str, str]  # YAML by key, as --set takes them
-    profile: str = ""  # the text of an edited profile. If there is one, each key of `settings` is set to its file
+    # The text of an edited profile. If there is one, each key of `settings` is set to its file.
+    profile: str = ""
 
 
 @dataclass(frozen=True)
@@ -41,20 +47,18 @@ class Factor:
     """Something that can be varied."""
 
     name: str
-    kind: str  # COST or SETTING
+    kind: Kind
     value: str  # in the baseline; empty if it has no single value
-    change: Callable[
-        [str], Change
-    ]  # to a value; throws ValueError if that is not a value of its kind
-    scaled: Callable[
-        [float], str
-    ] | None = None  # the nearest value to a multiple of its own; None: it is no number
+    # Returns the change to a value. Throws ValueError if that is not a value of its kind.
+    change: Callable[[str], Change]
+    # Returns the nearest value to a multiple of the baseline's. None: the factor is not a number.
+    scaled: Callable[[float], str] | None = None
     meaning: str = ""
 
 
-def kind_of(key: str) -> str:
-    """Whether a key is a cost or a setting."""
-    return COST if COSTS.fullmatch(key) else SETTING
+def kind_of(key: str) -> Kind:
+    """Return whether a key is a cost or a setting."""
+    return Kind.COST if COSTS.fullmatch(key) else Kind.SETTING
 
 
 def of_key(key: Key, tree: Mapping[str, Any], meaning: str = "") -> Factor:
@@ -70,12 +74,10 @@ def of_key(key: Key, tree: Mapping[str, Any], meaning: str = "") -> Factor:
 
     def write(value: float) -> str:
         if key.unit == "B":
-            return next(
-                f"{value / UNITS[name][0]:.15g}{name}"
-                for name in ("MB", "KB", "B")
-                if name == "B" or (value and value % UNITS[name][0] == 0)
-            )
-        return key.write(value) if value else f"0{key.unit if key.unit == 's' else ''}"
+            return _write_bytes(value)
+        if value:
+            return key.write(value)
+        return "0s" if key.unit == "s" else "0"
 
     def scaled(times: float) -> str:
         value = min(max(key.value * times, key.least), key.greatest) if key.value else 0.0
@@ -84,23 +86,26 @@ def of_key(key: Key, tree: Mapping[str, Any], meaning: str = "") -> Factor:
     def change(text: str) -> Change:
         value = key.read(text)
         is_alike = not value or (not key.is_total and len(set(key.weights)) < 2)
-        texts = [
-            write(own) for own in ([value] * len(key.places) if is_alike else key.split(value))
-        ]
+        shares = [value] * len(key.places) if is_alike else key.split(value)
         settings = {}
-        for steps, own in zip(key.places, texts):
+        for steps, share in zip(key.places, shares):
+            share_text = write(share)
             link = at(tree, steps[:-1])
-            if (
-                steps[0] == "network" and steps[-1] == "rate" and "downRate" in link
-            ):  # else it would become the rate
-                ratio = key.read(own) / key.read(link["rate"])
-                settings[_spell((*steps[:-1], "downRate"))] = write(
-                    round(key.read(link["downRate"]) * ratio)
-                )
-            settings[_spell(steps)] = own
+            if steps[0] == "network" and steps[-1] == "rate" and "downRate" in link:
+                # Scale downRate too, or else it would become the rate.
+                ratio = key.read(share_text) / key.read(link["rate"])
+                down_rate = round(key.read(link["downRate"]) * ratio)
+                settings[_spell((*steps[:-1], "downRate"))] = write(down_rate)
+            settings[_spell(steps)] = share_text
         return Change(_joined(settings, key, tree))
 
     return Factor(key.name, kind_of(key.name), write(key.value), change, scaled, meaning)
+
+
+def _write_bytes(size: float) -> str:
+    """Return a size in the largest unit of which it is a whole multiple."""
+    unit = next((name for name in ("MB", "KB") if size and size % UNITS[name][0] == 0), "B")
+    return f"{size / UNITS[unit][0]:.15g}{unit}"
 
 
 def _spell(steps: Steps) -> str:
@@ -142,31 +147,24 @@ def of_quantity(keys: list[str], name: str, value: str, meaning: str = "") -> Fa
 
 
 def of_delays(matrix: list[list[str]]) -> Factor:
-    """The delays between sites, which keep their proportions. The factor's value is the longest of
-    them.
+    """Return the delays between sites as one factor, whose value is the longest of them.
+
+    The delays keep their proportions.
     """
     key = Key("network.topology.delays", (), "s", False, 0.0, math.inf, 0.01)
     longest = max(key.read(cell) for row in matrix for cell in row)
 
+    def write(delay: float) -> str:
+        return key.write(delay) if delay else "0s"
+
     def change(text: str) -> Change:
         times = key.read(text) / longest
-        return Change(
-            {
-                key.name: json.dumps(
-                    [
-                        [
-                            key.write(own) if (own := key.read(cell) * times) else "0s"
-                            for cell in row
-                        ]
-                        for row in matrix
-                    ]
-                ).replace('"', "")
-            }
-        )
+        rows = [[write(key.read(cell) * times) for cell in row] for row in matrix]
+        return Change({key.name: json.dumps(rows).replace('"', "")})
 
     return Factor(
         key.name,
-        COST,
+        Kind.COST,
         key.write(longest),
         change,
         lambda times: key.write(longest * times),

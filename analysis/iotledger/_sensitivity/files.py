@@ -20,47 +20,51 @@ from .._figures.report_page import Fact, Opening, Section
 from .._results import merge
 from .._trust.trust import Trust
 from . import tornado_plot, wording
-from .effects import MARGIN, Tornado
+from .effects import MARGIN, Effect, Finding, Tornado
 from .wording import KINDS, Findings
 
-TABLE, PLOT, PAGE = "sensitivity.csv", "sensitivity.png", "sensitivity.html"
-RUNS, BASELINE = "runs", "baseline"  # the folders of the variants, and of the baseline
+TABLE = "sensitivity.csv"
+PLOT = "sensitivity.png"
+PAGE = "sensitivity.html"
+RUNS = "runs"  # the folder of the variants
+BASELINE = "baseline"  # the folder of the baseline
 MOST_ON_TOP = 7  # factors of a kind that the first screen has room for
 MOST_PLOTTED = 12  # figures; the others have only their tables
 
 
 def table_of(findings: Findings) -> pd.DataFrame:
-    """A row for each figure and variant, in the order of the plots."""
-    return pd.DataFrame(
-        [
-            {
-                "figure": tornado.figure.label,
-                "unit": tornado.figure.unit,
-                "kind": own.variant.factor.kind,
-                "factor": own.variant.factor.name,
-                "side": own.variant.side,
-                "from": own.variant.factor.value,
-                "to": own.variant.value,
-                "baseline": tornado.value,
-                "value": own.value,
-                "change": own.change,
-                "ci95": own.ci95,
-                "relative_change": own.change / abs(tornado.value) if tornado.value else math.nan,
-                "verdict": own.verdict,
-                "factor_verdict": finding.verdict,
-                "note": own.note,
-                "repetitions": findings.repetitions,
-                "range": finding.range.why,
-                "settings": shlex.join(
-                    f"{key}={text}" for key, text in own.variant.settings.items()
-                ),
-                "folder": f"{RUNS}/{own.variant.name}" if own.variant.scenario else "",
-            }
-            for tornado in findings.tornadoes
-            for finding in tornado.findings
-            for own in finding.effects
-        ]
-    )
+    """Return a row for each figure and variant, in the order of the plots."""
+    rows = []
+    for tornado in findings.tornadoes:
+        for finding in tornado.findings:
+            for effect in finding.effects:
+                rows.append(_row(tornado, finding, effect, findings.repetitions))
+    return pd.DataFrame(rows)
+
+
+def _row(tornado: Tornado, finding: Finding, effect: Effect, repetitions: int) -> dict[str, object]:
+    variant = effect.variant
+    return {
+        "figure": tornado.figure.label,
+        "unit": tornado.figure.unit,
+        "kind": variant.factor.kind.value,
+        "factor": variant.factor.name,
+        "side": variant.side.value,
+        "from": variant.factor.value,
+        "to": variant.value,
+        "baseline": tornado.value,
+        "value": effect.value,
+        "change": effect.change,
+        "ci95": effect.ci95,
+        "relative_change": effect.change / abs(tornado.value) if tornado.value else math.nan,
+        "verdict": effect.verdict.value,
+        "factor_verdict": finding.verdict.value,
+        "note": effect.note,
+        "repetitions": repetitions,
+        "range": finding.range.why,
+        "settings": shlex.join(f"{key}={text}" for key, text in variant.settings.items()),
+        "folder": f"{RUNS}/{variant.name}" if variant.scenario else "",
+    }
 
 
 def write(out: Path, findings: Findings, name: str, scenario_yaml: str, trust: Trust) -> None:
@@ -75,29 +79,24 @@ def write(out: Path, findings: Findings, name: str, scenario_yaml: str, trust: T
     tornado_plot.draw(findings.main).savefig(out / f"{PLOT}.part", format="png")
     (out / f"{PLOT}.part").replace(out / PLOT)
     main, *others = findings.tornadoes
-    top = [
-        panels.panel(
-            nouns,
-            tornado_plot.for_page(main, own[:MOST_ON_TOP]),
-            tornado_plot.LEGEND,
-            f"The first {MOST_ON_TOP} of {len(own)}." * (len(own) > MOST_ON_TOP),
-        )
-        for kind, nouns in KINDS.items()
-        if (own := main.of_kind(kind))
-    ]
+    top = []
+    for kind, ranked in main.by_kind().items():
+        plot = tornado_plot.for_page(main, ranked[:MOST_ON_TOP])
+        note = f"The first {MOST_ON_TOP} of {len(ranked)}." if len(ranked) > MOST_ON_TOP else ""
+        top.append(panels.panel(KINDS[kind], plot, tornado_plot.LEGEND, note))
     facts = [
         *findings.advice(),
         *findings.method(),
         Fact("Details", "Report of the baseline", quote(f"{BASELINE}/report.html")),
     ]
     rule = (
-        f"A change matters if it is at least {percent(findings.threshold)}, and more than {MARGIN:g} times the ± "
-        "of its 95 % confidence interval. It is negligible if its whole interval is below that threshold. "
-        f"{tornado_plot.NOTE} {TABLE} has the same numbers."
+        f"A change matters if it is at least {percent(findings.threshold)}, and more than "
+        f"{MARGIN:g} times the ± of its 95 % confidence interval. It is negligible if its whole "
+        f"interval is below that threshold. {tornado_plot.NOTE} {TABLE} has the same numbers."
     )
     sections = [
         _section(main, 0, rule),
-        *(_section(own, place) for place, own in enumerate(others, 1)),
+        *(_section(tornado, place) for place, tornado in enumerate(others, 1)),
     ]
     count = len(main.findings)
     report_page.write(
@@ -120,17 +119,18 @@ def write(out: Path, findings: Findings, name: str, scenario_yaml: str, trust: T
 
 
 def _section(tornado: Tornado, place: int, note: str = "") -> Section:
-    """@param place among the figures. Only the tables of the first are open"""
-    kinds = {kind: own for kind in KINDS if (own := tornado.of_kind(kind))}
+    """Return the plots and tables of one figure.
+
+    @param place among the figures. Only the tables of the first are open
+    """
+    kinds = tornado.by_kind()
     tables = [wording.table_of(tornado, kind, is_full=not place) for kind in kinds]
-    plots = (
-        {
-            f"figure-{place}-{kind}": tornado_plot.for_page(tornado, own, KINDS[kind].capitalize())
-            for kind, own in kinds.items()
-        }
-        if place < MOST_PLOTTED
-        else None
-    )
+    plots = None
+    if place < MOST_PLOTTED:
+        plots = {}
+        for kind, findings in kinds.items():
+            plot = tornado_plot.for_page(tornado, findings, KINDS[kind].capitalize())
+            plots[f"figure-{place}-{kind.value}"] = plot
     return Section(
         f"{tornado.figure.label}: {wording.tell_value(tornado, tornado.value)}",
         note,
@@ -138,7 +138,7 @@ def _section(tornado: Tornado, place: int, note: str = "") -> Section:
         tornado_plot.LEGEND,
         is_wide=True,
         tables=[
-            replace(own, heading=f"Table of the {own.head[0]}", is_folded=place > 0)
-            for own in tables
+            replace(table, heading=f"Table of the {table.head[0]}", is_folded=place > 0)
+            for table in tables
         ],
     )

@@ -19,14 +19,11 @@ from .._runs.sweeps import Plan
 from .._subjects import failures
 from .._subjects.tables import Tables
 
-NAMING = (
-    conditions.STAGE,
-    conditions.CAUSE,
-)  # their answer is a name, which no factor moves up or down
+# The answer of these is a name, which no factor moves up or down.
+NAMING = (conditions.STAGE, conditions.CAUSE)
 LOSS = "loss"  # is always watched, because a latency covers only what succeeded
-BATCH_BYTES = (
-    20 << 20
-)  # of tables that are read together: too few rows for `Tables` to take a sample
+# The size of the tables that are read together: too few rows for `Tables` to take a sample.
+BATCH_BYTES = 20 << 20
 
 
 class Reading(NamedTuple):
@@ -45,112 +42,126 @@ class _Runs(NamedTuple):
 
 
 def choose(plan: Plan, entries: Sequence[str]) -> list[Figure]:
-    """The figures of a study, the main one first.
+    """Return the figures of a study, the main one first.
+
     @param plan of the baseline, whose runs are finished
-    @param entries that a user names; none: those of the scenario's answer @throws ValueError if it
-        has no such figure
+    @param entries that a user names; none: those of the scenario's answer
+    @throws ValueError if it has no such figure
     """
     with tempfile.TemporaryDirectory(prefix="iot-ledger-") as folder:
         tables = _merged([_whole(plan)], Path(folder))
-        numbers, scenario = summary.summarise(tables), yaml_value(plan.scenario_yaml)
+        numbers = summary.summarise(tables)
+        scenario = yaml_value(plan.scenario_yaml)
         reader = Reader(gate.Runs(tables, scenario), numbers)
-        found = [own for text in entries for own in reader.read(conditions.parse_term(text))]
-        known = [] if entries else answer.of(tables, numbers, scenario).figures
-        found += [own for own in known if conditions.parse_term(own.entry).quantity not in NAMING]
-        for text in (text for text in entries if text not in {own.entry for own in found}):
-            why = failures.find(tables, scenario).get(1, "")
-            raise ValueError(
-                f"figure: expected a figure that the scenario has, got '{text}'{why and '; '}{why}"
-            )
-        if not any(conditions.parse_term(own.entry).quantity in (LOSS, "success") for own in found):
+        found: list[Figure] = []
+        for text in entries:
+            found += reader.read(conditions.parse_term(text))
+        if not entries:
+            answered = answer.of(tables, numbers, scenario).figures
+            found += [figure for figure in answered if _quantity_of(figure) not in NAMING]
+        found_entries = {figure.entry for figure in found}
+        for text in entries:
+            if text not in found_entries:
+                message = f"figure: expected a figure that the scenario has, got '{text}'"
+                why = failures.find(tables, scenario).get(1, "")
+                raise ValueError(f"{message}; {why}" if why else message)
+        if not any(_quantity_of(figure) in (LOSS, "success") for figure in found):
             found += reader.read(conditions.parse_term(LOSS))
-    found = list({own.label: own for own in found if own.values}.values())
+    found = list({figure.label: figure for figure in found if figure.values}.values())
     if not found:
         raise ValueError(
             "figure: expected a scenario whose answer has a numeric value; name another figure"
         )
-    main = answer_sentences.lead([own for own in found if own.entry == found[0].entry])
-    return sorted(found, key=lambda own: own is not main)
+    main = answer_sentences.lead([figure for figure in found if figure.entry == found[0].entry])
+    return sorted(found, key=lambda figure: figure is not main)
 
 
 def of_plans(plans: Sequence[Plan], figures: Sequence[Figure]) -> list[list[Reading]]:
-    """Each figure of each finished plan."""
+    """Return, for each finished plan, a reading of each figure."""
     wholes = [_whole(plan) for plan in plans]
-    singles = [_Runs(own.point, (folder,)) for own in wholes for folder in own.folders]
+    distinct = {whole.folders: whole for whole in wholes}
+    for whole in wholes:
+        for run in whole.folders:
+            distinct[(run,)] = _Runs(whole.point, (run,))
+
     read: dict[tuple[Path, ...], list[Reading]] = {}
-    for batch in _batches(list({own.folders: own for own in (*wholes, *singles)}.values())):
+    for batch in _batches(list(distinct.values())):
         with tempfile.TemporaryDirectory(prefix="iot-ledger-") as folder:
-            read.update(
-                zip((own.folders for own in batch), _read(_merged(batch, Path(folder)), figures))
-            )
-    return [
-        [
-            reading._replace(runs=[read[(folder,)][place].value for folder in own.folders])
-            for place, reading in enumerate(read[own.folders])
-        ]
-        for own in wholes
-    ]
+            tables = _merged(batch, Path(folder))
+            for runs, readings in zip(batch, _read(tables, figures)):
+                read[runs.folders] = readings
+
+    by_plan = []
+    for whole in wholes:
+        readings = []
+        for place, reading in enumerate(read[whole.folders]):
+            values = [read[(run,)][place].value for run in whole.folders]
+            readings.append(reading._replace(runs=values))
+        by_plan.append(readings)
+    return by_plan
+
+
+def _quantity_of(figure: Figure) -> str:
+    return conditions.parse_term(figure.entry).quantity
 
 
 def _whole(plan: Plan) -> _Runs:
     return _Runs(plan.points[0], tuple(Path(task.folder) for task in plan.tasks))
 
 
-def _batches(every: Sequence[_Runs]) -> Iterator[list[_Runs]]:
-    """Those that have the same tables are read together, as points of a sweep. That is several
-    times faster.
+def _batches(groups: Sequence[_Runs]) -> Iterator[list[_Runs]]:
+    """Yield batches of runs that have the same tables.
+
+    A batch is read as the points of one sweep, which is several times faster.
     """
     batches: dict[frozenset[str], list[_Runs]] = {}
     sizes: Counter[frozenset[str]] = Counter()
-    for own in every:
-        paths = [path for folder in own.folders for path in folder.glob("*.csv")]
-        names, size = frozenset(path.name for path in paths), sum(
-            path.stat().st_size for path in paths
-        )
+    for runs in groups:
+        paths = [path for folder in runs.folders for path in folder.glob("*.csv")]
+        names = frozenset(path.name for path in paths)
+        size = sum(path.stat().st_size for path in paths)
         if names in batches and sizes[names] + size > BATCH_BYTES:
             yield batches.pop(names)
             del sizes[names]
-        batches.setdefault(names, []).append(own)
+        batches.setdefault(names, []).append(runs)
         sizes[names] += size
     yield from batches.values()
 
 
 def _merged(batch: Sequence[_Runs], folder: Path) -> Tables:
-    points = [replace(own.point, number=number) for number, own in enumerate(batch, 1)]
+    points = [replace(runs.point, number=number) for number, runs in enumerate(batch, 1)]
     merge.merge_tables(
-        folder, [(point, run) for point, own in zip(points, batch) for run in own.folders]
+        folder, [(point, run) for point, runs in zip(points, batch) for run in runs.folders]
     )
     return Tables(folder, points)
 
 
 def _read(tables: Tables, figures: Sequence[Figure]) -> Iterator[list[Reading]]:
-    """The figures at each point."""
+    """Yield, for each point, a reading of each figure."""
     reader = Reader(gate.Runs(tables, {}), summary.summarise(tables))
-    read = {
-        entry: reader.read(conditions.parse_term(entry)) for entry in {own.entry for own in figures}
-    }
-    found = [
-        next(
-            (
-                own
-                for own in read[figure.entry]
-                if (
-                    own.quantity == figure.quantity
-                    if own.quantity and figure.quantity
-                    else own.subject == figure.subject
-                )
-            ),
-            replace(figure, values={}, unended={}),
-        )
-        for figure in figures
-    ]
-    broken = (
-        failures.find(tables) if any(len(own.values) < len(tables.points) for own in found) else {}
-    )
-    for number in (point.number for point in tables.points):
-        yield [
-            Reading(own.values[number])
-            if number in own.values
-            else Reading(math.nan, missing={**broken, **own.unended}.get(number, "not measured"))
-            for own in found
-        ]
+    entries = {figure.entry for figure in figures}
+    read = {entry: reader.read(conditions.parse_term(entry)) for entry in entries}
+    found = [_counterpart(figure, read[figure.entry]) for figure in figures]
+    has_gaps = any(len(figure.values) < len(tables.points) for figure in found)
+    broken = failures.find(tables) if has_gaps else {}
+    for point in tables.points:
+        readings = []
+        for figure in found:
+            if point.number in figure.values:
+                readings.append(Reading(figure.values[point.number]))
+            else:
+                reasons = {**broken, **figure.unended}
+                why = reasons.get(point.number, "not measured")
+                readings.append(Reading(math.nan, missing=why))
+        yield readings
+
+
+def _counterpart(figure: Figure, candidates: Sequence[Figure]) -> Figure:
+    """Return the candidate that is the same figure of other runs, or else one without values."""
+    for candidate in candidates:
+        if candidate.quantity and figure.quantity:
+            if candidate.quantity == figure.quantity:
+                return candidate
+        elif candidate.subject == figure.subject:
+            return candidate
+    return replace(figure, values={}, unended={})

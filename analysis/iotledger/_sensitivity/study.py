@@ -1,9 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""`sensitivity`: varies each uncertain cost and each main setting in turn, and tells which of them
-move the answer.
-"""
+"""`sensitivity`: varies each uncertain cost and main setting, and tells which move the answer."""
 
 from __future__ import annotations
 
@@ -35,8 +33,8 @@ from .._trust import trust as trusts
 from .._trust.trust import Trust
 from . import effects, files, readings, tornado_plot, variants, wording
 from .catalog import Catalog
-from .effects import MATTERS, NEGLIGIBLE, UNCLEAR, Effect
-from .factors import COST, SETTING
+from .effects import Effect, Verdict
+from .factors import Kind
 from .variants import Variant, Wishes
 from .wording import Findings
 
@@ -44,7 +42,8 @@ THRESHOLD = 0.05  # our choice: `find` resolves a limit to the same share
 # Repetitions. The baseline has FEW first. If its figures then vary by less than the threshold, as
 # many usually tell an effect of that size from chance, because the variants share its random
 # numbers.
-FEW, MANY = 3, 5
+FEW = 3
+MANY = 5
 OF_ENERGY = re.compile(r"(?i)energy|battery|power")  # in the name of a figure
 
 
@@ -55,15 +54,19 @@ class Sensitivity:
     figure: str
     """The main figure, such as `mean latency of create`."""
     value: float
-    """Its value in the baseline, in seconds, bytes, 1/s, joules, watts or days, or as a fraction."""
+    """Its value in the baseline, in seconds, bytes, 1/s, joules, watts or days, or as a
+    fraction."""
     measure: Sequence[str]
-    """The uncertain costs that move the main figure, the strongest first, and then those that move only others."""
+    """The uncertain costs that move the main figure, the strongest first, and then those that move
+    only others."""
     need_not_measure: Sequence[str]
-    """The costs whose effect on the main figure is below the threshold, and that are not shown to move another."""
+    """The costs whose effect on the main figure is below the threshold, and that are not shown to
+    move another."""
     tune: Sequence[str]
     """The settings that move a figure, in the same order as `measure`."""
     unclear: Sequence[str]
-    """The factors whose effect on the main figure could not be told from chance, or could not be run."""
+    """The factors whose effect on the main figure could not be told from chance, or could not be
+    run."""
     repetitions: int
     """The number of runs of each variant."""
     table: pd.DataFrame = field(repr=False)
@@ -85,15 +88,17 @@ class Sensitivity:
         Raises:
             ValueError: The study has no such figure.
         """
-        known = {own.figure.label: own for own in self._findings.tornadoes}
-        if (figure or self.figure) not in known:
-            raise ValueError(
-                f"figure: expected {listed([repr(own) for own in known], 'or')}, got '{figure}'"
-            )
-        return tornado_plot.draw(known[figure or self.figure])
+        known = {tornado.figure.label: tornado for tornado in self._findings.tornadoes}
+        label = figure or self.figure
+        if label not in known:
+            expected = listed([repr(name) for name in known], "or")
+            raise ValueError(f"figure: expected {expected}, got '{figure}'")
+        return tornado_plot.draw(known[label])
 
     def to_dict(self) -> dict[str, Any]:
-        """Returns what `sensitivity --json` prints of the study. A number that is missing is NaN.
+        """Returns what `sensitivity --json` prints of the study.
+
+        A number that is missing is NaN.
         """
         found = self._findings
         return {
@@ -106,10 +111,10 @@ class Sensitivity:
             "repetitions": self.repetitions,
             "point": dict(found.point),
             "modelled": found.is_modelled,
-            **{
-                name: list(getattr(self, name))
-                for name in ("measure", "need_not_measure", "tune", "unclear")
-            },
+            "measure": list(self.measure),
+            "need_not_measure": list(self.need_not_measure),
+            "tune": list(self.tune),
+            "unclear": list(self.unclear),
             "rows": self.table.to_dict("records"),
             "trust": self.trust.to_dict(),
         }
@@ -133,7 +138,8 @@ class Study:
     ):
         """Checks what is asked.
 
-        @param entries the figures, as the key `answer` names them @throws ValueError
+        @param entries the figures, as the key `answer` names them
+        @throws ValueError
         """
         if not 0 < threshold < 1:
             raise ValueError(
@@ -148,27 +154,22 @@ class Study:
         self._is_modelled = (
             not as_written and tree_of(self._baseline).get("crypto", {}).get("execution") == "real"
         )
-        if (
-            self._is_modelled
-        ):  # as in `find`: it takes the same simulated time, and half of the CPU time
+        if self._is_modelled:
+            # As in `find`: it takes the same simulated time, and half of the CPU time.
             self._baseline.set(CRYPTO, "modelled")
         self._threshold = threshold
-        self._few, self._many = (
-            repetitions or max(own, scenario.repetitions) for own in (FEW, MANY)
-        )
-        tree = tree_of(self._baseline)
-        with_energy = any(map(OF_ENERGY.search, self._entries or conditions.terms_of(tree))) or (
-            not self._entries and any("battery" in host for host in tree["hosts"].values())
-        )
+        self._few = repetitions or max(FEW, scenario.repetitions)
+        self._many = repetitions or max(MANY, scenario.repetitions)
+        with_energy = _depends_on_energy(self._baseline, self._entries)
         catalog = Catalog(self._baseline)
         try:
             self._ranges = variants.choose(catalog, wishes, with_defaults, with_energy)
         except ValueError as error:
             raise ValueError(f"vary: {str(error).removeprefix('Scenario.set: ')}") from None
-        varied = {own.factor.name for own in self._ranges}
-        self._lossless = [key for key in catalog.lossless() if key not in varied] * (
-            with_defaults or not wishes
-        )
+        self._lossless: list[str] = []
+        if with_defaults or not wishes:
+            varied = {factor_range.factor.name for factor_range in self._ranges}
+            self._lossless = [key for key in catalog.lossless() if key not in varied]
 
     def run(
         self,
@@ -179,9 +180,9 @@ class Study:
     ) -> Sensitivity:
         """Makes the runs that are not in a folder yet, and writes the study's files there.
 
-        @throws FileExistsError if the folder has other results, ValueError if the scenario has no
-            such figure,
-                SweepError if a run of the baseline fails, SweepInterrupted
+        @throws FileExistsError if the folder has other results
+        @throws ValueError if the scenario has no such figure
+        @throws SweepError if a run of the baseline fails; SweepInterrupted
         """
         with sweeps.locked(out), SERVERS.kept():
             if (out / "scenario.yaml").exists() or (out / "manifest.json").exists():
@@ -195,29 +196,25 @@ class Study:
             figures = readings.choose(pilot, self._entries)
             repetitions = self._repetitions(pilot, figures, say)
             baseline = _plan(self._baseline, pilot.out, repetitions)
-            plans = {
-                own.name: _plan(own.scenario, out / files.RUNS / own.name, repetitions)
-                for own in made
-                if own.scenario
-            }
+            plans = {}
+            for variant in made:
+                if variant.scenario:
+                    folder = out / files.RUNS / variant.name
+                    plans[variant.name] = _plan(variant.scenario, folder, repetitions)
             failed = {}
             try:
                 _make_runs([baseline, *plans.values()], jobs, progress())
             except sweeps.SweepError as error:
-                failed = {
-                    Path(own.task.folder).parents[1]: own.error for own in reversed(error.failures)
-                }
+                for failure in reversed(error.failures):  # the first error of a plan is kept
+                    failed[Path(failure.task.folder).parents[1]] = failure.error
                 if baseline.out in failed:
                     raise
             tables = sweeps.execute(baseline)  # its runs are there: this makes the report
-            tornadoes = self._judge(
-                figures,
-                baseline,
-                [
-                    (own, plans.get(own.name), failed.get(out / files.RUNS / own.name, ""))
-                    for own in made
-                ],
-            )
+            ran = [
+                (variant, plans.get(variant.name), failed.get(out / files.RUNS / variant.name, ""))
+                for variant in made
+            ]
+            tornadoes = self._judge(figures, baseline, ran)
             findings = Findings(
                 tornadoes,
                 self._threshold,
@@ -230,43 +227,37 @@ class Study:
             return self._conclude(findings, trusts.of(tables), out)
 
     def _announce(self, made: Sequence[Variant], say: Callable[[str], None]) -> None:
-        count = sum(own.scenario is not None for own in made)
-        span = sorted({self._few, self._many})
-        totals = [(count + 1) * own for own in span]
         lines = terminal.labeled("sweep:", wording.tell_point(self._point)) if self._point else []
-        for kind in wording.KINDS:
-            if names := [own.factor.name for own in self._ranges if own.factor.kind == kind]:
-                lines += terminal.labeled(f"{kind}s:", ", ".join(names))
-        say(
-            "\n".join(
-                [
-                    *lines,
-                    *terminal.labeled(
-                        "runs:",
-                        (
-                            f"{' or '.join(map(str, totals))}: the baseline and {count} {noun(count, 'variants')}, with "
-                            f"{' or '.join(map(str, span))} {noun(span[-1], 'repetitions')} each"
-                            + f". The baseline's first {self._few} runs decide which."
-                            * (len(span) > 1)
-                        ),
-                    ),
-                ]
-            )
+        factors = [factor_range.factor for factor_range in self._ranges]
+        for kind in Kind:
+            if names := [factor.name for factor in factors if factor.kind is kind]:
+                lines += terminal.labeled(f"{kind.value}s:", ", ".join(names))
+
+        count = sum(variant.scenario is not None for variant in made)
+        choices = sorted({self._few, self._many})
+        totals = " or ".join(str((count + 1) * repetitions) for repetitions in choices)
+        runs = (
+            f"{totals}: the baseline and {count} {noun(count, 'variants')}, with "
+            f"{' or '.join(map(str, choices))} {noun(choices[-1], 'repetitions')} each"
         )
+        if len(choices) > 1:
+            runs += f". The baseline's first {self._few} runs decide which."
+        lines += terminal.labeled("runs:", runs)
+        say("\n".join(lines))
 
     def _repetitions(
         self, pilot: sweeps.Plan, figures: Sequence[Figure], say: Callable[[str], None]
     ) -> int:
-        """A main figure that is a count or a share is never steady: a few runs say little about
-        rare events.
+        """Return the number of runs per variant, from how much the baseline's first runs vary.
+
+        A main figure that is a count or a share is never steady: a few runs say little about rare
+        events.
         """
         if self._few == self._many:
             return self._few
+        pilot_readings = readings.of_plans([pilot], figures)[0]
         spreads = {
-            figure.label: math.inf
-            if math.isnan(sum(own.runs))
-            else (max(own.runs) - min(own.runs)) / abs(own.value or 1.0)
-            for figure, own in zip(figures, readings.of_plans([pilot], figures)[0])
+            figure.label: _spread(reading) for figure, reading in zip(figures, pilot_readings)
         }
         label = max(spreads, key=spreads.__getitem__)
         if math.isinf(spreads[label]):
@@ -286,10 +277,12 @@ class Study:
         baseline: sweeps.Plan,
         ran: Sequence[tuple[Variant, sweeps.Plan | None, str]],
     ) -> list[effects.Tornado]:
-        """@param ran each variant with its plan, unless it is refused, and the error of a run that
-        failed
+        """Return a tornado for each figure that the baseline has.
+
+        @param ran each variant with its plan, unless it is refused, and the error of a run that
+            failed
         """
-        finished = {own.name: plan for own, plan, error in ran if plan and not error}
+        finished = {variant.name: plan for variant, plan, error in ran if plan and not error}
         bases, *others = readings.of_plans([baseline, *finished.values()], figures)
         read = dict(zip(finished, others))
         tornadoes = []
@@ -297,49 +290,61 @@ class Study:
             if math.isnan(base.value):
                 continue
             least = effects.smallest_change(figure, base.value, self._threshold)
-            tornadoes.append(
-                effects.rank(
-                    figure,
-                    base,
-                    least,
-                    [
-                        effects.judge(own, base, read[own.name][place], least, figure.unit != "1")
-                        if own.name in read
-                        else Effect(
-                            own,
-                            effects.FAILED if plan else effects.REFUSED,
-                            note=error or own.refusal,
-                        )
-                        for own, plan, error in ran
-                    ],
-                )
-            )
+            is_amount = figure.unit != "1"
+            judged = []
+            for variant, plan, error in ran:
+                if variant.name in read:
+                    reading = read[variant.name][place]
+                    judged.append(effects.judge(variant, base, reading, least, is_amount))
+                else:
+                    verdict = Verdict.FAILED if plan else Verdict.REFUSED
+                    judged.append(Effect(variant, verdict, note=error or variant.refusal))
+            tornadoes.append(effects.rank(figure, base, least, judged))
         if not tornadoes or tornadoes[0].figure is not figures[0]:
             raise ValueError(
-                f"figure: expected a figure that the baseline has in its runs, got '{figures[0].label}'"
+                "figure: expected a figure that the baseline has in its runs, "
+                f"got '{figures[0].label}'"
             )
         return tornadoes
 
     def _conclude(self, findings: Findings, trust: Trust, out: Path) -> Sensitivity:
-        baseline, main = Result(out / files.BASELINE), findings.main
+        baseline = Result(out / files.BASELINE)
+        main = findings.main
         files.write(out, findings, self._baseline.name, self._baseline.to_yaml(), trust)
-        measure, tune = (
-            [*findings.names(kind, MATTERS), *findings.elsewhere(kind)] for kind in (COST, SETTING)
-        )
+
+        def mattering(kind: Kind) -> list[str]:
+            return [*findings.names(kind, Verdict.MATTERS), *findings.elsewhere(kind)]
+
+        unclear = [finding for finding in main.findings if finding.verdict is Verdict.UNCLEAR]
         return Sensitivity(
-            main.figure.label,
-            main.value,
-            measure,
-            findings.names(COST, NEGLIGIBLE),
-            tune,
-            [own.range.factor.name for own in main.findings if own.verdict == UNCLEAR],
-            findings.repetitions,
-            files.table_of(findings),
-            baseline,
-            trust,
-            "\n".join([*findings.lines(), *terminal.trust_lines(trust)]),
-            findings,
+            figure=main.figure.label,
+            value=main.value,
+            measure=mattering(Kind.COST),
+            need_not_measure=findings.names(Kind.COST, Verdict.NEGLIGIBLE),
+            tune=mattering(Kind.SETTING),
+            unclear=[finding.range.factor.name for finding in unclear],
+            repetitions=findings.repetitions,
+            table=files.table_of(findings),
+            baseline=baseline,
+            trust=trust,
+            text="\n".join([*findings.lines(), *terminal.trust_lines(trust)]),
+            _findings=findings,
         )
+
+
+def _depends_on_energy(scenario: Scenario, entries: Sequence[str]) -> bool:
+    """Return whether a figure depends on energy. @param entries none: the scenario's answer"""
+    tree = tree_of(scenario)
+    if any(map(OF_ENERGY.search, entries or conditions.terms_of(tree))):
+        return True
+    return not entries and any("battery" in host for host in tree["hosts"].values())
+
+
+def _spread(reading: readings.Reading) -> float:
+    """Return the range of the runs as a share of the value; infinite if a run has no value."""
+    if math.isnan(sum(reading.runs)):
+        return math.inf
+    return (max(reading.runs) - min(reading.runs)) / abs(reading.value or 1.0)
 
 
 def _check_entry(text: str, scenario: Scenario) -> str:
@@ -365,8 +370,11 @@ def _plan(scenario: Scenario, out: Path, repetitions: int) -> sweeps.Plan:
 
 
 def _make_runs(plans: Sequence[sweeps.Plan], jobs: int | None, progress: Progress | None) -> None:
-    """Runs of another scenario are replaced. Further repetitions of the same one stay. @throws as
-    `make_runs` does
+    """Make the runs that the plans' folders do not have yet.
+
+    Runs of another scenario are replaced. Further repetitions of the same one stay.
+
+    @throws as `make_runs` does
     """
     with contextlib.ExitStack() as locks:
         waiting = []
@@ -406,20 +414,22 @@ def sensitivity(
     and does not end the study.
 
     Args:
-        scenario: A `Scenario`, a file, or a dict with the structure of a scenario file. Of a sweep, the first point is
-            used.
-        figure: One or more figures, as in the key `answer`, such as `p95 latency` or `loss`. The first is the main
-            one. Default: the figures of the scenario's answer.
-        vary: The keys to vary instead of the default factors, abbreviated as in `find`. A dict gives each key one or
-            two values, or None for half and double: `{"link.delay": ("1ms", "20ms"), "BatchTimeout": None}`.
+        scenario: A `Scenario`, a file, or a dict with the structure of a scenario file. Of a sweep,
+            the first point is used.
+        figure: One or more figures, as in the key `answer`, such as `p95 latency` or `loss`. The
+            first is the main one. Default: the figures of the scenario's answer.
+        vary: The keys to vary instead of the default factors, abbreviated as in `find`. A dict
+            gives each key one or two values, or None for half and double:
+            `{"link.delay": ("1ms", "20ms"), "BatchTimeout": None}`.
         with_defaults: Whether to vary the default factors in addition to those of `vary`.
-        repetitions: Number of runs per variant. Default: 3 if the baseline's runs agree closely, and otherwise 5, but
-            at least the scenario's `sweep.repetitions`.
+        repetitions: Number of runs per variant. Default: 3 if the baseline's runs agree closely,
+            and otherwise 5, but at least the scenario's `sweep.repetitions`.
         threshold: The smallest relative change of a figure that matters.
-        as_written: Whether to keep `crypto.execution: real`. By default it becomes `modelled`, which is faster and
-            takes the same simulated time.
+        as_written: Whether to keep `crypto.execution: real`. By default it becomes `modelled`,
+            which is faster and takes the same simulated time.
         jobs: Number of parallel processes. Default: one per core.
-        out: Folder for sensitivity.csv, .png and .html, and the runs. A repeated call reuses the finished runs in it.
+        out: Folder for sensitivity.csv, .png and .html, and the runs. A repeated call reuses the
+            finished runs in it.
         devices: As in `run`.
         progress: Whether to print the factors and the number of runs, and to show the progress.
 
@@ -451,16 +461,13 @@ def sensitivity(
 def _wishes(vary: str | Iterable[str] | Mapping[str, Any] | None) -> Wishes:
     if not isinstance(vary, Mapping):
         return variants.read_wishes([vary] if isinstance(vary, str) else vary or ())
-    return {
-        key: [
-            own if isinstance(own, str) else yaml_text(own)
-            for own in (
-                []
-                if values is None
-                else values
-                if isinstance(values, Iterable) and not isinstance(values, (str, Mapping))
-                else [values]
-            )
-        ]
-        for key, values in vary.items()
-    }
+    return {key: _texts_of(values) for key, values in vary.items()}
+
+
+def _texts_of(values: Any) -> list[str]:
+    """Return None, one value or several values as a list of YAML texts."""
+    if values is None:
+        return []
+    if isinstance(values, (str, Mapping)) or not isinstance(values, Iterable):
+        values = [values]
+    return [value if isinstance(value, str) else yaml_text(value) for value in values]

@@ -1,9 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The tornado plot, for print and for the page: a bar from the baseline's value to that of each
-variant.
-"""
+"""The tornado plot, for print and for the page: a bar from the baseline to each variant."""
 
 from __future__ import annotations
 
@@ -14,26 +12,25 @@ from .._base.text import scale_of, shortened
 from .._figures import panels, report_figures
 from .._figures.figures import plain
 from .._figures.report_figures import AXIS, literal
-from .effects import MATTERS, Effect, Finding, Tornado
-from .variants import HIGH, LOW
+from .effects import Effect, Finding, Tornado, Verdict
+from .variants import Side
 from .wording import KINDS, MOST_LETTERS, tell_change, tell_value
 
-COLOURS = {LOW: "#0072B2", HIGH: "#D55E00"}
-LEGEND = [(f"{side} value", colour) for side, colour in COLOURS.items()]
-PALE, GRAY = (
-    0.35,
-    "#7F7F7F",
-)  # the opacity of a bar that is not shown to matter, and the color of guides
-OFFSETS = {LOW: -0.2, HIGH: 0.2}  # from the middle of a row
+COLOURS = {Side.LOW: "#0072B2", Side.HIGH: "#D55E00"}
+LEGEND = [(f"{side.value} value", colour) for side, colour in COLOURS.items()]
+PALE = 0.35  # the opacity of a bar that is not shown to matter
+GRAY = "#7F7F7F"  # the color of guides
+OFFSETS = {Side.LOW: -0.2, Side.HIGH: 0.2}  # from the middle of a row
 BAR = 0.38  # of a row's height
 WIDE = 20.0  # the ratio of the largest value to the smallest, from which the axis is logarithmic
 ROOM = 0.3  # for the labels of bars, on each side, as a share of the values' span
-WIDTH, ROW, MARGINS = (
-    7.0,
-    0.27,
-    0.55,
-)  # [in]: of the figure, of a row, and of what stands around each panel
-NOTE = "Pale bars are negligible or within chance. Changes inside the gray band are below the threshold."
+WIDTH = 7.0  # [in] of the figure
+ROW = 0.27  # [in] the height of a row
+MARGINS = 0.55  # [in] the height of what stands around each panel
+NOTE = (
+    "Pale bars are negligible or within chance. "
+    "Changes inside the gray band are below the threshold."
+)
 
 
 class _Bar(NamedTuple):
@@ -49,24 +46,18 @@ class _Axis:
     """The horizontal axis, which the costs and the settings share."""
 
     def __init__(self, tornado: Tornado):
-        self._tornado, figure = tornado, tornado.figure
-        values = [
-            tornado.value,
-            *(
-                own.value
-                for finding in tornado.findings
-                for own in finding.effects
-                if not math.isnan(own.value)
-            ),
-        ]
+        self._tornado = tornado
+        figure = tornado.figure
+        values = [tornado.value]
+        for finding in tornado.findings:
+            values += [effect.value for effect in finding.effects if not math.isnan(effect.value)]
         self._factor, unit = scale_of(tornado.value or max(values), figure.unit, figure.is_share)
-        self.title = figure.label + f" [{unit}]" * bool(unit)
+        self.title = f"{figure.label} [{unit}]" if unit else figure.label
         self.is_log = 0 < WIDE * min(values) < max(values)
         self.middle = tornado.value / self._factor
         self.band = [(tornado.value + sign * tornado.least) / self._factor for sign in (-1, 1)]
-        shown = [own / self._factor for own in values] + [
-            own for own in self.band if own > 0 or not self.is_log
-        ]
+        shown = [value / self._factor for value in values]
+        shown += [edge for edge in self.band if edge > 0 or not self.is_log]
         least, most = min(shown), max(shown)
         if self.is_log:
             self.ends = [least / (most / least) ** ROOM, most * (most / least) ** ROOM]
@@ -75,36 +66,32 @@ class _Axis:
             self.ends = [least - ROOM * span, most + ROOM * span]
 
     def bars(self, findings: Sequence[Finding]) -> Iterator[_Bar]:
-        """An interval is cut off where the labels begin."""
-        first, last = self.ends
-        inset = (last / first) ** (ROOM / 2) if self.is_log else (last - first) * ROOM / 2
-        first, last = (
-            (first * inset, last / inset) if self.is_log else (first + inset, last - inset)
-        )
+        """Yield a bar for each variant. Its interval is cut off where the labels begin."""
+        first, last = self._inner_ends()
         for row, finding in enumerate(findings):
-            for own in finding.effects:
-                value, place = (
-                    shortened(own.variant.value, MOST_LETTERS),
-                    row + OFFSETS[own.variant.side],
-                )
-                if math.isnan(own.value):
-                    yield _Bar(
-                        own, place, self.middle, self.middle, self.middle, f"{value}: {own.verdict}"
-                    )
+            for effect in finding.effects:
+                label = shortened(effect.variant.value, MOST_LETTERS)
+                place = row + OFFSETS[effect.variant.side]
+                if math.isnan(effect.value):
+                    end = low = high = self.middle
+                    label += f": {effect.verdict.value}"
                 else:
-                    end, half = (
-                        own.value / self._factor,
-                        own.ci95 / self._factor if own.ci95 > 0 else 0.0,
-                    )
-                    yield _Bar(
-                        own,
-                        place,
-                        end,
-                        min(max(end - half, first), end),
-                        max(min(end + half, last), end),
-                        value
-                        + f": {tell_change(self._tornado, own, False)}" * (own.verdict == MATTERS),
-                    )
+                    end = effect.value / self._factor
+                    half = effect.ci95 / self._factor if effect.ci95 > 0 else 0.0
+                    low = min(max(end - half, first), end)
+                    high = max(min(end + half, last), end)
+                    if effect.verdict is Verdict.MATTERS:
+                        label += f": {tell_change(self._tornado, effect, False)}"
+                yield _Bar(effect, place, end, low, high, label)
+
+    def _inner_ends(self) -> tuple[float, float]:
+        """Return the ends of the axis without the room that is kept for labels."""
+        first, last = self.ends
+        if self.is_log:
+            inset = (last / first) ** (ROOM / 2)
+            return first * inset, last / inset
+        inset = (last - first) * ROOM / 2
+        return first + inset, last - inset
 
 
 def draw(tornado: Tornado) -> Any:
@@ -114,18 +101,19 @@ def draw(tornado: Tornado) -> Any:
 
     from .._figures import chart_drawing
 
-    axis, kinds = _Axis(tornado), {kind: own for kind in KINDS if (own := tornado.of_kind(kind))}
+    axis = _Axis(tornado)
+    kinds = tornado.by_kind()
     with matplotlib.rc_context(chart_drawing.STYLE):
         figure = chart_drawing.blank(
             WIDTH, MARGINS * (len(kinds) + 1) + ROW * len(tornado.findings)
         )
-        every = figure.subplots(
+        subplots = figure.subplots(
             len(kinds),
             squeeze=False,
             sharex=True,
-            gridspec_kw={"height_ratios": [len(own) for own in kinds.values()]},
+            gridspec_kw={"height_ratios": [len(findings) for findings in kinds.values()]},
         )[:, 0]
-        for axes, (kind, findings) in zip(every, kinds.items()):
+        for axes, (kind, findings) in zip(subplots, kinds.items()):
             for bar in axis.bars(findings):
                 axes.barh(
                     bar.place,
@@ -141,7 +129,7 @@ def draw(tornado: Tornado) -> Any:
                 axes.annotate(
                     plain(bar.label),
                     (bar.low if is_left else bar.high, bar.place),
-                    (3 - 6 * is_left, 0),
+                    (-3 if is_left else 3, 0),
                     textcoords="offset points",
                     ha="right" if is_left else "left",
                     va="center",
@@ -151,7 +139,8 @@ def draw(tornado: Tornado) -> Any:
                 )
             axes.axvspan(*axis.band, color="#eeeeee", lw=0, zorder=0)
             axes.axvline(axis.middle, color="#222222", lw=0.8)
-            axes.set_yticks(range(len(findings)), [plain(_name(own)) for own in findings])
+            names = [plain(_name(finding)) for finding in findings]
+            axes.set_yticks(range(len(findings)), names)
             axes.set(
                 ylim=(len(findings) - 0.5, -0.5),
                 xscale="log" if axis.is_log else "linear",
@@ -159,19 +148,20 @@ def draw(tornado: Tornado) -> Any:
             )
             axes.set_title(KINDS[kind].capitalize(), loc="left")
             axes.yaxis.grid(False)
-        is_count = axis.middle >= 0 and all(own.end >= 0 for own in axis.bars(tornado.findings))
-        every[-1].xaxis.set_major_formatter(
-            ticker.FuncFormatter(  # the room for labels has no impossible ticks
-                lambda value, _: ""
-                if (value < 0 and is_count) or (tornado.figure.is_share and value > 100)
-                else f"{value:,.6g}"
-            )
-        )
-        every[-1].xaxis.set_minor_formatter(ticker.NullFormatter())
-        every[-1].set_xlabel(
+        is_count = axis.middle >= 0 and all(bar.end >= 0 for bar in axis.bars(tornado.findings))
+
+        def tick_label(value: float, _: int) -> str:
+            # The room for labels has no impossible ticks.
+            if (value < 0 and is_count) or (tornado.figure.is_share and value > 100):
+                return ""
+            return f"{value:,.6g}"
+
+        subplots[-1].xaxis.set_major_formatter(ticker.FuncFormatter(tick_label))
+        subplots[-1].xaxis.set_minor_formatter(ticker.NullFormatter())
+        subplots[-1].set_xlabel(
             plain(f"{axis.title}; the baseline has {tell_value(tornado, tornado.value)}")
         )
-        every[0].legend(
+        subplots[0].legend(
             handles=[
                 *(patches.Patch(color=colour, label=label) for label, colour in LEGEND),
                 patches.Patch(color=GRAY, alpha=PALE, lw=0, label="negligible or unclear"),
@@ -191,19 +181,16 @@ def draw(tornado: Tornado) -> Any:
 def for_page(
     tornado: Tornado, findings: Sequence[Finding], heading: str = ""
 ) -> report_figures.Figure:
-    """Some factors as the JSON that plotly.js takes. Without a heading, it is small, and its labels
-    are short.
+    """Return the plot of some factors as the JSON that plotly.js takes.
+
+    Without a heading, it is small, and its labels are short.
     """
-    axis, data = _Axis(tornado), []
+    axis = _Axis(tornado)
+    data = []
     for (name, colour), side in zip(LEGEND, COLOURS):
-        bars = [own for own in axis.bars(findings) if own.effect.variant.side == side]
-        places = [own.place for own in bars]
-        labels = [
-            own.label
-            if heading or math.isnan(own.effect.value)
-            else shortened(own.effect.variant.value, MOST_LETTERS)
-            for own in bars
-        ]
+        bars = [bar for bar in axis.bars(findings) if bar.effect.variant.side is side]
+        places = [bar.place for bar in bars]
+        labels = [bar.label if heading else _short_label(bar) for bar in bars]
         data.append(
             {
                 "type": "bar",
@@ -212,8 +199,8 @@ def for_page(
                 "y": places,
                 "width": BAR,
                 "base": axis.middle,
-                "x": [own.end - axis.middle for own in bars],
-                "marker": {"color": colour, "opacity": [_opacity(own) for own in bars]},
+                "x": [bar.end - axis.middle for bar in bars],
+                "marker": {"color": colour, "opacity": [_opacity(bar) for bar in bars]},
                 "hoverinfo": "skip",
             }
         )
@@ -223,7 +210,7 @@ def for_page(
                 "mode": "lines",
                 "legendgroup": name,
                 "hoverinfo": "skip",
-                "x": [end for own in bars for end in (own.low, own.high, None)],
+                "x": [end for bar in bars for end in (bar.low, bar.high, None)],
                 "y": [place for place in places for _ in range(3)],
                 "line": {"color": GRAY, "width": 1.2},
             }
@@ -235,28 +222,27 @@ def for_page(
                 "legendgroup": name,
                 "y": places,
                 "cliponaxis": False,
-                "x": [own.low if own.end < axis.middle else own.high for own in bars],
-                "text": [f" {literal(own)} " for own in labels],
+                "x": [bar.low if bar.end < axis.middle else bar.high for bar in bars],
+                "text": [f" {literal(label)} " for label in labels],
                 "textfont": {"size": 11},
                 "textposition": [
-                    "middle left" if own.end < axis.middle else "middle right" for own in bars
+                    "middle left" if bar.end < axis.middle else "middle right" for bar in bars
                 ],
                 "hovertext": [
                     literal(
-                        f"{own.effect.variant.factor.name} {own.effect.variant.value}: "
-                        f"{tell_change(tornado, own.effect)}"
+                        f"{bar.effect.variant.factor.name} {bar.effect.variant.value}: "
+                        f"{tell_change(tornado, bar.effect)}"
                     )
-                    for own in bars
+                    for bar in bars
                 ],
                 "hoverinfo": "text",
             }
         )
     line = {"yref": "paper", "y0": 0, "y1": 1}
-    scale = (
-        {**panels.plain_scale(axis.ends), "range": [math.log10(own) for own in axis.ends]}
-        if axis.is_log
-        else {"range": axis.ends}
-    )
+    if axis.is_log:
+        scale = {**panels.plain_scale(axis.ends), "range": [math.log10(end) for end in axis.ends]}
+    else:
+        scale = {"range": axis.ends}
     return {
         "data": data,
         "layout": {
@@ -288,7 +274,7 @@ def for_page(
                 "tickmode": "array",
                 "tickvals": list(range(len(findings))),
                 "showgrid": False,
-                "ticktext": [literal(_name(own)) for own in findings],
+                "ticktext": [literal(_name(finding)) for finding in findings],
                 "tickfont": {"size": 11},
                 "range": [len(findings) - 0.5, -0.5],
             },
@@ -296,12 +282,17 @@ def for_page(
     }
 
 
+def _short_label(bar: _Bar) -> str:
+    if math.isnan(bar.effect.value):
+        return bar.label
+    return shortened(bar.effect.variant.value, MOST_LETTERS)
+
+
 def _name(finding: Finding) -> str:
     factor = finding.range.factor
-    return shortened(
-        factor.name, 2 * MOST_LETTERS
-    ) + f" ({shortened(factor.value, MOST_LETTERS)})" * bool(factor.value)
+    name = shortened(factor.name, 2 * MOST_LETTERS)
+    return f"{name} ({shortened(factor.value, MOST_LETTERS)})" if factor.value else name
 
 
 def _opacity(bar: _Bar) -> float:
-    return 1.0 if bar.effect.verdict == MATTERS else PALE
+    return 1.0 if bar.effect.verdict is Verdict.MATTERS else PALE

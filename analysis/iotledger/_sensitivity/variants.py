@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import enum
 import json
 import math
 from dataclasses import dataclass
@@ -17,36 +18,42 @@ from .._results import merge
 from .._runs import key_places
 from .._runs.scenario import Scenario
 from .catalog import Catalog
-from .factors import COST, Factor
+from .factors import Factor, Kind
 
-LOW, HIGH = "low", "high"
+
+class Side(enum.Enum):
+    """An end of a factor's range."""
+
+    LOW = "low"
+    HIGH = "high"
+
+
 # Our choice. Most of the shipped energy figures are within a factor of two of published
 # measurements (doc/radio-and-energy.rst). One range for all factors makes their effects comparable.
-TIMES = {LOW: 0.5, HIGH: 2.0}
+TIMES = {Side.LOW: 0.5, Side.HIGH: 2.0}
 GIVEN = "given"
 OF_COSTS = "half and double, the default for an uncertain cost"
 OF_SETTINGS = "half and double, the default for a setting"
 LIMITED = ", within the values that the key allows"
 
-Wishes = Mapping[
-    str, Sequence[str]
-]  # the values of each factor that a user names; none: the default range
+# The values of each factor that a user names. A factor without values gets the default range.
+Wishes = Mapping[str, Sequence[str]]
 
 
 class Range(NamedTuple):
     """The values that a factor takes."""
 
     factor: Factor
-    values: Mapping[str, str]  # by side
+    values: Mapping[Side, str]
     why: str
 
 
 @dataclass(frozen=True)
 class Variant:
-    """One of these values."""
+    """The baseline with one factor at one end of its range."""
 
     range: Range
-    side: str
+    side: Side
     name: str  # of its folder
     settings: Mapping[str, str]  # that --set takes
     scenario: Scenario | None  # None: it refuses the value
@@ -54,12 +61,12 @@ class Variant:
 
     @property
     def factor(self) -> Factor:
-        """That is varied."""
+        """The factor that is varied."""
         return self.range.factor
 
     @property
     def value(self) -> str:
-        """Of the factor."""
+        """The factor's value in this variant."""
         return self.range.values[self.side]
 
 
@@ -67,8 +74,8 @@ def read_wishes(texts: Iterable[str]) -> Wishes:
     """Reads `KEY`, `KEY=VALUE` or `KEY=LOW,HIGH` each. @throws ValueError"""
     found = {}
     for text in texts:
-        key, equals, rest = (own.strip() for own in text.partition("="))
-        values = [own.strip() for own in rest.split(",")] if equals else []
+        key, equals, rest = (part.strip() for part in text.partition("="))
+        values = [part.strip() for part in rest.split(",")] if equals else []
         if not key or not all(values) or len(values) > len(TIMES):
             raise ValueError(f"vary: expected KEY, KEY=VALUE or KEY=LOW,HIGH, got '{text}'")
         found[key] = values
@@ -78,29 +85,37 @@ def read_wishes(texts: Iterable[str]) -> Wishes:
 def choose(catalog: Catalog, wishes: Wishes, with_defaults: bool, with_energy: bool) -> list[Range]:
     """The ranges of the factors that a user names, or of the default ones. @throws ValueError"""
     defaults = catalog.defaults(with_energy)
-    ranges = {own.name: _default_range(own) for own in defaults if with_defaults or not wishes}
+    ranges = {}
+    if with_defaults or not wishes:
+        ranges = {factor.name: _default_range(factor) for factor in defaults}
     for written, values in wishes.items():
         factor = catalog.named(written, values, defaults)
-        ranges[factor.name] = own = (
-            _given_range(factor, values) if values else _default_range(factor)
-        )
-        if not own.values:
+        wished = _given_range(factor, values) if values else _default_range(factor)
+        if not wished.values:
             raise ValueError(
-                f"{factor.name}: expected values to try, as in {written}=LOW,HIGH, because half and "
-                f"double of {factor.value} are no other values"
+                f"{factor.name}: expected values to try, as in {written}=LOW,HIGH, because half "
+                f"and double of {factor.value} are no other values"
             )
-    return sorted((own for own in ranges.values() if own.values), key=lambda own: own.factor.kind)
+        ranges[factor.name] = wished
+    chosen = [factor_range for factor_range in ranges.values() if factor_range.values]
+    return sorted(chosen, key=lambda factor_range: factor_range.factor.kind.value)
 
 
 def _default_range(factor: Factor) -> Range:
     scaled = factor.scaled or (lambda _: factor.value)
-    values = {side: text for side, times in TIMES.items() if (text := scaled(times)) != scaled(1.0)}
-    why = OF_COSTS if factor.kind == COST else OF_SETTINGS
+    values = {}
+    for side, times in TIMES.items():
+        text = scaled(times)
+        if text != scaled(1.0):
+            values[side] = text
+    why = OF_COSTS if factor.kind is Kind.COST else OF_SETTINGS
     is_exact = all(
         math.isclose(number(scaled(times)), times * number(factor.value))
         for times in TIMES.values()
     )
-    return Range(factor, values, why + LIMITED * (not is_exact))
+    if not is_exact:
+        why += LIMITED
+    return Range(factor, values, why)
 
 
 def _given_range(factor: Factor, values: Sequence[str]) -> Range:
@@ -111,20 +126,20 @@ def _given_range(factor: Factor, values: Sequence[str]) -> Range:
     if all(number(text) or not text.strip("0s") for text in values):
         values = sorted(values, key=number)
     if len(values) == 1:
-        return Range(
-            factor, {LOW if number(values[0]) < number(factor.value) else HIGH: values[0]}, GIVEN
-        )
+        side = Side.LOW if number(values[0]) < number(factor.value) else Side.HIGH
+        return Range(factor, {side: values[0]}, GIVEN)
     return Range(factor, dict(zip(TIMES, values)), GIVEN)
 
 
 def make(baseline: Scenario, ranges: Sequence[Range], profiles: Path) -> list[Variant]:
     """The variant of each value. @param profiles the folder for edited profiles"""
     found: dict[str, Variant] = {}
-    for own in ranges:
-        for side, value in own.values.items():
-            name = file_name(f"{own.factor.name}={value}").lstrip(".")
-            name += f"-{len(found)}" * (name in found)
-            settings, profile = own.factor.change(value)
+    for factor_range in ranges:
+        for side, value in factor_range.values.items():
+            name = file_name(f"{factor_range.factor.name}={value}").lstrip(".")
+            if name in found:
+                name += f"-{len(found)}"
+            settings, profile = factor_range.factor.change(value)
             if profile:
                 path = (profiles / f"{name}.yaml").absolute()
                 profiles.mkdir(exist_ok=True)
@@ -134,9 +149,8 @@ def make(baseline: Scenario, ranges: Sequence[Range], profiles: Path) -> list[Va
             try:
                 for key, text in settings.items():
                     key_places.set_key(scenario.core, key, text, "vary")
-                found[name] = Variant(own, side, name, settings, scenario.at_point({}))
+                found[name] = Variant(factor_range, side, name, settings, scenario.at_point({}))
             except ValueError as error:
-                found[name] = Variant(
-                    own, side, name, settings, None, str(error).removeprefix("vary: ")
-                )
+                refusal = str(error).removeprefix("vary: ")
+                found[name] = Variant(factor_range, side, name, settings, None, refusal)
     return list(found.values())

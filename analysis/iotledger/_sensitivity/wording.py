@@ -12,26 +12,16 @@ from typing import Iterator, Mapping, Sequence
 from .._base.text import amount, digits, listed, noun, percent, scale_of, shortened
 from .._figures.report_page import Fact, Table
 from .._results import terminal
-from .effects import (
-    FAILED,
-    MATTERS,
-    NEGLIGIBLE,
-    NO_VALUE,
-    REFUSED,
-    UNCLEAR,
-    Effect,
-    Finding,
-    Tornado,
-)
-from .factors import COST, SETTING
+from .effects import Effect, Finding, Tornado, Verdict
+from .factors import Kind
 from .variants import GIVEN, LIMITED, Range
 
-KINDS = {COST: "uncertain costs", SETTING: "settings"}
+KINDS = {Kind.COST: "uncertain costs", Kind.SETTING: "settings"}
 MOST_LETTERS = 24  # of a value
 MOST_NOTE = 200  # letters of the reason why a variant has no value
 INTERACTIONS = (
-    "Each factor was varied alone, which misses interactions: a factor that is negligible here can matter "
-    "once another one changes, or at a higher load."
+    "Each factor was varied alone, which misses interactions: a factor that is negligible here "
+    "can matter once another one changes, or at a higher load."
 )
 
 
@@ -49,154 +39,142 @@ class Findings:
 
     @property
     def main(self) -> Tornado:
-        """Of the main figure."""
+        """The tornado of the main figure."""
         return self.tornadoes[0]
 
     @property
     def question(self) -> str:
-        """That the study answers."""
+        """The question that the study answers."""
         return f"What does the {self.main.figure.wording} depend on?"
 
     @property
     def sentences(self) -> list[str]:
         """The baseline's value, and the cost and the setting that move it most."""
-        main, said = self.main, []
-        for kind, nouns in KINDS.items():
-            if matter := main.of_kind(kind, MATTERS):
-                own = matter[0].largest
-                said.append(
-                    f"Of the {nouns}, {own.variant.factor.name} moves it most: with "
-                    f"{_clip(own.variant.value)}, it "
-                    + (
-                        "has no value."
-                        if own.verdict == NO_VALUE
-                        else f"is {tell_value(main, own.value)}."
-                    )
-                )
-            elif main.of_kind(kind):
-                said.append(
-                    f"The runs cannot tell whether any of the {nouns} moves it."
-                    if main.of_kind(kind, UNCLEAR)
-                    else f"None of the {nouns} moves it{self._by}."
-                )
-        return [
-            *[f"Nothing succeeded in the baseline: {self.broken}."] * bool(self.broken),
-            f"The {main.figure.label} is {tell_value(main, main.value)}.",
-            *said,
-        ]
+        main = self.main
+        sentences = []
+        if self.broken:
+            sentences.append(f"Nothing succeeded in the baseline: {self.broken}.")
+        sentences.append(f"The {main.figure.label} is {tell_value(main, main.value)}.")
+        sentences += [self._tell_strongest(kind) for kind in main.by_kind()]
+        return sentences
 
-    @property
-    def _by(self) -> str:
-        return f" by {percent(self.threshold)} or more" * bool(self.main.least)
+    def _tell_strongest(self, kind: Kind) -> str:
+        """Return a sentence on the factor of a kind that moves the main figure most."""
+        main = self.main
+        nouns = KINDS[kind]
+        if mattering := main.of_kind(kind, Verdict.MATTERS):
+            effect = mattering[0].largest
+            if effect.verdict is Verdict.NO_VALUE:
+                outcome = "has no value"
+            else:
+                outcome = f"is {tell_value(main, effect.value)}"
+            return (
+                f"Of the {nouns}, {effect.variant.factor.name} moves it most: with "
+                f"{_clip(effect.variant.value)}, it {outcome}."
+            )
+        if main.of_kind(kind, Verdict.UNCLEAR):
+            return f"The runs cannot tell whether any of the {nouns} moves it."
+        if main.least:
+            return f"None of the {nouns} moves it by {percent(self.threshold)} or more."
+        return f"None of the {nouns} moves it."
 
-    def elsewhere(self, kind: str) -> dict[str, tuple[Tornado, Effect]]:
-        """The factors that matter only for other figures, each with the first of these."""
+    def elsewhere(self, kind: Kind) -> dict[str, tuple[Tornado, Effect]]:
+        """Return the factors that matter only for other figures, each with the first of these."""
         found: dict[str, tuple[Tornado, Effect]] = {}
         for tornado in self.tornadoes:
-            for own in tornado.of_kind(kind, MATTERS):
-                found.setdefault(own.range.factor.name, (tornado, own.largest))
-        return {name: own for name, own in found.items() if own[0] is not self.main}
+            for finding in tornado.of_kind(kind, Verdict.MATTERS):
+                found.setdefault(finding.range.factor.name, (tornado, finding.largest))
+        return {
+            name: (tornado, effect)
+            for name, (tornado, effect) in found.items()
+            if tornado is not self.main
+        }
 
-    def names(self, kind: str, verdict: str) -> list[str]:
-        """The factors with a verdict on the main figure, without those that matter only for other
-        figures.
-        """
+    def names(self, kind: Kind, verdict: Verdict) -> list[str]:
+        """Return the factors with a verdict on the main figure, except those of `elsewhere`."""
         others = self.elsewhere(kind)
-        return [
-            name
-            for own in self.main.of_kind(kind, verdict)
-            if (name := own.range.factor.name) not in others
-        ]
+        names = [finding.range.factor.name for finding in self.main.of_kind(kind, verdict)]
+        return [name for name in names if name not in others]
 
     def advice(self) -> Iterator[Fact]:
-        """What to measure and what not, and which settings matter."""
-        for kind, verb in ((COST, "measure"), (SETTING, "tune")):
-            if not self.main.of_kind(kind):
-                continue
-            matter = [_tell_factor(self.main, own) for own in self.main.of_kind(kind, MATTERS)]
-            others = [
-                f"{name} ({tornado.figure.label}: {_tell_effect(tornado, own)})"
-                for name, (tornado, own) in self.elsewhere(kind).items()
-            ]
-            yield Fact(
-                verb.capitalize(),
-                f"{listed(matter)}."
-                if matter
-                else f"No {kind} is shown to matter for the {self.main.figure.label}.",
-            )
-            if others:
-                yield Fact(verb.capitalize(), f"For other figures: {listed(others)}.")
-            if names := self.names(kind, NEGLIGIBLE):
-                size = (
-                    f"by less than {percent(self.threshold)}"
-                    if self.main.least
-                    else "in none of the runs"
-                )
-                yield Fact(
-                    "Skip",
-                    f"For this figure, you need not {verb} {listed(names, 'or')}. "
-                    f"{'Each' if names[1:] else 'It'} changes the figure {size}.",
-                )
+        """Yield what to measure and what not, and which settings matter."""
+        for kind, verb in ((Kind.COST, "measure"), (Kind.SETTING, "tune")):
+            if self.main.of_kind(kind):
+                yield from self._advice_on(kind, verb)
         yield from self._doubts()
-        for own in (
-            effect for finding in self.main.findings for effect in finding.effects if effect.note
-        ):
-            label = own.verdict if own.verdict in (REFUSED, FAILED) else NO_VALUE
+        for finding in self.main.findings:
+            for effect in finding.effects:
+                if effect.note:
+                    yield _tell_missing(effect)
+
+    def _advice_on(self, kind: Kind, verb: str) -> Iterator[Fact]:
+        main = self.main
+        label = verb.capitalize()
+        mattering = [_tell_factor(main, finding) for finding in main.of_kind(kind, Verdict.MATTERS)]
+        if mattering:
+            yield Fact(label, f"{listed(mattering)}.")
+        else:
+            yield Fact(label, f"No {kind.value} is shown to matter for the {main.figure.label}.")
+        others = [
+            f"{name} ({tornado.figure.label}: {_tell_effect(tornado, effect)})"
+            for name, (tornado, effect) in self.elsewhere(kind).items()
+        ]
+        if others:
+            yield Fact(label, f"For other figures: {listed(others)}.")
+        if names := self.names(kind, Verdict.NEGLIGIBLE):
+            subject = "Each" if len(names) > 1 else "It"
+            size = (
+                f"by less than {percent(self.threshold)}" if main.least else "in none of the runs"
+            )
             yield Fact(
-                label.capitalize(),
-                f"{own.variant.factor.name} {_clip(own.variant.value)}: "
-                f"{shortened(own.note, MOST_NOTE)}",
+                "Skip",
+                f"For this figure, you need not {verb} {listed(names, 'or')}. "
+                f"{subject} changes the figure {size}.",
             )
 
     def _doubts(self) -> Iterator[Fact]:
-        """The factors whose effect chance could hide or explain: on the main figure, and else on
-        another one.
-        """
-        told = {
-            name for kind in KINDS for name in (*self.names(kind, MATTERS), *self.elsewhere(kind))
-        }
-        main, *others = (
-            [
-                own.range.factor.name
-                for own in tornado.findings
-                if own.verdict == UNCLEAR and any(each.verdict == UNCLEAR for each in own.effects)
-            ]
-            for tornado in self.tornadoes
-        )
-        rest = list(
-            dict.fromkeys(name for names in others for name in names if name not in (*main, *told))
-        )
-        if main or rest:
-            yield Fact(
-                "Unclear",
-                " ".join(
-                    [
-                        *[f"{listed(main)}."] * bool(main),
-                        *[f"For other figures: {listed(rest)}."] * bool(rest),
-                        f"With {self.repetitions} {noun(self.repetitions, 'repetitions')}, chance could hide or explain a "
-                        f"change that matters. Try --repetitions {4 * self.repetitions}.",
-                    ]
-                ),
+        """Yield the factors whose effect chance could hide or explain, the main figure's first."""
+        on_main = _unclear_factors(self.main)
+        told = set(on_main)
+        for kind in Kind:
+            told.update(self.names(kind, Verdict.MATTERS), self.elsewhere(kind))
+        on_others = []
+        for tornado in self.tornadoes[1:]:
+            for name in _unclear_factors(tornado):
+                if name not in told:
+                    on_others.append(name)
+                    told.add(name)
+        sentences = []
+        if on_main:
+            sentences.append(f"{listed(on_main)}.")
+        if on_others:
+            sentences.append(f"For other figures: {listed(on_others)}.")
+        if sentences:
+            sentences.append(
+                f"With {self.repetitions} {noun(self.repetitions, 'repetitions')}, chance could "
+                f"hide or explain a change that matters. Try --repetitions {4 * self.repetitions}."
             )
+            yield Fact("Unclear", " ".join(sentences))
 
     def method(self) -> Iterator[Fact]:
         """The ranges and their reasons, and what the study leaves out."""
-        yield Fact("Ranges", tell_ranges([own.range for own in self.main.findings]))
+        yield Fact("Ranges", tell_ranges([finding.range for finding in self.main.findings]))
         if self.point:
             yield Fact("Sweep", tell_point(self.point))
-        yield Fact(
-            "Note",
-            f"Each variant ran {self.repetitions} times, with the same random numbers as the baseline. "
-            "± is the 95 % confidence interval of the change."
-            if self.repetitions > 1
-            else "Each variant ran once, so no change can be told from chance.",
-        )
+        if self.repetitions > 1:
+            yield Fact(
+                "Note",
+                f"Each variant ran {self.repetitions} times, with the same random numbers as the "
+                "baseline. ± is the 95 % confidence interval of the change.",
+            )
+        else:
+            yield Fact("Note", "Each variant ran once, so no change can be told from chance.")
         yield Fact("Note", INTERACTIONS)
         if self.is_modelled:
             yield Fact(
                 "Note",
-                "The runs use crypto.execution=modelled, which is faster and takes the same simulated "
-                "time. --as-written keeps real cryptography.",
+                "The runs use crypto.execution=modelled, which is faster and takes the same "
+                "simulated time. --as-written keeps real cryptography.",
             )
         if self.lossless:
             yield Fact(
@@ -212,41 +190,46 @@ class Findings:
             *terminal.labeled("", " ".join(self.sentences)),
             "",
         ]
-        for kind in KINDS:
-            lines += (
-                [*terminal.table_lines(table_of(self.main, kind)), ""]
-                if self.main.of_kind(kind)
-                else []
-            )
-        before = ""
+        for kind in self.main.by_kind():
+            lines += terminal.table_lines(table_of(self.main, kind))
+            lines.append("")
+        previous = ""
         for label, text, _ in (*self.advice(), *self.method()):
-            lines += terminal.labeled(
-                " " if label == before != "Note" else f"{label.lower()}:", text
-            )
-            before = label
+            is_continued = label == previous and label != "Note"
+            lines += terminal.labeled(" " if is_continued else f"{label.lower()}:", text)
+            previous = label
         return lines
 
 
 def tell_point(point: Mapping[str, str]) -> str:
     """Which point of a sweep is the baseline."""
     values = listed([f"{key} {_clip(text)}" for key, text in point.items()])
-    return f"The baseline is the sweep's first point, with {values}. --set {next(iter(point))}=VALUE selects another."
+    first_key = next(iter(point))
+    return (
+        f"The baseline is the sweep's first point, with {values}. "
+        f"--set {first_key}=VALUE selects another."
+    )
 
 
 def tell_ranges(ranges: Sequence[Range]) -> str:
     """Why the factors have their values."""
-    given = [own.factor.name for own in ranges if own.why == GIVEN]
-    limited = [own.factor.name for own in ranges if own.why.endswith(LIMITED)]
+    given = [factor_range.factor.name for factor_range in ranges if factor_range.why == GIVEN]
+    limited = [
+        factor_range.factor.name for factor_range in ranges if factor_range.why.endswith(LIMITED)
+    ]
     if len(given) == len(ranges):
         return "The values are those that you gave."
-    return " ".join(
-        [
-            *[f"You gave the values of {listed(given)}."] * bool(given),
-            f"Each {'other ' * bool(given)}factor is halved and doubled. That is a default, not a measured uncertainty.",
-            *[f"For {listed(limited)}, the nearest allowed values are used."] * bool(limited),
-            "--vary KEY=LOW,HIGH sets a range that you know.",
-        ]
-    )
+    sentences = []
+    if given:
+        sentences.append(f"You gave the values of {listed(given)}.")
+        sentences.append("Each other factor is halved and doubled.")
+    else:
+        sentences.append("Each factor is halved and doubled.")
+    sentences.append("That is a default, not a measured uncertainty.")
+    if limited:
+        sentences.append(f"For {listed(limited)}, the nearest allowed values are used.")
+    sentences.append("--vary KEY=LOW,HIGH sets a range that you know.")
+    return " ".join(sentences)
 
 
 def tell_value(tornado: Tornado, value: float) -> str:
@@ -257,25 +240,25 @@ def tell_value(tornado: Tornado, value: float) -> str:
 def tell_change(tornado: Tornado, effect: Effect, with_interval: bool = True) -> str:
     """`+12.3 ± 0.4 %`. A share changes by percentage points, and a figure of 0 by an amount."""
     if math.isnan(effect.change):
-        return effect.verdict
+        return effect.verdict.value
     half = effect.ci95 if with_interval and effect.ci95 > 0 else 0.0
     if tornado.figure.is_share or not tornado.value:
-        factor, unit = (
-            (0.01, "points")
-            if tornado.figure.is_share
-            else scale_of(effect.change, tornado.figure.unit)
-        )
-        return f"{'+' * (effect.change > 0)}{digits(effect.change / factor, half / factor)} {unit}".strip()
-    change, half = (round(100 * own / abs(tornado.value), 1) for own in (effect.change, half))
-    places = int(abs(change) < 100)
-    return (
-        (f"{change:+,.{places}f}" if change else "0.0")
-        + f" ± {half:,.{places}f}" * bool(round(half, places))
-        + " %"
-    )
+        if tornado.figure.is_share:
+            factor, unit = 0.01, "points"
+        else:
+            factor, unit = scale_of(effect.change, tornado.figure.unit)
+        sign = "+" if effect.change > 0 else ""
+        return f"{sign}{digits(effect.change / factor, half / factor)} {unit}".strip()
+    change_percent = round(100 * effect.change / abs(tornado.value), 1)
+    half_percent = round(100 * half / abs(tornado.value), 1)
+    places = 1 if abs(change_percent) < 100 else 0
+    text = f"{change_percent:+,.{places}f}" if change_percent else "0.0"
+    if round(half_percent, places):
+        text += f" ± {half_percent:,.{places}f}"
+    return f"{text} %"
 
 
-def table_of(tornado: Tornado, kind: str, is_full: bool = False) -> Table:
+def table_of(tornado: Tornado, kind: Kind, is_full: bool = False) -> Table:
     """A row for each variant of the costs or of the settings.
 
     @param is_full whether it has room for all reasons
@@ -283,37 +266,48 @@ def table_of(tornado: Tornado, kind: str, is_full: bool = False) -> Table:
     rows = []
     for finding in tornado.of_kind(kind):
         factor = finding.range.factor
-        for own in finding.effects:
-            is_first, has_value = own is finding.effects[0], not math.isnan(own.value)
-            texts = [
-                factor.name,
-                *[factor.meaning, finding.range.why] * is_full,
-                _clip(factor.value),
-            ]
-            rows.append(
-                [
-                    *(text * is_first for text in texts),
-                    _clip(own.variant.value),
-                    own.verdict,
-                    tell_value(tornado, own.value) if has_value else "",
-                    tell_change(tornado, own) if has_value else "",
-                ]
-            )
-    head = [
-        KINDS[kind],
-        *["meaning", "range"] * is_full,
-        "from",
-        "to",
-        "verdict",
-        tornado.figure.measure,
-        "change",
-    ]
+        details = [factor.meaning, finding.range.why] if is_full else []
+        factor_cells = [factor.name, *details, _clip(factor.value)]
+        for effect in finding.effects:
+            row = [*factor_cells, _clip(effect.variant.value), effect.verdict.value]
+            if math.isnan(effect.value):
+                row += ["", ""]
+            else:
+                row += [tell_value(tornado, effect.value), tell_change(tornado, effect)]
+            rows.append(row)
+            factor_cells = [""] * len(factor_cells)  # only a factor's first row names it
+    head = [KINDS[kind]]
+    if is_full:
+        head += ["meaning", "range"]
+    head += ["from", "to", "verdict", tornado.figure.measure, "change"]
     return Table(head, rows, len(head) - 2)
+
+
+def _unclear_factors(tornado: Tornado) -> list[str]:
+    """Return the factors that are unclear because of chance, not only because they did not run."""
+    return [
+        finding.range.factor.name
+        for finding in tornado.findings
+        if finding.verdict is Verdict.UNCLEAR
+        and any(effect.verdict is Verdict.UNCLEAR for effect in finding.effects)
+    ]
+
+
+def _tell_missing(effect: Effect) -> Fact:
+    """Return why a variant has no value in some or all of its runs."""
+    has_run = effect.verdict not in (Verdict.REFUSED, Verdict.FAILED)
+    verdict = Verdict.NO_VALUE if has_run else effect.verdict
+    variant = effect.variant
+    return Fact(
+        verdict.value.capitalize(),
+        f"{variant.factor.name} {_clip(variant.value)}: {shortened(effect.note, MOST_NOTE)}",
+    )
 
 
 def _tell_factor(tornado: Tornado, finding: Finding) -> str:
     factor = finding.range.factor
-    return f"{factor.name} ({factor.meaning and f'{factor.meaning}: '}{_tell_effect(tornado, finding.largest)})"
+    meaning = f"{factor.meaning}: " if factor.meaning else ""
+    return f"{factor.name} ({meaning}{_tell_effect(tornado, finding.largest)})"
 
 
 def _tell_effect(tornado: Tornado, effect: Effect) -> str:

@@ -25,12 +25,14 @@ class CriticalPath:
     Attributes:
         id: The row's id, such as `transactions:17`.
         latency_s: The total latency, which is the sum of the spans' durations.
-        spans: A data frame with one row per span (a step of the path), in time order. Its columns are `start_s` (from
-            the start of the run), `duration_s`, `kind` (computation, disk, transmission, propagation, queue,
-            retransmission or timer), `name`, `node` and `subject`. Network spans also have `peer` (the receiver),
-            `link` (the link's owner) and `bytes`.
-        faults: A data frame of the faults and leader elections during the operation, with the columns `name`, `node`,
-            `start_s` and `end_s`. `end_s` is missing if the fault did not end.
+        spans: A data frame with one row per span (a step of the path), in time order. Its columns
+            are `start_s` (from the start of the run), `duration_s`, `kind` (computation, disk,
+            transmission, propagation, queue, retransmission or timer), `name`, `node` and
+            `subject`. Network spans also have `peer` (the receiver), `link` (the link's owner) and
+            `bytes`.
+        faults: A data frame of the faults and leader elections during the operation, with the
+            columns `name`, `node`, `start_s` and `end_s`. `end_s` is missing if the fault did not
+            end.
     """
 
     def __init__(self, story: Story):
@@ -43,7 +45,7 @@ class CriticalPath:
                 (
                     span.begin / 1e9,
                     span.duration / 1e9,
-                    span.kind,
+                    span.kind.value,
                     span.name,
                     span.node,
                     span.subject,
@@ -122,22 +124,23 @@ def trace(
 
     Args:
         result: A `Result` or its folder, which is not modified.
-        id: The row as TABLE:NUMBER; `transactions:17` is `result.transactions.loc[17]`. By default it is the
-            slowest row that succeeded.
+        id: The row as TABLE:NUMBER; `transactions:17` is `result.transactions.loc[17]`. By default
+            it is the slowest row that succeeded.
         table: Take the slowest row of this result table only. Default: all tables.
         point: Take the slowest row of this sweep point only.
         run: Take the slowest row of this repetition only.
-        scenario: The scenario that was run. Pass it only if it contains functions or classes defined in your script,
-            because these are not saved with the result.
+        scenario: The scenario that was run. Pass it only if it contains functions or classes
+            defined in your script, because these are not saved with the result.
 
     Raises:
         FileNotFoundError: The folder has no result.
-        ValueError: There is no such row, the row has no latency, the repeated run does not reproduce it, or too many
-            simulation events occur during the operation to trace it.
+        ValueError: There is no such row, the row has no latency, the repeated run does not
+            reproduce it, or too many simulation events occur during the operation to trace it.
     """
     if id is not None and (table, point, run) != (None, None, None):
         raise ValueError(
-            "expected either the id of a row, or a table, point or run from which to take the slowest row"
+            "expected either the id of a row, or a table, point or run from which to take the "
+            "slowest row"
         )
     result = result if isinstance(result, Result) else Result(result)
     tables = result._tables()

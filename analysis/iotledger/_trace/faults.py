@@ -1,9 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The faults that were in effect during an operation, from the events of its run and from its
-scenario.
-"""
+"""The faults in effect during an operation, from the events of its run and from its scenario."""
 
 from __future__ import annotations
 
@@ -35,7 +33,8 @@ UNENDED = ("alter-data", "replay-token")  # they last, but no event tells their 
 # Attacks on key verification from nodes of their own, as in Fault::HasAttacker. No event tells
 # their begin.
 OF_ATTACKERS = ("flood", "replay", "revoked-certificate", "sybil")
-LOST, RESTORED = "connection-lost", "connection-restored"
+LOST = "connection-lost"
+RESTORED = "connection-restored"
 ELECTED = "leader-elected"  # no fault, but often what the operation waited for
 
 
@@ -51,47 +50,41 @@ class Fault(NamedTuple):
 def met_by(
     tables: Tables, row: Row, nodes: Collection[str], planned: Sequence[Mapping[str, Any]]
 ) -> list[Fault]:
-    """Those on the path first. A fault that is over counts while a node of the path is still
-    disconnected.
+    """Return the faults that an operation met, those on its path first.
+
+    A fault that is over counts while a node of the path is still disconnected.
 
     @param nodes of the path
     @param planned the scenario's `faults`, resolved
     """
     found = list(_of_attackers(planned))
     origin = 0  # from which the times of the faults of nodes count
-    lasting: dict[
-        tuple[str, str], int
-    ] = {}  # places in `found`, by the event that ends it and the node
+    # Places in `found`, by the event that ends the fault and the node.
+    lasting: dict[tuple[str, str], int] = {}
     lost: dict[str, int] = {}
-    names = {*FAULTS, *ENDED_BY.values(), LOST, RESTORED, ELECTED, LOAD_BEGAN}
-    for rows in tables.pieces("events", ["time_s", "node", "event"]) if "events" in tables else ():
-        own = rows[
-            (rows["point"] == row.point) & (rows["run"] == row.run) & rows["event"].isin(names)
-        ]
-        for time, node, event in zip(map(nanoseconds, own["time_s"]), own["node"], own["event"]):
-            if (event, node) in lasting:
-                place = lasting.pop((event, node))
-                found[place] = found[place]._replace(end=time)
-            elif event == LOST and node in nodes and time <= row.begin:
-                lost.setdefault(node, time)
-            elif event == RESTORED and time <= row.begin:
-                lost.pop(node, None)
-            elif event in ENDED_BY and (ENDED_BY[event], node) not in lasting:
-                lasting[ENDED_BY[event], node] = len(found)
-                found.append(Fault(event, node, time, None))
-            elif event == LOAD_BEGAN:
-                origin = time
-            elif event in UNENDED:
-                ends = [
-                    _time(own, "until")
-                    for own in planned
-                    if own["type"] == event and origin + _time(own, "at") == time
-                ]
-                found.append(
-                    Fault(event, node, time, origin + max(ends) if ends and all(ends) else None)
-                )
-            elif event == ELECTED or event in FAULTS and event not in ENDED_BY:
-                found.append(Fault(event, node, time, time))
+    for time, node, event in _events_of(tables, row):
+        if (event, node) in lasting:
+            place = lasting.pop((event, node))
+            found[place] = found[place]._replace(end=time)
+        elif event == LOST and node in nodes and time <= row.begin:
+            lost.setdefault(node, time)
+        elif event == RESTORED and time <= row.begin:
+            lost.pop(node, None)
+        elif event in ENDED_BY and (ENDED_BY[event], node) not in lasting:
+            lasting[ENDED_BY[event], node] = len(found)
+            found.append(Fault(event, node, time, None))
+        elif event == LOAD_BEGAN:
+            origin = time
+        elif event in UNENDED:
+            ends = [
+                _time(fault, "until")
+                for fault in planned
+                if fault["type"] == event and origin + _time(fault, "at") == time
+            ]
+            end = origin + max(ends) if ends and all(ends) else None
+            found.append(Fault(event, node, time, end))
+        elif event == ELECTED or (event in FAULTS and event not in ENDED_BY):
+            found.append(Fault(event, node, time, time))
     since = min(lost.values(), default=row.begin)
     met = [
         fault
@@ -101,14 +94,27 @@ def met_by(
     return sorted(met, key=lambda fault: (fault.node not in nodes, fault.begin))
 
 
+def _events_of(tables: Tables, row: Row) -> Iterator[tuple[int, str, str]]:
+    """Yield the time [ns], node and name of each event of a row's run that bears on faults."""
+    if "events" not in tables:
+        return
+    names = {*FAULTS, *ENDED_BY.values(), LOST, RESTORED, ELECTED, LOAD_BEGAN}
+    for rows in tables.pieces("events", ["time_s", "node", "event"]):
+        is_of_run = (rows["point"] == row.point) & (rows["run"] == row.run)
+        events = rows[is_of_run & rows["event"].isin(names)]
+        yield from zip(map(nanoseconds, events["time_s"]), events["node"], events["event"])
+
+
 def _of_attackers(planned: Sequence[Mapping[str, Any]]) -> Iterator[Fault]:
-    attacks = [own for own in planned if own["type"] in OF_ATTACKERS and not own.get("node")]
-    for number, own in enumerate(attacks, 1):
-        begin = _time(own, "at")
-        end = begin if own["type"] == "revoked-certificate" else _time(own, "until") or None
-        yield Fault(own["type"], f"attacker{number}", begin, end)
+    attacks = [
+        fault for fault in planned if fault["type"] in OF_ATTACKERS and not fault.get("node")
+    ]
+    for number, fault in enumerate(attacks, 1):
+        begin = _time(fault, "at")
+        end = begin if fault["type"] == "revoked-certificate" else _time(fault, "until") or None
+        yield Fault(fault["type"], f"attacker{number}", begin, end)
 
 
 def _time(fault: Mapping[str, Any], field: str) -> int:
-    """[ns]; 0 if it is not set"""
+    """Return a time of a planned fault [ns]; 0 if it is not set."""
     return round(1e9 * (_core.seconds(str(fault.get(field, ""))) or 0))

@@ -10,40 +10,55 @@ from typing import Iterator
 
 from .._base.text import scale_for
 from .._store.whole import step_width
+from .spans import Kind
 from .story import MOST_FAULTS, Story
 from .waterfall import describe, duration, lines_of, share, totals
 
 # The palette of Okabe and Ito, which readers with a colour vision deficiency can tell apart.
 COLOURS = {
-    "computation": "#0072B2",
-    "disk": "#CC79A7",
-    "transmission": "#009E73",
-    "propagation": "#56B4E9",
-    "queue": "#E69F00",
-    "retransmission": "#D55E00",
-    "timer": "#8A949E",
+    Kind.COMPUTATION: "#0072B2",
+    Kind.DISK: "#CC79A7",
+    Kind.TRANSMISSION: "#009E73",
+    Kind.PROPAGATION: "#56B4E9",
+    Kind.QUEUE: "#E69F00",
+    Kind.RETRANSMISSION: "#D55E00",
+    Kind.TIMER: "#8A949E",
 }
-INK, SOFT, PALE, STRIPE, BAD = "#24313f", "#5b6875", "#d5dbe1", "#f4f6f8", "#b3261e"
+INK = "#24313f"  # of text
+SOFT = "#5b6875"  # of secondary text
+PALE = "#d5dbe1"  # of grid lines
+STRIPE = "#f4f6f8"  # behind every other line
+BAD = "#b3261e"  # of faults
 MOST_LINES = 32
-WIDTH, MARGIN, HEADING, TOP, LINE = 1000, 16, 64, 122, 20  # [px]
-WHAT, TOOK, LEFT, RIGHT = 190, 560, 572, 972  # [px] where the columns begin, or a number ends
+WIDTH = 1000  # [px]
+MARGIN = 16  # [px]
+HEADING = 64  # [px] the height of the heading
+TOP = 122  # [px] where the first line begins
+LINE = 20  # [px] the height of a line
+WHAT = 190  # [px] where the column `what` begins
+TOOK = 560  # [px] where a duration ends
+LEFT = 572  # [px] where the bars begin
+RIGHT = 972  # [px] where they end
 LETTER = 6.4  # [px] that a letter takes, on average
 
 
 def svg_of(story: Story, has_heading: bool = True) -> str:
-    """The whole file. @param has_heading false where a page has it"""
-    lines, faults = lines_of(story.spans, MOST_LINES), story.faults[:MOST_FAULTS]
+    """Return the SVG file. @param has_heading false where a page has it"""
+    lines = lines_of(story.spans, MOST_LINES)
+    faults = story.faults[:MOST_FAULTS]
     bottom = TOP + LINE * (len(lines) + len(faults))
 
     def x(time: int) -> float:
         return LEFT + (RIGHT - LEFT) * min(max((time - story.row.begin) / story.latency, 0), 1)
 
-    parts = [
-        _text(MARGIN, 26, story.heading, 110, "font-size='16' font-weight='bold'"),
-        _text(MARGIN, 45, story.origin, 150, f"fill='{SOFT}'"),
-        _text(MARGIN, 63, story.verdict, 150),
-    ]
-    parts = [*(parts if has_heading else []), *_legend(story)]
+    parts = []
+    if has_heading:
+        parts += [
+            _text(MARGIN, 26, story.heading, 110, "font-size='16' font-weight='bold'"),
+            _text(MARGIN, 45, story.origin, 150, f"fill='{SOFT}'"),
+            _text(MARGIN, 63, story.verdict, 150),
+        ]
+    parts += _legend(story)
     parts += [
         _box(MARGIN / 2, TOP + LINE * place, WIDTH - MARGIN, LINE, STRIPE)
         for place in range(0, len(lines) + len(faults), 2)
@@ -51,26 +66,22 @@ def svg_of(story: Story, has_heading: bool = True) -> str:
     parts += _axis(story.latency, bottom)
     for place, line in enumerate(lines):
         y = TOP + LINE * place
+        main_kind, _ = totals(line.spans, lambda span: span.kind)[0]
         parts += [
             _text(MARGIN, y + 14, line.place, 27),
             _text(WHAT, y + 14, line.text, 53),
             _text(TOOK, y + 14, duration(line.duration), 12, "text-anchor='end'"),
-            _box(x(line.begin), y + 4, 1.5, LINE - 8, COLOURS[totals(line.spans, "kind")[0][0]]),
+            _box(x(line.begin), y + 4, 1.5, LINE - 8, COLOURS[main_kind]),
         ]
-        parts += [
-            _box(
-                x(span.begin),
-                y + 4,
-                x(span.end) - x(span.begin),
-                LINE - 8,
-                COLOURS[span.kind],
-                f"{span.place}: {span.name}, {duration(span.duration)}",
-            )
-            for span in line.spans
-            if x(span.end) - x(span.begin) >= 0.01
-        ]
+        for span in line.spans:
+            left = x(span.begin)
+            width = x(span.end) - left
+            if width >= 0.01:
+                tooltip = f"{span.place}: {span.name}, {duration(span.duration)}"
+                parts.append(_box(left, y + 4, width, LINE - 8, COLOURS[span.kind], tooltip))
     for place, fault in enumerate(faults, len(lines)):
-        y, end = TOP + LINE * place, story.row.end if fault.end is None else fault.end
+        y = TOP + LINE * place
+        end = story.row.end if fault.end is None else fault.end
         parts.append(_text(MARGIN, y + 14, describe(fault, story.row.begin), 85, f"fill='{BAD}'"))
         if end >= story.row.begin:
             parts.append(
@@ -80,8 +91,9 @@ def svg_of(story: Story, has_heading: bool = True) -> str:
     height = bottom + MARGIN - top
     return "\n".join(
         [
-            f"<svg xmlns='http://www.w3.org/2000/svg' width='{WIDTH}' height='{height}' role='img' "
-            f"viewBox='0 {top} {WIDTH} {height}' font-family='Helvetica, Arial, sans-serif' font-size='12' fill='{INK}'>",
+            f"<svg xmlns='http://www.w3.org/2000/svg' width='{WIDTH}' height='{height}' "
+            f"role='img' viewBox='0 {top} {WIDTH} {height}' "
+            f"font-family='Helvetica, Arial, sans-serif' font-size='12' fill='{INK}'>",
             f"<title>{_escape(story.heading)}</title>",
             _box(0, top, WIDTH, height, "#ffffff"),
             *parts,
@@ -93,8 +105,8 @@ def svg_of(story: Story, has_heading: bool = True) -> str:
 
 def _legend(story: Story) -> Iterator[str]:
     left: float = MARGIN
-    for kind, time in totals(story.spans, "kind"):
-        label = f"{kind} {share(time, story.latency)}"
+    for kind, time in totals(story.spans, lambda span: span.kind):
+        label = f"{kind.value} {share(time, story.latency)}"
         yield _box(left, 77, 10, 10, COLOURS[kind]) + _text(left + 14, 86, label, 30)
         left += 30 + LETTER * len(label)
 
@@ -107,7 +119,8 @@ def _axis(latency: int, bottom: int) -> Iterator[str]:
     ):
         yield _text(left, TOP - 7, head, 10, f"font-weight='bold' text-anchor='{anchor}'")
     seconds = latency / 1e9
-    step, (factor, unit) = step_width(seconds, 6), scale_for(seconds, "s")
+    step = step_width(seconds, 6)
+    factor, unit = scale_for(seconds, "s")
     for number in range(int(seconds / step + 1e-9) + 1):
         left_of_tick = LEFT + (RIGHT - LEFT) * number * step / seconds
         label = f"{number * step / factor:.6g} {unit}" if number else "0"
@@ -116,22 +129,18 @@ def _axis(latency: int, bottom: int) -> Iterator[str]:
 
 
 def _escape(text: str) -> str:
-    """XML has no way to write control characters."""
+    """Escape a text, with spaces for control characters, which XML has no way to write."""
     return html.escape("".join(letter if letter.isprintable() else " " for letter in text))
 
 
 def _text(x: float, y: float, text: str, most: int, attributes: str = "") -> str:
-    """@param most letters; the whole of a longer text is its tooltip"""
-    shown = (
-        _escape(text)
-        if len(text) <= most
-        else f"{_escape(text[:most - 1])}…<title>{_escape(text)}</title>"
-    )
+    """Return a text element. @param most letters; the whole of a longer text is its tooltip"""
+    shown = _escape(text)
+    if len(text) > most:
+        shown = f"{_escape(text[:most - 1])}…<title>{shown}</title>"
     return f"<text x='{x:.1f}' y='{y:g}' {attributes}>{shown}</text>"
 
 
 def _box(x: float, y: float, width: float, height: float, colour: str, tooltip: str = "") -> str:
-    return (
-        f"<rect x='{x:.2f}' y='{y:g}' width='{width:.2f}' height='{height:g}' fill='{colour}'"
-        + (f"><title>{_escape(tooltip)}</title></rect>" if tooltip else "/>")
-    )
+    tag = f"<rect x='{x:.2f}' y='{y:g}' width='{width:.2f}' height='{height:g}' fill='{colour}'"
+    return f"{tag}><title>{_escape(tooltip)}</title></rect>" if tooltip else f"{tag}/>"

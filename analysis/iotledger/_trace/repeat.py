@@ -1,9 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Repeats the run of a row with the simulator's causes recorded, and checks that the row comes
-about again.
-"""
+"""Repeats the run of a row with its causes recorded, and checks that the row is reproduced."""
 
 from __future__ import annotations
 
@@ -24,7 +22,9 @@ from .._subjects.tables import Tables
 from .rows import Row
 from .spans import Step
 
-MOST_STEPS = 25_000_000  # of the graph of causes, in all nodes, while the operation lasts; it bounds the memory
+# The most steps in the graph of causes, in all nodes, while the operation lasts. It bounds the
+# memory.
+MOST_STEPS = 25_000_000
 
 
 def steps_of(row: Row, folder: Path, scenario: Scenario) -> list[Step]:
@@ -44,13 +44,12 @@ def steps_of(row: Row, folder: Path, scenario: Scenario) -> list[Step]:
                 continue
             if row.is_in(Tables(Path(name))):
                 return steps
+    reason = doubt or (
+        "a profile or a plug-in has changed, a plug-in is not deterministic, or a script changed "
+        "the run while it was running"
+    )
     raise ValueError(
-        f"{folder}: expected the repeated run to reproduce {row.id}, but it does not: "
-        + (
-            doubt
-            or "a profile or a plug-in has changed, a plug-in is not deterministic, or a script changed the run "
-            "while it was running"
-        )
+        f"{folder}: expected the repeated run to reproduce {row.id}, but it does not: {reason}"
     )
 
 
@@ -61,9 +60,8 @@ def run_of(result: Result, row: Row, script: ScenarioLike | None) -> tuple[Path,
     for point in result.manifest.get("points", ()):
         if point["point"] == row.point:
             folder = folder / point["folder"] / f"run{row.run}"
-    if folder != result.folder.absolute() or re.fullmatch(
-        r"\d{4}.*/run\d+", "/".join(folder.parts[-2:])
-    ):
+    is_of_sweep = folder != result.folder.absolute()
+    if is_of_sweep or re.fullmatch(r"\d{4}.*/run\d+", "/".join(folder.parts[-2:])):
         stored = Scenario.load(folder.parent / "scenario.yaml")
     elif given:
         stored = given.at_point({})
@@ -71,7 +69,7 @@ def run_of(result: Result, row: Row, script: ScenarioLike | None) -> tuple[Path,
         origins = result.manifest.get("origins", {})
         text = mentions.replace(
             yaml_text(result.manifest["scenario"]),
-            lambda own: inputs.original_program(own, folder, origins),
+            lambda mention: inputs.original_program(mention, folder, origins),
         )
         stored = Scenario.parse(text, str(folder / manifest.NAME))
     return folder, Scenario(stored.core, given.objects if given else None)
@@ -80,17 +78,14 @@ def run_of(result: Result, row: Row, script: ScenarioLike | None) -> tuple[Path,
 def _repeat(scenario: Scenario, row: Row, folder: Path, is_whole: bool) -> list[Step]:
     session = Session(scenario.core, row.run, folder, Traces().arguments(), scenario.objects)
     try:
-        with open(os.devnull, "w", encoding="utf-8") as nowhere, contextlib.redirect_stdout(
-            nowhere
-        ):
+        with open(os.devnull, "w", encoding="utf-8") as sink, contextlib.redirect_stdout(sink):
             steps: list[Step] | None = session.follow(
                 row.begin, row.end, row.source, row.target, *row.marks, MOST_STEPS
             )
             if steps is None:
                 raise ValueError(
-                    f"{row.id}: expected at most {MOST_STEPS:,} steps in all nodes during the operation, "
-                    "got "
-                    "more; trace a shorter operation, or a run with less traffic"
+                    f"{row.id}: expected at most {MOST_STEPS:,} steps in all nodes during the "
+                    "operation, got more; trace a shorter operation, or a run with less traffic"
                 )
             while is_whole and session.advance():
                 pass
@@ -101,9 +96,7 @@ def _repeat(scenario: Scenario, row: Row, folder: Path, is_whole: bool) -> list[
 
 
 def _doubt(folder: Path, scenario: Scenario) -> str:
-    """A reason to expect that the run in a folder is not reproduced, and the cure; empty if none is
-    known.
-    """
+    """Return why the run in a folder may not be reproduced, and the remedy; empty if unknown."""
     facts = manifest.load(folder)
     if "partitions" in facts:
         return (

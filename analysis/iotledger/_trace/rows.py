@@ -1,9 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The row that is to be traced: found by its id or as the slowest, and found again in the repeated
-run.
-"""
+"""The row to trace: found by its id or as the slowest, and found again in the repeated run."""
 
 from __future__ import annotations
 
@@ -42,7 +40,7 @@ class Row:
 
     @property
     def id(self) -> str:
-        """As `--id` takes it."""
+        """The row's id, as `--id` takes it."""
         return row_ids.of(self.activity.name, self.index)
 
     @property
@@ -83,12 +81,12 @@ class Row:
     @property
     def title(self) -> str:
         """`CreateAsset from client1`, `plant/7 from publisher7 to subscriber1`."""
-        what = self._first(
-            ("operation", "topic", "service", "stream")
-        ) or self.activity.nouns.removesuffix("s")
-        return f"{what} from {self.source}" + (
-            f" to {self.target}" if self.target != self.source else ""
-        )
+        what = self._first(("operation", "topic", "service", "stream"))
+        if not what:
+            what = self.activity.nouns.removesuffix("s")
+        if self.target == self.source:
+            return f"{what} from {self.source}"
+        return f"{what} from {self.source} to {self.target}"
 
     def is_in(self, tables: Tables) -> bool:
         """Whether the tables of one run have a row with the same texts and times."""
@@ -102,14 +100,11 @@ class Row:
             rows = rows[rows[self.source_column] == self.source]
             for name in compared:
                 cell = self.cells[name]
-                is_time = (
-                    bool(cell) and described[name][0] != "text"
-                )  # Parquet keeps its value, not its digits
-                rows = rows[
-                    pd.to_numeric(rows[name]).sub(float(cell)).abs() < 5e-10
-                    if is_time
-                    else rows[name] == cell
-                ]
+                if cell and described[name][0] != "text":
+                    # Parquet keeps the value of a time, not its digits.
+                    rows = rows[pd.to_numeric(rows[name]).sub(float(cell)).abs() < 5e-10]
+                else:
+                    rows = rows[rows[name] == cell]
             if len(rows):
                 return True
         return False
@@ -126,7 +121,8 @@ class Row:
 def by_id(tables: Tables, text: str) -> Row:
     """The row of an id. @throws ValueError if there is none, or if it has no latency"""
     name, index = row_ids.parse(text)
-    activity, count = _activity(tables, name), 0
+    activity = _activity(tables, name)
+    count = 0
     columns = [column for column in TABLES[name]["columns"] if column != "run"]
     for rows in tables.pieces(name, columns):
         count += len(rows)
@@ -149,20 +145,21 @@ def by_id(tables: Tables, text: str) -> Row:
 
 
 def slowest(tables: Tables, name: str | None, point: int | None, run: int | None) -> Row:
-    """The slowest row that succeeded, of one table or of all. @throws ValueError if there is none
+    """Return the slowest row that succeeded, of one table or of all.
+
+    @throws ValueError if there is none
     """
-    found, longest = "", 0.0
+    found = ""
+    longest = 0.0
     for activity in [_activity(tables, name)] if name else tables.activities:
         described = TABLES[activity.name]["columns"]
-        words = [
-            column for column in activity.columns or described if described[column][0] == "text"
-        ]
-        numbers = [
-            column for column in activity.columns or described if column not in (*words, "run")
-        ]
+        columns = activity.columns or described
+        words = [column for column in columns if described[column][0] == "text"]
+        numbers = [column for column in columns if column not in (*words, "run")]
         for rows in tables.pieces(activity.name, words, numbers):
             for column, wanted in (("point", point), ("run", run)):
-                rows = rows if wanted is None else rows[rows[column] == wanted]
+                if wanted is not None:
+                    rows = rows[rows[column] == wanted]
             if rows.empty:
                 continue
             rows = activity.prepare(
@@ -170,13 +167,15 @@ def slowest(tables: Tables, name: str | None, point: int | None, run: int | None
             )
             latencies = rows.loc[activity.is_good(rows), "latency_s"]
             if latencies.max() > longest:
-                found, longest = row_ids.of(activity.name, int(latencies.idxmax())), latencies.max()
+                found = row_ids.of(activity.name, int(latencies.idxmax()))
+                longest = latencies.max()
     if not found:
         where = "".join(
             f" in {word} {number}" for word, number in (("point", point), ("run", run)) if number
         )
         raise ValueError(
-            f"{tables.folder}: expected an operation that succeeded and took time{where}, found none"
+            f"{tables.folder}: expected an operation that succeeded and took time{where}, "
+            "found none"
         )
     return by_id(tables, found)
 

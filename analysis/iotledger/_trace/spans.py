@@ -1,26 +1,50 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The spans of a critical path, named for people, from the steps that bindings/python-causes.cc
-returns.
-"""
+"""The named spans of a critical path, from the steps that bindings/python-causes.cc returns."""
 
 from __future__ import annotations
 
+import enum
 import re
 from collections import Counter
 from typing import Any, Iterator, NamedTuple, Sequence
 
-# In the order of CauseObserver::Kind. The marks take no time.
-KINDS = ("computation", "disk", "transmission", "propagation", "queue", "retransmission", "timer")
-MARKS = ("departure", "arrival", "begin", "end", "subject", "join")
+
+class Kind(enum.Enum):
+    """What the time of a span is spent on."""
+
+    COMPUTATION = "computation"
+    DISK = "disk"
+    TRANSMISSION = "transmission"
+    PROPAGATION = "propagation"
+    QUEUE = "queue"
+    RETRANSMISSION = "retransmission"
+    TIMER = "timer"
+
+
+class Mark(enum.Enum):
+    """A step that takes no time."""
+
+    DEPARTURE = "departure"
+    ARRIVAL = "arrival"
+    BEGIN = "begin"
+    END = "end"
+    SUBJECT = "subject"
+    JOIN = "join"
+
+
+# By a step's number: the members above are in the order of CauseObserver::Kind.
+KINDS = tuple(Kind)
+KINDS_AND_MARKS: tuple[Kind | Mark, ...] = (*Kind, *Mark)
+ON_NETWORK = (Kind.TRANSMISSION, Kind.PROPAGATION)
 UNNAMED = {
-    "computation": "computation",
-    "disk": "disk I/O",
-    "transmission": "transmission",
-    "propagation": "propagation",
-    "queue": "wait for other work",
-    "timer": "timer",
+    Kind.COMPUTATION: "computation",
+    Kind.DISK: "disk I/O",
+    Kind.TRANSMISSION: "transmission",
+    Kind.PROPAGATION: "propagation",
+    Kind.QUEUE: "wait for other work",
+    Kind.TIMER: "timer",
 }
 # What the timers of a class are for.
 TIMERS = {
@@ -48,9 +72,8 @@ TIMERS = {
 }
 NO_OWNERS = ("Lifeline", "Ptr")  # in the type of an event
 
-Step = tuple[
-    int, int, int, str, str, int, Sequence[Any]
-]  # begin, end, kind, label, node, bytes, behind
+# begin, end, kind, label, node, bytes, behind
+Step = tuple[int, int, int, str, str, int, Sequence[Any]]
 
 
 class Span(NamedTuple):
@@ -58,20 +81,19 @@ class Span(NamedTuple):
 
     begin: int
     end: int
-    kind: str  # one of KINDS
+    kind: Kind
     name: str
     node: str  # on a network, the sender
     peer: str = ""  # on a network, the receiver
     subject: str = ""  # what is worked on, as `Endorse request` or `block 7`
     link: str = ""  # on a network, whose link it is
     size: int = 0  # on a network, of the packet or train [B]
-    behind: Sequence[
-        tuple[str, int]
-    ] = ()  # of a wait: what the work that ended it did meanwhile, and how long
+    # Of a wait: what the work that ended it did meanwhile, and for how long.
+    behind: Sequence[tuple[str, int]] = ()
 
     @property
     def duration(self) -> int:
-        """[ns]"""
+        """The length of the span [ns]."""
         return self.end - self.begin
 
     @property
@@ -83,51 +105,62 @@ class Span(NamedTuple):
 def of_steps(steps: Sequence[Step], source: str) -> list[Span]:
     """The spans that take time. @param source the node at which the first begins"""
     spans: list[Span] = []
-    node, subject, size = source, "", 0
+    node = source
+    subject = ""
+    size = 0
     passage: list[Span] | None = None  # since a departure
     is_leaving = False  # whether the subject is a message that has yet to leave
     is_message = False  # whether it is a message at all
     for begin, end, number, label, at, carried, behind in steps:
-        kind = (*KINDS, *MARKS)[number]
-        if kind == "arrival":
+        kind = KINDS_AND_MARKS[number]
+        if kind is Mark.ARRIVAL:
             spans += _on_links(passage or [], at, size)
-            passage, node = None, at
-        elif kind == "departure":
+            passage = None
+            node = at
+        elif kind is Mark.DEPARTURE:
             spans += passage or []
-            passage, node, size = [], at or node, carried
+            passage = []
+            node = at or node
+            size = carried
             if not is_leaving:  # another message leaves, which has no name
                 subject = ""
                 _unname_sending(spans)
             is_leaving = False
         elif passage is None:
             node = at or node
-        if kind in ("subject", "begin", "end"):
-            subject = label if kind == "subject" else ""
-            is_leaving = is_message = kind == "subject" and carried > 0
-        elif (
-            end > begin
-            and passage is None
-            and not is_leaving
-            and (kind == "timer" and is_message or kind == "queue" and not label)
-        ):
-            subject = ""  # what follows a timer, or a wait for other work, is another matter
-        elif (
-            kind == "join" and spans
-        ):  # the wait for a batch is no part of the request that brought it
+
+        if kind is Mark.SUBJECT:
+            subject = label
+            is_leaving = is_message = carried > 0
+        elif kind is Mark.BEGIN or kind is Mark.END:
+            subject = ""
+            is_leaving = is_message = False
+        elif kind is Mark.JOIN and spans:
+            # The wait for a batch is no part of the request that brought it.
             spans[-1] = spans[-1]._replace(subject="")
-        if kind in MARKS and end == begin:
-            continue
-        kind, label = (kind, label) if kind in KINDS else ("queue", "")
+        elif end > begin and passage is None and not is_leaving:
+            # What follows a timer, or a wait for other work, is another matter.
+            if (kind is Kind.TIMER and is_message) or (kind is Kind.QUEUE and not label):
+                subject = ""
+
+        if isinstance(kind, Mark):
+            if end == begin:
+                continue
+            kind = Kind.QUEUE
+            label = ""
         span = Span(
             begin,
             end,
             kind,
             _name(kind, label),
             node,
-            subject="" if kind == "timer" else subject,
+            subject="" if kind is Kind.TIMER else subject,
             behind=_add_up(behind),
         )
-        (spans if passage is None else passage).append(span)
+        if passage is None:
+            spans.append(span)
+        else:
+            passage.append(span)
     return [span for span in [*spans, *(passage or [])] if span.duration]
 
 
@@ -135,47 +168,55 @@ def _unname_sending(spans: list[Span]) -> None:
     """Takes the subject from the last spans, in which a message has waited to leave its node."""
     for place in reversed(range(len(spans))):
         span = spans[place]
-        if span.peer or span.duration and span.kind in ("computation", "disk"):
+        if span.peer or (span.duration and span.kind in (Kind.COMPUTATION, Kind.DISK)):
             break
         spans[place] = span._replace(subject="")
 
 
 def _on_links(passage: Sequence[Span], receiver: str, size: int) -> Iterator[Span]:
     """The spans between two nodes. The propagation is the last on each link."""
-    links, passed = sum(span.kind == "propagation" for span in passage), 0
+    links = sum(span.kind is Kind.PROPAGATION for span in passage)
+    passed = 0
     for span in passage:
-        link = (
-            ""
-            if links < 2 or span.kind == "retransmission"
-            else span.node
-            if passed == 0
-            else receiver
-            if passed == links - 1
-            else "switches"
-        )
+        if links < 2 or span.kind is Kind.RETRANSMISSION:
+            link = ""
+        elif passed == 0:
+            link = span.node
+        elif passed == links - 1:
+            link = receiver
+        else:
+            link = "switches"
         yield span._replace(peer=receiver, link=link, size=size)
-        passed += span.kind == "propagation"
+        if span.kind is Kind.PROPAGATION:
+            passed += 1
 
 
-def _name(kind: str, label: str) -> str:
-    """A label as it is, unless it is the mangled type of an event: that names the class whose timer
-    it is.
+def _name(kind: Kind, label: str) -> str:
+    """Return the name of a span.
+
+    That is its label, unless the label is the mangled type of an event, which names the class whose
+    timer it is.
     """
-    if kind != "timer" or "3ns3" not in label:
+    if kind is not Kind.TIMER or "3ns3" not in label:
         return label or UNNAMED[kind]
-    known = [(label.find(f"{len(owner)}{owner}"), name) for owner, name in TIMERS.items()]
-    owners = (
-        label[found.end() :][: int(found[1])]
-        for found in re.finditer(r"(?:iotledger|S\w?_)(\d+)(?=[A-Z])", label)
-    )
-    other = next((f"timer of {owner}" for owner in owners if owner not in NO_OWNERS), "timer")
-    return min((own for own in known if own[0] >= 0), default=(0, other))[1]
+    positions = [(label.find(f"{len(owner)}{owner}"), name) for owner, name in TIMERS.items()]
+    known = [(position, name) for position, name in positions if position >= 0]
+    if known:
+        _, first_name = min(known)
+        return first_name
+    for match in re.finditer(r"(?:iotledger|S\w?_)(\d+)(?=[A-Z])", label):
+        owner = label[match.end() :][: int(match[1])]
+        if owner not in NO_OWNERS:
+            return f"timer of {owner}"
+    return "timer"
 
 
 def _add_up(behind: Sequence[Step]) -> list[tuple[str, int]]:
     sums: Counter[str] = Counter()
     for begin, end, number, label, node, _, _ in behind:
         kind = KINDS[number]
-        is_local = node and kind not in ("transmission", "propagation")
-        sums[_name(kind, label) + (f" at {node}" if is_local else "")] += end - begin
+        name = _name(kind, label)
+        if node and kind not in ON_NETWORK:
+            name += f" at {node}"
+        sums[name] += end - begin
     return sums.most_common()

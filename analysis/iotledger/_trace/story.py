@@ -27,7 +27,7 @@ class Story:
 
     @property
     def latency(self) -> int:
-        """[ns]"""
+        """The latency of the operation [ns]."""
         return self.row.end - self.row.begin
 
     @property
@@ -45,10 +45,13 @@ class Story:
     @property
     def verdict(self) -> str:
         """One sentence on what took longest."""
-        name, time = totals(self.spans, "name")[0]
-        places = totals((span for span in self.spans if span.name == name), "place")
-        where = f" ({places[0][0]})" if len(places) == 1 else ""
-        return f"Largest part: {name}{where}, {duration(time)}, {share(time, self.latency)} of the latency."
+        name, time = totals(self.spans, lambda span: span.name)[0]
+        places = {span.place for span in self.spans if span.name == name}
+        where = f" ({places.pop()})" if len(places) == 1 else ""
+        return (
+            f"Largest part: {name}{where}, {duration(time)}, "
+            f"{share(time, self.latency)} of the latency."
+        )
 
     def list_faults(self) -> list[str]:
         """A line for each of the first faults, and one for the rest."""

@@ -17,35 +17,29 @@ MOST_PLACE = 24  # letters
 
 
 def text_of(story: Story) -> str:
-    """At most WIDTH letters in a line."""
+    """Return the waterfall and its notes as text, with at most WIDTH letters in a line."""
     lines = lines_of(story.spans, MOST_LINES)
     width = min(max(len("where"), *(len(line.place) for line in lines)), MOST_PLACE)
     table = [f"{'start':>8} {'duration':>8}  {'':{BAR}}  {'where':{width}}  what"]
     for line in lines:
         start = duration(line.begin - story.row.begin)
-        table.append(
-            _cut(
-                f"{start:>8} {duration(line.duration):>8}  {_bar(line, story):{BAR}}  "
-                f"{_cut(line.place, width):{width}}  {line.text}",
-                WIDTH,
-            )
+        text = (
+            f"{start:>8} {duration(line.duration):>8}  {_bar(line, story):{BAR}}  "
+            f"{_cut(line.place, width):{width}}  {line.text}"
         )
+        table.append(_cut(text, WIDTH))
     kinds = ", ".join(
-        f"{kind} {share(time, story.latency)}"
-        for kind, time in totals(story.spans, "kind")
+        f"{kind.value} {share(time, story.latency)}"
+        for kind, time in totals(story.spans, lambda span: span.kind)
         if 100 * time >= story.latency
     )
     longest = max(story.spans, key=lambda span: span.duration)
-    notes = [
-        f"By kind: {kinds}.",
-        *(
-            [f"Faults, timed from its start: {'; '.join(story.list_faults())}."]
-            if story.faults
-            else []
-        ),
-    ]
+    notes = []
     if behind := meanwhile(longest):
-        notes.insert(0, f"The longest wait ended after: {behind}.")
+        notes.append(f"The longest wait ended after: {behind}.")
+    notes.append(f"By kind: {kinds}.")
+    if story.faults:
+        notes.append(f"Faults, timed from its start: {'; '.join(story.list_faults())}.")
     return "\n".join(
         [*_wrap(story.heading, story.origin, story.verdict), "", *table, "", *_wrap(*notes)]
     )
@@ -53,7 +47,8 @@ def text_of(story: Story) -> str:
 
 def _bar(line: Line, story: Story) -> str:
     begin = min(BAR * (line.begin - story.row.begin) // story.latency, BAR - 1)
-    return " " * begin + ("█" * min(round(BAR * line.duration / story.latency), BAR - begin) or "│")
+    length = min(round(BAR * line.duration / story.latency), BAR - begin)
+    return " " * begin + ("█" * length if length > 0 else "│")
 
 
 def _printable(text: str) -> str:

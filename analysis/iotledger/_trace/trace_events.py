@@ -20,9 +20,11 @@ from typing import Any
 from .._store.trace_files import BLANK
 from .story import Story
 
+FIRST_THREAD = 1_000_001  # so that no thread has a process's number
+
 
 def json_of(story: Story) -> str:
-    """The whole file. Times count from the begin of the operation."""
+    """Return the JSON file. Times count from the start of the operation."""
     row = story.row
     processes: dict[str, int] = {}
     threads: dict[tuple[str, str], int] = {}
@@ -34,9 +36,7 @@ def json_of(story: Story) -> str:
             "tid": threads.get((process, thread), 0),
         }
         if not ids["tid"]:
-            ids["tid"] = threads[process, thread] = (
-                len(threads) + 1_000_001
-            )  # no thread has a process's number
+            ids["tid"] = threads[process, thread] = FIRST_THREAD + len(threads)
             events.append({"ph": "M", "name": "thread_name", **ids, "args": {"name": thread}})
         if process not in processes:
             processes[process] = ids["pid"]
@@ -63,57 +63,40 @@ def json_of(story: Story) -> str:
             }
         )
 
+    def add_flow(number: int, phase: dict[str, str], ids: dict[str, int], time: int) -> None:
+        timestamp = _microseconds(time - row.begin)
+        events.append(
+            {"ts": timestamp, **phase, "name": "next", "cat": "flow", "id": number, **ids}
+        )
+
     add(story.heading, "operation", track(row.id, "latency"), row.begin, row.end, dict(row.cells))
     before: tuple[dict[str, int], int] | None = None  # the track and the middle of the span before
     for number, span in enumerate(story.spans):
         ids = track(span.node, f"to {span.peer}" if span.peer else "work")
-        add(
-            span.name,
-            span.kind,
-            ids,
-            span.begin,
-            span.end,
-            {
-                "subject": span.subject,
-                "link": span.link,
-                "bytes": span.size,
-                "ended_after_ns": dict(span.behind[:10]),
-            },
-        )
+        details = {
+            "subject": span.subject,
+            "link": span.link,
+            "bytes": span.size,
+            "ended_after_ns": dict(span.behind[:10]),
+        }
+        add(span.name, span.kind.value, ids, span.begin, span.end, details)
         middle = (span.begin + span.end) // 2
         if before and before[0] != ids:
-            for phase, (where, time) in (
-                ({"ph": "s"}, before),
-                ({"ph": "f", "bp": "e"}, (ids, middle)),
-            ):
-                events.append(
-                    {
-                        "ts": _microseconds(time - row.begin),
-                        **phase,
-                        "name": "next",
-                        "cat": "flow",
-                        "id": number,
-                        **where,
-                    }
-                )
+            add_flow(number, {"ph": "s"}, *before)
+            add_flow(number, {"ph": "f", "bp": "e"}, ids, middle)
         before = ids, middle
     for fault in story.faults:
         begin = max(fault.begin, row.begin)
         end = max(begin, row.end if fault.end is None else min(fault.end, row.end))
-        add(
-            fault.name,
-            "fault",
-            track(fault.node, fault.name),
-            begin,
-            end,
-            {"begin_s": fault.begin / 1e9, "end_s": fault.end and fault.end / 1e9},
-        )
-    return (
-        json.dumps({"traceEvents": events, "otherData": {"row": story.origin, "writer": BLANK}})
-        + "\n"
-    )
+        details = {"begin_s": fault.begin / 1e9, "end_s": fault.end and fault.end / 1e9}
+        add(fault.name, "fault", track(fault.node, fault.name), begin, end, details)
+    document = {"traceEvents": events, "otherData": {"row": story.origin, "writer": BLANK}}
+    return json.dumps(document) + "\n"
 
 
 def _microseconds(nanoseconds: int) -> float:
-    """A picosecond more: Perfetto truncates to nanoseconds, and 1.001 * 1000 is less than 1001."""
+    """Return a time in microseconds, plus a picosecond.
+
+    Perfetto truncates to nanoseconds, and 1.001 * 1000 is less than 1001.
+    """
     return (1000 * nanoseconds + 1) / 1e6

@@ -8,7 +8,7 @@ from __future__ import annotations
 import itertools
 from collections import Counter
 from dataclasses import dataclass
-from typing import Iterable, Sequence
+from typing import Callable, Iterable, Sequence, TypeVar
 
 from .._base.text import human
 from .faults import ELECTED, Fault
@@ -17,23 +17,29 @@ from .spans import Span
 OWN_LINE = 0.05  # share of the latency from which a span has a line of its own
 EXPLAINED = 0.1  # share of a wait from which what it waited behind is named
 
+Group = TypeVar("Group")
+
 
 def duration(nanoseconds: int) -> str:
-    """`1.23 ms`."""
+    """Return a time as text, such as `1.23 ms`."""
     return human(nanoseconds / 1e9, "s")
 
 
 def share(part: int, whole: int) -> str:
-    """`12 %`, `< 1 %`, `> 99 %`."""
+    """Return a share as text, such as `12 %`, `< 1 %` or `> 99 %`."""
     percent = 100 * part / whole
-    return "< 1 %" if percent < 1 else "> 99 %" if 99 < percent < 100 else f"{percent:.0f} %"
+    if percent < 1:
+        return "< 1 %"
+    if 99 < percent < 100:
+        return "> 99 %"
+    return f"{percent:.0f} %"
 
 
-def totals(spans: Iterable[Span], field: str) -> list[tuple[str, int]]:
-    """The time [ns] of each value of a field, the longest first."""
-    sums: Counter[str] = Counter()
+def totals(spans: Iterable[Span], group_of: Callable[[Span], Group]) -> list[tuple[Group, int]]:
+    """Return the total time [ns] of each group of spans, the longest first."""
+    sums: Counter[Group] = Counter()
     for span in spans:
-        sums[getattr(span, field)] += span.duration
+        sums[group_of(span)] += span.duration
     return sums.most_common()
 
 
@@ -50,10 +56,10 @@ def describe(fault: Fault, begin: int) -> str:
     """`crash of broker from -1.00 s to 29.0 s`. @param begin from which times count [ns]"""
     since = duration(fault.begin - begin)
     if fault.end == fault.begin:
-        return f"{'election' if fault.name == ELECTED else fault.name} of {fault.node} at {since}"
-    return f"{fault.name} of {fault.node} from {since} " + (
-        "on" if fault.end is None else f"to {duration(fault.end - begin)}"
-    )
+        name = "election" if fault.name == ELECTED else fault.name
+        return f"{name} of {fault.node} at {since}"
+    until = "on" if fault.end is None else f"to {duration(fault.end - begin)}"
+    return f"{fault.name} of {fault.node} from {since} {until}"
 
 
 @dataclass(frozen=True)
@@ -64,12 +70,12 @@ class Line:
 
     @property
     def begin(self) -> int:
-        """[ns] of the run"""
+        """When the first span begins [ns of the run]."""
         return self.spans[0].begin
 
     @property
     def duration(self) -> int:
-        """[ns]"""
+        """The length of all spans together [ns]."""
         return self.spans[-1].end - self.begin
 
     @property
@@ -77,13 +83,11 @@ class Line:
         """`a`, `a → b`, `a ↔ b` for a round trip, or `a … z` for the first and the last of more
         nodes.
         """
-        visits = [next(own) for _, own in itertools.groupby(self.spans, lambda span: span.place)]
-        nodes = [
-            node
-            for node, _ in itertools.groupby(
-                node for span in visits for node in (span.node, span.peer) if node
-            )
+        visits = [
+            next(group) for _, group in itertools.groupby(self.spans, lambda span: span.place)
         ]
+        ends = [node for span in visits for node in (span.node, span.peer) if node]
+        nodes = [node for node, _ in itertools.groupby(ends)]
         if len(nodes) < 3:
             return " → ".join(nodes)
         if nodes[0] == nodes[-1] and len(set(nodes)) == 2:
@@ -93,30 +97,27 @@ class Line:
     @property
     def text(self) -> str:
         """What most of the time went to, and what was worked on."""
-        names, subjects = totals(self.spans, "name"), totals(self.spans, "subject")
-        subject = f", {subjects[0][0]}" if len(subjects) == 1 and subjects[0][0] else ""
-        name, time = names[0]
-        return (
-            name if time > 0.99 * self.duration else f"{name} ({share(time, self.duration)})"
-        ) + subject
+        text, time = totals(self.spans, lambda span: span.name)[0]
+        if time <= 0.99 * self.duration:
+            text += f" ({share(time, self.duration)})"
+        subject = self.spans[0].subject
+        if subject and all(span.subject == subject for span in self.spans):
+            text += f", {subject}"
+        return text
 
 
 def lines_of(spans: Sequence[Span], most: int) -> list[Line]:
-    """A line for each stay at a node and each passage; of too many, the shortest neighbours share
-    one.
+    """Return a line for each stay at a node and each passage.
+
+    If there are too many, the shortest neighbours share one.
     """
     latency = spans[-1].end - spans[0].begin
-    lines = [
-        Line(list(own))
-        for _, own in itertools.groupby(
-            spans,
-            lambda span: (
-                span.place,
-                span.subject,
-                span.duration >= OWN_LINE * latency and span.begin,
-            ),
-        )
-    ]
+
+    def line_key(span: Span) -> tuple[str, str, int]:
+        is_long = span.duration >= OWN_LINE * latency
+        return span.place, span.subject, span.begin if is_long else 0
+
+    lines = [Line(list(group)) for _, group in itertools.groupby(spans, line_key)]
     while len(lines) > most:
         sums = [first.duration + second.duration for first, second in zip(lines, lines[1:])]
         place = sums.index(min(sums))

@@ -1,9 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Varies a random default factor of a scenario, as a user does, and compares the baseline with the
-scenario's run.
-"""
+"""Varies a random default factor as a user does, and compares the baseline with the plain run."""
 
 from __future__ import annotations
 
@@ -21,18 +19,17 @@ SHARE = 0.25  # of the scenarios, as a study takes two more runs
 
 
 def find_fault(folder: Path) -> str:
-    """@param folder with scenario.yaml and its results
+    """Return what is wrong with a study of a scenario, as `trial.Ending.fault` has it.
 
-    @return what is wrong, as `trial.Ending.fault` has it
+    @param folder with scenario.yaml and its results
     """
     result = il.Result(folder / "results")
     draw = random.Random(result.manifest["eventsExecuted"])
     try:
-        factors = Catalog(il.Scenario.load(folder / "scenario.yaml").at_point({})).defaults(
-            with_energy=True
-        )
-        for own in factors:
-            own.change(own.scaled(0.5))
+        scenario = il.Scenario.load(folder / "scenario.yaml").at_point({})
+        factors = Catalog(scenario).defaults(with_energy=True)
+        for factor in factors:
+            factor.change(factor.scaled(0.5))
     except Exception as error:  # any is a fault, for which the scenario is then made smaller
         return f"a scenario has no factors: {error!r}"
     if draw.random() >= SHARE:
@@ -61,15 +58,12 @@ def find_fault(folder: Path) -> str:
         text=True,
     )
     if done.returncode:
-        return (
-            ""
-            if "figure: expected" in done.stderr
-            else f"sensitivity fails: {factor.name}: {done.stderr}"
-        )
-    values = {own.label: own.values.get(1, math.nan) for own in result.answer.figures}
+        if "figure: expected" in done.stderr:
+            return ""
+        return f"sensitivity fails: {factor.name}: {done.stderr}"
+    values = {figure.label: figure.values.get(1, math.nan) for figure in result.answer.figures}
     for row in json.loads(done.stdout)["rows"]:
-        if not math.isclose(
-            row["baseline"], values.get(row["figure"], row["baseline"]), rel_tol=1e-6
-        ):
+        expected = values.get(row["figure"], row["baseline"])
+        if not math.isclose(row["baseline"], expected, rel_tol=1e-6):
             return f"the baseline of a study is not the scenario's run: {row}"
     return ""
