@@ -20,64 +20,78 @@ Fault = Mapping[str, Any]  # its scalars are strings
 
 
 def are_faults(value: Any) -> bool:
-    """Whether a value of YAML is a list of faults, which may be empty."""
+    """Return whether a YAML value is a list of faults, which may be empty."""
     return isinstance(value, list) and all(
-        isinstance(own, dict) and own.get("type") in FAULTS for own in value
+        isinstance(entry, dict) and entry.get("type") in FAULTS for entry in value
     )
 
 
 def label(values: Sequence[Sequence[Fault]]) -> list[str]:
-    """A distinct label for each list of faults, such as `omit by orderer1+2` or
-    `degrade, loss 0.3`.
+    """Return a distinct label for each list of faults: `omit by orderer1+2`, `degrade, loss 0.3`.
 
     Times are left out if that makes long labels short. Labels that would be equal once shortened
     are numbered.
     """
-    faults = [fault for value in values for fault in value]
-    labels, timeless = (
-        [
-            " + ".join(_describe(fault, _differing(fault, faults, times)) for fault in value)
-            or "[]"
-            for value in values
-        ]
-        for times in (TIMES, ())
-    )
-    if max(map(len, labels)) > MOST_LETTERS >= max(map(len, timeless)) and len(
-        set(timeless)
-    ) == len(timeless):
+    labels = _labels(values, TIMES)
+    timeless = _labels(values, ())
+    is_shortened = max(map(len, labels)) > MOST_LETTERS >= max(map(len, timeless))
+    if is_shortened and _are_distinct(timeless):
         return timeless
-    if len({own[: MOST_LETTERS - 1] for own in labels}) == len(labels):
+    if _are_distinct([text[: MOST_LETTERS - 1] for text in labels]):
         return labels
-    return [f"#{number}: {own}" for number, own in enumerate(labels, 1)]
+    return [f"#{number}: {text}" for number, text in enumerate(labels, 1)]
+
+
+def _are_distinct(labels: Sequence[str]) -> bool:
+    return len(set(labels)) == len(labels)
+
+
+def _labels(values: Sequence[Sequence[Fault]], times: Collection[str]) -> list[str]:
+    """Return a label for each list of faults.
+
+    @param times those of TIMES that a label may mention
+    """
+    faults = [fault for value in values for fault in value]
+    labels = []
+    for value in values:
+        descriptions = [_describe(fault, _differing(fault, faults, times)) for fault in value]
+        labels.append(" + ".join(descriptions) or "[]")
+    return labels
 
 
 def _differing(fault: Fault, faults: Sequence[Fault], times: Collection[str]) -> list[str]:
-    """The fields of a fault that another lacks or sets differently. Times are compared only within
-    a type.
+    """Return the fields of a fault that another lacks or sets differently.
+
+    Times are compared only among faults of the same type.
     """
-    return [
-        name
-        for name, value in fault.items()
-        if name != "type"
-        and (name in times or name not in TIMES)
-        and any(
-            other.get(name) != value
-            for other in faults
-            if name not in TIMES or other["type"] == fault["type"]
-        )
-    ]
+    names = []
+    for name, value in fault.items():
+        if name == "type" or (name in TIMES and name not in times):
+            continue
+        others = faults
+        if name in TIMES:
+            others = [other for other in faults if other["type"] == fault["type"]]
+        if any(other.get(name) != value for other in others):
+            names.append(name)
+    return names
 
 
 def _describe(fault: Fault, names: Sequence[str]) -> str:
     is_lie = "lie" in names
     text = fault["lie"] if is_lie else fault["type"]
-    text += f"{' by' * is_lie} {_join(fault['node'])}" if "node" in names else ""
-    text += f" from {_join(fault['from'])}" if "from" in names else ""
+    if "node" in names:
+        if is_lie:
+            text += " by"
+        text += f" {_join(fault['node'])}"
+    if "from" in names:
+        text += f" from {_join(fault['from'])}"
     details = list(_details(fault, [name for name in names if name not in (*NODES, *TIMES, "lie")]))
     span = " ".join(f"{name} {fault[name]}" for name in TIMES if name in names)
-    return (
-        ", ".join([text, *details, *[span] * bool(span)]) if details else f"{text} {span}".strip()
-    )
+    if not details:
+        return f"{text} {span}".strip()
+    if span:
+        details.append(span)
+    return ", ".join([text, *details])
 
 
 def _details(fault: Fault, names: Sequence[str]) -> Iterator[str]:
@@ -89,12 +103,12 @@ def _details(fault: Fault, names: Sequence[str]) -> Iterator[str]:
 
 
 def _join(value: Any) -> str:
-    """A scalar, or a list such as [orderer1, orderer2] as `orderer1+2`."""
+    """Return a scalar or a list as text: [orderer1, orderer2] becomes `orderer1+2`."""
     if not isinstance(value, list) or not value:
         return str(value)
     first, *others = map(str, value)
     stem = first.rstrip("0123456789")
-    is_numbered = stem != first and all(
-        re.fullmatch(rf"{re.escape(stem)}\d+", own) for own in others
-    )
-    return "+".join([first, *(own.removeprefix(stem * is_numbered) for own in others)])
+    numbered = rf"{re.escape(stem)}\d+"
+    if stem != first and all(re.fullmatch(numbered, name) for name in others):
+        others = [name.removeprefix(stem) for name in others]
+    return "+".join([first, *others])

@@ -22,12 +22,12 @@ Key = tuple[Any, ...]
 
 
 def selected(rows: Rows, is_wanted: Column) -> Rows:
-    """`rows[is_wanted]`."""
+    """Return `rows[is_wanted]`, without a copy if all rows are wanted."""
     return rows if is_wanted.all() else rows[is_wanted]
 
 
 def extended(rows: pd.DataFrame, **columns: Any) -> pd.DataFrame:
-    """`rows.assign(**columns)`."""
+    """Return `rows.assign(**columns)`, without copying the other columns."""
     rows = rows.copy(deep=False)
     for name, values in columns.items():
         rows[name] = values
@@ -35,30 +35,28 @@ def extended(rows: pd.DataFrame, **columns: Any) -> pd.DataFrame:
 
 
 def joined(parts: Sequence[pd.DataFrame]) -> pd.DataFrame:
-    """`pd.concat(parts, ignore_index=True)`, except that a categorical column stays so if its
-    categories differ.
+    """Return `pd.concat(parts, ignore_index=True)`.
+
+    Unlike there, a categorical column stays categorical if its categories differ between the parts.
     """
     if len(parts) == 1:
         return parts[0].reset_index(drop=True)
     names = [
         name for name, kind in parts[0].dtypes.items() if isinstance(kind, pd.CategoricalDtype)
     ]
-    every = {
+    categories = {
         name: sorted({word for part in parts for word in part[name].cat.categories})
         for name in names
     }
-    return pd.concat(
-        [
-            extended(part, **{name: part[name].cat.set_categories(every[name]) for name in names})
-            for part in parts
-        ],
-        ignore_index=True,
-    )
+    aligned = []
+    for part in parts:
+        columns = {name: part[name].cat.set_categories(categories[name]) for name in names}
+        aligned.append(extended(part, **columns))
+    return pd.concat(aligned, ignore_index=True)
 
 
 def places(*columns: Column) -> dict[Key, slice | NDArray[np.intp]]:
-    """The positions of the rows that have each combination of values, in order of first appearance.
-    """
+    """Return the row positions of each combination of values, in order of first appearance."""
     starts, lengths = _stretches(columns)
     heads = [_array(column)[starts] for column in columns]
     labels = np.zeros(len(starts), dtype=np.intp)  # of each stretch, the same for the same values
@@ -69,44 +67,37 @@ def places(*columns: Column) -> dict[Key, slice | NDArray[np.intp]]:
     keys = zip(*(np.asarray(head[firsts]).tolist() for head in heads))
     if len(firsts) == len(starts):
         return dict(zip(keys, map(slice, starts.tolist(), (starts + lengths).tolist())))
-    of_rows = np.repeat(
-        labels.astype(np.min_scalar_type(len(firsts))), lengths
-    )  # numpy sorts short integers faster
-    return dict(
-        zip(
-            keys, np.split(np.argsort(of_rows, kind="stable"), np.cumsum(np.bincount(of_rows))[:-1])
-        )
-    )
+    short_labels = labels.astype(np.min_scalar_type(len(firsts)))  # numpy sorts these faster
+    row_labels = np.repeat(short_labels, lengths)
+    order = np.argsort(row_labels, kind="stable")
+    ends = np.cumsum(np.bincount(row_labels))
+    return dict(zip(keys, np.split(order, ends[:-1])))
 
 
 def groups(rows: pd.DataFrame, *keys: str) -> Iterator[tuple[Key, pd.DataFrame]]:
-    """`rows.groupby(keys, sort=False)`."""
-    return ((key, rows.iloc[own]) for key, own in places(*(rows[name] for name in keys)).items())
+    """Return the groups of `rows.groupby(keys, sort=False)`, each with its key."""
+    positions_by_key = places(*(rows[name] for name in keys))
+    return ((key, rows.iloc[positions]) for key, positions in positions_by_key.items())
 
 
 def condensed(keys: Mapping[str, Column], **reduced: tuple[Any, Column]) -> pd.DataFrame:
-    """A row for each stretch of equal keys: the keys, its `count` of rows, and further columns
-    reduced to one value.
+    """Return a row for each stretch of equal keys.
 
+    A row has the keys, the stretch's `count` of rows, and further columns reduced to one value.
     Several stretches may have the same keys. No column of the result is categorical.
 
     @param reduced the ufunc that reduces each, such as `np.fmin`, and its values
     """
     starts, lengths = _stretches(list(keys.values()))
-    return pd.DataFrame(
-        {
-            **{name: np.asarray(_array(column)[starts]) for name, column in keys.items()},
-            "count": lengths,
-            **{
-                name: function.reduceat(np.asarray(column), starts)
-                for name, (function, column) in reduced.items()
-            },
-        }
-    )
+    columns = {name: np.asarray(_array(column)[starts]) for name, column in keys.items()}
+    columns["count"] = lengths
+    for name, (function, column) in reduced.items():
+        columns[name] = function.reduceat(np.asarray(column), starts)
+    return pd.DataFrame(columns)
 
 
 def _stretches(columns: Sequence[Column]) -> tuple[NDArray[np.intp], NDArray[np.intp]]:
-    """Where each stretch starts, and its length."""
+    """Return the start and the length of each stretch."""
     is_start = np.zeros(len(columns[0]), dtype=bool)
     is_start[:1] = True
     for values in map(_array, columns):
@@ -116,9 +107,7 @@ def _stretches(columns: Sequence[Column]) -> tuple[NDArray[np.intp], NDArray[np.
 
 
 def _array(column: Column) -> Any:
-    """The values without an index. Those of a categorical column are not decoded."""
-    return (
-        column.array
-        if isinstance(column, pd.Series) and column.dtype.name == "category"
-        else np.asarray(column)
-    )
+    """Return the values without an index. Those of a categorical column are not decoded."""
+    if isinstance(column, pd.Series) and column.dtype.name == "category":
+        return column.array
+    return np.asarray(column)

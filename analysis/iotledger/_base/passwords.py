@@ -9,18 +9,19 @@ from typing import Iterator
 
 import yaml
 
-KEY, HIDDEN = "password", "(hidden)"
+KEY = "password"
+HIDDEN = "(hidden)"  # shown in place of a password
 
 
 def is_password(key: str) -> bool:
-    """Whether a key, which may be dotted, holds one."""
+    """Return whether a key, which may be dotted, holds a password."""
     return key.rpartition(".")[2] == KEY
 
 
 def hide(text: str, key: str = "") -> str:
-    """YAML with HIDDEN in place of each password, and otherwise as it is.
+    """Return YAML text with HIDDEN in place of each password, and otherwise unchanged.
 
-    @param key whose value it is, if any
+    @param key the key whose value the text is, if any
     """
     if is_password(key):
         return HIDDEN
@@ -30,10 +31,10 @@ def hide(text: str, key: str = "") -> str:
         root = yaml.BaseLoader(text).get_single_node()
     except yaml.YAMLError:  # a plain text
         return text
-    for begin, end in sorted(
-        {(own.start_mark.index, own.end_mark.index) for own in _find(root)}, reverse=True
-    ):
-        text = text[:begin] + HIDDEN + text[begin + len(text[begin:end].rstrip()) :]
+    spans = {(node.start_mark.index, node.end_mark.index) for node in _find(root)}
+    for begin, end in sorted(spans, reverse=True):
+        length = len(text[begin:end].rstrip())
+        text = text[:begin] + HIDDEN + text[begin + length :]
     return text
 
 
@@ -42,8 +43,10 @@ def _find(node: yaml.Node | None) -> Iterator[yaml.Node]:
         for key, value in node.value:
             if not is_password(str(key.value)):
                 yield from _find(value)
-            else:  # a sweep has a list of them
-                yield from value.value if isinstance(value, yaml.SequenceNode) else [value]
+            elif isinstance(value, yaml.SequenceNode):  # a sweep has a list of passwords
+                yield from value.value
+            else:
+                yield value
     elif isinstance(node, yaml.SequenceNode):
-        for item in node.value:
-            yield from _find(item)
+        for child in node.value:
+            yield from _find(child)

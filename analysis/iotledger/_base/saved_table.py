@@ -30,7 +30,9 @@ SEPARATORS = ",;\t|"
 MOST_DIGITS = 15  # that a double holds; a spreadsheet may save 0.33 as 0.33000000000000002
 MISSING = ("", "na", "n/a", "#n/a", "nan", "null", "none", "-", "\N{EN DASH}", "\N{EM DASH}")
 # A column's kind is the base unit of its numbers, or one of these.
-COUNT, NUMBER, RATE = "count", "number", "1/s"
+COUNT = "count"
+NUMBER = "number"
+RATE = "1/s"
 EXPECTED = {
     COUNT: "a whole number",
     NUMBER: "a number",
@@ -50,9 +52,8 @@ MORE_UNITS = {
     "KiB": UNITS["KB"],
     "MiB": UNITS["MB"],
 }
-WRITTEN = re.compile(
-    r"([-+]?[.,]?\d[\d.,]*)([eE][-+]?\d+)?\s*([^\d\s.,]*|1/s)"
-)  # digits, exponent, unit
+# A number as it is written in a cell: digits, exponent, unit.
+WRITTEN = re.compile(r"([-+]?[.,]?\d[\d.,]*)([eE][-+]?\d+)?\s*([^\d\s.,]*|1/s)")
 GROUPS = re.compile(r"(?<=\d)[\s'\u2019_](?=\d{3}(?!\d))")  # what else stands between thousands
 HEADING = re.compile(r"(.*?)(?:\s*[\[(]\s*(.*?)\s*[\])])?", re.DOTALL)  # name, unit
 
@@ -74,7 +75,7 @@ class Row:
 
 
 class SavedTable:
-    """A file's rows. Names of columns are in small letters, with _ between words."""
+    """The rows of a file. Column names are in lower case, with _ between words."""
 
     def __init__(
         self,
@@ -83,50 +84,61 @@ class SavedTable:
         kinds: Mapping[str, str],
         excerpt: Sequence[tuple[int, str]] = (),
     ):
-        """@param needed columns by which the header is found
+        """Read a file.
+
+        @param needed columns by which the header is found
         @param kinds of the columns that have numbers
         @param excerpt lines with their numbers, to read instead of the whole file
         @throws OSError, TableError
         """
-        self._path, self._kinds = path, kinds
-        lines = [line for _, line in excerpt] or re.split(r"\r\n|\r|\n", _decode(path.read_bytes()))
-        self._numbers = [number for number, _ in excerpt] or range(1, len(lines) + 1)
+        self._path = path
+        self._kinds = kinds
+        self._numbers: Sequence[int]
+        if excerpt:
+            lines = [line for _, line in excerpt]
+            self._numbers = [number for number, _ in excerpt]
+        else:
+            lines = re.split(r"\r\n|\r|\n", _decode(path.read_bytes()))
+            self._numbers = range(1, len(lines) + 1)
         place, self._separator, headings = self._find_header(lines, needed)
         self.columns = [name for name, _ in headings]
         self._units = dict(headings)
+        header_line = self._numbers[place]
         for name, unit in headings:
             if name and self.columns.count(name) > 1:
                 raise TableError(
-                    f"{path}: row {self._numbers[place]}: expected each column once, got {name} again"
+                    f"{path}: row {header_line}: expected each column once, got {name} again"
                 )
             if name in kinds and _factor(unit, kinds[name]) is None:
-                raise self.error(
-                    Row(self._numbers[place], {name: unit}),
-                    name,
-                    f"the unit of {EXPECTED[kinds[name]]}",
-                )
+                header = Row(header_line, {name: unit})
+                raise self.error(header, name, f"the unit of {EXPECTED[kinds[name]]}")
         self.rows = list(self._read_rows(lines, place))
 
     def error(self, row: Row, column: str, expected: str, hint: str = "") -> TableError:
-        """What to raise for a wrong cell."""
-        return TableError(
-            f"{self._path}: row {row.line}: {column}: expected {expected}, "
-            f"got {clipped(row.cells.get(column, ''))!r}{hint and f' ({hint})'}"
-        )
+        """Return the error to raise for a wrong cell."""
+        cell = clipped(row.cells.get(column, ""))
+        message = f"{self._path}: row {row.line}: {column}: expected {expected}, got {cell!r}"
+        if hint:
+            message += f" ({hint})"
+        return TableError(message)
 
     def number(self, row: Row, column: str) -> float:
-        """A cell's value in the base unit of its column; NaN if it has none. @throws TableError"""
+        """Return a cell's value in the base unit of its column, or NaN if it has none.
+
+        @throws TableError
+        """
         digits, factor = self._read(row, column)
-        value, kind = float(digits) * factor, self._kinds[column]
-        if digits != "nan" and (
-            not math.isfinite(value) or (kind == COUNT and not value.is_integer())
-        ):
+        value = float(digits) * factor
+        kind = self._kinds[column]
+        is_valid = math.isfinite(value) and (kind != COUNT or value.is_integer())
+        if digits != "nan" and not is_valid:
             raise self.error(row, column, EXPECTED[kind])
         return value
 
     def step(self, row: Row, column: str) -> float:
-        """What the last digit of a cell counts, in the base unit: 0.01 for 2.50. NaN if the cell
-        has no value.
+        """Return the resolution of a cell in the base unit, such as 0.01 for 2.50.
+
+        The result is NaN if the cell has no value.
         """
         if math.isnan(self.number(row, column)):
             return math.nan
@@ -136,14 +148,17 @@ class SavedTable:
         return float(f"1e{Decimal(digits).as_tuple().exponent}") * factor
 
     def _read(self, row: Row, column: str) -> tuple[str, float]:
-        """A cell's number in Python's notation, and the factor of its unit."""
-        text, kind = row.cells.get(column, ""), self._kinds[column]
+        """Return a cell's number in Python's notation, and the factor of its unit."""
+        text = row.cells.get(column, "")
+        kind = self._kinds[column]
         if text.lower() in MISSING:
             return "nan", 1.0
         match = _split(text)
-        factor = _factor(match[3] or self._units[column], kind) if match else None
-        readings = _readings(match[1]) if match else {}
-        if not match or factor is None or not readings:
+        if not match:
+            raise self.error(row, column, EXPECTED[kind])
+        factor = _factor(match[3] or self._units[column], kind)
+        readings = _readings(match[1])
+        if factor is None or not readings:
             raise self.error(row, column, EXPECTED[kind])
         if len(set(readings.values())) > 1:
             # Only a spreadsheet with decimal commas writes 1.000, and it does not separate columns
@@ -151,46 +166,43 @@ class SavedTable:
             is_usual = "." in match[1] and (self._separator == "," or kind != COUNT)
             marks = self._decimal_marks or ({"."} if is_usual else set())
             if len(marks) != 1:
-                raise self.error(
-                    row,
-                    column,
-                    "a number without a separator of thousands",
-                    f"it may mean {' or '.join(f'{float(own):g}' for own in readings.values())}",
-                )
+                meanings = " or ".join(f"{float(digits):g}" for digits in readings.values())
+                expected = "a number without a separator of thousands"
+                raise self.error(row, column, expected, f"it may mean {meanings}")
             readings = {mark: readings[mark] for mark in marks}
         return next(iter(readings.values())) + (match[2] or ""), factor
 
     @cached_property
     def _decimal_marks(self) -> set[str]:
-        """Those of the numbers that can be read in one way only."""
-        found = (
-            _readings(match[1])
-            for row in self.rows
-            for column, text in row.cells.items()
-            if column in self._kinds and (match := _split(text))
-        )
-        return {mark for readings in found if len(readings) == 1 for mark in readings}
+        """The decimal marks of the numbers that can be read in one way only."""
+        marks: set[str] = set()
+        for row in self.rows:
+            for column, text in row.cells.items():
+                match = _split(text) if column in self._kinds else None
+                if not match:
+                    continue
+                readings = _readings(match[1])
+                if len(readings) == 1:
+                    marks.update(readings)
+        return marks
 
     def _find_header(
         self, lines: Sequence[str], needed: Sequence[str]
     ) -> tuple[int, str, list[tuple[str, str]]]:
-        """The place of the first line that has the needed columns, its separator, and its names
-        with their units.
+        """Find the first line that has the needed columns.
+
+        @return its index, its separator, and the name and unit of each column
         """
         missing = list(needed)
         for place, line in enumerate(lines):
-            for separator in (
-                SEPARATORS if line.strip() and not line.lstrip().startswith("#") else ""
-            ):
+            if not line.strip() or line.lstrip().startswith("#"):
+                continue
+            for separator in SEPARATORS:
+                reader = csv.reader(
+                    [_without_comment(line)], delimiter=separator, skipinitialspace=True
+                )
                 try:
-                    headings = [
-                        _heading(cell)
-                        for cell in next(
-                            csv.reader(
-                                [_without_comment(line)], delimiter=separator, skipinitialspace=True
-                            )
-                        )
-                    ]
+                    headings = [_heading(cell) for cell in next(reader)]
                 except csv.Error:
                     continue
                 lacking = [name for name in needed if name not in dict(headings)]
@@ -210,23 +222,20 @@ class SavedTable:
         width = max(place for place, name in enumerate(self.columns, 1) if name)
         try:
             for cells in reader:
-                cells, line = [cell.strip() for cell in cells], self._numbers[
-                    header + reader.line_num
-                ]
-                if (
-                    not any(cells)
-                    or [_heading(cell)[0] for cell in cells[:width]] == self.columns[:width]
-                ):
+                cells = [cell.strip() for cell in cells]
+                line = self._numbers[header + reader.line_num]
+                if not any(cells):
+                    continue
+                if [_heading(cell)[0] for cell in cells[:width]] == self.columns[:width]:
                     continue  # tables that were joined repeat their header
                 if any(cells[len(self.columns) :]):
-                    hint = " (a number with a comma needs quotes)" * (self._separator == ",")
+                    hint = " (a number with a comma needs quotes)" if self._separator == "," else ""
                     raise TableError(
-                        f"{self._path}: row {line}: expected {len(self.columns)} cells as in the header, "
-                        f"got {len(cells)}{hint}"
+                        f"{self._path}: row {line}: expected {len(self.columns)} cells as in the "
+                        f"header, got {len(cells)}{hint}"
                     )
-                yield Row(
-                    line, {name: cell for name, cell in zip(self.columns, cells) if name and cell}
-                )
+                filled = {name: cell for name, cell in zip(self.columns, cells) if name and cell}
+                yield Row(line, filled)
         except csv.Error as error:
             raise TableError(
                 f"{self._path}: row {self._numbers[header + reader.line_num]}: expected a row of a "
@@ -244,12 +253,14 @@ def _decode(data: bytes) -> str:
 
 
 def _without_comment(line: str) -> str:
-    """A line up to a # that stands outside quotes, and is not a spreadsheet's error such as #N/A.
-    """
+    """Return a line up to a # that is outside quotes and not a spreadsheet error such as #N/A."""
     if line.lstrip().startswith(("#", '"#')):
         return ""
-    starts = (match.start() for match in re.finditer(r"#(?![A-Z/0]+[!?]|N/A)", line))
-    return line[: next((start for start in starts if line.count('"', 0, start) % 2 == 0), None)]
+    for match in re.finditer(r"#(?![A-Z/0]+[!?]|N/A)", line):
+        before = line[: match.start()]
+        if before.count('"') % 2 == 0:
+            return before
+    return line
 
 
 def _heading(cell: str) -> tuple[str, str]:
@@ -263,13 +274,13 @@ def _split(text: str) -> re.Match[str] | None:
 
 
 def _factor(unit: str, kind: str) -> float | None:
-    """How many of a column's base unit a unit is; None if it is of another kind."""
+    """Return the factor from a unit to a column's base unit, or None if it is of another kind."""
     factor, base = MORE_UNITS.get(unit) or UNITS.get(unit) or (0.0, "unknown")
     return factor if not unit or (base or NUMBER) == kind else None
 
 
 def _readings(digits: str) -> dict[str, str]:
-    """What some digits may mean, in Python's notation, by the decimal mark that they then have."""
+    """Return what some digits may mean, in Python's notation, for each possible decimal mark."""
     return {
         mark: digits.replace(between, "").replace(mark, ".")
         for mark, between in ((".", ","), (",", "."))

@@ -21,25 +21,19 @@ from .._store import records
 from . import figures
 
 STATISTICS = tuple(column for column in COLUMNS if column != "ci95")
-SHARES = (
-    "success",
-    "delivery",
-    "caught",
-    "refused",
-    "recovered",
-    "cpu",
-)  # last parts of quantities from 0 to 1
-PERCENT = "%"  # the unit of these
+# The last parts of the names of quantities that range from 0 to 1.
+SHARES = ("success", "delivery", "caught", "refused", "recovered", "cpu")
+PERCENT = "%"  # the unit in which shares are shown
 OWN_PART = re.compile(r"[\w./-]+:([^\W\d]\w*)")  # MODULE:NAME
 
 Points = Mapping[int, Mapping[str, str]]  # the swept values of each point, by key
 
 
 class Estimate(NamedTuple):
-    """The mean of a statistic over the runs of a point; no number where no run has it."""
+    """The mean of a statistic over the runs of a point, or NaN if no run has it."""
 
     mean: float = math.nan
-    half: float = math.nan  # the width of the 95 % confidence interval; no number for one run
+    half: float = math.nan  # half the width of the 95 % confidence interval; NaN for one run
 
 
 @dataclass(frozen=True)
@@ -80,18 +74,16 @@ def make(
     by: str | Iterable[str] | None,
     x: str | None,
 ) -> Chart:
-    """The chart that `Result.plot` describes.
+    """Return the chart that `Result.plot` describes.
 
-    @param runs as `summary.of_runs` has them @throws ValueError
+    @param runs as `summary.of_runs` has them
+    @throws ValueError
     """
-    there = list(runs["quantity"].unique())
-    names = list(
-        dict.fromkeys(
-            found
-            for name in _listed(quantity) or [""]
-            for found in _matches("quantity", name, there)
-        )
-    )
+    available = list(runs["quantity"].unique())
+    matches = []
+    for name in _listed(quantity) or [""]:
+        matches += _matches("quantity", name, available)
+    names = list(dict.fromkeys(matches))
     if statistic not in STATISTICS:
         raise ValueError(f"statistic: expected one of {', '.join(STATISTICS)}, got {statistic!r}")
     estimates = {name: _estimates(runs, name, statistic) for name in names}
@@ -99,68 +91,63 @@ def make(
     swept = pd.DataFrame(list(points.values()))
     x, lines, is_line = _arrange(swept, _listed(by), x)
     if x is None:
-        return Chart(
-            [
-                _beside(
-                    {
-                        name: estimates[name].get(next(iter(points)), Estimate())
-                        for name in names
-                        if units[name] == unit
-                    },
-                    statistic,
-                    unit,
-                )
-                for unit in dict.fromkeys(units.values())
-            ],
-            "",
-            [""],
-        )
+        panels = []
+        for unit in dict.fromkeys(units.values()):
+            only_point = next(iter(points))
+            of_unit = {
+                name: estimates[name].get(only_point, Estimate())
+                for name in names
+                if units[name] == unit
+            }
+            panels.append(_beside(of_unit, statistic, unit))
+        return Chart(panels, "", [""])
 
-    spoken = {
-        key: figures.spoken(".".join(key.split(".")[-2:]) if name == "type" else name)  # of what
-        for key, name in short_names(list(swept)).items()
-    }
+    spoken = {}
+    for key, name in short_names(list(swept)).items():
+        if name == "type":  # say what it is the type of
+            name = ".".join(key.split(".")[-2:])
+        spoken[key] = figures.spoken(name)
     shown = {key: _shown(swept[key].unique()) for key in swept}
-    at = {tuple(values[key] for key in (*lines, x)): point for point, values in points.items()}
+    point_at = {
+        tuple(values[key] for key in (*lines, x)): point for point, values in points.items()
+    }
     order = {key: {value: place for place, value in enumerate(shown[key])} for key in lines}
     series = sorted(
-        {place[:-1] for place in at},
+        {place[:-1] for place in point_at},
         key=lambda values: [order[key][value] for key, value in zip(lines, values)],
     )
     across = _across(spoken[x], shown[x], is_line)
-    return Chart(
-        [
-            Panel(
-                name.rpartition(".")[0],
-                _name([name], statistic),
-                units[name],
-                across,
-                [
-                    [
-                        estimates[name].get(at.get((*values, value), 0), Estimate())
-                        for value in shown[x]
-                    ]
-                    for values in series
-                ],
-            )
-            for name in names
-        ],
-        ", ".join(spoken[key] for key in lines),
-        [", ".join(shown[key][value] for key, value in zip(lines, values)) for values in series],
-    )
+    panels = []
+    for name in names:
+        curves = []
+        for values in series:
+            curve_points = [point_at.get((*values, value), 0) for value in shown[x]]
+            curves.append([estimates[name].get(point, Estimate()) for point in curve_points])
+        title = name.rpartition(".")[0]
+        panels.append(Panel(title, _name([name], statistic), units[name], across, curves))
+    legend = ", ".join(spoken[key] for key in lines)
+    labels = [
+        ", ".join(shown[key][value] for key, value in zip(lines, values)) for values in series
+    ]
+    return Chart(panels, legend, labels)
 
 
 def _listed(names: str | Iterable[str] | None) -> list[str]:
     return [names] if isinstance(names, str) else list(names or ())
 
 
-def _matches(argument: str, name: str, there: Sequence[str]) -> list[str]:
-    """The dotted name that is @p name, or else those that end so. @throws ValueError if there is
-    none
+def _matches(argument: str, name: str, available: Sequence[str]) -> list[str]:
+    """Return the dotted name that equals @p name, or else those that end with it.
+
+    @throws ValueError if there is none
     """
-    found = [name] if name in there else [other for other in there if other.endswith(f".{name}")]
+    if name in available:
+        return [name]
+    found = [other for other in available if other.endswith(f".{name}")]
     if not found:
-        expected = f"one of {', '.join(there)}" if there else "none, as this result has none"
+        expected = "none, as this result has none"
+        if available:
+            expected = f"one of {', '.join(available)}"
         raise ValueError(f"{argument}: expected {expected}, got {name!r}")
     return found
 
@@ -173,8 +160,8 @@ def _key(argument: str, name: str, keys: Sequence[str]) -> str:
     found = _matches(argument, name, keys)
     if len(found) > 1:
         raise ValueError(
-            f"{argument}: expected one of {', '.join(found)}, got {name!r}, which is a suffix of all of "
-            "them"
+            f"{argument}: expected one of {', '.join(found)}, got {name!r}, "
+            "which is a suffix of all of them"
         )
     return found[0]
 
@@ -182,7 +169,7 @@ def _key(argument: str, name: str, keys: Sequence[str]) -> str:
 def _arrange(
     swept: pd.DataFrame, by: list[str], x: str | None
 ) -> tuple[str | None, list[str], bool]:
-    """The key across, those that tell series apart, and whether a series may be a line."""
+    """Return the key of the x axis, the keys of the series, and whether a series may be a line."""
     keys = list(swept)
     lines = list(dict.fromkeys(_key("by", name, keys) for name in by))
     rest = [key for key in keys if key not in lines and swept[key].nunique() > 1]
@@ -195,31 +182,31 @@ def _arrange(
 
 
 def _estimates(runs: pd.DataFrame, name: str, statistic: str) -> dict[int, Estimate]:
-    """A quantity's statistic at each point that has it."""
+    """Return a quantity's statistic at each point that has it."""
     values = runs[runs["quantity"] == name].set_index(["point", "run"])[statistic]
     if statistic == "count":
-        values = values.reindex(
-            pd.MultiIndex.from_frame(runs[["point", "run"]].drop_duplicates()), fill_value=0
-        )
+        all_runs = pd.MultiIndex.from_frame(runs[["point", "run"]].drop_duplicates())
+        values = values.reindex(all_runs, fill_value=0)
     return {
-        point: Estimate(mean_of(own.tolist()), half_width(own.tolist()))
-        for point, own in values.dropna().groupby(level="point")
+        point: Estimate(mean_of(samples.tolist()), half_width(samples.tolist()))
+        for point, samples in values.dropna().groupby(level="point")
     }
 
 
 def _unit(rows: pd.DataFrame, statistic: str) -> str:
-    """The unit of a statistic. @param rows of one quantity"""
-    name, unit = rows["quantity"].iloc[0], str(rows["unit"].iloc[0])
+    """Return the unit of a statistic, given the rows of one quantity."""
+    name = rows["quantity"].iloc[0]
+    unit = str(rows["unit"].iloc[0])
     if statistic == "count":
         return "1"
     is_share = unit == "1" and name.rpartition(".")[2] in SHARES and records.INFIX not in name
-    return (
-        PERCENT if is_share and rows["min"].min() >= 0 and rows["max"].max() <= 1 + 1e-9 else unit
-    )
+    if is_share and rows["min"].min() >= 0 and rows["max"].max() <= 1 + 1e-9:
+        return PERCENT
+    return unit
 
 
 def _name(quantities: Iterable[str], statistic: str) -> str:
-    """`p95 latency`, or the statistic alone if the quantities end differently."""
+    """Return a name like `p95 latency`, or only the statistic if the quantities end differently."""
     ends = {name.rpartition(".")[2] for name in quantities}
     if len(ends) > 1:
         return statistic
@@ -227,7 +214,7 @@ def _name(quantities: Iterable[str], statistic: str) -> str:
 
 
 def _beside(estimates: Mapping[str, Estimate], statistic: str, unit: str) -> Panel:
-    """Quantities of one unit beside each other."""
+    """Return a panel with quantities of one unit side by side."""
     name = _name(estimates, statistic)
     texts = [
         quantity if name == statistic else quantity.rpartition(".")[0] for quantity in estimates
@@ -236,32 +223,38 @@ def _beside(estimates: Mapping[str, Estimate], statistic: str, unit: str) -> Pan
 
 
 def _shown(written: Iterable[str]) -> dict[str, str]:
-    """How the values of a key are shown, in order: texts without quotes, and NAME for MODULE:NAME
-    if that is enough.
+    """Return the label of each value of a key, in order.
+
+    Texts lose their quotes, and MODULE:NAME becomes NAME if that is unambiguous.
     """
     values = list(written)
     if figures.is_numeric(values):
         values.sort(key=figures.number_of)
     texts = [
-        str(yaml_value(own)) if own.startswith(("'", '"')) else own
-        for own in short_labels(values).values()
+        str(yaml_value(label)) if label.startswith(("'", '"')) else label
+        for label in short_labels(values).values()
     ]
-    short = [match[1] if (match := OWN_PART.fullmatch(text)) else text for text in texts]
-    times = Counter(short)
+    names = [_without_module(text) for text in texts]
+    counts = Counter(names)
     return {
-        value: name if times[name] == 1 else text for value, text, name in zip(values, texts, short)
+        value: name if counts[name] == 1 else text
+        for value, text, name in zip(values, texts, names)
     }
 
 
+def _without_module(text: str) -> str:
+    match = OWN_PART.fullmatch(text)
+    return match[1] if match else text
+
+
 def _across(name: str, shown: Mapping[str, str], is_line: bool) -> Across:
-    quantities = [quantity for value in shown if (quantity := parse_quantity(value))]
+    quantities = [quantity for quantity in map(parse_quantity, shown) if quantity]
     units = {unit for _, unit in quantities} - {""}
     if not is_line or len(quantities) < max(len(shown), 2) or len(units) > 1:
         return Across(name, list(shown.values()))
     is_share = name.endswith("loss") or any(PERCENT in value for value in shown)
-    return Across(
-        name,
-        list(shown.values()),
-        [number for number, _ in quantities],
-        units.pop() if units else PERCENT * is_share,
-    )
+    if units:
+        unit = units.pop()
+    else:
+        unit = PERCENT if is_share else ""
+    return Across(name, list(shown.values()), [number for number, _ in quantities], unit)

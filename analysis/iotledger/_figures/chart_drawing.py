@@ -1,8 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Draws the chart of `Result.plot` with matplotlib, for print: without pyplot, and legible in grey.
-"""
+"""Draws the chart of `Result.plot` with matplotlib, without pyplot, and legible in grey print."""
 
 from __future__ import annotations
 
@@ -25,7 +24,8 @@ from .chart import PERCENT, Across, Chart, Panel
 from .figures import plain
 
 WIDTH = 3.4  # of a column of a paper [in]
-HEIGHT, MORE_HEIGHT = 2.3, 1.45  # of the first panel, and of each below it [in]
+HEIGHT = 2.3  # of the first panel [in]
+MORE_HEIGHT = 1.45  # of each panel below it [in]
 MOST_ROWS = 4  # of panels in one column; more stand in two
 LETTERS = 44  # about as many fit below a panel
 LEAST_GAP = 0.09  # between ticks at the swept values, as a share of the axis
@@ -48,16 +48,14 @@ STYLE = {
     "ytick.labelsize": 8,
     "text.usetex": False,
 }
-AS_TEXT = {
-    "pdf.fonttype": 42,
-    "ps.fonttype": 42,
-    "svg.fonttype": "none",
-}  # TrueType, or no outlines at all
+# Saves text as text: in TrueType fonts, or without any outlines.
+AS_TEXT = {"pdf.fonttype": 42, "ps.fonttype": 42, "svg.fonttype": "none"}
 
 
 def draw(chart: Chart, ax: Axes | Iterable[Axes] | None) -> Figure:
-    """Draws a chart into a new figure, or into some axes. @throws ValueError unless there is one
-    for each panel
+    """Draw a chart into a new figure, or into the given axes.
+
+    @throws ValueError unless there is one pair of axes for each panel
     """
     if ax is None:
         with matplotlib.rc_context(STYLE):
@@ -67,7 +65,8 @@ def draw(chart: Chart, ax: Axes | Iterable[Axes] | None) -> Figure:
         if len(given) != len(chart.panels):
             titles = ", ".join(panel.title or panel.name for panel in chart.panels)
             raise ValueError(
-                f"ax: expected axes for each of {len(chart.panels)} panels ({titles}), got {len(given)}"
+                f"ax: expected axes for each of {len(chart.panels)} panels ({titles}), "
+                f"got {len(given)}"
             )
         handles = [_draw_panel(axes, panel) for axes, panel in zip(given, chart.panels)]
         if chart.legend:
@@ -78,8 +77,9 @@ def draw(chart: Chart, ax: Axes | Iterable[Axes] | None) -> Figure:
 
 
 def _save(figure: Figure, fname: Any, *arguments: Any, **options: Any) -> None:
-    """Saves a figure with its text as text. PdfPages embeds fonts when it is closed, by the
-    settings of then.
+    """Save a figure with its text as text.
+
+    PdfPages embeds fonts when it is closed, with the settings in force at that time.
     """
     with matplotlib.rc_context({} if isinstance(fname, PdfPages) else AS_TEXT):
         type(figure).savefig(figure, fname, *arguments, **options)
@@ -92,8 +92,9 @@ def _as_png(figure: Figure) -> bytes:
 
 
 def blank(width: float, height: float) -> Figure:
-    """An empty figure [in] that a notebook shows, also before anybody has used pyplot, and that
-    saves text as text.
+    """Return an empty figure of a size [in] that saves text as text.
+
+    A notebook shows it even if pyplot has not been used yet.
     """
     figure = Figure((width, height), dpi=200, layout="constrained")
     FigureCanvasAgg(figure)
@@ -129,9 +130,8 @@ def _legend(owner: Any, handles: list[Any], chart: Chart, **options: Any) -> Any
         columnspacing=1.2,
         **options,
     )
-    for text, label in zip(
-        legend.get_texts(), chart.labels
-    ):  # matplotlib would drop one that begins with _
+    # The labels are set afterwards, because matplotlib would drop one that begins with _.
+    for text, label in zip(legend.get_texts(), chart.labels):
         text.set_text(plain(label))
     return legend
 
@@ -152,24 +152,28 @@ def _legend_above(figure: Figure, handles: list[Any], chart: Chart) -> None:
             break
         legend.remove()
     height = figure.get_figheight()
-    figure.set_size_inches(
-        max(figure.bbox.width, box.width) / figure.dpi, height + box.height / figure.dpi
-    )
+    width = max(figure.bbox.width, box.width) / figure.dpi
+    figure.set_size_inches(width, height + box.height / figure.dpi)
     figure.get_layout_engine().set(rect=(0, 0, 1, height / figure.get_figheight()))
 
 
 def _scale(name: str, values: Sequence[float], unit: str) -> tuple[float, str]:
-    """What the values of an axis are divided by, and its title with the unit that is left."""
+    """Return the divisor for the values of an axis, and its title with the resulting unit."""
     sizes = [abs(value) for value in values if value] or [0.0]
     suited = math.sqrt(min(sizes) * max(sizes)) if figures.wide(sizes) else max(sizes)
-    factor, shown = (
-        (0.01, unit) if unit == PERCENT else scale_for(suited, "B" if unit == "B/s" else unit)
-    )
-    return factor, plain(f"{name} [{shown}{'/s' * (unit == 'B/s')}]" if shown else name)
+    if unit == PERCENT:
+        factor, shown = 0.01, unit
+    else:
+        factor, shown = scale_for(suited, "B" if unit == "B/s" else unit)
+    if not shown:
+        return factor, plain(name)
+    if unit == "B/s":
+        shown += "/s"
+    return factor, plain(f"{name} [{shown}]")
 
 
 def _draw_panel(axes: Axes, panel: Panel) -> list[Any]:
-    """@return what stands for each series in a legend"""
+    """Draw a panel, and return the legend handle of each series."""
     estimates = np.array(panel.series, dtype=float)  # by series, place across, and mean or half
     known = [
         estimate.mean
@@ -178,11 +182,11 @@ def _draw_panel(axes: Axes, panel: Panel) -> list[Any]:
         if not math.isnan(estimate.mean)
     ]
     factor, title = _scale(panel.name, known, panel.unit)
-    means, halves = estimates[..., 0] / factor, estimates[..., 1] / factor
+    means = estimates[..., 0] / factor
+    halves = estimates[..., 1] / factor
     is_log = figures.wide(known)
-    floor = (
-        min(known) / factor / 4 if is_log else -math.inf
-    )  # below the axis: a logarithm has no place for nothing
+    # A logarithmic axis cannot show zero, so bands are cut off somewhere below its end.
+    floor = min(known) / factor / 4 if is_log else -math.inf
     places = np.array(_draw_across(axes, panel.across))
     width = 0.8 / len(means)
     handles = []
@@ -193,7 +197,8 @@ def _draw_panel(axes: Axes, panel: Panel) -> list[Any]:
             handles += axes.plot(
                 places, mean, linestyle=DASHES[number % len(DASHES)], linewidth=1.2, **marks
             )
-            beside, has_band = places, ~np.isnan(half)
+            positions = places
+            has_band = ~np.isnan(half)
             if has_band.any():
                 axes.fill_between(
                     places,
@@ -206,24 +211,24 @@ def _draw_panel(axes: Axes, panel: Panel) -> list[Any]:
             around = np.pad(has_band, 1)
             has_bar = has_band & ~around[:-2] & ~around[2:]  # a band needs a neighbour
         else:
-            beside, has_bar = places + (number - (len(means) - 1) / 2) * width, ~np.isnan(half)
+            positions = places + (number - (len(means) - 1) / 2) * width
+            has_bar = ~np.isnan(half)
             if is_log:  # a bar would have no beginning
-                handles += axes.plot(beside, mean, linestyle="none", **marks)
+                handles += axes.plot(positions, mean, linestyle="none", **marks)
             else:
-                handles.append(
-                    axes.bar(
-                        beside,
-                        mean,
-                        0.85 * width,
-                        color=(*matplotlib.colors.to_rgb(colour), 0.55),
-                        edgecolor="#222222",
-                        linewidth=0.5,
-                        hatch=HATCHES[number % len(HATCHES)],
-                    )
+                bars = axes.bar(
+                    positions,
+                    mean,
+                    0.85 * width,
+                    color=(*matplotlib.colors.to_rgb(colour), 0.55),
+                    edgecolor="#222222",
+                    linewidth=0.5,
+                    hatch=HATCHES[number % len(HATCHES)],
                 )
+                handles.append(bars)
         if has_bar.any():
             axes.errorbar(
-                beside[has_bar],
+                positions[has_bar],
                 mean[has_bar],
                 half[has_bar],
                 fmt="none",
@@ -240,9 +245,7 @@ def _draw_panel(axes: Axes, panel: Panel) -> list[Any]:
 
 
 def _limit(axes: Axes, means: Any, halves: Any, is_log: bool, is_percent: bool) -> None:
-    """Has the vertical axis end where an interval reaches beyond what can be, or what a logarithm
-    shows.
-    """
+    """Limit the vertical axis to possible values, and to what a logarithmic scale can show."""
     top = min(np.nanmax(means + halves), 100 if is_percent else math.inf)
     if is_log:
         bottom = max(np.nanmin(means - halves), np.nanmin(means) / 2)
@@ -256,7 +259,7 @@ def _limit(axes: Axes, means: Any, halves: Any, is_log: bool, is_percent: bool) 
 
 
 def _write_numbers(axis: Any) -> None:
-    """Has ticks be plain numbers, also on a logarithmic axis."""
+    """Label the ticks with plain numbers, also on a logarithmic axis."""
     axis.set_major_formatter(
         ticker.FuncFormatter(lambda value, _: f"{value:.9g}".replace("-", "\N{MINUS SIGN}"))
     )
@@ -264,37 +267,30 @@ def _write_numbers(axis: Any) -> None:
 
 
 def _draw_across(axes: Axes, across: Across) -> Sequence[float]:
-    """Sets up the horizontal axis. @return where its values lie"""
+    """Set up the horizontal axis, and return the positions of its values."""
     factor, title = _scale(across.name, across.numbers or [], across.unit)
     axes.set_xlabel(title)
     if not across.numbers:
         is_crowded = len(across.texts) * (max(map(len, across.texts)) + 1) > LETTERS
-        axes.set_xticks(
-            range(len(across.texts)),
-            [plain(text) for text in across.texts],
-            **({"rotation": 30, "ha": "right", "rotation_mode": "anchor"} if is_crowded else {}),
-        )
+        slant = {"rotation": 30, "ha": "right", "rotation_mode": "anchor"} if is_crowded else {}
+        axes.set_xticks(range(len(across.texts)), [plain(text) for text in across.texts], **slant)
         axes.set_xlim(-0.6, len(across.texts) - 0.4)
         axes.xaxis.grid(False)
         return range(len(across.texts))
     places = [number / factor for number in across.numbers]
     if figures.wide(places):
         axes.set_xscale("log")
-    elif places[0] == 0 and figures.wide(places[1:]):  # linear from nothing to the least value
+    elif places[0] == 0 and figures.wide(places[1:]):  # linear from zero to the next value
         axes.set_xscale("symlog", linthresh=places[1], linscale=0.5)
-    spots = axes.xaxis.get_transform().transform(places)
+    transform = axes.xaxis.get_transform()
+    spots = transform.transform(places)
     margin = 0.04 * (spots[-1] - spots[0]) or 1.0
-    axes.set_xlim(
-        axes.xaxis.get_transform().inverted().transform([spots[0] - margin, spots[-1] + margin])
-    )
+    axes.set_xlim(transform.inverted().transform([spots[0] - margin, spots[-1] + margin]))
     if min(np.diff(spots)) >= LEAST_GAP * (spots[-1] - spots[0]):
         axes.set_xticks(places)
         axes.xaxis.set_minor_locator(ticker.NullLocator())
     elif axes.get_xscale() == "linear":
-        axes.xaxis.set_major_locator(
-            ticker.MaxNLocator(
-                6, steps=(1, 2, 5, 10), integer=all(place.is_integer() for place in places)
-            )
-        )
+        are_whole = all(place.is_integer() for place in places)
+        axes.xaxis.set_major_locator(ticker.MaxNLocator(6, steps=(1, 2, 5, 10), integer=are_whole))
     _write_numbers(axes.xaxis)
     return places

@@ -11,14 +11,23 @@ from typing import Iterable, Iterator, NamedTuple, Sequence
 
 from markupsafe import Markup
 
-WIDTH, BOX_WIDTH, BOX_HEIGHT, ROW, MARGIN = 400, 158, 46, 57, 8  # [px]
-LEFT, RIGHT = 2, WIDTH - BOX_WIDTH - 8  # [px] where the boxes of each side begin
+WIDTH = 400  # [px] of the picture
+BOX_WIDTH = 158  # [px]
+BOX_HEIGHT = 46  # [px]
+ROW = 57  # [px] from the top of a box to the top of the next
+MARGIN = 8  # [px] above the first row
+LEFT = 2  # [px] where the boxes of devices begin
+RIGHT = WIDTH - BOX_WIDTH - 8  # [px] where the boxes of servers begin
+HUB = WIDTH / 2 - 2  # [px] the x coordinate of the switches
 SITE = 16  # [px] above the nodes of a site, for its name
-SLIM_HEIGHT, SLIM_ROW = 19, 24  # [px] of boxes with one line, where the full ones do not fit
+SLIM_HEIGHT = 19  # [px] of a box with one line, used where the full ones do not fit
+SLIM_ROW = 24  # [px] from the top of such a box to the top of the next
 MOST_HEIGHT = 320  # [px] that the first screen has room for
 MOST_ROWS = (MOST_HEIGHT - MARGIN) // SLIM_ROW
-NAME_LETTER, LETTER = 7.3, 5.7  # [px] mean widths
-NAME_LETTERS, LINK_LETTERS = 21, 28  # that fit into a box
+NAME_LETTER = 7.3  # [px] mean width of a letter of a name
+LETTER = 5.7  # [px] mean width of a letter of other text
+NAME_LETTERS = 21  # of a name, that fit into a box
+LINK_LETTERS = 28  # of a line about the link, that fit into a box
 BOLT = "M1.5,-6 L-3.5,1 H-0.5 L-1.5,6 L3.5,-1 H0.5 Z"
 ARROWS = "M-7,-3 H7 M4,-6 L7,-3 L4,0 M7,3 H-7 M-4,0 L-7,3 L-4,6"
 
@@ -37,75 +46,73 @@ class Group(NamedTuple):
 
 
 def fits(groups: Sequence[Group], row: int = SLIM_ROW) -> bool:
-    """Whether the first screen has room for the picture of some groups.
+    """Return whether the first screen has room for the picture of some groups.
 
-    @param row its height [px]
+    @param row the height of a row [px]
     """
-    return (
-        MARGIN
-        + sum(
-            SITE * bool(site) + row * max(map(len, _sides(own)))
-            for site, own in _by_site(groups).items()
-        )
-        <= MOST_HEIGHT
-    )
+    height = MARGIN
+    for site, members in _by_site(groups).items():
+        if site:
+            height += SITE
+        height += row * max(map(len, _sides(members)))
+    return height <= MOST_HEIGHT
 
 
 def first_rows(groups: Sequence[Group]) -> list[Group]:
-    """As many groups without a site as fit."""
+    """Return as many groups without a site as fit."""
     return [group for side in _sides(groups) for group in side[:MOST_ROWS]]
 
 
 def draw(groups: Sequence[Group]) -> Markup:
-    """A switch for each site. Devices are on its left and servers on its right."""
-    row, box_height, box = (
-        (ROW, BOX_HEIGHT, _full) if fits(groups, ROW) else (SLIM_ROW, SLIM_HEIGHT, _slim)
-    )
-    links, boxes, middles, top = [], [], [], float(MARGIN)
-    for site, own in _by_site(groups).items():
-        sides = _sides(own)
+    """Return the picture: a switch for each site, with devices to its left and servers right."""
+    if fits(groups, ROW):
+        row, box_height, texts_of = ROW, BOX_HEIGHT, _full
+    else:
+        row, box_height, texts_of = SLIM_ROW, SLIM_HEIGHT, _slim
+    links = []
+    boxes = []
+    middles = []  # the y coordinate of each switch
+    top = float(MARGIN)
+    for site, members in _by_site(groups).items():
+        sides = _sides(members)
         if site:
-            boxes.append(
-                Markup("<text class=site x={} y={:g}>{}</text>").format(
-                    LEFT if sides[0] else RIGHT, top + SITE - 5, _fit(site, NAME_LETTERS)
-                )
-            )
+            boxes.append(_site_name(site, LEFT if sides[0] else RIGHT, top + SITE - 5))
             top += SITE
         height = row * max(map(len, sides))
         middles.append(top + (height - row + box_height) / 2)
         for side, left, edge in zip(sides, (LEFT, RIGHT), (LEFT + BOX_WIDTH, RIGHT)):
             for place, group in enumerate(side):
                 y = top + (height - row * len(side)) / 2 + row * place
-                links.append(
-                    Markup("<path class='link{}' d='M{:g},{:g} L{:g},{:g}'/>").format(
-                        " radio" * group.has_radio,
-                        edge,
-                        y + box_height / 2,
-                        WIDTH / 2 - 2,
-                        middles[-1],
-                    )
-                )
-                boxes.extend(_box(group, left, y, box_height, box(group)))
+                links.append(_link(group, edge, y + box_height / 2, middles[-1]))
+                boxes.extend(_box(group, left, y, box_height, texts_of(group)))
         top += height
     if len(middles) > 1:
-        links.append(
-            Markup("<path class='link trunk' d='M{:g},{:g} V{:g}'/>").format(
-                WIDTH / 2 - 2, middles[0], middles[-1]
-            )
-        )
-    switches = [
-        Markup(
-            "<g class=hub transform='translate({:g} {:g})'><title>switch</title><circle r=14 />"
-            "<path d='{}'/></g>"
-        ).format(WIDTH / 2 - 2, middle, ARROWS)
-        for middle in middles
-    ]
-    return Markup("<svg viewBox='0 0 {} {:g}' role=img aria-label='{}'>{}</svg>").format(
-        WIDTH,
-        top,
-        ", ".join(group.name for group in groups),
-        Markup().join([*links, *boxes, *switches]),
+        trunk = Markup("<path class='link trunk' d='M{:g},{:g} V{:g}'/>")
+        links.append(trunk.format(HUB, middles[0], middles[-1]))
+    switches = [_switch(middle) for middle in middles]
+    names = ", ".join(group.name for group in groups)
+    content = Markup().join([*links, *boxes, *switches])
+    picture = Markup("<svg viewBox='0 0 {} {:g}' role=img aria-label='{}'>{}</svg>")
+    return picture.format(WIDTH, top, names, content)
+
+
+def _site_name(site: str, x: int, y: float) -> Markup:
+    text = Markup("<text class=site x={} y={:g}>{}</text>")
+    return text.format(x, y, _fit(site, NAME_LETTERS))
+
+
+def _link(group: Group, x: float, y: float, switch_y: float) -> Markup:
+    """Return the line from a point on a group's box to its switch."""
+    path = Markup("<path class='link{}' d='M{:g},{:g} L{:g},{:g}'/>")
+    return path.format(" radio" if group.has_radio else "", x, y, HUB, switch_y)
+
+
+def _switch(y: float) -> Markup:
+    symbol = Markup(
+        "<g class=hub transform='translate({:g} {:g})'><title>switch</title><circle r=14 />"
+        "<path d='{}'/></g>"
     )
+    return symbol.format(HUB, y, ARROWS)
 
 
 def _by_site(groups: Sequence[Group]) -> dict[str, list[Group]]:
@@ -116,42 +123,43 @@ def _by_site(groups: Sequence[Group]) -> dict[str, list[Group]]:
 
 
 def _sides(groups: Sequence[Group]) -> tuple[list[Group], list[Group]]:
-    return [own for own in groups if not own.is_server], [own for own in groups if own.is_server]
+    devices = [group for group in groups if not group.is_server]
+    servers = [group for group in groups if group.is_server]
+    return devices, servers
 
 
 def _box(
     group: Group, x: float, y: float, height: int, texts: Iterable[Markup]
 ) -> Iterator[Markup]:
-    kind = ("server" if group.is_server else "device") + " faulty" * group.has_fault
-    yield Markup(
-        "<g class='node {}' transform='translate({:g} {:g})'><title>{}: {}</title>"
-    ).format(
-        kind,
-        x,
-        y,
-        group.name + f" of {group.organization}" * bool(group.organization),
-        " ".join(group.link),
-    )
-    for shift in (4 if height == BOX_HEIGHT else 2, 0) if group.is_several else (0,):
-        yield Markup("<rect x={0} y={0} width={1} height={2} rx=6 />").format(
-            shift, BOX_WIDTH, height
-        )
+    kind = "server" if group.is_server else "device"
+    if group.has_fault:
+        kind += " faulty"
+    name = group.name
+    if group.organization:
+        name += f" of {group.organization}"
+    opening = Markup("<g class='node {}' transform='translate({:g} {:g})'><title>{}: {}</title>")
+    yield opening.format(kind, x, y, name, " ".join(group.link))
+    rectangle = Markup("<rect x={0} y={0} width={1} height={2} rx=6 />")
+    if group.is_several:  # a second box shows behind the first
+        shift = 4 if height == BOX_HEIGHT else 2
+        yield rectangle.format(shift, BOX_WIDTH, height)
+    yield rectangle.format(0, BOX_WIDTH, height)
     yield from texts
     if group.has_fault:
-        yield Markup(
-            "<g class=bolt transform='translate({} 2)'><circle r=9 /><path d='{}'/></g>"
-        ).format(BOX_WIDTH - 3, BOLT)
+        bolt = Markup("<g class=bolt transform='translate({} 2)'><circle r=9 /><path d='{}'/></g>")
+        yield bolt.format(BOX_WIDTH - 3, BOLT)
     yield Markup("</g>")
 
 
 def _full(group: Group) -> Iterator[Markup]:
     first = 15 if len(group.link) > 1 else 20
+    spacing = 13 if len(group.link) > 1 else 16
     yield _headline(group, first, [group.organization])
     for place, line in enumerate(group.link[:2], 1):
-        yield Markup("<text x=8 y={}>{}</text>").format(
-            first + place * (13 if len(group.link) > 1 else 16),
-            _fit(line + " …" * (place == 2 < len(group.link)), LINK_LETTERS),
-        )
+        if place == 2 and len(group.link) > 2:
+            line += " …"
+        y = first + place * spacing
+        yield Markup("<text x=8 y={}>{}</text>").format(y, _fit(line, LINK_LETTERS))
 
 
 def _slim(group: Group) -> Iterator[Markup]:
@@ -159,17 +167,16 @@ def _slim(group: Group) -> Iterator[Markup]:
 
 
 def _headline(group: Group, y: int, details: Sequence[str]) -> Markup:
-    """The name, and at the right edge as many of the details as fit."""
+    """Return the name, and at the right edge as many of the details as fit."""
     name = _fit(group.name, NAME_LETTERS)
     room = (BOX_WIDTH - 20 - NAME_LETTER * len(name)) / LETTER
-    shown = [own for own in details if own and len(own) <= room]
+    shown = [detail for detail in details if detail and len(detail) <= room]
     while len(", ".join(shown)) > room and shown:
         shown.pop()
     text = Markup("<text class=name x=8 y={}>{}</text>").format(y, name)
     if shown:
-        text += Markup("<text text-anchor=end x={} y={}>{}</text>").format(
-            BOX_WIDTH - 6, y, ", ".join(shown)
-        )
+        right_aligned = Markup("<text text-anchor=end x={} y={}>{}</text>")
+        text += right_aligned.format(BOX_WIDTH - 6, y, ", ".join(shown))
     return text
 
 

@@ -20,6 +20,7 @@ from .report_page import Section
 
 MOST_BARS = 24  # that a first screen has room for
 LABEL_LETTERS = 22  # in a line of a bar's label
+# How the title of an axis spells out a unit.
 UNITS = {
     "1/s": "per second",
     "%": "percent",
@@ -28,7 +29,7 @@ UNITS = {
     "µs": "microseconds",
     "J": "joules",
     "mJ": "millijoules",
-}  # as titles of axes
+}
 
 
 class Series(NamedTuple):
@@ -43,22 +44,20 @@ class Series(NamedTuple):
 def panel(
     heading: str, figure: Figure, legend: Sequence[tuple[str, str]] = (), note: str = ""
 ) -> Section:
-    """A figure that fills its box on the first screen; the page writes its heading."""
+    """Return a figure that fills its box on the first screen; the page writes its heading."""
     look = {key: value for key, value in figure["layout"].items() if key not in ("title", "height")}
     top = 34 if look.get("annotations") else 8
-    return Section(
-        heading if re.match(r"p\d", heading) else heading[:1].upper() + heading[1:],
-        note,
-        {"": {**figure, "layout": {**look, "margin": {"l": 10, "r": 14, "t": top, "b": 10}}}},
-        legend,
-    )
+    look["margin"] = {"l": 10, "r": 14, "t": top, "b": 10}
+    if not re.match(r"p\d", heading):  # a percentile such as p95 stays in lower case
+        heading = heading[:1].upper() + heading[1:]
+    return Section(heading, note, {"": {**figure, "layout": look}}, legend)
 
 
 def label(text: str, lines: int = 2) -> str:
-    """A bar's label, folded."""
-    return "<br>".join(
-        map(literal, wrap(text, LABEL_LETTERS + 6 * (lines == 1), max_lines=lines, placeholder="…"))
-    )
+    """Return a bar's label, wrapped into at most so many lines."""
+    width = LABEL_LETTERS + 6 if lines == 1 else LABEL_LETTERS
+    wrapped = wrap(text, width, max_lines=lines, placeholder="…")
+    return "<br>".join(map(literal, wrapped))
 
 
 def bars(
@@ -69,146 +68,153 @@ def bars(
     is_stacked: bool = False,
     across: str = "",
 ) -> Section:
-    """Horizontal bars with their values. @param across what their labels are values of"""
-    labels = list(dict.fromkeys(text for own in series for text in own.values))
-    shown = labels[: max(MOST_BARS // (1 if is_stacked else len(series)), 1)]
-    ends = (
-        [sum(own.values.get(text, 0.0) for own in series) for text in shown]
-        if is_stacked
-        else [own.values[text] for own in series for text in shown if text in own.values]
-    )
+    """Return a panel of horizontal bars with their values.
+
+    @param across the title of the axis that has the bars' labels
+    """
+    labels = list(dict.fromkeys(text for bar_set in series for text in bar_set.values))
+    bars_per_label = 1 if is_stacked else len(series)
+    shown = labels[: max(MOST_BARS // bars_per_label, 1)]
+    ends = _bar_ends(series, shown, is_stacked)
     factor, name = scale_of(max((abs(end) for end in ends), default=0.0), unit, is_share)
     data: list[Figure] = []
-    for own, colour in zip(series, _colours(series)):
-        texts = [text for text in shown if text in own.values]
-        said = [
-            amount(own.values[text], unit, is_share).replace(" per second", "/s") for text in texts
-        ]
-        data.append(
-            {
-                "type": "bar",
-                "orientation": "h",
-                "name": literal(own.name),
-                "legendgroup": own.name,
-                "y": [shown.index(text) for text in texts],
-                "x": [own.values[text] / factor for text in texts],
-                "marker": {"color": colour},
-                "text": said,
-                "cliponaxis": False,
-                "constraintext": "none",
-                "textposition": "none" if is_stacked else "outside",
-                "textfont": {"size": 12 if len(ends) <= MOST_BARS // 2 else 10},
-                "hovertemplate": "%{fullData.name} %{text}<extra></extra>",
-            }
-        )
-        if any(
-            own.ci95.get(text) for text in texts
-        ):  # at the bar's edge, so that it does not cross the value
-            data[-1]["error_x"] = {
-                "array": [own.ci95.get(text, 0.0) / factor for text in texts],
+    for bar_set, colour in zip(series, _colours(series)):
+        texts = [text for text in shown if text in bar_set.values]
+        values = [bar_set.values[text] for text in texts]
+        amounts = [amount(value, unit, is_share).replace(" per second", "/s") for value in values]
+        trace: Figure = {
+            "type": "bar",
+            "orientation": "h",
+            "name": literal(bar_set.name),
+            "legendgroup": bar_set.name,
+            "y": [shown.index(text) for text in texts],
+            "x": [value / factor for value in values],
+            "marker": {"color": colour},
+            "text": amounts,
+            "cliponaxis": False,
+            "constraintext": "none",
+            "textposition": "none" if is_stacked else "outside",
+            "textfont": {"size": 12 if len(ends) <= MOST_BARS // 2 else 10},
+            "hovertemplate": "%{fullData.name} %{text}<extra></extra>",
+        }
+        if any(bar_set.ci95.get(text) for text in texts):
+            trace["error_x"] = {
+                "array": [bar_set.ci95.get(text, 0.0) / factor for text in texts],
                 "thickness": 1,
                 "width": 3,
                 "color": "#7F7F7F",
             }
-            data[-1]["text"] = [
-                text + "<br> " if len(ends) <= MOST_BARS // 3 else text for text in said
-            ]
-    most = max([*ends, 0.0]) / factor or 1.0
+            if len(ends) <= MOST_BARS // 3:
+                # Moves the value to the bar's edge, so that the error bar does not cross it.
+                trace["text"] = [text + "<br> " for text in amounts]
+        data.append(trace)
+    longest = max([*ends, 0.0]) / factor or 1.0
+    horizontal = {
+        **AXIS,
+        "range": [1.35 * min([*ends, 0.0]) / factor, longest * (1.03 if is_stacked else 1.4)],
+        "title": title(UNITS.get(name, name)),
+        "tickangle": 0,
+        "nticks": 5,
+        "showticklabels": any(ends),
+        "showgrid": any(ends),
+    }
     figure = {
         "data": data,
         "layout": {
             **layout(""),
             "barmode": "stack" if is_stacked else "group",
             "bargap": max(0.2, 0.8 - 0.1 * len(ends)),
-            "xaxis": {
-                **AXIS,
-                "range": [1.35 * min([*ends, 0.0]) / factor, most * (1.03 if is_stacked else 1.4)],
-                "title": title(UNITS.get(name, name)),
-                "tickangle": 0,
-                "nticks": 5,
-                "showticklabels": any(ends),
-                "showgrid": any(ends),
-            },
-            "yaxis": {
-                **AXIS,
-                "tickmode": "array",
-                "tickvals": list(range(len(shown))),
-                "showgrid": False,
-                "ticks": "",
-                "ticktext": [label(text, min(max(16 // len(shown), 1), 3)) + " " for text in shown],
-                "tickfont": {"size": 12 if len(shown) <= 12 else 10},
-                "range": [len(shown) - 0.5, -0.5],
-                "title": title(across),
-            },
+            "xaxis": horizontal,
+            "yaxis": _label_axis(shown, across),
         },
     }
-    note = f"The first {len(shown)} of {len(labels)} are shown; the table lists all." * (
-        len(shown) < len(labels)
-    )
+    note = ""
+    if len(shown) < len(labels):
+        note = f"The first {len(shown)} of {len(labels)} are shown; the table lists all."
     return panel(heading, figure, _legend(series), note)
+
+
+def _bar_ends(series: Sequence[Series], labels: Sequence[str], is_stacked: bool) -> list[float]:
+    """Return the value at which each bar, or each stack of bars, ends."""
+    if is_stacked:
+        return [sum(bar_set.values.get(text, 0.0) for bar_set in series) for text in labels]
+    ends = []
+    for bar_set in series:
+        ends += [bar_set.values[text] for text in labels if text in bar_set.values]
+    return ends
+
+
+def _label_axis(labels: Sequence[str], heading: str) -> Figure:
+    """Return the vertical axis of horizontal bars, with the first label at the top."""
+    count = len(labels)
+    return {
+        **AXIS,
+        "tickmode": "array",
+        "tickvals": list(range(count)),
+        "showgrid": False,
+        "ticks": "",
+        "ticktext": [label(text, min(max(16 // count, 1), 3)) + " " for text in labels],
+        "tickfont": {"size": 12 if count <= 12 else 10},
+        "range": [count - 0.5, -0.5],
+        "title": title(heading),
+    }
 
 
 def lines(
     heading: str, series: Sequence[Series], frame: Frame, unit: str, is_share: bool = False
 ) -> Section:
-    """A line for each series over the main swept key, with the confidence intervals as error bars.
+    """Return a panel with a line for each series over the main swept key.
+
+    Error bars show the confidence intervals.
     """
-    every = [value for own in series for value in own.values.values()]
-    factor, name = scale_of(
-        math.sqrt(min(every) * max(every)) if figures.wide(every) else max(every), unit, is_share
-    )
+    all_values = [value for curve in series for value in curve.values.values()]
+    is_log = figures.wide(all_values)
+    typical = math.sqrt(min(all_values) * max(all_values)) if is_log else max(all_values)
+    factor, name = scale_of(typical, unit, is_share)
+    reach = 0.5 if is_log else 1  # how far an error bar may reach down, as a share of its value
     data: list[Figure] = []
-    for own, colour in zip(series, _colours(series)):
-        texts = [text for text in frame.texts if text in own.values]
-        values, halves = (
-            [found.get(text, 0.0) / factor for text in texts] for found in (own.values, own.ci95)
-        )
-        data.append(
-            {
-                "type": "scatter",
-                "mode": "lines+markers",
-                "name": literal(own.name),
-                "legendgroup": own.name,
-                "x": [figures.number_of(text) for text in texts],
-                "y": values,
-                "cliponaxis": False,
-                "line": {"color": colour, "width": 2},
-                "marker": {"size": 7},
-                "error_y": {
-                    "array": halves,
-                    "thickness": 1,
-                    "width": 3,
-                    "visible": any(halves),
-                    "arrayminus": [
-                        min(half, value * (0.5 if figures.wide(every) else 1))
-                        for value, half in zip(values, halves)
-                    ],
-                },
-                "text": [
-                    f"{literal(text)}: {amount(own.values[text], unit, is_share)}" for text in texts
-                ],
-                "hovertemplate": "%{fullData.name} %{text}<extra></extra>",
-            }
-        )
-    vertical: Figure = {**AXIS, **plain_scale([value / factor for value in every])}
+    for curve, colour in zip(series, _colours(series)):
+        texts = [text for text in frame.texts if text in curve.values]
+        values = [curve.values[text] / factor for text in texts]
+        halves = [curve.ci95.get(text, 0.0) / factor for text in texts]
+        error_bars = {
+            "array": halves,
+            "thickness": 1,
+            "width": 3,
+            "visible": any(halves),
+            "arrayminus": [min(half, value * reach) for value, half in zip(values, halves)],
+        }
+        tooltips = [
+            f"{literal(text)}: {amount(curve.values[text], unit, is_share)}" for text in texts
+        ]
+        trace = {
+            "type": "scatter",
+            "mode": "lines+markers",
+            "name": literal(curve.name),
+            "legendgroup": curve.name,
+            "x": [figures.number_of(text) for text in texts],
+            "y": values,
+            "cliponaxis": False,
+            "line": {"color": colour, "width": 2},
+            "marker": {"size": 7},
+            "error_y": error_bars,
+            "text": tooltips,
+            "hovertemplate": "%{fullData.name} %{text}<extra></extra>",
+        }
+        data.append(trace)
+    vertical: Figure = {**AXIS, **plain_scale([value / factor for value in all_values])}
     vertical["title"] = title(UNITS.get(name, name))
-    return panel(
-        heading,
-        {"data": data, "layout": {**layout(""), "xaxis": x_axis(frame), "yaxis": vertical}},
-        _legend(series),
-    )
+    figure = {"data": data, "layout": {**layout(""), "xaxis": x_axis(frame), "yaxis": vertical}}
+    return panel(heading, figure, _legend(series))
 
 
 def plain_scale(values: Sequence[float]) -> Figure:
-    """An axis from zero, or a logarithmic one whose ticks are plain numbers."""
+    """Return an axis from zero, or a logarithmic one whose ticks are plain numbers."""
     if not figures.wide(values):
         return scale(list(values), "")
     decades = range(math.floor(math.log10(min(values))), math.ceil(math.log10(max(values))) + 1)
-    ticks = [
-        float(f"{digit}e{decade}")
-        for decade in decades
-        for digit in ((1, 2, 5) if figures.few_decades(values) else (1,))
-    ]
+    digits = (1, 2, 5) if figures.few_decades(values) else (1,)
+    ticks = [float(f"{digit}e{decade}") for decade in decades for digit in digits]
     return {
         "type": "log",
         "tickmode": "array",
@@ -219,10 +225,10 @@ def plain_scale(values: Sequence[float]) -> Figure:
 
 def _colours(series: Sequence[Series]) -> list[str]:
     return [
-        own.colour or figures.CURVE_COLOURS[place % len(figures.CURVE_COLOURS)]
-        for place, own in enumerate(series)
+        curve.colour or figures.CURVE_COLOURS[place % len(figures.CURVE_COLOURS)]
+        for place, curve in enumerate(series)
     ]
 
 
 def _legend(series: Sequence[Series]) -> list[tuple[str, str]]:
-    return [(own.name, colour) for own, colour in zip(series, _colours(series)) if own.name]
+    return [(curve.name, colour) for curve, colour in zip(series, _colours(series)) if curve.name]

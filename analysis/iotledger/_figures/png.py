@@ -22,15 +22,21 @@ from PIL import Image, ImageDraw, ImageFont
 
 DPI = 150
 # Lengths are in pixels.
-MARGIN, GAP, TICK, LINE_HEIGHT = 18, 8, 7, 26
+MARGIN = 18  # around a panel
+GAP = 8  # between a text and what it labels
+TICK = 7  # length of a tick mark
+LINE_HEIGHT = 26  # of text
 DOT = 5  # radius
-KEY_WIDTH, KEY_GAP = 30, 26  # of a legend's symbol, and between two of its entries
+KEY_WIDTH = 30  # of a legend's symbol
+KEY_GAP = 26  # between two entries of a legend
 SAMPLES = 3  # per pixel, in each direction, of lines and bands; Pillow has no antialiasing
 MOST_LETTERS = 80  # of a text
 LAST_LETTER = "\u04ff"  # of Unicode's blocks of Latin, Greek and Cyrillic
 MOST_WIDTH = 1500  # to which a panel grows for its labels
 OPACITY = 46  # of an area, where 255 is opaque
-GRID, FRAME, PALE = "#e3e3e3", "#888888", "#444444"
+GRID = "#e3e3e3"  # colour of the grid lines
+FRAME = "#888888"  # colour of the axes
+PALE = "#444444"  # colour of the ticks, their labels and the notes
 
 
 class Font(NamedTuple):
@@ -40,7 +46,9 @@ class Font(NamedTuple):
     file: str = "DejaVuSans.ttf"
 
 
-TEXT, SMALL, TITLE = Font(19), Font(15), Font(21, "DejaVuSans-Bold.ttf")
+TEXT = Font(19)
+SMALL = Font(15)
+TITLE = Font(21, "DejaVuSans-Bold.ttf")
 
 
 class Axis(NamedTuple):
@@ -54,7 +62,7 @@ class Axis(NamedTuple):
     has_grid: bool = True
 
     def share(self, value: float) -> float:
-        """Where a value lies, from 0 at `low` to 1 at `high`."""
+        """Return where a value lies, from 0 at `low` to 1 at `high`."""
         if self.is_log:
             return math.log(value / self.low) / math.log(self.high / self.low)
         return (value - self.low) / (self.high - self.low)
@@ -123,35 +131,33 @@ def write(picture: Picture, path: Path) -> None:
     places, width, height = _lay_out(picture)
     lines = _legend_lines(picture.legend, width - 2 * MARGIN)
     width = max([width, *(_legend_width(line) + 2 * MARGIN for line in lines)])
-    image = Image.new(
-        "RGB", (width, height + LINE_HEIGHT * len(lines) + GAP * bool(lines)), "white"
-    )
+    legend_height = LINE_HEIGHT * len(lines) + GAP if lines else 0
+    image = Image.new("RGB", (width, height + legend_height), "white")
     for panel, place in places:
         _draw_axes(image, panel, place)
         _draw_marks(image, panel, place)
     for number, line in enumerate(lines):
         left = (width - _legend_width(line)) // 2
+        middle = height + LINE_HEIGHT * number + GAP
         for label in line:
-            _draw_key(
-                image, label, picture.legend[label], left, height + LINE_HEIGHT * number + GAP
-            )
+            _draw_key(image, label, picture.legend[label], left, middle)
             left += _legend_width([label]) + KEY_GAP
     path.write_bytes(_encode(image))
 
 
 def _encode(image: Image.Image) -> bytes:
-    """An RGB image as PNG. Pillow tries four filters on each row, which takes longer than all the
-    drawing.
+    """Return an RGB image as the bytes of a PNG file.
+
+    Pillow's encoder tries four filters on each row, which takes longer than all the drawing.
     """
-    rows = image.tobytes(
-        "raw", "RGB", 3 * image.width + 1
-    )  # padded with a zero: the next row has no filter
+    # Each row is padded with a zero, which says that the next row has no filter.
+    rows = image.tobytes("raw", "RGB", 3 * image.width + 1)
     packer = zlib.compressobj(2)
     packed = packer.compress(b"\0") + packer.compress(memoryview(rows)[:-1]) + packer.flush()
     per_meter = round(DPI / 0.0254)
+    header = struct.pack(">IIBBBBB", *image.size, 8, 2, 0, 0, 0)  # 8 bits, RGB, no interlacing
     chunks = (
-        b"IHDR"
-        + struct.pack(">IIBBBBB", *image.size, 8, 2, 0, 0, 0),  # 8 bits, RGB, no interlacing
+        b"IHDR" + header,
         b"pHYs" + struct.pack(">IIB", per_meter, per_meter, 1),
         b"IDAT" + packed,
         b"IEND",
@@ -163,31 +169,24 @@ def _encode(image: Image.Image) -> bytes:
 
 
 def _lay_out(picture: Picture) -> tuple[list[tuple[Panel, _Place]], int, int]:
-    """@return each panel with its place, and the width and height that they take together"""
+    """Return each panel with its place, and the width and height that they take together."""
     panels = [panel for row in picture.rows for panel in row]
-    width, height = max(picture.size[0], *map(_least_width, panels)), picture.size[1]
-    lefts, right = [], 0
+    width = max(picture.size[0], *map(_least_width, panels))
+    height = picture.size[1]
+    lefts = []
+    right = 0
     for column in range(max(map(len, picture.rows))):
         axes = [row[column].y for row in picture.rows if column < len(row)]
-        lefts.append(
-            right
-            + MARGIN
-            + max((LINE_HEIGHT + GAP) * bool(y.title) + _widest(y.ticks.values()) for y in axes)
-            + TICK
-            + GAP
-        )
+        lefts.append(right + MARGIN + max(map(_labels_width, axes)) + TICK + GAP)
         right = lefts[-1] + width
-    places, bottom = [], 0
+    places = []
+    bottom = 0
     for row in picture.rows:
         top = bottom + MARGIN + max(_heading_height(panel) for panel in row)
         places += [(panel, _Place(left, top, width, height)) for panel, left in zip(row, lefts)]
-        bottom = (
-            top
-            + height
-            + TICK
-            + LINE_HEIGHT
-            + (LINE_HEIGHT + GAP) * any(panel.x.title for panel in row)
-        )
+        bottom = top + height + TICK + LINE_HEIGHT
+        if any(panel.x.title for panel in row):
+            bottom += LINE_HEIGHT + GAP
     overhang = max(
         _width(text) // 2 - round((1 - panel.x.share(value)) * width)
         for panel in panels
@@ -196,34 +195,39 @@ def _lay_out(picture: Picture) -> tuple[list[tuple[Panel, _Place]], int, int]:
     return places, right + overhang + MARGIN, bottom + MARGIN
 
 
+def _labels_width(axis: Axis) -> int:
+    """Return the width of the tick labels and the title of a vertical axis."""
+    width = _widest(axis.ticks.values())
+    if axis.title:
+        width += LINE_HEIGHT + GAP
+    return width
+
+
 def _least_width(panel: Panel) -> int:
-    """What a panel needs for its titles, and for the label and the note of each bar."""
-    each = (
-        0
-        if panel.x.has_grid
-        else max(_widest(panel.x.ticks.values()), _widest((note for _, note in panel.notes), SMALL))
-        + GAP
-    )
-    return max(
-        _width(panel.title, TITLE),
-        _width(panel.x.title),
-        min(math.ceil(each * (panel.x.high - panel.x.low)), MOST_WIDTH),
-    )
+    """Return the width that a panel needs for its titles, and for each bar's label and note."""
+    per_bar = 0
+    if not panel.x.has_grid:
+        notes = [note for _, note in panel.notes]
+        per_bar = max(_widest(panel.x.ticks.values()), _widest(notes, SMALL)) + GAP
+    all_bars = min(math.ceil(per_bar * (panel.x.high - panel.x.low)), MOST_WIDTH)
+    return max(_width(panel.title, TITLE), _width(panel.x.title), all_bars)
 
 
 def _heading_height(panel: Panel) -> int:
-    return (LINE_HEIGHT + GAP // 2) * bool(panel.title) + (SMALL.size + GAP) * bool(panel.notes)
+    height = 0
+    if panel.title:
+        height += LINE_HEIGHT + GAP // 2
+    if panel.notes:
+        height += SMALL.size + GAP
+    return height
 
 
 def _draw_axes(image: Image.Image, panel: Panel, place: _Place) -> None:
     """Draws the grid, and all that is outside the axes."""
     draw = ImageDraw.Draw(image)
-    left, top, right, bottom = (
-        place.left,
-        place.top,
-        place.left + place.width,
-        place.top + place.height,
-    )
+    left, top = place.left, place.top
+    right = left + place.width
+    bottom = top + place.height
 
     def across(value: float) -> int:
         return left + round(panel.x.share(value) * place.width)
@@ -238,27 +242,18 @@ def _draw_axes(image: Image.Image, panel: Panel, place: _Place) -> None:
         draw.line((x, bottom, x, bottom + TICK), PALE, 2)
     draw.line((left - 2, top, left - 2, bottom + 1), FRAME, 2)
     draw.line((left - 2, bottom, right, bottom), FRAME, 2)
-    _write_row(
-        image,
-        [(across(x), text) for x, text in panel.x.ticks.items()],
-        bottom + TICK + LINE_HEIGHT - 3,
-        TEXT,
-    )
+    tick_labels = [(across(x), text) for x, text in panel.x.ticks.items()]
+    _write_row(image, tick_labels, bottom + TICK + LINE_HEIGHT - 3, TEXT)
     _write_row(image, [(across(x), text) for x, text in panel.notes], top - GAP, SMALL)
-    _write(
-        image, ((left + right) // 2, top - _heading_height(panel)), panel.title, "ma", font=TITLE
-    )
-    _write(image, ((left + right) // 2, bottom + TICK + LINE_HEIGHT + GAP), panel.x.title, "ma")
+    center = (left + right) // 2
+    _write(image, (center, top - _heading_height(panel)), panel.title, "ma", font=TITLE)
+    _write(image, (center, bottom + TICK + LINE_HEIGHT + GAP), panel.x.title, "ma")
     if panel.y.title:
         flat = Image.new("RGB", (_width(panel.y.title), LINE_HEIGHT), "white")
         _write(flat, (0, 0), panel.y.title, "la")
-        image.paste(
-            flat.rotate(90, expand=True),
-            (
-                left - TICK - 2 * GAP - _widest(panel.y.ticks.values()) - LINE_HEIGHT,
-                (top + bottom - flat.width) // 2,
-            ),
-        )
+        title_left = left - TICK - 2 * GAP - _widest(panel.y.ticks.values()) - LINE_HEIGHT
+        title_top = (top + bottom - flat.width) // 2
+        image.paste(flat.rotate(90, expand=True), (title_left, title_top))
 
 
 def _draw_marks(image: Image.Image, panel: Panel, place: _Place) -> None:
@@ -281,7 +276,7 @@ def _draw_marks(image: Image.Image, panel: Panel, place: _Place) -> None:
 def _mask(
     mark: Line | Area, points: Sequence[tuple[float, float]]
 ) -> tuple[tuple[int, int], Image.Image]:
-    """@return the top left corner of a mark, and how much of each pixel from there it covers"""
+    """Return the top left corner of a mark, and how much of each pixel from there it covers."""
     left, top = (math.floor(min(values)) - DOT for values in zip(*points))
     right, bottom = (math.ceil(max(values)) + DOT for values in zip(*points))
     mask = Image.new("L", ((right - left) * SAMPLES, (bottom - top) * SAMPLES))
@@ -291,16 +286,15 @@ def _mask(
         draw.polygon([*fine, fine[0]], OPACITY)
     else:
         draw.line(fine, 255, mark.width * SAMPLES)
-        radius = (
-            DOT * SAMPLES if mark.has_dots else mark.width * SAMPLES // 2
-        )  # without dots, it rounds the corners
+        # A line without dots gets circles as wide as itself, which round its corners.
+        radius = DOT * SAMPLES if mark.has_dots else mark.width * SAMPLES // 2
         for x, y in dict.fromkeys(fine):
             draw.ellipse((x - radius, y - radius, x + radius, y + radius), 255)
     return (left, top), mask.reduce(SAMPLES)
 
 
 def _legend_lines(labels: Iterable[str], width: int) -> list[list[str]]:
-    """The labels of a legend, folded into lines of a width."""
+    """Return the labels of a legend, wrapped into lines of the given width."""
     lines: list[list[str]] = []
     for label in labels:
         if not lines or _legend_width([*lines[-1], label]) > width:
@@ -340,7 +334,10 @@ def _write(
     colour: str = "black",
     font: Font = TEXT,
 ) -> None:
-    """@param anchor which point of the text is there, in Pillow's two letters"""
+    """Write a text on one line.
+
+    @param anchor which point of the text lies at @p at, in Pillow's two letters
+    """
     if text:
         ImageDraw.Draw(image).text(at, _one_line(text), colour, _font_for(text, font), anchor)
 
@@ -354,13 +351,14 @@ def _widest(texts: Iterable[str], font: Font = TEXT) -> int:
 
 
 def _one_line(text: str) -> str:
-    """A long text loses its middle, as the titles of panels differ at either end."""
-    line, half = " ".join(text.split()), MOST_LETTERS // 2
+    """Return a text on one line. A long one loses its middle, as titles differ at either end."""
+    line = " ".join(text.split())
+    half = MOST_LETTERS // 2
     return line if len(line) <= MOST_LETTERS else f"{line[:half - 1]}…{line[-half:]}"
 
 
 def _font_for(text: str, font: Font) -> ImageFont.FreeTypeFont:
-    """For scripts that DejaVu may lack, this is the font that the user's matplotlibrc names."""
+    """Return the font, or that of the user's matplotlibrc for scripts that DejaVu may lack."""
     if any(letter > LAST_LETTER and letter.isalpha() for letter in text):
         from matplotlib import font_manager
 
@@ -371,19 +369,19 @@ def _font_for(text: str, font: Font) -> ImageFont.FreeTypeFont:
 
 @cache
 def _load(font: Font) -> ImageFont.FreeTypeFont:
-    return ImageFont.truetype(
-        str(_matplotlib_data() / "fonts" / "ttf" / font.file),
-        font.size,
-        layout_engine=ImageFont.Layout.BASIC,
-    )  # type: ignore[attr-defined]
+    path = _matplotlib_data() / "fonts" / "ttf" / font.file
+    engine = ImageFont.Layout.BASIC  # type: ignore[attr-defined]
+    return ImageFont.truetype(str(path), font.size, layout_engine=engine)
 
 
 def _matplotlib_data() -> Path:
-    """matplotlib's folder of data, found without importing it where pip, conda or Debian have
-    installed it.
+    """Return matplotlib's data folder.
+
+    If pip, conda or Debian installed matplotlib, the folder is found without importing it.
     """
     spec = find_spec("matplotlib")
-    for parent in (*(spec and spec.submodule_search_locations or ()), "/usr/share/matplotlib"):
+    locations = spec.submodule_search_locations if spec else None
+    for parent in (*(locations or ()), "/usr/share/matplotlib"):
         if Path(parent, "mpl-data", "fonts", "ttf", TEXT.file).is_file():
             return Path(parent, "mpl-data")
     import matplotlib
