@@ -1,41 +1,19 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Two results side by side: `compare`, and the table that it makes."""
+"""`compare`, which compares a result with another result or with a measurement."""
 
 from __future__ import annotations
 
-import math
 import os
-import textwrap
-from functools import cached_property
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Iterable, Sequence
 
-import pandas as pd
-
-from .._base.points import file_name, short_labels
-from .._base.text import WIDTH
-from .._results import terminal
-from .._results.merge import write_text
 from .._results.result import Result
-from .._trust import trust as trusts
-from .._trust.trust import Trust
-from . import comparison_answer, comparison_text, pairing, ratios
-from .ratios import Mean, Ratio
+from .two_results import Comparison
 
-if TYPE_CHECKING:
-    from matplotlib.figure import Figure
+__all__ = ["Comparison", "compare"]
 
-STATISTICS = ("mean", "p50", "p95", "p99", "max")
-COLUMNS = ("quantity", "unit", "statistic", "a", "b", "ratio", "low", "high", "verdict", "basis")
-# What is shown unless somebody chooses: ends of the names of quantities. Of the shares, only those
-# that are not all 1.
-MAIN = ("latency", "throughput", "lost", "heard", "resume", "life", "shortest-life")
-SHARES = ("success", "delivery", "caught", "refused")
 FILE_SUFFIXES = (".html", ".htm", ".log", ".gz", ".txt", ".md", ".csv", ".tsv", ".json")
-
-Runs = Sequence[dict[str, Any]]  # the statistics of one quantity in each run of a point that has it
 
 
 def compare(a: Result | str | os.PathLike[str], b: Result | str | os.PathLike[str]) -> Comparison:
@@ -53,8 +31,8 @@ def compare(a: Result | str | os.PathLike[str], b: Result | str | os.PathLike[st
     Raises FileNotFoundError if a folder has no finished result, and ValueError if a result is
     damaged, if a file cannot be read, or if the two have no point or no quantity in common.
     """
-    if files := [own for own in (a, b) if not isinstance(own, Result) and _is_file(Path(own))]:
-        from .measured import MeasuredComparison
+    if files := [side for side in (a, b) if not isinstance(side, Result) and _is_file(Path(side))]:
+        from .measured import MeasuredComparison  # two results do not need its readers and plots
 
         if len(files) > 1:
             raise ValueError(
@@ -64,7 +42,7 @@ def compare(a: Result | str | os.PathLike[str], b: Result | str | os.PathLike[st
         return MeasuredComparison(
             result if isinstance(result, Result) else Result(result), files[0]
         )
-    first, second = (own if isinstance(own, Result) else Result(own) for own in (a, b))
+    first, second = (side if isinstance(side, Result) else Result(side) for side in (a, b))
     return Comparison(first, first if first.folder.samefile(second.folder) else second)
 
 
@@ -73,250 +51,3 @@ def _is_file(path: Path) -> bool:
     exist.
     """
     return not path.is_dir() if path.exists() else path.suffix in FILE_SUFFIXES
-
-
-class Comparison:
-    """The comparison of two results, as returned by `il.compare`.
-
-    `table` has one row per pair of points, quantity and statistic. `a` and `b` are the statistic,
-    computed per run and averaged over the repetitions. `ratio` is b / a, or 1 if both are zero.
-    `low` and `high` are the bounds of its 95 % confidence interval. `verdict` says how b compares
-    with a: same, higher, lower, unclear (the difference is not significant), untested (there is no
-    interval), or `only A` or `only B` if the other result lacks the quantity. `basis` names the
-    test behind the interval: `pairs` for paired runs, or `runs` for independent ones. A single run
-    has no interval.
-
-    `differences` lists the keys whose values differ between the scenarios. `notes` explains how
-    points were matched.
-    """
-
-    def __init__(self, a: Result, b: Result) -> None:
-        """Compares two results. See `il.compare`."""
-        self.a, self.b = a, b
-        sides = [
-            pairing.Side(letter, own._runs[1], own.manifest) for letter, own in (("A", a), ("B", b))
-        ]
-        try:
-            pairs, self.notes = pairing.match(*sides)
-            self._keys = list(pairs[0].values)
-            self.table: pd.DataFrame = self._make_table(pairs)
-        except ValueError as error:
-            raise ValueError(f"{a.folder} (A) and {b.folder} (B): {error}") from None
-        self.differences: dict[str, tuple[str, str]] = pairing.differences(
-            sides[0], sides[1], pairs[0].values
-        )
-
-    def _make_table(self, pairs: Sequence[pairing.Pair]) -> pd.DataFrame:
-        first, second = _by_point(self.a), _by_point(self.b)
-        is_paired = self.a.manifest.get("seed") == self.b.manifest.get("seed")
-        rows = []
-        for pair in pairs:
-            of_a, of_b = first.get(pair.a, {}), second.get(pair.b, {})
-            for name in {**of_a, **of_b}:
-                rows += [
-                    (
-                        pair.a,
-                        pair.b,
-                        *pair.values.values(),
-                        *name,
-                        statistic,
-                        *_cells(of_a.get(name, ()), of_b.get(name, ()), statistic, is_paired),
-                    )
-                    for statistic in STATISTICS
-                ]
-        table = pd.DataFrame(rows, columns=["point_a", "point_b", *self._keys, *COLUMNS])
-        if table["ratio"].isna().all():
-            raise ValueError(
-                "expected a quantity that both have, got "
-                + " and ".join(
-                    f"{comparison_text.some(table.loc[table[column].notna(), 'quantity'])} in {column.upper()}"
-                    for column in "ab"
-                )
-            )
-        return table
-
-    @property
-    def name(self) -> str:
-        """The name of the comparison, built from the names of the two folders, such as
-        `tcp-vs-tls`.
-        """
-        return file_name("-vs-".join(own.folder.resolve().name for own in (self.a, self.b)))
-
-    @cached_property
-    def trust(self) -> tuple[Trust, Trust]:
-        """How far to trust each of the two results, as in `Result.answer.trust`."""
-        return trusts.of(self.a._tables()), trusts.of(self.b._tables())
-
-    def select(
-        self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()
-    ) -> pd.DataFrame:
-        """Returns the selected rows of `table`.
-
-        `quantity` is a name from the summary (`pubcheck.latency`), a suffix of such names
-        (`latency`), or a list of these. The default is latencies, throughput, losses, and success
-        rates that are not 100 % everywhere. `statistic` is mean, p50, p95, p99, max, or a list. The
-        default is the mean, and for latencies also p95. An unknown name raises a ValueError that
-        lists the valid names.
-        """
-        table = self.table
-        names, statistics = (
-            [own] if isinstance(own, str) else list(own) for own in (quantity, statistic)
-        )
-        for name in names:
-            if not _ends_with(table, [name]).any():
-                raise ValueError(
-                    f"quantity: expected one of {', '.join(table['quantity'].unique())}, got {name!r}"
-                )
-        for name in statistics:
-            if name not in STATISTICS:
-                raise ValueError(
-                    f"statistic: expected one of {', '.join(STATISTICS)}, got {name!r}"
-                )
-        if names:
-            rows = table[_ends_with(table, names)]
-        else:
-            short = (table["statistic"] == "mean") & ((table["a"] < 1) | (table["b"] < 1))
-            is_share = _ends_with(table, SHARES) & table["quantity"].isin(
-                table.loc[short, "quantity"]
-            )
-            is_idle = (table["quantity"] == "balance.lost") & ~((table["a"] > 0) | (table["b"] > 0))
-            rows = table[_ends_with(table, MAIN) & ~is_idle | is_share]
-            if rows["ratio"].isna().all():
-                rows = table[table["ratio"].notna() | table.index.isin(rows.index)]
-        if statistics:
-            return rows[rows["statistic"].isin(statistics)]
-        return rows[
-            (rows["statistic"] == "mean")
-            | (rows["statistic"] == "p95") & _ends_with(rows, ["latency"])
-        ]
-
-    def answer(
-        self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()
-    ) -> comparison_answer.Answer:
-        """Returns the `question`, `verdict` and `sentences` of the report, for the rows that
-        `select` returns.
-        """
-        rows: list[Any] = self._labelled(self.select(quantity, statistic)).to_dict("records")
-        return comparison_answer.of(
-            self.a.folder.resolve().name, self.b.folder.resolve().name, rows, self._keys
-        )
-
-    def print(
-        self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()
-    ) -> None:
-        """Prints the answer, the differences between the scenarios, and the rows that `select`
-        returns.
-        """
-        quantity, statistic = (
-            [own] if isinstance(own, str) else list(own) for own in (quantity, statistic)
-        )
-        rows, answer = self.select(quantity, statistic), self.answer(quantity, statistic)
-        for text in (answer.question, " ".join(answer.said)):
-            print(textwrap.fill(text, WIDTH, break_long_words=False, break_on_hyphens=False))
-        print(f"\nA: {self.a.folder}\nB: {self.b.folder}")
-        comparison_text.print_differences(self.differences, self.notes)
-        comparison_text.print_rows(self._labelled(rows), self._keys)
-        first, second = self.trust
-        labels = ["trust:"] if first.text == second.text else ["trust A:", "trust B:"]
-        for label, own in zip(labels, self.trust):
-            for line in terminal.trust_lines(own, label, len("trust A: ")):
-                print(line)
-
-    def plot(
-        self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()
-    ) -> Figure:
-        """Plots the ratios that `select` returns, with their confidence intervals. Returns a
-        matplotlib Figure.
-        """
-        from . import comparison_plot
-
-        return comparison_plot.draw(
-            self._labelled(self.select(quantity, statistic)),
-            self._keys,
-            *(own.folder.resolve().name for own in (self.a, self.b)),
-        )
-
-    def write(
-        self,
-        out: str | os.PathLike[str],
-        quantity: str | Iterable[str] = (),
-        statistic: str | Iterable[str] = (),
-    ) -> tuple[Path, Path]:
-        """Writes all of `table` as comparison.csv into a folder, and `plot` as comparison.png.
-        Returns their paths.
-        """
-        figure = self.plot(quantity, statistic)
-        table, picture = Path(out, "comparison.csv"), Path(out, "comparison.png")
-        table.parent.mkdir(parents=True, exist_ok=True)
-        write_text(
-            table, self._saved().to_csv(index=False, float_format="%.10g", lineterminator="\n")
-        )
-        figure.savefig(picture, metadata={"Software": None})
-        return table, picture
-
-    def write_report(
-        self,
-        out: str | os.PathLike[str],
-        quantity: str | Iterable[str] = (),
-        statistic: str | Iterable[str] = (),
-    ) -> Path:
-        """Writes comparison.html, with the verdict, both networks and the rows of `select`. Returns
-        its path.
-        """
-        from . import comparison_report
-
-        rows = self._labelled(self.select(quantity, statistic))
-        Path(out).mkdir(parents=True, exist_ok=True)
-        return comparison_report.write(
-            Path(out), self.a, self.b, rows, self._keys, self.differences, self.notes, self.trust
-        )
-
-    def _saved(self) -> pd.DataFrame:
-        """What comparison.csv holds."""
-        return self.table
-
-    def _labelled(self, rows: pd.DataFrame) -> pd.DataFrame:
-        """With short labels for swept lists and maps."""
-        return rows.assign(
-            **{key: rows[key].map(short_labels(self.table[key].unique())) for key in self._keys}
-        )
-
-    def __repr__(self) -> str:
-        return f"<iotledger.Comparison of {str(self.a.folder)!r} and {str(self.b.folder)!r}>"
-
-
-def _ends_with(rows: pd.DataFrame, names: Iterable[str]) -> pd.Series:
-    return ("." + rows["quantity"]).str.endswith(tuple(f".{name}" for name in names))
-
-
-def _by_point(result: Result) -> dict[int, dict[tuple[str, str], list[dict[str, Any]]]]:
-    """The runs of each point, by the name and the unit of each quantity."""
-    found: dict[int, dict[tuple[str, str], list[dict[str, Any]]]] = {}
-    for run in result._runs[0].to_dict("records"):
-        found.setdefault(run["point"], {}).setdefault((run["quantity"], run["unit"]), []).append(
-            run
-        )
-    return found
-
-
-def _cells(a: Runs, b: Runs, statistic: str, is_paired: bool) -> tuple[Any, ...]:
-    """The COLUMNS from `a` on.
-
-    @param is_paired whether runs of one number have the same random numbers
-    """
-    first, second = _mean(a, statistic), _mean(b, statistic)
-    if not a or not b:
-        ratio, basis = Ratio(math.nan, math.nan, math.nan, "only A" if a else "only B"), ""
-    elif is_paired and len(a) > 1 and [run["run"] for run in a] == [run["run"] for run in b]:
-        ratio, basis = (
-            ratios.of_pairs([run[statistic] for run in a], [run[statistic] for run in b]),
-            "pairs",
-        )
-    else:
-        ratio, basis = ratios.of_means(first, second), "runs"
-    return first.value, second.value, *ratio, "" if math.isnan(ratio.low) else basis
-
-
-def _mean(runs: Runs, statistic: str) -> Mean:
-    """Over the runs."""
-    return Mean.of([run[statistic] for run in runs]) if runs else Mean(math.nan)

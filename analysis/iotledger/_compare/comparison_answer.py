@@ -122,9 +122,10 @@ def _sentences(rows: Sequence[Row], keys: Sequence[str]) -> list[str]:
         if math.isnan(row["low"])
         else f", 95 % CI {tell_ratio(row['low'])} to {tell_ratio(row['high'])}"
     )
+    largest = "largest significant" if row["verdict"] in SIGNIFICANT else "largest"
     return [
-        f"The largest {'significant ' * (row['verdict'] in SIGNIFICANT)}difference is in {name_of(row)}"
-        f"{place and f' with {place}'}: {tell_value(row, 'b')} in B and {tell_value(row, 'a')} in A "
+        f"The {largest} difference is in {name_of(row)}{place and f' with {place}'}: "
+        f"{tell_value(row, 'b')} in B and {tell_value(row, 'a')} in A "
         f"(ratio {tell_ratio(row['ratio'])}{interval}).",
         tally,
     ]

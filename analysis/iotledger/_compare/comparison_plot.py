@@ -60,11 +60,11 @@ def draw(rows: pd.DataFrame, keys: Sequence[str], a: str, b: str) -> Figure:
         ends = _draw_across(axes, rows[rows["series"].isin(shown)])
         handles = []
         for number, name in enumerate(shown):
-            own = rows[(rows["series"] == name) & rows["ratio"].notna()]
-            places = own["label"].map(labels.index) + (number - (len(shown) - 1) / 2) / (
+            series_rows = rows[(rows["series"] == name) & rows["ratio"].notna()]
+            places = series_rows["label"].map(labels.index) + (number - (len(shown) - 1) / 2) / (
                 len(shown) + 1
             )
-            handles.append(_draw_series(axes, own, places, number, ends))
+            handles.append(_draw_series(axes, series_rows, places, number, ends))
         step = math.ceil(len(labels) * ROW / 2 / height)  # of the labels that have room
         axes.set_yticks(
             range(0, len(labels), step), [plain(label[:MOST_LETTERS]) for label in labels[::step]]

@@ -55,31 +55,31 @@ def write(
     records: list[Any] = rows.to_dict("records")
     ranked = comparison_answer.ranked(records)
     sides = {"A": a, "B": b}
-    names = {letter: own.folder.resolve().name for letter, own in sides.items()}
+    names = {letter: result.folder.resolve().name for letter, result in sides.items()}
     changed = [
         f"{key} is {clipped(first)} in A and {clipped(second)} in B"
         for key, (first, second) in differences.items()
     ]
-    more = len(changed[MOST_DIFFERENCES:])
+    mentioned = changed[:MOST_DIFFERENCES]
+    if len(changed) > MOST_DIFFERENCES:
+        mentioned.append(f"{len(changed) - MOST_DIFFERENCES} more")
     facts = [
-        Fact(
-            "Scenarios",
-            "; ".join([*changed[:MOST_DIFFERENCES], *[f"{more} more"] * bool(more)])
-            or "No setting differs.",
-        ),
+        Fact("Scenarios", "; ".join(mentioned) or "No setting differs."),
         *(Fact("Note", note) for note in notes),
     ]
     facts += [
         Fact("Details", f"Report of {letter}", quote(Path(os.path.relpath(path, out)).as_posix()))
-        for letter, own in sides.items()
-        if (path := own.folder / "report.html").is_file()
+        for letter, result in sides.items()
+        if (path := result.folder / "report.html").is_file()
     ]
     pictures = [
-        network.describe(own._tables(), own.manifest["scenario"], f"{letter}: {names[letter]}")
-        for letter, own in sides.items()
+        network.describe(
+            result._tables(), result.manifest["scenario"], f"{letter}: {names[letter]}"
+        )
+        for letter, result in sides.items()
     ]
     answer = comparison_answer.of(names["A"], names["B"], records, keys)
-    boxes = {letter: own.table for letter, own in zip(sides, trusts) if own.table}
+    boxes = {letter: trust.table for letter, trust in zip(sides, trusts) if trust.table}
     if "A" in boxes and boxes["A"] == boxes.get("B"):
         boxes = {"A and B": boxes["A"]}
     opening = Opening(
@@ -87,7 +87,7 @@ def write(
         answer.sentences,
         Verdict(answer.verdict),
         [_ratios(ranked, records, keys)] if ranked else [],
-        [own for own in pictures if own],
+        [picture for picture in pictures if picture],
         facts,
         [replace(box, heading=f"How far to trust {letter}") for letter, box in boxes.items()],
     )
@@ -96,8 +96,8 @@ def write(
         Section(
             "Figures",
             "Values are means unless a row names another statistic. The interval is the 95 % "
-            "confidence interval of the ratio B / A. A difference is significant if the interval excludes "
-            "1. comparison.csv has all quantities and statistics.",
+            "confidence interval of the ratio B / A. A difference is significant if the interval "
+            "excludes 1. comparison.csv has all quantities and statistics.",
             tables=[Table(head, cells, len(keys) + 1)],
         )
     ]
@@ -185,6 +185,9 @@ def _ratios(ranked: Sequence[Row], rows: Sequence[Row], keys: Sequence[str]) -> 
         if most / least >= 20
         else {"nticks": 5}
     )
+    note = ""
+    if len(shown) < len(ranked):
+        note = f"The {len(shown)} main differences of {len(ranked)}."
     return panels.panel(
         "ratio B / A, with its 95 % confidence interval",
         {
@@ -224,5 +227,5 @@ def _ratios(ranked: Sequence[Row], rows: Sequence[Row], keys: Sequence[str]) -> 
             for name, colour in COLOURS.items()
             if any(row["verdict"] == name for row in shown)
         ],
-        f"The {len(shown)} main differences of {len(ranked)}." * (len(shown) < len(ranked)),
+        note,
     )

@@ -27,7 +27,10 @@ SINGLE = (
 def some(names: pd.Series) -> str:
     """`a, b, c …`: the first of some names, each once."""
     found = list(names.unique())
-    return ", ".join(found[:MOST_NAMES]) + " …" * (len(found) > MOST_NAMES) or "none"
+    text = ", ".join(found[:MOST_NAMES])
+    if len(found) > MOST_NAMES:
+        text += " …"
+    return text or "none"
 
 
 def print_differences(differences: Mapping[str, tuple[str, str]], notes: Sequence[str]) -> None:
@@ -74,7 +77,8 @@ def table_of(rows: pd.DataFrame, keys: Sequence[str]) -> tuple[list[str], list[l
 def print_rows(rows: pd.DataFrame, keys: Sequence[str]) -> None:
     """Prints some rows of a comparison's table. @param keys that are swept"""
     print_table(
-        "B compared with A: means unless a statistic is named, and the 95 % confidence interval of B / A",
+        "B compared with A: means unless a statistic is named, "
+        "and the 95 % confidence interval of B / A",
         *table_of(rows.head(MOST_ROWS), keys),
         texts=("quantity", "B is"),
     )

@@ -29,11 +29,11 @@ from .._trust import nodes
 from .._trust import trust as trusts
 from .._trust.trust import Trust
 from . import comparison_report, measured_figures, measured_rows, measured_text
-from .comparison import Comparison
 from .comparison_answer import Answer
 from .comparison_text import MOST_ROWS
 from .measured_rows import TOLERANCE, Row
 from .measured_text import HEAD, cells_of, mean_error, verdict_of
+from .two_results import Comparison
 
 if TYPE_CHECKING:
     from matplotlib.figure import Figure
@@ -59,8 +59,8 @@ class MeasuredComparison(Comparison):
         self._tables = tables = result._tables()
         if "caliper" not in tables and "blocks" not in tables:
             raise ValueError(
-                f"{path}: expected a finished result, got a file; {result.folder} has no Fabric network, "
-                "so it cannot be compared with a Caliper report or a peer's log"
+                f"{path}: expected a finished result, got a file; {result.folder} has no Fabric "
+                "network, so it cannot be compared with a Caliper report or a peer's log"
             )
         found = read_measurement(path)
         self._is_log = isinstance(found, PeerLog)
@@ -70,31 +70,32 @@ class MeasuredComparison(Comparison):
             log = found.application()
             if log.blocks.empty:
                 raise ValueError(
-                    f"{path}: expected blocks of the benchmark, found no line 'Committed block' after "
-                    "the first call of an application chaincode"
+                    f"{path}: expected blocks of the benchmark, found no line 'Committed block' "
+                    "after the first call of an application chaincode"
                 )
             self.notes.append(_scope(log, len(found.blocks)))
             if any(
-                nodes.have_unequal_hosts(tables.scenario(point), own.get("peer", ()))
-                for point, own in nodes.by_point(tables).items()
+                nodes.have_unequal_hosts(tables.scenario(point), roles.get("peer", ()))
+                for point, roles in nodes.by_point(tables).items()
             ):
                 unequal = [
-                    "the simulated peers have different hosts, but the simulated times are means over all "
-                    "peers, so they can differ from the log of any one peer"
+                    "the simulated peers have different hosts, but the simulated times are means "
+                    "over all peers, so they can differ from the log of any one peer"
                 ]
             self._matches = {
-                point: measured_rows.of_blocks(log, own)
-                for point, own in blocks.of_workload(tables).groupby("point")
+                point: measured_rows.of_blocks(log, point_blocks)
+                for point, point_blocks in blocks.of_workload(tables).groupby("point")
             }
         else:
             self._matches = {
-                point: measured_rows.of_rounds(found, own)
-                for point, own in tables.caliper.groupby("point")
+                point: measured_rows.of_rounds(found, point_rounds)
+                for point, point_rounds in tables.caliper.groupby("point")
             }
         if not self._matches:
+            needed = "blocks" if self._is_log else "rounds"
             raise ValueError(
-                f"{result.folder}: expected a result with {'blocks' if self._is_log else 'rounds'} of a "
-                f"workload, to compare it with {path}"
+                f"{result.folder}: expected a result with {needed} of a workload, "
+                f"to compare it with {path}"
             )
         self.point = int(
             min(self._matches, key=lambda point: measured_text.distance(self._matches[point]))
@@ -102,9 +103,9 @@ class MeasuredComparison(Comparison):
         self._match = self._matches[self.point]
         self.notes += self._match.notes
         more = len(self._match.warnings[MOST_WARNINGS:])
-        self.warnings = self._match.warnings[:MOST_WARNINGS] + [
-            f"the load differs in {more} more figures"
-        ] * bool(more)
+        self.warnings = self._match.warnings[:MOST_WARNINGS]
+        if more:
+            self.warnings.append(f"the load differs in {more} more figures")
         self.warnings += unequal
         self._keys = tables.keys if len(tables.points) > 1 else []
         self._subject = "channel" if self._is_log else "round"
@@ -132,8 +133,8 @@ class MeasuredComparison(Comparison):
     @cached_property
     def trust(self) -> tuple[Trust, Trust]:
         """How far to trust the result, as in `Result.answer.trust`, for `a` and for `b`."""
-        own = trusts.of(self._tables)
-        return own, own
+        trust = trusts.of(self._tables)
+        return trust, trust
 
     def select(
         self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()
@@ -145,7 +146,8 @@ class MeasuredComparison(Comparison):
         ValueError.
         """
         names, statistics = (
-            [own] if isinstance(own, str) else list(own) for own in (quantity, statistic)
+            [chosen] if isinstance(chosen, str) else list(chosen)
+            for chosen in (quantity, statistic)
         )
         if wrong := [name for name in statistics if name != "mean"]:
             raise ValueError(
@@ -166,12 +168,15 @@ class MeasuredComparison(Comparison):
         """Returns the `question`, `verdict` and `sentences` for `point`. They do not depend on the
         selection.
         """
-        closest = f"Of {len(self._matches)} points, the closest has {self._place()}."
+        sentences = []
+        if self._keys:
+            sentences.append(f"Of {len(self._matches)} points, the closest has {self._place()}.")
+        sentences.append(measured_text.sentence_of(self._match))
         return Answer(
             f"How close is the simulation {self.a.folder.resolve().name} to the measurement "
             f"{self.path.name}?",
             verdict_of(self._match),
-            [closest] * bool(self._keys) + [measured_text.sentence_of(self._match)],
+            sentences,
         )
 
     def print(
@@ -210,12 +215,14 @@ class MeasuredComparison(Comparison):
     def plot(
         self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()
     ) -> Figure:
-        """Plots the measured and simulated values of `point` as bars. Returns a matplotlib Figure.
+        """Plots the measured and simulated values of `point` as bars.
+
+        Returns a matplotlib Figure.
         """
+        place = f" ({self._place()})" if self._keys else ""
         return measured_figures.draw(
             self._drawn(quantity, statistic),
-            f"{self.a.folder.resolve().name}"
-            f"{f' ({self._place()})' * bool(self._keys)} and {self.path.name}",
+            f"{self.a.folder.resolve().name}{place} and {self.path.name}",
         )
 
     def write_report(
@@ -228,7 +235,8 @@ class MeasuredComparison(Comparison):
         its path.
         """
         quantity, statistic = (
-            [own] if isinstance(own, str) else list(own) for own in (quantity, statistic)
+            [chosen] if isinstance(chosen, str) else list(chosen)
+            for chosen in (quantity, statistic)
         )
         answer, report = self.answer(), self.a.folder / "report.html"
         facts = [
@@ -246,6 +254,7 @@ class MeasuredComparison(Comparison):
         picture = network.describe(
             self._tables, self.a.manifest["scenario"], "The simulated network"
         )
+        box = self.trust[0].table
         opening = Opening(
             answer.question,
             answer.sentences,
@@ -253,15 +262,15 @@ class MeasuredComparison(Comparison):
             measured_figures.sections(self._drawn(quantity, statistic)),
             [picture] if picture else [],
             facts,
-            [box] if (box := self.trust[0].table) else [],
+            [box] if box else [],
         )
         cells = [cells_of(row) for row in self._rows(quantity, statistic)[:MAX_ROWS]]
         sections = [
             Section(
                 "Figures",
                 f"{report_page.sentence(self._title())} A figure is close if its error is at "
-                f"most {percent(TOLERANCE)}, and unclear if the rounding of the measurement leaves that "
-                "open.",
+                f"most {percent(TOLERANCE)}, and unclear if the rounding of the measurement "
+                "leaves that open.",
                 tables=[Table([self._subject, *HEAD], cells, 2)],
             )
         ]
@@ -303,26 +312,28 @@ class MeasuredComparison(Comparison):
 
     def _place(self) -> str:
         return listed(
-            [" ".join(own) for own in zip(self._tables.names, self._tables.values[self.point])]
+            [
+                " ".join(setting)
+                for setting in zip(self._tables.names, self._tables.values[self.point])
+            ]
         )
 
     def _title(self) -> str:
         runs = int((self._tables.blocks if self._is_log else self._tables.caliper)["run"].nunique())
-        return (
-            f"measured and simulated {'means per block' if self._is_log else 'rounds'}"
-            + f", with {self._place()}" * bool(self._keys)
-            + f"; simulated values are means of {runs} runs ± 95 % confidence interval" * (runs > 1)
-        )
+        title = f"measured and simulated {'means per block' if self._is_log else 'rounds'}"
+        if self._keys:
+            title += f", with {self._place()}"
+        if runs > 1:
+            title += f"; simulated values are means of {runs} runs ± 95 % confidence interval"
+        return title
 
     def _overview(self) -> tuple[list[str], list[list[str]]]:
-        return [*self._tables.names, "mean error", "verdict"], [
-            [
-                *self._tables.values[point],
-                f"{100 * error:.1f} %" if math.isfinite(error := mean_error(match)) else "",
-                verdict_of(match),
-            ]
-            for point, match in self._matches.items()
-        ]
+        rows = []
+        for point, match in self._matches.items():
+            error = mean_error(match)
+            cell = f"{100 * error:.1f} %" if math.isfinite(error) else ""
+            rows.append([*self._tables.values[point], cell, verdict_of(match)])
+        return [*self._tables.names, "mean error", "verdict"], rows
 
     def __repr__(self) -> str:
         return f"<iotledger.Comparison of {str(self.a.folder)!r} and {str(self.path)!r}>"
@@ -331,8 +342,11 @@ class MeasuredComparison(Comparison):
 def _scope(log: PeerLog, logged: int) -> str:
     """Which blocks the means are of. @param logged the number of all blocks in the log"""
     count, peers = len(log.blocks), log.blocks["peer"].nunique()
+    text = f"The measured means are of {count:,} {noun(count, 'blocks')}"
+    if peers > 1:
+        text += f", logged by {peers} peers"
+    if logged > count:
+        text += f" (without {logged - count:,} before the benchmark)"
     return (
-        f"The measured means are of {count:,} {noun(count, 'blocks')}{f', logged by {peers} peers' * (peers > 1)}"
-        f"{f' (without {logged - count:,} before the benchmark)' * (logged > count)}. A peer rounds its times down "
-        "to milliseconds, so 0.5 ms is added to their means."
+        f"{text}. A peer rounds its times down to milliseconds, so 0.5 ms is added to their means."
     )

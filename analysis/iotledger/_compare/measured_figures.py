@@ -44,21 +44,21 @@ def draw(rows: Sequence[Row], title: str) -> Figure:
     from .._figures import chart_drawing
 
     groups = _by_quantity(rows)
-    heights = [MARGINS + PAIR * len(own[:MOST_PAIRS]) for own in groups.values()]
+    heights = [MARGINS + PAIR * len(group[:MOST_PAIRS]) for group in groups.values()]
     with matplotlib.rc_context(chart_drawing.STYLE):
         figure = chart_drawing.blank(WIDTH, MARGINS / 2 + sum(heights))
         figure.suptitle(plain(shortened(title, 3 * MOST_LETTERS)), fontsize=9)
         for number, (quantity, every) in enumerate(groups.items(), 1):
-            axes, own = figure.add_subplot(len(groups), 1, number), every[:MOST_PAIRS]
+            axes, shown = figure.add_subplot(len(groups), 1, number), every[:MOST_PAIRS]
             sides = {
-                "measured": [(row.measured, row.resolution / 2) for row in own],
-                "simulated": [(row.simulated, row.ci95 if row.ci95 > 0 else 0.0) for row in own],
+                "measured": [(row.measured, row.resolution / 2) for row in shown],
+                "simulated": [(row.simulated, row.ci95 if row.ci95 > 0 else 0.0) for row in shown],
             }
             ends = [
                 max((value + half for value, half in pair if not math.isnan(value)), default=0.0)
                 for pair in zip(*sides.values())
             ]
-            factor, unit = scale_of(max(ends), own[0].unit)
+            factor, unit = scale_of(max(ends), shown[0].unit)
             for shift, (side, bars) in zip((-0.2, 0.2), sides.items()):
                 known = [
                     (place + shift, value / factor, half / factor)
@@ -76,20 +76,19 @@ def draw(rows: Sequence[Row], title: str) -> Figure:
                         xerr=halves,
                         error_kw={"lw": 0.8},
                     )
-            for place, (row, end) in enumerate(zip(own, ends)):
+            for place, (row, end) in enumerate(zip(shown, ends)):
                 axes.text(end / factor, place, f"  {tell_error(row)}", va="center")
             axes.set_yticks(
-                range(len(own)), [plain(shortened(row.name, MOST_LETTERS)) for row in own]
+                range(len(shown)), [plain(shortened(row.name, MOST_LETTERS)) for row in shown]
             )
             axes.set(
-                xlim=(0, 1.25 * max(ends) / factor or 1), ylim=(len(own) - 0.5, -0.5), xlabel=unit
+                xlim=(0, 1.25 * max(ends) / factor or 1), ylim=(len(shown) - 0.5, -0.5), xlabel=unit
             )
             axes.yaxis.grid(False)
-            axes.set_title(
-                KINDS[quantity].words.capitalize()
-                + f" (the first {len(own)} of {len(every)})" * (own != every),
-                loc="left",
-            )
+            heading = KINDS[quantity].words.capitalize()
+            if shown != every:
+                heading += f" (the first {len(shown)} of {len(every)})"
+            axes.set_title(heading, loc="left")
             if number == 1:
                 axes.legend(
                     loc="lower right", bbox_to_anchor=(1, 1), ncol=2, frameon=False, borderpad=0
@@ -105,25 +104,30 @@ def sections(rows: Sequence[Row]) -> list[Section]:
             [
                 panels.Series(
                     side,
-                    {row.name: value for row in own if not math.isnan(value := getattr(row, side))},
                     {
-                        row.name: half
-                        for row in own
-                        if (half := row.ci95 if side == "simulated" else row.resolution / 2) > 0
+                        row.name: value
+                        for row in group
+                        if not math.isnan(value := getattr(row, side))
                     },
+                    {row.name: half for row in group if (half := _half_width(row, side)) > 0},
                     colour,
                 )
                 for side, colour in COLOURS.items()
             ],
-            own[0].unit,
+            group[0].unit,
         )
-        for quantity, own in _by_quantity(rows).items()
+        for quantity, group in _by_quantity(rows).items()
     ]
+
+
+def _half_width(row: Row, side: str) -> float:
+    """Return half the length of the error bar of the measured or the simulated value."""
+    return row.ci95 if side == "simulated" else row.resolution / 2
 
 
 def _by_quantity(rows: Sequence[Row]) -> dict[str, list[Row]]:
     return {
-        quantity: own
+        quantity: group
         for quantity in KINDS
-        if (own := [row for row in rows if row.quantity == quantity])
+        if (group := [row for row in rows if row.quantity == quantity])
     }

@@ -87,8 +87,8 @@ def row_of(
     values = [value for value in runs if math.isfinite(value)]
     simulated = mean_of(values) if values else math.nan
     error, low, high = (
-        _error(simulated, own)
-        for own in (measured, measured + resolution / 2, max(measured - resolution / 2, 0.0))
+        _error(simulated, reference)
+        for reference in (measured, measured + resolution / 2, max(measured - resolution / 2, 0.0))
     )
     verdict = (
         "only simulated"
@@ -130,18 +130,18 @@ def of_rounds(report: CaliperReport, caliper: pd.DataFrame) -> Match:
     pairs, notes = pair_rounds(report, list(runs))
     rows, warnings, is_same_load = [], [], True
     for name, measured in pairs.items():
-        own = _rows_of_round(name, measured, runs[name])
+        by_quantity = _rows_of_round(name, measured, runs[name])
         rows += [
             row
-            for row in own.values()
+            for row in by_quantity.values()
             if not (math.isnan(row.measured) and math.isnan(row.simulated))
         ]
         counts = [
-            getattr(own["succ"], side) + getattr(own["fail"], side)
+            getattr(by_quantity["succ"], side) + getattr(by_quantity["fail"], side)
             for side in ("measured", "simulated")
         ]
-        if own["send_rate"].verdict in DIFFERENT:
-            warnings.append(_differs(f"the send rate of {name}", own["send_rate"]))
+        if by_quantity["send_rate"].verdict in DIFFERENT:
+            warnings.append(_differs(f"the send rate of {name}", by_quantity["send_rate"]))
             # A controller without a target rate sends as fast as the network answers: its rate is a
             # result.
             is_same_load &= runs[name]["Asked Rate (TPS)"].isna().all()
@@ -166,12 +166,12 @@ def _rows_of_round(name: str, measured: Round, runs: pd.DataFrame) -> dict[str, 
     if (
         succ.measured + fail.measured > 0 and succ.simulated + fail.simulated > 0
     ):  # judged by the failure rates
-        real, own = fail.measured / (succ.measured + fail.measured), fail.simulated / (
+        real, simulated = fail.measured / (succ.measured + fail.measured), fail.simulated / (
             succ.simulated + fail.simulated
         )
-        is_close = abs(own - real) <= max(FAILURE_TOLERANCE, TOLERANCE * real)
+        is_close = abs(simulated - real) <= max(FAILURE_TOLERANCE, TOLERANCE * real)
         rows["fail"] = fail._replace(
-            verdict="close" if is_close else "higher" if own > real else "lower"
+            verdict="close" if is_close else "higher" if simulated > real else "lower"
         )
     return rows
 
@@ -182,7 +182,7 @@ def of_blocks(log: PeerLog, blocks: pd.DataFrame) -> Match:
     @param blocks the workload's rows of blocks.csv for one point
     """
     measured, notes = log.blocks, []
-    channels = [list(own["channel"].unique()) for own in (measured, blocks)]
+    channels = [list(side_blocks["channel"].unique()) for side_blocks in (measured, blocks)]
     if shared := [channel for channel in channels[0] if channel in channels[1]]:
         groups = [
             (name, measured[measured["channel"] == name], blocks[blocks["channel"] == name])
@@ -190,19 +190,20 @@ def of_blocks(log: PeerLog, blocks: pd.DataFrame) -> Match:
         ]
         notes += [
             f"Only the {side} has the {noun(len(names), 'channels')} {list_some(names)}."
-            for side, own in zip(("log", "simulation"), channels)
-            if (names := [name for name in own if name not in shared])
+            for side, side_channels in zip(("log", "simulation"), channels)
+            if (names := [name for name in side_channels if name not in shared])
         ]
     else:
         groups = [(channels[1][0] if len(channels[1]) == 1 else "all channels", measured, blocks)]
         notes.append(
-            f"No channel has the same name on both sides, so all blocks of {list_some(channels[0])} "
-            f"(measured) are compared with all blocks of {list_some(channels[1])}."
+            "No channel has the same name on both sides, so all blocks of "
+            f"{list_some(channels[0])} (measured) are compared with all blocks of "
+            f"{list_some(channels[1])}."
         )
     if "validation_s" not in blocks or blocks["validation_s"].isna().all():
         notes.append(
-            "This result is from an earlier release, whose blocks.csv has no validation and commit times. "
-            "Run the scenario again to compare them."
+            "This result is from an earlier release, whose blocks.csv has no validation and "
+            "commit times. Run the scenario again to compare them."
         )
     rows = [
         row
@@ -216,24 +217,25 @@ def of_blocks(log: PeerLog, blocks: pd.DataFrame) -> Match:
     )
     warnings = [_differs(f"the commit rate of {row.name}", row) for row in rates]
     warnings += [
-        f"the blocks of {row.name} have {amount(row.simulated, '1')} transactions in the simulation and "
-        f"{amount(row.measured, '1')} in the measurement, which affects the times per block"
+        f"the blocks of {row.name} have {amount(row.simulated, '1')} transactions in the "
+        f"simulation and {amount(row.measured, '1')} in the measurement, which affects the times "
+        "per block"
         for row in sizes
     ]
     return Match(rows, notes, warnings, not rates)
 
 
 def _rows_of_channel(name: str, measured: pd.DataFrame, blocks: pd.DataFrame) -> Iterator[Row]:
-    runs = [own for _, own in blocks.groupby("run")]
+    runs = [run_blocks for _, run_blocks in blocks.groupby("run")]
     for quantity, kind in OF_BLOCKS.items():
         if not kind.column:
-            rates = [_rate(own, "time_s") for _, own in measured.groupby("peer")]
+            rates = [_rate(peer_blocks, "time_s") for _, peer_blocks in measured.groupby("peer")]
             yield row_of(
                 name,
                 quantity,
                 pd.Series(rates).mean(),
                 0.0,
-                (_rate(own, "first_commit_s") for own in runs),
+                (_rate(run, "first_commit_s") for run in runs),
             )
             continue
         values, tick = measured[kind.column], TICK if kind.unit == "s" else 0.0
@@ -244,7 +246,7 @@ def _rows_of_channel(name: str, measured: pd.DataFrame, blocks: pd.DataFrame) ->
             quantity,
             values.mean() + tick / 2,
             tick if values.nunique() == 1 else 0.0,
-            (own[kind.column].astype(float).mean() for own in runs if kind.column in own),
+            (run[kind.column].astype(float).mean() for run in runs if kind.column in run),
         )
 
 

@@ -74,16 +74,19 @@ def sentence_of(match: Match) -> str:
         close, unclear = (
             sum(row.verdict == verdict for row in rows) for verdict in ("close", "unclear")
         )
-        parts.append(
-            f"Of {len(rows)} {noun(len(rows), 'figures')} for {kinds}, {close} {'is' if close == 1 else 'are'}"
-            f" within {percent(TOLERANCE)} of the measurement"
-            + bool(unclear)
-            * (f", and {unclear} {'is' if unclear == 1 else 'are'} rounded too coarsely to tell")
+        tally = (
+            f"Of {len(rows)} {noun(len(rows), 'figures')} for {kinds}, "
+            f"{close} {'is' if close == 1 else 'are'} "
+            f"within {percent(TOLERANCE)} of the measurement"
         )
+        if unclear:
+            verb = "is" if unclear == 1 else "are"
+            tally += f", and {unclear} {verb} rounded too coarsely to tell"
+        parts.append(tally)
         if least_error(worst := max(rows, key=least_error)) > 0:
             parts.append(
-                f"the largest error is {tell_error(worst)}, in the {KINDS[worst.quantity].words} of "
-                f"{worst.name} ({amount(worst.simulated, worst.unit)} simulated, "
+                f"the largest error is {tell_error(worst)}, in the {KINDS[worst.quantity].words} "
+                f"of {worst.name} ({amount(worst.simulated, worst.unit)} simulated, "
                 f"{tell_measured(worst).replace('TPS', 'per second')} measured)"
             )
     else:
@@ -142,4 +145,5 @@ def _is_coarse(row: Row) -> bool:
 def _signed(share: float) -> str:
     if math.isinf(share):
         return "+∞"
-    return f"{100 * share:+,.{int(abs(share) < 0.995)}f} %" if round(share, 3) else "0 %"
+    decimals = 1 if abs(share) < 0.995 else 0
+    return f"{100 * share:+,.{decimals}f} %" if round(share, 3) else "0 %"

@@ -83,13 +83,13 @@ def match(a: Side, b: Side) -> tuple[list[Pair], list[str]]:
         for key in {**a.swept, **b.swept}
         if len(a.swept.get(key, ())) > 1 or len(b.swept.get(key, ())) > 1
     ]
-    own = [
+    unshared = [
         (key, side, other)
         for side, other in ((a, b), (b, a))
         for key in keys
         if key not in other.swept
     ]
-    is_one_sided = len({side.letter for _, side, _ in own}) < 2
+    is_one_sided = len({side.letter for _, side, _ in unshared}) < 2
     matched = [key for key in keys if not is_one_sided or key in a.swept and key in b.swept]
 
     by_name = {key for key in matched if _names_copies(a, b, key)}
@@ -122,8 +122,9 @@ def match(a: Side, b: Side) -> tuple[list[Pair], list[str]]:
             )
         )
     notes = [
-        f"Only {side.letter} sweeps {key}; {other.letter} has {passwords.hide(other.fixed(key), key)}."
-        for key, side, other in own
+        f"Only {side.letter} sweeps {key}; "
+        f"{other.letter} has {passwords.hide(other.fixed(key), key)}."
+        for key, side, other in unshared
     ]
     for side, paired in ((a, {pair.a for pair in pairs}), (b, {pair.b for pair in pairs})):
         if len(paired) < len(side.points):
@@ -139,8 +140,8 @@ def _names_copies(a: Side, b: Side, key: str) -> bool:
     them apart.
     """
     values = [side.swept.get(key, []) for side in (a, b)]
-    return any(PART.match(value) for own in values for value in own) and all(
-        len(set(map(_file_name, own))) == len(own) for own in values
+    return any(PART.match(value) for swept in values for value in swept) and all(
+        len(set(map(_file_name, swept))) == len(swept) for swept in values
     )
 
 
@@ -161,7 +162,9 @@ def differences(a: Side, b: Side, swept: Mapping[str, str]) -> dict[str, tuple[s
         is_known = key in first and key in second or (a if key in first else b).has_written(key)
         is_setting = not any(f"{key}.".startswith(f"{name}.") for name in (*NO_SETTINGS, *swept))
         if is_known and is_setting and meaning(values[0]) != meaning(values[1]):
-            old, new = (own if own == NOT_SET else passwords.hide(own, key) for own in values)
+            old, new = (
+                value if value == NOT_SET else passwords.hide(value, key) for value in values
+            )
             found[key] = old, f"{new}, but different" if new == old else new
     return found
 

@@ -41,12 +41,12 @@ class Ratio(NamedTuple):
     ratio: float
     low: float  # of the interval; no number if there is none, infinite where a may be zero
     high: float
-    verdict: str  # b is: same, higher, lower, unclear (within chance), or untested (nothing tells chance)
+    # b is: same, higher, lower, unclear (within chance), or untested (nothing tells chance)
+    verdict: str
 
 
 def of_pairs(a: Sequence[float], b: Sequence[float]) -> Ratio:
-    """Of two or more pairs of samples. The two of a pair may have their random numbers in common.
-    """
+    """Of two or more pairs of samples. The two of a pair may share their random numbers."""
     first, second, count = Mean.of(a), Mean.of(b), len(a)
     covariance = (
         math.fsum((x - first.value) * (y - second.value) for x, y in zip(a, b))
@@ -57,8 +57,7 @@ def of_pairs(a: Sequence[float], b: Sequence[float]) -> Ratio:
 
 
 def of_means(a: Mean, b: Mean) -> Ratio:
-    """Of independent means. The degrees of freedom are Welch's for their difference, rounded down.
-    """
+    """Of independent means, with Welch's degrees of freedom for their difference, rounded down."""
     spread = a.variance + b.variance
     if not spread > 0:
         return _fieller(a, b, 0.0, 1)

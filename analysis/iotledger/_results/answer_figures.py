@@ -95,7 +95,9 @@ NEVER_ENDED = "never ended"
 
 @dataclass(frozen=True)
 class Figure:
-    """A statistic of one quantity at each point. A point at which it was not measured has no value.
+    """A statistic of one quantity at each point.
+
+    A point at which it was not measured has no value.
     """
 
     label: str
@@ -119,7 +121,9 @@ class Figure:
     entry: str = ""
     """The entry of `answer` that names it."""
     names: dict[int, str] = field(default_factory=dict)
-    """What the value is of, if that differs by point: the slowest stage, the main cause, the successful attacks."""
+    """What the value is of, if that differs by point: the slowest stage, the main cause, the
+    successful attacks.
+    """
     parts: dict[int, dict[str, float]] = field(default_factory=dict)
     """The values of all stages, causes or attacks, the largest first."""
     counted: str = ""
@@ -127,7 +131,9 @@ class Figure:
     is_of_delivered: bool = False
     """Whether it is a latency that leaves out lost messages."""
     unended: dict[int, str] = field(default_factory=dict)
-    """The points at which it is a pause that never ended, and so has no value, each with what a table says."""
+    """The points at which it is a pause that never ended, and so has no value, each with what a
+    table says.
+    """
 
     @property
     def wording(self) -> str:
@@ -238,9 +244,9 @@ class Reader:
         ):
             found = list(self._of_summary(term))
         return [
-            replace(own, entry=term.text, measure=own.measure or own.label)
-            for own in found
-            if own and (own.values or own.unended)
+            replace(figure, entry=term.text, measure=figure.measure or figure.label)
+            for figure in found
+            if figure and (figure.values or figure.unended)
         ]
 
     def recorded(self) -> list[Figure]:
@@ -255,13 +261,13 @@ class Reader:
         ]
         return [
             replace(
-                own,
-                label=f"mean {own.quantity}",
-                measure=f"mean {own.quantity}",
-                entry=own.quantity,
+                figure,
+                label=f"mean {figure.quantity}",
+                measure=f"mean {figure.quantity}",
+                entry=figure.quantity,
             )
-            for own in self._statistics(names, "mean")
-            if own.values
+            for figure in self._statistics(names, "mean")
+            if figure.values
         ]
 
     def _of_flow(self, flow: _Flow, figure: Figure) -> Figure:
@@ -277,7 +283,7 @@ class Reader:
     def _statistics(self, names: Sequence[str], statistic: str) -> list[Figure]:
         """Of some quantities of the summary, with the statistic for a label."""
         is_percentile = bool(conditions.PERCENTILE.fullmatch(statistic))
-        own = (
+        percentiles = (
             summaries.percentile_of(self._tables, names, float(statistic[1:]) / 100)
             if is_percentile and names and (self.has_repetitions or statistic not in self._summary)
             else {}
@@ -286,7 +292,7 @@ class Reader:
         for name in names:
             rows = self._rows[name]
             pairs = {
-                point: own.get((point, name))
+                point: percentiles.get((point, name))
                 or (row.get(statistic, math.nan), row["ci95"] if statistic == "mean" else math.nan)
                 for point, row in rows.items()
             }
@@ -304,13 +310,13 @@ class Reader:
             self._of_flow(
                 flow,
                 replace(
-                    own,
+                    figure,
                     label=f"{statistic} latency",
                     better="lower",
                     is_of_delivered=self._loses_messages(flow),
                 ),
             )
-            for flow, own in zip(flows, figures)
+            for flow, figure in zip(flows, figures)
         ]
 
     def _lives(self, term: Term) -> list[Figure]:
@@ -323,13 +329,13 @@ class Reader:
         measure = f"{ {'min': 'shortest', 'max': 'longest'}.get(statistic, statistic)} {BATTERY}"
         return [
             replace(
-                own,
-                label=measure + f" of {hosts[own.quantity]}" * (len(hosts) > 1),
+                figure,
+                label=f"{measure} of {hosts[figure.quantity]}" if len(hosts) > 1 else measure,
                 measure=measure,
-                subject=hosts[own.quantity],
+                subject=hosts[figure.quantity],
                 better="higher",
             )
-            for own in self._statistics(
+            for figure in self._statistics(
                 [name for name in hosts if conditions.is_host(hosts[name], term)], statistic
             )
         ]
@@ -342,8 +348,7 @@ class Reader:
         )
 
     def _loss(self, flow: _Flow, quantity: str) -> Figure:
-        """The share that failed, or that succeeded. Of MQTT messages it is the message balance's.
-        """
+        """The share that failed or succeeded. Of MQTT messages it is the message balance's."""
         activity, name = flow.activity, f"balance.{flow.activity.balance_group(flow.name)}.loss"
         if name in self._rows:
             pairs = {point: (row["mean"], row["ci95"]) for point, row in self._rows[name].items()}
@@ -362,10 +367,10 @@ class Reader:
             )
             pairs = {
                 int(point): (
-                    own["bad"].sum() / own["count"].sum(),
-                    pooled_half_width(list(zip(own["count"], own["bad"]))),
+                    runs["bad"].sum() / runs["count"].sum(),
+                    pooled_half_width(list(zip(runs["count"], runs["bad"]))),
                 )
-                for point, own in counts.groupby("point")
+                for point, runs in counts.groupby("point")
             }
         if quantity == "success":
             label = "delivery rate" if activity.are_messages else "success rate"
@@ -433,7 +438,7 @@ class Reader:
             for part, times in flow.activity.stages(rows).items():
                 for point, mean in times.groupby(rows["point"]).mean().dropna().items():
                     parts.setdefault(int(point), {})[PART_NAMES[part]] = float(mean)
-        parts = {point: own for point, own in parts.items() if any(own.values())}
+        parts = {point: stages for point, stages in parts.items() if any(stages.values())}
         return self._of_flow(flow, _largest(STAGE, "s", parts))
 
     def _cause(self, flows: Sequence[_Flow]) -> Figure:
@@ -454,8 +459,8 @@ class Reader:
             f"main {CAUSE}",
             "1",
             {
-                point: {how: count / sum(own.values()) for how, count in own.items()}
-                for point, own in counts.items()
+                point: {how: count / sum(causes.values()) for how, count in causes.items()}
+                for point, causes in counts.items()
             },
         )
         return replace(figure, is_share=True, better="")
@@ -495,19 +500,21 @@ class Reader:
         )
 
     def _attacks(self) -> Figure:
-        """How many kinds of attack were accepted at least once. The parts are the accepted shares.
+        """How many kinds of attack were accepted at least once.
+
+        The parts are the accepted shares.
         """
         parts = self._accepted
         names = {
-            point: [attack for attack, share in own.items() if share > 0]
-            for point, own in parts.items()
+            point: [attack for attack, share in shares.items() if share > 0]
+            for point, shares in parts.items()
         }
         return replace(
             _largest(ATTACKS, "1", parts),
-            values={point: float(len(own)) for point, own in names.items()},
+            values={point: float(len(attacks)) for point, attacks in names.items()},
             names={
-                point: ", ".join(own) or f"none of {', '.join(parts[point])}"
-                for point, own in names.items()
+                point: ", ".join(attacks) or f"none of {', '.join(parts[point])}"
+                for point, attacks in names.items()
             },
             statistic="count",
         )
@@ -515,11 +522,13 @@ class Reader:
     def _use(self, term: Term) -> Figure:
         is_peak = term.statistic == "max"
         values = {
-            point: max(use.peak if is_peak else use.busy for use in own)
+            point: max(use.peak if is_peak else use.busy for use in named_uses)
             for point, uses in self.uses.items()
-            if (own := conditions.among(uses, term))
+            if (named_uses := conditions.among(uses, term))
         }
-        label = f"{'peak ' * is_peak}{RESOURCES[term.quantity]} utilization"
+        label = f"{RESOURCES[term.quantity]} utilization"
+        if is_peak:
+            label = f"peak {label}"
         subject = term.subject or "the busiest node"
         return Figure(
             f"{label} of {subject}",
@@ -564,30 +573,31 @@ class Reader:
             )
             for name in names
         }
-        for own in self._statistics(names, statistic):
-            subject, _, last = own.quantity.rpartition(".")
-            words = in_words[own.quantity] * all(
-                in_words.values()
-            )  # the figures of one entry are named alike
+        for figure in self._statistics(names, statistic):
+            subject, _, last = figure.quantity.rpartition(".")
+            # The figures of one entry are named alike.
+            words = in_words[figure.quantity] if all(in_words.values()) else ""
             is_share = (
-                own.unit == "1"
+                figure.unit == "1"
                 and last in (*HIGH_SHARES, *LOW_SHARES)
                 and all(
-                    0 <= row["min"] and row["max"] <= 1 for row in self._rows[own.quantity].values()
+                    0 <= row["min"] and row["max"] <= 1
+                    for row in self._rows[figure.quantity].values()
                 )
             )
             better = (
                 "higher"
                 if is_share and last in HIGH_SHARES
                 else "lower"
-                if is_share or in_words[own.quantity] or last == "lost"
+                if is_share or in_words[figure.quantity] or last == "lost"
                 else ""
             )
             front = "" if statistic == "mean" and (words or is_share) else f"{statistic} "
-            own = self._without_unended(own) if own.quantity == conditions.PAUSE else own
+            if figure.quantity == conditions.PAUSE:
+                figure = self._without_unended(figure)
             yield replace(
-                own,
-                label=front + (words or own.quantity),
+                figure,
+                label=front + (words or figure.quantity),
                 is_share=is_share,
                 better=better,
                 measure=front + last if len(names) > 1 else "",
@@ -598,17 +608,18 @@ class Reader:
         """The length of a pause that never ended only tells how long clients wait, so it is not
         compared.
         """
-        unended = {
-            point: NEVER_ENDED
-            + f" in {round(row['mean'] * row['count'])} of {row['count']:.0f} runs"
-            * (not row["min"])
-            for point, row in self._rows[conditions.HALTED].items()
-            if row["max"]
-        }
+        unended = {}
+        for point, row in self._rows[conditions.HALTED].items():
+            if not row["max"]:
+                continue
+            unended[point] = NEVER_ENDED
+            if not row["min"]:
+                halted = round(row["mean"] * row["count"])
+                unended[point] += f" in {halted} of {row['count']:.0f} runs"
         return replace(
             pause,
-            values={point: own for point, own in pause.values.items() if point not in unended},
-            ci95={point: own for point, own in pause.ci95.items() if point not in unended},
+            values={point: value for point, value in pause.values.items() if point not in unended},
+            ci95={point: half for point, half in pause.ci95.items() if point not in unended},
             unended=unended,
         )
 
@@ -622,7 +633,9 @@ def _split(pairs: Mapping[int, tuple[float, float]]) -> tuple[dict[int, float], 
 
 
 def _of_runs(values: Mapping[int, Sequence[float]]) -> tuple[dict[int, float], dict[int, float]]:
-    return _split({point: (mean_of(own), half_width(own)) for point, own in values.items()})
+    return _split(
+        {point: (mean_of(samples), half_width(samples)) for point, samples in values.items()}
+    )
 
 
 def _largest(label: str, unit: str, parts: Mapping[int, Mapping[str, float]]) -> Figure:
@@ -630,12 +643,13 @@ def _largest(label: str, unit: str, parts: Mapping[int, Mapping[str, float]]) ->
     all are 0.
     """
     ordered = {
-        point: dict(sorted(own.items(), key=lambda part: -part[1])) for point, own in parts.items()
+        point: dict(sorted(sizes.items(), key=lambda part: -part[1]))
+        for point, sizes in parts.items()
     }
-    values = {point: max(own.values(), default=0.0) for point, own in ordered.items()}
+    values = {point: max(sizes.values(), default=0.0) for point, sizes in ordered.items()}
     names = {
-        point: " and ".join(name for name, value in own.items() if value == values[point] > 0)
+        point: " and ".join(name for name, value in sizes.items() if value == values[point] > 0)
         or "none"
-        for point, own in ordered.items()
+        for point, sizes in ordered.items()
     }
     return Figure(label, "", "mean", unit, values, better="lower", names=names, parts=ordered)

@@ -44,10 +44,10 @@ def _of_sweep(entry: Sequence[Figure], tables: Tables, frame: Frame) -> Section:
         return _of_parts(main, tables.labels(pd.DataFrame({"point": list(main.parts)})))
     swept = {point: dict(zip(tables.keys, values)) for point, values in tables.values.items()}
     curves = {
-        point: figures.label_of(frame, [own[key] for key in frame.curve_keys])
-        for point, own in swept.items()
+        point: figures.label_of(frame, [values[key] for key in frame.curve_keys])
+        for point, values in swept.items()
     }
-    shown = [main] if frame.curve_keys else [own for own in entry if own.unit == main.unit]
+    shown = [main] if frame.curve_keys else [figure for figure in entry if figure.unit == main.unit]
     series = []
     for figure in shown:
         for curve in dict.fromkeys(curves.values()):
@@ -59,13 +59,14 @@ def _of_sweep(entry: Sequence[Figure], tables: Tables, frame: Frame) -> Section:
             if texts:
                 series.append(
                     Series(
-                        curve or figure.subject * (len(shown) > 1),
+                        curve or (figure.subject if len(shown) > 1 else ""),
                         {text: figure.values[point] for point, text in texts.items()},
                         {text: figure.ci95.get(point, 0.0) for point, text in texts.items()},
                     )
                 )
     heading = main.measure if len(shown) > 1 else main.label
-    heading += " (pauses that ended)" * bool(main.unended)
+    if main.unended:
+        heading += " (pauses that ended)"
     if len(series) > len(CURVE_COLOURS):
         heading += f" ({len(CURVE_COLOURS)} of {len(series)} series)"
     series = series[: len(CURVE_COLOURS)]
@@ -75,8 +76,7 @@ def _of_sweep(entry: Sequence[Figure], tables: Tables, frame: Frame) -> Section:
 
 
 def _of_parts(figure: Figure, labels: dict[int, str]) -> Section:
-    """Stages, causes or attacks. The first two add up, and are stacked if there are several points.
-    """
+    """Stages, causes or attacks. The first two add up, and are stacked for several points."""
     is_sum, is_time = figure.statistic != "count", figure.unit == "s"
     heading = (
         f"mean latency{figure.subject and f' of {figure.subject}'} by stage"
@@ -110,13 +110,14 @@ def _of_parts(figure: Figure, labels: dict[int, str]) -> Section:
             {label: figure.parts[point].get(name, 0.0) for point, label in labels.items()},
             colour=COLOURS.get(name, "") if is_time else "",
         )
-        for name in ([own for own in COLOURS if own in names] if is_time else names)
+        for name in ([stage for stage in COLOURS if stage in names] if is_time else names)
     ]
     rest = {
         label: sum(value for name, value in figure.parts[point].items() if name not in names)
         for point, label in labels.items()
     }
-    series += [Series("shorter stages", rest, colour="#BBBBBB")] * any(rest.values())
+    if any(rest.values()):
+        series.append(Series("shorter stages", rest, colour="#BBBBBB"))
     return panels.bars(heading, series, figure.unit, not is_time, True)
 
 
@@ -126,7 +127,9 @@ def _of_one_point(entries: Sequence[Sequence[Figure]], tables: Tables) -> Iterat
     """
     point, has_faults = min(entries[0][0].values) if entries else 0, bool(events.faults(tables))
     entries = [
-        found for entry in entries if (found := [own for own in entry if point in own.values])
+        found
+        for entry in entries
+        if (found := [figure for figure in entry if point in figure.values])
     ]
     quantities = [figure.quantity for entry in entries for figure in entry]
     is_of_latency = bool(entries) and len(entries[0]) == 1 and quantities[0].endswith(".latency")
@@ -138,18 +141,22 @@ def _of_one_point(entries: Sequence[Sequence[Figure]], tables: Tables) -> Iterat
         elif len(entry) > 1:
             yield _beside(
                 main.measure,
-                {own.subject or own.label: own for own in entry if own.unit == main.unit},
+                {
+                    figure.subject or figure.label: figure
+                    for figure in entry
+                    if figure.unit == main.unit
+                },
                 point,
             )
         elif place == 0 and not is_of_latency:
             alike = {
-                own[0].label: own[0]
-                for own in entries
-                if len(own) == 1
-                and not own[0].names
-                and (own[0].unit, own[0].is_share) == (main.unit, main.is_share)
+                other[0].label: other[0]
+                for other in entries
+                if len(other) == 1
+                and not other[0].names
+                and (other[0].unit, other[0].is_share) == (main.unit, main.is_share)
             }
-            if any(own.values[point] for own in alike.values()):
+            if any(figure.values[point] for figure in alike.values()):
                 yield _beside("key figures", alike, point)
         if place == 0 and (has_faults or is_of_latency):
             yield from islice(context, 1)
@@ -164,8 +171,8 @@ def _beside(heading: str, named: Mapping[str, Figure], point: int) -> Section:
         [
             Series(
                 "",
-                {name: own.values[point] for name, own in named.items()},
-                {name: own.ci95.get(point, 0.0) for name, own in named.items()},
+                {name: figure.values[point] for name, figure in named.items()},
+                {name: figure.ci95.get(point, 0.0) for name, figure in named.items()},
             )
         ],
         first.unit,
@@ -177,11 +184,14 @@ def _context(tables: Tables, quantities: Sequence[str], is_course_first: bool) -
     """The distribution of latency and the rate over time."""
     latencies = {activity: activity.latencies(tables) for activity in tables.activities}
     named = {
-        activity: {name: values for name, values in own.items() if f"{name}.latency" in quantities}
-        for activity, own in latencies.items()
+        activity: {
+            name: values for name, values in by_flow.items() if f"{name}.latency" in quantities
+        }
+        for activity, by_flow in latencies.items()
     }
     activities = sorted(
-        (own for own in latencies if len(tables.rows(own))), key=lambda own: not named[own]
+        (activity for activity in latencies if len(tables.rows(activity))),
+        key=lambda activity: not named[activity],
     )
     found = []
     for activity in activities[:1]:

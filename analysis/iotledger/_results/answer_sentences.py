@@ -51,7 +51,7 @@ class Places:
         self.axes = [
             axis
             for axis in range(len(tables.keys))
-            if len({own[axis] for own in self._texts.values()}) > 1
+            if len({texts[axis] for texts in self._texts.values()}) > 1
         ]
 
     def one(self, point: int, axes: Iterable[int] | None = None) -> str:
@@ -73,14 +73,14 @@ class Places:
             for axes in itertools.combinations(self.axes, length):
                 if set(points) == {
                     point
-                    for point, own in self._texts.items()
-                    if all(own[axis] == self._texts[first][axis] for axis in axes)
+                    for point, texts in self._texts.items()
+                    if all(texts[axis] == self._texts[first][axis] for axis in axes)
                 }:
                     return self.one(first, axes)
         for axis in self.axes:
             chosen = {self._texts[point][axis]: point for point in sorted(points)}
             if len(chosen) <= MOST_NAMED + 1 and set(points) == {
-                point for point, own in self._texts.items() if own[axis] in chosen
+                point for point, texts in self._texts.items() if texts[axis] in chosen
             }:
                 values = [
                     shortened(self._values[point][axis], MOST_LETTERS) for point in chosen.values()
@@ -95,9 +95,9 @@ class Places:
         if len(self.axes) != 1:
             return []
         numbers = {
-            point: own
+            point: quantity
             for point in points
-            if (own := parse_quantity(self._texts[point][self.axes[0]]))
+            if (quantity := parse_quantity(self._texts[point][self.axes[0]]))
         }
         is_numeric = (
             len(numbers) == len(points)
@@ -111,7 +111,9 @@ def lead(figures: Sequence[Figure]) -> Figure:
     sign = -1 if figures[0].better == "higher" else 1
     return max(
         figures,
-        key=lambda own: max((sign * value for value in own.values.values()), default=math.inf),
+        key=lambda figure: max(
+            (sign * value for value in figure.values.values()), default=math.inf
+        ),
     )
 
 
@@ -119,18 +121,24 @@ def write(entries: Sequence[Sequence[Figure]], places: Places) -> list[str]:
     """The sentences about the first two entries of `answer`. @param entries the figures of each"""
     if len(places.points) == 1:
         clauses = [_of_one_point(figures, places.points[0]) for figures in entries[:MOST_NAMED]]
-        plain = [clause for clause, own in zip(clauses, entries) if not own[0].names]
-        if plain and all(len(own) == 1 for own in entries[:MOST_NAMED]):  # these share a sentence
+        plain = [clause for clause, entry in zip(clauses, entries) if not entry[0].names]
+        # These share a sentence.
+        if plain and all(len(entry) == 1 for entry in entries[:MOST_NAMED]):
             clauses = list(
                 dict.fromkeys(listed(plain) if clause in plain else clause for clause in clauses)
             )
     else:
-        told = [lead(own) for own in entries[:1]]
+        told = [lead(entry) for entry in entries[:1]]
         for figures in entries[1:2]:
-            told.append(lead([own for own in figures if own.subject == told[0].subject] or figures))
+            told.append(
+                lead([figure for figure in figures if figure.subject == told[0].subject] or figures)
+            )
         if len(entries) == 1:
-            told += [own for own in entries[0] if own is not told[0]][:1]
-        clauses = [_of_names(own, places) if own.names else _of_sweep(own, places) for own in told]
+            told += [figure for figure in entries[0] if figure is not told[0]][:1]
+        clauses = [
+            _of_names(figure, places) if figure.names else _of_sweep(figure, places)
+            for figure in told
+        ]
     return [f"{clause[:1].upper()}{clause[1:]}." for clause in clauses[:2]]
 
 
@@ -139,12 +147,15 @@ def _of_one_point(figures: Sequence[Figure], point: int) -> str:
     if first.names:
         return _naming(first, point) + _share_of_stage(first, point)
     if len(figures) == 1:
-        return f"the {first.wording}{' is' * (point in first.values)} {tell(first, point)}"
-    measure = figures[0].measure + ONLY_DELIVERED * any(own.is_of_delivered for own in figures)
-    ordered = sorted(figures, key=lambda own: own.values.get(point, math.inf))
+        verb = " is" if point in first.values else ""
+        return f"the {first.wording}{verb} {tell(first, point)}"
+    measure = figures[0].measure
+    if any(figure.is_of_delivered for figure in figures):
+        measure += ONLY_DELIVERED
+    ordered = sorted(figures, key=lambda figure: figure.values.get(point, math.inf))
     groups = [
-        (value, [own.subject for own in equal])
-        for value, equal in itertools.groupby(ordered, lambda own: tell(own, point))
+        (value, [figure.subject for figure in equal])
+        for value, equal in itertools.groupby(ordered, lambda figure: tell(figure, point))
     ]
     if len(groups) == 1:
         return f"the {measure} is {groups[0][0]} for {_some(groups[0][1])}"
@@ -170,8 +181,11 @@ def _naming(figure: Figure, point: int) -> str:
     name = figure.names[point]
     if figure.label == ATTACKS:
         attacks = name.split(", ") if figure.values[point] else list(figure.parts[point])
-        verbs = ("succeeds", "succeed") if figure.values[point] else ("is stopped", "are stopped")
-        return f"{listed(attacks)} {verbs[len(attacks) > 1]}"
+        if figure.values[point]:
+            verb = "succeed" if len(attacks) > 1 else "succeeds"
+        else:
+            verb = "are stopped" if len(attacks) > 1 else "is stopped"
+        return f"{listed(attacks)} {verb}"
     return "nothing is lost" if name == "none" else f"the {figure.label} is '{name}'"
 
 
@@ -187,19 +201,23 @@ def _share_of_stage(figure: Figure, point: int) -> str:
 def _of_names(figure: Figure, places: Places) -> str:
     """Which stage, cause or attack it is at which points."""
     groups: dict[str, list[int]] = {}
-    for point in sorted(figure.values, key=lambda own: -figure.values[own]):
+    for point in sorted(figure.values, key=lambda point: -figure.values[point]):
         groups.setdefault(figure.names[point], []).append(point)
     ordered = list(groups.values())
     if len(ordered[0]) == len(places.points):
         return f"{_naming(figure, ordered[0][0])} in every configuration"
     if figure.label == ATTACKS:  # the most and the fewest
         told = ordered if len(ordered) <= 2 else [ordered[0], ordered[-1]]
-        return "; ".join(f"{_naming(figure, own[0])} {_where(own, places)}" for own in told)
+        return "; ".join(
+            f"{_naming(figure, points[0])} {_where(points, places)}" for points in told
+        )
     told = sorted(
-        (own for name, own in groups.items() if name != "none"),
-        key=lambda own: (-len(own), min(own)),
+        (points for name, points in groups.items() if name != "none"),
+        key=lambda points: (-len(points), min(points)),
     )
-    parts = [f"'{figure.names[own[0]]}' {_where(own, places)}" for own in told[:MOST_NAMED]]
+    parts = [
+        f"'{figure.names[points[0]]}' {_where(points, places)}" for points in told[:MOST_NAMED]
+    ]
     return (
         f"the {figure.label} is {', '.join(parts)}"
         if parts
@@ -211,18 +229,18 @@ def _where(points: Sequence[int], places: Places) -> str:
     """Names some points, or else the first of them."""
     if name := places.some(points):
         return f"with {name}"
-    return (
-        f"with {places.one(points[0])} and at {len(points) - 1} more point{'s' * (len(points) > 2)}"
-    )
+    word = "points" if len(points) > 2 else "point"
+    return f"with {places.one(points[0])} and at {len(points) - 1} more {word}"
 
 
 def _of_sweep(figure: Figure, places: Places) -> str:
     if not figure.unended:
         return _of_values(figure, places)
     subject, points = f"the {figure.wording}", sorted(figure.unended)
-    some = " in some runs" * (set(figure.unended.values()) != {NEVER_ENDED})
+    some = " in some runs" if set(figure.unended.values()) != {NEVER_ENDED} else ""
     everywhere = "of every configuration" if some else "in any configuration"
-    text = f"{subject} {NEVER_ENDED}{some} {everywhere if points == places.points else _where(points, places)}"
+    where = everywhere if points == places.points else _where(points, places)
+    text = f"{subject} {NEVER_ENDED}{some} {where}"
     return (
         f"{text}; otherwise it{_of_values(figure, places).removeprefix(subject)}"
         if figure.values
@@ -233,10 +251,10 @@ def _of_sweep(figure: Figure, places: Places) -> str:
 def _of_values(figure: Figure, places: Places) -> str:
     values = figure.values
     lacking = len(places.points) - len(values) - len(figure.unended)
-    rest = (
-        f"; {lacking} of {len(places.points)} points {'has' if lacking == 1 else 'have'} no value"
-        * bool(lacking)
-    )
+    rest = ""
+    if lacking:
+        verb = "has" if lacking == 1 else "have"
+        rest = f"; {lacking} of {len(places.points)} points {verb} no value"
 
     def differ(one: int, other: int) -> bool:
         halves = figure.ci95.get(one, 0.0) + figure.ci95.get(other, 0.0)
@@ -260,8 +278,8 @@ def _of_values(figure: Figure, places: Places) -> str:
         is_flat = not any(differ(*pair) for pair in itertools.combinations(ordered, 2))
         return (
             f"the {figure.wording} is {_range(figure, ordered)}; the "
-            f"{'differences are' if is_flat else 'difference between these two is'} within the 95 % confidence "
-            f"intervals{rest}"
+            f"{'differences are' if is_flat else 'difference between these two is'} "
+            f"within the 95 % confidence intervals{rest}"
         )
     if trend := _trend(figure, places.along_axis(values), differ):
         verb, first, last = trend
@@ -279,17 +297,17 @@ def _of_values(figure: Figure, places: Places) -> str:
         for point in reversed(ordered)
         if not differ(point, high) and (point == high or differ(point, low))
     ]
-    wheres = [_where(own, places) for own in (lows, highs)]
+    wheres = [_where(points, places) for points in (lows, highs)]
     if len(lows) + len(highs) == len(places.points) and bool(places.some(lows)) != bool(
         places.some(highs)
     ):
         wheres = [
-            where if places.some(own) else f"at the other {len(own)} points"
-            for where, own in zip(wheres, (lows, highs))
+            where if places.some(points) else f"at the other {len(points)} points"
+            for where, points in zip(wheres, (lows, highs))
         ]
     ends = [
-        f"{word} {where} ({_range(figure, own)}{_tie(figure, own)})"
-        for word, where, own in zip(("lowest", "highest"), wheres, (lows, highs))
+        f"{word} {where} ({_range(figure, points)}{_tie(figure, points)})"
+        for word, where, points in zip(("lowest", "highest"), wheres, (lows, highs))
     ]
     if wheres[0].startswith("at") or (figure.better == "higher" and not wheres[1].startswith("at")):
         ends.reverse()  # the best comes first, and the others come last

@@ -33,46 +33,55 @@ def of_figures(
     """A row for each point. Of a single point a row for each flow; or else for each stage, cause or
     attack, if the sentences have all other figures.
     """
-    figures = [own for entry in entries for own in entry]
+    figures = [figure for entry in entries for figure in entry]
     points = [point.number for point in tables.points]
     if len(points) == 1 and (
-        named := [own for own in figures if own.names and len(own.parts[points[0]]) > 1]
+        named := [figure for figure in figures if figure.names and len(figure.parts[points[0]]) > 1]
     ):
         if all(len(entry) == 1 for entry in entries) and all(
-            f"he {own.wording} is " in " ".join(sentences) for own in figures if own is not named[0]
+            f"he {figure.wording} is " in " ".join(sentences)
+            for figure in figures
+            if figure is not named[0]
         ):
             return _of_parts(named[0], points[0])
-    subjects = list(dict.fromkeys(own.subject for own in figures))
-    if len(points) == 1 and all(subjects) and len({own.measure for own in figures}) < len(figures):
+    subjects = list(dict.fromkeys(figure.subject for figure in figures))
+    if (
+        len(points) == 1
+        and all(subjects)
+        and len({figure.measure for figure in figures}) < len(figures)
+    ):
         by_measure: dict[str, dict[str, Figure]] = {}
-        for own in figures:
-            by_measure.setdefault(own.measure, {})[own.subject] = own
+        for figure in figures:
+            by_measure.setdefault(figure.measure, {})[figure.subject] = figure
         return _table(
             [("", subjects)],
             [
                 (
                     measure,
-                    [(own[subject], points[0]) if subject in own else None for subject in subjects],
+                    [
+                        (by_subject[subject], points[0]) if subject in by_subject else None
+                        for subject in subjects
+                    ],
                 )
-                for measure, own in by_measure.items()
+                for measure, by_subject in by_measure.items()
             ],
         )
     if (
         len(figures) > MOST_COLUMNS
     ):  # the terminal shows the first, which are then of the flow that the sentences name
         main = lead(entries[0]).subject
-        figures.sort(key=lambda own: (own.subject != main, subjects.index(own.subject)))
+        figures.sort(key=lambda figure: (figure.subject != main, subjects.index(figure.subject)))
     return _table(
         _swept(tables),
         [
             (
-                own.label,
+                figure.label,
                 [
-                    (own, point) if point in own.values or point in own.unended else None
+                    (figure, point) if point in figure.values or point in figure.unended else None
                     for point in points
                 ],
             )
-            for own in figures
+            for figure in figures
         ],
     )
 
@@ -84,17 +93,20 @@ def of_checks(checks: Mapping[int, Sequence[Check]], tables: Tables) -> Table:
         *_swept(tables),
         (
             "result",
-            [good if all(check.passed for check in own) else FAILED for own in checks.values()],
+            [
+                good if all(check.passed for check in of_point) else FAILED
+                for of_point in checks.values()
+            ],
         ),
     ]
     columns = []
-    for own in zip(*checks.values()):
-        clause = own[0].clause
+    for of_clause in zip(*checks.values()):
+        clause = of_clause[0].clause
         factor, unit = _scale([clause.bound or 1.0], clause.unit, clause.is_share)
         columns.append(
             (
                 f"{clause.text} {clause.sign} {clause.bound / factor:.10g} {unit}".strip(),
-                [_measured(check, factor, unit) for check in own],
+                [_measured(check, factor, unit) for check in of_clause],
             )
         )
     return _joined(texts, columns)
@@ -104,10 +116,10 @@ def notes_on(checks: Mapping[int, Sequence[Check]]) -> list[str]:
     """What the table of `of_checks` needs explained."""
     is_infinite = any(
         check.value == math.inf and check.clause.quantity == "latency"
-        for own in checks.values()
-        for check in own
+        for of_point in checks.values()
+        for check in of_point
     )
-    return [INFINITE] * is_infinite
+    return [INFINITE] if is_infinite else []
 
 
 def _measured(check: Check, factor: float, unit: str) -> str:
@@ -118,9 +130,10 @@ def _measured(check: Check, factor: float, unit: str) -> str:
     else:
         count = next(
             (
-                own
-                for own in range(3, 12)
-                if digits(value / factor, 0.0, own) != digits(clause.bound / factor, 0.0, own)
+                precision
+                for precision in range(3, 12)
+                if digits(value / factor, 0.0, precision)
+                != digits(clause.bound / factor, 0.0, precision)
             ),
             3,
         )
@@ -159,8 +172,8 @@ def _of_parts(figure: Figure, point: int) -> Table:
     return _joined(
         [("stage", list(parts))],
         [
-            (f"mean [{unit}]", [digits(own / factor) for own in parts.values()]),
-            ("share [%]", [f"{100 * own / total:.1f}" for own in parts.values()]),
+            (f"mean [{unit}]", [digits(value / factor) for value in parts.values()]),
+            ("share [%]", [f"{100 * value / total:.1f}" for value in parts.values()]),
         ],
     )
 
@@ -176,10 +189,12 @@ def _column(label: str, cells: Sequence[Cell]) -> tuple[str, list[str]]:
     first = known[0][0]
     if first.names:
         return label, [cell[0].names[cell[1]] if cell else NO_VALUE for cell in cells]
-    known = [(own, point) for own, point in known if point in own.values]
-    factor, unit = _scale([own.values[point] for own, point in known], first.unit, first.is_share)
+    known = [(figure, point) for figure, point in known if point in figure.values]
+    factor, unit = _scale(
+        [figure.values[point] for figure, point in known], first.unit, first.is_share
+    )
     is_count = not unit and all(
-        own.values[point].is_integer() and not own.ci95.get(point) for own, point in known
+        figure.values[point].is_integer() and not figure.ci95.get(point) for figure, point in known
     )
 
     def write(figure: Figure, point: int) -> str:
@@ -201,7 +216,7 @@ def _column(label: str, cells: Sequence[Cell]) -> tuple[str, list[str]]:
 
 def _scale(values: Iterable[float], unit: str, is_share: bool) -> tuple[float, str]:
     return scale_of(
-        statistics.median_high([abs(own) for own in values if own] or [0.0]), unit, is_share
+        statistics.median_high([abs(value) for value in values if value] or [0.0]), unit, is_share
     )
 
 

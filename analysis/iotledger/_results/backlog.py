@@ -77,8 +77,7 @@ def _growth(sent: NDArray[np.float64], ended: NDArray[np.float64], settling: flo
 
 
 def without_subscriber(tables: Tables) -> Iterator[Backlog]:
-    """Of groups to which nobody subscribes, only the balance has all messages, and it has no times.
-    """
+    """Of groups without a subscriber, only the balance has all messages, and it has no times."""
     for _, rows in tables.balance.groupby("group"):
         waiting, sent = int(rows.loc[is_pending(rows), "count"].sum()), int(rows["count"].sum())
         if (rows["subscriber"] == "").all() and waiting > max(CHANCE * math.sqrt(sent), sent / 5):

@@ -239,7 +239,8 @@ class Demand(NamedTuple):
 
     latency: float  # [s] that it allows; 0 if it names none
     loss: float  # share that it allows; 0 if it names none
-    tail: float  # the smallest share of operations that decides a clause, as 0.001 of p99.9; 0: a single one
+    # The smallest share of operations that decides a clause, as 0.001 of p99.9; 0: a single one.
+    tail: float
     is_steady: bool  # no quantity adds up over a run, as energy and memory may
     samples: float  # how many operations a trial needs
 
@@ -257,14 +258,16 @@ class Demand(NamedTuple):
 
 def demand(clauses: Sequence[Clause]) -> Demand:
     """Of all clauses together."""
-    latencies = [own.bound for own in clauses if own.quantity == "latency" and own.is_upper]
-    losses = [_tail(own) for own in clauses if own.limits_loss]
+    latencies = [
+        clause.bound for clause in clauses if clause.quantity == "latency" and clause.is_upper
+    ]
+    losses = [_tail(clause) for clause in clauses if clause.limits_loss]
     return Demand(
         min(latencies, default=0.0),
         min(filter(None, losses), default=0.0),
         min(map(_tail, clauses)),
-        all(own.quantity in QUANTITIES and own.quantity != "memory" for own in clauses),
-        max(round(BEYOND / min(_tail(own) or EXTREME_TAIL, WIDEST_TAIL)) for own in clauses),
+        all(clause.quantity in QUANTITIES and clause.quantity != "memory" for clause in clauses),
+        max(round(BEYOND / min(_tail(clause) or EXTREME_TAIL, WIDEST_TAIL)) for clause in clauses),
     )
 
 
@@ -320,7 +323,8 @@ def _parse_clause(text: str) -> Clause:
             "d": "5 years or 90 days",
         }.get(unit or "", "3 or 250ms")
         raise ValueError(
-            f"condition: {match[1].strip()}: expected a value such as {example}, got '{match[3].strip()}'"
+            f"condition: {match[1].strip()}: expected a value such as {example}, "
+            f"got '{match[3].strip()}'"
         )
     if match[2] in ("=", "==") and bound[0] != 0:
         raise ValueError(
@@ -438,11 +442,11 @@ def check(scenario: Any) -> list[str]:
     """
     tree = yaml_value(scenario.to_yaml()) or {}
     requirement = requirement_of(tree)
+    entries = [("answer", text) for text in terms_of(tree)]
+    if requirement:
+        entries.append(("require", requirement))
     errors = []
-    for key, text in [
-        *(("answer", own) for own in terms_of(tree)),
-        *([("require", requirement)] * bool(requirement)),
-    ]:
+    for key, text in entries:
         try:
             if key == "answer":
                 _check_name(parse_term(text), tree)
@@ -493,8 +497,8 @@ def _check_name(term: Term | Clause, tree: Mapping[str, Any]) -> None:
         return
     if term.quantity == OF_EVENTS and term.subject not in EVENTS:
         near = "".join(
-            f"; did you mean '{own}'?"
-            for own in difflib.get_close_matches(term.subject, list(EVENTS), 1)
+            f"; did you mean '{event}'?"
+            for event in difflib.get_close_matches(term.subject, list(EVENTS), 1)
         )
         raise ValueError(
             f"expected the name of an event before 'events', got '{term.subject}'{near}"
@@ -517,7 +521,7 @@ def _unknown_flow(term: Term | Clause, tree: Mapping[str, Any]) -> str:
     )
     if term.quantity not in OF_FLOWS or not term.subject or renames:
         return ""
-    own = [
+    flow_names = [
         *(str(entry.get("label")) for entry in (tree.get("workload") or {}).get("rounds") or ()),
         *(
             name
@@ -528,24 +532,28 @@ def _unknown_flow(term: Term | Clause, tree: Mapping[str, Any]) -> str:
     ]
     known = {
         name.lower()
-        for name in (*own, *OTHER_FLOWS, *(name for names in FLOWS.values() for name in names))
+        for name in (
+            *flow_names,
+            *OTHER_FLOWS,
+            *(name for names in FLOWS.values() for name in names),
+        )
     }
     if known & {term.subject.lower(), term.subject.lower().partition(".")[0]}:
         return ""
-    return (
-        f"{term.text}: expected the {term.quantity} of {listed(own, 'or') if own else 'a flow'}, "
-        f"got '{term.subject}'"
-    )
+    expected = listed(flow_names, "or") if flow_names else "a flow"
+    return f"{term.text}: expected the {term.quantity} of {expected}, got '{term.subject}'"
 
 
 def missing_battery(term: Term | Clause, tree: Mapping[str, Any]) -> str:
-    """What is wrong if a resolved scenario has no battery that a term can be about; else nothing.
-    """
+    """What is wrong if a resolved scenario has no battery that a term can be about; else empty."""
     if any(re.match(r"hosts(\.[^.]+)?(\.battery|$)", str(key)) for key in tree.get("sweep") or ()):
         return ""
-    hosts = [str(name) for name, own in (tree.get("hosts") or {}).items() if "battery" in own]
+    hosts = [str(name) for name, host in (tree.get("hosts") or {}).items() if "battery" in host]
     if not hosts:
-        return f"{term.text}: expected a scenario with a battery, such as hosts.publisher.battery: 2400mAh"
+        return (
+            f"{term.text}: expected a scenario with a battery, "
+            "such as hosts.publisher.battery: 2400mAh"
+        )
     if term.subject and not any(is_host(name, term) for name in hosts):
         return (
             f"{term.text}: expected the battery life of {listed(hosts, 'or')}, got '{term.subject}'"
@@ -580,7 +588,10 @@ def _battery_lives(clause: Clause, outcome: Outcome) -> list[float]:
             )
         )
     lives = rows["life_d"].fillna(math.inf)
-    return [_statistic(own, clause.statistic or "min") for _, own in lives.groupby(rows["host"])]
+    return [
+        _statistic(host_lives, clause.statistic or "min")
+        for _, host_lives in lives.groupby(rows["host"])
+    ]
 
 
 def _known(word: str) -> str:
@@ -604,7 +615,7 @@ def measure(clause: Clause, outcome: Outcome, clauses: Sequence[Clause]) -> floa
             _latency(
                 flow,
                 clause.statistic,
-                not any(_limits_loss_of(own, flow, outcome) for own in clauses),
+                not any(_limits_loss_of(other, flow, outcome) for other in clauses),
             )
             for flow in flows
         ]
@@ -640,10 +651,12 @@ def measure(clause: Clause, outcome: Outcome, clauses: Sequence[Clause]) -> floa
             if quantity in QUANTITIES and quantity != "memory"
             else [*QUANTITIES, "a name from summary.csv"]
         )
+        choices = ", ".join(dict.fromkeys(names))
+        hint = f" ({choices})" if choices else ""
+        given = clause.subject if quantity in QUANTITIES and clause.subject else clause.quantity
         raise ValueError(
-            f"condition: {clause.text}: expected a quantity that this scenario has"
-            f"{''.join(f' ({own})' for own in [', '.join(dict.fromkeys(names))] if own)}, "
-            f"got '{clause.subject if quantity in QUANTITIES and clause.subject else clause.quantity}'"
+            f"condition: {clause.text}: expected a quantity that this scenario has{hint}, "
+            f"got '{given}'"
         )
     return max(values) if clause.is_upper else min(values)
 
@@ -653,7 +666,10 @@ def _limits_loss_of(clause: Clause, flow: Flow, outcome: Outcome) -> bool:
     subject = clause.subject.lower()
     group = flow.activity.balance_group(flow.name).lower().removesuffix(".publish")
     return clause.limits_loss and (
-        any(own is flow for own in (named(outcome.flows, subject) if subject else outcome.main))
+        any(
+            covered is flow
+            for covered in (named(outcome.flows, subject) if subject else outcome.main)
+        )
         or (group == subject if subject else group not in ("", "attacker"))
     )
 

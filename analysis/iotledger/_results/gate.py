@@ -89,7 +89,7 @@ class Runs:
             self,
             point,
             run,
-            [int(own.get("count", 1)) for own in groups_of(tree, *PUBLISHERS.split("."))],
+            [int(group.get("count", 1)) for group in groups_of(tree, *PUBLISHERS.split("."))],
         )
 
 
@@ -116,15 +116,15 @@ class _OutcomeOfRun(Outcome):
 
     @cached_property
     def summary(self) -> pd.DataFrame:
-        return self._own(self._runs.summaries).set_index("quantity")
+        return self._of_this_run(self._runs.summaries).set_index("quantity")
 
     def _ends(self, kind: Activity) -> pd.DataFrame:
-        return self._own(self._runs.tables.whole(kind.name).ends)
+        return self._of_this_run(self._runs.tables.whole(kind.name).ends)
 
     def _counts(self, name: str) -> pd.DataFrame:
-        return self._own(self._runs.counts(name))
+        return self._of_this_run(self._runs.counts(name))
 
-    def _own(self, rows: pd.DataFrame) -> pd.DataFrame:
+    def _of_this_run(self, rows: pd.DataFrame) -> pd.DataFrame:
         return rows[(rows["point"] == self._point) & (rows["run"] == self._run)]
 
 

@@ -155,7 +155,9 @@ class Outcome:
         """Whether all its messages are in flight at the end, and none of them is overdue."""
         if not is_pending(flow.rows).all():
             return False
-        end = np.nanmax([self.tables.resources["time_s"].max(), *(own.end for own in self.flows)])
+        end = np.nanmax(
+            [self.tables.resources["time_s"].max(), *(other.end for other in self.flows)]
+        )
         return bool(end - flow.rows["begin"].min() <= OVERDUE)
 
     def _flows(self) -> Iterator[Flow]:
@@ -178,16 +180,16 @@ class Outcome:
                 good=kind.is_good(rows),
                 answered=kind.is_answered(rows),
             )
-            for name, own in kind.flows(rows):
-                own_ages = ages[pending[kind.group] == name] if kind.group else ages
+            for name, flow_rows in kind.flows(rows):
+                flow_ages = ages[pending[kind.group] == name] if kind.group else ages
                 yield Flow(
                     kind.flow_name(self.tables, name),
                     kind,
-                    own,
+                    flow_rows,
                     self.tables.shares.get(kind.name, 1.0),
-                    own_ages,
-                    self.tables.resources["time_s"].max() if kind.is_stalled(own) else 0.0,
-                    kind.discarded(self.tables, name, own),
+                    flow_ages,
+                    self.tables.resources["time_s"].max() if kind.is_stalled(flow_rows) else 0.0,
+                    kind.discarded(self.tables, name, flow_rows),
                 )
 
     def losses(self, flows: list[Flow], subject: str) -> list[float]:
@@ -208,7 +210,9 @@ class Outcome:
         ]
         found = {group: known[group] for group in asked if group in known}
         shares = {(flow.activity, flow.name): float((~flow.rows["good"]).mean()) for flow in flows}
-        for kind in (own for own in self.tables.activities if own.name in self.tables.shares):
+        for kind in self.tables.activities:
+            if kind.name not in self.tables.shares:
+                continue
             drawn = {flow.name for flow in self.flows if flow.activity is kind}
             for group, ends in kind.flows(kind.counted(self._ends(kind))):
                 name = kind.flow_name(self.tables, group)
@@ -253,7 +257,7 @@ class Outcome:
         named = {
             name: entries.get(name.partition(".")[0]) for name in rows["publisher"].unique()
         }  # publisher7.de
-        return [own for _, own in rows.groupby(rows["publisher"].map(named))]
+        return [entry_rows for _, entry_rows in rows.groupby(rows["publisher"].map(named))]
 
     @cached_property
     def entry_losses(self) -> dict[str, float]:
@@ -269,10 +273,16 @@ class Outcome:
             if name in self.tables
         ]
         found: dict[str, float] = {}
-        for own in (own for rows in counts for own in self._by_entry(rows) if len(own)):
-            number = int(own["publisher"].iloc[0].removeprefix("publisher").partition(".")[0])
-            entry = f"traffic.publishers[{np.searchsorted(np.cumsum(self._publishers), number)}]"
-            found[entry] = max(found.get(entry, 0.0), float(own["bad"].sum() / own["count"].sum()))
+        for rows in counts:
+            for entry_rows in self._by_entry(rows):
+                if not len(entry_rows):
+                    continue
+                publisher = entry_rows["publisher"].iloc[0]
+                number = int(publisher.removeprefix("publisher").partition(".")[0])
+                place = np.searchsorted(np.cumsum(self._publishers), number)
+                entry = f"traffic.publishers[{place}]"
+                loss = float(entry_rows["bad"].sum() / entry_rows["count"].sum())
+                found[entry] = max(found.get(entry, 0.0), loss)
         return found
 
     @cached_property
@@ -301,8 +311,7 @@ class Outcome:
 
     @cached_property
     def growth(self) -> float:
-        """Of the flow whose latency rises fastest, or would if its messages in flight had arrived.
-        """
+        """Of the flow whose latency rises fastest, or would if its pending messages had arrived."""
         growth = max((flow.growth(self._fatal, self._tail) for flow in self.main), default=0.0)
         return growth or (self.backlog.growth if self.backlog else 0.0)
 

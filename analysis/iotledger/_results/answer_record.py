@@ -1,0 +1,335 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The class `Answer`, and how it prints.
+
+An answer fits into 25 lines of 100 columns, with the paths that the command adds.
+"""
+
+from __future__ import annotations
+
+import math
+from dataclasses import dataclass, field
+from typing import Any, Mapping, Sequence
+
+from .._base.text import INDENT, WIDTH, listed, noun, shortened
+from .._figures.report_page import Table
+from .._trust.trust import Trust
+from . import gate
+from .answer_figures import Figure
+from .answer_table import notes_on
+from .terminal import RULE, draw, trust_lines, wrap
+
+LINES = 22  # without the three of results, report and time
+FEWEST_ROWS = 6  # that a table keeps, however much else there is to say
+MOST_FAILING = 15  # rows of flows with failures that it keeps likewise
+MOST_VERDICTS = 20  # rows of the requirement's table
+MOST_FAILURES = 3
+MOST_LETTERS = 150  # of a failure: two lines
+AFFECTED = "; affected: "  # in a line of failures, before the nodes
+
+
+@dataclass(frozen=True)
+class Answer:
+    """What a result says about its scenario's question. `print(answer)` shows it as the command
+    does.
+
+        answer = il.run("telemetry").answer
+        print(answer.sentences, answer.figures[0].values)
+
+    Points are numbered from 1, and values are in base units.
+    """
+
+    question: str
+    """The scenario's, or else one that the figures answer."""
+    figures: Sequence[Figure] = field(repr=False)
+    """What the key `answer` names, the main one first."""
+    sentences: Sequence[str]
+    """The answer in one or two sentences."""
+    table: Table = field(repr=False)
+    """The figures as text: `head` and `rows`."""
+    bottleneck: str
+    """The busiest core, link or disk, and whether it is saturated; or else a rate limit or a Wi-Fi
+    cell's drops.
+    """
+    failures: Sequence[str]
+    """A line for each kind of failure, the most frequent first."""
+    requirement: str
+    """The condition of the key `require`; empty without one."""
+    passed: dict[int, bool]
+    """Whether each point meets the requirement; empty without one. No point of an unfinished sweep
+    does.
+    """
+    warnings: Sequence[str] = ()
+    """What the figures leave out, such as messages that were still in flight."""
+    checks: Mapping[int, Sequence[gate.Check]] = field(default_factory=dict, repr=False)
+    """The measured value of each clause of the requirement, by point."""
+    verdicts: Table | None = field(default=None, repr=False)
+    """The same as text."""
+    points: Mapping[int, Mapping[str, str]] = field(default_factory=dict, repr=False)
+    """The swept values of each point, by key."""
+    repetitions: int = 1
+    """Runs of each point."""
+    unfinished: str = ""
+    """How many runs had finished, if not all had."""
+    failure_counts: Sequence[int] = field(default=(), repr=False)
+    """How often each kind of failure occurred, also those that `failures` leaves out. Empty for a
+    sweep.
+    """
+    trust: Trust = field(default=Trust(), repr=False)
+    """What the costs in use were measured on, their error there, and where the scenario leaves that
+    range.
+    """
+
+    @property
+    def failed(self) -> list[int]:
+        """The points at which a run breaks the requirement."""
+        return [
+            point
+            for point, every in self.checks.items()
+            if not all(check.passed for check in every)
+        ]
+
+    @property
+    def is_met(self) -> bool | None:
+        """Whether all points meet the requirement. None without one, or if runs are missing and
+        none has failed.
+        """
+        return False if self.failed else True if self.checks and not self.unfinished else None
+
+    @property
+    def verdict(self) -> str:
+        """The same in words, such as `failed at 1 of 4 points`; empty without a requirement."""
+        count = len(self.checks)
+        if self.failed:
+            text = "failed"
+            if count > 1:
+                text += f" at {len(self.failed)} of {count} points"
+            if self.unfinished:
+                text += " so far"
+            return text
+        if not count:
+            return ""
+        if self.unfinished:
+            return f"undecided, as only {self.unfinished}"
+        return f"passed at all {count} points" if count > 1 else "passed"
+
+    def to_dict(self) -> dict[str, Any]:
+        """What `run --json` prints of the answer. A number that is not finite is None."""
+        return {
+            "question": self.question,
+            "answer": list(self.sentences),
+            "bottleneck": self.bottleneck,
+            "failures": list(self.failures),
+            "warnings": list(self.warnings),
+            "repetitions": self.repetitions,
+            "requirement": self.requirement or None,
+            "passed": self.is_met,
+            "points": [
+                {
+                    "point": point,
+                    "values": dict(values),
+                    "passed": None
+                    if self.unfinished and point not in self.failed
+                    else self.passed.get(point),
+                    "figures": [
+                        {
+                            "label": figure.label,
+                            "quantity": figure.quantity or None,
+                            "statistic": figure.statistic,
+                            "unit": figure.unit,
+                            "value": figure.values.get(point),
+                            "ci95": figure.ci95.get(point),
+                            "name": figure.names.get(point, figure.unended.get(point)),
+                        }
+                        for figure in self.figures
+                    ],
+                    "checks": [
+                        {
+                            "label": check.clause.text,
+                            "sign": check.clause.sign,
+                            "bound": check.clause.bound,
+                            "unit": check.clause.unit,
+                            "value": check.value if math.isfinite(check.value) else None,
+                            "run": check.run,
+                            "flow": check.flow or None,
+                            "passed": check.passed,
+                        }
+                        for check in self.checks.get(point, ())
+                    ],
+                }
+                for point, values in self.points.items()
+            ],
+            "trust": self.trust.to_dict(),
+        }
+
+    def __str__(self) -> str:
+        return "\n".join(_lines(self))
+
+
+def _lines(answer: Answer) -> list[str]:
+    """Question, answer, table, bottleneck, failures, trust and warnings; then the requirement, if
+    there is one.
+    """
+    top = [*wrap(answer.question), *wrap(" ".join(answer.sentences))]
+    table = _table(answer, answer.table)
+    for most, is_brief in ((MOST_FAILURES, False), (MOST_FAILURES, True), (2, True), (1, True)):
+        bottom = _bottom(answer, most, is_brief)
+        if len(top) + len(table) + len(bottom) + 2 <= LINES:
+            gap = [""] if table else []
+            return [*top, "", *table, *gap, *bottom, *_requirement(answer)]
+    bottom = _bottom(answer, 1, is_brief=True, is_clipped=True)
+    room = LINES - len(top) - len(bottom)
+    if len(table) > room:
+        without_rule = [line for line in table if not line.startswith(RULE)]
+        table = without_rule if len(without_rule) <= room else _grid(answer) or table
+    if len(table) > room:
+        table = _table(answer, answer.table, room)
+    if len(table) > room:  # it is down to its fewest rows
+        trust = trust_lines(answer.trust, is_brief=True)
+        bottom = [line for line in bottom if line not in trust[1:]]
+        bottom = [
+            shortened(f"{line} …", WIDTH) if trust[1:] and line == trust[0] else line
+            for line in bottom
+        ]
+    gap = [""] if len(table) + 2 <= room else []
+    return [*top, *gap, *table, *gap, *bottom, *_requirement(answer)]
+
+
+def _bottom(answer: Answer, most: int, is_brief: bool, is_clipped: bool = False) -> list[str]:
+    """@param most kinds of failures
+
+    @param is_clipped whether each has only one line
+    @param is_brief of trust
+    """
+    said = wrap(answer.bottleneck, "bottleneck:") if answer.bottleneck else []
+    for place, line in enumerate(answer.failures[:most] or ["nothing"], 1):
+        more = ""
+        if place == most < len(answer.failures):
+            rest = sum(answer.failure_counts[place:])
+            more = f"; {rest:,} more in the report" if rest else "; more in the report"
+        room = WIDTH - INDENT - len(more)
+        line = line if len(line) <= room else line.partition(AFFECTED)[0]
+        said += wrap(
+            shortened(line, room if is_clipped else MOST_LETTERS) + more,
+            "failed:" if place == 1 else " ",
+        )
+    said += trust_lines(answer.trust, is_brief=is_brief)
+    return [*said, *(line for warning in answer.warnings for line in wrap(warning, "note:"))]
+
+
+def _requirement(answer: Answer) -> list[str]:
+    if not answer.verdicts:
+        return []
+    table, failed = answer.verdicts, set(answer.failed)
+    passed = [point not in failed for point in answer.checks]
+    verdict = answer.verdict.replace("failed", "FAILED")
+    # Points that fail come first.
+    shown = sorted(sorted(range(len(passed)), key=passed.__getitem__)[:MOST_VERDICTS])
+    notes = []
+    if answer.repetitions > 1:
+        notes.append(f"the worst of {answer.repetitions} runs")
+    if len(shown) < len(passed):
+        notes.append(f"{len(shown)} of {len(passed)} points; --json has all")
+    notes += notes_on(answer.checks)
+    head, rows = draw(
+        Table(table.head, [table.rows[place] for place in shown], table.text_columns),
+        len(table.head),
+    )
+    return ["", *head, *rows, *_note(notes), *wrap(f"{verdict}: {answer.requirement}", "require:")]
+
+
+def _table(answer: Answer, table: Table, room: int | None = None, rest: str = "") -> list[str]:
+    """The first columns of a table, as many as fit, and a note.
+    @param rest what else only the report has
+
+    @param room lines at most; the rows that are shown then reach from the first to the last, or are
+        those that failed
+    """
+    if not answer.figures:
+        return []
+    columns = len(table.head)
+    while columns > table.text_columns + 1 and max(map(len, draw(table, columns)[0])) > WIDTH:
+        columns -= 1
+    head, rows = draw(table, columns)
+    count = len(rows) if room is None else min(max(room - len(head) - 1, FEWEST_ROWS), len(rows))
+    failing = _failing_rows(answer, table)[:MOST_FAILING]
+    count = max(count, len(failing))
+    shown = (
+        sorted(list(dict.fromkeys([*failing, *range(len(rows))]))[:count])
+        if failing
+        else [round(place * (len(rows) - 1) / max(count - 1, 1)) for place in range(count)]
+    )
+    left_out = [
+        f"{number} more {noun(number, nouns)}"
+        for number, nouns in ((len(rows) - count, "rows"), (len(table.head) - columns, "columns"))
+        if number
+    ]
+    if rest:
+        left_out.append(rest)
+    rows = [rows[place] for place in shown]
+    notes = []
+    if answer.repetitions > 1:
+        runs = f"{answer.repetitions} runs"
+        notes.append(f"{runs} each" if len(answer.points) > 1 else runs)
+    if any(" ± " in row for row in rows):
+        notes.append("±: 95 % confidence interval")
+    if left_out:
+        notes.append(f"{listed(left_out)} in the report")
+    return [*head, *rows, *_note(notes)]
+
+
+def _failing_rows(answer: Answer, table: Table) -> list[int]:
+    """The places of the rows that are of flows with failures, the highest share first; none in a
+    sweep.
+    """
+    shares = {
+        figure.subject: max(figure.values.values(), default=0.0)
+        for figure in answer.figures
+        if figure.measure in ("loss", "failure rate") and len(answer.points) == 1
+    }
+    failing = {
+        place: share for place, row in enumerate(table.rows) if (share := shares.get(row[0]))
+    }
+    return sorted(failing, key=lambda place: -failing[place])
+
+
+def _grid(answer: Answer) -> list[str]:
+    """The main figure alone, with a column for each value of one swept key; nothing unless several
+    are swept.
+    """
+    table, keys = answer.table, answer.table.text_columns
+    if keys < 2 or len(answer.points) < 2 or not answer.figures:
+        return []
+    main = next(
+        place
+        for place, head in enumerate(table.head)
+        if place >= keys and head.partition(" [")[0] == answer.figures[0].label.partition(" [")[0]
+    )
+    axes = [list(dict.fromkeys(row[key] for row in table.rows)) for key in range(keys)]
+    for key in sorted(range(keys), key=lambda axis: (-len(axes[axis]), -axis)):
+        cells: dict[tuple[str, ...], dict[str, str]] = {}
+        for row in table.rows:
+            cells.setdefault((*row[:key], *row[key + 1 : keys]), {})[row[key]] = row[main]
+        grid = Table(
+            [*table.head[:key], *table.head[key + 1 : keys], *axes[key]],
+            [
+                [*others, *(by_value.get(value, "") for value in axes[key])]
+                for others, by_value in cells.items()
+            ],
+            keys - 1,
+        )
+        if (
+            sum(map(len, cells.values())) == len(table.rows)
+            and max(map(len, draw(grid, len(grid.head))[0])) <= WIDTH
+        ):
+            rest = "the other figures" if len(table.head) > keys + 1 else ""
+            return [
+                *wrap(f"{table.head[main]}, with a column for each value of {table.head[key]}:"),
+                *_table(answer, grid, rest=rest),
+            ]
+    return []
+
+
+def _note(notes: Sequence[str]) -> list[str]:
+    return wrap(f"({'; '.join(notes)})") if notes else []
