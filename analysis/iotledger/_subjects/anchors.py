@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Iterator
+from typing import Iterator
 
 import pandas as pd
 
@@ -14,10 +14,8 @@ from .._figures.report_page import Section
 from .._store.measures import is_pending, message_ended, steps
 from . import course, slowest
 from .outcomes import Activity
+from .subject import Tables
 from .transactions import OF_TRAFFIC, Transactions
-
-if TYPE_CHECKING:
-    from .tables import Tables
 
 # The stages of the latency, each with the column of its end.
 STAGES = {
@@ -28,20 +26,20 @@ STAGES = {
     "submission": "ordered_s",
     "block-commit": "committed_s",
 }
+# What the list of failures calls each outcome.
 WORDS = {
     "lost": "lost in MQTT",
     "in-flight": "blocked in MQTT",
     "unsubmitted": "never submitted",
     "unconfirmed": "committed, but not confirmed",
-}  # for outcomes
+}
 
 
 class Anchors(Activity):
-    """Readings of `traffic` that subscribers should submit to the ledger, once for each such
-    subscriber.
-    """
+    """Readings of `traffic`, counted once per subscriber that should submit them to the ledger."""
 
-    name, chapter = "anchors", "Anchored readings"
+    name = "anchors"
+    chapter = "Anchored readings"
     columns = (
         "outcome",
         "cause",
@@ -52,16 +50,16 @@ class Anchors(Activity):
         "latency_s",
     )
     has_only_times = True
-    nouns, prefix, begin, words, whom = (
-        "anchors",
-        "anchor",
-        "sent_s",
-        ("outcome", "cause"),
-        "publisher",
-    )
-    good, succeeded = "committed", "were committed"
+    nouns = "anchors"
+    prefix = "anchor"
+    begin = "sent_s"
+    words = ("outcome", "cause")
+    whom = "publisher"
+    good = "committed"
+    succeeded = "were committed"
     title = "anchors: latency from publishing a reading to its commit on the ledger"
-    heading, note = "Anchors", (
+    heading = "Anchors"
+    note = (
         "Latency is measured from when a sensor publishes a reading until the subscriber that "
         "submits it to the ledger receives the commit status."
     )
@@ -74,28 +72,28 @@ class Anchors(Activity):
         return rows[~is_pending(rows)]
 
     def balance_group(self, flow: str) -> str:
-        """None: the balance ends at the subscriber, and has all readings."""
+        """Return no group, as the balance ends at the subscriber and has all readings."""
         return ""
 
     def spoken(self, flow: str) -> str:
         return self.nouns
 
     def tell_end(self, outcome: str, code: str) -> str:
-        return WORDS.get(outcome, outcome) + (code and f" ({code})")
+        words = WORDS.get(outcome, outcome)
+        return f"{words} ({code})" if code else words
 
     def explain(self, tables: Tables, point: int, flow: str, how: str) -> str:
-        return Transactions().explain(
-            tables, point, OF_TRAFFIC, how.removeprefix("failed (").removesuffix(")")
-        )
+        code = how.removeprefix("failed (").removesuffix(")")
+        return Transactions().explain(tables, point, OF_TRAFFIC, code)
 
     def stages(self, rows: pd.DataFrame) -> dict[str, pd.Series[float]]:
         return steps(rows, self.begin, STAGES)
 
     def measure(self, tables: Tables, rows: pd.DataFrame) -> Iterator[Quantity]:
         yield from super().measure(tables, rows)
-        for point, own in rows[self.is_good(rows)].groupby("point"):
-            for stage, times in self.stages(own).items():
-                yield Quantity(point, f"{self.prefix}.{stage}", "s", times, own)
+        for point, committed in rows[self.is_good(rows)].groupby("point"):
+            for stage, times in self.stages(committed).items():
+                yield Quantity(point, f"{self.prefix}.{stage}", "s", times, committed)
 
     def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
         yield from super().show(tables, summary)

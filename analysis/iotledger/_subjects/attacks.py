@@ -15,7 +15,7 @@ from .._base.text import print_table
 from .._figures.report_page import Section, Table, sentence
 
 if TYPE_CHECKING:
-    from .tables import Tables
+    from .subject import Tables
 
 OUTCOMES = ("rejected", "refused", "fork", "forked", "complaint", "censorship-suspected",
             "halted", "failed", "token-stolen", "stream-ended")

@@ -11,7 +11,7 @@ its way.
 from __future__ import annotations
 
 import math
-from typing import TYPE_CHECKING, Iterator
+from typing import Iterator
 
 import pandas as pd
 
@@ -19,23 +19,24 @@ from .._base.quantities import Quantity
 from .._base.text import percent, print_table
 from .._figures.report_page import Card, Section, Table, caption
 from .._store.measures import IN_FLIGHT, OK, is_pending
-from .subject import Subject
+from .subject import Subject, Tables
 
-if TYPE_CHECKING:
-    from .tables import Tables
-
-LOST, NO_SUBSCRIBER = "lost", "no-subscriber"
+LOST = "lost"
+NO_SUBSCRIBER = "no-subscriber"
+# The column head of each outcome.
 HEADS = {
     OK: "delivered",
     LOST: "lost",
     IN_FLIGHT: "in flight",
     NO_SUBSCRIBER: "no subscriber",
-}  # of the outcomes
-MANY = (
-    0.01  # share of a group's messages in flight at the end, above which a sentence points them out
-)
+}
+# The share of a group's messages in flight at the end above which a sentence points them out.
+MANY = 0.01
 TITLE = "message balance: outcomes of MQTT messages by publisher group, counted once per subscriber"
-NOTE = "The column 'loss' also counts in-flight messages that an outage still blocks when the run ends."
+NOTE = (
+    "The column 'loss' also counts in-flight messages that an outage still blocks when the run "
+    "ends."
+)
 
 
 class Balance(Subject):
@@ -44,34 +45,26 @@ class Balance(Subject):
     name = "balance"
 
     def quantities(self, tables: Tables) -> Iterator[Quantity]:
-        """What summary.csv says of the balance: one value for each run."""
+        """Yield the counts and losses for summary.csv, with one value for each run."""
         for point, rows in tables.balance.groupby("point"):
-            counts, outcomes, causes = (
-                rows[name].to_numpy() for name in ("count", "outcome", "cause")
-            )
+            counts = rows["count"].to_numpy()
+            outcomes = rows["outcome"].to_numpy()
+            causes = rows["cause"].to_numpy()
             chosen = {head: outcomes == outcome for outcome, head in HEADS.items()}
-            chosen |= {
-                f"lost.{cause}": (outcomes == LOST) & (causes == cause)
-                for cause in sorted(set(causes[outcomes == LOST]))
-            }
-            totals = (
-                pd.DataFrame({name: counts * is_counted for name, is_counted in chosen.items()})
-                .groupby(rows["run"].to_numpy())
-                .sum()
-            )
+            for cause in sorted(set(causes[outcomes == LOST])):
+                chosen[f"lost.{cause}"] = (outcomes == LOST) & (causes == cause)
+            counted = {name: counts * is_counted for name, is_counted in chosen.items()}
+            totals = pd.DataFrame(counted).groupby(rows["run"].to_numpy()).sum()
             runs = totals.index.to_frame(name="run")
             for name in chosen:
                 yield Quantity(point, f"balance.{name.replace(' ', '-')}", "1", totals[name], runs)
-            for group, own in rows.groupby("group"):
-                shares = pd.Series(
-                    {run: loss_of(of_run) for run, of_run in own.groupby("run")}
-                ).rename_axis("run")
+            for group, of_group in rows.groupby("group"):
+                by_run = {run: loss_of(of_run) for run, of_run in of_group.groupby("run")}
+                shares = pd.Series(by_run).rename_axis("run")
                 yield Quantity(point, f"balance.{group}.loss", "1", shares, shares.index.to_frame())
 
     def cards(self, tables: Tables) -> Iterator[Card]:
-        """How many messages were lost, unless the cards of telemetry say the same; and how many
-        wait.
-        """
+        """Yield the number of lost messages, unless telemetry's cards do, and of pending ones."""
         rows = tables.balance[tables.balance["outcome"] == LOST]
         is_told = (
             "telemetry" in tables
@@ -81,20 +74,20 @@ class Balance(Subject):
         if len(rows) and not is_told:
             yield Card("lost messages", f"{rows['count'].sum():,}", True)
         if waiting := tables.balance.loc[is_pending(tables.balance), "count"].sum():
-            yield Card(
-                "messages still in flight",
-                f"{waiting:,}",
-                waiting > MANY * tables.balance["count"].sum(),
-            )
+            are_many = waiting > MANY * tables.balance["count"].sum()
+            yield Card("messages still in flight", f"{waiting:,}", are_many)
 
     def warnings(self, tables: Tables) -> Iterator[str]:
         yield from _in_flight(tables)
         failed = tables.balance[tables.balance["cause"] != ""]
-        if (
-            len(failed)
-            and (most := failed.groupby(["point", "group"])["subscriber"].nunique().max()) > 1
-        ):
-            yield f"A failed message counts once for each of its subscribers (in this result, up to {most:,} times)."
+        if not len(failed):
+            return
+        most = failed.groupby(["point", "group"])["subscriber"].nunique().max()
+        if most > 1:
+            yield (
+                "A failed message counts once for each of its subscribers (in this result, up to "
+                f"{most:,} times)."
+            )
 
     def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
         """Prints the balance, unless every message has arrived."""
@@ -135,25 +128,25 @@ def label(group: str) -> str:
 
 
 def failures(tables: Tables) -> Iterator[tuple[int, int, str, str, list[str]]]:
-    """For each cause: how many messages failed, at which point, whose they were, how, and the
-    affected nodes.
-    """
+    """Yield for each cause the count of failed messages, point, label, cause and affected nodes."""
     rows = tables.balance[tables.balance["cause"] != ""]
-    for (point, group, outcome, cause), own in rows.groupby(["point", "group", "outcome", "cause"]):
+    for (point, group, outcome, cause), failed in rows.groupby(
+        ["point", "group", "outcome", "cause"]
+    ):
         yield (
-            int(own["count"].sum()),
+            int(failed["count"].sum()),
             int(point),
             label(str(group)),
             cause if outcome == LOST else f"in flight, {cause}",
-            list(own["node"].unique()),
+            list(failed["node"].unique()),
         )
 
 
 def _in_flight(tables: Tables) -> Iterator[str]:
-    """A sentence for each group of which many messages have neither arrived nor failed at some
-    point.
-    """
-    for group, rows in tables.balance.groupby("group") if is_pending(tables.balance).any() else ():
+    """Yield a sentence for each group that has many pending messages at some sweep point."""
+    if not is_pending(tables.balance).any():
+        return
+    for group, rows in tables.balance.groupby("group"):
         waiting = rows["count"].where(is_pending(rows), 0).groupby(rows["point"]).sum()
         counts = rows.groupby("point")["count"].sum()
         shares = waiting / counts
@@ -162,15 +155,13 @@ def _in_flight(tables: Tables) -> Iterator[str]:
             place = ", ".join(
                 f"{name} {value}" for name, value in zip(tables.names, tables.values[point])
             )
-            others = (
-                f", the worst of {(shares > MANY).sum()} such points"
-                if (shares > MANY).sum() > 1
-                else ""
-            )
+            affected = (shares > MANY).sum()
+            others = f", the worst of {affected} such points" if affected > 1 else ""
+            where = f" ({place}{others})" if place else ""
             yield (
-                f"{waiting[point]:,} of {counts[point]:,} messages from group {group} were still in flight at the "
-                f"end{place and f' ({place}{others})'}. The figures for delivery, latency and loss exclude these "
-                "messages."
+                f"{waiting[point]:,} of {counts[point]:,} messages from group {group} were still "
+                f"in flight at the end{where}. The figures for delivery, latency and loss exclude "
+                "these messages."
             )
 
 
@@ -179,12 +170,13 @@ def _table(tables: Tables) -> Table:
     cells = []
     for (point, group), rows in tables.balance.groupby(["point", "group"]):
         counts = rows.groupby("outcome")["count"].sum()
+        loss = loss_of(rows)
         cells.append(
             [
                 *tables.values[point],
                 group,
                 *(f"{counts.get(outcome, 0):,}" for outcome in HEADS),
-                "–" if math.isnan(loss := loss_of(rows)) else percent(loss),
+                "–" if math.isnan(loss) else percent(loss),
             ]
         )
     return Table([*tables.names, "group", *HEADS.values(), "loss"], cells, len(tables.keys) + 1)

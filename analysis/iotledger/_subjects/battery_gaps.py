@@ -6,52 +6,54 @@
 from __future__ import annotations
 
 import math
-from typing import TYPE_CHECKING
 
 import pandas as pd
 
 from .publishes import Publishes
-
-if TYPE_CHECKING:
-    from .tables import Tables
+from .subject import Tables
 
 NODE = ["point", "run", "node"]
 OUTAGES = ("crash", "stop", "restart", "freeze", "freeze-ended")  # events that begin and end them
 
 
 def downtimes(tables: Tables, batteries: pd.DataFrame) -> pd.Series[float]:
-    """For how long each battery's node did not run during its measurement [s]; of several nodes,
-    the longest.
+    """Return how long each battery's node was down during the measurement [s].
+
+    If several nodes share a battery, the longest time counts.
     """
     times = pd.Series(0.0, batteries.index)
     events = tables.all_events[tables.all_events["event"].isin(OUTAGES)]
     if batteries.empty or events.empty:
         return times
-    for _, own in events.merge(_nodes(tables, batteries), on=NODE).groupby([*NODE, "battery"]):
-        ends = own["time_s"].shift(-1, fill_value=math.inf)
+    events = events.merge(_nodes(tables, batteries), on=NODE)
+    for _, of_node in events.groupby([*NODE, "battery"]):
+        begins = of_node["time_s"].clip(lower=of_node["begin"])
+        ends = of_node["time_s"].shift(-1, fill_value=math.inf).clip(upper=of_node["end"])
+        spans = (ends - begins).clip(lower=0)
         # A crash ends a freeze, and the two events have the same time.
-        has_exited = own["event"].map({"crash": 1.0, "stop": 1.0, "restart": 0.0}).ffill() == 1
-        spans = (ends.clip(upper=own["end"]) - own["time_s"].clip(lower=own["begin"])).clip(lower=0)
-        battery = own["battery"].iloc[0]
-        times[battery] = max(times[battery], spans[has_exited | (own["event"] == "freeze")].sum())
+        has_exited = of_node["event"].map({"crash": 1.0, "stop": 1.0, "restart": 0.0}).ffill() == 1
+        is_down = has_exited | (of_node["event"] == "freeze")
+        battery = of_node["battery"].iloc[0]
+        times[battery] = max(times[battery], spans[is_down].sum())
     return times
 
 
 def are_silent(tables: Tables, batteries: pd.DataFrame) -> pd.Series[bool]:
-    """For the batteries of programs: whether all devices of the host published only outside the
-    measurement, or slept through it. Devices that never publish may have other work, such as
-    receiving.
+    """Return for each battery of a program whether its host was silent during the measurement.
+
+    A host is silent if all its devices published only outside the measurement, or slept through it.
+    Devices that never publish may have other work, such as receiving.
     """
     rows = batteries[batteries["pattern"] == "program"]
     if rows.empty or Publishes.name not in tables:
         return pd.Series(False, rows.index)
-    nodes, ever, within = _nodes(tables, rows), set(), set()
+    nodes = _nodes(tables, rows)
+    ever, within = set(), set()
     for piece in tables.pieces(Publishes.name, ["node"], ["start_s"]):
         sent = piece.merge(nodes, on=NODE)
         ever.update(sent["battery"].unique())
-        within.update(
-            sent.loc[sent["start_s"].between(sent["begin"], sent["end"]), "battery"].unique()
-        )
+        is_within = sent["start_s"].between(sent["begin"], sent["end"])
+        within.update(sent.loc[is_within, "battery"].unique())
     hosts = rows.assign(
         ever=rows.index.isin(ever),
         within=rows.index.isin(within),
@@ -62,9 +64,7 @@ def are_silent(tables: Tables, batteries: pd.DataFrame) -> pd.Series[bool]:
 
 
 def _nodes(tables: Tables, batteries: pd.DataFrame) -> pd.DataFrame:
-    """A row for each node on a `battery` (its index), with the `begin` and `end` of the measurement
-    [s].
-    """
+    """Return a row per node: its `battery` (the index), the measurement's `begin` and `end` [s]."""
     keys = ["point", "run", "host"]
     machines = pd.concat(
         rows.drop_duplicates() for rows in tables.pieces("resources", ["host", "node"])

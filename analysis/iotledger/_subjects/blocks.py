@@ -22,7 +22,7 @@ from . import events, failover, ordering
 from .subject import Subject, by_quantity, name_first_run, once, points_in
 
 if TYPE_CHECKING:
-    from .tables import Tables
+    from .subject import Tables
 
 CONFIGURATION = "config"  # reason of a block
 REASONS = {"count": "#0072B2", "bytes": "#E69F00", "timeout": "#009E73", "oversize": "#D55E00"}

@@ -26,17 +26,14 @@ TIMES = {
     "cpuSeconds": "real, mean",
     "medianCpuSeconds": "real, median",
 }
-WALL = {
-    "wallSeconds": "real, elapsed"
-}  # shown if a process is not ours, so that its CPU time is unknown
+# Shown if a process is not ours, so that its CPU time is unknown.
+WALL = {"wallSeconds": "real, elapsed"}
 MOST_PRINTED = 10  # rows
 WARNING = re.compile(r"chaincode( \S+)?: ")  # how a run's warning of a real chaincode begins
 
 
 def table_of(folder: Path) -> Table | None:
-    """A row for each function in the results of a run or a sweep, the slowest first; none without
-    any.
-    """
+    """Return a row for each function of a run or a sweep, the slowest first; None without any."""
     runs: defaultdict[tuple[str, str], list[dict[str, Any]]] = defaultdict(list)
     for path in (folder / FILE, *sorted(folder.glob(f"[0-9]*/run*/{FILE}"))):
         with contextlib.suppress(OSError, ValueError):  # people delete logs
@@ -44,9 +41,9 @@ def table_of(folder: Path) -> Table | None:
                 runs[row["chaincode"], row["function"]].append(row)
     if not runs:
         return None
-    times = TIMES | (
-        WALL if any(row["cpuSeconds"] is None for rows in runs.values() for row in rows) else {}
-    )
+    times = dict(TIMES)
+    if any(row["cpuSeconds"] is None for rows in runs.values() for row in rows):
+        times |= WALL
     calls: dict[tuple[str, str], int] = {
         names: sum(row["calls"] for row in rows) for names, rows in runs.items()
     }
@@ -58,14 +55,11 @@ def table_of(folder: Path) -> Table | None:
         key=lambda names: means[names]["cpuSeconds"] or means[names]["wallSeconds"] or 0,
         reverse=True,
     )
-    cells = [
-        [
-            *map(_plain, names),
-            f"{calls[names]:,}",
-            *("" if (mean := means[names][time]) is None else human(mean, "s") for time in times),
-        ]
-        for names in order
-    ]
+    cells = []
+    for names in order:
+        shown = [means[names][time] for time in times]
+        texts = ["" if mean is None else human(mean, "s") for mean in shown]
+        cells.append([*map(_plain, names), f"{calls[names]:,}", *texts])
     return Table(["chaincode", "function", "calls", *times.values()], cells, text_columns=2)
 
 
@@ -82,13 +76,11 @@ def _mean(rows: list[dict[str, Any]], time: str) -> float | None:
 def print_times(folder: Path) -> None:
     """Prints the table, if there is one."""
     if table := table_of(folder):
-        more = f" (the slowest {MOST_PRINTED} of {len(table.rows)} functions)" * (
-            len(table.rows) > MOST_PRINTED
-        )
+        title = TITLE
+        if len(table.rows) > MOST_PRINTED:
+            title += f" (the slowest {MOST_PRINTED} of {len(table.rows)} functions)"
         print()
-        print_table(
-            TITLE + more, table.head, table.rows[:MOST_PRINTED], table.head[: table.text_columns]
-        )
+        print_table(title, table.head, table.rows[:MOST_PRINTED], table.head[: table.text_columns])
 
 
 def _warnings(folder: Path) -> list[str]:
@@ -103,14 +95,13 @@ def show(folder: Path) -> Iterator[Section]:
     """Its sections of the report, if there is a table: what the runs warned of, and the table."""
     if table := table_of(folder):
         if warnings := _warnings(folder):
-            yield Section(
-                "Chaincode: warnings", tables=[Table(["warning"], [[own] for own in warnings], 1)]
-            )
+            rows = [[warning] for warning in warnings]
+            yield Section("Chaincode: warnings", tables=[Table(["warning"], rows, 1)])
         yield Section(
             TITLE,
-            "The simulated CPU time of a chaincode call comes from the cost profile (fabric.costs), "
-            "regardless of how much the chaincode really computes. The real times were measured on the "
-            "machine that ran the simulation, and do not affect the results. The values of several runs are "
-            "averaged, weighted by their numbers of calls.",
+            "The simulated CPU time of a chaincode call comes from the cost profile "
+            "(fabric.costs), regardless of how much the chaincode really computes. The real times "
+            "were measured on the machine that ran the simulation, and do not affect the results. "
+            "The values of several runs are averaged, weighted by their numbers of calls.",
             tables=[table],
         )

@@ -5,25 +5,22 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Iterator
+from typing import Iterator
 
 import pandas as pd
 
 from .._base.text import clipped, noun, percent, print_table
 from .._figures.report_page import Section, Table
 from .failures import name_all
-from .subject import Subject
+from .subject import Subject, Tables
 
-if TYPE_CHECKING:
-    from .tables import Tables
-
-OF_KEY, OF_RANGE = "MVCC_READ_CONFLICT", "PHANTOM_READ_CONFLICT"
-FIRST, LAST = (
-    r"\x01",
-    r"\xf4\x8f\xbf\xbf",
-)  # as the table spells where all keys begin, and what ends a prefix's range
+OF_KEY = "MVCC_READ_CONFLICT"
+OF_RANGE = "PHANTOM_READ_CONFLICT"
+FIRST = r"\x01"  # how the table spells where all keys begin
+LAST = r"\xf4\x8f\xbf\xbf"  # how it spells what ends the range of a prefix
 READ = ["channel", "collection", "code", "key", "range_end"]  # columns that say what was read
-MOST_KEYS = {"terminal": 1, "report": 10}  # that are named of a round at a point
+MOST_KEYS_PRINTED = 1  # that the terminal names of a round at a point
+MOST_KEYS_SHOWN = 10  # that the report names of a round at a point
 FEWEST_HOT = 2  # conflicts on a key that a note names
 MOST_HOT = 4  # rounds whose keys a note names
 MOST_PRINTED = 24  # rows in the terminal
@@ -31,38 +28,32 @@ MOST_OPEN = 60  # rows of a table that is not folded away
 
 
 class Conflicts(Subject):
-    """Attempts at transactions that ended in a read conflict. They are shown with the transactions.
-    """
+    """Transaction attempts that ended in a read conflict; they are shown with the transactions."""
 
     name = "conflicts"
 
     def warnings(self, tables: Tables) -> Iterator[str]:
-        """Names each round's key or range with the most conflicts, if it has at least half of them.
-        """
+        """Name each round's key or range with the most conflicts, if it has at least half."""
         reads = list(_by_key(tables, 1)) if len(tables.conflicts) else []
         totals = tables.conflicts.groupby(["point", "round"]).size() if reads else {}
-        hot = [
-            (len(own), totals[point, label], label, read)
-            for point, label, read, own in reads
-            if len(own) >= max(FEWEST_HOT, totals[point, label] / 2) and own["key"].nunique() == 1
-        ]
+        hot = []
+        for point, label, read, conflicts in reads:
+            count, total = len(conflicts), totals[point, label]
+            if count >= max(FEWEST_HOT, total / 2) and conflicts["key"].nunique() == 1:
+                hot.append((count, total, label, read))
         hottest: dict[str, tuple[int, int, str]] = {}  # of each round, at any point
-        for count, total, label, read in sorted(hot, key=lambda own: -own[0]):
+        for count, total, label, read in sorted(hot, key=lambda hot_key: -hot_key[0]):
             hottest.setdefault(clipped(label), (count, total, read))
-        if hottest:
-            (label, (count, total, read)), *others = hottest.items()
-            where = " in one configuration" * (len(tables.points) > 1)
-            said = [
-                f"{count:,} of the {total:,} read conflicts of {label}{where} are on {read}",
-                *(
-                    f"of {name}, {own[0]:,} of {own[1]:,} on {own[2]}"
-                    for name, own in others[: MOST_HOT - 1]
-                ),
-            ]
-            more = len(hottest) - len(said)
-            yield "; ".join(said) + f"; {more} more {noun(more, 'rounds')} in the report" * bool(
-                more
-            )
+        if not hottest:
+            return
+        (label, (count, total, read)), *others = hottest.items()
+        where = " in one configuration" if len(tables.points) > 1 else ""
+        said = [f"{count:,} of the {total:,} read conflicts of {label}{where} are on {read}"]
+        for label, (count, total, read) in others[: MOST_HOT - 1]:
+            said.append(f"of {label}, {count:,} of {total:,} on {read}")
+        if more := len(hottest) - len(said):
+            said.append(f"{more} more {noun(more, 'rounds')} in the report")
+        yield "; ".join(said)
 
 
 def name_read(code: str, key: str, range_end: str) -> str:
@@ -72,33 +63,38 @@ def name_read(code: str, key: str, range_end: str) -> str:
         return start
     if range_end == key + LAST:
         return f"keys that begin with {start}"
-    words = [
-        "keys",
-        *([f"from {start}"] if key not in ("", FIRST) else []),
-        *([f'to "{clipped(range_end)}"'] if range_end else []),
-    ]
+    words = ["keys"]
+    if key not in ("", FIRST):
+        words.append(f"from {start}")
+    if range_end:
+        words.append(f'to "{clipped(range_end)}"')
     return " ".join(words) if words[1:] else "all keys"
 
 
 def _by_key(tables: Tables, most: int) -> Iterator[tuple[int, str, str, pd.DataFrame]]:
-    """Point, round, what was read, and its conflicts: the keys with most, then all others together.
+    """Yield the point, the round, what was read, and its conflicts.
+
+    The keys with most conflicts come first, then all others together.
     """
     rows = tables.conflicts
-    rows = rows.assign(
-        collection=rows["collection"].fillna("") if "collection" in rows else ""
-    )  # old results lack it
+    # Old results lack this column.
+    rows = rows.assign(collection=rows["collection"].fillna("") if "collection" in rows else "")
     has_channels = rows["channel"].nunique() > 1
-    for (point, label), own in rows.groupby(["point", "round"], sort=False):
-        reads = own.groupby(READ).ngroup()
+    for (point, label), of_round in rows.groupby(["point", "round"], sort=False):
+        reads = of_round.groupby(READ).ngroup()
         order = reads.value_counts().sort_index().sort_values(ascending=False, kind="stable").index
         named = order if len(order) <= most + 1 else order[:most]
         for number in named:
-            of_key = own[reads == number]
+            of_key = of_round[reads == number]
             channel, collection, *read = of_key[READ].iloc[0]
-            name = name_read(*read) + f" in {clipped(collection)}" * bool(collection)
-            yield point, label, name + f" on {channel}" * has_channels, of_key
+            name = name_read(*read)
+            if collection:
+                name += f" in {clipped(collection)}"
+            if has_channels:
+                name += f" on {channel}"
+            yield point, label, name, of_key
         if len(named) < len(order):
-            others = own[~reads.isin(named)]
+            others = of_round[~reads.isin(named)]
             nouns = " and ".join(
                 word
                 for code, word in ((OF_KEY, "keys"), (OF_RANGE, "ranges"))
@@ -112,21 +108,16 @@ def _within_block(rows: pd.DataFrame) -> str:
 
 
 def _of_rounds(tables: Tables) -> Table:
-    """How many transactions each round had, how many conflicts, and how many transactions they cost
-    in the end.
-    """
+    """Return each round's transactions, conflicts, and transactions that conflicts made fail."""
     ends = tables.whole("transactions").ends
     counts = tables.conflicts.groupby(["point", "round"]).size()
     shown = {*tables.caliper["Name"], *tables.conflicts["round"]}
+    ends = ends[ends["round"].isin(shown)]
     rows = []
-    for (point, label), own in ends[ends["round"].isin(shown)].groupby(
-        ["point", "round"], sort=False
-    ):
-        sent, failed = (
-            own["count"].sum(),
-            own.loc[own["code"].isin((OF_KEY, OF_RANGE)), "count"].sum(),
-        )
-        good = own.loc[own["is_good"], "count"].sum()
+    for (point, label), of_round in ends.groupby(["point", "round"], sort=False):
+        sent = of_round["count"].sum()
+        failed = of_round.loc[of_round["code"].isin((OF_KEY, OF_RANGE)), "count"].sum()
+        good = of_round.loc[of_round["is_good"], "count"].sum()
         rows.append(
             [
                 *tables.values[point],
@@ -159,43 +150,34 @@ def show(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
             *tables.values[point],
             label,
             read,
-            ", ".join(sorted(own["operation"].unique())),
-            name_all(own["client"].unique(), {}),
-            f"{len(own):,}",
-            _within_block(own),
+            ", ".join(sorted(conflicts["operation"].unique())),
+            name_all(conflicts["client"].unique(), {}),
+            f"{len(conflicts):,}",
+            _within_block(conflicts),
         ]
-        for point, label, read, own in _by_key(tables, MOST_KEYS["report"])
+        for point, label, read, conflicts in _by_key(tables, MOST_KEYS_SHOWN)
     ]
-    words, rounds = [*tables.names, "round", "key or range", "operations", "clients"], _of_rounds(
-        tables
-    )
+    words = [*tables.names, "round", "key or range", "operations", "clients"]
+    head = [*words, "conflicts", "changed in the same block"]
+    keys = Table(head, rows, len(words), "By key", len(rows) > MOST_OPEN)
+    rounds = _of_rounds(tables)
     yield Section(
         "Conflicts",
-        "A transaction has a read conflict if it reads a key, and another transaction changes that key "
-        "before the first one commits. Each attempt that fails with a conflict is counted once, under its first "
-        "conflicting key or key range. Counts are summed over all repetitions. If only some of a transaction's "
-        "endorsers have committed the conflicting change, their endorsements differ. A transaction with mismatched "
-        "endorsements fails with ABORTED, and counts under other failures instead of conflicts.",
-        tables=[
-            *[rounds] * bool(rounds.rows),  # real programs have none
-            Table(
-                [*words, "conflicts", "changed in the same block"],
-                rows,
-                len(words),
-                "By key",
-                len(rows) > MOST_OPEN,
-            ),
-        ],
+        "A transaction has a read conflict if it reads a key, and another transaction changes that "
+        "key before the first one commits. Each attempt that fails with a conflict is counted "
+        "once, under its first conflicting key or key range. Counts are summed over all "
+        "repetitions. If only some of a transaction's endorsers have committed the conflicting "
+        "change, their endorsements differ. A transaction with mismatched endorsements fails with "
+        "ABORTED, and counts under other failures instead of conflicts.",
+        tables=[rounds, keys] if rounds.rows else [keys],  # real programs have no rounds
     )
 
 
 def print_keys(tables: Tables, _summary: pd.DataFrame) -> None:
-    """Prints the key with most conflicts of each round, and the others together; nothing if there
-    were none.
-    """
+    """Print each round's key with most conflicts and the others together, if there were any."""
     rows = [
-        [*tables.values[point], label, read, f"{len(own):,}", _within_block(own)]
-        for point, label, read, own in _by_key(tables, MOST_KEYS["terminal"])
+        [*tables.values[point], label, read, f"{len(conflicts):,}", _within_block(conflicts)]
+        for point, label, read, conflicts in _by_key(tables, MOST_KEYS_PRINTED)
     ]
     if rows:
         print_table(

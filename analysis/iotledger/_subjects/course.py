@@ -19,7 +19,7 @@ from .outcomes import Activity
 from .subject import name_first_run
 
 if TYPE_CHECKING:
-    from .tables import Tables
+    from .subject import Tables
 
 FEWEST = 5  # that ended: fewer have no rate
 ENDS = {"succeeded": "#0072B2", "failed": "#D55E00"}

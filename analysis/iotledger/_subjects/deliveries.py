@@ -1,13 +1,11 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""deliveries.csv: how many of the messages from and to programmed devices arrived, and after how
-long.
-"""
+"""deliveries.csv: the delivery ratio and latency of messages from and to programmed devices."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Iterator
+from typing import Iterator
 
 import pandas as pd
 
@@ -15,29 +13,32 @@ from .._figures.report_page import Card, Section
 from .._store.measures import message_ended
 from . import course
 from .outcomes import Activity
-
-if TYPE_CHECKING:
-    from .tables import Tables
+from .subject import Tables
 
 
 class Deliveries(Activity):
-    """Messages from and to programmed devices, once for each subscriber. The balance counts their
-    failures.
+    """Messages from and to programmed devices, once for each subscriber.
+
+    The balance counts their failures.
     """
 
-    name, chapter = "deliveries", "Devices"
+    name = "deliveries"
+    chapter = "Devices"
     columns = ("group", "publisher", "subscriber", "outcome", "cause", "sent_s", "latency_s")
     has_only_times = True
-    nouns, group, prefix, begin = "messages", "group", "{}.message", "sent_s"
-    words, whom = ("group", "outcome"), "subscriber"
-    ratio, good = "delivery", "delivered"
-    title, heading = (
-        "messages of {}, from publish to receipt, counted once per subscriber",
-        "Deliveries of {}",
-    )
+    nouns = "messages"
+    group = "group"
+    prefix = "{}.message"
+    begin = "sent_s"
+    words = ("group", "outcome")
+    whom = "subscriber"
+    ratio = "delivery"
+    good = "delivered"
+    title = "messages of {}, from publish to receipt, counted once per subscriber"
+    heading = "Deliveries of {}"
     note = (
-        "Latency from publish to receipt. Each message counts once per subscriber. Messages still in flight at the "
-        "end of the run are excluded, unless an outage blocked them."
+        "Latency from publish to receipt. Each message counts once per subscriber. Messages still "
+        "in flight at the end of the run are excluded, unless an outage blocked them."
     )
     are_messages = True
 

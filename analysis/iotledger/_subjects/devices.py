@@ -1,14 +1,12 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""devices.csv: what the programs of devices recorded, as quantities, as counts of texts, and over
-time.
-"""
+"""devices.csv: what device programs recorded, as quantities, counts of texts and time series."""
 
 from __future__ import annotations
 
 from collections import Counter
-from typing import TYPE_CHECKING, Any, Collection, Iterable, Iterator
+from typing import Any, Collection, Iterable, Iterator
 
 import numpy as np
 import pandas as pd
@@ -21,11 +19,8 @@ from .._figures.report_figures import MAX_POINTS, Figure, over_time, shortened, 
 from .._figures.report_page import MAX_ROWS, Section, Table
 from .._store import records
 from . import events
-from .subject import Subject, name_first_run
+from .subject import Subject, Tables, name_first_run
 from .usage import TOTALS
-
-if TYPE_CHECKING:
-    from .tables import Tables
 
 # Names that are taken also in results that have no such quantity, as the report looks for them.
 OF_RESOURCES = ("cpu", "cpu_time", "memory", *(name for name, _ in TOTALS))
@@ -38,18 +33,17 @@ GAP = 2.5  # a time without records that is this many times the usual one interr
 
 
 class Devices(Subject):
-    """What the programs of devices recorded, in the columns that they named. See
-    `named_quantities`.
-    """
+    """What device programs recorded, in the columns that they named. See `named_quantities`."""
 
-    name, chapter = "devices", "Devices"
+    name = "devices"
+    chapter = "Devices"
     columns = ("group",)
     is_sampled = True
 
     def read(self, tables: Tables) -> pd.DataFrame:
-        return tables.read(
-            self, ["group", *tables.recorded(texts=True)], ["time_s", *tables.recorded(texts=False)]
-        )
+        words = ["group", *tables.recorded(texts=True)]
+        numbers = ["time_s", *tables.recorded(texts=False)]
+        return tables.read(self, words, numbers)
 
     def measure(self, tables: Tables, rows: pd.DataFrame) -> Iterator[Quantity]:
         return records.quantities(rows, tables.recorded(texts=False))
@@ -58,22 +52,19 @@ class Devices(Subject):
         """Prints the statistics of the recorded numbers; nothing without any."""
         table = _numbers(tables, summary, MOST_PRINTED)
         if table.rows:
-            print_table(
-                f"values recorded by devices{table.heading and f' ({table.heading.lower()})'}",
-                table.head,
-                table.rows,
-                texts=("quantity",),
-            )
+            caption = "values recorded by devices"
+            if table.heading:
+                caption += f" ({table.heading.lower()})"
+            print_table(caption, table.head, table.rows, texts=("quantity",))
 
     def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
         """The same in the report, the most frequent texts, and the numbers over time."""
-        if shown := [
-            table for table in (_numbers(tables, summary, MAX_ROWS), _texts(tables)) if table.rows
-        ]:
+        candidates = (_numbers(tables, summary, MAX_ROWS), _texts(tables))
+        if shown := [table for table in candidates if table.rows]:
             yield Section(
                 "Devices",
-                "Statistics of the values that device programs recorded with node.record, "
-                "combined over all devices of a group and all repetitions. NaN and infinite values are "
+                "Statistics of the values that device programs recorded with node.record, combined "
+                "over all devices of a group and all repetitions. NaN and infinite values are "
                 "excluded.",
                 tables=shown,
             )
@@ -81,7 +72,7 @@ class Devices(Subject):
 
 
 def named_quantities(tables: Tables, taken: Collection[str]) -> Iterator[tuple[str, Quantity]]:
-    """What summary.csv says of recorded numbers, and under which name.
+    """Yield each quantity of recorded numbers, with its name in summary.csv.
 
     @param taken names of the other quantities
     """
@@ -94,9 +85,8 @@ def named_quantities(tables: Tables, taken: Collection[str]) -> Iterator[tuple[s
     times = Counter([*short.values(), *taken, *OF_FAULTS])
     for quantity in found:
         name = short[quantity.name]
-        yield name if times[name] == 1 and name.rpartition(".")[
-            2
-        ] not in OF_RESOURCES else quantity.name, quantity
+        is_free = times[name] == 1 and name.rpartition(".")[2] not in OF_RESOURCES
+        yield (name if is_free else quantity.name), quantity
 
 
 def _short(name: str) -> str:
@@ -115,9 +105,8 @@ def _names(tables: Tables, summary: pd.DataFrame) -> dict[str, str]:
 
 
 def _numbers(tables: Tables, summary: pd.DataFrame, most: int) -> Table:
-    """A row for each point and recorded quantity; its heading says if there are more than @p most.
-    """
-    own = summary[summary["quantity"].isin(_names(tables, summary).values())]
+    """Return a row for each point and recorded quantity; the heading tells of over @p most."""
+    recorded = summary[summary["quantity"].isin(_names(tables, summary).values())]
     rows = [
         [
             *tables.values[row["point"]],
@@ -125,22 +114,24 @@ def _numbers(tables: Tables, summary: pd.DataFrame, most: int) -> Table:
             f"{row['count']:,}",
             *(_number(row[statistic], row["unit"]) for statistic in STATISTICS),
         ]
-        for row in own.head(most).to_dict("records")
+        for row in recorded.head(most).to_dict("records")
     ]
     return Table(
         [*tables.names, "quantity", "values", *STATISTICS],
         rows,
         len(tables.keys) + 1,
-        f"The first {most} of {len(own):,} rows; summary.csv has all" if len(own) > most else "",
+        f"The first {most} of {len(recorded):,} rows; summary.csv has " "all"
+        if len(recorded) > most
+        else "",
     )
 
 
 def _number(value: float, unit: str) -> str:
     if unit == "1":
         return f"{value:.6g}"
-    return (
-        f"{value:.3g} {unit}" if 0 < abs(value) < 1e-9 else human(value, unit)
-    )  # no smaller unit has a name
+    if 0 < abs(value) < 1e-9:  # no smaller unit has a name
+        return f"{value:.3g} {unit}"
+    return human(value, unit)
 
 
 def _texts(tables: Tables) -> Table:
@@ -167,7 +158,8 @@ def _texts(tables: Tables) -> Table:
 
 def _over_time(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
     """A plot for each quantity that the first run has."""
-    rows, (point, run) = tables.devices, tables.first_run
+    rows = tables.devices
+    point, run = tables.first_run
     rows = rows[(rows["point"] == point) & (rows["run"] == run)]
     found = [
         quantity
@@ -177,27 +169,23 @@ def _over_time(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
     if not found:
         return
     names, faults = _names(tables, summary), events.faults(tables)
-    plots = {
-        f"recorded-{number}": _figure(
-            names[quantity.name], quantity, tables.of_load(quantity.rows, "time_s"), faults
-        )
-        for number, quantity in enumerate(found[:MOST_PLOTS], 1)
-    }
-    notes = (
-        "The line is the mean of the values that a device group recorded in each time interval. The band spans "
-        "the minimum and maximum of those values. A gap in the line means that nothing was recorded for an "
-        "unusually long time.",
-        "The line and the band use a random sample of the recorded values."
-        * ("devices" in tables.shares),
-        f"Only the first {MOST_PLOTS} of {len(found)} quantities are plotted."
-        * (len(found) > MOST_PLOTS),
-        tables.tell_clock(),
-    )
-    yield Section(
-        "Records over time",
-        name_first_run(tables, tables.devices) + " ".join(filter(None, notes)),
-        plots,
-    )
+    plots = {}
+    for number, quantity in enumerate(found[:MOST_PLOTS], 1):
+        times = tables.of_load(quantity.rows, "time_s")
+        plots[f"recorded-{number}"] = _figure(names[quantity.name], quantity, times, faults)
+    notes = [
+        "The line is the mean of the values that a device group recorded in each time interval. "
+        "The band spans the minimum and maximum of those values. A gap in the line means that "
+        "nothing was recorded for an unusually long time."
+    ]
+    if "devices" in tables.shares:
+        notes.append("The line and the band use a random sample of the recorded values.")
+    if len(found) > MOST_PLOTS:
+        notes.append(f"Only the first {MOST_PLOTS} of {len(found)} quantities are plotted.")
+    if clock := tables.tell_clock():
+        notes.append(clock)
+    note = name_first_run(tables, tables.devices) + " ".join(notes)
+    yield Section("Records over time", note, plots)
 
 
 def _figure(
@@ -213,37 +201,35 @@ def _figure(
         shortened(steps["value"].agg(statistic)) for statistic in ("min", "mean", "max")
     )
     spans = _spans(steps["time"].min().to_numpy(), steps["time"].max().to_numpy(), width)
-    return over_time(
-        [
-            {
-                "type": "scatter",
-                "mode": "lines",
-                "x": _with_gaps(x[span] + x[span][::-1] for span in spans),
-                "y": _with_gaps(high[span] + low[span][::-1] for span in spans),
-                "fill": "toself",
-                "fillcolor": f"{colour}2e",
-                "line": {"width": 0},
-                "hoverinfo": "skip",
-            },
-            {
-                "type": "scatter",
-                "mode": "lines+markers",
-                "x": _with_gaps(x[span] for span in spans),
-                "y": _with_gaps(mean[span] for span in spans),
-                "line": {"color": colour, "width": 1.6},
-                "marker": {"size": 4},
-                "hovertemplate": f"%{{y}} {unit} at %{{x}}s<extra></extra>",
-            },
-        ],
-        name,
-        {"ticksuffix": unit, "title": title(name.rpartition(".")[2])},
-        faults,
-    )
+    band = {
+        "type": "scatter",
+        "mode": "lines",
+        "x": _with_gaps(x[span] + x[span][::-1] for span in spans),
+        "y": _with_gaps(high[span] + low[span][::-1] for span in spans),
+        "fill": "toself",
+        "fillcolor": f"{colour}2e",
+        "line": {"width": 0},
+        "hoverinfo": "skip",
+    }
+    line = {
+        "type": "scatter",
+        "mode": "lines+markers",
+        "x": _with_gaps(x[span] for span in spans),
+        "y": _with_gaps(mean[span] for span in spans),
+        "line": {"color": colour, "width": 1.6},
+        "marker": {"size": 4},
+        "hovertemplate": f"%{{y}} {unit} at %{{x}}s<extra></extra>",
+    }
+    vertical = {"ticksuffix": unit, "title": title(name.rpartition(".")[2])}
+    return over_time([band, line], name, vertical, faults)
 
 
 def _spans(first: NDArray[Any], last: NDArray[Any], width: float) -> list[slice]:
-    """The steps between which there is no gap. @param first, last times of each step's records [s]
-    @param width of a step [s]"""
+    """Return the ranges of steps that have no gap between them.
+
+    @param first, last times of each step's records [s]
+    @param width of a step [s]
+    """
     periods = np.sort(np.diff(first))
     usual = max(periods[(len(periods) - 1) // 2] if len(periods) else 0.0, width)
     begins = [0, *(np.flatnonzero(first[1:] - last[:-1] > GAP * usual) + 1), len(first)]

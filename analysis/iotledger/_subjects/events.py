@@ -19,7 +19,7 @@ from . import reconnects, restrictions
 from .subject import Subject, once
 
 if TYPE_CHECKING:
-    from .tables import Tables
+    from .subject import Tables
 
 MAX_EVENTS = 30  # listed one by one; of more, how many of each kind there are
 REFUSED = "refused"  # an event that a ledger can have very many of

@@ -15,7 +15,7 @@ from .._figures.report_page import Section, Table, sentence
 from .subject import by_quantity, points_in
 
 if TYPE_CHECKING:
-    from .tables import Tables
+    from .subject import Tables
 
 UNITS = {"election": "s", "resume": "s", "lost": "1"}
 TITLE = ("failover: recovery time after a stop or crash of the leading orderer, and acknowledged transactions lost "

@@ -25,11 +25,11 @@ from .._base.points import yaml_value
 from .._base.text import noun
 from .._figures.report_page import Section, Table, sentence
 from . import balance, guests
-from .outcomes import Activity
+from .outcomes import Activity, activities_of
 from .subject import Subject, once
 
 if TYPE_CHECKING:
-    from .tables import Tables
+    from .subject import Tables
 
 LONGEST = 200  # characters of a reason
 TITLE = "failures by cause, with the affected nodes"
@@ -61,7 +61,7 @@ def find(tables: Tables, scenario: Mapping[str, Any] | None = None) -> dict[int,
     text = json.dumps(scenario, ensure_ascii=False, default=str)
     for point in (own if own.yaml else replace(own, yaml=text) for own in tables.points):
         lines = []
-        for activity in (own for own in tables.activities if own.succeeded):
+        for activity in (own for own in activities_of(tables) if own.succeeded):
             ends = activity.counted(tables.whole(activity.name).ends)
             if (wanted := activity.wanted(tables, point, ends[ends["point"] == point.number])) is not None:
                 lines.append(_of_all(activity, wanted, activity.reasons(events.get(point.number, tables.events[:0]))))
@@ -105,7 +105,7 @@ def kinds_of(tables: Tables) -> list[tuple[int, int, str, str, Any]]:
     """Each kind of failure at each point, the most frequent first: count, point, what failed, how, affected nodes."""
     found = [*balance.failures(tables), *guests.failures(tables)]
     balanced = set(tables.balance[["point", "run", "group"]].itertuples(index=False, name=None))
-    for told in (activity for activity in tables.activities if activity.succeeded):
+    for told in (activity for activity in activities_of(tables) if activity.succeeded):
         ends = told.counted(tables.whole(told.name).ends)
         for flow, bad in told.flows(ends[~ends["is_good"]]):
             if not told.is_listed(tables, flow):
@@ -119,7 +119,7 @@ def kinds_of(tables: Tables) -> list[tuple[int, int, str, str, Any]]:
 
 def explain(tables: Tables, point: int, kind: str, how: str) -> str:
     """`Activity.explain` for a row of `kinds_of`."""
-    return next((told.explain(tables, point, flow, how) for told in tables.activities if told.succeeded
+    return next((told.explain(tables, point, flow, how) for told in activities_of(tables) if told.succeeded
                  for flow, _ in told.flows(tables.whole(told.name).ends) if told.label(flow) == kind), "")
 
 

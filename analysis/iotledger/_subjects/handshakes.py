@@ -1,46 +1,37 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What TLS handshakes cost, from handshakes.csv, and how many times as much that is as with
-classical keys.
-"""
+"""handshakes.csv: what TLS handshakes cost, also compared with classical keys."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Iterator
+from typing import Iterator
 
 import pandas as pd
 
 from .._base.quantities import Quantity
 from .._base.text import human, print_table
 from .._figures.report_page import Section, Table, sentence
-from .subject import Subject, by_quantity, points_in, roles_of
+from .subject import Subject, Tables, by_quantity, points_in, roles_of
 
-if TYPE_CHECKING:
-    from .tables import Tables
-
-TITLE = "TLS handshakes: bytes in both directions, and time from connecting until the broker accepts the client"
+TITLE = (
+    "TLS handshakes: bytes in both directions, and time from connecting until the broker accepts "
+    "the client"
+)
 COMPARED = "; × marks the ratio to classical (not post-quantum) algorithms"
-ALGORITHMS = (
-    "network.tls.group",
-    "network.tls.certificate",
-)  # the keys whose values may be post-quantum
+# The keys whose values may be post-quantum.
+ALGORITHMS = ("network.tls.group", "network.tls.certificate")
 # The head of a column, and the quantity and statistic that it shows.
 COLUMNS = {
     "bytes": ("bytes", "mean"),
     "mean first connect": ("first", "mean"),
     "p95 reconnect": ("again", "p95"),
 }
-FAILURES = (
-    "failed attempts",
-    "still failing at the end",
-)  # further columns, if an attempt has failed
+# Further columns, if an attempt has failed.
+FAILURES = ("failed attempts", "still failing at the end")
 FAILED = "failed"  # the kind of a client's last row if it tried in vain until the end
-NO_DEVICES = (
-    "subscriber",
-    "broker",
-    "attacker",
-)  # roles; a broker is the client of another one by its bridge
+# Roles that are not devices. A broker is the client of another one by its bridge.
+NO_DEVICES = ("subscriber", "broker", "attacker")
 
 
 class Handshakes(Subject):
@@ -49,11 +40,11 @@ class Handshakes(Subject):
     name = "handshakes"
 
     def quantities(self, tables: Tables) -> Iterator[Quantity]:
-        """What summary.csv says of the handshakes of devices, and of those of each role."""
-        for point, own in tables.handshakes.groupby("point"):
-            roles = roles_of(own["client"])
-            yield from _quantities(point, "", own[~roles.isin(NO_DEVICES)])
-            for role, rows in own[roles != ""].groupby(roles[roles != ""]):
+        """Yield the quantities of the handshakes of all devices, and of those of each role."""
+        for point, of_point in tables.handshakes.groupby("point"):
+            roles = roles_of(of_point["client"])
+            yield from _quantities(point, "", of_point[~roles.isin(NO_DEVICES)])
+            for role, rows in of_point[roles != ""].groupby(roles[roles != ""]):
                 yield from _quantities(point, str(role), rows)
 
     def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
@@ -74,7 +65,8 @@ def _name(role: str, quantity: str) -> str:
 
 
 def _quantities(point: int, role: str, rows: pd.DataFrame) -> Iterator[Quantity]:
-    is_again, is_done = rows.duplicated(["run", "client"]), rows["kind"] != FAILED
+    is_again = rows.duplicated(["run", "client"])
+    is_done = rows["kind"] != FAILED
     done = rows[is_done]
     yield Quantity(point, _name(role, "first"), "s", rows["latency_s"].mask(is_again), rows)
     yield Quantity(point, _name(role, "again"), "s", rows["latency_s"].where(is_again), rows)
@@ -86,9 +78,7 @@ def _quantities(point: int, role: str, rows: pd.DataFrame) -> Iterator[Quantity]
 
 
 def classical_points(tables: Tables) -> dict[int, int]:
-    """For each point with post-quantum keys, the first one without them that is otherwise the same,
-    if there is one.
-    """
+    """Map each post-quantum point to the first classical one that is otherwise the same, if any."""
     classical: dict[tuple[str, ...], int] = {}
     others = {}
     for point in tables.points:
@@ -113,46 +103,41 @@ def _table(tables: Tables, summary: pd.DataFrame) -> tuple[str, Table]:
     }
 
     def cell(point: int, name: str, statistic: str) -> str:
-        own, usual = found.get((point, name)), found.get((classical.get(point, 0), name))
-        if own is None:
+        row = found.get((point, name))
+        if row is None:
             return ""
-        text = human(own[statistic], own["unit"])
-        return (
-            f"{text} ({own[statistic] / usual[statistic]:.1f}×)"
-            if usual and usual[statistic] > 0
-            else text
-        )
+        text = human(row[statistic], row["unit"])
+        usual = found.get((classical.get(point, 0), name))
+        if usual and usual[statistic] > 0:
+            text += f" ({row[statistic] / usual[statistic]:.1f}×)"
+        return text
 
     named = ["role"] if any(roles) else []
     has_failures = all_rows["attempts"].sum() > (all_rows["kind"] != FAILED).sum()
     groups = dict(iter(all_rows.groupby(["point", "role"])))
-    rows = [
-        [
-            *tables.values[point],
-            *[role] * len(named),
-            *(
-                cell(point, _name(role, quantity), statistic)
-                for quantity, statistic in columns.values()
-            ),
-            *(_failures(groups[point, role]) if has_failures else ()),
-        ]
-        for point in points_in(summary)
-        for role in roles
-        if (point, role) in groups
-    ]
-    return TITLE + (COMPARED if classical else ""), Table(
-        [*tables.names, *named, *columns, *(FAILURES if has_failures else ())],
-        rows,
-        len(tables.keys) + len(named),
-    )
+    rows = []
+    for point in points_in(summary):
+        for role in roles:
+            if (point, role) not in groups:
+                continue
+            cells = list(tables.values[point])
+            if named:
+                cells.append(role)
+            for quantity, statistic in columns.values():
+                cells.append(cell(point, _name(role, quantity), statistic))
+            if has_failures:
+                cells += _failures(groups[point, role])
+            rows.append(cells)
+    head = [*tables.names, *named, *columns]
+    if has_failures:
+        head += FAILURES
+    title = TITLE + COMPARED if classical else TITLE
+    return title, Table(head, rows, len(tables.keys) + len(named))
 
 
 def _failures(rows: pd.DataFrame) -> list[str]:
     """The cells of FAILURES, over all repetitions."""
-    failed, clients = int((rows["kind"] == FAILED).sum()), len(
-        rows.drop_duplicates(["run", "client"])
-    )
-    return [
-        f"{max(rows['attempts'].sum() - (len(rows) - failed), 0):,.0f}",
-        f"{failed:,} of {clients:,}",
-    ]
+    failed = int((rows["kind"] == FAILED).sum())
+    clients = len(rows.drop_duplicates(["run", "client"]))
+    failed_attempts = max(rows["attempts"].sum() - (len(rows) - failed), 0)
+    return [f"{failed_attempts:,.0f}", f"{failed:,} of {clients:,}"]

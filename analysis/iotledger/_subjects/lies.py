@@ -1,25 +1,22 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What each lie of compromised orderers achieved, judged by the transactions that were endorsed
-while it lasted.
-"""
+"""The effects of each lie of compromised orderers on the transactions endorsed while it lasted."""
 
 from __future__ import annotations
 
 import math
-from typing import TYPE_CHECKING, Iterator, NamedTuple
+from typing import Iterator, NamedTuple
 
 import pandas as pd
 
 from .._base.described import FAULTS
 from .._base.text import human, listed, noun, print_table
 from .._figures.report_page import MAX_ROWS, Section, Table
+from .subject import Tables
 
-if TYPE_CHECKING:
-    from .tables import Tables
-
-BEGAN, ENDED = "compromise", "compromise-ended"
+BEGAN = "compromise"
+ENDED = "compromise-ended"
 FORKS = ("fork", "forked")  # the events of orderers and of peers
 # A lie has delayed transactions if one waited this many times as long as any did before the first
 # fault.
@@ -41,26 +38,26 @@ class Lie(NamedTuple):
     undelivered: int  # those that are in a block of an orderer
     refused: int  # transactions whose Submit failed, and that no peer has
     unconfirmed: int  # transactions that were committed, but whose clients got an error or gave up
-    delay: float  # [s] by which the longest wait for a commit exceeded that before the first fault; 0 if unnoticeable
+    # [s] by which the longest wait for a commit exceeded that before the first fault; 0 if
+    # unnoticeable
+    delay: float
     sent: int  # transactions that were endorsed while it lasted
 
     @property
     def verdict(self) -> str:
         """Its effects in words."""
-        effects = ["fork"] * self.has_forked
-        effects += [
-            f"{count:,} {noun(count, 'transactions')} {word}"
-            for count, word in (
-                (self.lost, "lost"),
-                (self.undelivered, UNDELIVERED),
-                (self.refused, "refused"),
-                (self.unconfirmed, "committed but unconfirmed"),
-            )
-            if count
-        ]
-        effects += [
-            f"delayed by {'at least' if self.unconfirmed else 'up to'} {human(self.delay, 's')}"
-        ] * (self.delay > 0)
+        effects = ["fork"] if self.has_forked else []
+        for count, word in (
+            (self.lost, "lost"),
+            (self.undelivered, UNDELIVERED),
+            (self.refused, "refused"),
+            (self.unconfirmed, "committed but unconfirmed"),
+        ):
+            if count:
+                effects.append(f"{count:,} {noun(count, 'transactions')} {word}")
+        if self.delay > 0:
+            bound = "at least" if self.unconfirmed else "up to"
+            effects.append(f"delayed by {bound} {human(self.delay, 's')}")
         return ", ".join(effects) or (STOPPED if self.sent else "no transaction was sent")
 
 
@@ -84,27 +81,26 @@ def of_run(tables: Tables, point: int, run: int) -> list[Lie]:
     before = waits[committed["end_s"] < events.loc[events["event"].isin(FAULTS), "time_s"].min()]
     usual = before.max() if len(before) else waits.median()
     found = []
-    for (begin, detail), own in told.groupby(["time_s", "detail"]):
-        later = changes[(changes["time_s"] > begin) & changes["node"].isin(own["node"])]
-        end = later.groupby("node")["time_s"].min().reindex(own["node"]).fillna(math.inf).max()
-        following = min(
-            told.loc[told["time_s"] >= end, "time_s"], default=math.inf
-        )  # a fork may show only later
+    for (begin, detail), liars in told.groupby(["time_s", "detail"]):
+        later = changes[(changes["time_s"] > begin) & changes["node"].isin(liars["node"])]
+        end = later.groupby("node")["time_s"].min().reindex(liars["node"]).fillna(math.inf).max()
+        # A fork may show only later.
+        following = min(told.loc[told["time_s"] >= end, "time_s"], default=math.inf)
         during = unconfirmed[unconfirmed["endorsed_s"].between(begin, end)]
         outcomes = during["outcome"].mask(during["cause"] == UNDELIVERED, UNDELIVERED)
         longest = waits[committed["endorsed_s"].between(begin, end)].max()
         found.append(
             Lie(
-                own["time"].iloc[0],
-                list(own["node"]),
-                detail,
-                bool(forks.between(begin, following).any()),
-                int((outcomes == "lost").sum()),
-                int((outcomes == UNDELIVERED).sum()),
-                int((outcomes == "refused").sum()),
-                int((outcomes == "committed").sum()),
-                float(longest - usual) if longest > NOTICEABLE * usual else 0.0,
-                int(transactions["endorsed_s"].between(begin, end).sum()),
+                time=liars["time"].iloc[0],
+                orderers=list(liars["node"]),
+                detail=detail,
+                has_forked=bool(forks.between(begin, following).any()),
+                lost=int((outcomes == "lost").sum()),
+                undelivered=int((outcomes == UNDELIVERED).sum()),
+                refused=int((outcomes == "refused").sum()),
+                unconfirmed=int((outcomes == "committed").sum()),
+                delay=float(longest - usual) if longest > NOTICEABLE * usual else 0.0,
+                sent=int(transactions["endorsed_s"].between(begin, end).sum()),
             )
         )
     return found
@@ -132,10 +128,10 @@ def show(tables: Tables) -> Iterator[Section]:
     if (table := _table(tables)).rows:
         yield Section(
             "Lies of orderers",
-            "Each row shows the effects of one attack (lie) by compromised orderers in "
-            "the first run. A row covers all transactions that were endorsed during the attack, so it "
-            "includes the effects of other faults at that time. A delay is the increase in the longest wait "
-            "for a commit, compared with the time before the first fault. The result 'stopped' means no "
-            "fork, no failure, and at most a doubling of that wait.",
+            "Each row shows the effects of one attack (lie) by compromised orderers in the first "
+            "run. A row covers all transactions that were endorsed during the attack, so it "
+            "includes the effects of other faults at that time. A delay is the increase in the "
+            "longest wait for a commit, compared with the time before the first fault. The result "
+            "'stopped' means no fork, no failure, and at most a doubling of that wait.",
             tables=[table],
         )

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Iterator, NamedTuple, Sequence
+from typing import Iterator, NamedTuple, Sequence
 
 import numpy as np
 import pandas as pd
@@ -15,10 +15,7 @@ from .._figures import figures
 from .._figures.report_figures import Figure, over_time, shortened, step_edges, title
 from .._figures.report_page import Section, Table
 from . import events, steady
-from .subject import Subject, once
-
-if TYPE_CHECKING:
-    from .tables import Tables
+from .subject import Subject, Tables, once
 
 # What the kinds of load.csv are called, and to which family they belong.
 NAMES = {
@@ -60,19 +57,18 @@ class Load(Subject):
             place = ", ".join(
                 f"{name} {value}" for name, value in zip(tables.names, tables.values[point])
             )
-            print(
-                f"bottleneck: {use.name} is busy {percent(use.busy)} of the time{place and f' ({place})'}"
-            )
+            where = f" ({place})" if place else ""
+            print(f"bottleneck: {use.name} is busy {percent(use.busy)} of the time{where}")
         if len(full) > MOST_LINES:
             print(f"bottleneck: see the report for {len(full) - MOST_LINES} more points")
 
     def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
         """The fullest core, link, disk and queue of each point, and the same over time."""
-        found = {point: own for point, own in of_points(tables).items() if own}
+        found = {point: used for point, used in of_points(tables).items() if used}
         if not found:
             return
         families = [
-            family for family in FAMILIES if any(fullest(own, family) for own in found.values())
+            family for family in FAMILIES if any(fullest(used, family) for used in found.values())
         ]
         head = [
             *tables.names,
@@ -80,32 +76,29 @@ class Load(Subject):
             *(f"busiest {family}" for family in families),
             "longest queue",
         ]
-        cells = [
-            [
-                *tables.values[point],
-                own[0].name if own[0].busy >= FULL else "none",
-                *(_tell(fullest(own, family)) for family in families),
-                _tell_queue(own),
-            ]
-            for point, own in found.items()
-        ]
-        drawn = sorted(
-            sorted(found, key=lambda point: -found[point][0].busy)[: len(figures.CURVE_COLOURS)]
-        )
-        labels = {
-            point: tables.labels(pd.DataFrame({"point": drawn}))[point] or "run 1"
-            for point in drawn
-        }
-        which = (
-            " of each sweep point" if len(drawn) == len(found) else " of the busiest sweep points"
-        )
+        cells = []
+        for point, used in found.items():
+            bottleneck = used[0].name if used[0].busy >= FULL else "none"
+            busiest = [_tell(fullest(used, family)) for family in families]
+            cells.append([*tables.values[point], bottleneck, *busiest, _tell_queue(used)])
+        busiest_first = sorted(found, key=lambda point: -found[point][0].busy)
+        drawn = sorted(busiest_first[: len(figures.CURVE_COLOURS)])
+        point_labels = tables.labels(pd.DataFrame({"point": drawn}))
+        labels = {point: point_labels[point] or "run 1" for point in drawn}
+        if len(found) == 1:
+            which = ""
+        elif len(drawn) == len(found):
+            which = " of each sweep point"
+        else:
+            which = " of the busiest sweep points"
         yield Section(
             "Bottlenecks",
-            "Utilization of the busiest core, link and disk, and the longest queueing delay. The table averages "
-            "utilization separately during each kind of traffic, such as one workload round, and shows the "
-            "highest mean. Warm-up and pauses between rounds are excluded. A resource whose highest mean is "
-            f"at least {percent(FULL)} is a bottleneck. The table covers all repetitions, and the plots show the "
-            f"first repetition{which * (len(found) != 1)}. {tables.tell_clock()}".strip(),
+            "Utilization of the busiest core, link and disk, and the longest queueing delay. The "
+            "table averages utilization separately during each kind of traffic, such as one "
+            "workload round, and shows the highest mean. Warm-up and pauses between rounds are "
+            f"excluded. A resource whose highest mean is at least {percent(FULL)} is a bottleneck. "
+            f"The table covers all repetitions, and the plots show the first repetition{which}. "
+            f"{tables.tell_clock()}".strip(),
             dict(_over_time(tables, labels)),
             list(zip(labels.values(), figures.CURVE_COLOURS)) if len(drawn) > 1 else [],
             tables=[Table(head, cells, len(head))],
@@ -113,8 +106,7 @@ class Load(Subject):
 
 
 class Use(NamedTuple):
-    """How full the things of one kind and role were in some time, such as the cores of the peers.
-    """
+    """The utilization of one kind of resource of a role, such as the peers' cores, in a period."""
 
     kind: str
     role: str
@@ -123,26 +115,30 @@ class Use(NamedTuple):
     peak: float  # the greatest share in a sample
     queue: str  # the node with the longest wait
     wait: float  # [s]
-    is_spread: bool = False  # whether many nodes took turns at being the busiest, so that none was as busy as `busy`
+    # Whether many nodes took turns at being the busiest, so that none was as busy as `busy`.
+    is_spread: bool = False
     couchdb: float = 0.0  # the share of a CPU's busy time that CouchDB takes
 
     @property
     def name(self) -> str:
-        """`the CPU of peer1.org1`."""
-        return NAMES[self.kind].format(
-            f"the momentarily busiest {self.role} node"
-            if self.is_spread
-            else self.node or self.queue
-        ) + (f" ({percent(self.couchdb)} of its load is CouchDB)" if self.couchdb else "")
+        """The resource in words, as in `the CPU of peer1.org1`."""
+        if self.is_spread:
+            node = f"the momentarily busiest {self.role} node"
+        else:
+            node = self.node or self.queue
+        name = NAMES[self.kind].format(node)
+        if self.couchdb:
+            name += f" ({percent(self.couchdb)} of its load is CouchDB)"
+        return name
 
 
 def uses(rows: pd.DataFrame, spans: pd.DataFrame) -> dict[int, list[Use]]:
-    """What was used at each point, the fullest first. `busy` is of the flow that used it most, over
-    all repetitions.
+    """Return the utilizations at each point, the busiest first.
+
+    `busy` is that of the flow that used a resource most, over all repetitions.
 
     @param spans as `steady.spans` has them. The sample in which the work ends counts only until
-        `idle`, however long
-           the run has waited afterwards
+        `idle`, however long the run has waited afterwards
     """
     found: dict[int, dict[tuple[str, str], Use]] = {
         int(point): {} for point in rows["point"].unique()
@@ -153,38 +149,46 @@ def uses(rows: pd.DataFrame, spans: pd.DataFrame) -> dict[int, list[Use]]:
     )
     for _, of_flow in spans.groupby("flow", sort=False):
         for point, use in _uses_in(rows, of_flow):
-            both = found[point].get((use.kind, use.role), use), use
-            longest = max(both, key=lambda own: own.wait)
-            found[point][use.kind, use.role] = max(
-                both, key=lambda own: (own.busy, own.wait)
-            )._replace(peak=max(own.peak for own in both), queue=longest.queue, wait=longest.wait)
-    for own in found.values():
-        _add_couchdb(own)
-    # A thread that waits for a core counts as busy: where the cores are full, they are the cause.
-    return {
-        point: sorted(
-            (
-                use
-                for use in own.values()
-                if use.kind != "thread"
-                or own.get(("cpu", use.role), use._replace(busy=0.0)).busy < FULL
-            ),
-            key=lambda use: -use.busy,
-        )
-        for point, own in found.items()
-    }
+            key = (use.kind, use.role)
+            found[point][key] = _combine(found[point].get(key, use), use)
+    for of_point in found.values():
+        _add_couchdb(of_point)
+    return {point: _rank(of_point) for point, of_point in found.items()}
+
+
+def _combine(first: Use, second: Use) -> Use:
+    """Return the busier of two utilizations, with the higher peak and the longer wait of both."""
+    busier = max(first, second, key=lambda use: (use.busy, use.wait))
+    longest = max(first, second, key=lambda use: use.wait)
+    peak = max(first.peak, second.peak)
+    return busier._replace(peak=peak, queue=longest.queue, wait=longest.wait)
+
+
+def _rank(found: dict[tuple[str, str], Use]) -> list[Use]:
+    """Return the utilizations of a point, the busiest first, without threads on saturated cores."""
+    kept = []
+    for use in found.values():
+        cpu = found.get(("cpu", use.role))
+        # A thread that waits for a core counts as busy: where the cores are full, they are the
+        # cause.
+        if use.kind != "thread" or cpu is None or cpu.busy < FULL:
+            kept.append(use)
+    return sorted(kept, key=lambda use: -use.busy)
 
 
 def _add_couchdb(found: dict[tuple[str, str], Use]) -> None:
-    """Makes CouchDB's load a share of the CPU that it runs on. Where that is full, the commit only
-    waits for it.
+    """Make CouchDB's load a share of the CPU that it runs on.
+
+    Where that CPU is saturated, the commit only waits for it.
     """
     couchdb = found.pop(("couchdb", "peer"), None)
-    cpus = [key for key, use in found.items() if use.kind == "cpu" and use.busy > 0]
-    if couchdb is None or not (
-        cpus := [key for key in cpus if found[key].node == couchdb.node]
-        or [key for key in cpus if key == ("cpu", "peer")]
-    ):
+    if couchdb is None:
+        return
+    busy_cpus = [key for key, use in found.items() if use.kind == "cpu" and use.busy > 0]
+    cpus = [key for key in busy_cpus if found[key].node == couchdb.node]
+    if not cpus:
+        cpus = [key for key in busy_cpus if key == ("cpu", "peer")]
+    if not cpus:
         return
     cpu = found[cpus[0]]
     found[cpus[0]] = cpu._replace(couchdb=min(couchdb.busy / cpu.busy, 1.0))
@@ -193,39 +197,46 @@ def _add_couchdb(found: dict[tuple[str, str], Use]) -> None:
 
 
 def _uses_in(rows: pd.DataFrame, spans: pd.DataFrame) -> Iterator[tuple[int, Use]]:
-    """@param rows with the numbers `group` and `member` @param spans one for each run at most"""
-    own = {name: column.to_numpy() for name, column in rows.merge(spans, on=steady.RUN).items()}
-    own["weight"] = np.minimum(own["time_s"], own["end"]) - np.maximum(own["begin_s"], own["begin"])
-    overlaps = own["weight"] > 0
-    own = {name: column[overlaps] for name, column in own.items()}
-    if not len(groups := own["group"]):
+    """Yield the point and the utilization of each kind and role during some spans.
+
+    @param rows with the numbers `group` and `member`
+    @param spans one for each run at most
+    """
+    merged = rows.merge(spans, on=steady.RUN)
+    samples = {name: column.to_numpy() for name, column in merged.items()}
+    begins = np.maximum(samples["begin_s"], samples["begin"])
+    samples["weight"] = np.minimum(samples["time_s"], samples["end"]) - begins
+    overlaps = samples["weight"] > 0
+    samples = {name: column[overlaps] for name, column in samples.items()}
+    groups = samples["group"]
+    if not len(groups):
         return
     with np.errstate(all="ignore"):  # the last sample may be of an instant
-        stretch = (own["time_s"] - own["begin_s"]) / (
-            np.minimum(own["time_s"], own["idle"]) - own["begin_s"]
-        )
-        busy = np.minimum(own["busy"] * stretch, 1.0)
-    times, peaks = pd.Series(busy * own["weight"]), np.where(own["time_s"] < own["idle"], busy, 0.0)
-    of_node = times.groupby(own["member"]).transform("sum").to_numpy()
+        working = np.minimum(samples["time_s"], samples["idle"]) - samples["begin_s"]
+        stretch = (samples["time_s"] - samples["begin_s"]) / working
+        busy = np.minimum(samples["busy"] * stretch, 1.0)
+    times = pd.Series(busy * samples["weight"])
+    peaks = np.where(samples["time_s"] < samples["idle"], busy, 0.0)
+    of_node = times.groupby(samples["member"]).transform("sum").to_numpy()
     firsts = np.unique(np.sort(groups), return_index=True)[1]
     # The row of each group with the busiest node, with the highest peak, and with the longest wait.
     tops = (
         np.lexsort((*order, groups))[firsts]
-        for order in ((own["member"], -of_node), (-peaks,), (-own["wait_s"],))
+        for order in ((samples["member"], -of_node), (-peaks,), (-samples["wait_s"],))
     )
     lengths = (spans["end"] - spans["begin"]).groupby(spans["point"]).sum().to_dict()
     for time, busiest, highest, longest in zip(times.groupby(groups).sum().tolist(), *tops):
-        point, kind, role, node = (own[name][busiest] for name in ("point", "kind", "role", "node"))
+        point = samples["point"][busiest]
         mean = time / lengths[point]
         yield int(point), Use(
-            kind,
-            role,
-            node,
-            mean,
-            max(mean, float(peaks[highest])),
-            own["queue"][longest],
-            float(own["wait_s"][longest]),
-            bool(of_node[busiest] < ONE_NODE * time),
+            kind=samples["kind"][busiest],
+            role=samples["role"][busiest],
+            node=samples["node"][busiest],
+            busy=mean,
+            peak=max(mean, float(peaks[highest])),
+            queue=samples["queue"][longest],
+            wait=float(samples["wait_s"][longest]),
+            is_spread=bool(of_node[busiest] < ONE_NODE * time),
         )
 
 
@@ -236,27 +247,22 @@ def fullest(found: Sequence[Use], family: str) -> Use | None:
 
 @once
 def of_points(tables: Tables) -> dict[int, list[Use]]:
-    """What was used at each point under steady load. Answers, conditions and the report all read
-    this.
-    """
+    """Return the utilizations under steady load by point, for answers, conditions and report."""
     return uses(tables.load, steady.spans(tables)) if len(tables.load) else {}
 
 
 def _tell(use: Use | None) -> str:
-    return (
-        f"{use.name.removeprefix('the ')}: mean {percent(use.busy)}, peak {percent(use.peak)}"
-        if use
-        else ""
-    )
+    if use is None:
+        return ""
+    return f"{use.name.removeprefix('the ')}: mean {percent(use.busy)}, peak {percent(use.peak)}"
 
 
 def _tell_queue(found: Sequence[Use]) -> str:
-    use = max(found, key=lambda own: own.wait)
-    return (
-        f"{NAMES[use.kind].format(use.queue).removeprefix('the ')}: {human(use.wait, 's')}"
-        if use.wait
-        else ""
-    )
+    longest = max(found, key=lambda use: use.wait)
+    if not longest.wait:
+        return ""
+    name = NAMES[longest.kind].format(longest.queue).removeprefix("the ")
+    return f"{name}: {human(longest.wait, 's')}"
 
 
 def _over_time(tables: Tables, labels: dict[int, str]) -> Iterator[tuple[str, Figure]]:
@@ -272,27 +278,14 @@ def _over_time(tables: Tables, labels: dict[int, str]) -> Iterator[tuple[str, Fi
         ("Longest queue", tuple(NAMES), "wait_s", "queue", waits),
     ):
         rows = first[first["kind"].isin(kinds) & (first[column] > 0)]
-        data = [
-            _curve(
-                rows[rows["point"] == point],
-                first[first["point"] == point],
-                column,
-                node,
-                label,
-                colour,
-            )
-            for (point, label), colour in zip(labels.items(), figures.CURVE_COLOURS)
-        ]
+        curves = []
+        for (point, label), colour in zip(labels.items(), figures.CURVE_COLOURS):
+            run = first[first["point"] == point]
+            curves.append(_curve(rows[rows["point"] == point], run, column, node, label, colour))
         if len(rows):
-            yield (
-                f"load-{name.split()[1]}",
-                over_time(
-                    data,
-                    name,
-                    {**vertical, "rangemode": "tozero"},
-                    events.faults(tables) if len(labels) == 1 else (),
-                ),
-            )
+            faults = events.faults(tables) if len(labels) == 1 else ()
+            figure = over_time(curves, name, {**vertical, "rangemode": "tozero"}, faults)
+            yield f"load-{name.split()[1]}", figure
 
 
 def _curve(
@@ -307,14 +300,14 @@ def _curve(
     values, names = np.zeros(len(edges)), np.full(len(edges), "", dtype=object)
     rows = rows.sort_values(column, kind="stable")
     firsts = np.searchsorted(edges, rows["begin"], "right")
-    counts = np.maximum(
-        np.searchsorted(edges, rows["end"], "left") + 1 - firsts, 0
-    )  # of the steps that a row covers
+    # The number of steps that each row covers.
+    counts = np.maximum(np.searchsorted(edges, rows["end"], "left") + 1 - firsts, 0)
     covered = np.repeat(firsts + counts - np.cumsum(counts), counts) + np.arange(counts.sum())
     greatest = np.full(len(edges), -1)
     np.maximum.at(greatest, covered, np.repeat(np.arange(len(rows)), counts))
     shown = rows.iloc[greatest[greatest >= 0]]
-    values[greatest >= 0], names[greatest >= 0] = shown[column], shown["kind"] + " " + shown[node]
+    values[greatest >= 0] = shown[column]
+    names[greatest >= 0] = shown["kind"] + " " + shown[node]
     values[0], names[0] = values[1], names[1]
     return {
         "type": "scatter",

@@ -1,10 +1,10 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The simulated network: its nodes from resources.csv, and their links and faults from the resolved
-scenario.
+"""The simulated network: its nodes, links and faults.
 
-Where the points of a sweep differ, it shows the range of their values.
+The nodes are from resources.csv, the rest from the resolved scenario. Where the points of a sweep
+differ, it shows the range of their values.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ from __future__ import annotations
 import fnmatch
 import re
 from textwrap import wrap
-from typing import TYPE_CHECKING, Any, Iterable, Mapping, Sequence
+from typing import Any, Iterable, Mapping, Sequence
 
 import pandas as pd
 
@@ -23,23 +23,15 @@ from .._figures import network_picture
 from .._figures.network_picture import LINK_LETTERS, Group
 from .._figures.report_page import Network
 from .resources import BESIDE_NODES, DEVICE
-
-if TYPE_CHECKING:
-    from .tables import Tables
+from .subject import Tables
 
 Tree = Mapping[str, Any]
 
-ON_TRUNK = (
-    "broker",
-    "subscriber",
-    "gateway",
-)  # roles whose link is network.trunk (doc/hosts-and-network.rst)
+# Roles whose link is network.trunk (doc/hosts-and-network.rst).
+ON_TRUNK = ("broker", "subscriber", "gateway")
 SERVERS = (*ON_TRUNK, "peer", "orderer", "ca", "store", "queue")
-NOUNS = {
-    "queue": "queue node",
-    "store": "storage node",
-    "ca": "CA",
-}  # of roles whose own name says too little
+# What roles are called whose own name says too little.
+NOUNS = {"queue": "queue node", "store": "storage node", "ca": "CA"}
 MOST_FAULTS = 3  # lines below the picture
 
 
@@ -49,10 +41,8 @@ def describe(tables: Tables, scenario: Tree, heading: str = "Simulated network")
     @param scenario resolved
     """
     rows = tables.resources
-    rows = rows[
-        (rows["run"] == rows.groupby("point")["run"].transform("min"))
-        & ~rows["role"].isin(BESIDE_NODES)
-    ]
+    is_first_run = rows["run"] == rows.groupby("point")["run"].transform("min")
+    rows = rows[is_first_run & ~rows["role"].isin(BESIDE_NODES)]
     nodes = rows[["point", "role", "node"]].drop_duplicates()
     if nodes.empty:
         return None
@@ -65,33 +55,29 @@ def describe(tables: Tables, scenario: Tree, heading: str = "Simulated network")
         site = site.mask(_matches(names, entry.get("nodes")), str(entry.get("name", "")))
     chosen = {
         tuple(_listed(entry.get("nodes"))): None
-        for own in variants
-        for entry in (*(_network(own).get("links") or ()), *_cells(own).values())
+        for variant in variants
+        for entry in (*(_network(variant).get("links") or ()), *_cells(variant).values())
     }
     for number, globs in enumerate(chosen):
         entries = entries.mask(_matches(names, list(globs)), entries + f"{number},")
     place = pd.Index(names).get_indexer(nodes["node"])
     nodes = nodes.assign(site=site.to_numpy()[place], entries=entries.to_numpy()[place])
-    for by in (
-        ["role", "site", "entries"],
-        ["role", "site"],
-        ["role"],
-    ):  # as much detail as there is room for
+    # Show as much detail as there is room for.
+    for by in (["role", "site", "entries"], ["role", "site"], ["role"]):
         groups = [
-            _group(tables, own, variants, "site" in by)
-            for _, own in nodes.groupby(by[0] if len(by) == 1 else by)
+            _group(tables, members, variants, "site" in by)
+            for _, members in nodes.groupby(by[0] if len(by) == 1 else by)
         ]
         if network_picture.fits(groups):
             break
-    shown = (
-        network_picture.first_rows(groups)
-        if "site" not in by
-        else sorted(groups, key=lambda group: sites.index(group.site))
-    )
-    more = len(groups) - len(shown)
-    caption = ", ".join(
-        filter(None, [*_settings(variants), f"{more} more {noun(more, 'roles')}" * bool(more)])
-    )
+    if "site" in by:
+        shown = sorted(groups, key=lambda group: sites.index(group.site))
+    else:
+        shown = network_picture.first_rows(groups)
+    settings = _settings(variants)
+    if more := len(groups) - len(shown):
+        settings.append(f"{more} more {noun(more, 'roles')}")
+    caption = ", ".join(filter(None, settings))
     return Network(heading, network_picture.draw(shown), caption, _faults(variants))
 
 
@@ -99,18 +85,13 @@ def _variants(tables: Tables, scenario: Tree) -> list[Tree]:
     """The resolved scenario of one point for each combination of swept links and faults."""
     keys = [key for key in tables.keys if key.startswith(("network", "wifi", "faults"))]
     points = {tuple(point.values[key] for key in keys): point for point in reversed(tables.points)}
-    return [
-        _of_point(tables, point) or scenario
-        for point in sorted(points.values(), key=lambda own: own.number)
-    ]
+    ordered = sorted(points.values(), key=lambda point: point.number)
+    return [_of_point(tables, point) or scenario for point in ordered]
 
 
 def _of_point(tables: Tables, point: Point) -> Any:
-    path = tables.folder / point.folder / "scenario.yaml"
-    for path in (
-        path,
-        tables.folder.parent / point.folder / path.name,
-    ):  # an unfinished sweep has a subfolder
+    for folder in (tables.folder, tables.folder.parent):  # an unfinished sweep has a subfolder
+        path = folder / point.folder / "scenario.yaml"
         if not point.yaml and point.values and path.is_file():
             return yaml_value(path.read_text(encoding="utf-8"))
     return yaml_value(point.yaml)
@@ -130,13 +111,9 @@ def _sites(scenario: Tree) -> list[Tree]:
 
 
 def _listed(value: Any) -> list[str]:
-    return (
-        [str(own) for own in value]
-        if isinstance(value, list)
-        else []
-        if value is None
-        else [str(value)]
-    )
+    if isinstance(value, list):
+        return [str(entry) for entry in value]
+    return [] if value is None else [str(value)]
 
 
 def _pattern(globs: Any) -> re.Pattern[str]:
@@ -147,30 +124,33 @@ def _matches(names: pd.Series[str], globs: Any) -> pd.Series[bool]:
     return names.map(_pattern(globs).fullmatch).notna()
 
 
+def _count_nodes(tables: Tables, nodes: pd.DataFrame, role: str) -> pd.Series[int]:
+    """Return the size of a group at each point, even if only a sample of the devices was kept."""
+    counts = nodes.groupby("point").size()
+    if role != DEVICE or "resources" not in tables.shares:
+        return counts
+    devices = tables.resources[tables.resources["role"] == DEVICE]
+    shares = counts / devices.groupby("point")["node"].nunique()
+    if (shares == 1).all():
+        all_devices = tables.count("resources", ["role"]).xs(DEVICE, level="role")
+        return all_devices.groupby("point").first()
+    return (counts / tables.shares["resources"]).round().astype(int)
+
+
 def _group(tables: Tables, nodes: pd.DataFrame, variants: Sequence[Tree], has_site: bool) -> Group:
     role = nodes["role"].iloc[0]
-    counts = nodes.groupby("point").size()
-    if role == DEVICE and "resources" in tables.shares:  # only a random part of their rows was kept
-        rows = tables.resources
-        kept = (
-            nodes.groupby("point").size()
-            / rows[rows["role"] == DEVICE].groupby("point")["node"].nunique()
-        )
-        if (kept == 1).all():
-            counts = (
-                tables.count("resources", ["role"])
-                .xs(DEVICE, level="role")
-                .groupby("point")
-                .first()
-            )
-        else:
-            counts = (counts / tables.shares["resources"]).round().astype(int)
-    least, most = int(counts.min()) if len(counts) == len(tables.points) else 0, int(counts.max())
-    is_own = role in (variants[0].get("devices") or ())  # a group that the user named
-    word = NOUNS.get(role, role) if not is_own else role
-    name = f"{least:,}{f' to {most:,}' * (least < most)} {'× ' * is_own}{word}{'s' * (most > 1 and not is_own)}"
+    counts = _count_nodes(tables, nodes, role)
+    least = int(counts.min()) if len(counts) == len(tables.points) else 0
+    most = int(counts.max())
+    size = f"{least:,} to {most:,}" if least < most else f"{least:,}"
+    is_user_named = role in (variants[0].get("devices") or ())  # a group that the user named
+    if is_user_named:
+        name = f"{size} × {role}"
+    else:
+        plural = "s" if most > 1 else ""
+        name = f"{size} {NOUNS.get(role, role)}{plural}"
     links = [
-        _link(scenario, node, role in ON_TRUNK and not is_own)
+        _link(scenario, node, role in ON_TRUNK and not is_user_named)
         for scenario in variants
         for node in nodes.drop_duplicates("entries")["node"]
     ]
@@ -178,7 +158,7 @@ def _group(tables: Tables, nodes: pd.DataFrame, variants: Sequence[Tree], has_si
     return Group(
         name,
         _tell_link(links),
-        role in SERVERS and not is_own,
+        role in SERVERS and not is_user_named,
         most > 1,
         all(link.get("profile", "none") != "none" for link in links),
         bool(len(faulty) and nodes["node"].isin(faulty).any()),
@@ -188,7 +168,7 @@ def _group(tables: Tables, nodes: pd.DataFrame, variants: Sequence[Tree], has_si
 
 
 def _organization(nodes: pd.DataFrame, scenario: Tree) -> str:
-    """That of some peers, or the one that a group of devices names; of several, their number."""
+    """Name the organization of some peers or of a group of devices; of several, their number."""
     role = nodes["role"].iloc[0]
     if role != "peer":
         group = (scenario.get("devices") or {}).get(role)
@@ -196,13 +176,12 @@ def _organization(nodes: pd.DataFrame, scenario: Tree) -> str:
     domains = nodes["node"].astype(str).str.partition(".")[2]
     if domains.nunique() > 1:
         counts = domains.groupby(nodes["point"]).nunique()
-        return f"{counts.min()}{f' to {counts.max()}' * int(counts.min() < counts.max())} orgs"
-    listed = (scenario.get("fabric") or {}).get("organizations")
-    names = (
-        [str(own["name"]) for own in listed if isinstance(own, dict)]
-        if isinstance(listed, list)
-        else []
-    )
+        least, most = counts.min(), counts.max()
+        return f"{least} to {most} orgs" if least < most else f"{least} orgs"
+    organizations = (scenario.get("fabric") or {}).get("organizations")
+    names = []
+    if isinstance(organizations, list):
+        names = [str(entry["name"]) for entry in organizations if isinstance(entry, dict)]
     return next((name for name in names if name.lower() == domains.iloc[0]), str(domains.iloc[0]))
 
 
@@ -210,10 +189,10 @@ def _link(scenario: Tree, node: str, is_on_trunk: bool) -> Tree:
     """A node's link. A resolved entry of `network.links` has the values of its profile."""
     for name, cell in _cells(scenario).items():
         if _pattern(cell["nodes"]).fullmatch(node):
-            return {
-                "profile": f"{cell['standard']} cell {name}",
-                **({"rate": cell["rate"]} if "rate" in cell else {}),
-            }
+            wireless = {"profile": f"{cell['standard']} cell {name}"}
+            if "rate" in cell:
+                wireless["rate"] = cell["rate"]
+            return wireless
     link = dict(_network(scenario).get("trunk" if is_on_trunk else "link") or {})
     for entry in _network(scenario).get("links") or ():
         if _pattern(entry.get("nodes")).fullmatch(node):
@@ -225,12 +204,14 @@ def _tell_link(links: Sequence[Tree]) -> list[str]:
     """`wifi, 20 Mbps, 5 ms, 1 % loss`, in lines that fit a box."""
     profiles = [re.sub(r".*/|\.ya?ml$", "", str(link.get("profile", "none"))) for link in links]
     loss = _span(link.get("loss", 0) for link in links)
-    parts = [
-        _either((name if name != "none" else "wired" for name in profiles), "profiles")
-        * (set(profiles) != {"none"}),
-        *(_span(link[key] for link in links if key in link) for key in ("rate", "delay")),
-        f"{loss} loss" * (loss != percent(0)),
-    ]
+    parts = []
+    if set(profiles) != {"none"}:
+        names = [name if name != "none" else "wired" for name in profiles]
+        parts.append(_either(names, "profiles"))
+    for key in ("rate", "delay"):
+        parts.append(_span(link[key] for link in links if key in link))
+    if loss != percent(0):
+        parts.append(f"{loss} loss")
     lines = wrap(
         ", ".join(part.replace(" ", "\0") for part in parts if part),
         LINK_LETTERS,
@@ -242,7 +223,8 @@ def _tell_link(links: Sequence[Tree]) -> list[str]:
 
 def _span(values: Iterable[Any]) -> str:
     """`5 ms` or `0 to 20 ms` of some quantities; a number without a unit is a share."""
-    quantities = sorted({quantity for value in values if (quantity := parse_quantity(str(value)))})
+    parsed = (parse_quantity(str(value)) for value in values)
+    quantities = sorted({quantity for quantity in parsed if quantity})
     if not quantities:
         return ""
     unit = quantities[-1][1]
@@ -259,52 +241,51 @@ def _either(words: Iterable[str], nouns: str = "variants") -> str:
 
 
 def _settings(variants: Sequence[Tree]) -> list[str]:
-    """What all links have in common."""
+    """Describe the settings that all links have in common. Some of the texts may be empty."""
     networks = [_network(scenario) for scenario in variants]
-    topologies = [network.get("topology") or {} for network in networks]
-    delays = [
-        delay
-        for own in topologies
-        for row, of_row in enumerate(own.get("delays") or ())
-        for column, delay in enumerate(of_row)
-        if row != column
-    ]
+    shapes = []
+    delays = []
+    for network in networks:
+        topology = network.get("topology") or {}
+        if topology.get("type") == "sites":
+            count = len(topology["sites"])
+            shapes.append(f"{count} {noun(count, 'sites')}")
+        elif "type" in topology:
+            shapes.append(f"{topology['type']} topology")
+        for row, of_row in enumerate(topology.get("delays") or ()):
+            delays += [delay for column, delay in enumerate(of_row) if row != column]
+    settings = [_either(shapes)]
+    between_sites = _span(delays)
+    if _sites(variants[0]) and between_sites not in ("", "0 s"):
+        settings.append(f"{between_sites} between sites")
     trunk = _span(
         network["trunk"]["delay"] for network in networks if "delay" in (network.get("trunk") or ())
     )
-    return [
-        _either(
-            f"{len(own['sites'])} {noun(len(own['sites']), 'sites')}"
-            if own["type"] == "sites"
-            else f"{own['type']} topology"
-            for own in topologies
-            if "type" in own
-        ),
-        f"{_span(delays)} between sites"
-        * (bool(_sites(variants[0])) and _span(delays) not in ("", "0 s")),
-        f"trunk delay {trunk}" * (trunk not in ("", "0 s")),
-        _either(str(own["transport"]).upper() for own in networks if "transport" in own),
-        _either(f"{own['fidelity']} level" for own in networks if "fidelity" in own),
-    ]
+    if trunk not in ("", "0 s"):
+        settings.append(f"trunk delay {trunk}")
+    transports = [str(network["transport"]) for network in networks if "transport" in network]
+    levels = [f"{network['fidelity']} level" for network in networks if "fidelity" in network]
+    return [*settings, _either(map(str.upper, transports)), _either(levels)]
+
+
+def _tell_fault(fault: Tree) -> str:
+    """Say which nodes a fault affects and when, as in `broker from 600s to 630s`."""
+    nodes = _listed(fault.get("node"))
+    if not nodes:
+        nodes = [f"device{number}" for number in _listed(fault.get("device"))]
+    begin = fault.get("at", "0s")
+    when = f"from {begin} to {fault['until']}" if fault.get("until") else f"at {begin}"
+    return f"{', '.join(nodes)} {when}".strip()
 
 
 def _faults(variants: Sequence[Tree]) -> list[str]:
-    """A line for each type of fault: `crash of broker, 600s to 630s`."""
+    """Return a line for each type of fault, as in `crash: broker from 600s to 630s`."""
     by_type: dict[str, dict[str, None]] = {}
     for scenario in variants:
         for fault in scenario.get("faults") or ():
-            nodes = ", ".join(
-                _listed(fault.get("node"))
-                or [f"device{own}" for own in _listed(fault.get("device"))]
-            )
-            when = (
-                f"from {fault.get('at', '0s')} to {fault['until']}"
-                if fault.get("until")
-                else (f"at {fault.get('at', '0s')}")
-            )
-            by_type.setdefault(str(fault.get("type")), {})[f"{nodes} {when}".strip()] = None
-    lines = [
-        f"{kind}: {next(iter(own))}{f', and {len(own) - 1} more' * (len(own) > 1)}"
-        for kind, own in by_type.items()
-    ]
+            by_type.setdefault(str(fault.get("type")), {})[_tell_fault(fault)] = None
+    lines = []
+    for kind, (first, *others) in by_type.items():
+        more = f", and {len(others)} more" if others else ""
+        lines.append(f"{kind}: {first}{more}")
     return lines if len(lines) <= MOST_FAULTS else [", ".join(by_type)]

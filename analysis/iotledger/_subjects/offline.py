@@ -1,14 +1,12 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Why messages are late or lost although nothing is saturated: a device is asleep, or a NAT has
-dropped it.
-"""
+"""Why messages are late or lost without saturation: a device sleeps, or a NAT has dropped it."""
 
 from __future__ import annotations
 
 from fnmatch import fnmatchcase
-from typing import TYPE_CHECKING, Any, Iterator, Mapping
+from typing import Any, Iterator, Mapping
 
 import pandas as pd
 
@@ -16,74 +14,63 @@ from .._base.described import FAULTS
 from .._base.text import human, noun
 from .._store.measures import IN_FLIGHT
 from .failures import name_all
-
-if TYPE_CHECKING:
-    from .tables import Tables
+from .subject import Tables
 
 # Causes of the event connection-lost, from MqttClient::Suspend.
 UNDELIVERED = "the device's time online ran out with messages left to deliver"
 UNCONNECTED = "the device's time online ran out while it was connecting"
-UNREACHED = (
-    "connection lost",
-    "dropped by the broker",
-    "subscriber not subscribed",
-    "timeout",
-)  # of balance.csv
+# Causes in balance.csv.
+UNREACHED = ("connection lost", "dropped by the broker", "subscriber not subscribed", "timeout")
 
 
 def notes(tables: Tables) -> Iterator[str]:
     """A sentence or two for each of these reasons, from all points."""
     if text := tell_timeouts(tables):
         yield (
-            f"Connections were cut short: {text}. QoS 1 and 2 messages then wait for the next connection, and "
-            "QoS 0 messages are lost."
+            f"Connections were cut short: {text}. QoS 1 and 2 messages then wait for the next "
+            "connection, and QoS 0 messages are lost."
         )
     if text := tell_nat(tables):
         yield (
-            f"Messages can be late or lost because of {text}. An mqtt.keepAlive below natTimeout keeps a connection "
-            "open."
+            f"Messages can be late or lost because of {text}. An mqtt.keepAlive below natTimeout "
+            "keeps a connection open."
         )
     if nodes := _unreachable(tables):
         yield (
-            f"Messages for {name_all(nodes, {})} failed. With psm: true, a sleeping modem is unreachable until it "
-            "next sends."
+            f"Messages for {name_all(nodes, {})} failed. With psm: true, a sleeping modem is "
+            "unreachable until it next sends."
         )
     if nodes := _never_connecting(tables):
         yield (
-            f"Messages of {name_all(nodes, {})} were still waiting for a connection at the end. Is node.connect() "
-            "missing? After deep_sleep or disconnect, a publish does not complete until the program reconnects."
+            f"Messages of {name_all(nodes, {})} were still waiting for a connection at the end. Is "
+            "node.connect() missing? After deep_sleep or disconnect, a publish does not complete "
+            "until the program reconnects."
         )
 
 
 def tell_timeouts(tables: Tables) -> str:
-    """Which devices went offline before their work was done, and the setting that made them; else
-    nothing.
+    """Name the devices that went offline before their work was done, and the setting that did it.
 
-    A device that cannot connect during a fault is left out, because a longer timeout is not the
-    remedy.
+    The text is empty if there are none. A device that cannot connect during a fault is left out,
+    because a longer timeout is not the remedy.
     """
     events = tables.events
-    rows = events[
-        (events["cause"] == UNDELIVERED)
-        | (events["cause"] == UNCONNECTED) & ~_has_faults(tables, events)
-    ]
+    is_unconnected = (events["cause"] == UNCONNECTED) & ~_has_faults(tables, events)
+    rows = events[(events["cause"] == UNDELIVERED) | is_unconnected]
     if rows.empty:
         return ""
     is_publisher = rows["node"].str.match(r"publisher\d")
-    rows = rows[is_publisher] if is_publisher.any() else rows
-    key = (
-        "traffic.publishers.awakeTimeout"
-        if is_publisher.any()
-        else "the timeout of deep_sleep or disconnect"
-    )
+    if is_publisher.any():
+        rows = rows[is_publisher]
+        key = "traffic.publishers.awakeTimeout"
+    else:
+        key = "the timeout of deep_sleep or disconnect"
     work = "deliver all messages" if (rows["cause"] == UNDELIVERED).any() else "connect"
     return f"{key} expired before {name_all(rows['node'].unique(), {})} could {work}"
 
 
 def tell_nat(tables: Tables) -> str:
-    """The idle connections that NATs dropped, at the point that has most of them; nothing without
-    any.
-    """
+    """Describe the idle connections that NATs dropped at the worst point; empty without any."""
     rows = tables.events[tables.events["event"] == "nat-timeout"]
     if rows.empty:
         return ""
@@ -112,22 +99,21 @@ def _unreachable(tables: Tables) -> set[str]:
 
 
 def _has_psm(network: Mapping[str, Any], node: str) -> bool:
-    """An entry of `links` with a profile replaces the earlier settings. `link` is not for
-    `traffic`'s subscribers.
+    """Return whether a node's modem uses power saving mode.
+
+    An entry of `links` with a profile replaces the earlier settings. `link` does not apply to the
+    subscribers of `traffic`.
     """
     has_psm = not node.startswith("subscriber") and network.get("link", {}).get("psm")
     for link in network.get("links", ()):
-        if ("psm" in link or "profile" in link) and any(
-            fnmatchcase(node, own) for own in link["nodes"]
-        ):
+        sets_psm = "psm" in link or "profile" in link
+        if sets_psm and any(fnmatchcase(node, pattern) for pattern in link["nodes"]):
             has_psm = link.get("psm")
     return bool(has_psm)
 
 
 def _never_connecting(tables: Tables) -> set[str]:
-    """The programmed devices whose messages wait for a connection that neither a fault nor the
-    network has ended.
-    """
+    """Return devices whose messages wait for a connection that no fault or network has ended."""
     rows, events = tables.balance, tables.events
     rows = rows[
         (rows["outcome"] == IN_FLIGHT)

@@ -21,7 +21,7 @@ from .outcomes import Activity
 from .subject import by_quantity, confidence, latency_cells, latency_head, points_in
 
 if TYPE_CHECKING:
-    from .tables import Tables
+    from .subject import Tables
 
 CAUGHT, MISSED = "tampered-send-caught", "tampered-send-missed"  # events of wrong keys
 MEANINGS = {  # of operations, below the terminal's table; doc/protocols.rst has more

@@ -1,14 +1,12 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""unconfirmed.csv: what faults cost an ordering service in time and in transactions, whatever its
-consensus.
-"""
+"""unconfirmed.csv: the time and transactions that faults cost any kind of ordering service."""
 
 from __future__ import annotations
 
 import weakref
-from typing import TYPE_CHECKING, Iterator
+from typing import Iterator
 
 import pandas as pd
 
@@ -17,10 +15,7 @@ from .._base.quantities import Quantity
 from .._base.text import human, noun, print_table
 from .._figures.report_page import Section, Table
 from . import lies, pauses
-from .subject import Subject
-
-if TYPE_CHECKING:
-    from .tables import Tables
+from .subject import Subject, Tables
 
 UNITS = {
     "pause": "s",
@@ -45,24 +40,26 @@ _runs: weakref.WeakKeyDictionary[Tables, pd.DataFrame] = weakref.WeakKeyDictiona
 class Ordering(Subject):
     """Endorsed transactions whose clients received no commit status."""
 
-    name, chapter = "unconfirmed", "Ledger"
+    name = "unconfirmed"
+    chapter = "Ledger"
     columns = ("channel", "endorsed_s", "ordered_s", "end_s", "outcome", "block", "cause")
 
     def quantities(self, tables: Tables) -> Iterator[Quantity]:
         """A value for each run."""
-        for point, own in of_runs(tables).groupby("point"):
+        for point, runs in of_runs(tables).groupby("point"):
             for name, unit in UNITS.items():
-                yield Quantity(point, f"ordering.{name}", unit, own[name], own)
+                yield Quantity(point, f"ordering.{name}", unit, runs[name], runs)
 
     def warnings(self, tables: Tables) -> Iterator[str]:
-        """Says where a pause is only a lower bound, where blocks reached no peer, and where the
-        ledger has forked.
-        """
+        """Warn of pauses that never ended, blocks that reached no peer, and forks of the ledger."""
         runs = of_runs(tables)
         if len(halted := runs[runs["halted"] > 0]):
             yield f"ordering never resumed{where(tables, halted)}"
         if len(undelivered := runs[runs["undelivered"] > 0]):
-            yield f"transactions were {lies.UNDELIVERED}{where(tables, undelivered)}; they count as lost"
+            yield (
+                f"transactions were {lies.UNDELIVERED}{where(tables, undelivered)}; they count as "
+                "lost"
+            )
         if len(forks := tables.events[tables.events["event"] == "fork"]):
             yield f"honest orderers wrote different blocks{where(tables, forks)}"
         if len(forks := tables.events[tables.events["event"] == "forked"]):
@@ -79,54 +76,52 @@ class Ordering(Subject):
         if (table := _table(tables)).rows:
             yield Section(
                 "Ordering service under faults",
-                "A pause is a period in which an endorsed transaction is "
-                "waiting, but the orderers agree on no block. A lost transaction was acknowledged, but no "
-                "peer has it when the run ends. The table shows means of the runs.",
+                "A pause is a period in which an endorsed transaction is waiting, but the orderers "
+                "agree on no block. A lost transaction was acknowledged, but no peer has it when "
+                "the run ends. The table shows means of the runs.",
                 tables=[table],
             )
         yield from lies.show(tables)
 
 
 def of_runs(tables: Tables) -> pd.DataFrame:
-    """A row for each run in which a transaction was endorsed, with `point`, `run` and the columns
-    of UNITS.
-    """
+    """Return `point`, `run` and the columns of UNITS for each run that endorsed a transaction."""
     if tables not in _runs:
-        rows, events = tables.unconfirmed, tables.events
-        counts = [
-            own.groupby(["point", "run"]).size().to_dict()
-            for own in (
-                rows[rows["outcome"] == "lost"],
-                rows[rows["block"].notna() & rows["ordered_s"].isna()],
-                events[events["event"].isin(lies.FORKS)],
-                rows[rows["cause"] == lies.UNDELIVERED],
-            )
-        ]
-        _runs[tables] = pd.DataFrame(
-            [
-                (
-                    *key,
-                    pause.seconds,
-                    int(pause.is_halted),
-                    counts[0].get(key, 0),
-                    counts[1].get(key, 0),
-                    int(key in counts[2]),
-                    counts[3].get(key, 0),
-                )
-                for key, pause in pauses.of_runs(tables).items()
-            ],
-            columns=["point", "run", *UNITS],
-        )
+        _runs[tables] = _measure_runs(tables)
     return _runs[tables][:0] if _has_only_refusals(tables) else _runs[tables]
 
 
+def _measure_runs(tables: Tables) -> pd.DataFrame:
+    rows, events = tables.unconfirmed, tables.events
+    lost = _count_by_run(rows[rows["outcome"] == "lost"])
+    misreported = _count_by_run(rows[rows["block"].notna() & rows["ordered_s"].isna()])
+    forks = _count_by_run(events[events["event"].isin(lies.FORKS)])
+    undelivered = _count_by_run(rows[rows["cause"] == lies.UNDELIVERED])
+    runs = [
+        (
+            *key,
+            pause.seconds,
+            int(pause.is_halted),
+            lost.get(key, 0),
+            misreported.get(key, 0),
+            int(key in forks),
+            undelivered.get(key, 0),
+        )
+        for key, pause in pauses.of_runs(tables).items()
+    ]
+    return pd.DataFrame(runs, columns=["point", "run", *UNITS])
+
+
+def _count_by_run(rows: pd.DataFrame) -> dict[tuple[int, int], int]:
+    counts: dict[tuple[int, int], int] = rows.groupby(["point", "run"]).size().to_dict()
+    return counts
+
+
 def _has_only_refusals(tables: Tables) -> bool:
-    """Whether there was no fault, and orderers only refused transactions, as they do for a policy
-    or a size limit.
-    """
+    """Tell whether orderers only refused, as for a policy or size limit, and no fault occurred."""
     outcomes = set(tables.unconfirmed["outcome"]) - {pauses.PENDING}
     return outcomes == {"refused"} and not any(
-        own.startswith((*FAULTS, *lies.FORKS)) for own in tables.events["event"].unique()
+        event.startswith((*FAULTS, *lies.FORKS)) for event in tables.events["event"].unique()
     )
 
 
@@ -135,27 +130,22 @@ def where(tables: Tables, rows: pd.DataFrame) -> str:
     if len(tables.points) == 1:
         return ""
     first, *others = tables.labels(rows).values()
-    return f" with {first}" + f" and at {len(others)} more {noun(len(others), 'points')}" * bool(
-        others
-    )
+    more = f" and at {len(others)} more {noun(len(others), 'points')}" if others else ""
+    return f" with {first}{more}"
 
 
 def _table(tables: Tables) -> Table:
-    rows, lost = [], tables.unconfirmed[tables.unconfirmed["cause"] != ""]
-    for point, own in of_runs(tables).groupby("point"):
-        pause = human(own["pause"].mean(), "s")
-        causes = lost.loc[lost["point"] == point, "cause"].value_counts()
-        rows.append(
-            [
-                *tables.values[point],
-                f"over {pause} (never ended{_share(own['halted'])})"
-                if own["halted"].any()
-                else pause,
-                *(_count(own[name].mean()) for name in ("lost", "misreported")),
-                f"yes{_share(own['forked'])}" if own["forked"].any() else "no",
-                ", ".join(f"{_count(count / len(own))} {cause}" for cause, count in causes.items()),
-            ]
-        )
+    lost = tables.unconfirmed[tables.unconfirmed["cause"] != ""]
+    rows = []
+    for point, runs in of_runs(tables).groupby("point"):
+        pause = human(runs["pause"].mean(), "s")
+        if runs["halted"].any():
+            pause = f"over {pause} (never ended{_share(runs['halted'])})"
+        means = [_count(runs[name].mean()) for name in ("lost", "misreported")]
+        fork = f"yes{_share(runs['forked'])}" if runs["forked"].any() else "no"
+        counts = lost.loc[lost["point"] == point, "cause"].value_counts()
+        causes = [f"{_count(count / len(runs))} {cause}" for cause, count in counts.items()]
+        rows.append([*tables.values[point], pause, *means, fork, ", ".join(causes)])
     return Table([*tables.names, *COLUMNS], rows, len(tables.keys))
 
 

@@ -1,51 +1,42 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What crashes and links that go down cost telemetry, from events.csv: messages lost, why, and for
-how long.
-"""
+"""The telemetry that crashes and link failures cost, why and for how long, from events.csv."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, Iterator, Mapping
+from typing import Any, Iterator, Mapping
 
 import pandas as pd
 
 from .._base.quantities import Quantity
 from .._base.text import human, print_table
 from .._figures.report_page import Section, Table, caption
-from .subject import by_quantity, points_in
+from .subject import Tables, by_quantity, points_in
 
-if TYPE_CHECKING:
-    from .tables import Tables
-
-LOST, HEARD = "telemetry-lost", "telemetry-heard"
+LOST = "telemetry-lost"
+HEARD = "telemetry-heard"
 CAUSE = "outage.lost."  # in front of the quantity of each cause
 TITLE = (
-    "outages: messages lost per run, counted once per subscriber, and the mean recovery time from the end of an "
-    "outage until messages of all affected publishers arrive again"
+    "outages: messages lost per run, counted once per subscriber, and the mean recovery time from "
+    "the end of an outage until messages of all affected publishers arrive again"
 )
 COLUMNS = ("lost", "causes", "recovery time")
 
 
 def quantities(tables: Tables) -> Iterator[Quantity]:
-    """What summary.csv says of outages: losses have a value for each run, the others one for each
-    outage.
-    """
-    for point, own in tables.events[tables.events["event"].isin((LOST, HEARD))].groupby("point"):
-        is_lost = own["event"] == LOST
-        counts, heard = own["count"].fillna(0), own[~is_lost]
-        lost = counts.groupby(own["run"]).sum()
+    """Yield the losses with a value for each run, and the recovery with one for each outage."""
+    events = tables.events[tables.events["event"].isin((LOST, HEARD))]
+    for point, rows in events.groupby("point"):
+        is_lost = rows["event"] == LOST
+        counts = rows["count"].fillna(0)
+        heard = rows[~is_lost]
+        lost = counts.groupby(rows["run"]).sum()
         runs = lost.index.to_frame()
         yield Quantity(point, "outage.lost", "1", lost, runs)
-        for cause in sorted(own.loc[is_lost, "cause"].unique()):
-            yield Quantity(
-                point,
-                CAUSE + cause.replace(" ", "-"),
-                "1",
-                counts.where(own["cause"] == cause, 0).groupby(own["run"]).sum(),
-                runs,
-            )
+        for cause in sorted(rows.loc[is_lost, "cause"].unique()):
+            by_cause = counts.where(rows["cause"] == cause, 0).groupby(rows["run"]).sum()
+            yield Quantity(point, CAUSE + cause.replace(" ", "-"), "1", by_cause, runs)
         yield Quantity(point, "outage.heard", "s", heard["seconds"], heard)
         yield Quantity(point, "outage.recovered", "1", heard["seconds"].notna(), heard)
 
@@ -56,19 +47,18 @@ def rows_of(tables: Tables, summary: pd.DataFrame) -> list[list[str]]:
     causes = summary[summary["quantity"].str.startswith(CAUSE)].sort_values(
         "mean", ascending=False, kind="stable"
     )
-    return [
-        [
-            *tables.values[point],
-            _count(found[point, "outage.lost"]["mean"]),
-            ", ".join(
-                f"{_count(row.mean)} {row.quantity.removeprefix(CAUSE).replace('-', ' ')}"
-                for row in causes[causes["point"] == point].itertuples()
-            ),
-            _heard(found.get((point, "outage.heard")), found.get((point, "outage.recovered"))),
-        ]
-        for point in points_in(summary)
-        if (point, "outage.lost") in found
-    ]
+    rows = []
+    for point in points_in(summary):
+        if (point, "outage.lost") not in found:
+            continue
+        lost = _count(found[point, "outage.lost"]["mean"])
+        by_cause = ", ".join(
+            f"{_count(row.mean)} {row.quantity.removeprefix(CAUSE).replace('-', ' ')}"
+            for row in causes[causes["point"] == point].itertuples()
+        )
+        heard = _heard(found.get((point, "outage.heard")), found.get((point, "outage.recovered")))
+        rows.append([*tables.values[point], lost, by_cause, heard])
+    return rows
 
 
 def _count(mean: float) -> str:
@@ -81,8 +71,11 @@ def _heard(times: Mapping[str, Any] | None, recovered: Mapping[str, Any] | None)
         return "never" if recovered else ""
     mean, longest = human(times["mean"], "s"), human(times["max"], "s")
     never = recovered["count"] - times["count"]
-    notes = [f"max {longest}"] * (longest != mean)
-    notes += [f"{never} of {recovered['count']} not recovered"] * (never > 0)
+    notes = []
+    if longest != mean:
+        notes.append(f"max {longest}")
+    if never > 0:
+        notes.append(f"{never} of {recovered['count']} not recovered")
     return f"{mean} ({'; '.join(notes)})" if notes else mean
 
 

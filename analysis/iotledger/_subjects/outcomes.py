@@ -21,7 +21,7 @@ from .._store.measures import IN_FLIGHT, OK, is_pending, of_ends
 from .subject import Subject, by_quantity, latency_cells, latency_head, once, points_in
 
 if TYPE_CHECKING:
-    from .tables import Tables
+    from .subject import Tables
 
 # Events that explain no failure of others; `failed` is of a ledger's transactions.
 NO_REASONS = ("leader-elected", "commits-resumed", "connection-restored", "telemetry-heard", "failed", "log",
@@ -192,6 +192,11 @@ class Activity(Subject):
             yield Section(self.heading.format(flow), self.note, plots,
                           report_figures.curve_legend(summary, frame) if plots else [],
                           tables=[self.table(tables, flow, rows, summary)])
+
+
+def activities_of(tables: Tables) -> list[Activity]:
+    """Return the activities whose tables the result has, in the order of the report."""
+    return [subject for subject in tables.subjects if isinstance(subject, Activity)]
 
 
 @once

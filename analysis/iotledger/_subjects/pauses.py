@@ -1,8 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The longest pause in ordering: how long transactions waited while the orderers agreed on no
-block.
+"""The longest pause in ordering: how long transactions waited while no block was agreed on.
 
 A transaction waits from the end of its endorsement until its block is agreed on. If it reaches no
 block, it waits until its client gives up, or until the next block if that is earlier.
@@ -10,13 +9,12 @@ block, it waits until its client gives up, or until the next block if that is ea
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, NamedTuple
+from typing import Iterable, NamedTuple
 
 import numpy as np
 import pandas as pd
 
-if TYPE_CHECKING:
-    from .tables import Tables
+from .subject import Tables
 
 CHANNEL = ["point", "run", "channel"]
 PENDING = "pending"  # outcome of a transaction whose client was still waiting when the run ended
@@ -30,30 +28,26 @@ class Pause(NamedTuple):
 
 
 def of_runs(tables: Tables) -> dict[tuple[int, int], Pause]:
-    """The longest pause on any channel, by point and run. Runs in which nothing was endorsed have
-    none.
-    """
-    unconfirmed, blocks = tables.unconfirmed, tables.blocks.dropna(subset=["agreed_s"])
-    parts = (
-        tables.pieces("transactions", ["channel"], ["endorsed_s", "block"])
-        if "transactions" in tables.shares
-        else [tables.transactions]
-    )  # a sample would shorten pauses
+    """Return the longest pause on any channel by point and run, for runs that endorsed anything."""
+    unconfirmed = tables.unconfirmed
+    blocks = tables.blocks.dropna(subset=["agreed_s"])
+    parts: Iterable[pd.DataFrame]
+    if "transactions" in tables.shares:  # a sample would shorten pauses
+        parts = tables.pieces("transactions", ["channel"], ["endorsed_s", "block"])
+    else:
+        parts = [tables.transactions]
     firsts = pd.concat(
         [rows.groupby([*CHANNEL, "block"])["endorsed_s"].min() for rows in (*parts, unconfirmed)]
     )
     begins = firsts.groupby(level=[0, 1, 2, 3]).min().to_dict()
-    blocks = blocks.assign(
-        begin=[
-            begins.get(key, np.inf)
-            for key in zip(*(blocks[column] for column in (*CHANNEL, "number")))
-        ]
-    ).sort_values("agreed_s", kind="stable")
+    keys = zip(*(blocks[column] for column in (*CHANNEL, "number")))
+    blocks = blocks.assign(begin=[begins.get(key, np.inf) for key in keys])
+    blocks = blocks.sort_values("agreed_s", kind="stable")
     failed = unconfirmed[unconfirmed["block"].isna()]
     places = failed.groupby(CHANNEL).indices
     found: dict[tuple[int, int], Pause] = {}
-    for (point, run, channel), own in blocks.groupby(CHANNEL):
-        if pause := longest(own, failed.iloc[places.get((point, run, channel), [])]):
+    for (point, run, channel), of_channel in blocks.groupby(CHANNEL):
+        if pause := longest(of_channel, failed.iloc[places.get((point, run, channel), [])]):
             other = found.get((point, run), pause)
             found[point, run] = Pause(
                 max(pause.seconds, other.seconds), pause.is_halted or other.is_halted
@@ -74,9 +68,10 @@ def longest(blocks: pd.DataFrame, failed: pd.DataFrame) -> Pause | None:
     begins = np.clip(waiting, np.concatenate(([-np.inf], agreed[:-1])), agreed)
     pauses = agreed - begins
     gaps = np.searchsorted(agreed, failed["endorsed_s"].to_numpy(dtype=float))
-    for gap, own in failed[gaps < len(agreed)].groupby(gaps[gaps < len(agreed)]):
+    for gap, in_gap in failed[gaps < len(agreed)].groupby(gaps[gaps < len(agreed)]):
         # The time between the last failure and the next transaction that succeeds is idle.
-        pauses[gap] += max(min(own["end_s"].max(), begins[gap]) - own["endorsed_s"].min(), 0.0)
+        end = min(in_gap["end_s"].max(), begins[gap])
+        pauses[gap] += max(end - in_gap["endorsed_s"].min(), 0.0)
     pauses = pauses[pauses > 0]
     last = failed[gaps == len(agreed)]
     if last.empty:

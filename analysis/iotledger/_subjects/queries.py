@@ -5,16 +5,13 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Iterator
+from typing import Iterator
 
 import pandas as pd
 
 from .._base.text import clipped, human, noun, print_table
 from .._figures.report_page import Section, Table
-from .subject import Subject
-
-if TYPE_CHECKING:
-    from .tables import Tables
+from .subject import Subject, Tables
 
 MOST_PRINTED = 24  # rows in the terminal
 MOST_WARNED = 3  # queries without an index
@@ -37,18 +34,16 @@ class Queries(Subject):
     )
 
     def warnings(self, tables: Tables) -> Iterator[str]:
-        """Names the queries without an index that examined the most documents, and more than they
-        returned.
-        """
+        """Name the unindexed queries that examined most documents, and more than they returned."""
         rows = tables.queries
         scans = rows[(rows["index"] == "") & (rows["examined"] > rows["returned"])]
-        worst = scans.sort_values("examined", ascending=False, kind="stable").drop_duplicates(
-            ["function", "query"]
-        )
+        scans = scans.sort_values("examined", ascending=False, kind="stable")
+        worst = scans.drop_duplicates(["function", "query"])
         for row in worst.head(MOST_WARNED).to_dict("records"):
             yield (
-                f"no index serves the query {clipped(row['query'])} of {clipped(row['function'])}: CouchDB examined "
-                f"up to {row['examined']:,.0f} documents, and returned {row['returned']:,.0f}"
+                f"no index serves the query {clipped(row['query'])} of {clipped(row['function'])}: "
+                f"CouchDB examined up to {row['examined']:,.0f} documents, and returned "
+                f"{row['returned']:,.0f}"
             )
 
     def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
@@ -69,10 +64,10 @@ class Queries(Subject):
         if (table := _table(tables)).rows:
             yield Section(
                 "Rich queries",
-                "Queries that differ only in the values in their selectors are combined in one row. "
-                "The row shows the mean number of documents that CouchDB examined and returned. A query counts once "
-                "for each endorser that executed it. A query without an index gets slower as the state "
-                "grows.",
+                "Queries that differ only in the values in their selectors are combined in one "
+                "row. The row shows the mean number of documents that CouchDB examined and "
+                "returned. A query counts once for each endorser that executed it. A query without "
+                "an index gets slower as the state grows.",
                 tables=[table],
             )
 
@@ -80,12 +75,8 @@ class Queries(Subject):
 def _table(tables: Tables) -> Table:
     """A row for each point and kind of query, those that examine the most documents first."""
     queries = tables.queries
-    words = [
-        *(column for column in ("chaincode", "collection") if queries[column].nunique() > 1),
-        "function",
-        "query",
-        "index",
-    ]
+    words = [column for column in ("chaincode", "collection") if queries[column].nunique() > 1]
+    words += ["function", "query", "index"]
     kinds = (
         queries.groupby(["point", *words], observed=True)
         .agg(
@@ -97,6 +88,7 @@ def _table(tables: Tables) -> Table:
         .reset_index()
     )
     kinds = kinds.sort_values(["point", "examined"], ascending=[True, False], kind="stable")
+    records = kinds.itertuples(index=False, name=None)
     rows = [
         [
             *tables.values[point],
@@ -107,9 +99,7 @@ def _table(tables: Tables) -> Table:
             f"{returned:,.0f}",
             human(duration, "s"),
         ]
-        for point, *texts, index, executions, examined, returned, duration in kinds.itertuples(
-            index=False, name=None
-        )
+        for point, *texts, index, executions, examined, returned, duration in records
     ]
     return Table(
         [*tables.names, *words, "executions", "examined", "returned", "duration"],

@@ -10,7 +10,7 @@ from __future__ import annotations
 
 import math
 import re
-from typing import TYPE_CHECKING, Any, Iterator, Mapping
+from typing import Any, Iterator, Mapping
 
 import numpy as np
 import pandas as pd
@@ -19,10 +19,7 @@ from .._base.quantities import Quantity
 from .._base.text import human, print_table
 from .._figures import figures, report_figures
 from .._figures.report_page import Section, Table, caption
-from .subject import by_quantity, once, points_in, roles_of
-
-if TYPE_CHECKING:
-    from .tables import Tables
+from .subject import Tables, by_quantity, once, points_in, roles_of
 
 BROKER = r"broker\d*"
 FIRST_BROKER = "broker"  # the bridges of the others are its clients, and it is nobody's
@@ -38,7 +35,8 @@ FAULTS = {
     "partition-ended": -1,
     "freeze-ended": -1,
 }
-LOST, RESTORED = "connection-lost", "connection-restored"
+LOST = "connection-lost"
+RESTORED = "connection-restored"
 REFUSED = "refused by the server"  # how the cause of LOST begins
 OVERFLOW = "backlog-overflow"
 LONGEST_BACKOFF = 120.0  # [s] of TCP: a link that has been up for longer ends no more connections
@@ -53,29 +51,26 @@ def waits(events: pd.DataFrame) -> pd.DataFrame:
 
     @param events of one run
     @return `ended`: when the outage did [s]; `wait`: from then until the client was served [s], no
-        number for never;
-        `node`: the client
+        number for never; `node`: the client
     """
     faults = events[events["event"].isin(FAULTS)]
     found = [pd.DataFrame({"ended": [], "wait": [], "node": []})]
-    for broker, own in faults.groupby(
-        faults["node"].astype(str).str.extract(f"^({BROKER})$", expand=False)
-    ):
+    brokers = faults["node"].astype(str).str.extract(f"^({BROKER})$", expand=False)
+    for broker, of_broker in faults.groupby(brokers):
         gaps = _gaps(events, str(broker))
-        for ended, horizon in _outages(own):
-            hit = gaps[(gaps["lost"] < horizon) & ~(gaps["restored"] < ended)].drop_duplicates(
-                "node"
-            )
-            found.append(
-                pd.DataFrame({"ended": ended, "wait": hit["restored"] - ended, "node": hit["node"]})
-            )
+        for ended, horizon in _outages(of_broker):
+            is_affected = (gaps["lost"] < horizon) & ~(gaps["restored"] < ended)
+            affected = gaps[is_affected].drop_duplicates("node")
+            wait = affected["restored"] - ended
+            found.append(pd.DataFrame({"ended": ended, "wait": wait, "node": affected["node"]}))
     return pd.concat(found, ignore_index=True)
 
 
 def _outages(faults: pd.DataFrame) -> list[tuple[float, float]]:
     """When each outage of a node ended [s], and until when a lost connection is its fault."""
     outages: list[tuple[float, float]] = []
-    depth, has_crashed = 0, False
+    depth = 0
+    has_crashed = False
     for time, event in zip(faults["time_s"], faults["event"]):
         if depth == 0 and outages:
             outages[-1] = outages[-1][0], min(outages[-1][1], time)
@@ -87,9 +82,7 @@ def _outages(faults: pd.DataFrame) -> list[tuple[float, float]]:
 
 
 def _gaps(events: pd.DataFrame, broker: str) -> pd.DataFrame:
-    """When each client `lost` its connection to a broker, and when it was `restored`, in order of
-    time.
-    """
+    """Return when each client `lost` its connection to a broker and had it `restored`, in order."""
     rows = events[events["event"].isin((LOST, RESTORED))].astype({"node": str, "peer": str})
     rows = rows[(rows["peer"] == broker) & (rows["node"] != FIRST_BROKER)]
     gaps = pd.DataFrame(
@@ -107,33 +100,29 @@ def _gaps(events: pd.DataFrame, broker: str) -> pd.DataFrame:
 
 @once
 def _of_points(tables: Tables) -> list[tuple[int, pd.DataFrame, pd.DataFrame]]:
-    """The points at which clients lost a broker by an outage: their events, and `waits` with the
-    `run`.
-    """
+    """Return each point with clients that an outage cut off, its events, and `waits` with `run`."""
     faults = tables.events[tables.events["event"].isin(FAULTS)]
     found = []
     for point in points_in(faults[faults["node"].astype(str).str.fullmatch(BROKER)]):
         events = tables.events[tables.events["point"] == point]
-        rows = pd.concat(
-            [waits(own).assign(run=run) for run, own in events.groupby("run")], ignore_index=True
-        )
+        runs = [waits(of_run).assign(run=run) for run, of_run in events.groupby("run")]
+        rows = pd.concat(runs, ignore_index=True)
         if len(rows):
             found.append((point, events, rows))
     return found
 
 
 def quantities(tables: Tables) -> Iterator[Quantity]:
-    """What summary.csv says of reconnects. Outages of several brokers that end together count as
-    one.
-    """
+    """Yield the quantities of reconnects. Outages of brokers that end together count as one."""
     for point, events, rows in _of_points(tables):
         yield from _of_clients(point, "reconnect", rows)
         counts = events[events["event"] == OVERFLOW].groupby("run")["count"].sum()
         dropped = counts.reindex(rows["run"].unique(), fill_value=0).rename_axis("run")
         yield Quantity(point, "reconnect.dropped", "1", dropped, dropped.index.to_frame())
         roles = roles_of(rows["node"])
-        for role, own in rows.groupby(roles) if roles.nunique() > 1 else ():
-            yield from _of_clients(point, f"reconnect.{role}", own)
+        if roles.nunique() > 1:
+            for role, of_role in rows.groupby(roles):
+                yield from _of_clients(point, f"reconnect.{role}", of_role)
 
 
 def _of_clients(point: int, name: str, rows: pd.DataFrame) -> Iterator[Quantity]:
@@ -141,9 +130,8 @@ def _of_clients(point: int, name: str, rows: pd.DataFrame) -> Iterator[Quantity]
     yield Quantity(point, f"{name}.success", "1", rows["wait"].notna(), rows)
     storms = rows.groupby(["run", "ended"])["wait"].agg(["size", "count", "max"]).reset_index()
     yield Quantity(point, f"{name}.clients", "1", storms["size"], storms)
-    yield Quantity(
-        point, f"{name}.last", "s", storms["max"].where(storms["count"] == storms["size"]), storms
-    )
+    last = storms["max"].where(storms["count"] == storms["size"])
+    yield Quantity(point, f"{name}.last", "s", last, storms)
 
 
 def _cells(
@@ -183,32 +171,24 @@ def rows_of(tables: Tables, summary: pd.DataFrame) -> list[list[str]]:
 def _table(tables: Tables, summary: pd.DataFrame) -> Table:
     """The same, with a further row for each role where the clients have several."""
     found = by_quantity(summary)
-    named = [
-        (point, match[1] or "")
-        for point, name in found
-        if (match := re.fullmatch(CLIENTS, name))
-        if (point, "reconnect.clients") in found
-        and (point, f"{name.removesuffix('clients')}success") in found
-    ]
+    named = []
+    for point, name in found:
+        match = re.fullmatch(CLIENTS, name)
+        if not match or (point, "reconnect.clients") not in found:
+            continue
+        if (point, f"{name.removesuffix('clients')}success") in found:
+            named.append((point, match[1] or ""))
     if not any(role for _, role in named):
         return Table([*tables.names, *COLUMNS], rows_of(tables, summary), len(tables.keys))
-    return Table(
-        [*tables.names, "role", *COLUMNS],
-        [
-            [
-                *tables.values[point],
-                role or "all",
-                *_cells(found, point, f"reconnect.{role}".rstrip(".")),
-            ]
-            for point, role in named
-        ],
-        len(tables.keys) + 1,
-    )
+    rows = []
+    for point, role in named:
+        cells = _cells(found, point, f"reconnect.{role}".rstrip("."))
+        rows.append([*tables.values[point], role or "all", *cells])
+    return Table([*tables.names, "role", *COLUMNS], rows, len(tables.keys) + 1)
 
 
 def print_reconnects(tables: Tables, summary: pd.DataFrame) -> None:
-    """Prints how long the clients took, by point and role; nothing without an outage of a broker.
-    """
+    """Print how long the clients took, by point and role, if a broker had an outage."""
     if (table := _table(tables, summary)).rows:
         print_table(TITLE, table.head, table.rows, texts=("role",))
 
@@ -218,7 +198,7 @@ def show(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
     if not (table := _table(tables, summary)).rows:
         return
     labels = tables.labels(summary)
-    served = {labels[point]: own["wait"] for point, _, own in _of_points(tables)}
+    served = {labels[point]: rows["wait"] for point, _, rows in _of_points(tables)}
     colours = figures.colours_of(served) if len(served) <= MAX_CURVES else {}
     curves = [_curve(label, served[label], colour) for label, colour in colours.items()]
     figure = report_figures.over_time(

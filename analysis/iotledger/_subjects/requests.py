@@ -17,7 +17,7 @@ from . import course, slowest
 from .outcomes import Activity
 
 if TYPE_CHECKING:
-    from .tables import Tables
+    from .subject import Tables
 
 MAPS = {"request-map": ("request.latency", "Request latency"),
         "cpu-map": ("peer.cpu_time", "CPU time per peer"),

@@ -24,7 +24,7 @@ from .subject import Subject, by_quantity, name_first_run, points_in
 from .usage import JOULES, PROGRAMS, TOTALS, measured, of_energy, of_hosts, of_nodes
 
 if TYPE_CHECKING:
-    from .tables import Tables
+    from .subject import Tables
 
 BESIDE_NODES = (*PROGRAMS, "system")  # and what a machine uses all the time, under the machine's name
 

@@ -1,12 +1,11 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What brokers have refused, dropped or delayed because of their access control and their limits.
-"""
+"""What brokers refused, dropped or delayed because of their access control and their limits."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Iterator
+from typing import Iterator
 
 import pandas as pd
 
@@ -14,11 +13,10 @@ from .._base.quantities import Quantity
 from .._base.text import human, print_table
 from .._figures.report_page import Section, Table, caption
 from .failures import name_all
+from .subject import Tables
 
-if TYPE_CHECKING:
-    from .tables import Tables
-
-DENIED, RATE_LIMITED = "denied", "rate-limited"  # events
+DENIED = "denied"  # an event
+RATE_LIMITED = "rate-limited"  # an event
 TITLE = "broker restrictions: packets that were denied by access control or exceeded a limit"
 COLUMNS = ("cause", "clients", "packets")
 
@@ -28,8 +26,9 @@ def _rows(tables: Tables) -> pd.DataFrame:
 
 
 def quantities(tables: Tables) -> Iterator[Quantity]:
-    """`broker.denied` and `broker.rate-limited`: the packets of each run, at all points if any
-    point has some.
+    """Yield `broker.denied` and `broker.rate-limited`, the packets of each run.
+
+    If any point has such packets, all points get the quantity.
     """
     for event, rows in _rows(tables).groupby("event"):
         for point, of_point in tables.load.groupby("point"):
@@ -48,7 +47,7 @@ def tell_exceeded(rows: pd.DataFrame, wait: float) -> tuple[str, str]:
     rows = rows[rows["cause"] == cause]
     action, _, key = cause.partition(" by ")
     client = rows.groupby("peer")["count"].sum().idxmax() or "a client"
-    delay = f", by up to {human(wait, 's')}" * (action == "delayed" and wait > 0)
+    delay = f", by up to {human(wait, 's')}" if action == "delayed" and wait > 0 else ""
     return key, (
         f"the broker's rate limit ({key}), which {client} exceeds; packets {action}: "
         f"{rows['count'].sum():,.0f}{delay}"
@@ -61,10 +60,10 @@ def _table(tables: Tables) -> Table:
         [
             *tables.values[point],
             cause,
-            name_all(own["peer"].astype(str).unique(), {}),
-            f"{own['count'].sum():,.0f}",
+            name_all(events["peer"].astype(str).unique(), {}),
+            f"{events['count'].sum():,.0f}",
         ]
-        for (point, cause), own in _rows(tables).groupby(["point", "cause"])
+        for (point, cause), events in _rows(tables).groupby(["point", "cause"])
     ]
     return Table([*tables.names, *COLUMNS], cells, len(tables.keys) + 2)
 

@@ -15,7 +15,7 @@ from .._figures.report_page import Section, Table, sentence
 from .subject import Subject
 
 if TYPE_CHECKING:
-    from .tables import Tables
+    from .subject import Tables
 
 # Caliper's columns: how repetitions are joined, and the digits that Caliper shows.
 COUNTS = ("Succ", "Fail")

@@ -1,9 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The id of a row: `transactions:17` is row 17 of the result's table `transactions`, counted from
-0.
-"""
+"""The id of a row: `transactions:17` is row 17, counted from 0, of the table `transactions`."""
 
 from __future__ import annotations
 

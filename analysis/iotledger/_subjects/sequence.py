@@ -27,7 +27,7 @@ from .._figures.report_page import Section
 from .._store import columns
 
 if TYPE_CHECKING:
-    from .tables import Tables
+    from .subject import Tables
 
 MAX_DEVICES = 8  # beside each other
 BROKER = "broker"

@@ -10,7 +10,8 @@ mean latency.
 from __future__ import annotations
 
 import math
-from typing import TYPE_CHECKING, Iterator, Mapping, NamedTuple
+from enum import Enum
+from typing import Iterator, Mapping, NamedTuple
 
 import numpy as np
 import numpy.typing as npt
@@ -22,16 +23,20 @@ from .._figures import report_figures
 from .._figures.figures import PART_NAMES, Bar, spoken, title_of
 from .._figures.report_page import Section, Table
 from .outcomes import Activity
-
-if TYPE_CHECKING:
-    from .tables import Tables
+from .subject import Tables
 
 ONE_IN = 100  # is among the slowest
-SLOWEST, REST = "slowest 1 %", "other 99 %"
 MOST_DRAWN = 24  # points in a plot
 MOST_NARROW = 3  # points in a plot that stands beside others
 MOST_OPEN = 40  # rows of a table that is not folded away
 SAME = 1e-9  # [s], the simulator's resolution: latencies that differ by less are equal
+
+
+class Side(Enum):
+    """The two groups that are compared, with their names in the table."""
+
+    SLOWEST = "slowest 1 %"
+    REST = "other 99 %"
 
 
 class Group(NamedTuple):
@@ -43,7 +48,7 @@ class Group(NamedTuple):
 
 
 class Split(NamedTuple):
-    """Those of one kind at one point."""
+    """The successes of one kind at one point, divided into the slowest and the rest."""
 
     point: int
     kind: str
@@ -62,17 +67,19 @@ def _split(
     times = {name: values.to_numpy(dtype=float) for name, values in parts.items()}
 
     def group(members: npt.NDArray[np.intp]) -> Group:
-        means = {
-            name: known.mean()
-            for name, values in times.items()
-            for own in [values[members]]
-            if len(known := selected(own, ~np.isnan(own)))
-        }
+        means = {}
+        for name, values in times.items():
+            of_members = values[members]
+            known = selected(of_members, ~np.isnan(of_members))
+            if len(known):
+                means[name] = known.mean()
         return Group(len(members), latencies[members].mean(), means)
 
     every = np.arange(len(rows))
-    for (point, *kind), own in places(rows["point"], *([rows[by]] if by else [])).items():
-        if len(members := selected(every[own], good[own])):
+    keys = [rows["point"], rows[by]] if by else [rows["point"]]
+    for (point, *kind), positions in places(*keys).items():
+        members = selected(every[positions], good[positions])
+        if len(members):
             rest = len(members) - math.ceil(len(members) / ONE_IN)
             members = members[np.argpartition(latencies[members], rest)]
             yield Split(
@@ -87,63 +94,63 @@ def show(
     tables: Tables, activity: Activity, rows: pd.DataFrame, note: str = ""
 ) -> Iterator[Section]:
     """The section of some rows of a table, for each of their flows. @param note on their stages"""
-    nouns, by, parts = activity.nouns, activity.group, activity.stages(rows)
+    nouns = activity.nouns
+    by = activity.group
+    parts = activity.stages(rows)
     found = list(_split(rows, activity.is_good(rows), by, parts))
     if not found:
         return
-    shown = [
-        part
-        for part in parts
-        if any(group.parts.get(part, 0.0) >= SAME for own in found for _, group in _groups(own))
-    ]
-    words = [*tables.names, *filter(None, [by]), "group"]
-    cells = [
-        [
-            *tables.values[own.point],
-            *([own.kind] if by else []),
-            which,
-            f"{group.size:,}",
-            human(group.latency, "s"),
-            *([_cause(own) if which == SLOWEST else ""] if shown else []),
-            *(_part(group, part) for part in shown),
-        ]
-        for own in found
-        for which, group in _groups(own)
-    ]
-    head = [
-        *words,
-        nouns,
-        "mean latency",
-        *(["main cause"] if shown else []),
-        *(PART_NAMES[part] for part in shown),
-    ]
-    bars = _bars(tables, found, nouns) if shown and len(tables.points) <= MOST_DRAWN else {}
+    groups = [group for split in found for _, group in _groups(split)]
+    shown = [part for part in parts if any(group.parts.get(part, 0.0) >= SAME for group in groups)]
+    sample = ", in a random sample" if activity.name in tables.shares else ""
+    if shown:
+        stages = f"Each group's mean times per stage add up to that group's mean latency. {note}"
+    else:
+        stages = "This result does not break the latency down into stages."
+    plotted = _bars(tables, found, nouns) if shown and len(tables.points) <= MOST_DRAWN else {}
     across = ", ".join(map(spoken, tables.names)) if len(tables.points) > 1 else ""
-    is_folded = len(cells) > MOST_OPEN
+    plots = {
+        f"slowest-{nouns}-{number}": report_figures.parts(bars, heading, across)
+        for number, (heading, bars) in enumerate(plotted.items(), 1)
+    }
     yield Section(
         f"Tail latency of {nouns}",
-        f"The slowest 1 % of successful {nouns}, compared with the other 99 %"
-        f"{', in a random sample' * (activity.name in tables.shares)}. "
-        + (
-            "Each group's mean times per stage add up to that group's mean latency. "
-            f"{note}".strip()
-            if shown
-            else "This result does not break the latency down into stages."
-        ),
-        {
-            f"slowest-{nouns}-{number}": report_figures.parts(own, heading, across)
-            for number, (heading, own) in enumerate(bars.items(), 1)
-        }
-        or None,
-        report_figures.part_legend([bar for own in bars.values() for bar in own]),
+        f"The slowest 1 % of successful {nouns}, compared with the other 99 %{sample}. "
+        f"{stages.strip()}",
+        plots or None,
+        report_figures.part_legend([bar for bars in plotted.values() for bar in bars]),
         has_switch=True,
         is_wide=len(tables.points) > MOST_NARROW,
-        tables=[Table(head, cells, len(words), "Table" if is_folded else "", is_folded)],
+        tables=[_table(tables, activity, found, shown)],
     )
 
 
-def _groups(own: Split) -> list[tuple[str, Group]]:
-    return [(SLOWEST, own.slowest), *([(REST, own.rest)] if own.rest else [])]
+def _table(tables: Tables, activity: Activity, splits: list[Split], parts: list[str]) -> Table:
+    """Return a row for each side of each split, with a column for each of some parts."""
+    rows = []
+    for split in splits:
+        for side, group in _groups(split):
+            cells = list(tables.values[split.point])
+            if activity.group:
+                cells.append(split.kind)
+            cells += [side.value, f"{group.size:,}", human(group.latency, "s")]
+            if parts:
+                cells.append(_cause(split) if side is Side.SLOWEST else "")
+                cells += [_part(group, part) for part in parts]
+            rows.append(cells)
+    words = [*tables.names, activity.group, "group"] if activity.group else [*tables.names, "group"]
+    head = [*words, activity.nouns, "mean latency"]
+    if parts:
+        head += ["main cause", *(PART_NAMES[part] for part in parts)]
+    is_folded = len(rows) > MOST_OPEN
+    return Table(head, rows, len(words), "Table" if is_folded else "", is_folded)
+
+
+def _groups(split: Split) -> list[tuple[Side, Group]]:
+    groups = [(Side.SLOWEST, split.slowest)]
+    if split.rest:
+        groups.append((Side.REST, split.rest))
+    return groups
 
 
 def _part(group: Group, part: str) -> str:
@@ -151,35 +158,33 @@ def _part(group: Group, part: str) -> str:
     return human(value, "s") if value >= SAME else ""
 
 
-def _cause(own: Split) -> str:
-    """`network (85 %)`: the part that adds most to what the slowest take longer, and its share of
-    that.
-    """
-    if own.rest is None or (longer := own.slowest.latency - own.rest.latency) < SAME:
+def _cause(split: Split) -> str:
+    """Name the part that adds most to the extra latency of the slowest, with its share of it."""
+    if split.rest is None:
+        return ""
+    longer = split.slowest.latency - split.rest.latency
+    if longer < SAME:
         return ""
     more = {
-        part: value - own.rest.parts[part]
-        for part, value in own.slowest.parts.items()
-        if part in own.rest.parts
+        part: value - split.rest.parts[part]
+        for part, value in split.slowest.parts.items()
+        if part in split.rest.parts
     }
     most = max(more, key=more.__getitem__, default="")
-    return most and f"{PART_NAMES[most]} ({100 * more[most] / longer:.0f} % of the extra latency)"
+    if not most:
+        return ""
+    return f"{PART_NAMES[most]} ({100 * more[most] / longer:.0f} % of the extra latency)"
 
 
 def _bars(tables: Tables, found: list[Split], nouns: str) -> dict[str, list[Bar]]:
     """The bars of each plot, by its heading: of a sweep a plot for each kind, else one for all."""
     plots: dict[str, list[Bar]] = {}
     is_swept = len(tables.points) > 1
-    for own in found:
-        heading = title_of(own.kind if is_swept and own.kind else nouns)
-        label = ", ".join(tables.values[own.point]) if is_swept else own.kind
-        plots.setdefault(heading, []).extend(
-            Bar(
-                label,
-                "1 %" if which == SLOWEST else "99 %",
-                group.latency,
-                {part: value for part, value in group.parts.items() if value >= SAME},
-            )
-            for which, group in _groups(own)
-        )
+    for split in found:
+        heading = title_of(split.kind if is_swept and split.kind else nouns)
+        label = ", ".join(tables.values[split.point]) if is_swept else split.kind
+        for side, group in _groups(split):
+            share = "1 %" if side is Side.SLOWEST else "99 %"
+            parts = {part: value for part, value in group.parts.items() if value >= SAME}
+            plots.setdefault(heading, []).append(Bar(label, share, group.latency, parts))
     return plots

@@ -18,7 +18,7 @@ from .outcomes import Activity
 from .subject import by_quantity, points_in
 
 if TYPE_CHECKING:
-    from .tables import Tables
+    from .subject import Tables
 
 # What the start-up time is made of: each part ends when its column says.
 STEPS = {"token": "token_s", "connect": "connected_s", "buffer": "shown_s"}

@@ -1,14 +1,14 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""`Subject`: what is known of one result table."""
+"""`Subject`: what is known of one result table, and `Tables`: where it gets its data."""
 
 from __future__ import annotations
 
 import functools
 import math
+from pathlib import Path
 from typing import (
-    TYPE_CHECKING,
     Any,
     Callable,
     Concatenate,
@@ -16,6 +16,7 @@ from typing import (
     Iterator,
     Mapping,
     ParamSpec,
+    Protocol,
     Sequence,
     TypeVar,
 )
@@ -23,19 +24,120 @@ from typing import (
 import pandas as pd
 
 from .._base.described import TABLES
+from .._base.points import Point
 from .._base.quantities import Quantity
 from .._base.text import human, rounded, scale_for
 from .._figures.figures import spoken
 from .._figures.report_page import Card, Section
-
-if TYPE_CHECKING:
-    from .tables import Tables
+from .._store.whole import Moments, Whole
 
 WHOLE_RUN = "System"
 PERCENTILES = ("p50", "p95", "p99", "max")
 
 Arguments = ParamSpec("Arguments")
 Found = TypeVar("Found")
+
+
+class Tables(Protocol):
+    """The interface through which subjects read the tables of a result.
+
+    The class in tables.py implements and documents it. That class depends on all subjects, so the
+    subjects depend only on this interface.
+    """
+
+    folder: Path
+    points: Sequence[Point]
+    keys: list[str]
+    names: list[str]
+    values: dict[int, list[str]]
+    shares: dict[str, float]
+    moments: dict[tuple[int, str], Moments]
+    remembered: dict[tuple[Any, ...], Any]
+
+    # Which tables the result has.
+
+    def __contains__(self, name: str) -> bool:
+        ...
+
+    @property
+    def subjects(self) -> list[Subject]:
+        ...
+
+    @property
+    def has_devices(self) -> bool:
+        ...
+
+    @property
+    def has_workload(self) -> bool:
+        ...
+
+    @property
+    def may_leave_ledger_idle(self) -> bool:
+        ...
+
+    # The rows that are kept in memory.
+
+    def __getattr__(self, name: str) -> pd.DataFrame:
+        ...
+
+    def rows(self, subject: Subject) -> pd.DataFrame:
+        ...
+
+    def read(self, subject: Subject, words: Sequence[str], numbers: Sequence[str]) -> pd.DataFrame:
+        ...
+
+    def recorded(self, texts: bool) -> list[str]:
+        ...
+
+    @property
+    def all_events(self) -> pd.DataFrame:
+        ...
+
+    # Results from all rows, even if a table is sampled.
+
+    def pieces(
+        self, name: str, words: Sequence[str], numbers: Sequence[str] = ()
+    ) -> Iterator[pd.DataFrame]:
+        ...
+
+    def count(self, name: str, by: Sequence[str] = ()) -> pd.Series:
+        ...
+
+    def count_texts(self) -> dict[tuple[int, str, str, str], int]:
+        ...
+
+    def whole(self, name: str) -> Whole:
+        ...
+
+    @property
+    def workload(self) -> pd.DataFrame:
+        ...
+
+    # Time series.
+
+    @property
+    def first_run(self) -> tuple[int, int]:
+        ...
+
+    def of_first_run(self, rows: pd.DataFrame, column: str, point: int = 0) -> pd.DataFrame:
+        ...
+
+    def of_load(self, rows: pd.DataFrame, column: str) -> pd.Series:
+        ...
+
+    def tell_clock(self) -> str:
+        ...
+
+    # The points of the sweep.
+
+    def scenario(self, number: int) -> Mapping[str, Any]:
+        ...
+
+    def labels(self, rows: pd.DataFrame) -> dict[int, str]:
+        ...
+
+    def tell_place(self, rows: pd.DataFrame) -> str:
+        ...
 
 
 class Subject:
@@ -51,30 +153,28 @@ class Subject:
     # by them with `frames.groups`: pandas' groupby and value_counts may also list texts that the
     # rows at hand do not have.
     categorical: Sequence[str] = ()
-    is_sampled = (
-        False  # whether only a random part of a long table is kept; `measure` then sees all rows
-    )
+    # Whether only a random part of a long table is kept; `measure` then sees all rows.
+    is_sampled = False
     # Whether its numbers are all times. Up to 15 digits, which are 11 days, pandas' faster parser
     # is exact too.
     has_only_times = False
 
     def read(self, tables: Tables) -> pd.DataFrame:
-        """Its rows, as `tables.NAME` has them."""
+        """Return its rows, which `tables.NAME` then provides."""
         types = {
-            column: own[0]
-            for column, own in TABLES[self.name]["columns"].items()
+            column: description[0]
+            for column, description in TABLES[self.name]["columns"].items()
             if column != "run"
         }
         columns = dict.fromkeys([*(self.columns or types), *self.counted_by(tables)])
-        return tables.read(
-            self,
-            [column for column in columns if types[column] == "text"],
-            [column for column in columns if types[column] != "text"],
-        )
+        words = [column for column in columns if types[column] == "text"]
+        numbers = [column for column in columns if types[column] != "text"]
+        return tables.read(self, words, numbers)
 
     def counted_by(self, tables: Tables) -> Sequence[str]:
-        """Columns of text by which its rows are counted as they are read, so that `Tables.count`
-        reads nothing.
+        """Return the text columns by which its rows are counted as they are read.
+
+        `Tables.count` then need not read the table again.
         """
         return ()
 
@@ -83,17 +183,15 @@ class Subject:
         return rows
 
     def is_needed(self, rows: pd.DataFrame) -> pd.Series[bool]:
-        """Which rows of a sampled table are always kept: one for each value of the first of
-        `columns`.
-        """
+        """Mark the rows that sampling always keeps: one per value of the first of `columns`."""
         return ~rows.duplicated(["point", *self.columns[:1]])
 
     def measure(self, tables: Tables, rows: pd.DataFrame) -> Iterator[Quantity]:
-        """The quantities that any part of the rows tells without the others."""
+        """Yield the quantities that any part of the rows gives without the other parts."""
         return iter(())
 
     def quantities(self, tables: Tables) -> Iterator[Quantity]:
-        """What summary.csv says."""
+        """Yield its quantities for summary.csv."""
         return iter(())
 
     def cards(self, tables: Tables) -> Iterator[Card]:
@@ -101,7 +199,7 @@ class Subject:
         return iter(())
 
     def warnings(self, tables: Tables) -> Iterator[str]:
-        """What a reader of the answer has to know, as its figures would mislead otherwise."""
+        """Yield the warnings without which the figures of the answer would mislead."""
         return iter(())
 
     def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
@@ -115,15 +213,17 @@ class Subject:
 def once(
     find: Callable[Concatenate[Tables, Arguments], Found]
 ) -> Callable[Concatenate[Tables, Arguments], Found]:
-    """Makes a function of some tables remember its results for as long as these exist. Callers must
-    not change them.
+    """Cache a function's results for as long as its first argument, the tables, exists.
+
+    Callers must not change the results.
     """
 
     @functools.wraps(find)
     def remembering(
         tables: Tables, /, *arguments: Arguments.args, **named: Arguments.kwargs
     ) -> Found:
-        if (key := (find, *arguments, *named.items())) not in tables.remembered:
+        key = (find, *arguments, *named.items())
+        if key not in tables.remembered:
             tables.remembered[key] = find(tables, *arguments, **named)
         found: Found = tables.remembered[key]
         return found
@@ -143,30 +243,31 @@ def by_quantity(summary: pd.DataFrame) -> dict[tuple[int, str], dict[str, Any]]:
 
 def latency_head(has_interval: bool) -> list[str]:
     """The heads of the columns of `latency_cells`."""
-    return ["mean latency", *["95 % CI"] * has_interval, *PERCENTILES]
+    if has_interval:
+        return ["mean latency", "95 % CI", *PERCENTILES]
+    return ["mean latency", *PERCENTILES]
 
 
 def latency_cells(row: Mapping[str, Any] | None, has_interval: bool) -> list[str]:
-    """The mean, its confidence interval and the percentiles in a row of the summary; empty cells
-    without one.
-    """
+    """Format a summary row's mean, confidence interval and percentiles; None gives empty cells."""
     if row is None:
         return [""] * len(latency_head(has_interval))
-    return [
-        human(row["mean"], "s"),
-        *[confidence(row)] * has_interval,
-        *(human(row[own], "s") for own in PERCENTILES),
-    ]
+    cells = [human(row["mean"], "s")]
+    if has_interval:
+        cells.append(confidence(row))
+    return cells + [human(row[percentile], "s") for percentile in PERCENTILES]
 
 
 def confidence(row: Mapping[str, Any]) -> str:
-    """`11.8 to 12.9 ms`: the 95 % confidence interval of a mean that cannot be negative; empty if
-    it has none.
+    """Format the 95 % confidence interval of a mean that cannot be negative: `11.8 to 12.9 ms`.
+
+    The text is empty if the mean has no interval.
     """
     if math.isnan(row["ci95"]):
         return ""
     factor, unit = scale_for(row["mean"], row["unit"])
-    low, high = max(row["mean"] - row["ci95"], 0.0), row["mean"] + row["ci95"]
+    low = max(row["mean"] - row["ci95"], 0.0)
+    high = row["mean"] + row["ci95"]
     return f"{rounded(low / factor)} to {rounded(high / factor)} {unit}".strip()
 
 

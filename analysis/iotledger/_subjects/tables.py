@@ -24,7 +24,7 @@ from .._store import manifest, parquet, records
 from .._store.whole import Moments, Whole, measure
 from . import SUBJECTS
 from .events import LOAD_BEGAN
-from .outcomes import Activity
+from .outcomes import Activity, activities_of
 from .subject import Subject
 
 BY_NAME = {subject.name: subject for subject in SUBJECTS}
@@ -114,7 +114,7 @@ class Tables:
     @property
     def activities(self) -> list[Activity]:
         """Those of them whose rows begin and end."""
-        return [subject for subject in self.subjects if isinstance(subject, Activity)]
+        return activities_of(self)
 
     def whole(self, name: str) -> Whole:
         """What all rows of an `Activity` tell together."""

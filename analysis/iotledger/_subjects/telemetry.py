@@ -16,7 +16,7 @@ from . import course, energy, outages, slowest
 from .outcomes import Activity
 
 if TYPE_CHECKING:
-    from .tables import Tables
+    from .subject import Tables
 
 
 class Telemetry(Activity):

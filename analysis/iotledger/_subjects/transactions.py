@@ -20,10 +20,10 @@ from .._figures import figures, report_figures
 from .._figures.report_page import Card, Section
 from .._store.measures import steps
 from . import attacks, blocks, conflicts, course, failover, private_data, slowest
-from .outcomes import Activity
+from .outcomes import Activity, activities_of
 
 if TYPE_CHECKING:
-    from .tables import Tables
+    from .subject import Tables
 
 RATES = (("throughput", "Throughput (TPS)"), ("sendrate", "Send Rate (TPS)"),
          ("askedrate", "Asked Rate (TPS)"))
@@ -82,7 +82,7 @@ class Transactions(Activity):
     def wanted(self, tables: Tables, point: Point, ends: pd.DataFrame) -> pd.DataFrame | None:
         """Without the platform's, whose own tables say what they are for. Programs need not call the ledger at all."""
         has_platform = any((tables.whole(own.name).ends["point"] == point.number).any()
-                           for own in tables.activities if own.chapter == "Platform")
+                           for own in activities_of(tables) if own.chapter == "Platform")
         ends = ends[ends["round"] != OF_PLATFORM] if has_platform else ends
         may_be_idle = has_platform or (tables.caliper.empty and tables.may_leave_ledger_idle)
         return None if ends.empty and may_be_idle else ends

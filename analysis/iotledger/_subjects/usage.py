@@ -33,8 +33,7 @@ JOULES = (
 
 
 def measured(samples: pd.DataFrame) -> pd.DataFrame:
-    """The rows of resources.csv that count: not those of a time in which the run only waited for a
-    timeout.
+    """Return the rows of resources.csv, except for times when the run only waited for a timeout.
 
     Earlier releases wrote no `measured_s`, and measured all the time.
     """
@@ -43,10 +42,10 @@ def measured(samples: pd.DataFrame) -> pd.DataFrame:
 
 
 def of_hosts(samples: pd.DataFrame) -> Iterator[Quantity]:
-    """How much of the hosts of each role was in use, and of what memory."""
-    for (point, role), own in samples.groupby(["point", "role"]):
-        yield Quantity(point, f"{role}.cpu", "1", own["cpu_util"], own)
-        yield Quantity(point, f"{role}.memory", "B", own["memory_bytes"], own)
+    """Yield the CPU utilization and the memory of the hosts of each role."""
+    for (point, role), of_role in samples.groupby(["point", "role"]):
+        yield Quantity(point, f"{role}.cpu", "1", of_role["cpu_util"], of_role)
+        yield Quantity(point, f"{role}.memory", "B", of_role["memory_bytes"], of_role)
 
 
 def of_energy(samples: pd.DataFrame) -> Iterator[Quantity]:
@@ -55,20 +54,19 @@ def of_energy(samples: pd.DataFrame) -> Iterator[Quantity]:
     @param samples all of each node
     """
     columns = [column for _, column in JOULES]
-    groups = samples.dropna(subset=columns, how="all").groupby(
-        ["point", "run", "node", "role"], sort=False
-    )
+    known = samples.dropna(subset=columns, how="all")
+    groups = known.groupby(["point", "run", "node", "role"], sort=False)
     used = groups[columns].sum(min_count=1).assign(length=groups["measured_s"].sum()).reset_index()
     for (point, role), nodes in used.groupby(["point", "role"]):
         for part, column in JOULES:
             yield Quantity(point, f"energy.{role}{part}", "J", nodes[column], nodes)
-        yield Quantity(
-            point, f"energy.{role}.power", "W", nodes["energy_j"] / nodes["length"], nodes
-        )
+        power = nodes["energy_j"] / nodes["length"]
+        yield Quantity(point, f"energy.{role}.power", "W", power, nodes)
 
 
 def of_nodes(samples: pd.DataFrame, workload: pd.DataFrame) -> Iterator[Quantity]:
-    """What the nodes and programs of each role used while a workload lasted.
+    """Yield what the nodes and programs of each role used while a workload lasted.
+
     @param samples all of each node
     @param workload its `begin` and `end` [s] by point and run
     """
@@ -84,12 +82,13 @@ def of_nodes(samples: pd.DataFrame, workload: pd.DataFrame) -> Iterator[Quantity
 
 
 def _usage_of(samples: pd.DataFrame, workload: pd.DataFrame) -> pd.DataFrame:
-    """What each node and program used in each run's workload: a row with the columns `point`,
-    `run`, `node`, `role`, `cpu`, `cpu_time`, `memory` and those of TOTALS."""
+    """Return a row with what each node and program used in each run's workload.
+
+    The columns are `point`, `run`, `node`, `role`, `cpu`, `cpu_time`, `memory` and those of TOTALS.
+    """
     rows = samples.merge(workload.reset_index(), on=["point", "run"])
-    rows["weight"] = np.minimum(rows["time_s"], rows["end"]) - np.maximum(
-        rows["begin_s"], rows["begin"]
-    )
+    begins = np.maximum(rows["begin_s"], rows["begin"])
+    rows["weight"] = np.minimum(rows["time_s"], rows["end"]) - begins
     rows = rows[rows["weight"] > 0]
     rows = rows.assign(
         cpu=rows["cpu_util"] * rows["weight"], memory=rows["memory_bytes"] * rows["weight"]

@@ -5,17 +5,14 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Iterator
+from typing import Iterator
 
 import pandas as pd
 
 from .._base.quantities import Quantity
 from .._base.text import human, noun, percent, print_table
 from .._figures.report_page import Section, Table
-from .subject import Subject, by_quantity
-
-if TYPE_CHECKING:
-    from .tables import Tables
+from .subject import Subject, Tables, by_quantity
 
 TITLE = "Wi-Fi cells"
 SHARES = {"airtime": "cell_airtime_s", "busy": "cell_busy_s"}  # quantities, and their columns
@@ -35,10 +32,9 @@ HEAD = (
     "retry drops",
     "queue drops",
 )
-MANY_DROPS, FEWEST_DROPS = (
-    0.01,
-    10,
-)  # share of the stations' packets, and number, from which retry drops limit a cell
+# Retry drops limit a cell if they reach both of these.
+MANY_DROPS = 0.01  # share of the stations' packets
+FEWEST_DROPS = 10  # packets
 
 
 class Wifi(Subject):
@@ -57,25 +53,23 @@ class Wifi(Subject):
                 yield Quantity(point, f"wifi.{cell}.{name}", "1", sums[column] / seconds, runs)
             for name, column in COUNTS.items():
                 yield Quantity(point, f"wifi.{cell}.{name}", "1", sums[column], runs)
-            yield Quantity(
-                point, f"wifi.{cell}.throughput", "B/s", sums["packet_bytes"] / seconds, runs
-            )
+            throughput = sums["packet_bytes"] / seconds
+            yield Quantity(point, f"wifi.{cell}.throughput", "B/s", throughput, runs)
 
     def warnings(self, tables: Tables) -> Iterator[str]:
-        """Names stations that never associated, as all their traffic is lost, or is missing from
-        the channel.
-        """
+        """Name stations that never associated: their traffic is lost, or is not on the channel."""
         rows = tables.wifi[tables.wifi["associated_s"].isna()]
         why = "it is out of range, or the run ended first."
-        for cell, own in rows[rows["kind"] == "station"].groupby("cell"):
-            nodes = own["node"].unique()
-            more = f" and {len(nodes) - 1:,} more" * (len(nodes) > 1)
+        for cell, stations in rows[rows["kind"] == "station"].groupby("cell"):
+            nodes = stations["node"].unique()
+            more = f" and {len(nodes) - 1:,} more" if len(nodes) > 1 else ""
             yield f"{nodes[0]}{more} never associated with the access point of {cell}: {why}"
-        for cell, own in rows[rows["kind"] == "background"].groupby("cell"):
-            counts = own.groupby(["point", "run"]).size()
+        for cell, stations in rows[rows["kind"] == "background"].groupby("cell"):
+            counts = stations.groupby(["point", "run"]).size()
             most = int(counts.max())
+            bound = "Up to " if counts.nunique() > 1 else ""
             yield (
-                f"{'Up to ' * (counts.nunique() > 1)}{most:,} background {noun(most, 'stations')} never "
+                f"{bound}{most:,} background {noun(most, 'stations')} never "
                 f"associated with the access point of {cell}: {why}"
             )
 
@@ -89,47 +83,44 @@ class Wifi(Subject):
         if (table := _table(tables, summary)).rows:
             yield Section(
                 TITLE,
-                "Values are means of the runs. The air time is the share of the run in which at least one member of "
-                "the cell transmits. The cell is busy while at least one member has a packet to send, so a saturated "
-                "cell is always busy. Collisions and weak signals cause retries. A packet is dropped at the retry "
-                "limit, or when a queue is full. The throughput counts IP packets, including background traffic.",
+                "Values are means of the runs. The air time is the share of the run in which at "
+                "least one member of the cell transmits. The cell is busy while at least one "
+                "member has a packet to send, so a saturated cell is always busy. Collisions and "
+                "weak signals cause retries. A packet is dropped at the retry limit, or when a "
+                "queue is full. The throughput counts IP packets, including background traffic.",
                 tables=[table],
             )
 
 
 def tell_retry_drops(rows: pd.DataFrame) -> str:
-    """The cell whose stations give up most packets, as a bottleneck in words; empty if they give up
-    few.
-    """
+    """Describe the cell whose stations drop most packets as a bottleneck; empty if few drop."""
     sums = rows[rows["kind"] == "station"].groupby("cell")[["packets", "retry_drops"]].sum()
-    drops = sums.loc[
-        sums["retry_drops"] >= (MANY_DROPS * sums["packets"]).clip(lower=FEWEST_DROPS),
-        "retry_drops",
-    ]
+    threshold = (MANY_DROPS * sums["packets"]).clip(lower=FEWEST_DROPS)
+    drops = sums.loc[sums["retry_drops"] >= threshold, "retry_drops"]
     if drops.empty:
         return ""
     return (
-        f"the Wi-Fi channel of {drops.idxmax()}, where stations drop {drops.max():,.0f} packets at the retry limit "
-        "because of collisions (as between hidden stations) or weak signals"
+        f"the Wi-Fi channel of {drops.idxmax()}, where stations drop {drops.max():,.0f} packets at "
+        "the retry limit because of collisions (as between hidden stations) or weak signals"
     )
 
 
 def tell_out_of_range(rows: pd.DataFrame) -> str:
-    """The cell with most stations that never associated, as a bottleneck in words; empty if there
-    are none.
-    """
-    counts = rows.loc[
-        (rows["kind"] == "station") & rows["associated_s"].isna(), "cell"
-    ].value_counts()
+    """Describe the cell with most unassociated stations as a bottleneck; empty without any."""
+    is_unassociated = (rows["kind"] == "station") & rows["associated_s"].isna()
+    counts = rows.loc[is_unassociated, "cell"].value_counts()
     if counts.empty:
         return ""
-    return f"the range of the Wi-Fi cell {counts.idxmax()}; stations that never associated: {counts.max():,}"
+    return (
+        f"the range of the Wi-Fi cell {counts.idxmax()}; stations that never associated: "
+        f"{counts.max():,}"
+    )
 
 
 def _table(tables: Tables, summary: pd.DataFrame) -> Table:
     means = {key: row["mean"] for key, row in by_quantity(summary).items()}
     rows = []
-    for (point, cell), own in tables.wifi.groupby(["point", "cell"], sort=False):
+    for (point, cell), of_cell in tables.wifi.groupby(["point", "cell"], sort=False):
         mean = {
             name: means.get((point, f"wifi.{cell}.{name}"), 0.0)
             for name in (*SHARES, *COUNTS, "throughput")
@@ -138,7 +129,7 @@ def _table(tables: Tables, summary: pd.DataFrame) -> Table:
             [
                 *tables.values[point],
                 str(cell),
-                f"{len(own) // own['run'].nunique() - 1:,}",
+                f"{len(of_cell) // of_cell['run'].nunique() - 1:,}",
                 *(percent(mean[name]) for name in SHARES),
                 human(8 * mean["throughput"], "bit/s"),
                 *(f"{mean[name]:,.0f}" for name in COUNTS),
