@@ -16,7 +16,7 @@ PYTHON = "/usr/bin/python3"  # that the driver compiles for
 
 
 class Build(build_py):
-    """Has the driver build and install; what Python files there are is among it."""
+    """Has the driver build and install the package, including its Python files."""
 
     def run(self) -> None:
         """Called by setuptools."""
@@ -40,17 +40,16 @@ class Build(build_py):
 
 
 class Compiled(Distribution):
-    """Of one kind of machine and one Python."""
+    """A distribution for one platform and one version of Python."""
 
     def has_ext_modules(self) -> bool:
-        """Asked by setuptools."""
+        """Tell setuptools that the package contains compiled code."""
         return True
 
 
+citation = (ROOT / "CITATION.cff").read_text(encoding="utf-8")
 setup(
-    version=re.findall(
-        "^version: (.+)$", (ROOT / "CITATION.cff").read_text(encoding="utf-8"), re.MULTILINE
-    )[0],
+    version=re.findall("^version: (.+)$", citation, re.MULTILINE)[0],
     packages=["iotledger"],
     package_dir={"": "analysis"},
     cmdclass={"build_py": Build},

@@ -20,16 +20,19 @@ from typing import Any, Iterator
 import numpy as np
 import simpy
 
-UPLINK, SERVICE, DOWNLINK = (
-    5e-3,
-    40e-6,
-    10e-6,
-)  # [s], roughly the three stages of plant.yaml's telemetry.csv
+# Roughly the three stages of plant.yaml's telemetry.csv.
+UPLINK = 5e-3  # [s]
+SERVICE = 40e-6  # [s]
+DOWNLINK = 10e-6  # [s]
 INTERVAL = 1.0  # [s]
 
 
 def simulate(sensors: int, readings: int, table: Any) -> list[float]:
-    """@param readings of each sensor @param table a CSV writer @return the latencies [s]"""
+    """Return the latencies [s].
+
+    @param readings of each sensor
+    @param table a CSV writer
+    """
     world = simpy.Environment()
     broker = simpy.Resource(world)
     latencies = []

@@ -9,9 +9,7 @@ import iotledger as il
 
 
 async def sensor(node: il.Node, period: float = 60, anchor_every: int = 10) -> None:
-    """Publishes a temperature every `period` seconds, and also submits some of the readings to the
-    ledger.
-    """
+    """Publishes a temperature every `period` seconds, and submits some readings to the ledger."""
     await node.sleep(node.random.uniform(0, period))
     for number in itertools.count(node.number):  # sensors anchor at different times
         celsius = f"{node.random.normal(4, 0.5):.1f}"

@@ -19,7 +19,7 @@ async def sensor(
         temperature += node.random.normal(0, 0.1)
         is_due = abs(temperature - reported) >= threshold or node.now - reported_at >= heartbeat
         if is_due and await node.connect(timeout="10s"):
-            if await node.publish(
-                f"temperature/{node.name}", round(temperature, 2), qos=1, timeout="10s"
-            ):
-                reported, reported_at = temperature, node.now
+            topic = f"temperature/{node.name}"
+            if await node.publish(topic, round(temperature, 2), qos=1, timeout="10s"):
+                reported = temperature
+                reported_at = node.now

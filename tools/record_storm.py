@@ -11,12 +11,13 @@ It writes what analysis/iotledger/reproduce/storm-mosquitto.csv has, for each ki
 cpu         the broker's CPU time for a client [s], from its TCP connection to its CONNACK
 accept      the same for a client that opens a TCP connection and sends nothing
 left        the same for a client that sends its ClientHello and leaves before the broker has
-accepted it
+            accepted it
 resumed     the share of clients whose tickets the broker takes; `resumed-after-restart`: once it
-was killed
+            was killed
 sign        the CPU time [s] of one signature, by `openssl speed`
-queued      how many clients get a TCP connection while the broker accepts none half, last  the time
-[s] from their SYN until so many have their CONNACK, if all come at once to a restarted broker
+queued      how many clients get a TCP connection while the broker accepts none
+half, last  the time [s] from their SYN until so many have their CONNACK, if all come at once to a
+            restarted broker
 
 Only the last two need a machine that does nothing else.
 """
@@ -87,14 +88,14 @@ class Client:
         self.flush()
 
     def is_connected(self) -> bool:
-        """Whether TCP is."""
+        """Return whether the TCP connection is established."""
         try:
             return bool(self.socket.getpeername())
         except OSError:
             return False
 
     def flush(self) -> None:
-        """Sends what waits."""
+        """Send the pending bytes."""
         if self._outgoing.pending:
             self.socket.sendall(self._outgoing.read())
 
@@ -164,25 +165,9 @@ def certify(folder: Path, kind: str) -> list[str]:
     issuer: list[str] = []
     for name in ("root", "intermediate", "broker"):
         key, certificate = (str(folder / f"{name}.{ending}") for ending in ("key", "pem"))
-        subprocess.run(
-            [
-                "openssl",
-                "req",
-                "-x509",
-                "-noenc",
-                "-newkey",
-                *KEYS[kind],
-                "-subj",
-                f"/CN={name}",
-                "-keyout",
-                key,
-                "-out",
-                certificate,
-                *issuer,
-            ],
-            check=True,
-            capture_output=True,
-        )
+        command = ["openssl", "req", "-x509", "-noenc", "-newkey", *KEYS[kind]]
+        command += ["-subj", f"/CN={name}", "-keyout", key, "-out", certificate, *issuer]
+        subprocess.run(command, check=True, capture_output=True)
         issuer = ["-CA", certificate, "-CAkey", key]
     chain = folder / "chain.pem"
     chain.write_bytes(
@@ -201,9 +186,8 @@ class Bench:
         self._broker = broker
         self._meter = CpuMeter(broker.pid)
         self._tls = ssl.create_default_context(cafile=root) if root else None
-        if (
-            self._tls
-        ):  # Else the machine's settings choose the curve, and P-384 costs several times as much.
+        if self._tls:
+            # Else the machine's settings choose the curve, and P-384 costs several times as much.
             self._tls.set_ecdh_curve("prime256v1")
 
     def make(self, count: int) -> list[Client]:
@@ -276,10 +260,11 @@ class Bench:
 
     def storm(self, clients: Sequence[Client]) -> list[float]:
         """Restarts the broker, and lets all come at once.
-        @return after how long each had its CONNACK [s]
 
         A program sends SYNs one after another. So these meet a backlog that others have filled, and
         the kernel sends them again after 1 s, all at once. The others have gone by then.
+
+        @return after how long each had its CONNACK [s]
         """
         self._broker.restart()
         others = [Client(number, None) for number in range(2 * CROWD)]
@@ -299,15 +284,10 @@ def _resumed(clients: Sequence[Client]) -> float:
 
 def time_signature(kind: str) -> float:
     """@return the CPU time [s] that this machine takes to sign."""
-    said = subprocess.run(
-        ["openssl", "speed", "-mr", "-seconds", "1", kind.replace("-", "")],
-        check=True,
-        capture_output=True,
-        text=True,
-    ).stdout
-    return 1 / float(
-        next(line for line in said.splitlines() if line.startswith("+F")).split(":")[3]
-    )
+    command = ["openssl", "speed", "-mr", "-seconds", "1", kind.replace("-", "")]
+    output = subprocess.run(command, check=True, capture_output=True, text=True).stdout
+    result = next(line for line in output.splitlines() if line.startswith("+F"))
+    return 1 / float(result.split(":")[3])
 
 
 def measure(kind: str, folder: Path) -> Iterator[tuple[str, str, float]]:
@@ -352,21 +332,17 @@ def main() -> None:
             for connection, quantity, value in measure(kind, Path(folder)):
                 samples[connection, quantity].append(value)
     machine = describe_machine()
-    out.write_text(
-        "".join(
-            [
-                f"# {machine['broker']}, {ssl.OPENSSL_VERSION}, TLS 1.3 with P-256, {CLIENTS} clients on loopback;\n",
-                f"# {machine['machine']}, {machine['kernel']}, load average {os.getloadavg()[0]:.1f};\n",
-                "# measured by record_storm.py, which says how.\n",
-                "connection,quantity,samples,least,median,most\n",
-                *(
-                    f"{connection},{quantity},{len(values)},{min(values):.4g},{statistics.median(values):.4g},{max(values):.4g}\n"
-                    for (connection, quantity), values in samples.items()
-                ),
-            ]
-        ),
-        encoding="utf-8",
-    )
+    lines = [
+        f"# {machine['broker']}, {ssl.OPENSSL_VERSION}, TLS 1.3 with P-256, "
+        f"{CLIENTS} clients on loopback;\n",
+        f"# {machine['machine']}, {machine['kernel']}, load average {os.getloadavg()[0]:.1f};\n",
+        "# measured by record_storm.py, which says how.\n",
+        "connection,quantity,samples,least,median,most\n",
+    ]
+    for (connection, quantity), values in samples.items():
+        spread = f"{min(values):.4g},{statistics.median(values):.4g},{max(values):.4g}"
+        lines.append(f"{connection},{quantity},{len(values)},{spread}\n")
+    out.write_text("".join(lines), encoding="utf-8")
 
 
 if __name__ == "__main__":

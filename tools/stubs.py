@@ -35,21 +35,12 @@ VAGUE = {
 def make() -> str:
     """Returns the text of the file."""
     with tempfile.TemporaryDirectory() as folder:
-        program = "from iotledger import _core; _core.load_component('python'); from mypy.stubgen import main; main()"
-        subprocess.run(
-            [
-                sys.executable,
-                "-c",
-                program,
-                "--quiet",
-                "--include-private",
-                "--module",
-                _core.__name__,
-                "--output",
-                folder,
-            ],
-            check=True,
+        program = (
+            "from iotledger import _core; _core.load_component('python'); "
+            "from mypy.stubgen import main; main()"
         )
+        options = ["--quiet", "--include-private", "--module", _core.__name__, "--output", folder]
+        subprocess.run([sys.executable, "-c", program, *options], check=True)
         text = Path(folder, "iotledger", "_core.pyi").read_text(encoding="utf-8").partition("\n")[2]
     for name, member in vars(_core.Scenario).items():
         if isinstance(member, staticmethod):  # stubgen takes it for a method without types

@@ -1,8 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Keeps the import paths of earlier releases, such as `iotledger.sequence`: each is the same object
-as its module.
+"""Keeps the import paths of earlier releases working, such as `iotledger.sequence`.
+
+An old path and the new one give the same module object.
 """
 
 from __future__ import annotations
@@ -12,19 +13,32 @@ import sys
 from importlib.machinery import ModuleSpec
 from types import ModuleType
 
-_MODULES = {  # by the package that they are in now
+# The names of the modules that moved, by the package that they are in now.
+_MODULES = {
     "_base": "blame described interrupts places points progress quantities text traces",
-    "_store": "columns folders idle_samples inputs manifest measures mentions modules parquet records relocation "
-    "stored whole",
+    "_store": (
+        "columns folders idle_samples inputs manifest measures mentions modules parquet records "
+        "relocation stored whole"
+    ),
     "_figures": "chart chart_drawing figures plots report_figures report_page",
-    "_subjects": "attacks balance blocks conflicts course deliveries devices energy events failover failures guests "
-    "handshakes load operations outages outcomes publishes reconnects requests resources rounds sequence "
-    "slowest streams tables telemetry transactions",
+    "_subjects": (
+        "attacks balance blocks conflicts course deliveries devices energy events failover "
+        "failures guests handshakes load operations outages outcomes publishes reconnects "
+        "requests resources rounds sequence slowest streams tables telemetry transactions"
+    ),
     "_results": "merge report result summary",
-    "_parts": "answers chaincode listeners mistakes node own_code parts script_objects tasks values verifier world",
-    "_runs": "block_export executors key_places ledger_library partition_processes partition_ranks partition_tables "
-    "partitions scenario session single sweeps worker worker_parts workers",
-    "_find": "limit_cause limit_cost limit_key limit_length limit_probe limit_scenario limit_search limit_trial limits",
+    "_parts": (
+        "answers chaincode listeners mistakes node own_code parts script_objects tasks values "
+        "verifier world"
+    ),
+    "_runs": (
+        "block_export executors key_places ledger_library partition_processes partition_ranks "
+        "partition_tables partitions scenario session single sweeps worker worker_parts workers"
+    ),
+    "_find": (
+        "limit_cause limit_cost limit_key limit_length limit_probe limit_scenario limit_search "
+        "limit_trial limits"
+    ),
     "_compare": "comparison comparison_plot comparison_text pairing ratios",
     "_serve": "serve serve_address serve_files serve_sockets serving",
     "_bench": "bench bench_answer bench_goals bench_ledger bench_peers bench_python bench_scale",
@@ -36,22 +50,23 @@ PATHS = {
     for name in names.split()
 }
 PATHS |= {
-    f"iotledger.limit_{old}": f"iotledger._results.{new}"
-    for old, new in (("backlog", "backlog"), ("condition", "conditions"), ("outcome", "outcome"))
+    "iotledger.limit_backlog": "iotledger._results.backlog",
+    "iotledger.limit_condition": "iotledger._results.conditions",
+    "iotledger.limit_outcome": "iotledger._results.outcome",
+    "iotledger.reproduce.saved_table": "iotledger._base.saved_table",
 }
-PATHS["iotledger.reproduce.saved_table"] = "iotledger._base.saved_table"
 
 
 class Finder:
     """A finder and loader for `sys.meta_path`."""
 
     def find_spec(self, name: str, path: object = None, target: object = None) -> ModuleSpec | None:
-        """Knows the earlier paths only."""
+        """Return a spec for an old import path, and None for any other name."""
         return ModuleSpec(name, self) if name in PATHS else None  # type: ignore[arg-type]
 
     def create_module(self, spec: ModuleSpec) -> None:
-        """Python makes a placeholder."""
+        """Return None, so that Python creates a placeholder module."""
 
     def exec_module(self, module: ModuleType) -> None:
-        """Puts the module in the place of the placeholder."""
+        """Replace the placeholder with the module at its new path."""
         sys.modules[module.__name__] = importlib.import_module(PATHS[module.__name__])

@@ -7,15 +7,15 @@ import matplotlib.pyplot as plt
 
 import iotledger as il
 
-readings = il.run(
-    {
-        "traffic": {"duration": "90s", "publishers": {"count": 20, "interval": "1s"}},
-        "faults": [{"type": "crash", "node": "broker", "at": "30s", "until": "50s"}],
-    }
-).telemetry
+outage = {
+    "traffic": {"duration": "90s", "publishers": {"count": 20, "interval": "1s"}},
+    "faults": [{"type": "crash", "node": "broker", "at": "30s", "until": "50s"}],
+}
+readings = il.run(outage).telemetry
 lost = readings[readings["outcome"] == "lost"]["sent_s"]
 print(
-    f"{len(lost)} of {len(readings)} readings are lost, from {lost.min():.0f} s to {lost.max():.0f} s"
+    f"{len(lost)} of {len(readings)} readings are lost, "
+    f"from {lost.min():.0f} s to {lost.max():.0f} s"
 )
 
 figure, axes = plt.subplots(figsize=(5, 2.8), layout="constrained")

@@ -1,8 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Can a camera learn which size of picture to send, when it also uploads logs over its slow link?
-"""
+"""Can a camera learn which size of picture to send, if it also uploads logs over its slow link?"""
 
 from typing import Any
 
@@ -34,18 +33,13 @@ class Camera:
     def reset(
         self, *, seed: int | None = None, options: dict[str, Any] | None = None
     ) -> tuple[int, dict[str, Any]]:
-        self.waiting, self.run = 0, 1 + (self.run if seed is None else seed)
-        self.simulation = il.Simulation(
-            {
-                "network": {"fidelity": "message", "link": {"rate": "64kbps"}},
-                "devices": {
-                    "duration": "200s",
-                    "startSpread": "0s",
-                    "camera": {"program": self.logs},
-                },
-            },
-            run=self.run,
-        )
+        self.waiting = 0
+        self.run = 1 + (self.run if seed is None else seed)
+        scenario = {
+            "network": {"fidelity": "message", "link": {"rate": "64kbps"}},
+            "devices": {"duration": "200s", "startSpread": "0s", "camera": {"program": self.logs}},
+        }
+        self.simulation = il.Simulation(scenario, run=self.run)
         self.simulation.run_until("100ms")  # the camera connects
         return self.waiting, {}
 
@@ -53,46 +47,43 @@ class Camera:
         node = self.simulation.devices["camera1"]
         picture = node.spawn(self.upload(node, SIZES[action]))
         running = self.simulation.run_for("1s")
-        return (
-            min(self.waiting, 8),
-            SIZES[action] * (running and picture.done),
-            False,
-            not running,
-            {},
-        )
+        reward = SIZES[action] if running and picture.done else 0
+        return min(self.waiting, 8), reward, False, not running, {}
 
 
 def episode(values: Any, seed: int, explore: float = 0) -> float:
     """The mean reward of acting by `values[state, action]`. While it explores, it learns them by
     Q-learning.
     """
-    camera, random, rewards, truncated = Camera(), np.random.default_rng(seed), [], False
+    camera = Camera()
+    random = np.random.default_rng(seed)
+    rewards = []
+    truncated = False
     state, _ = camera.reset(seed=seed)
     while not truncated:
-        action = int(
-            random.integers(len(SIZES)) if random.random() < explore else values[state].argmax()
-        )
+        if random.random() < explore:
+            action = int(random.integers(len(SIZES)))
+        else:
+            action = int(values[state].argmax())
         after, reward, _, truncated, _ = camera.step(action)
         if explore:
-            values[state, action] += 0.1 * (
-                reward + 0.5 * values[after].max() - values[state, action]
-            )
+            target = reward + 0.5 * values[after].max()
+            values[state, action] += 0.1 * (target - values[state, action])
         state = after
         rewards.append(reward)
     return sum(rewards) / len(rewards)
 
 
-values, scores, unseen = (
-    np.zeros((9, len(SIZES))),
-    [],
-    100,
-)  # it is judged in a run that it does not learn from
+values = np.zeros((9, len(SIZES)))
+scores = []
+unseen = 100  # the seed of the run that judges the agent, which it does not learn from
 for seed in range(12):
     scores.append(episode(values, unseen))
     episode(values, seed, explore=0.3)
 scores.append(episode(values, unseen))
 print(
-    f"learner: {scores[-1]:.2f} KB/s in time; it sends {SIZES[values[0].argmax()]} KB on a free link, "
+    f"learner: {scores[-1]:.2f} KB/s in time; "
+    f"it sends {SIZES[values[0].argmax()]} KB on a free link, "
     f"{SIZES[values[3].argmax()]} KB behind 3 KB, and {SIZES[values[6].argmax()]} KB behind 6 KB"
 )
 

@@ -28,7 +28,8 @@ with il.Simulation(ledger) as simulation:
     simulation.on("FabricOrderer.LeaderElected", leaders.append)
     simulation.on("FabricPeer.BlockCommitted", blocks.append, nodes="peer1.org1")
     simulation.run_until("20s")
-    crashed, victim = simulation.now, leaders[-1].node
+    crashed = simulation.now
+    victim = leaders[-1].node
     simulation.crash(victim)
     simulation.run_for("25s")
 

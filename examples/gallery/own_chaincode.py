@@ -28,8 +28,6 @@ study = il.sweep(
 
 for key, rows in study.devices.groupby("devices.meter.parameters.key"):
     valid = rows.groupby("devices.meter.count")["valid"].mean()
-    print(
-        f"{key} key:",
-        ", ".join(f"{share:.1%} valid with {meters}" for meters, share in valid.items()),
-    )
+    shares = [f"{share:.1%} valid with {meters}" for meters, share in valid.items()]
+    print(f"{key} key:", ", ".join(shares))
 study.plot("devices.success", by="key").savefig("own_chaincode.png", dpi=150)

@@ -22,22 +22,16 @@ async def polite(node: il.Node) -> None:
         pause = max(1, pause - 0.1) if ack.done else 2 * pause
 
 
-result = il.run(
-    {
-        "network": {"link": {"rate": "64kbps"}},  # too slow for 10 KB a second
-        "devices": {
-            "duration": "2min",
-            "steady": {"program": steady},
-            "polite": {"program": polite},
-        },
-    }
-)
+cameras = {
+    "network": {"link": {"rate": "64kbps"}},  # too slow for 10 KB a second
+    "devices": {"duration": "2min", "steady": {"program": steady}, "polite": {"program": polite}},
+}
+result = il.run(cameras)
 
 figure, axes = plt.subplots(figsize=(5, 2.8), layout="constrained")
 for group, sent in result.publishes.query("outcome == 'ok'").groupby("group"):
-    print(
-        f"{group}: {len(sent)} pictures arrive, the slowest after {sent['latency_s'].max():.1f} s"
-    )
+    slowest = sent["latency_s"].max()
+    print(f"{group}: {len(sent)} pictures arrive, the slowest after {slowest:.1f} s")
     axes.plot(sent["start_s"], sent["latency_s"], ".", label=group)
 axes.set(xlabel="picture taken at [s]", ylabel="latency [s]")
 axes.legend()

@@ -17,12 +17,12 @@ attack = {
         "registration": "provisioned",
         "rounds": 200,
         "pairs": [[1, 2], [3, 4]],
-        "verification": {"witnesses": 3},
-    },  # of the quorum
+        "verification": {"witnesses": 3},  # of the quorum
+    },
     "faults": [
         {"type": "tamper-key", "device": 1, "target": 2, "replacement": "attacker"},
-        {"type": "compromise", "devices": 16},
-    ],  # they confirm any key
+        {"type": "compromise", "devices": 16},  # they confirm any key
+    ],
 }
 strategy = "keyVerification.verification.type"
 study = il.sweep(

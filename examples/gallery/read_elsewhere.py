@@ -19,13 +19,16 @@ database = sqlite3.connect(":memory:")
 database.execute(f"create table operations {tuple(header)}")
 database.executemany(f"insert into operations values ({', '.join('?' * len(header))})", rows)
 
+QUERY = """
+    select operation,
+           100 * sum(keygen_s + crypto_s) / sum(latency_s),
+           100 * sum(network_s) / sum(latency_s),
+           1000 * avg(latency_s)
+    from operations where outcome = 'ok' group by operation
+"""
+
 figure, axes = plt.subplots(figsize=(5, 2.8), layout="constrained")
-for operation, keys, network, mean in database.execute(
-    """
-        select operation, 100 * sum(keygen_s + crypto_s) / sum(latency_s), 100 * sum(network_s) / sum(latency_s),
-               1000 * avg(latency_s)
-        from operations where outcome = 'ok' group by operation"""
-):
+for operation, keys, network, mean in database.execute(QUERY):
     print(
         f"{operation}: {mean:.0f} ms, of which {keys:.0f}% cryptography and {network:.0f}% network"
     )

@@ -1,9 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Which batch size and timeout give the fewest blocks within a latency bound? Optuna searches for
-them.
-"""
+"""Which batch size and timeout give the fewest blocks within a latency bound? Optuna searches."""
 
 import warnings
 
@@ -34,19 +32,19 @@ ledger = il.Scenario.of(
 
 
 def count_blocks(trial: optuna.Trial) -> float:
-    size, timeout = trial.suggest_int("size", 2, 200, log=True), trial.suggest_int(
-        "timeout", 20, 2000, log=True
-    )
+    size = trial.suggest_int("size", 2, 200, log=True)
+    timeout = trial.suggest_int("timeout", 20, 2000, log=True)
     scenario = (
         ledger.copy()
         .set("fabric.BatchSize.MaxMessageCount", size)
         .set("fabric.BatchTimeout", f"{timeout}ms")
     )
     rows = il.run(scenario).transactions
-    is_valid = (rows["code"] == "VALID").all()
-    trial.set_user_attr(
-        "p95", rows.groupby("round")["latency_s"].quantile(0.95).max() if is_valid else float("inf")
-    )
+    if (rows["code"] == "VALID").all():
+        p95 = rows.groupby("round")["latency_s"].quantile(0.95).max()
+    else:
+        p95 = float("inf")
+    trial.set_user_attr("p95", p95)
     return float(rows["block"].nunique())
 
 

@@ -22,9 +22,9 @@ def say(text: str) -> None:
 
 
 def acknowledged(_client: Any, _data: Any, number: int) -> None:
-    say(
-        f"reading {number} acknowledged after {time.monotonic() - published.pop(number, time.monotonic()):.2f} s"
-    )
+    now = time.monotonic()
+    waited = now - published.pop(number, now)
+    say(f"reading {number} acknowledged after {waited:.2f} s")
 
 
 client = mqtt.Client(client_id="sensor", clean_session=False)

@@ -31,33 +31,25 @@ def run(out: Path, repetitions: int) -> None:
     out.mkdir(parents=True, exist_ok=True)
     measure()  # the first time, Python compiles its files and the report's templates
     raw = [measure() for _ in range(repetitions)]
-    cpu = {part: statistics.median(said[part] for said in raw) for part in PARTS}
+    cpu = {part: statistics.median(sample[part] for sample in raw) for part in PARTS}
     cells = [
         [text, f"{cpu[part]:.2f}", f"{cpu[part] / cpu['simulation_s']:.1f}"]
         for part, text in PARTS.items()
     ]
-    publish(
-        out / "answer",
-        raw,
-        [cpu],
-        ("a run of 3 devices", "CPU [s]", "relative to the simulation"),
-        cells,
-        [
-            Goal(
-                "CPU until a run of 3 devices has printed its table [s], at most",
-                cpu["answer_s"],
-                0.5,
-            )
-        ],
+    head = ("a run of 3 devices", "CPU [s]", "relative to the simulation")
+    goal = Goal(
+        "CPU until a run of 3 devices has printed its table [s], at most", cpu["answer_s"], 0.5
     )
+    publish(out / "answer", raw, [cpu], head, cells, [goal])
 
 
 def measure() -> dict[str, float]:
     """Runs the command as a user does.
 
-    @return the CPU time of each of PARTS [s] @throws BenchError
+    @return the CPU time of each of PARTS [s]
+    @throws BenchError
     """
-    said = {}
+    times = {}
     with tempfile.TemporaryDirectory(prefix="iot-ledger-") as folder, subprocess.Popen(
         [DRIVER, *ARGUMENTS, "--out", folder],
         stdout=subprocess.PIPE,
@@ -67,13 +59,12 @@ def measure() -> dict[str, float]:
         line = ""
         for line in process.stdout or ():
             if line.startswith(ANSWER_END):
-                said["answer_s"] = _cpu_seconds(process.pid)
-        said["all_s"] = _cpu_seconds(
-            process.pid
-        )  # Linux knows it until somebody has waited for the process
-        if process.wait() or "answer_s" not in said:
+                times["answer_s"] = _cpu_seconds(process.pid)
+        # Linux knows the CPU time of a process until somebody has waited for it.
+        times["all_s"] = _cpu_seconds(process.pid)
+        if process.wait() or "answer_s" not in times:
             raise BenchError(f"the run of 3 devices failed: {line}")
-        return {**said, "simulation_s": manifest.load(folder)["cpuSeconds"]}
+        return {**times, "simulation_s": manifest.load(folder)["cpuSeconds"]}
 
 
 def _cpu_seconds(process: int) -> float:

@@ -19,7 +19,8 @@ from .bench_goals import PROGRAMS, Goal, ask_scenario, in_turn, publish
 SCENARIO = DRIVER.parent / "bench" / "bft.yaml"
 LIMIT = 2  # times the CPU time of Raft
 HEAD = ("ordering", "CPU [s]", "times Raft")
-RAFT, SAME_BLOCKS = "Raft", "BFT, the same blocks"
+RAFT = "Raft"
+SAME_BLOCKS = "BFT, the same blocks"
 SETTINGS: dict[str, dict[str, str]] = {
     RAFT: {},
     SAME_BLOCKS: {"fabric.OrdererType": "BFT", "fabric.SmartBFT.RequestBatchMaxInterval": "2s"},
@@ -31,24 +32,13 @@ def run(out: Path, repetitions: int, programs: Path | None = None) -> None:
     """Measures, prints the table and writes bft.json and bft.md."""
     out.mkdir(parents=True, exist_ok=True)
     raw = in_turn(range(repetitions), lambda _: measure(programs or PROGRAMS))
-    row = {name: statistics.median(said[name] for said in raw) for name in SETTINGS}
+    row = {name: statistics.median(sample[name] for sample in raw) for name in SETTINGS}
     cells = [
         [name, f"{seconds:.2f}", f"{seconds / row[RAFT]:.2f}"] for name, seconds in row.items()
     ]
-    publish(
-        out / "bft",
-        raw,
-        [row],
-        HEAD,
-        cells,
-        [
-            Goal(
-                "BFT's CPU time over Raft's with the same blocks, at most",
-                row[SAME_BLOCKS] / row[RAFT],
-                LIMIT,
-            )
-        ],
-    )
+    ratio = row[SAME_BLOCKS] / row[RAFT]
+    goal = Goal("BFT's CPU time over Raft's with the same blocks, at most", ratio, LIMIT)
+    publish(out / "bft", raw, [row], HEAD, cells, [goal])
 
 
 def measure(programs: Path) -> dict[str, float]:

@@ -17,10 +17,13 @@ from .stopwatch import time_command
 SCENARIO = "fabric-quickstart"
 LIMIT = 0.6  # of the ratio, meant for commit b5a53e74 as the baseline
 COSTS = {"wall_s": "wall time", "cpu_s": "CPU"}
-METHOD = f"""Method
-- The latest commit is cloned, and `./iot-ledger run {SCENARIO}` runs there twice, starting with an empty compiler
-  cache. The figures are the first run's minus the second's, measured once.
-- The reference is the release in the folder that --baseline names."""
+METHOD = (
+    "Method\n"
+    f"- The latest commit is cloned, and `./iot-ledger run {SCENARIO}` runs there twice, "
+    "starting with an empty compiler\n"
+    "  cache. The figures are the first run's minus the second's, measured once.\n"
+    "- The reference is the release in the folder that --baseline names."
+)
 
 
 def run(out: Path, baseline: Path | None = None) -> None:
@@ -30,30 +33,30 @@ def run(out: Path, baseline: Path | None = None) -> None:
     """
     out.mkdir(parents=True, exist_ok=True)
     raw = in_turn([ROOT, baseline] if baseline else [ROOT], measure)
-    figures = {cost: compare([raw[0][cost]], [said[cost] for said in raw[1:]]) for cost in COSTS}
+    figures = {
+        cost: compare([raw[0][cost]], [sample[cost] for sample in raw[1:]]) for cost in COSTS
+    }
     cells = [
         to_cells(f"the build for the first {SCENARIO}: {text}", figures[cost], "s")
         for cost, text in COSTS.items()
     ]
-    goals = (
-        [Goal("wall time of the first build; ratio at most", figures["wall_s"]["ratio"], LIMIT)]
-        if baseline
-        else []
-    )
+    goals = []
+    if baseline:
+        ratio = figures["wall_s"]["ratio"]
+        goals.append(Goal("wall time of the first build; ratio at most", ratio, LIMIT))
     publish(out / "build", raw, [figures], HEAD, cells, goals, METHOD)
 
 
 def measure(release: Path) -> dict[str, Any]:
-    """@return what the first run in a new clone costs more than the second [s] @throws BenchError
+    """Return how much more the first run in a new clone costs than the second [s].
+
+    @throws BenchError
     """
     with tempfile.TemporaryDirectory(prefix="iot-ledger-") as name:
         folder = Path(name)
         time_command(["git", "clone", "--quiet", "--", release, folder / "clone"])
-        first, second = (
-            time_command(
-                [folder / "clone" / DRIVER.name, "run", SCENARIO, "--out", folder / results],
-                {"CCACHE_DIR": str(folder / "cache")},
-            )
-            for results in ("first", "second")
-        )
+        driver = folder / "clone" / DRIVER.name
+        variables = {"CCACHE_DIR": str(folder / "cache")}
+        first = time_command([driver, "run", SCENARIO, "--out", folder / "first"], variables)
+        second = time_command([driver, "run", SCENARIO, "--out", folder / "second"], variables)
     return {"release": str(release), **{cost: first[cost] - second[cost] for cost in COSTS}}

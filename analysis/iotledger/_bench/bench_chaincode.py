@@ -36,7 +36,7 @@ def run(out: Path, repetitions: int, programs: Path | None = None) -> None:
         return
     out.mkdir(parents=True, exist_ok=True)
     raw = in_turn(range(repetitions), lambda _: measure(programs or PROGRAMS))
-    row = {name: statistics.median(said[name] for said in raw) for name in raw[0]}
+    row = {name: statistics.median(sample[name] for sample in raw) for name in raw[0]}
     cells = [
         f"{row['calls']:,.0f}",
         f"{row['built_in_s']:.2f}",
@@ -44,37 +44,26 @@ def run(out: Path, repetitions: int, programs: Path | None = None) -> None:
         f"{row['call_ms']:.3f}",
         f"{row['node_ms']:.2f}",
     ]
-    publish(
-        out / "chaincode",
-        raw,
-        [row],
-        HEAD,
-        [cells],
-        [
-            Goal(
-                "the simulator's CPU for a call of a real chaincode [ms], at most",
-                row["call_ms"],
-                LIMIT,
-            )
-        ],
+    goal = Goal(
+        "the simulator's CPU for a call of a real chaincode [ms], at most", row["call_ms"], LIMIT
     )
+    publish(out / "chaincode", raw, [row], HEAD, [cells], [goal])
 
 
 def measure(programs: Path) -> dict[str, float]:
     """Runs the load once with each chaincode. @throws BenchError if their transactions differ"""
-    with tempfile.TemporaryDirectory(
-        prefix="iot-ledger-"
-    ) as built_in, tempfile.TemporaryDirectory() as real:
-        first = ask_scenario(programs, SCENARIO, built_in, {"fabric.chaincode": "key-value"})[
-            "cpu_s"
-        ]
+    with (
+        tempfile.TemporaryDirectory(prefix="iot-ledger-") as built_in,
+        tempfile.TemporaryDirectory() as real,
+    ):
+        settings = {"fabric.chaincode": "key-value"}
+        first = ask_scenario(programs, SCENARIO, built_in, settings)["cpu_s"]
         second = ask_scenario(programs, SCENARIO, real, {})["cpu_s"]
-        if (
-            Path(built_in, "transactions.csv").read_bytes()
-            != Path(real, "transactions.csv").read_bytes()
-        ):
+        expected = Path(built_in, "transactions.csv").read_bytes()
+        if Path(real, "transactions.csv").read_bytes() != expected:
             raise BenchError(
-                "the built-in chaincode and the one in JavaScript have written different transactions"
+                "the built-in chaincode and the one in JavaScript have written different "
+                "transactions"
             )
         (function,) = json.loads(Path(real, "logs", "functions.json").read_bytes())
     return {

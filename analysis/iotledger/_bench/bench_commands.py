@@ -1,8 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""`bench commands`: what whole commands cost, compared with a SimPy model and with another release.
-"""
+"""`bench commands`: what whole commands cost, compared with a SimPy model and another release."""
 
 from __future__ import annotations
 
@@ -10,6 +9,7 @@ import json
 import statistics
 import sys
 import tempfile
+from enum import Enum
 from functools import partial
 from pathlib import Path
 from typing import Any, Callable, Mapping, NamedTuple, Sequence
@@ -22,7 +22,15 @@ Costs = dict[str, float]
 ROOT = DRIVER.parent
 MB = 1e6
 SIMPY_MODEL = (ROOT / "bench" / "plant_in_simpy.py", "10000", "100")
-OWN, BASELINE, SIMPY, TWO_CORES = "iot-ledger", "baseline", "SimPy", "--cores 2"
+
+
+class Runner(Enum):
+    """The program that runs a scenario. The value names it in the cases of commands.json."""
+
+    CURRENT = "iot-ledger"
+    BASELINE = "baseline"
+    SIMPY = "SimPy"
+    TWO_CORES = "--cores 2"
 
 
 class Row(NamedTuple):
@@ -32,8 +40,8 @@ class Row(NamedTuple):
     scenario: str  # a file below the project's folder, or the name of one that each release ships
     cost: str
     unit: str
-    here: str  # who runs it
-    reference: str
+    here: Runner
+    reference: Runner
     limit: float  # of the ratio. Those of rows with a baseline are meant for commit b5a53e74.
 
 
@@ -43,42 +51,67 @@ ROWS = (
         "bench/plant.yaml",
         "cpu_s",
         "s",
-        OWN,
-        SIMPY,
+        Runner.CURRENT,
+        Runner.SIMPY,
         0.15,
     ),
-    Row("a day of 1,000 sensors: CPU", "bench/day.yaml", "cpu_s", "s", OWN, BASELINE, 0.33),
     Row(
-        "a day of 1,000 sensors: disk space", "bench/day.yaml", "disk_mb", "MB", OWN, BASELINE, 0.5
+        "a day of 1,000 sensors: CPU",
+        "bench/day.yaml",
+        "cpu_s",
+        "s",
+        Runner.CURRENT,
+        Runner.BASELINE,
+        0.33,
+    ),
+    Row(
+        "a day of 1,000 sensors: disk space",
+        "bench/day.yaml",
+        "disk_mb",
+        "MB",
+        Runner.CURRENT,
+        Runner.BASELINE,
+        0.5,
     ),
     Row(
         "an idle ledger for two hours: CPU",
         "bench/idle-ledger.yaml",
         "cpu_s",
         "s",
-        OWN,
-        BASELINE,
+        Runner.CURRENT,
+        Runner.BASELINE,
         0.4,
     ),
     Row(
-        "quickstart: CPU outside the simulation", "quickstart", "outside_s", "s", OWN, BASELINE, 0.5
+        "quickstart: CPU outside the simulation",
+        "quickstart",
+        "outside_s",
+        "s",
+        Runner.CURRENT,
+        Runner.BASELINE,
+        0.5,
     ),
     Row(
         "20,000 sensors: wall time with --cores 2, compared with a run without it",
         "bench/cores.yaml",
         "wall_s",
         "s",
-        TWO_CORES,
-        OWN,
+        Runner.TWO_CORES,
+        Runner.CURRENT,
         1 / 1.5,
     ),
 )
 HEAD = ("", "iot-ledger", "reference", "ratio")
-METHOD = """\
-- A whole command is `./iot-ledger run SCENARIO` with its summary and report, measured from outside with all its
-  processes. The scenarios are plant.yaml, day.yaml, idle-ledger.yaml and cores.yaml in bench/, and quickstart.
-- The SimPy model is bench/plant_in_simpy.py: two link delays, a broker's core and a row per reading, with no protocol.
-- Where a row names no other reference, the reference is the release in the folder that --baseline names."""
+METHOD = (
+    "- A whole command is `./iot-ledger run SCENARIO` with its summary and report, "
+    "measured from outside with all its\n"
+    "  processes. The scenarios are plant.yaml, day.yaml, idle-ledger.yaml and cores.yaml "
+    "in bench/, and quickstart.\n"
+    "- The SimPy model is bench/plant_in_simpy.py: two link delays, a broker's core and a row "
+    "per reading, with no protocol.\n"
+    "- Where a row names no other reference, the reference is the release in the folder that "
+    "--baseline names."
+)
 
 
 def run(out: Path, repetitions: int, baseline: Path | None = None) -> None:
@@ -90,46 +123,49 @@ def run(out: Path, repetitions: int, baseline: Path | None = None) -> None:
     warm_up(baseline)
     raw = in_turn(turns(baseline) * repetitions, lambda measure: measure())
     figures = summarize(raw)
-    publish(
-        out / "commands",
-        raw,
-        figures,
-        HEAD,
-        cells(figures),
-        goals(figures),
-        f"Method\n{METHOD}\n- The programs alternate. A figure is the median of {repetitions}; a ratio is the "
-        "median of the individual ratios.",
+    notes = (
+        f"Method\n{METHOD}\n- The programs alternate. A figure is the median of {repetitions}; "
+        "a ratio is the median of the individual ratios."
     )
+    publish(out / "commands", raw, figures, HEAD, cells(figures), goals(figures), notes)
 
 
 def warm_up(baseline: Path | None) -> None:
     """Has each release build what it needs, and fill its caches. @throws BenchError"""
-    for who in (OWN, BASELINE) if baseline else (OWN,):
+    runners = [Runner.CURRENT]
+    if baseline:
+        runners.append(Runner.BASELINE)
+    for runner in runners:
         for scenario in ("quickstart", "fabric-quickstart"):
-            _measure(scenario, who, baseline)
+            _measure(scenario, runner, baseline)
 
 
 def turns(baseline: Path | None) -> list[Callable[[], dict[str, Any]]]:
     """The measurements of one repetition, in their order."""
-    cases = dict.fromkeys((row.scenario, who) for row in ROWS for who in (row.here, row.reference))
+    cases = []
+    for row in ROWS:
+        cases += [(row.scenario, row.here), (row.scenario, row.reference)]
     return [
-        partial(_measure, scenario, who, baseline)
-        for scenario, who in cases
-        if baseline or who != BASELINE
+        partial(_measure, scenario, runner, baseline)
+        for scenario, runner in dict.fromkeys(cases)
+        if baseline or runner is not Runner.BASELINE
     ]
 
 
-def _measure(scenario: str, who: str, baseline: Path | None) -> dict[str, Any]:
-    case = {"case": f"{scenario}, {who}"}
-    if who == SIMPY:
+def _case_name(scenario: str, runner: Runner) -> str:
+    return f"{scenario}, {runner.value}"
+
+
+def _measure(scenario: str, runner: Runner, baseline: Path | None) -> dict[str, Any]:
+    case = {"case": _case_name(scenario, runner)}
+    if runner is Runner.SIMPY:
         return {**case, **time_command([sys.executable, *SIMPY_MODEL])}
-    driver = baseline / DRIVER.name if baseline and who == BASELINE else DRIVER
+    driver = baseline / DRIVER.name if baseline and runner is Runner.BASELINE else DRIVER
     source = ROOT / scenario if scenario.endswith(".yaml") else scenario
+    options = ["--cores", "2"] if runner is Runner.TWO_CORES else []
     with tempfile.TemporaryDirectory(prefix="iot-ledger-") as folder:
         out = Path(folder, "results")
-        costs = time_command(
-            [driver, "run", source, "--out", out, *(who.split() if who == TWO_CORES else ())]
-        )
+        costs = time_command([driver, "run", source, "--out", out, *options])
         simulating = json.loads((out / "manifest.json").read_text(encoding="utf-8"))["cpuSeconds"]
         return {
             **case,
@@ -140,13 +176,13 @@ def _measure(scenario: str, who: str, baseline: Path | None) -> dict[str, Any]:
 
 
 def summarize(raw: Sequence[Mapping[str, Any]]) -> list[Costs]:
-    """For each of ROWS the median `here`, and, if its reference was measured, `beside` and `ratio`.
-    """
+    """Return for each of ROWS the median `here`, and `beside` and `ratio` if they were measured."""
 
-    def each(row: Row, who: str) -> list[float]:
-        return [said[row.cost] for said in raw if said["case"] == f"{row.scenario}, {who}"]
+    def series(row: Row, runner: Runner) -> list[float]:
+        case = _case_name(row.scenario, runner)
+        return [sample[row.cost] for sample in raw if sample["case"] == case]
 
-    return [compare(each(row, row.here), each(row, row.reference)) for row in ROWS]
+    return [compare(series(row, row.here), series(row, row.reference)) for row in ROWS]
 
 
 def compare(here: Sequence[float], beside: Sequence[float]) -> Costs:
@@ -158,15 +194,15 @@ def compare(here: Sequence[float], beside: Sequence[float]) -> Costs:
     return {
         "here": statistics.median(here),
         "beside": statistics.median(beside),
-        "ratio": statistics.median(own / other for own, other in zip(here, beside)),
+        "ratio": statistics.median(value / reference for value, reference in zip(here, beside)),
     }
 
 
 def to_cells(text: str, both: Mapping[str, float], unit: str) -> list[str]:
     """A row of the table. @param both what `compare` returns"""
-    reference = (
-        [f"{both['beside']:.2f} {unit}", f"{both['ratio']:.3f}"] if "ratio" in both else ["", ""]
-    )
+    reference = ["", ""]
+    if "ratio" in both:
+        reference = [f"{both['beside']:.2f} {unit}", f"{both['ratio']:.3f}"]
     return [text, f"{both['here']:.2f} {unit}", *reference]
 
 

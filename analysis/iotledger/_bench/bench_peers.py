@@ -21,7 +21,7 @@ from .bench import BARE, OURS, ask_round
 from .bench_commands import HEAD, compare, to_cells
 from .bench_goals import PROGRAMS, BenchError, Goal, in_turn, publish
 
-Said = dict[str, Any]
+Sample = dict[str, Any]  # the values of one measurement
 
 MESSAGES = (OURS, "--packets=false")
 SIMGRID = (
@@ -39,7 +39,7 @@ class Turn(NamedTuple):
     """One measurement."""
 
     case: str
-    measure: Callable[[], Said]
+    measure: Callable[[], Sample]
     seconds: float  # how long it takes, roughly
 
 
@@ -73,15 +73,24 @@ LEDGER = "a ledger's transaction"
 TWO_CORES = "one run with --cores 2, compared with --cores 1"
 MILLION = "a million devices verify"
 
-METHOD = """Method
-- A round has 1 + 3N messages: the broker forwards a request to N devices, and each replies through the broker.
-  Rows are at message level unless they say otherwise. Only the rounds' CPU time counts, and no tables are written.
-- SimGrid has an actor and a link for each device, and uses the CM02 network model without cross traffic. Plain ns-3
-  has TCP sockets over the same links as iot-ledger. Neither models MQTT, the cost of cryptography or hosts.
-- The programs alternate. A figure is the median of {repetitions}; a ratio is the median of the individual ratios.
-- A transaction: the CPU time of bench/ledger-paper.yaml at message level, with setup, divided by its 2,000 writes.
-- Two cores: the wall time in the manifest of `run bench/cores.yaml`. One and two cores write the same tables.
-- A million devices: scenarios/million-devices.yaml, measured once."""
+METHOD = (
+    "Method\n"
+    "- A round has 1 + 3N messages: the broker forwards a request to N devices, "
+    "and each replies through the broker.\n"
+    "  Rows are at message level unless they say otherwise. "
+    "Only the rounds' CPU time counts, and no tables are written.\n"
+    "- SimGrid has an actor and a link for each device, "
+    "and uses the CM02 network model without cross traffic. Plain ns-3\n"
+    "  has TCP sockets over the same links as iot-ledger. "
+    "Neither models MQTT, the cost of cryptography or hosts.\n"
+    "- The programs alternate. A figure is the median of {repetitions}; "
+    "a ratio is the median of the individual ratios.\n"
+    "- A transaction: the CPU time of bench/ledger-paper.yaml at message level, with setup, "
+    "divided by its 2,000 writes.\n"
+    "- Two cores: the wall time in the manifest of `run bench/cores.yaml`. "
+    "One and two cores write the same tables.\n"
+    "- A million devices: scenarios/million-devices.yaml, measured once."
+)
 
 
 def run(
@@ -94,18 +103,12 @@ def run(
     out.mkdir(parents=True, exist_ok=True)
     raw = measure(programs or PROGRAMS, repetitions, baseline)
     figures = summarize(raw)
-    publish(
-        out / "peers",
-        raw,
-        [figures],
-        HEAD,
-        cells(figures),
-        goals(figures),
-        f"{METHOD.format(repetitions=repetitions)}\n{bench_commands.METHOD}\n\nVersions: {versions(raw[0])}",
-    )
+    method = METHOD.format(repetitions=repetitions)
+    notes = f"{method}\n{bench_commands.METHOD}\n\nVersions: {versions(raw[0])}"
+    publish(out / "peers", raw, [figures], HEAD, cells(figures), goals(figures), notes)
 
 
-def measure(programs: Path, repetitions: int, baseline: Path | None = None) -> list[Said]:
+def measure(programs: Path, repetitions: int, baseline: Path | None = None) -> list[Sample]:
     """Measures everything so many times in turn, and a million devices once.
 
     @return what each turn gave
@@ -115,8 +118,9 @@ def measure(programs: Path, repetitions: int, baseline: Path | None = None) -> l
         *(Turn(pair.name, partial(_measure_pair, programs, pair), pair.seconds) for pair in PAIRS),
         Turn(LEDGER, partial(bench_scale.measure_case, programs, bench_scale.MESSAGE_LEDGER), 2),
         Turn(TWO_CORES, _measure_cores, 15),
+        # The commands name their cases themselves.
         *(Turn("", command, 8) for command in bench_commands.turns(baseline)),
-    ]  # they name their cases
+    ]
     million = Turn(MILLION, partial(bench_scale.measure_case, programs, bench_scale.A_MILLION), 120)
     return in_turn(
         [*turns * repetitions, million],
@@ -125,11 +129,12 @@ def measure(programs: Path, repetitions: int, baseline: Path | None = None) -> l
     )
 
 
-def _measure_pair(programs: Path, pair: Pair) -> Said:
-    def ask(command: Sequence[str], rounds: int) -> Said:
+def _measure_pair(programs: Path, pair: Pair) -> Sample:
+    def ask(command: Sequence[str], rounds: int) -> Sample:
         return ask_round(programs / command[0], pair.devices, rounds, *command[1:])
 
-    ours, peer = ask(pair.ours, pair.rounds), ask(pair.peer, pair.peer_rounds)
+    ours = ask(pair.ours, pair.rounds)
+    peer = ask(pair.peer, pair.peer_rounds)
     return {
         "ours_us": 1e6 * ours["cpu_s"] / ours["messages"],
         "peer_us": 1e6 * peer["cpu_s"] / peer["messages"],
@@ -138,18 +143,20 @@ def _measure_pair(programs: Path, pair: Pair) -> Said:
     }
 
 
-def _measure_cores() -> Said:
+def _read_tables(folder: Path) -> dict[str, bytes]:
+    return {table.name: table.read_bytes() for table in folder.glob("*.csv")}
+
+
+def _measure_cores() -> Sample:
     """@throws BenchError if the number of cores changes a table"""
     runs = {"uncut_s": (), "one_s": ("--cores", "1"), "two_s": ("--cores", "2")}
     with tempfile.TemporaryDirectory(prefix="iot-ledger-") as folder:
         for name, arguments in runs.items():
             bench_scale.run_as_user(CORES, Path(folder, name), *arguments)
-        one, two = (
-            {table.name: table.read_bytes() for table in Path(folder, name).glob("*.csv")}
-            for name in ("one_s", "two_s")
-        )
-        for table in sorted(one.keys() | two.keys()):
-            if one.get(table) != two.get(table):
+        one_core = _read_tables(Path(folder, "one_s"))
+        two_cores = _read_tables(Path(folder, "two_s"))
+        for table in sorted(one_core.keys() | two_cores.keys()):
+            if one_core.get(table) != two_cores.get(table):
                 raise BenchError(f"{CORES}: {table} is not the same on one core and on two")
         return {name: manifest.load(Path(folder, name))["wallSeconds"] for name in runs}
 
@@ -157,20 +164,20 @@ def _measure_cores() -> Said:
 def summarize(raw: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
     """The medians of the figures, and of the ratios within each turn."""
 
-    def each(case: str, name: str) -> list[float]:
-        return [said[name] for said in raw if said["case"] == case]
+    def series(case: str, name: str) -> list[float]:
+        return [sample[name] for sample in raw if sample["case"] == case]
 
-    few, _, many, _ = (each(pair.name, "ours_us") for pair in PAIRS)
+    few, _, many, _ = (series(pair.name, "ours_us") for pair in PAIRS)
     return {
         "pairs_us": [
-            compare(each(pair.name, "ours_us"), each(pair.name, "peer_us")) for pair in PAIRS
+            compare(series(pair.name, "ours_us"), series(pair.name, "peer_us")) for pair in PAIRS
         ],
         "growth_us": compare(many, few),
-        "transaction_ms": 1e3 * statistics.median(each(LEDGER, "cpu_s")) / TRANSACTIONS,
-        "cores_s": compare(each(TWO_CORES, "two_s"), each(TWO_CORES, "one_s")),
-        "uncut_s": compare(each(TWO_CORES, "two_s"), each(TWO_CORES, "uncut_s")),
-        "million_s": each(MILLION, "cpu_s")[0],
-        "million_gb": each(MILLION, "rss_bytes")[0] / GB,
+        "transaction_ms": 1e3 * statistics.median(series(LEDGER, "cpu_s")) / TRANSACTIONS,
+        "cores_s": compare(series(TWO_CORES, "two_s"), series(TWO_CORES, "one_s")),
+        "uncut_s": compare(series(TWO_CORES, "two_s"), series(TWO_CORES, "uncut_s")),
+        "million_s": series(MILLION, "cpu_s")[0],
+        "million_gb": series(MILLION, "rss_bytes")[0] / GB,
         "commands": bench_commands.summarize(raw),
     }
 
@@ -220,11 +227,13 @@ def cells(figures: Mapping[str, Any]) -> list[list[str]]:
     ]
 
 
-def versions(said: Mapping[str, Any]) -> str:
-    """What was measured, and on which processor. @param said by a pair with SimGrid"""
-    own = manifest.versions("")
-    models = re.findall(
-        r"^model name\s*: (.+)$", Path("/proc/cpuinfo").read_text(encoding="utf-8"), re.MULTILINE
-    )
+def versions(sample: Mapping[str, Any]) -> str:
+    """Return a line with the versions and the processor. @param sample of a pair with SimGrid"""
+    installed = manifest.versions("")
+    cpuinfo = Path("/proc/cpuinfo").read_text(encoding="utf-8")
+    models = re.findall(r"^model name\s*: (.+)$", cpuinfo, re.MULTILINE)
     processor = f"{len(models)} × {models[0]}" if models else platform.machine()
-    return f"iot-ledger {own['iot-ledger']}, ns-{own.get('ns3', '3')}, {said['peer']}, {said['compiler']}, {processor}"
+    return (
+        f"iot-ledger {installed['iot-ledger']}, ns-{installed.get('ns3', '3')}, "
+        f"{sample['peer']}, {sample['compiler']}, {processor}"
+    )

@@ -37,16 +37,13 @@ def run(out: Path, repetitions: int, programs: Path | None = None) -> None:
         [*CASES] * repetitions,
         lambda case: {"case": case, **measure(programs or PROGRAMS, CASES[case])},
     )
-    rows: list[dict[str, Any]] = [
-        {
-            "case": case,
-            **{
-                name: statistics.median(said[name] for said in raw if said["case"] == case)
-                for name in ("messages", "cpp_s", "python_s", "ratio")
-            },
-        }
-        for case in CASES
-    ]
+    rows = []
+    for case in CASES:
+        samples = [sample for sample in raw if sample["case"] == case]
+        medians: dict[str, Any] = {"case": case}
+        for name in ("messages", "cpp_s", "python_s", "ratio"):
+            medians[name] = statistics.median(sample[name] for sample in samples)
+        rows.append(medians)
     cells = [
         [
             row["case"],
@@ -58,28 +55,23 @@ def run(out: Path, repetitions: int, programs: Path | None = None) -> None:
         ]
         for row in rows
     ]
-    publish(
-        out / "python",
-        raw,
-        rows,
-        HEAD,
-        cells,
-        [
-            Goal(
-                f"CPU of Python relative to C++, {row['case']}, at most",
-                row["ratio"],
-                LIMITS[row["case"]],
-            )
-            for row in rows
-        ],
-    )
+    goals = [
+        Goal(
+            f"CPU of Python relative to C++, {row['case']}, at most",
+            row["ratio"],
+            LIMITS[row["case"]],
+        )
+        for row in rows
+    ]
+    publish(out / "python", raw, rows, HEAD, cells, goals)
 
 
 def measure(programs: Path, changes: Mapping[str, Any]) -> dict[str, float]:
     """Runs the meters once in each language. @throws BenchError if their tables differ"""
-    with tempfile.TemporaryDirectory(
-        prefix="iot-ledger-"
-    ) as cpp, tempfile.TemporaryDirectory() as python:
+    with (
+        tempfile.TemporaryDirectory(prefix="iot-ledger-") as cpp,
+        tempfile.TemporaryDirectory() as python,
+    ):
         first = ask_scenario(programs, SCENARIO, cpp, {**changes, "devices.meter.program": "meter"})
         second = ask(
             Path(sys.executable), ["-P", "-m", __name__, python, json.dumps(changes)], ["cpu_s"]

@@ -21,20 +21,22 @@ def time_command(
     command: Sequence[str | Path], variables: Mapping[str, str] | None = None
 ) -> dict[str, float]:
     """Runs a command, with Python's bytecode cache enabled.
-    @param variables added to the environment
 
-    @return `cpu_s`, with that of all processes that it has waited for, and `wall_s` @throws
-        BenchError if it fails
+    @param variables added to the environment
+    @return `cpu_s`, with that of all processes that it has waited for, and `wall_s`
+    @throws BenchError if it fails
     """
     environment = {**os.environ, **(variables or {})}
     environment.pop("PYTHONDONTWRITEBYTECODE", None)
-    before, began = resource.getrusage(resource.RUSAGE_CHILDREN), time.monotonic()
+    before = resource.getrusage(resource.RUSAGE_CHILDREN)
+    began = time.monotonic()
     ended = subprocess.run(command, env=environment, capture_output=True, text=True)
-    wall, after = time.monotonic() - began, resource.getrusage(resource.RUSAGE_CHILDREN)
+    wall = time.monotonic() - began
+    after = resource.getrusage(resource.RUSAGE_CHILDREN)
     if ended.returncode:
-        raise BenchError(
-            f"{' '.join(map(str, command[:3]))} failed: {(ended.stderr.strip().splitlines() or [''])[-1]}"
-        )
+        lines = ended.stderr.strip().splitlines()
+        reason = lines[-1] if lines else ""
+        raise BenchError(f"{' '.join(map(str, command[:3]))} failed: {reason}")
     return {
         "cpu_s": after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime,
         "wall_s": wall,
@@ -42,8 +44,6 @@ def time_command(
 
 
 def disk_space(folder: Path) -> int:
-    """The space that the files in a folder take [B]. As for `du`, a file with two names counts
-    once.
-    """
+    """Return the space of a folder's files [B]. As for `du`, a file with two names counts once."""
     files = (path.lstat() for path in folder.rglob("*") if path.is_file())
     return BLOCK * sum({file.st_ino: file.st_blocks for file in files}.values())

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What a program hears back from the simulation. Each answer that has `ok` is true if that is."""
+"""The results that a program gets from the simulation. A result is truthy if its `ok` is true."""
 
 from __future__ import annotations
 
@@ -18,7 +18,9 @@ class Ack(NamedTuple):
     """The outcome of `Node.publish`. It is truthy if the outcome is ok."""
 
     outcome: str
-    """ok (the broker acknowledged the message; at QoS 0, the connection accepted it), refused, lost or timeout."""
+    """ok (the broker acknowledged the message; at QoS 0, the connection accepted it), refused, lost
+    or timeout.
+    """
     latency: float
     """Time from the call of `publish` until the outcome was known [s]."""
 
@@ -42,7 +44,9 @@ class Message(NamedTuple):
     qos: int = 0
     retain: bool = False
     sender: str = ""
-    """Name of the node that sent the data with `send`. Empty for MQTT messages, which do not name their publisher."""
+    """Name of the node that sent the data with `send`. Empty for MQTT messages, which do not name
+    their publisher.
+    """
 
     @property
     def text(self) -> str:
@@ -60,7 +64,9 @@ class Verdict(NamedTuple):
     """
 
     outcome: str
-    """ok, mismatch, timeout (an answer is missing) or undeliverable (the device has no such key)."""
+    """ok, mismatch, timeout (an answer is missing) or undeliverable (the device has no such
+    key).
+    """
     replies: int = 0
     """Number of answers received."""
     errors: tuple[str, ...] = ()
@@ -82,7 +88,7 @@ class Verdict(NamedTuple):
 def make_verdict(
     outcome: int, replies: int, errors: list[int], missing: list[int], finding: str
 ) -> Verdict:
-    """A verdict of what the simulator says."""
+    """Return the Verdict for the outcome number and the device numbers that the simulator gives."""
     return Verdict(
         VERDICTS[outcome],
         replies,

@@ -16,7 +16,11 @@ from .values import to_bytes, to_line, to_text
 T = TypeVar("T")
 LAST = "\U0010ffff"  # sorts after all other characters
 SEPARATOR = "\0"  # begins a composite key, and ends each of its parts
-OK, ERROR_THRESHOLD, ERROR = 200, 400, 500  # statuses of a chaincode's response
+
+# The statuses of a chaincode's response.
+OK = 200
+ERROR_THRESHOLD = 400
+ERROR = 500
 
 Query = str | Mapping[str, Any]
 Items = Generator[tuple[str, str], None, None]
@@ -81,7 +85,9 @@ class Page(NamedTuple):
     items: list[tuple[str, str]]
     """The keys and their values."""
     bookmark: str
-    """Pass this to `State.page` to get the next page. Stop when it is empty, or when a page is not full."""
+    """Pass this to `State.page` to get the next page. Stop when it is empty, or when a page is not
+    full.
+    """
 
 
 class _Keys:
@@ -141,7 +147,8 @@ class _Keys:
         as a prefix:
 
             state[state.composite_key("colour", "red", name)] = "1"
-            names = [state.split_key(key)[-1] for key, _ in state.items(state.composite_key("colour", "red"))]
+            red = state.items(state.composite_key("colour", "red"))
+            names = [state.split_key(key)[-1] for key, _ in red]
 
         This is Fabric's GetStateByPartialCompositeKey. If the prefix ends in the middle of a
         composite key's attribute, the transaction's read set covers all keys that match the
@@ -170,9 +177,8 @@ class _Keys:
         the query. The query is not repeated at validation, so a change of its results does not
         invalidate the transaction.
         """
-        return list(
-            self._fetch(self._stub.query(self._collection, _rich(query, options), 0, "")[0])
-        )
+        index, _ = self._stub.query(self._collection, _rich(query, options), 0, "")
+        return list(self._fetch(index))
 
     def policy(self, key: str) -> str | None:
         """Returns the endorsement policy of a key, such as `AND('Org1MSP.peer')`, or None if it has
@@ -189,7 +195,8 @@ class _Keys:
         """
         if not isinstance(policy, str) or (policy and "(" not in policy):
             names = [policy] if isinstance(policy, str) else sorted(set(policy or ()))
-            policy = "AND(" + ", ".join(f"'{name}.peer'" for name in names) + ")" if names else ""
+            peers = ", ".join(f"'{name}.peer'" for name in names)
+            policy = f"AND({peers})" if names else ""
         self._stub.set_policy(self._collection, _key(key), policy)
 
     def _open(
@@ -201,22 +208,22 @@ class _Keys:
             raise ValueError("expected either a prefix, or a start and an end")
         parts = prefix.split(SEPARATOR)
         if not parts[0] and len(parts) >= 3:
-            if (
-                size and parts[-1]
-            ):  # the range is that of the whole attributes, but a bookmark is where a page begins
+            # The range is that of the complete attributes, but a page begins at its bookmark.
+            if size and parts[-1]:
                 bookmark = bookmark or prefix
             return self._stub.composite_range(
                 self._collection, parts[1], parts[2:-1], size, bookmark
             )
-        return self._stub.range(
-            self._collection, prefix or start, prefix + LAST if prefix else end, size, bookmark
-        )
+        if prefix:
+            start, end = prefix, prefix + LAST
+        return self._stub.range(self._collection, start, end, size, bookmark)
 
     def _fetch(self, index: int, prefix: str = "") -> Items:
         try:
-            while found := self._stub.next(index):
-                if (key := to_text(found[0])).startswith(prefix):
-                    yield key, to_text(found[1])
+            while entry := self._stub.next(index):
+                key = to_text(entry[0])
+                if key.startswith(prefix):
+                    yield key, to_text(entry[1])
         finally:
             self._stub.close(index)
 
@@ -309,10 +316,9 @@ class State(_Keys):
             f"{chaincode}/{channel}" if channel else chaincode,
             [to_bytes(part) for part in (function, *arguments)],
         )
-        # The peer's own errors come as the payload.
-        return ChaincodeResponse(
-            status, payload, to_text(message or (payload if status >= ERROR_THRESHOLD else b""))
-        )
+        if not message and status >= ERROR_THRESHOLD:
+            message = payload  # the peer's own errors come as the payload
+        return ChaincodeResponse(status, payload, to_text(message))
 
     def start_write_batch(self) -> None:
         """Buffers subsequent writes, to send them to the peer in one batch instead of one by one
@@ -402,18 +408,21 @@ class State(_Keys):
 
 
 def _rich(query: Query, options: Mapping[str, Any]) -> str:
-    """The JSON of a CouchDB query. A string that is not a JSON object is left for the peer to
-    refuse.
+    """Return the JSON of a CouchDB query.
+
+    A string that is not a JSON object is left for the peer to refuse.
     """
     try:
-        found = json.loads(query) if isinstance(query, str) else dict(query)
+        parsed = json.loads(query) if isinstance(query, str) else dict(query)
     except ValueError:
-        found = None
-    if not isinstance(found, dict) or (
-        isinstance(query, str) and "selector" in found and not options
-    ):
+        parsed = None
+    if not isinstance(parsed, dict):
         return str(query)
-    return to_text(to_bytes({**(found if "selector" in found else {"selector": found}), **options}))
+    if "selector" not in parsed:
+        parsed = {"selector": parsed}
+    elif isinstance(query, str) and not options:
+        return str(query)
+    return to_text(to_bytes({**parsed, **options}))
 
 
 def _key(key: Any) -> str:
@@ -425,8 +434,9 @@ def _key(key: Any) -> str:
 def invoke(
     find: Callable[[str], Callable[..., Any] | None], stub: _core.Stub, arguments: list[str]
 ) -> tuple[int, str, bytes]:
-    """Calls a function of a chaincode. A caller's mistake is an answer, as with Fabric's contract
-    API.
+    """Call a function of a chaincode.
+
+    A caller's mistake gives an error response, as with Fabric's contract API.
 
     @param find returns the function of a name
     @param arguments the name first
@@ -439,7 +449,8 @@ def invoke(
     try:
         result = function(State(stub), *values)
     except Refused as refusal:
-        return refusal.status if refusal.status >= ERROR_THRESHOLD else ERROR, to_line(refusal), b""
+        status = refusal.status if refusal.status >= ERROR_THRESHOLD else ERROR
+        return status, to_line(refusal), b""
     except _core.ChaincodeError as refusal:
         return ERROR, to_line(refusal), b""
     except TypeError as error:

@@ -37,9 +37,8 @@ def listen(
     """Connects a callback to a source. @throws ValueError if no node has it"""
     sources = trace_sources()
     if source not in sources:
-        hint = "".join(
-            f" (did you mean {near!r}?)" for near in difflib.get_close_matches(source, sources, 1)
-        )
+        matches = difflib.get_close_matches(source, sources, 1)
+        hint = f" (did you mean {matches[0]!r}?)" if matches else ""
         raise ValueError(f"expected one of iotledger.trace_sources(), got {source!r}{hint}")
     if not callable(callback) or inspect.iscoroutinefunction(callback):
         raise TypeError(f"{source}: expected a plain function as callback, got {callback!r}")
@@ -54,5 +53,6 @@ def listen(
     globs = [nodes] if isinstance(nodes, str) else list(nodes)
     if not stage.run.listen(source, globs, tell):
         raise ValueError(
-            f"{source}: expected nodes that have this trace source, got none among {', '.join(globs)}"
+            f"{source}: expected nodes that have this trace source, "
+            f"got none among {', '.join(globs)}"
         )

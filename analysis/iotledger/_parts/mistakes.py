@@ -1,9 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Recognises common mistakes with coroutines in simulated time, and words an error that says how to
-fix each.
-"""
+"""Recognizes common mistakes with coroutines in simulated time, and says how to fix them."""
 
 from __future__ import annotations
 
@@ -28,8 +26,8 @@ from .._base.blame import OURS, PACKAGE
 STANDARD_LIBRARY = os.path.join(os.path.dirname(os.__file__), "")
 ASYNCIO = os.path.join(STANDARD_LIBRARY, "asyncio", "")
 NO_ASYNCIO = (
-    "expected to await a method of the node; asyncio does not run in simulated time: use node.sleep to wait, "
-    "node.spawn for a task, node.queue and node.first between tasks, "
+    "expected to await a method of the node; asyncio does not run in simulated time: "
+    "use node.sleep to wait, node.spawn for a task, node.queue and node.first between tasks, "
     "and node.receive(timeout) for messages"
 )
 # What these call is no part of the simulated world: a trace callback, or a module that is being
@@ -39,9 +37,8 @@ OUTSIDE = tuple(
 )
 
 _real_sleep = time.sleep
-_simulating = (
-    threading.local()
-)  # `fail`: what ends this thread's run, while its parts may be called
+# Its attribute `fail` is the function that ends this thread's run, while plug-ins may be called.
+_simulating = threading.local()
 
 
 def is_discarding(frame: FrameType) -> bool:
@@ -50,22 +47,16 @@ def is_discarding(frame: FrameType) -> bool:
 
 
 def raised_in(frame: FrameType, error: BaseException) -> BaseException:
-    """Gives an error the traceback of the user's line that has led to a frame, without raising it
-    there.
-    """
+    """Return the error, unraised, with a traceback to the user's line that led to a frame."""
     frame = _users_frame(frame)
     return error.with_traceback(TracebackType(None, frame, frame.f_lasti, frame.f_lineno))
 
 
 def _users_frame(frame: FrameType) -> FrameType:
-    return next(
-        (
-            own
-            for own, _ in traceback.walk_stack(frame)
-            if not own.f_code.co_filename.startswith(OURS)
-        ),
-        frame,
-    )
+    for caller, _ in traceback.walk_stack(frame):
+        if not caller.f_code.co_filename.startswith(OURS):
+            return caller
+    return frame
 
 
 def missing_await(frame: FrameType, call: str) -> BaseException:
@@ -85,8 +76,9 @@ def not_async(program: Any, returned: object) -> TypeError:
 
 
 def check_form(function: Any, may_await: bool, may_yield: bool) -> None:
-    """Raises TypeError, in words that follow "expected", for a generator or a coroutine that would
-    never be run.
+    """Raise TypeError for a generator or a coroutine that would never be run.
+
+    The message is worded to follow "expected".
     """
     name, place = _definition(function)
     yields = inspect.isgeneratorfunction(function) or inspect.isasyncgenfunction(function)
@@ -96,9 +88,8 @@ def check_form(function: Any, may_await: bool, may_yield: bool) -> None:
         raise TypeError(
             f"a function that returns its result (no 'yield'): {place}{name} is a generator"
         )
-    if not may_await and (
-        inspect.iscoroutinefunction(function) or inspect.isasyncgenfunction(function)
-    ):
+    is_async = inspect.iscoroutinefunction(function) or inspect.isasyncgenfunction(function)
+    if is_async and not may_await:
         raise TypeError(
             f"a plain 'def' (this kind of plug-in cannot await): {place}{name} is 'async def'"
         )
@@ -109,15 +100,18 @@ def _definition(function: Any) -> tuple[str, str]:
     while isinstance(function, partial):
         function = function.func
     code = getattr(function, "__code__", None)
-    return (code.co_name, f"{code.co_filename}:{code.co_firstlineno}: ") if code else ("run", "")
+    if not code:
+        return "run", ""
+    return code.co_name, f"{code.co_filename}:{code.co_firstlineno}: "
 
 
 def check_truth_test(frame: FrameType, makers: Iterable[type]) -> None:
-    """Somebody asks whether a Future is true. @throws TypeError if it comes straight from a method
-    of @p makers
+    """Report that a frame tests whether a Future is true.
 
-    Any other gets a warning only, as the program may just ask whether a variable or an entry is
-    None.
+    A Future that does not come straight from a call gets only a warning, as the program may just
+    ask whether a variable or an entry is None.
+
+    @throws TypeError if it comes straight from a method of @p makers
     """
     if frame.f_code.co_filename.startswith(OURS):
         return
@@ -132,9 +126,7 @@ def check_truth_test(frame: FrameType, makers: Iterable[type]) -> None:
 
 @lru_cache(maxsize=256)
 def _called_method(code: CodeType, offset: int) -> str:
-    """The name of the method whose result the instruction at an offset takes; empty if it takes
-    something else.
-    """
+    """Return the name of the method whose result the instruction at an offset takes, if any."""
     *earlier, call = [step for step in dis.get_instructions(code) if step.offset < offset]
 
     def start(step: dis.Instruction) -> object:
@@ -150,31 +142,31 @@ def _called_method(code: CodeType, offset: int) -> str:
 
 def warn_of_loop(frame: FrameType, calls: int) -> None:
     """Names the user's line that has made many calls at one simulated time."""
-    own = _users_frame(frame)
+    caller = _users_frame(frame)
     text = (
-        f"{calls:,} calls so far at one simulated time; an endless loop needs 'await' with something that takes "
-        "time, such as 'await node.sleep(1)'"
+        f"{calls:,} calls so far at one simulated time; an endless loop needs 'await' with "
+        "something that takes time, such as 'await node.sleep(1)'"
     )
     warnings.warn_explicit(
         text,
         RuntimeWarning,
-        own.f_code.co_filename,
-        own.f_lineno,
-        registry=own.f_globals.setdefault("__warningregistry__", {}),
+        caller.f_code.co_filename,
+        caller.f_lineno,
+        registry=caller.f_globals.setdefault("__warningregistry__", {}),
     )
 
 
 def explained(error: BaseException) -> BaseException:
-    """An exception of the user's code, with the fix if it comes of asyncio or of a future that was
-    not awaited.
-    """
+    """Return a user's exception, with advice if asyncio or a missing `await` has caused it."""
     if isinstance(error, AttributeError) and isinstance(error.obj, _core.Future):
         error.args = (
-            f"'await' is missing: a Future has no attribute {error.name!r}, but its result may have",
+            f"'await' is missing: a Future has no attribute {error.name!r}, "
+            "but its result may have",
         )
     elif isinstance(error, (RuntimeError, AttributeError, TypeError, ValueError)):
         files = [frame.f_code.co_filename for frame, _ in traceback.walk_tb(error.__traceback__)]
-        if files and files[-1].startswith(ASYNCIO) or error.args == ("no running event loop",):
+        is_from_asyncio = files and files[-1].startswith(ASYNCIO)
+        if is_from_asyncio or error.args == ("no running event loop",):
             return TypeError(NO_ASYNCIO).with_traceback(_before_asyncio(error.__traceback__))
     return error
 
@@ -193,16 +185,16 @@ def watched(parts: Iterable[Any], fail: Callable[[BaseException], None]) -> Iter
     for either.
 
     Args:
-        parts: Functions, classes or objects, whose modules may have run `from time import sleep` already.
+        parts: Functions, classes or objects, whose modules may have run `from time import sleep`
+            already.
         fail: Ends the run with an error that cannot be raised.
     """
-    modules = {id(own): own for own in (vars(time), *_globals_of(parts))}
-    names = [
-        (own, name)
-        for own in modules.values()
-        for name, value in list(own.items())
-        if value is _real_sleep
-    ]
+    namespaces = {id(namespace): namespace for namespace in (vars(time), *_globals_of(parts))}
+    bindings = []  # where `time.sleep` is bound to a name
+    for namespace in namespaces.values():
+        for name, value in list(namespace.items()):
+            if value is _real_sleep:
+                bindings.append((namespace, name))
     warn = vars(warnings)["_warn_unawaited_coroutine"]  # the interpreter calls it by this name
 
     def drop(coroutine: Any) -> None:
@@ -215,27 +207,33 @@ def watched(parts: Iterable[Any], fail: Callable[[BaseException], None]) -> Iter
     try:
         _simulating.fail = fail
         vars(warnings)["_warn_unawaited_coroutine"] = drop
-        for own, name in names:
-            own[name] = staticmethod(_sleep)  # like a built-in, no method if a class keeps it
+        for namespace, name in bindings:
+            # Like a built-in, it must not become a method if a class keeps it.
+            namespace[name] = staticmethod(_sleep)
         yield
     finally:
         _simulating.fail = None
         vars(warnings)["_warn_unawaited_coroutine"] = warn
-        for own, name in names:
-            own[name] = _real_sleep
+        for namespace, name in bindings:
+            namespace[name] = _real_sleep
+
+
+def members_of(part: Any) -> list[Any]:
+    """Return a plug-in's function, or the members of its class."""
+    while isinstance(part, partial):
+        part = part.func
+    if inspect.isroutine(part):
+        return [part]
+    owner = part if inspect.isclass(part) else type(part)
+    return list(vars(owner).values())
 
 
 def _globals_of(parts: Iterable[Any]) -> Iterator[dict[str, Any]]:
     for part in parts:
-        while isinstance(part, partial):
-            part = part.func
-        members = (
-            [part]
-            if inspect.isroutine(part)
-            else vars(part if inspect.isclass(part) else type(part)).values()
-        )
-        functions = (member.__func__ if inspect.ismethod(member) else member for member in members)
-        yield from (function.__globals__ for function in functions if inspect.isfunction(function))
+        for member in members_of(part):
+            function = member.__func__ if inspect.ismethod(member) else member
+            if inspect.isfunction(function):
+                yield function.__globals__
 
 
 def _sleep(seconds: float, /) -> None:
@@ -252,15 +250,13 @@ def _sleep(seconds: float, /) -> None:
 
 def _is_of_part(frame: FrameType) -> bool:
     """Whether a frame runs the user's own code for a node of this thread's run."""
-    path = frame.f_code.co_filename
-    if (
-        not getattr(_simulating, "fail", None)
-        or path.startswith((STANDARD_LIBRARY, *OURS))
-        or "-packages/" in path
-    ):
+    if not getattr(_simulating, "fail", None):
         return False
-    callers = (caller.f_code.co_filename for caller, _ in traceback.walk_stack(frame))
-    return (
-        next((file for file in callers if file.startswith(PACKAGE + os.sep)), OUTSIDE[0])
-        not in OUTSIDE
-    )
+    path = frame.f_code.co_filename
+    if path.startswith((STANDARD_LIBRARY, *OURS)) or "-packages/" in path:
+        return False
+    for caller, _ in traceback.walk_stack(frame):
+        file = caller.f_code.co_filename
+        if file.startswith(PACKAGE + os.sep):
+            return file not in OUTSIDE
+    return False

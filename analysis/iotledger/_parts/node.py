@@ -58,9 +58,8 @@ class Node(Participant):
         self._connection: Future[None] | None = None
         self._loss: Future[str] | None = None
         self._attempts: tuple[Future[bool], ...] = ()  # of `connect`
-        self._waking: Future[
-            None
-        ] | None = None  # from the call of `deep_sleep` until the board has booted
+        # It is set from the call of `deep_sleep` until the board has booted.
+        self._waking: Future[None] | None = None
 
     @property
     def is_connected(self) -> bool:
@@ -140,11 +139,11 @@ class Node(Participant):
                 future._give_back = partial(self._deliver, message, place)
                 future._finish(message)
                 return future
-        if (
-            len(self._receivers).bit_count() == 1
-        ):  # only at powers of two, so that many do not take quadratic time
+        # Clean up only at powers of two, so that many receivers do not take quadratic time.
+        if len(self._receivers).bit_count() == 1:
             self._receivers = [other for other in self._receivers if not other.done]
-        if (is_step := time is not None and time < 1e-9) or self._receivers:
+        is_step = time is not None and time < 1e-9
+        if is_step or self._receivers:
             self._count_instant(is_step)
         self._receivers.append(future)
         if time is not None:
@@ -199,7 +198,8 @@ class Node(Participant):
         return future
 
     def queue(self, maxsize: int = 0) -> Queue[Any]:
-        """Creates a queue between this device's tasks, with room for `maxsize` items (0: no limit).
+        """Creates a queue between this device's tasks, with room for `maxsize` items (0: no
+        limit).
         """
         return Queue(self, maxsize)
 
@@ -227,7 +227,8 @@ class Node(Participant):
         return future
 
     def lost(self) -> Future[str]:
-        """Waits until the device next loses its connection to the broker. The result is the reason.
+        """Waits until the device next loses its connection to the broker. The result is the
+        reason.
         """
         self._count_instant()
         self._loss = self._loss or Future()
@@ -331,24 +332,21 @@ class Node(Participant):
         def take(ok: bool, code: str, value: bytes, *others: Any) -> None:
             future._finish(Transaction(ok, code, to_text(value), *others))
 
+        if type(endorsers) is str:
+            endorsers = [endorsers]
+        transient = transient or {}
         self._device.invoke(
             [to_bytes(part) for part in (_text(function, "function"), *arguments)],
             is_read_only,
-            {
-                _text(name, "transient"): to_bytes(value)
-                for name, value in (transient or {}).items()
-            },
-            [
-                _text(own, "endorsers")
-                for own in ([endorsers] if type(endorsers) is str else endorsers)
-            ],
+            {_text(name, "transient"): to_bytes(value) for name, value in transient.items()},
+            [_text(endorser, "endorsers") for endorser in endorsers],
             _text(chaincode, "chaincode"),
             take,
         )
         return future
 
     def _deliver(self, message: Message, place: int | None = None) -> None:
-        """Hands a message to who waits for it, or keeps it.
+        """Pass a message to a task that waits for it, or keep it in the inbox.
 
         @param place in the inbox; None: last
         """
@@ -367,9 +365,7 @@ class Node(Participant):
             task._pause()
 
     def _wake(self) -> None:
-        """Goes on with the tasks whose waits have ended in the sleep, and then with those that
-        await its end.
-        """
+        """Resume the tasks whose waits ended during the sleep, then those that await its end."""
         future, self._waking = self._waking, None
         tasks = list(self._tasks)
         for task in tasks:
@@ -400,14 +396,13 @@ def _fits(topic_filter: str | None, message: Message) -> bool:
     if wanted[-1] == "#":
         wanted.pop()
         levels = levels[: len(wanted)]
-    return len(wanted) == len(levels) and all(
-        want in ("+", level) for want, level in zip(wanted, levels)
-    )
+    if len(wanted) != len(levels):
+        return False
+    return all(want in ("+", level) for want, level in zip(wanted, levels))
 
 
 class Firmware:
-    """Runs a program on a node. The simulator calls these methods, as those of its DeviceProgram.
-    """
+    """Runs a program on a node. The simulator calls it as a DeviceProgram."""
 
     def __init__(self, node: Node, make: Callable[[], Callable[[Node], Coroutine[Any, Any, Any]]]):
         """@param make returns the program, anew for each start"""
@@ -416,7 +411,7 @@ class Firmware:
         self.starts = 0
 
     def start(self) -> None:
-        """Begins the program."""
+        """Start the program."""
         node = self.node
         node.restarts = self.starts
         self.starts += 1
@@ -432,22 +427,26 @@ class Firmware:
             task._step()
 
     def stop(self, has_crashed: bool) -> None:
-        """Ends it."""
+        """Stop the program's tasks, and discard what they were waiting for."""
         node = self.node
         node._stop(Crashed if has_crashed else GeneratorExit)
-        node._inbox, node._receivers, node._connection, node._loss = None, [], None, None
-        node._attempts, node._waking = (), None
+        node._inbox = None
+        node._receivers = []
+        node._connection = None
+        node._loss = None
+        node._attempts = ()
+        node._waking = None
 
     def take_message(self, topic: str, payload: bytes, qos: int, retain: bool) -> None:
-        """Hands a message to who waits for it."""
+        """Deliver an MQTT message to the program."""
         self.node._deliver(Message(topic, payload, self.node.now, qos, retain))
 
     def take_data(self, sender: str, payload: bytes) -> None:
-        """Does the same with data that was encrypted for the node."""
+        """Deliver data that was encrypted for the node to the program."""
         self.node._deliver(Message("", payload, self.node.now, sender=sender))
 
     def take_connection(self) -> None:
-        """Wakes who waits for a connection."""
+        """Resume the tasks that wait for a connection."""
         node = self.node
         future, node._connection = node._connection, None
         attempts, node._attempts = node._attempts, ()
@@ -457,7 +456,7 @@ class Firmware:
             attempt._finish(True)
 
     def take_loss(self, why: str) -> None:
-        """Wakes who waits for its loss."""
+        """Resume the tasks that wait for the loss of the connection."""
         future, self.node._loss = self.node._loss, None
         if future:
             future._finish(why)

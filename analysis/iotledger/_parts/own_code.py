@@ -13,12 +13,10 @@ from __future__ import annotations
 import contextlib
 import hashlib
 import importlib
-import inspect
 import linecache
 import os
 import sys
 import threading
-from functools import partial
 from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
 from pathlib import Path
 from types import CodeType, ModuleType
@@ -27,6 +25,7 @@ from typing import Any, Iterator, Mapping, NamedTuple, Sequence
 from .. import _core
 from .._base.blame import blame
 from .._store.modules import FOLDER, is_users, locate, name_of
+from .mistakes import members_of
 from .parts import Recipe
 from .script_objects import Objects
 
@@ -44,7 +43,7 @@ class Use(NamedTuple):
 
 
 def uses_of(scenario: _core.Scenario) -> list[Use]:
-    """Those of a scenario without a sweep."""
+    """Return the places where a scenario without a sweep names a plug-in."""
     return [Use(*row) for row in scenario.own_parts]
 
 
@@ -72,36 +71,35 @@ class OwnCode:
         self._files = {
             use.name: locate(use.name) for use in uses if use.name and use.name not in objects
         }
-        self._roots = list(
-            dict.fromkeys(str(found.root) for found in self._files.values() if found)
-        )
+        located = {name: file for name, file in self._files.items() if file}
+        self._roots = list(dict.fromkeys(str(file.root) for file in located.values()))
         # The current folder does not come first in `sys.path` merely because a named module was
         # found there.
-        self._first = list(
-            dict.fromkeys(
-                str(found.root)
-                for name, found in self._files.items()
-                if found and (found.root != Path.cwd() or locate(name, sys.path))
-            )
-        )
-        self._tops = {
-            found.module.partition(".")[0]: [str(found.root)]
-            for found in self._files.values()
-            if found
-        }
+        first = [
+            str(file.root)
+            for name, file in located.items()
+            if file.root != Path.cwd() or locate(name, sys.path)
+        ]
+        self._first = list(dict.fromkeys(first))
+        self._tops = {file.module.partition(".")[0]: [str(file.root)] for file in located.values()}
         self._modules: dict[str, ModuleType] = {}
-        self._names: list[str] = []  # of the modules that are ours, or are to be
+        self._names = self._find_imported()  # of the modules that are ours, or are to be
         self._used: list[Any] = []  # of the objects
+
+    def _find_imported(self) -> list[str]:
+        """Return the names of the modules in `sys.modules` that this run has to read again."""
         roots = tuple(os.path.join(root, "") for root in self._roots)
-        for name, module in list(sys.modules.items()) if roots else ():
+        if not roots:
+            return []
+        names = []
+        for name, module in list(sys.modules.items()):
+            if name == "__main__":
+                continue
             path = vars(module).get("__file__") if isinstance(module, ModuleType) else None
-            if name != "__main__" and (
-                name.partition(".")[0] in self._tops
-                or path
-                and path.startswith(roots)
-                and is_users(path)
-            ):
-                self._names.append(name)
+            is_named = name.partition(".")[0] in self._tops
+            if is_named or (path and path.startswith(roots) and is_users(path)):
+                names.append(name)
+        return names
 
     @contextlib.contextmanager
     def active(self) -> Iterator[None]:
@@ -138,7 +136,7 @@ class OwnCode:
     def find_spec(
         self, name: str, path: Sequence[str] | None, target: ModuleType | None = None
     ) -> ModuleSpec | None:
-        """Called by `import`."""
+        """Find a module for `import`. A module of the user's is compiled from its source."""
         spec = PathFinder.find_spec(name, self._tops.get(name, path), target)
         if spec and spec.origin and is_users(spec.origin):
             loader = spec.loader = _Loader(name, spec.origin)
@@ -181,13 +179,14 @@ class OwnCode:
             part: Any = importlib.import_module(found.module if found else name)
         except BaseException as error:
             missing = error.name if isinstance(error, ModuleNotFoundError) else None
-            if not found and (
-                name.endswith(".py") or missing and f"{name}.".startswith(f"{missing}.")
-            ):
+            is_file = name.endswith(".py")
+            is_missing = missing and f"{name}.".startswith(f"{missing}.")
+            if not found and (is_file or is_missing):
+                file = name if is_file else name + ".py"
                 raise _refusal(
                     use,
                     "a module next to the scenario or on Python's path",
-                    hint=f"there is no {name if name.endswith('.py') else name + '.py'}",
+                    hint=f"there is no {file}",
                 ) from None
             if not isinstance(error, KeyboardInterrupt):
                 blame(error, f"while {use.name} was loaded for {use.key}")
@@ -202,9 +201,9 @@ class OwnCode:
         for step in attribute.split("."):
             if not hasattr(part, step):
                 known = [
-                    own
-                    for own, value in vars(part).items()
-                    if not own.startswith("_")
+                    member
+                    for member, value in vars(part).items()
+                    if not member.startswith("_")
                     and getattr(value, "__module__", None) == getattr(part, "__name__", "")
                 ]
                 raise _refusal(
@@ -224,11 +223,10 @@ class OwnCode:
 
         @return SHA-256 of the modules that were read, by `name_of`
         """
-        scripts = {
-            name_of(path, self._roots): text.encode()
-            for part in self._used
-            for path, text in sources_of(part).items()
-        }
+        scripts = {}
+        for part in self._used:
+            for path, text in sources_of(part).items():
+                scripts[name_of(path, self._roots)] = text.encode()
         modules = self.modules()
         for name, source in {**scripts, **modules}.items():
             target = folder / FOLDER / name
@@ -239,21 +237,22 @@ class OwnCode:
 
 def _refusal(use: Use, expected: str, got: str = "", hint: str = "") -> _core.ScenarioError:
     got = got or repr(use.name.rpartition("/")[2].replace(".py:", ":"))
-    return _core.ScenarioError(
-        f"{use.place}: {use.key}: expected {expected}, got {got}{f' ({hint})' if hint else ''}"
-    )
+    if hint:
+        got += f" ({hint})"
+    return _core.ScenarioError(f"{use.place}: {use.key}: expected {expected}, got {got}")
 
 
 def with_script(uses: Sequence[Use], objects: Objects) -> Objects:
-    """The objects, and the parts that a scenario names in the script that runs: to import that
-    would run it again.
+    """Return the objects, together with the plug-ins that a scenario names in the running script.
+
+    Importing that script would run it again.
 
     @throws RuntimeError within the import of a module that a scenario names
     """
     if OwnCode.importer == threading.get_ident():
         raise RuntimeError(
-            "a module that a scenario names starts a run when it is imported; move that call under 'if "
-            '__name__ == "__main__":\''
+            "a module that a scenario names starts a run when it is imported; "
+            "move that call under 'if __name__ == \"__main__\":'"
         )
     script = sys.modules["__main__"]
     path = os.path.realpath(getattr(script, "__file__", None) or "")
@@ -262,37 +261,34 @@ def with_script(uses: Sequence[Use], objects: Objects) -> Objects:
         name, _, attribute = use.name.rpartition(":")
         if use.name not in found and hasattr(script, attribute):
             module = locate(use.name)
-            if name == "__main__" or module and os.path.realpath(module.path) == path:
+            if name == "__main__" or (module and os.path.realpath(module.path) == path):
                 found[use.name] = getattr(script, attribute)
     return found
 
 
 def sources_of(part: Any) -> Mapping[str, str]:
-    """The text of the script or of the notebook's cell in which an object was written, by the name
-    of its file.
-    """
-    while isinstance(part, partial):
-        part = part.func
-    members = (
-        [part]
-        if inspect.isroutine(part)
-        else vars(part if inspect.isclass(part) else type(part)).values()
-    )
+    """Return the text of the script or notebook cell that defines an object, by file name."""
     paths = dict.fromkeys(
-        member.__code__.co_filename for member in members if hasattr(member, "__code__")
+        member.__code__.co_filename for member in members_of(part) if hasattr(member, "__code__")
     )
+    sources = {}
     for path in paths:
         linecache.checkcache(path)
-    return {path: text for path in paths if (text := "".join(linecache.getlines(path)))}
+        text = "".join(linecache.getlines(path))
+        if text:
+            sources[path] = text
+    return sources
 
 
 def check(uses: Sequence[Use], objects: Objects) -> dict[str, bytes]:
-    """Loads parts, to refuse before a sweep what its runs would fail of.
+    """Load the plug-ins, so that a sweep is refused before its runs fail on them.
 
-    @return as `OwnCode.modules` @throws as `OwnCode.load`
+    @return as `OwnCode.modules`
+    @throws as `OwnCode.load`
     """
     code = OwnCode(uses, objects)
     with code.active():
-        for use in {(use.kind, use.name, *(use.parameters or ())): use for use in uses}.values():
+        distinct = {(use.kind, use.name, *(use.parameters or ())): use for use in uses}
+        for use in distinct.values():
             code.load(use)
     return code.modules()

@@ -1,9 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""How the simulator's calls reach the functions and classes that users write, for each kind of
-part.
-"""
+"""Passes the simulator's calls on to the functions and classes of each kind of plug-in."""
 
 from __future__ import annotations
 
@@ -81,27 +79,23 @@ class Recipe:
         self.is_function = (
             not inspect.isclass(part) and callable(part) and not hasattr(part, self.kind.method)
         )
-        self._wants: dict[
-            str, bool
-        ] = {}  # whether a method has the parameter NODE, by name; "": the part itself
+        # Whether a method has the parameter NODE, by its name; "" stands for the part itself.
+        self._wants: dict[str, bool] = {}
 
     def check(self, parameters: Parameters) -> None:
-        """@throws TypeError, in words that follow "expected", if it cannot be called with these
-        parameters
+        """Raise TypeError if the plug-in cannot be called with these parameters.
+
+        The message is worded to follow "expected".
         """
         method, arguments, may_await = self.kind
-        if not self.is_function and (
-            not hasattr(self.part, method) if method else not _functions(self.part)
-        ):
-            raise TypeError(
-                f"a function, or a class with {f'the method {method}' if method else 'public methods'}"
-            )
+        if not self.is_function:
+            if method and not hasattr(self.part, method):
+                raise TypeError(f"a function, or a class with the method {method}")
+            if not method and not _functions(self.part):
+                raise TypeError("a function, or a class with public methods")
         if self.is_function or method:
-            mistakes.check_form(
-                self.part if self.is_function else getattr(self.part, method),
-                may_await,
-                may_yield=method == "__iter__",
-            )
+            function = self.part if self.is_function else getattr(self.part, method)
+            mistakes.check_form(function, may_await, may_yield=method == "__iter__")
         if self.is_function or inspect.isclass(self.part):
             given = arguments if self.is_function else ()
             _bind(self.part, given, {**parameters, **self._offer("", self.part, given, None)})
@@ -119,9 +113,8 @@ class Recipe:
     def build(self, parameters: Parameters, node: Participant) -> Any:
         """A participant's object, or its function with the parameters."""
         if self.is_function:
-            return partial(
-                self.part, **parameters, **self._offer("", self.part, self.kind.arguments, node)
-            )
+            offered = self._offer("", self.part, self.kind.arguments, node)
+            return partial(self.part, **parameters, **offered)
         if inspect.isclass(self.part):
             return self.part(**parameters, **self._offer("", self.part, (), node))
         return self.part
@@ -129,9 +122,8 @@ class Recipe:
     def find(self, built: Any, method: str, node: Participant) -> Callable[..., Any]:
         """A method of what `build` has returned."""
         function: Callable[..., Any] = built if self.is_function else getattr(built, method)
-        if (
-            self.is_function or not self.kind.method
-        ):  # all parameters of a chaincode's method are the caller's
+        # All parameters of a chaincode's method are the caller's.
+        if self.is_function or not self.kind.method:
             return function
         return partial(function, **self._offer(method, function, self.kind.arguments, node))
 
@@ -145,13 +137,7 @@ class Recipe:
     ) -> dict[str, Any]:
         wants = self._wants.get(name)
         if wants is None:
-            found = _signature(function)
-            names = (
-                [own.name for own in found.parameters.values() if own.kind != own.VAR_KEYWORD]
-                if found
-                else []
-            )
-            wants = NODE in names[len(given) :]
+            wants = NODE in _parameter_names(function)[len(given) :]
             if remember:
                 self._wants[name] = wants
         return {NODE: node} if wants else {}
@@ -164,11 +150,23 @@ def _signature(function: Any) -> inspect.Signature | None:
         return None
 
 
+def _parameter_names(function: Any) -> list[str]:
+    """Return the names of a function's parameters, without that of its `**keywords`."""
+    signature = _signature(function)
+    if not signature:
+        return []
+    return [
+        parameter.name
+        for parameter in signature.parameters.values()
+        if parameter.kind != parameter.VAR_KEYWORD
+    ]
+
+
 def _bind(function: Any, given: tuple[str, ...], named: Parameters) -> None:
-    found = _signature(function)
+    signature = _signature(function)
     try:
-        if found:
-            found.bind(*given, **named)
+        if signature:
+            signature.bind(*given, **named)
     except TypeError as error:
         call = ", ".join((*given, *(f"{name}=…" for name in named)))
         raise TypeError(f"something that takes ({call}): {error}") from None
@@ -187,9 +185,7 @@ def _functions(contract: Any) -> list[str]:
 
 
 class Handler:
-    """Runs the handler of a provider's services. The simulator calls these methods, as those of a
-    ServiceHandler.
-    """
+    """Runs the handler of a provider's services. The simulator calls it as a ServiceHandler."""
 
     def __init__(self, node: Participant, make: Callable[[], Callable[[Request], Any]]):
         """@param make returns the function that handles, anew after each crash"""
@@ -206,14 +202,16 @@ class Handler:
             self.function = self.function or self.make()
             try:
                 result = self.function(Request(service, method, arguments))
-                return 0, to_bytes(await result if inspect.isawaitable(result) else result).decode()
+                if inspect.isawaitable(result):
+                    result = await result
+                return 0, to_bytes(result).decode()
             except Refused as refusal:
                 return refusal.status, str(refusal)
 
         self.node._perform(answer, then=lambda result: response.send(*result))
 
     def forget(self) -> None:
-        """The provider has crashed."""
+        """Stop the handler and discard its state, because the provider has crashed."""
         self.node._stop(Crashed)
         self.function = None
 
@@ -259,9 +257,8 @@ class Cast:
     def _device(
         self, recipe: Recipe, parameters: Parameters, name: str, number: int, device: _core.Device
     ) -> Firmware:
-        node = self.devices[name] = Node(
-            self.stage, name, number, device, int(self.scenario.get("mqtt.qos"))
-        )
+        qos = int(self.scenario.get("mqtt.qos"))
+        node = self.devices[name] = Node(self.stage, name, number, device, qos)
         return Firmware(node, self._lazily(recipe, parameters, node))
 
     def _strategy(
@@ -293,7 +290,8 @@ class Cast:
 
         def gaps() -> Iterator[float]:
             at_once = 0
-            for gap in self._lazily(recipe, parameters, node)()():
+            source = self._lazily(recipe, parameters, node)()
+            for gap in source():
                 time = _checked(gap)
                 at_once = at_once + 1 if time < 1e-9 else 0
                 if at_once > MOST_AT_ONCE:
@@ -325,9 +323,8 @@ class Cast:
 
     def _schedule(self, recipe: Recipe, parameters: Parameters) -> None:
         world = World(self.stage, self.scenario, self.devices)
-        world._perform(
-            lambda: self._lazily(recipe, parameters, world)()(world), then=lambda _: None
-        )
+        make = self._lazily(recipe, parameters, world)
+        world._perform(lambda: make()(world), then=lambda _: None)
 
 
 def _checked(duration: Any) -> float:
@@ -338,8 +335,9 @@ def _checked(duration: Any) -> float:
 
 
 def _guarded(node: Participant, function: Callable[..., Any]) -> Callable[..., Any]:
-    """The same function, whose exception ends the run as one of this participant. It returns None
-    then.
+    """Wrap a function so that an exception ends the run as this participant's failure.
+
+    The wrapper then returns None.
     """
 
     def call(*arguments: Any) -> Any:

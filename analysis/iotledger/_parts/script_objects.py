@@ -17,9 +17,8 @@ import sys
 from functools import partial
 from typing import Any, Collection, Mapping
 
-MODULE = (
-    "python"  # what stands before the colon of their names; the simulator looks for no such file
-)
+# What stands before the colon in the names of the objects. The simulator looks for no such file.
+MODULE = "python"
 PLAIN = (str, bytes, int, float, type(None), set, datetime.date)
 
 
@@ -27,42 +26,40 @@ class Objects(dict[str, Any]):
     """Such objects, by the names that stand for them in the scenario: python:meter."""
 
     def put(self, value: Any) -> Any:
-        """A value that YAML can say: the same, with names in the place of other objects, which are
-        added here.
+        """Return a value that YAML can express: other objects are added here, and replaced with
+        their names.
         """
         if isinstance(value, Mapping):
-            return {key: self.put(own) for key, own in value.items()}
+            return {key: self.put(entry) for key, entry in value.items()}
         if isinstance(value, (list, tuple, range)):
-            return [self.put(own) for own in value]
+            return [self.put(entry) for entry in value]
         if isinstance(value, os.PathLike):
             return os.fspath(value)
-        if isinstance(value, PLAIN) or hasattr(value, "tolist") and not inspect.isclass(value):
+        if isinstance(value, PLAIN) or (hasattr(value, "tolist") and not inspect.isclass(value)):
             return value
         named = value.func if isinstance(value, partial) else value
-        word = re.sub(
-            r"[^A-Za-z0-9_]", "", getattr(named, "__name__", type(named).__name__)
-        ).lstrip("0123456789")
-        name, number = f"{MODULE}:{word or 'part'}", 1
+        word = getattr(named, "__name__", type(named).__name__)
+        word = re.sub(r"[^A-Za-z0-9_]", "", word).lstrip("0123456789")
+        stem = f"{MODULE}:{word or 'part'}"
+        name = stem
+        number = 1
         while self.setdefault(name, value) is not value:
             number += 1
-            name = f"{MODULE}:{word or 'part'}-{number}"
+            name = f"{stem}-{number}"
         return name
 
     def restore(self, value: Any) -> Any:
-        """A copy of what `put` has returned, with the objects."""
+        """Return a copy of what `put` has returned, with the objects in place of their names."""
         if isinstance(value, dict):
-            return {key: self.restore(own) for key, own in value.items()}
+            return {key: self.restore(entry) for key, entry in value.items()}
         if isinstance(value, list):
-            return [self.restore(own) for own in value]
-        return (
-            self.get(value, value)
-            if isinstance(value, str) and value.startswith(f"{MODULE}:")
-            else value
-        )
+            return [self.restore(entry) for entry in value]
+        if isinstance(value, str) and value.startswith(f"{MODULE}:"):
+            return self.get(value, value)
+        return value
 
     def named_in(self, scenario_yaml: str, parts: Collection[str]) -> tuple[str, ...]:
-        """The names of those that a scenario has: as one of its @p parts, or in their parameters.
-        """
+        """Return the names that a scenario uses, as one of its @p parts or in their parameters."""
         return tuple(
             name
             for name in sorted(self)
@@ -83,30 +80,28 @@ class Objects(dict[str, Any]):
         class Steady(cloudpickle.CloudPickler):  # type: ignore[misc]
             """Leaves out the random number by which cloudpickle tells classes apart."""
 
-            def reducer_override(self, own: Any) -> Any:
-                if inspect.isclass(own) and (
-                    own.__module__ == "__main__" or "<locals>" in own.__qualname__
+            def reducer_override(self, pickled: Any) -> Any:
+                if inspect.isclass(pickled) and (
+                    pickled.__module__ == "__main__" or "<locals>" in pickled.__qualname__
                 ):
                     members = {
                         name: value
-                        for name, value in vars(own).items()
+                        for name, value in vars(pickled).items()
                         if name not in ("__dict__", "__weakref__", "_abc_impl")
                     }
-                    return list, ((own.__qualname__, own.__bases__),), members
-                return super().reducer_override(own)
+                    return list, ((pickled.__qualname__, pickled.__bases__),), members
+                return super().reducer_override(pickled)
 
         script = getattr(sys.modules["__main__"], "__file__", None) or ""
 
         class Movable(Steady):
             """Leaves out the folder of the script, too."""
 
-            def persistent_id(self, own: Any) -> str | None:
-                is_path = (
-                    script
-                    and isinstance(own, str)
-                    and (own == script or own.startswith(f"{script}:"))
-                )
-                return os.path.basename(own) if is_path else None
+            def persistent_id(self, pickled: Any) -> str | None:
+                if not script or not isinstance(pickled, str):
+                    return None
+                is_path = pickled == script or pickled.startswith(f"{script}:")
+                return os.path.basename(pickled) if is_path else None
 
         steady, movable = io.BytesIO(), io.BytesIO()
         for name, value in self.items():
@@ -118,5 +113,6 @@ class Objects(dict[str, Any]):
                     f"{name}: expected an object that can be pickled for the processes of a sweep, "
                     f"got one that cannot ({error})"
                 ) from None
-        digest, older = (hashlib.sha256(own.getvalue()).hexdigest() for own in (movable, steady))
+        digest = hashlib.sha256(movable.getvalue()).hexdigest()
+        older = hashlib.sha256(steady.getvalue()).hexdigest()
         return cloudpickle.dumps(dict(self)), digest, older

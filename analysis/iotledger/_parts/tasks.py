@@ -1,8 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Coroutines in simulated time: what they await, how they run, and what every participant can do.
-"""
+"""Coroutines in simulated time: what they await, how they run, and what any participant can do."""
 
 from __future__ import annotations
 
@@ -30,11 +29,12 @@ if TYPE_CHECKING:
     import numpy
 
 T = TypeVar("T")
-MOST_AT_ONCE = (
-    100_000  # steps of one participant in which no simulated time passes; more are an endless loop
-)
-MOST_CALLS_AT_ONCE = 5_000_000  # the same of any calls, of which a finite program may make many; each may take memory
-MOST_AFTER_FAILURE = 1_000  # the same once the run has failed; `finally` blocks take a few
+# The steps of one participant in which no simulated time passes. More are an endless loop.
+MOST_AT_ONCE = 100_000
+# The same limit for any calls. A finite program may make many, and each may take memory.
+MOST_CALLS_AT_ONCE = 5_000_000
+# The same limit once the run has failed; `finally` blocks take a few.
+MOST_AFTER_FAILURE = 1_000
 _cached_seconds = lru_cache(maxsize=1024, typed=True)(seconds)  # a hit runs no Python
 
 
@@ -63,13 +63,12 @@ class Future(_core.Future, Generic[T]):
         TypeError.
         """
         if not isinstance(self, Task):
-            mistakes.check_truth_test(
-                sys._getframe(1), (Participant, *Participant.__subclasses__())
-            )
+            makers = (Participant, *Participant.__subclasses__())
+            mistakes.check_truth_test(sys._getframe(1), makers)
         return True
 
     def _abandon(self) -> None:
-        """A task that has awaited it has ended."""
+        """Called when a task that has awaited this future has ended."""
 
 
 class Task(Future[T]):
@@ -83,9 +82,8 @@ class Task(Future[T]):
         """Use `spawn` to create a task."""
         self._owner = owner
         self._coroutine = coroutine
-        self._paused: Coroutine[
-            Any, Any, T
-        ] | None = None  # the coroutine, while `_step` must not find it
+        # It holds the coroutine while `_step` must not find it.
+        self._paused: Coroutine[Any, Any, T] | None = None
         owner._tasks[self] = None
 
     def cancel(self) -> None:
@@ -258,8 +256,8 @@ class Participant:
     def _add(self, coroutine: Coroutine[Any, Any, T]) -> Task[T]:
         if isinstance(cast(object, coroutine), Future):
             raise TypeError(
-                "expected a coroutine (the result of calling an 'async def'), got an operation that has "
-                "already started; await it, or call it without spawn"
+                "expected a coroutine (the result of calling an 'async def'), got an operation "
+                "that has already started; await it, or call it without spawn"
             )
         if not isinstance(coroutine, Coroutine):
             raise TypeError(
@@ -271,13 +269,13 @@ class Participant:
     def _perform(
         self, function: Callable[..., Any], *arguments: Any, then: Callable[[Any], None]
     ) -> None:
-        """Calls a function of the user's, which may be async, and passes its result on unless it is
-        stopped.
-        """
+        """Call a user's function, async or not, and pass its result on unless it is stopped."""
 
         async def follow() -> None:
             result = function(*arguments)
-            then(await result if isinstance(result, (Coroutine, Future)) else result)
+            if isinstance(result, (Coroutine, Future)):
+                result = await result
+            then(result)
 
         self._add(follow())._step()
 
@@ -291,13 +289,12 @@ class Participant:
         self._is_stopping = False
 
     def _rest(self) -> None:
-        """Its last task has ended."""
+        """Called when the participant's last task has ended."""
         self._stage.busy.pop(self, None)
 
     def _fail(self, error: BaseException) -> None:
-        self._stage.fail(
-            error, self.name if self._kind == "device" else f"the {self._kind} of {self.name}"
-        )
+        place = self.name if self._kind == "device" else f"the {self._kind} of {self.name}"
+        self._stage.fail(error, place)
 
     def _drop_sleep(self) -> None:
         """Called by the simulator when the future of the latest `sleep` is freed before anybody has
@@ -305,11 +302,8 @@ class Participant:
         """
         frame = sys._getframe(1)
         if mistakes.is_discarding(frame):
-            self._fail(
-                mistakes.missing_await(
-                    frame, "world.sleep" if self._kind == "fault schedule" else "node.sleep"
-                )
-            )
+            call = "world.sleep" if self._kind == "fault schedule" else "node.sleep"
+            self._fail(mistakes.missing_await(frame, call))
 
     def _count_instant(self, is_step: bool = False) -> None:
         """Counts a call at the present simulated time. @throws RuntimeError if there are too many
@@ -318,25 +312,26 @@ class Participant:
         """
         now = self._run.now()
         time, calls, steps = self._instant
-        calls, steps = (calls + 1, steps + is_step) if time == now else (1, int(is_step))
+        if time != now:
+            calls = steps = 0
+        calls += 1
+        if is_step:
+            steps += 1
         self._instant = (now, calls, steps)
         if calls > MOST_AFTER_FAILURE and self._run.error() is not None:
             raise GeneratorExit  # which `except Exception` does not catch
-        if (
-            calls == 2 * MOST_AT_ONCE and steps <= MOST_AT_ONCE
-        ):  # long before it has taken the memory
+        # Warn long before the loop has used up the memory.
+        if calls == 2 * MOST_AT_ONCE and steps <= MOST_AT_ONCE:
             mistakes.warn_of_loop(sys._getframe(1), calls)
         if steps > MOST_AT_ONCE or calls > MOST_CALLS_AT_ONCE:
-            many = (
-                f"{MOST_AT_ONCE:,} steps"
-                if steps > MOST_AT_ONCE
-                else f"{MOST_CALLS_AT_ONCE:,} calls"
-            )
+            if steps > MOST_AT_ONCE:
+                many = f"{MOST_AT_ONCE:,} steps"
+            else:
+                many = f"{MOST_CALLS_AT_ONCE:,} calls"
             text = (
                 f"expected simulated time to pass, got {many} in a row that take none; "
                 "a loop has to await something that takes time, such as 'await node.sleep(1)'"
             )
-            self._fail(
-                mistakes.raised_in(sys._getframe(1), RuntimeError(text))
-            )  # even if the loop catches it
+            # The run fails even if the loop catches the exception.
+            self._fail(mistakes.raised_in(sys._getframe(1), RuntimeError(text)))
             raise RuntimeError(text)

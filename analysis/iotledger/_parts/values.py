@@ -53,26 +53,27 @@ def to_bytes(value: Any) -> bytes:
         return bytes(value)
     if isinstance(value, numbers.Number):  # numpy's
         return str(value).encode()
-    return (
-        b"" if value is None else json.dumps(value, separators=(",", ":"), default=_plain).encode()
-    )
+    if value is None:
+        return b""
+    return json.dumps(value, separators=(",", ":"), default=_plain).encode()
 
 
 def _plain(value: Any) -> Any:
     if not hasattr(value, "tolist"):
         raise TypeError(
-            f"expected bytes, a string, a number or a JSON-serializable value, got {type(value).__name__}"
+            "expected bytes, a string, a number or a JSON-serializable value, "
+            f"got {type(value).__name__}"
         )
     return value.tolist()
 
 
 def to_text(data: bytes) -> str:
-    """Bytes as a text that `to_bytes` turns into the same again."""
+    """Decode bytes to a text that `to_bytes` turns into the same bytes again."""
     return data.decode(errors=ERRORS)
 
 
 def to_line(text: object) -> str:
-    """A text that a table in UTF-8 can have."""
+    """Return a value as text, with escapes for what a table in UTF-8 cannot contain."""
     return str(text).encode(errors="backslashreplace").decode()
 
 
@@ -80,8 +81,8 @@ def to_cell(value: Any) -> str:
     """A value as the simulator writes it into a table: a flag is 0 or 1, and None is empty."""
     if hasattr(value, "tolist"):  # numpy's
         value = value.tolist()
-    if isinstance(value, (int, float)):
-        return (
-            repr(float(value)).removesuffix(".0") if isinstance(value, float) else str(int(value))
-        )
+    if isinstance(value, float):
+        return repr(float(value)).removesuffix(".0")
+    if isinstance(value, int):
+        return str(int(value))
     return "" if value is None else to_line(value)

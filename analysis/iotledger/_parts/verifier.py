@@ -66,10 +66,8 @@ class Verifier(Participant):
     def _choose(self, witnesses: int | Iterable[str]) -> list[int]:
         others = self._device.others()
         if isinstance(witnesses, (int, numbers.Integral)):
-            return [
-                int(number)
-                for number in self.random.choice(others, min(witnesses, len(others)), replace=False)
-            ]
+            chosen = self.random.choice(others, min(witnesses, len(others)), replace=False)
+            return [int(number) for number in chosen]
         known = {f"device{number}": number for number in others}
         names = [witnesses] if isinstance(witnesses, str) else list(dict.fromkeys(witnesses))
         for name in names:
@@ -79,9 +77,7 @@ class Verifier(Participant):
 
 
 class Strategy:
-    """Runs a strategy on a device. The simulator calls these methods, as those of its
-    VerificationStrategy.
-    """
+    """Runs a strategy on a device. The simulator calls it as a VerificationStrategy."""
 
     def __init__(self, node: Verifier, make: Callable[[], Callable[[str, bytes], Any]]):
         """@param make returns the function that verifies, anew after each crash"""
@@ -91,15 +87,16 @@ class Strategy:
 
     def verify(self, owner: str, key: bytes) -> None:
         """Begins a verification."""
-        self.node._asking, self.node._has_heard_errors = None, False
+        self.node._asking = None
+        self.node._has_heard_errors = False
         self.node._perform(self._call, owner, key, then=self._end)
 
     def cancel(self) -> None:
-        """Gives it up."""
+        """Abandon the verification that is in progress."""
         self.node._stop(GeneratorExit)
 
     def forget(self) -> None:
-        """The device has crashed."""
+        """Stop the strategy and discard its state, because the device has crashed."""
         self.node._stop(Crashed)
         self.function = None
 

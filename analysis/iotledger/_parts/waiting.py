@@ -28,7 +28,7 @@ class Claim(Future[T]):
         self._finish()
 
     def _withdraw(self) -> None:
-        """Nobody is going to read its result."""
+        """End the wait and return what it has taken, because nobody will read its result."""
         self._is_withdrawn = True
         self._finish()
         give_back, self._give_back = self._give_back, None
@@ -129,9 +129,7 @@ class Queue(Generic[T]):
         claim._finish(item)
 
     def _serve_soon(self) -> None:
-        """Tasks that wait go on in an event of their own, so that none runs in the middle of
-        another.
-        """
+        """Resume waiting tasks in a separate event, so that none runs in the middle of another."""
         if (self._getters or self._putters) and not self._is_due:
             self._is_due = True
             self._node._run.after(0, self._serve)
@@ -140,7 +138,8 @@ class Queue(Generic[T]):
         self._is_due = False
         while True:
             if self._getters and (self._items or self._getters[0].done):
-                if not (getter := self._getters.popleft()).done:
+                getter = self._getters.popleft()
+                if not getter.done:
                     self._hand_over(getter)
             elif self._putters and (not self.full() or self._putters[0][0].done):
                 putter, item = self._putters.popleft()
@@ -156,33 +155,35 @@ class First(Future[tuple[int, Any]]):
 
     __slots__ = ("_choices", "_node", "_tasks")
 
-    def __init__(self, node: Participant, things: Sequence[Awaitable[Any]]):
-        if not things:
+    def __init__(self, node: Participant, choices: Sequence[Awaitable[Any]]):
+        if not choices:
             raise ValueError("expected at least one thing to wait for")
-        for thing in things:
-            if not isinstance(thing, (Future, Coroutine)):
+        for choice in choices:
+            if not isinstance(choice, (Future, Coroutine)):
                 raise TypeError(
-                    "expected calls without 'await', such as node.first(node.receive(), node.sleep(5)), "
-                    f"got {thing!r}"
+                    "expected calls without 'await', such as "
+                    f"node.first(node.receive(), node.sleep(5)), got {choice!r}"
                 )
-            if isinstance(thing, Claim) and thing._is_withdrawn:
+            if isinstance(choice, Claim) and choice._is_withdrawn:
                 raise ValueError(
-                    "expected a new call of receive, get or put; an earlier node.first has withdrawn it"
+                    "expected a new call of receive, get or put; "
+                    "an earlier node.first has withdrawn it"
                 )
-        self._tasks: dict[int, list[Task[Any]]] = {
-            place: [] for place in range(len(things))
-        }  # that it has started
-        self._choices = list(things)
+        # The tasks that it has started, by the position of their choice.
+        self._tasks: dict[int, list[Task[Any]]] = {place: [] for place in range(len(choices))}
+        self._choices = list(choices)
         self._node = node
         ready = [
-            place for place, thing in enumerate(things) if isinstance(thing, Future) and thing.done
+            place
+            for place, choice in enumerate(choices)
+            if isinstance(choice, Future) and choice.done
         ]
         node._count_instant()
-        for place, thing in enumerate(things):
-            if isinstance(thing, Coroutine):
-                self._choices[place] = task = node.spawn(thing)
+        for place, choice in enumerate(choices):
+            if isinstance(choice, Coroutine):
+                self._choices[place] = task = node.spawn(choice)
                 self._tasks[place].append(task)
-        for place in ready[:1] or range(len(things)):
+        for place in ready[:1] or range(len(choices)):
             if not self.done:
                 watcher = node._add(self._watch(place))
                 self._tasks[place].insert(0, watcher)
@@ -198,21 +199,21 @@ class First(Future[tuple[int, Any]]):
             self._release(None)
 
     def _withdraw(self) -> None:
-        """Nobody is going to read its result."""
+        """Stop waiting for all choices, because nobody will read the result."""
         self._release(None)
 
     def _release(self, winner: int | None) -> None:
         """Stops waiting for the others. The last goes first, so that what they give back is in its
         old order.
         """
-        choices, self._choices = self._choices, [] if winner is None else [self._choices[winner]]
+        choices = self._choices
+        self._choices = [] if winner is None else [choices[winner]]
         tasks, self._tasks = self._tasks, {}
         for place, choice in reversed(list(enumerate(choices))):
             if place != winner:
                 for task in tasks.get(place, ()):
-                    if (
-                        task is not choice or not self._node._is_stopping
-                    ):  # a node that stops tells its tasks why
+                    # A node that stops tells its tasks why.
+                    if task is not choice or not self._node._is_stopping:
                         task.cancel()
                 if isinstance(choice, (Claim, First)):
                     choice._withdraw()

@@ -93,13 +93,8 @@ class Controls:
             "loss": loss,
             "maxRate": max_rate,
         }
-        self._add_fault(
-            "degrade",
-            nodes,
-            duration,
-            others,
-            **{name: str(value) for name, value in fields.items() if value is not None},
-        )
+        given = {name: str(value) for name, value in fields.items() if value is not None}
+        self._add_fault("degrade", nodes, duration, others, **given)
 
     def _add_fault(
         self,
@@ -115,9 +110,8 @@ class Controls:
         if duration is not None and time < 1e-9:
             raise ValueError(f"expected a duration above 0, got {duration!r}")
         if others:
-            fields["from"] = "".join(
-                f"{name}\n" for name in ([others] if isinstance(others, str) else others)
-            )
+            names = [others] if isinstance(others, str) else others
+            fields["from"] = "".join(f"{name}\n" for name in names)
         try:
             self._run.add_fault(kind, nodes, time, fields)
         except _core.ScenarioError as error:

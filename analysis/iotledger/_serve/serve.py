@@ -1,8 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""`serve`: one run in real time, with ports for real programs. Its results are those of a sweep of
-one run.
+"""`serve`: one run in real time, with ports for real programs.
+
+Its results are those of a sweep of one run.
 """
 
 from __future__ import annotations
@@ -96,36 +97,27 @@ class Wishes:
 
     def check(self) -> None:
         """Refuses what is not on loopback, before any socket is made. @throws ValueError"""
-        for name, addresses in (
-            *self.addresses.items(),
-            ("broker", (self.broker,) if self.broker else ()),
-        ):
+        options = dict(self.addresses)
+        if self.broker:
+            options["broker"] = [self.broker]
+        for name, addresses in options.items():
             for address in addresses:
                 if not address.is_loopback and not self.allows_remote:
                     raise ValueError(
-                        f"--{name}: expected an address on loopback such as {LOOPBACK}, or {ALLOW}, "
-                        f"got '{address}'"
+                        f"--{name}: expected an address on loopback such as {LOOPBACK}, "
+                        f"or {ALLOW}, got '{address}'"
                     )
 
     def section(self) -> str:
         """The section `serve` as YAML, where the scenario does not say otherwise."""
-        return json.dumps(
-            {
-                "serve": {
-                    **(
-                        {
-                            "mqtt": [
-                                {"node": f"guest{number + 1}"} for number in range(len(self.mqtt))
-                            ]
-                        }
-                        if self.mqtt
-                        else {}
-                    ),
-                    **({"fabric": [{"node": "guest1"}]} if self.wants_fabric else {}),
-                    **({"realBroker": True} if self.broker else {}),
-                }
-            }
-        )
+        section: dict[str, Any] = {}
+        if self.mqtt:
+            section["mqtt"] = [{"node": f"guest{number + 1}"} for number in range(len(self.mqtt))]
+        if self.wants_fabric:
+            section["fabric"] = [{"node": "guest1"}]
+        if self.broker:
+            section["realBroker"] = True
+        return json.dumps({"serve": section})
 
 
 def choose_point(scenario: _core.Scenario, wishes: Wishes) -> _core.Scenario:
@@ -134,14 +126,14 @@ def choose_point(scenario: _core.Scenario, wishes: Wishes) -> _core.Scenario:
 
     @throws ValueError
     """
-    if scenario.axes:
-        first = {axis.key: axis.values[0] for axis in scenario.axes}
+    first = {axis.key: axis.values[0] for axis in scenario.axes}
+    if first:
+        values = ", ".join(f"{key} {value}" for key, value in first.items())
         print(
-            f"warning: serving the first point of the sweep, {', '.join(map(' '.join, first.items()))}; "
-            "choose another with --set",
+            f"warning: serving the first point of the sweep, {values}; choose another with --set",
             file=sys.stderr,
         )
-    point = scenario.at_point({axis.key: axis.values[0] for axis in scenario.axes})
+    point = scenario.at_point(first)
     section = yaml_value(point.to_yaml())["serve"]
     if wishes.broker:
         point.set("serve.realBroker", "true", "--broker")
@@ -164,8 +156,7 @@ def choose_point(scenario: _core.Scenario, wishes: Wishes) -> _core.Scenario:
 
 
 def choose_folder(name: str) -> Path:
-    """results/NAME-served, or with the first number that is free: a recording cannot be made again.
-    """
+    """Return results/NAME-served, numbered if it exists: a recording cannot be made again."""
     stem = Path("results") / file_name(f"{name}-served")[:240]
     numbered = (Path(f"{stem}-{number}") for number in itertools.count(2))
     return next(folder for folder in itertools.chain([stem], numbered) if not folder.exists())
@@ -181,17 +172,17 @@ def serve(
 ) -> Mapping[str, Any]:
     """Serves a scenario without a sweep until it ends or a signal comes, and writes the results.
 
-    @param answer as `sweeps.execute` has it @return the run's manifest
+    @param answer as `sweeps.execute` has it
+    @return the run's manifest
     @throws ValueError if a wish cannot be met; what `sweeps.execute` and a `Session` raise
     """
     traces.check(point)
     with contextlib.ExitStack() as stack:
-        listeners = {
-            protocol: [
+        listeners: dict[str, list[socket.socket]] = {}
+        for protocol, addresses in wishes.addresses.items():
+            listeners[protocol] = [
                 stack.enter_context(_listen(f"--{protocol}", address)) for address in addresses
             ]
-            for protocol, addresses in wishes.addresses.items()
-        }
         _check_broker(wishes.broker)
         is_new = not out.exists()
         stack.enter_context(sweeps.locked(out))
@@ -212,41 +203,25 @@ def serve(
             if is_new:
                 shutil.rmtree(out)  # nothing has come in yet
             raise
+        open_ports = [port for port, _ in opened]
+        listening = [listener for _, listener in opened]
         serve_files.write(
-            out / serve_files.FOLDER,
-            [port for port, _ in opened],
-            ports.credentials(),
-            wishes.is_test_network,
+            out / serve_files.FOLDER, open_ports, ports.credentials(), wishes.is_test_network
         )
-        sockets = Sockets(
-            ports,
-            [listener for _, listener in opened],
-            wishes.broker,
-            int(point.get("serve.maxConnections")),
-        )
+        sockets = Sockets(ports, listening, wishes.broker, int(point.get("serve.maxConnections")))
         with contextlib.closing(sockets):
-            serving = Serving(
-                session.run,
-                ports,
-                sockets,
-                wishes.speed,
-                Limits(
-                    _core.seconds(point.get("serve.maxLag")) or 0.0,
-                    _core.size(point.get("serve.maxMemory")) or 0,
-                ),
-                out,
+            limits = Limits(
+                lag=_core.seconds(point.get("serve.maxLag")) or 0.0,
+                memory=_core.size(point.get("serve.maxMemory")) or 0,
             )
-            if any(
-                port["protocol"] == "fabric" for port, _ in opened
-            ):  # discovery names them, also in a replay
-                sockets.feed(
-                    Kind.PORTS,
-                    0,
-                    b" ".join(b"%d" % listener.getsockname()[1] for _, listener in opened),
-                )
+            serving = Serving(session.run, ports, sockets, wishes.speed, limits, out)
+            if any(port["protocol"] == "fabric" for port in open_ports):
+                # Discovery names the port numbers, also in a replay.
+                numbers = [b"%d" % listener.getsockname()[1] for listener in listening]
+                sockets.feed(Kind.PORTS, 0, b" ".join(numbers))
             status = Status(session.run, serving, sockets)
             with _stopped_by_signals(serving), contextlib.closing(status):
-                _announce([port for port, _ in opened], wishes.broker, out)
+                _announce(open_ports, wishes.broker, out)
                 _warn_of_open_broker(point)
                 session.drive(lambda: serving.go(status.show))
         facts = manifest.of_run(
@@ -291,7 +266,7 @@ def _check_broker(broker: Address | None) -> None:
 
 
 def _begin(point: _core.Scenario, out: Path, replace: bool, traces: Traces) -> sweeps.Plan:
-    """Makes a folder that of an unfinished sweep, whose scenario names a recording there."""
+    """Set up a folder as an unfinished sweep whose scenario names a recording in that folder."""
     recording = out / RECORDING
     if not replace and (
         recording.exists() or (out / manifest.NAME).exists() or any(out.glob(folders.POINTS))
@@ -332,9 +307,8 @@ def _open_ports(
     for protocol, listeners in named.items():
         ports = [port for port in described if port["protocol"] == protocol]
         if len(listeners) > len(ports):
-            servers = {"orderer": "the orderers", "ca": "the organizations"}.get(
-                protocol, f"serve.{protocol}"
-            )
+            names = {"orderer": "the orderers", "ca": "the organizations"}
+            servers = names.get(protocol, f"serve.{protocol}")
             raise ValueError(
                 f"--{protocol}: expected no more ports than the {len(ports)} of {servers}, "
                 f"got {len(listeners)}"
@@ -342,9 +316,9 @@ def _open_ports(
         # The others share the host of the first. Other machines reach only the protocols that the
         # user opens to them.
         local = [
-            own
-            for own in named["fabric"]
-            if protocol != "mqtt" and Address(*own.getsockname()[:2]).is_loopback
+            listener
+            for listener in named["fabric"]
+            if protocol != "mqtt" and _address_of(listener).is_loopback
         ]
         model = listeners or local
         fixed = dict(TEST_NETWORK.get(protocol, {})) if wishes.is_test_network else {}
@@ -353,26 +327,32 @@ def _open_ports(
             if not listener:
                 flag = "--test-network" if chosen else f"--{protocol}"
                 if number == 0 and not (chosen or wishes.mqtt or wishes.fabric):
-                    chosen = USUAL_PORTS.get(
-                        protocol + "s" * (port["tls"] == "true"), USUAL_PORTS.get(protocol, 0)
-                    )
+                    chosen = _usual_port(protocol, has_tls=port["tls"] == "true")
                 address = Address(model[0].getsockname()[0] if model else LOOPBACK, chosen)
                 listener = stack.enter_context(_listen(flag, address))
-            opened.append(
-                ({**port, "address": str(Address(*listener.getsockname()[:2]))}, listener)
-            )
+            opened.append(({**port, "address": str(_address_of(listener))}, listener))
     return opened
+
+
+def _address_of(listener: socket.socket) -> Address:
+    return Address(*listener.getsockname()[:2])
+
+
+def _usual_port(protocol: str, has_tls: bool) -> int:
+    """Return the well-known port of a protocol, or 0 if it has none."""
+    plain = USUAL_PORTS.get(protocol, 0)
+    return USUAL_PORTS.get(f"{protocol}s", plain) if has_tls else plain
 
 
 def _announce(ports: Sequence[serve_files.Port], broker: Address | None, out: Path) -> None:
     """Prints the line that scripts wait for."""
     parts = [f"simulated clients to the broker at {broker}"] if broker else []
-    for protocol, own in itertools.groupby(ports, lambda port: port["protocol"]):
-        first, *others = own
+    for protocol, group in itertools.groupby(ports, lambda port: port["protocol"]):
+        first, *others = group
+        tls = " with TLS" if first["tls"] == "true" else ""
         more = f", and {len(others)} more" if others else ""
         parts.append(
-            f"{protocol} at {first['address']}{' with TLS' * (first['tls'] == 'true')} "
-            f"({first['node']} to {first['server']}{more})"
+            f"{protocol} at {first['address']}{tls} ({first['node']} to {first['server']}{more})"
         )
     print(f"serving {', '.join(parts)}", flush=True)
     files = f"ports, certificates and profiles: {out / serve_files.FOLDER}/\n" if ports else ""
@@ -402,10 +382,10 @@ def _stopped_by_signals(serving: Serving) -> Iterator[None]:
 
     with contextlib.ExitStack() as stack:
         for number in SIGNALS:
-            if (
-                number != signal.SIGHUP or signal.getsignal(number) != signal.SIG_IGN
-            ):  # but for nohup(1)
-                stack.callback(signal.signal, number, signal.signal(number, stop))
+            if number == signal.SIGHUP and signal.getsignal(number) == signal.SIG_IGN:
+                continue  # the process runs under nohup(1)
+            previous = signal.signal(number, stop)
+            stack.callback(signal.signal, number, previous)
         yield
 
 
@@ -427,14 +407,16 @@ class Status:
     def show(self, lag: float) -> None:
         """Writes the line anew each second. @param lag [s] the highest since the last call"""
         self._lag = max(self._lag, lag)
-        if (trouble := self._serving.trouble) not in self._troubles:
+        trouble = self._serving.trouble
+        if trouble not in self._troubles:
             self._troubles.add(trouble)
             self._write(f"{self._time()}  warning: {trouble}\n")
         if self._is_terminal and time.monotonic() >= self._next:
             self._write(
                 f"{self._time()}  connections: {len(self._sockets)}  lag: {human(self._lag, 's')}"
             )
-            self._next, self._lag = time.monotonic() + 1, 0.0
+            self._next = time.monotonic() + 1
+            self._lag = 0.0
 
     def close(self) -> None:
         """Removes the line."""
@@ -446,12 +428,18 @@ class Status:
         if event in SHOWN and (self._shown < MOST_SHOWN or node == "run"):
             self._shown += 1
             text = "".join(letter if letter.isprintable() else " " for letter in clipped(detail))
-            rest = "; further events are in events.csv only" * (self._shown == MOST_SHOWN)
-            self._write(f"{self._time()}  {node} {event}{text and ': '}{text}{rest}\n")
+            line = f"{self._time()}  {node} {event}"
+            if text:
+                line += f": {text}"
+            if self._shown == MOST_SHOWN:
+                line += "; further events are in events.csv only"
+            self._write(f"{line}\n")
 
     def _time(self) -> str:
         return f"{self._run.now() - self._serving.opened:7.1f} s"
 
     def _write(self, text: str) -> None:
+        if self._is_terminal:
+            text = "\r\x1b[K" + text  # erases the status line
         with contextlib.suppress(OSError):  # a terminal that has gone
-            print("\r\x1b[K" * self._is_terminal + text, end="", file=sys.stderr, flush=True)
+            print(text, end="", file=sys.stderr, flush=True)

@@ -39,11 +39,10 @@ class Address(NamedTuple):
     def resolve(self) -> tuple[socket.AddressFamily, Any]:
         """The family and the address as sockets take them. @throws OSError"""
         try:
-            family, _, _, _, address = socket.getaddrinfo(
-                self.host, self.port, type=socket.SOCK_STREAM
-            )[0]
+            candidates = socket.getaddrinfo(self.host, self.port, type=socket.SOCK_STREAM)
         except UnicodeError:
             raise OSError("it is not a host name") from None
+        family, _, _, _, address = candidates[0]
         return family, address
 
     def listen(self) -> socket.socket:

@@ -33,23 +33,16 @@ def write(
     organizations = {port["organization"]: port for port in reversed(peers)}
     for name, first in organizations.items():
         profile = _json(_connection_profile(name, ports, credentials, is_test_network))
-        files[_profile_path(first)] = files[
-            _profile_path(first).removesuffix("json") + "yaml"
-        ] = profile
+        path = _profile_path(first)
+        files[path] = profile
+        files[path.removesuffix("json") + "yaml"] = profile
         files |= _wallet(first, credentials)
     for authority in _first_ports(ports, "ca").values():
         files |= _enrollment_files(authority, credentials)
     if peers:
-        files["caliper-network.json"] = _json(
-            _caliper_network(folder.absolute(), peers, credentials)
-        )
-    files["ports.json"] = _json(
-        [
-            {key: port[key] for key in ("protocol", "address", "node", "server")}
-            | {"tls": port["tls"] == "true"}
-            for port in ports
-        ]
-    )
+        network = _caliper_network(folder.absolute(), peers, credentials)
+        files["caliper-network.json"] = _json(network)
+    files["ports.json"] = _json([_describe_port(port) for port in ports])
     for name, text in files.items():
         (folder / name).parent.mkdir(parents=True, exist_ok=True)
         (folder / name).write_text(text, encoding="utf-8")
@@ -57,6 +50,17 @@ def write(
 
 def _json(value: Any) -> str:
     return json.dumps(value, indent=2) + "\n"
+
+
+def _describe_port(port: Port) -> dict[str, Any]:
+    """Return a port's entry in ports.json."""
+    return {
+        "protocol": port["protocol"],
+        "address": port["address"],
+        "node": port["node"],
+        "server": port["server"],
+        "tls": port["tls"] == "true",
+    }
 
 
 def _organization_path(peer: Port) -> str:
@@ -83,19 +87,17 @@ def _connection_profile(
     discovery.
 
     @param is_test_network whether the nodes of channels get the names of discovery, NAME:PORT. The
-        test network's
-        profile lists no channels, so its applications know only these names.
+        test network's profile lists no channels, so its applications know only these names.
     """
 
     def discovered(port: Port) -> str:
         return f"{port['name']}:{Address.parse(port['address']).port}"
 
-    peers, orderers, authorities = (
-        _first_ports(ports, protocol) for protocol in ("fabric", "orderer", "ca")
-    )
-    aliases = {
-        peer["name"]: peer for peer in peers.values() if peer["organization"] == name
-    }  # with its peer0
+    peers = _first_ports(ports, "fabric")
+    orderers = _first_ports(ports, "orderer")
+    authorities = _first_ports(ports, "ca")
+    # The organization's peers by their other names, which include its peer0.
+    aliases = {peer["name"]: peer for peer in peers.values() if peer["organization"] == name}
     if is_test_network:
         peers = {discovered(peer): peer for peer in peers.values()}
     orderers = {
@@ -104,9 +106,8 @@ def _connection_profile(
     organizations: dict[str, Any] = {}
     channels: dict[str, Any] = {}
     for host, peer in peers.items():
-        organizations.setdefault(peer["organization"], {"mspid": peer["msp"], "peers": []})[
-            "peers"
-        ].append(host)
+        organizations.setdefault(peer["organization"], {"mspid": peer["msp"], "peers": []})
+        organizations[peer["organization"]]["peers"].append(host)
         for channel in peer["channels"].split():
             channels.setdefault(channel, {"orderers": list(orderers), "peers": {}})
             channels[channel]["peers"][host] = {}
@@ -135,14 +136,15 @@ def url(scheme: str, port: Port) -> str:
     host = LOCAL_HOSTS.get(address.host, address.host)
     if host == "localhost" and scheme != "grpc":  # unlike gRPC, an HTTP client may try only ::1
         host = LOOPBACK
-    return f"{scheme}{'s' * (port['tls'] == 'true')}://{address._replace(host=host)}"
+    if port["tls"] == "true":
+        scheme += "s"
+    return f"{scheme}://{address._replace(host=host)}"
 
 
 def _tls_root(port: Port, credentials: Mapping[str, str]) -> str:
     kind = "orderer" if port["protocol"] == "orderer" else "peer"
-    return credentials[
-        f"{kind}Organizations/{port['domain']}/tlsca/tlsca.{port['domain']}-cert.pem"
-    ]
+    domain = port["domain"]
+    return credentials[f"{kind}Organizations/{domain}/tlsca/tlsca.{domain}-cert.pem"]
 
 
 def _node(name: str, port: Port, credentials: Mapping[str, str]) -> dict[str, Any]:
@@ -169,21 +171,22 @@ def _enrollment_files(authority: Port, credentials: Mapping[str, str]) -> dict[s
     """What scripts for the test network give fabric-ca-client, and copy into the MSP folder that it
     writes, by path.
     """
-    organization, domain = _organization_path(authority), authority["domain"]
-    root = f"cacerts/localhost-{Address.parse(authority['address']).port}-{authority['caName']}.pem"  # its name for it
+    organization = _organization_path(authority)
+    domain = authority["domain"]
+    port_number = Address.parse(authority["address"]).port
+    # This is the name that fabric-ca-client gives the root certificate.
+    root = f"cacerts/localhost-{port_number}-{authority['caName']}.pem"
     units = {
         f"{role.title()}OUIdentifier": {"Certificate": root, "OrganizationalUnitIdentifier": role}
         for role in ("client", "peer", "admin", "orderer")
     }
     trusted = credentials[f"{organization}/ca/ca.{domain}-cert.pem"]
+    root_certificate = credentials[f"{organization}/users/Admin@{domain}/msp/cacerts/ca.pem"]
+    server_folder = f"fabric-ca/{domain.partition('.')[0]}"
     return {
-        **{
-            f"fabric-ca/{domain.partition('.')[0]}/{name}-cert.pem": trusted
-            for name in ("ca", "tls")
-        },
-        f"{organization}/msp/{root}": credentials[
-            f"{organization}/users/Admin@{domain}/msp/cacerts/ca.pem"
-        ],
+        f"{server_folder}/ca-cert.pem": trusted,
+        f"{server_folder}/tls-cert.pem": trusted,
+        f"{organization}/msp/{root}": root_certificate,
         f"{organization}/msp/config.yaml": _json({"NodeOUs": {"Enable": True, **units}}),
     }
 
@@ -196,78 +199,73 @@ def _wallet(peer: Port, credentials: Mapping[str, str]) -> dict[str, str]:
         for path in credentials
         if path.startswith(users) and path.endswith("/keystore/priv_sk")
     ]
-    return {
-        f"wallet/{peer['domain'].partition('.')[0]}/{home.removeprefix(users).partition('@')[0]}.id": _json(
-            {
-                "credentials": {
-                    "certificate": credentials[f"{home}/signcerts/cert.pem"],
-                    "privateKey": credentials[f"{home}/keystore/priv_sk"],
-                },
-                "mspId": peer["msp"],
-                "type": "X.509",
-                "version": 1,
-            }
-        )
-        for home in homes
-    }
+    wallet = f"wallet/{peer['domain'].partition('.')[0]}"
+    files = {}
+    for home in homes:
+        user = home.removeprefix(users).partition("@")[0]
+        identity = {
+            "credentials": {
+                "certificate": credentials[f"{home}/signcerts/cert.pem"],
+                "privateKey": credentials[f"{home}/keystore/priv_sk"],
+            },
+            "mspId": peer["msp"],
+            "type": "X.509",
+            "version": 1,
+        }
+        files[f"{wallet}/{user}.id"] = _json(identity)
+    return files
 
 
 def _caliper_network(
     folder: Path, peers: Sequence[Port], credentials: Mapping[str, str]
 ) -> dict[str, Any]:
-    """Caliper's network configuration, version 2. From the second channel on, a contract's ID ends
-    in @CHANNEL.
+    """Return Caliper's network configuration, version 2.
+
+    From the second channel on, a contract's ID ends in @CHANNEL.
     """
     chaincodes = peers[0]["chaincodes"].split()
-    channels = list(
-        dict.fromkeys(channel for peer in peers for channel in peer["channels"].split())
-    )
-    organizations = []
-    for peer in {peer["msp"]: peer for peer in peers}.values():
-        users = f"{_organization_path(peer)}/users/"
-        names = sorted(
-            {
-                path.removeprefix(users).partition("@")[0]
-                for path in credentials
-                if path.startswith(f"{users}User")
-            },
-            key=lambda name: (len(name), name),
-        )
-        homes = {name: folder / f"{users}{name}@{peer['domain']}/msp" for name in names}
-        organizations.append(
-            {
-                "mspid": peer["msp"],
-                "identities": {
-                    "certificates": [
-                        {
-                            "name": name,
-                            "clientPrivateKey": {"path": str(home / "keystore/priv_sk")},
-                            "clientSignedCert": {"path": str(home / "signcerts/cert.pem")},
-                        }
-                        for name, home in homes.items()
-                    ]
-                },
-                "connectionProfile": {"path": str(folder / _profile_path(peer)), "discover": False},
-            }
-        )
+    names = dict.fromkeys(name for peer in peers for name in peer["channels"].split())
+    channels = []
+    for number, name in enumerate(names):
+        suffix = f"@{name}" if number > 0 else ""
+        contracts = [
+            {"id": chaincode, "contractID": chaincode + suffix} for chaincode in chaincodes
+        ]
+        channels.append({"channelName": name, "contracts": contracts})
+    peer_by_msp = {peer["msp"]: peer for peer in peers}
     return {
         "name": "iot-ledger",
         "version": "2.0.0",
         "caliper": {"blockchain": "fabric"},
-        "channels": [
-            {
-                "channelName": channel,
-                "contracts": [
-                    {
-                        "id": chaincode,
-                        "contractID": chaincode
-                        if channel == channels[0]
-                        else f"{chaincode}@{channel}",
-                    }
-                    for chaincode in chaincodes
-                ],
-            }
-            for channel in channels
+        "channels": channels,
+        "organizations": [
+            _caliper_organization(folder, peer, credentials) for peer in peer_by_msp.values()
         ],
-        "organizations": organizations,
+    }
+
+
+def _caliper_organization(
+    folder: Path, peer: Port, credentials: Mapping[str, str]
+) -> dict[str, Any]:
+    """Return the entry of a peer's organization in Caliper's network configuration."""
+    users = f"{_organization_path(peer)}/users/"
+    names = {
+        path.removeprefix(users).partition("@")[0]
+        for path in credentials
+        if path.startswith(f"{users}User")
+    }
+    certificates = []
+    for name in sorted(names, key=lambda name: (len(name), name)):
+        home = folder / f"{users}{name}@{peer['domain']}/msp"
+        certificates.append(
+            {
+                "name": name,
+                "clientPrivateKey": {"path": str(home / "keystore/priv_sk")},
+                "clientSignedCert": {"path": str(home / "signcerts/cert.pem")},
+            }
+        )
+    return {
+        "mspid": peer["msp"],
+        "identities": {"certificates": certificates},
+        "connectionProfile": {"path": str(folder / _profile_path(peer)), "discover": False},
     }

@@ -21,7 +21,9 @@ from typing import Callable, Sequence
 from .. import _core
 from .serve_address import Address
 
-PIECE = 65536  # [B] that are read from a program at a time, and that may wait for it before the simulation holds back
+# [B] that are read from a program at a time, and that may wait for it before the simulation holds
+# back.
+PIECE = 65536
 LINGER_SECONDS = 30.0  # for a program to read the rest of a connection that has ended
 OWN_FILES = 64  # that the process needs beside sockets
 
@@ -138,27 +140,27 @@ class Sockets:
 
     def end_lingering(self) -> None:
         """Gives up on programs that do not read the rest."""
-        for number in [
-            number for number, until in self._lingering.items() if until < time.monotonic()
-        ]:
+        now = time.monotonic()
+        expired = [number for number, until in self._lingering.items() if until < now]
+        for number in expired:
             self._drop(self._connections[number], is_reset=True)
 
     def break_heaviest(self) -> None:
-        """Breaks off the connections that have carried most: those with half as much as the first,
-        or more.
-        """
-        most = max((connection.traffic for connection in self._connections.values()), default=0)
-        for connection in [own for own in self._connections.values() if 2 * own.traffic >= most]:
-            self.feed(Kind.ABORT, connection.number)
-            self._drop(connection, is_reset=True)
+        """Abort the connections that have carried at least half as much as the busiest one."""
+        connections = list(self._connections.values())
+        most = max((connection.traffic for connection in connections), default=0)
+        for connection in connections:
+            if 2 * connection.traffic >= most:
+                self.feed(Kind.ABORT, connection.number)
+                self._drop(connection, is_reset=True)
 
     def feed(self, kind: Kind, connection: int = 0, data: bytes = b"") -> None:
         """Tells the simulation of something that happens now."""
-        if (
-            kind == Kind.DATA and (second := int(time.time())) != self._second
-        ):  # peers check time stamps by it
-            self._second = second
-            self.feed(Kind.CLOCK, 0, b"%d" % second)
+        if kind == Kind.DATA:
+            second = int(time.time())
+            if second != self._second:  # peers check time stamps by the real clock
+                self._second = second
+                self.feed(Kind.CLOCK, 0, b"%d" % second)
         self._ports.feed(kind, connection, data, self.clock())
 
     def warn(self, event: str, detail: str) -> None:
@@ -210,9 +212,8 @@ class Sockets:
     def _add(self, number: int, opened: socket.socket) -> None:
         opened.setblocking(False)
         with contextlib.suppress(OSError):
-            opened.setsockopt(
-                socket.IPPROTO_TCP, socket.TCP_NODELAY, 1
-            )  # the simulated TCP has done the waiting
+            # The simulated TCP has done the waiting.
+            opened.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         self._connections[number] = Connection(number, opened)
         self._of_programs += number % 2
         self._watch(self._connections[number])
@@ -231,9 +232,8 @@ class Sockets:
     def _write(self, connection: Connection) -> None:
         try:
             if connection.unsent:
-                del connection.unsent[
-                    : connection.socket.send(connection.unsent, socket.MSG_NOSIGNAL)
-                ]
+                sent = connection.socket.send(connection.unsent, socket.MSG_NOSIGNAL)
+                del connection.unsent[:sent]
         except BlockingIOError:
             pass
         except OSError:  # the program has gone, as reading tells
@@ -241,18 +241,21 @@ class Sockets:
         if connection.number in self._lingering and not connection.unsent:
             self._drop(connection)
             return
-        if connection.is_full != (len(connection.unsent) > (0 if connection.is_full else PIECE)):
-            connection.is_full = not connection.is_full
-            self.feed(Kind.PAUSE if connection.is_full else Kind.RESUME, connection.number)
+        threshold = 0 if connection.is_full else PIECE  # [B]
+        is_full = len(connection.unsent) > threshold
+        if is_full != connection.is_full:
+            connection.is_full = is_full
+            self.feed(Kind.PAUSE if is_full else Kind.RESUME, connection.number)
         self._watch(connection)
 
     def _watch(self, connection: Connection) -> None:
-        reads = not (
-            connection.is_paused or connection.has_closed or connection.number in self._lingering
-        )
-        self._set_events(
-            connection, select.EPOLLIN * reads | select.EPOLLOUT * bool(connection.unsent)
-        )
+        is_ending = connection.has_closed or connection.number in self._lingering
+        events = 0
+        if not connection.is_paused and not is_ending:
+            events |= select.EPOLLIN
+        if connection.unsent:
+            events |= select.EPOLLOUT
+        self._set_events(connection, events)
 
     def _set_events(self, connection: Connection, events: int) -> None:
         file = connection.socket.fileno()

@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import ctypes
 import math
 import resource
@@ -52,7 +51,7 @@ class Lag:
         return self.most
 
     def facts(self) -> dict[str, float]:
-        """For the manifest."""
+        """Return the median, the 99th percentile and the maximum for the manifest [s]."""
         return {"p50": self.quantile(0.5), "p99": self.quantile(0.99), "max": self.most}
 
     def __str__(self) -> str:
@@ -69,6 +68,14 @@ class Limits(NamedTuple):
 
 def _resident_bytes() -> int:
     return int(Path("/proc/self/statm").read_bytes().split()[1]) * resource.getpagesize()
+
+
+def _is_disk_full(folder: Path) -> bool:
+    try:
+        disk = shutil.disk_usage(folder)
+    except OSError:
+        return False
+    return bool(disk.total) and not disk.free
 
 
 class Serving:
@@ -109,7 +116,8 @@ class Serving:
         next_look = lag = highest = 0.0
         while not self.is_stopping:
             due = ports.next_time()
-            if (wait := (due - self._now()) / self._speed) > 0:
+            wait = (due - self._now()) / self._speed
+            if wait > 0:
                 sockets.wait(min(max(wait, LEAST_SLEEP), LOOK))
             before = run.now()
             until = min(self._now(), due + STEP * self._speed)
@@ -125,14 +133,15 @@ class Serving:
                 sockets.warn(
                     "lag-exceeded",
                     f"the simulation fell more than {human(self._limits.lag, 's')} behind "
-                    "wall-clock time (serve.maxLag), so real programs saw delays that differ from the "
-                    "simulated ones",
+                    "wall-clock time (serve.maxLag), so real programs saw delays that differ "
+                    "from the simulated ones",
                 )
             sockets.receive(SLOW_PIECE if lag > BEHIND else PIECE)
             if time.monotonic() >= next_look:
                 self._look()
                 show(highest)
-                next_look, highest = time.monotonic() + LOOK, 0.0
+                next_look = time.monotonic() + LOOK
+                highest = 0.0
         sockets.feed(Kind.STOP)
         run.advance(None)
         sockets.send()
@@ -157,11 +166,15 @@ class Serving:
             sockets.break_heaviest()
 
     def _find_trouble(self, failure: str) -> str:
-        """@param failure why the recording has ended, if it has"""
-        with contextlib.suppress(OSError):
-            if self._out and (disk := shutil.disk_usage(self._out)).total and not disk.free:
-                return (
-                    f"the disk of {self._out} is full: the recording ends when it cannot be written, and the "
-                    "results are lost unless there is free space when the run ends"
-                )
-        return failure and f"the recording ends here, because {failure}; the run continues"
+        """Return why the recording or the results cannot be written, or an empty string.
+
+        @param failure why the recording has ended, if it has
+        """
+        if self._out and _is_disk_full(self._out):
+            return (
+                f"the disk of {self._out} is full: the recording ends when it cannot be written, "
+                "and the results are lost unless there is free space when the run ends"
+            )
+        if failure:
+            return f"the recording ends here, because {failure}; the run continues"
+        return ""

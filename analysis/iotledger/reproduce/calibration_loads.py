@@ -67,18 +67,18 @@ Values = Mapping[str, float]  # by the name of a figure
 def read_loads(folder: Path, inputs: Path) -> list[Load]:
     """@param inputs an existing folder for files that the scenarios name @throws RunsError"""
     if fabric_3_runs.is_fabric_3(folder):
+        experiments = fabric_3_runs.read_experiments(folder)
         return [
-            _of_experiment(own, inputs)
-            for own in fabric_3_runs.read_experiments(folder)
-            if own.is_quiet
+            _of_experiment(experiment, inputs) for experiment in experiments if experiment.is_quiet
         ]
     runs = validation_runs.read_runs(folder)
     first = validation.first_times(runs)
-    return [
-        _of_runs([own for own in runs if first[own.name] is run], folder.name)
-        for run in runs
-        if first[run.name] is run
-    ]
+    loads = []
+    for run in runs:
+        if first[run.name] is run:
+            repeats = [repeat for repeat in runs if first[repeat.name] is run]
+            loads.append(_of_runs(repeats, folder.name))
+    return loads
 
 
 def _of_runs(repeats: Sequence[validation_runs.Run], testbed: str) -> Load:
@@ -86,28 +86,21 @@ def _of_runs(repeats: Sequence[validation_runs.Run], testbed: str) -> Load:
 
     def name(row: Mapping[str, Any]) -> dict[str, float]:
         is_lone = run.is_write and run.row["in_flight"] == 1 and run.row["max_msg_count"] > 1
-        row = {
-            **row,
-            "beyond": row.get("lat_mean", math.nan) - run.row["batch_timeout"]
-            if is_lone
-            else math.nan,
-        }
+        beyond = math.nan
+        if is_lone:
+            beyond = row.get("lat_mean", math.nan) - run.row["batch_timeout"]
+        row = {**row, "beyond": beyond}
         return {figure: row.get(columns[0], math.nan) for figure, columns in COLUMNS.items()}
 
-    real = [
-        (
-            own.use,
-            {
-                **{
-                    figure: value
-                    for figure, value in name(validation.published(own)).items()
-                    if not (figure.startswith("CPU") and value < LEAST_CPU)
-                },
-                **_read_stages(own.row),
-            },
-        )
-        for own in repeats
-    ]
+    real = []
+    for repeat in repeats:
+        values = {
+            figure: value
+            for figure, value in name(validation.published(repeat)).items()
+            if not (figure.startswith("CPU") and value < LEAST_CPU)
+        }
+        values.update(_read_stages(repeat.row))
+        real.append((repeat.use, values))
     return _make_load(
         f"{testbed}/{run.name}",
         validation_runs.make_scenario(run),
@@ -123,12 +116,10 @@ def _of_experiment(experiment: fabric_3_runs.Experiment, inputs: Path) -> Load:
             for figure, columns in COLUMNS.items()
         }
 
-    real = pd.DataFrame(
-        [{**name(fabric_3.derive(run)), **_read_stages(run)} for run in experiment.runs]
-    ).mean()
-    is_coarse = real.index.str.startswith("CPU") & (
-        real * experiment.settings["n"] < fabric_3.LEAST_CPU
-    )
+    rows = [{**name(fabric_3.derive(run)), **_read_stages(run)} for run in experiment.runs]
+    real = pd.DataFrame(rows).mean()
+    is_cpu = real.index.str.startswith("CPU")
+    is_coarse = is_cpu & (real * experiment.settings["n"] < fabric_3.LEAST_CPU)
     return _make_load(
         experiment.name,
         fabric_3_runs.make_scenario(experiment, inputs),
@@ -153,27 +144,11 @@ def _make_load(
     """@param real the use and the values of each repeat of the run"""
     figures = []
     for use, values in real:
-        names = (
-            HELD_OUT
-            if use != "fit"
-            else [own for own in UNCERTAINTIES if not _is_redundant(own, values)]
-        )
-        figures += [
-            Figure(
-                own,
-                Use.FITTED if use == "fit" else Use.HELD_OUT,
-                values[own],
-                UNITS.get(own, "s"),
-                UNCERTAINTIES.get(own, math.nan),
-            )
-            for own in names
-            if values.get(own, math.nan) > 0
-        ]
+        figures += _make_figures(values, Use.FITTED if use == "fit" else Use.HELD_OUT)
 
     def measure(folder: Path, _: bool) -> Simulated:
-        transactions, blocks = (
-            pd.read_csv(folder / f"{table}.csv") for table in ("transactions", "blocks")
-        )
+        transactions = pd.read_csv(folder / "transactions.csv")
+        blocks = pd.read_csv(folder / "blocks.csv")
         measured = transactions[transactions["round"] == validation_runs.ROUND]
         blocks = blocks[blocks["number"].isin(measured["block"])]
         values = {
@@ -183,6 +158,19 @@ def _make_load(
         return {(figure, use): value for figure, value in values.items() for use in Use}
 
     return Load(name, scenario, figures, measure, may_shorten=False)
+
+
+def _make_figures(values: Values, use: Use) -> list[Figure]:
+    """Return the figures of one real run that are fitted or held out, if they were measured."""
+    if use is Use.FITTED:
+        names = [name for name in UNCERTAINTIES if not _is_redundant(name, values)]
+    else:
+        names = list(HELD_OUT)
+    return [
+        Figure(name, use, values[name], UNITS.get(name, "s"), UNCERTAINTIES.get(name, math.nan))
+        for name in names
+        if values.get(name, math.nan) > 0
+    ]
 
 
 def _is_redundant(figure: str, values: Values) -> bool:

@@ -28,15 +28,16 @@ REPETITIONS = 3
 LIMIT_PERCENT = 25.0  # by which the speed of the real machine varied
 UNITS = {"throughput": "1/s", "share of LevelDB's rate": "1"}  # all other quantities are times
 
-READS = {
-    "Fill": ["${index}000", "1000"],
-    "Get": ["asset${index}"],
-    "GetCached": ["k000001"],
-    "GetAbsent": ["absent${index}"],
-    "Range": ["k000010", "k000020"],
-    "RangeAll": ["k000000", "k001000"],
-    "Query": ['{"selector":{"Owner":"o1"}}'],
-    "QueryScan": ['{"selector":{"ID":{"$gte":"k000010","$lt":"k000020"}}}'],
+# The chaincode function and the arguments of each operation other than CreateAsset.
+CALLS = {
+    "Fill": ("Fill", ["${index}000", "1000"]),
+    "Get": ("Get", ["asset${index}"]),
+    "GetCached": ("Get", ["k000001"]),
+    "GetAbsent": ("Get", ["absent${index}"]),
+    "Range": ("Range", ["k000010", "k000020"]),
+    "RangeAll": ("Range", ["k000000", "k001000"]),
+    "Query": ("Query", ['{"selector":{"Owner":"o1"}}']),
+    "QueryScan": ("Query", ['{"selector":{"ID":{"$gte":"k000010","$lt":"k000020"}}}']),
 }
 OPERATIONS: dict[str, dict[str, Any]] = {
     "CreateAsset": {
@@ -44,14 +45,8 @@ OPERATIONS: dict[str, dict[str, Any]] = {
         "arguments": ["asset${number}", "blue", "5", "${client}", "300"],
     },
     **{
-        name: {
-            "function": next(
-                own for own in ("Fill", "Get", "Range", "Query") if name.startswith(own)
-            ),
-            "arguments": arguments,
-            "readOnly": name != "Fill",
-        }
-        for name, arguments in READS.items()
+        name: {"function": function, "arguments": arguments, "readOnly": name != "Fill"}
+        for name, (function, arguments) in CALLS.items()
     },
 }
 
@@ -66,15 +61,13 @@ def _round(label: str, operation: str, count: int, in_flight: int = 1) -> dict[s
 
 
 def _rounds_of(experiment: str, database: str) -> list[dict[str, Any]]:
-    queries = (
-        [
+    queries = []
+    if database == "CouchDB":
+        queries = [
             _round("first query", "Query", 1),
             _round("indexed query", "Query", 30),
             _round("scan", "QueryScan", 4),
         ]
-        if database == "CouchDB"
-        else []
-    )
     return {
         "commit": [
             _round(f"blocks of {size}", "CreateAsset", size * blocks, size)
@@ -108,48 +101,45 @@ def _rounds_of(experiment: str, database: str) -> list[dict[str, Any]]:
 def make_scenario(experiment: str, database: str) -> Scenario:
     """The measured network. Where the commit is measured, each peer is alone on its two cores."""
     is_reading = experiment.endswith(("keys", "readers"))
-    return Scenario.parse(
-        json.dumps(
-            {
-                "name": _folder_of(experiment, database),
-                "network": {
-                    "transport": "tls",
-                    "link": {"rate": "20Gbps", "delay": "15us"},
-                    "mtu": 65535,
-                    "tcp": {"sendBuffer": "4MB", "receiveBuffer": "4MB"},
-                },
-                "hosts": {
-                    "testbed": {
-                        "nodes": "*",
-                        "shared": experiment != "commit",
-                        "cores": 2,
-                        "profile": "epyc-go-1.19",
-                    }
-                },
-                "crypto": {"execution": "modelled"},
-                "fabric": {
-                    "version": "3.1",
-                    "organizations": 2,
-                    "orderers": 4,
-                    "costs": "epyc-2-core",
-                    "chaincode": "key-value",
-                    "chaincodeName": "basic",
-                    "stateDatabase": database,
-                    "indexes": ["Owner"] if is_reading else "none",
-                    "BatchTimeout": "2s" if experiment == "saturated" else "500ms",
-                    "BatchSize": {"MaxMessageCount": 100, "AbsoluteMaxBytes": "99MB"},
-                },
-                "workload": {
-                    "workers": 1,
-                    "clients": 1 if is_reading else 2,
-                    "roundPause": "1s",
-                    "gateways": ["peer1.org1"] if is_reading else ["peer1.org1", "peer1.org2"],
-                    "operations": OPERATIONS,
-                    "rounds": _rounds_of(experiment, database),
-                },
+    scenario = {
+        "name": _folder_of(experiment, database),
+        "network": {
+            "transport": "tls",
+            "link": {"rate": "20Gbps", "delay": "15us"},
+            "mtu": 65535,
+            "tcp": {"sendBuffer": "4MB", "receiveBuffer": "4MB"},
+        },
+        "hosts": {
+            "testbed": {
+                "nodes": "*",
+                "shared": experiment != "commit",
+                "cores": 2,
+                "profile": "epyc-go-1.19",
             }
-        )
-    )
+        },
+        "crypto": {"execution": "modelled"},
+        "fabric": {
+            "version": "3.1",
+            "organizations": 2,
+            "orderers": 4,
+            "costs": "epyc-2-core",
+            "chaincode": "key-value",
+            "chaincodeName": "basic",
+            "stateDatabase": database,
+            "indexes": ["Owner"] if is_reading else "none",
+            "BatchTimeout": "2s" if experiment == "saturated" else "500ms",
+            "BatchSize": {"MaxMessageCount": 100, "AbsoluteMaxBytes": "99MB"},
+        },
+        "workload": {
+            "workers": 1,
+            "clients": 1 if is_reading else 2,
+            "roundPause": "1s",
+            "gateways": ["peer1.org1"] if is_reading else ["peer1.org1", "peer1.org2"],
+            "operations": OPERATIONS,
+            "rounds": _rounds_of(experiment, database),
+        },
+    }
+    return Scenario.parse(json.dumps(scenario))
 
 
 def run(out: Path, jobs: int | None, stream: IO[str] | None = None) -> None:
@@ -176,41 +166,33 @@ def compare(
         for row in pd.read_csv(MEASURED, comment="#").to_dict("records")
         if not experiments or row["experiment"] in experiments
     ]
-    needed = dict.fromkeys(
-        (row["experiment"], database)
-        for row in measured
-        for database in ("LevelDB", "CouchDB")
-        if database == row["database"] or database in row["quantity"]
-    )
+    needed = []
+    for row in measured:
+        for database in ("LevelDB", "CouchDB"):
+            if database == row["database"] or database in row["quantity"]:
+                needed.append((row["experiment"], database))
     points = []
-    for number, (experiment, database) in enumerate(needed, 1):
+    for number, (experiment, database) in enumerate(dict.fromkeys(needed), 1):
         scenario = make_scenario(experiment, database)
-        points.append(
-            Point(
-                number,
-                {},
-                _folder_of(experiment, database),
-                scenario.to_yaml(),
-                cost=expected_seconds(scenario.core),
-            )
-        )
+        name = _folder_of(experiment, database)
+        cost = expected_seconds(scenario.core)
+        points.append(Point(number, {}, name, scenario.to_yaml(), cost=cost))
     plan = sweeps.plan_points(points, repetitions, out)
     with sweeps.locked(out):
         sweeps.make_runs(plan, sweeps.prepare(plan), jobs, progress=progress)
 
     def mean(row: Any, database: str, quantity: str) -> float:
         folder = out / _folder_of(row["experiment"], database)
-        return (
-            math.fsum(
-                _measure(folder / f"run{number}", row["round"], quantity)
-                for number in range(1, repetitions + 1)
-            )
-            / repetitions
-        )
+        values = [
+            _measure(folder / f"run{number}", row["round"], quantity)
+            for number in range(1, repetitions + 1)
+        ]
+        return math.fsum(values) / repetitions
 
     def simulated(row: Any) -> float:
-        if (own := row["quantity"].removesuffix(" beyond LevelDB")) != row["quantity"]:
-            return mean(row, "CouchDB", own) - mean(row, "LevelDB", own)
+        if row["quantity"].endswith(" beyond LevelDB"):
+            quantity = row["quantity"].removesuffix(" beyond LevelDB")
+            return mean(row, "CouchDB", quantity) - mean(row, "LevelDB", quantity)
         if row["quantity"] == "share of LevelDB's rate":
             return mean(row, "CouchDB", "throughput") / mean(row, "LevelDB", "throughput")
         return mean(row, row["database"], row["quantity"])
@@ -251,10 +233,17 @@ def _measure(folder: Path, label: str, quantity: str) -> float:
         # database's time.
         return float((blocks["first_commit_s"] - blocks["agreed_s"]).median())
     resources = pd.read_csv(folder / "resources.csv")
-    own = resources[
-        (resources["role"] == "couchdb") & (resources["time_s"] > rows["submit_s"].min())
-    ]
-    return float(own["process_cpu_s"].sum() / own["node"].nunique() / len(rows))
+    is_in_round = resources["time_s"] > rows["submit_s"].min()
+    samples = resources[(resources["role"] == "couchdb") & is_in_round]
+    return float(samples["process_cpu_s"].sum() / samples["node"].nunique() / len(rows))
+
+
+def _format(value: float, unit: str) -> str:
+    if unit == "s":
+        return human(value, "s")
+    if unit == "1/s":
+        return f"{value:,.0f}/s"
+    return f"{value:.2f}"
 
 
 def print_results(rows: Sequence[Comparison], stream: IO[str] | None = None) -> None:
@@ -273,14 +262,7 @@ def print_results(rows: Sequence[Comparison], stream: IO[str] | None = None) -> 
     for column in ("measured", "simulated", "error"):
         table.add_column(column, justify="right")
     for row in rows:
-        values = (
-            human(value, "s")
-            if row.unit == "s"
-            else f"{value:,.0f}/s"
-            if row.unit == "1/s"
-            else f"{value:.2f}"
-            for value in (row.published, row.simulated)
-        )
+        values = (_format(row.published, row.unit), _format(row.simulated, row.unit))
         table.add_row(
             row.source, row.condition, row.item, row.role, *values, f"{row.error_percent:+.0f} %"
         )
@@ -289,7 +271,7 @@ def print_results(rows: Sequence[Comparison], stream: IO[str] | None = None) -> 
         ("fit", "that CouchDB's costs were fitted to"),
         ("check", "that were not fitted"),
     ):
-        own = [row for row in rows if row.role == use]
+        verdicts = [row.holds for row in rows if row.role == use]
         console.print(
-            f"{sum(row.holds for row in own)} of {len(own)} values {words} are within {LIMIT_PERCENT:g} %"
+            f"{sum(verdicts)} of {len(verdicts)} values {words} are within {LIMIT_PERCENT:g} %"
         )

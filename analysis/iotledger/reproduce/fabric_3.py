@@ -40,20 +40,27 @@ EXACT_PERCENT = 3.0  # of counts, sizes and timers
 TIME_PERCENT = 15.0  # of latencies, rates and CPU times
 LEAST_CPU = 0.2  # [s] that a process must have used: it was measured in steps of 10 ms
 WARM_UP = 1.0  # [s] that the steady throughput leaves out
-FEW = 200  # transactions of a run whose blocks and packets are recorded; those of longer runs are too large
-RECORDED = (
-    "signatures",
-    "metadata",
-    "among",
-    "from_peers",
-    "to_peers",
-)  # the quantities that need them
+# The most transactions of a run whose blocks and packets are recorded; those of longer runs are too
+# large.
+FEW = 200
+# The quantities that need the recorded blocks and packets.
+RECORDED = ("signatures", "metadata", "among", "from_peers", "to_peers")
+# The columns of a real run that describe its load, which the row of a simulated run repeats.
+LOAD_COLUMNS = (
+    "n",
+    "ordering",
+    "load",
+    "in_flight",
+    "batchtimeout",
+    "maxmessagecount",
+    "relay_delay_ms",
+)
 SHARE = "share of Raft's throughput"
 
 
 @dataclass(frozen=True)
 class Quantity:
-    """What is compared."""
+    """A quantity that is compared, with its tolerance."""
 
     name: str
     unit: str
@@ -108,8 +115,8 @@ def run(
     for column in ("rate", "lat_mean_ms", "cpu_peer"):
         if spreads := _spreads(experiments, column):
             print(
-                f"{QUANTITIES[column].name}: real repeats differ by {np.median(spreads):.0f} % in the median, and by "
-                f"up to {max(spreads):.0f} %",
+                f"{QUANTITIES[column].name}: real repeats differ by {np.median(spreads):.0f} % "
+                f"in the median, and by up to {max(spreads):.0f} %",
                 file=stream,
             )
     if names := list_left_out(folder):
@@ -137,24 +144,18 @@ def compare(
     out.mkdir(parents=True, exist_ok=True)
     rows = []
     for part, is_recorded in (("recorded", True), ("others", False)):
-        own = [
+        selected = [
             experiment
             for experiment in experiments
             if (experiment.settings["n"] <= few) == is_recorded
         ]
-        scenarios = [make_scenario(experiment, out) for experiment in own]
+        scenarios = [make_scenario(experiment, out) for experiment in selected]
         for scenario in scenarios:
             for key, value in (settings or {}).items():
                 scenario.set(key, value)
-        simulate(
-            scenarios,
-            out / part,
-            jobs,
-            repetitions,
-            progress,
-            Traces(pcap=("orderer*",), export_blocks=True) if is_recorded else Traces(),
-        )
-        for experiment in own:
+        traces = Traces(pcap=("orderer*",), export_blocks=True) if is_recorded else Traces()
+        simulate(scenarios, out / part, jobs, repetitions, progress, traces)
+        for experiment in selected:
             found = [
                 measure(out / part / experiment.name / f"run{number}", experiment.settings)
                 for number in range(1, repetitions + 1)
@@ -172,44 +173,35 @@ def simulate(
     traces: Traces = Traces(),
 ) -> None:
     """Runs each scenario in the folder of its name. @throws SweepError, SweepInterrupted"""
-    if scenarios:
-        points = [
-            Point(
-                number, {}, scenario.name, scenario.to_yaml(), cost=expected_seconds(scenario.core)
-            )
-            for number, scenario in enumerate(scenarios, 1)
-        ]
-        plan = sweeps.plan_points(points, repetitions, out, traces=traces)
-        with sweeps.locked(out):
-            sweeps.make_runs(plan, sweeps.prepare(plan), jobs, progress=progress)
+    if not scenarios:
+        return
+    points = [
+        Point(number, {}, scenario.name, scenario.to_yaml(), cost=expected_seconds(scenario.core))
+        for number, scenario in enumerate(scenarios, 1)
+    ]
+    plan = sweeps.plan_points(points, repetitions, out, traces=traces)
+    with sweeps.locked(out):
+        sweeps.make_runs(plan, sweeps.prepare(plan), jobs, progress=progress)
 
 
 def measure(folder: Path, real: Mapping[str, Any]) -> dict[str, Any]:
     """A simulated run as a row of summary.csv. @param real the row of the run that it repeats"""
     table = pd.read_csv(folder / "transactions.csv")
     table = table[table["round"] == ROUND]
-    if not (is_valid := table["code"] == "VALID").any():
+    is_valid = table["code"] == "VALID"
+    if not is_valid.any():
         raise ValueError(
             f"{folder}: expected valid transactions, got {', '.join(sorted(set(table['code'])))}"
         )
     table = table[is_valid]  # under overload, a call can fail in the real network too
     blocks = pd.read_csv(folder / "blocks.csv")
     blocks = blocks[blocks["number"].isin(table["block"])]
-    begin, end, last = table["submit_s"].min(), table["end_s"].max(), table["submit_s"].max()
+    begin = table["submit_s"].min()
+    end = table["end_s"].max()
+    last = table["submit_s"].max()
     ends = table["end_s"][table["end_s"].between(begin + WARM_UP, last)]
     found = {
-        **{
-            column: real[column]
-            for column in (
-                "n",
-                "ordering",
-                "load",
-                "in_flight",
-                "batchtimeout",
-                "maxmessagecount",
-                "relay_delay_ms",
-            )
-        },
+        **{column: real[column] for column in LOAD_COLUMNS},
         "tps": len(table) / (end - begin),
         "tps_steady": len(ends) / (last - begin - WARM_UP) if len(ends) > 1 else math.nan,
         "lat_mean_ms": 1e3 * table["latency_s"].mean(),
@@ -231,15 +223,15 @@ def measure(folder: Path, real: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _measure_decisions(folder: Path, blocks: pd.DataFrame) -> pd.Series:
-    """[s] between a real leader's two log lines. A BFT leader writes the first one after verifying
-    its proposal.
+    """Return the time of each decision, as between a real leader's two log lines [s].
+
+    A BFT leader writes the first line after verifying its proposal.
     """
     if not (folder / "decisions.csv").exists():
         return blocks["agreed_s"] - blocks["cut_s"]
     decisions = pd.read_csv(folder / "decisions.csv")
-    return (decisions["decided_s"] - decisions["proposed_s"])[
-        decisions["block"].isin(blocks["number"])
-    ]
+    durations = decisions["decided_s"] - decisions["proposed_s"]
+    return durations[decisions["block"].isin(blocks["number"])]
 
 
 def _measure_resources(folder: Path, begin: float, end: float) -> dict[str, float]:
@@ -255,16 +247,16 @@ def _measure_resources(folder: Path, begin: float, end: float) -> dict[str, floa
     processes = {
         "leader": orderers[orderers["node"] == leader],
         "follower": orderers[orderers["node"] != leader],
-        **{role: resources[resources["role"] == role] for role in ("peer", "chaincode")},
+        "peer": resources[resources["role"] == "peer"],
+        "chaincode": resources[resources["role"] == "chaincode"],
     }
-    return {
-        **{
-            f"cpu_{role}_s": used(own, "process_cpu_s") / own["node"].nunique()
-            for role, own in processes.items()
-            if len(own)
-        },
-        "cpu_client_s": used(resources[resources["role"] == "client"], "process_cpu_s"),
+    cpu = {
+        f"cpu_{role}_s": used(samples, "process_cpu_s") / samples["node"].nunique()
+        for role, samples in processes.items()
+        if len(samples)
     }
+    cpu["cpu_client_s"] = used(resources[resources["role"] == "client"], "process_cpu_s")
+    return cpu
 
 
 def derive(row: Mapping[str, Any]) -> dict[str, float]:
@@ -273,26 +265,21 @@ def derive(row: Mapping[str, Any]) -> dict[str, float]:
     def get(column: str) -> float:
         return float(row.get(column, math.nan))
 
-    count, per_block = get("n"), get("tx_per_block")
+    count = get("n")
+    per_block = get("tx_per_block")
     found = {column: get(column) for column in QUANTITIES}
-    found.update(
-        {
-            f"cpu_{role}": 1e3 * get(f"cpu_{role}_s") / count
-            for role in ("leader", "follower", "peer", "chaincode", "client")
-        }
-    )
+    for role in ("leader", "follower", "peer", "chaincode", "client"):
+        found[f"cpu_{role}"] = 1e3 * get(f"cpu_{role}_s") / count
     rate = get("tps") if math.isnan(get("tps_steady")) else get("tps_steady")
     found["rate"] = rate if row["load"] == "closed" else math.nan  # otherwise the client sets it
     if row["ordering"] == "Raft" and get("in_flight") == 1 and get("maxmessagecount") > 1:
-        found["beyond_ms"] = (
-            get("lat_mean_ms") - 1e3 * (parse_quantity(row["batchtimeout"]) or (math.nan,))[0]
-        )
+        timeout = (parse_quantity(row["batchtimeout"]) or (math.nan,))[0]  # [s]
+        found["beyond_ms"] = get("lat_mean_ms") - 1e3 * timeout
     if get("in_flight") == 1:  # under load, a decision also waits for the cores
         found["delays"] = get("leader_decided_p50_ms") / get("relay_delay_ms")
     found["metadata"] = get("metadata_bytes_peer") - per_block
-    found["overhead"] = get("block_bytes") - per_block * (
-        get("envelope_bytes") + 4
-    )  # 4: its length and its code
+    # An envelope takes 4 B more in a block, for its length and its code.
+    found["overhead"] = get("block_bytes") - per_block * (get("envelope_bytes") + 4)
     for name, column in (
         ("among", "among_orderers"),
         ("from_peers", "peers_to_orderers"),
@@ -305,21 +292,17 @@ def derive(row: Mapping[str, Any]) -> dict[str, float]:
 def _compare_one(
     experiment: Experiment, simulated: Sequence[Mapping[str, Any]], is_recorded: bool
 ) -> list[Comparison]:
-    real, found = (
-        pd.DataFrame([derive(row) for row in rows]).mean() for rows in (experiment.runs, simulated)
-    )
-    rows, condition = [], f"{experiment.settings['ordering']}, {experiment.use}"
+    real = pd.DataFrame([derive(row) for row in experiment.runs]).mean()
+    found = pd.DataFrame([derive(row) for row in simulated]).mean()
+    condition = f"{experiment.settings['ordering']}, {experiment.use}"
+    rows = []
     for column, quantity in QUANTITIES.items():
         is_coarse = (
             column.startswith("cpu_") and real[column] * experiment.settings["n"] < 1e3 * LEAST_CPU
         )
         is_missing = column in RECORDED and not is_recorded
-        if (
-            real[column] > 0
-            and not is_coarse
-            and not is_missing
-            and (experiment.is_quiet or not quantity.needs_quiet)
-        ):
+        is_disturbed = quantity.needs_quiet and not experiment.is_quiet
+        if real[column] > 0 and not (is_coarse or is_missing or is_disturbed):
             rows.append(
                 Comparison(
                     experiment.name,
@@ -365,12 +348,13 @@ def _spreads(experiments: Sequence[Experiment], column: str) -> list[float]:
     """For each quiet experiment with repeats, by how much its largest real value exceeds its
     smallest [%].
     """
-    values = (
-        [derive(run)[column] for run in own.runs]
-        for own in experiments
-        if own.is_quiet and len(own.runs) > 1
-    )
-    return [100 * (max(own) / min(own) - 1) for own in values if all(value > 0 for value in own)]
+    spreads = []
+    for experiment in experiments:
+        if experiment.is_quiet and len(experiment.runs) > 1:
+            values = [derive(run)[column] for run in experiment.runs]
+            if all(value > 0 for value in values):
+                spreads.append(100 * (max(values) / min(values) - 1))
+    return spreads
 
 
 def print_results(rows: Sequence[Comparison], stream: IO[str] | None = None) -> None:
@@ -387,9 +371,9 @@ def print_results(rows: Sequence[Comparison], stream: IO[str] | None = None) -> 
         header_style="bold",
     )
     for name, use in dict.fromkeys((row.source, row.role) for row in rows):
-        own = [by_key.get((name, QUANTITIES[column].name)) for column in SHOWN]
-        if any(own):
-            table.add_row(name, use, *(_pair(row) if row else "" for row in own))
+        shown = [by_key.get((name, QUANTITIES[column].name)) for column in SHOWN]
+        if any(shown):
+            table.add_row(name, use, *(_pair(row) if row else "" for row in shown))
     console.print(table)
     for row in rows:
         if row.item == SHARE:
@@ -400,18 +384,20 @@ def print_results(rows: Sequence[Comparison], stream: IO[str] | None = None) -> 
         "tolerance",
         *conditions,
         header_style="bold",
-        title="Values within the tolerance, median and largest error (check: runs that were not fitted)",
+        title=(
+            "Values within the tolerance, median and largest error "
+            "(check: runs that were not fitted)"
+        ),
     )
-    for item, limit in [
-        *((own.name, own.limit) for own in QUANTITIES.values()),
-        (SHARE, TIME_PERCENT),
-    ]:
+    limits = [(quantity.name, quantity.limit) for quantity in QUANTITIES.values()]
+    limits.append((SHARE, TIME_PERCENT))
+    for name, limit in limits:
         cells = [
-            _summarize([row for row in rows if (row.item, row.condition) == (item, own)])
-            for own in conditions
+            _summarize([row for row in rows if row.item == name and row.condition == condition])
+            for condition in conditions
         ]
         if any(cells):
-            table.add_row(item, f"{limit:g} %", *cells)
+            table.add_row(name, f"{limit:g} %", *cells)
     console.print(table)
     for use, words in (("fit", "that the costs were fitted to"), ("check", "that were not fitted")):
         verdicts = [row.holds for row in rows if row.role == use]

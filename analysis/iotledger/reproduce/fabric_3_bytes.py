@@ -1,9 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What a simulated run's exported blocks and packet captures contain, by the columns of the real
-runs.
-"""
+"""Measures a simulated run's exported blocks and packet captures, in the real runs' columns."""
 
 from __future__ import annotations
 
@@ -15,7 +13,10 @@ import numpy as np
 
 from .._runs import block_export
 
-FILE_HEADER, RECORD_HEADER, PPP_HEADER = 24, 16, 2  # [B] of a pcap file
+# The headers in a pcap file [B].
+FILE_HEADER = 24
+RECORD_HEADER = 16
+PPP_HEADER = 2
 
 
 def measure_traffic(folder: Path, begin: float, end: float) -> dict[str, float]:
@@ -27,20 +28,23 @@ def measure_traffic(folder: Path, begin: float, end: float) -> dict[str, float]:
     ]
     if not captures:
         return {}
-    addresses = [
-        set.intersection(*({source, target} for _, source, target, _ in own)).pop()
-        for own in captures
-    ]
+    addresses = []
+    for segments in captures:
+        # An orderer's address is the one that occurs in every segment of its capture.
+        endpoints = [{source, target} for _, source, target, _ in segments]
+        addresses.append(set.intersection(*endpoints).pop())
     found = dict.fromkeys(
         ("bytes_among_orderers", "bytes_orderers_to_peers", "bytes_peers_to_orderers"), 0.0
     )
     for address, segments in zip(addresses, captures):
         for time, source, target, size in segments:
-            if begin <= time <= end and source == address:
-                found[
-                    "bytes_among_orderers" if target in addresses else "bytes_orderers_to_peers"
-                ] += size
-            elif begin <= time <= end and source not in addresses:
+            if not begin <= time <= end:
+                continue
+            if source == address and target in addresses:
+                found["bytes_among_orderers"] += size
+            elif source == address:
+                found["bytes_orderers_to_peers"] += size
+            elif source not in addresses:
                 found["bytes_peers_to_orderers"] += size
     return found
 
@@ -65,20 +69,22 @@ def _segments(capture: bytes) -> Iterator[tuple[float, bytes, bytes, int]]:
 
 
 def measure_metadata(folder: Path, numbers: Sequence[int]) -> dict[str, float]:
-    """Means over the exported blocks, which are messages common.Block; nothing if there are none.
-    """
-    paths = [
-        folder / block_export.FOLDER / "mychannel" / f"block_{number}.pb" for number in numbers
-    ]
-    metadata = [next(_fields(path.read_bytes(), 3)) for path in paths if path.exists()]
-    if not metadata:
+    """Return means over the exported blocks (messages common.Block); nothing if there are none."""
+    channel = folder / block_export.FOLDER / "mychannel"
+    paths = [channel / f"block_{number}.pb" for number in numbers]
+    messages = [next(_fields(path.read_bytes(), 3)) for path in paths if path.exists()]
+    if not messages:
         return {}
     return {
-        "metadata_bytes_peer": float(np.mean([len(own) for own in metadata])),
-        "signatures": float(
-            np.mean([len(list(_fields(next(_fields(own, 1)), 2))) for own in metadata])
-        ),
+        "metadata_bytes_peer": float(np.mean([len(metadata) for metadata in messages])),
+        "signatures": float(np.mean([_count_signatures(metadata) for metadata in messages])),
     }
+
+
+def _count_signatures(metadata: bytes) -> int:
+    """Return the number of signatures in the first entry of a block's metadata."""
+    first_entry = next(_fields(metadata, 1))
+    return len(list(_fields(first_entry, 2)))
 
 
 def _fields(message: bytes, number: int) -> Iterator[bytes]:
@@ -87,7 +93,8 @@ def _fields(message: bytes, number: int) -> Iterator[bytes]:
     """
     place = 0
     while place < len(message):
-        tag, size, shift = message[place], 0, 0
+        tag = message[place]
+        size = shift = 0
         while True:
             place += 1
             size |= (message[place] & 0x7F) << shift

@@ -52,8 +52,9 @@ class Count(Comparison):
 
 
 def run(out: Path, jobs: int | None, stream: IO[str] | None = None) -> None:
-    """Simulates every fault, prints the comparison and writes comparison.csv. @throws SweepError if
-    a run failed
+    """Simulates every fault, prints the comparison and writes comparison.csv.
+
+    @throws SweepError if a run failed
     """
     rows = compare(out, jobs, progress=for_stream())
     write_csv(rows, out / "comparison.csv")
@@ -80,22 +81,13 @@ def make_scenario(real: Mapping[str, Any]) -> Scenario:
             "rateControl": {"type": "fixed-rate", "opts": {"tps": real["rate"]}},
         },
     )
-    return scenario.set("results.interval", "10s").set(
-        "faults",
-        [
-            {
-                "type": real["fault"],
-                "node": node,
-                "at": f"{real['fault_s']:.2f}s",
-                **(
-                    {"until": f"{real['fault_s'] + real['back_s']:.2f}s"}
-                    if node == real["back"]
-                    else {}
-                ),
-            }
-            for node in real["nodes"].split()
-        ],
-    )
+    faults = []
+    for node in real["nodes"].split():
+        fault = {"type": real["fault"], "node": node, "at": f"{real['fault_s']:.2f}s"}
+        if node == real["back"]:
+            fault["until"] = f"{real['fault_s'] + real['back_s']:.2f}s"
+        faults.append(fault)
+    return scenario.set("results.interval", "10s").set("faults", faults)
 
 
 def compare(
@@ -117,9 +109,8 @@ def compare(
             ]
         )
         found = runs.mean(skipna=False)
-        found["suspected_s"] = runs[
-            "suspected_s"
-        ].mean()  # of the runs in which a peer had chosen the frozen orderer
+        # This mean is over the runs in which a peer had chosen the frozen orderer.
+        found["suspected_s"] = runs["suspected_s"].mean()
         for column, name in QUANTITIES.items():
             if math.isnan(real[column]):
                 continue
@@ -127,11 +118,8 @@ def compare(
             # BFT's timers are fixed. Raft's election timeout is random, and so is the back-off
             # after which gRPC finds a restarted follower.
             needs_follower = real["fault"] == "crash" and real["back"] not in ("", "orderer1")
-            limit = (
-                TIME_PERCENT
-                if needs_follower or (is_time and real["ordering"] == "Raft")
-                else EXACT_PERCENT
-            )
+            is_random = needs_follower or (is_time and real["ordering"] == "Raft")
+            limit = TIME_PERCENT if is_random else EXACT_PERCENT
             kind, unit = (Comparison, "s") if is_time else (Count, "1")
             rows.append(
                 kind(
@@ -158,11 +146,10 @@ def measure(folder: Path, fault_s: float) -> dict[str, float]:
     fault = events["time_s"][events["event"] == "load-began"].iloc[0] + fault_s
     first = events[events["time_s"] > fault].groupby("event")["time_s"].min() - fault
     failed = table[table["endorsed_s"].notna() & table["ordered_s"].isna()]
-    unconfirmed = (
-        pd.read_csv(folder / "unconfirmed.csv")
-        if len(failed)
-        else pd.DataFrame(columns=["id", "outcome"])
-    )
+    if len(failed):
+        unconfirmed = pd.read_csv(folder / "unconfirmed.csv")
+    else:
+        unconfirmed = pd.DataFrame(columns=["id", "outcome"])
     committed = unconfirmed["id"][unconfirmed["outcome"] == "committed"]
     agreed = pd.read_csv(folder / "blocks.csv")["agreed_s"].dropna().sort_values()
     pauses = agreed.diff()[agreed > fault]
@@ -184,19 +171,16 @@ def print_results(rows: Sequence[Comparison], stream: IO[str] | None = None) -> 
         console.width = 170
     table = Table(
         "run",
-        *(name + " [s]" * column.endswith("_s") for column, name in QUANTITIES.items()),
+        *(f"{name} [s]" if column.endswith("_s") else name for column, name in QUANTITIES.items()),
         title="Fabric 3.1.4, faults: measured / simulated (* out of tolerance)",
         header_style="bold",
     )
-    cells = {
-        (
-            row.source,
-            row.item,
-        ): f"{row.published:.3g} / {row.simulated:.3g}{'' if row.holds else ' *'}"
-        for row in rows
-    }
+    cells = {}
+    for row in rows:
+        mark = "" if row.holds else " *"
+        cells[row.source, row.item] = f"{row.published:.3g} / {row.simulated:.3g}{mark}"
     for name in dict.fromkeys(row.source for row in rows):
-        table.add_row(name, *(cells.get((name, item), "") for item in QUANTITIES.values()))
+        table.add_row(name, *(cells.get((name, quantity), "") for quantity in QUANTITIES.values()))
     console.print(table)
     console.print(
         f"{sum(row.holds for row in rows)} of {len(rows)} values are within their tolerance"

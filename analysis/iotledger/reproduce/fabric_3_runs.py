@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import itertools
 import json
 import math
 import re
@@ -112,8 +113,7 @@ LOADS = ("closed", "closed with pauses", "poisson", "fixed")
 
 @dataclass(frozen=True)
 class Experiment:
-    """The runs that repeat one setting, each as its row of summary.csv. The first one is simulated.
-    """
+    """The runs that repeat one setting, as rows of summary.csv. The first one is simulated."""
 
     name: str
     runs: Sequence[Mapping[str, Any]]
@@ -138,9 +138,7 @@ class Experiment:
 
 
 def is_fabric_3(folder: Path) -> bool:
-    """Whether a folder's summary.csv has the columns of these runs, rather than those of Fabric
-    2.4.
-    """
+    """Whether a folder's summary.csv has the columns of these runs, not those of Fabric 2.4."""
     try:
         SavedTable(folder / "summary.csv", ("run", "ordering"), {})
     except (OSError, NoHeader):
@@ -151,11 +149,13 @@ def is_fabric_3(folder: Path) -> bool:
 
 
 def read_experiments(folder: Path = MEASURED) -> list[Experiment]:
-    """The runs of CreateAsset with LevelDB and two peers in a folder's summary.csv. @throws
-    RunsError
+    """Return the runs of CreateAsset with LevelDB and two peers in a folder's summary.csv.
+
+    @throws RunsError
     """
     path = folder / "summary.csv"
     repeats: dict[str, list[dict[str, Any]]] = {}
+    names = set()
     try:
         table = SavedTable(path, NEEDED, KINDS)
         arrivals = _read_arrivals(folder / "arrivals.csv")
@@ -163,8 +163,9 @@ def read_experiments(folder: Path = MEASURED) -> list[Experiment]:
             if not _is_simulated(table, row):
                 continue
             run = _read_run(table, row)
-            if run["run"] in (other["run"] for own in repeats.values() for other in own):
+            if run["run"] in names:
                 raise table.error(row, "run", "a name that no other row has")
+            names.add(run["run"])
             try:
                 make_scenario(Experiment("run", [run], ()), folder)
             except ValueError as error:
@@ -181,13 +182,15 @@ def read_experiments(folder: Path = MEASURED) -> list[Experiment]:
         raise RunsError(error) from None
     if not repeats:
         raise RunsError(
-            f"{path}: expected a row for each run of CreateAsset with LevelDB and two peers, got none"
+            f"{path}: expected a row for each run of CreateAsset with LevelDB and two peers, "
+            "got none"
         )
-    return [
-        Experiment(name, own, arrivals.get(own[0]["run"]) or _invent_arrivals(own[0]))
-        for stem, runs in repeats.items()
-        for name, own in _group(stem, runs).items()
-    ]
+    experiments = []
+    for stem, runs in repeats.items():
+        for name, group in _group(stem, runs).items():
+            times = arrivals.get(group[0]["run"]) or _invent_arrivals(group[0])
+            experiments.append(Experiment(name, group, times))
+    return experiments
 
 
 def list_left_out(folder: Path) -> list[str]:
@@ -209,31 +212,34 @@ def _is_simulated(table: SavedTable, row: Row) -> bool:
 
 
 def _group(stem: str, runs: Sequence[dict[str, Any]]) -> dict[str, list[dict[str, Any]]]:
-    """Runs with similar names, by experiment. Only a group that has no rival is named by the stem.
-    """
+    """Group runs with similar names by experiment. Only a group with no rival gets the stem."""
     groups: list[list[dict[str, Any]]] = []
     for run in runs:
-        if group := next((own for own in groups if _is_repeat(own[0], run)), None):
-            group.append(run)
+        for group in groups:
+            if _is_repeat(group[0], run):
+                group.append(run)
+                break
         else:
             groups.append([run])
-    several = [own for own in groups if len(own) > 1]
-    is_free = len(several) == 1 and stem not in (own[0]["run"] for own in groups)
-    return {stem if is_free and len(own) > 1 else own[0]["run"]: own for own in groups}
+    repeated = [group for group in groups if len(group) > 1]
+    is_free = len(repeated) == 1 and all(group[0]["run"] != stem for group in groups)
+    by_name = {}
+    for group in groups:
+        name = stem if is_free and len(group) > 1 else group[0]["run"]
+        by_name[name] = group
+    return by_name
 
 
-def _is_repeat(one: Mapping[str, Any], other: Mapping[str, Any]) -> bool:
+def _is_repeat(first: Mapping[str, Any], other: Mapping[str, Any]) -> bool:
     def agree(column: str, tolerance: float) -> bool:
-        return bool(np.isclose(one[column], other[column], rtol=0, atol=tolerance, equal_nan=True))
+        is_close = np.isclose(first[column], other[column], rtol=0, atol=tolerance, equal_nan=True)
+        return bool(is_close)
 
-    return (
-        all(
-            str(one.get(column)) == str(other.get(column))
-            for column in ("ordering", "orderers", "load", "in_flight", "rate", *KEYS.values())
-        )
-        and agree("first_block_s", SAME_PHASE)
-        and agree("relay_delay_ms", 0.1 * np.nan_to_num(one["relay_delay_ms"]))
-    )
+    for column in ("ordering", "orderers", "load", "in_flight", "rate", *KEYS.values()):
+        if str(first.get(column)) != str(other.get(column)):
+            return False
+    delay_tolerance = 0.1 * np.nan_to_num(first["relay_delay_ms"])
+    return agree("first_block_s", SAME_PHASE) and agree("relay_delay_ms", delay_tolerance)
 
 
 def _read_run(table: SavedTable, row: Row) -> dict[str, Any]:
@@ -243,12 +249,8 @@ def _read_run(table: SavedTable, row: Row) -> dict[str, Any]:
     for column, known in (("ordering", ORDERINGS), ("load", LOADS)):
         if run.get(column) not in known:
             raise table.error(row, column, f"one of {', '.join(known)}")
-    for column in (
-        "orderers",
-        "maxmessagecount",
-        "n",
-        "in_flight" if run["load"].startswith("closed") else "rate",
-    ):
+    load_column = "in_flight" if run["load"].startswith("closed") else "rate"
+    for column in ("orderers", "maxmessagecount", "n", load_column):
         if not run[column] > 0:
             raise table.error(row, column, "a number above 0")
     if math.isnan(run["relay_delay_ms"]) and run["delay_ms"] > 0:
@@ -260,7 +262,8 @@ def _read_details(folder: Path, run: dict[str, Any], arrivals: dict[str, list[in
     """Adds the arrival times and first_block_s that a run lacks, if it has tables of its
     transactions and blocks.
     """
-    name, begin = run["run"], 0.0
+    name = run["run"]
+    begin = 0.0
     if times := sorted(_read_numbers(folder / f"{name}.csv", "t_submit")):
         begin = times[0]
         if run["load"] != "closed" and len(times) == run["n"]:
@@ -270,9 +273,8 @@ def _read_details(folder: Path, run: dict[str, Any], arrivals: dict[str, list[in
         and math.isnan(run["first_block_s"])
         and _get_interval(run) > LONG_INTERVAL
     ):
-        sizes, proposed = (
-            _read_numbers(folder / f"{name}.blocks.csv", column) for column in ("tx", "t_proposed")
-        )
+        sizes = _read_numbers(folder / f"{name}.blocks.csv", "tx")
+        proposed = _read_numbers(folder / f"{name}.blocks.csv", "t_proposed")
         if sizes and proposed and sizes[0] < run["maxmessagecount"]:
             run["first_block_s"] = proposed[0] - begin
 
@@ -281,7 +283,8 @@ def _read_numbers(path: Path, column: str) -> list[float]:
     if not path.exists():
         return []
     table = SavedTable(path, (column,), {column: NUMBER})
-    return [number for row in table.rows if not math.isnan(number := table.number(row, column))]
+    numbers = [table.number(row, column) for row in table.rows]
+    return [number for number in numbers if not math.isnan(number)]
 
 
 def _invent_arrivals(run: Mapping[str, Any]) -> list[int]:
@@ -291,9 +294,8 @@ def _invent_arrivals(run: Mapping[str, Any]) -> list[int]:
     pause = 1e3 / run["tps"] - run["lat_mean_ms"] if run["tps"] > 0 else math.nan  # [ms]
     if run["load"] != "closed with pauses" or run["in_flight"] != 1 or not pause > 0:
         return []
-    gaps = run["lat_mean_ms"] + pause * np.random.default_rng(1).uniform(
-        0.5, 1.5, int(run["n"]) - 1
-    )
+    factors = np.random.default_rng(1).uniform(0.5, 1.5, int(run["n"]) - 1)
+    gaps = run["lat_mean_ms"] + pause * factors
     return [round(time) for time in np.cumsum([0, *gaps])]
 
 
@@ -328,51 +330,45 @@ def make_network(
     @param work keys of the measured round
     @param before the rounds that precede it
     """
-    scenario = Scenario.parse(
-        json.dumps(
-            {
-                "name": name,
-                "network": {
-                    "transport": "tls",
-                    "topology": {"type": "star"},
-                    "link": {"rate": "20Gbps", "delay": "15us"},
-                    "mtu": 65535,
-                    "tcp": {"sendBuffer": "4MB", "receiveBuffer": "4MB"},
-                },
-                "hosts": {
-                    "testbed": {"nodes": "*", "shared": True, "cores": 2, "profile": "epyc-go-1.19"}
-                },
-                "crypto": {"execution": "modelled"},
-                "fabric": {
-                    "version": "3.1",
-                    "organizations": 2,
-                    "orderers": orderers,
-                    "costs": COSTS,
-                    "channel": "mychannel",
-                    "chaincode": "asset-transfer-basic",
-                    "chaincodeName": "basic",
-                    "BatchTimeout": "2s",
-                    "BatchSize": {
-                        "MaxMessageCount": 10,
-                        "AbsoluteMaxBytes": "99MB",
-                        "PreferredMaxBytes": "512KB",
-                    },
-                },
-                "workload": {
-                    "workers": 1,
-                    "clients": 2,
-                    "gateways": ["peer1.org1", "peer1.org2"],
-                    "roundPause": f"{PAUSE:g}s",
-                    "rounds": [*before, {"label": ROUND, "operation": "CreateAsset", **work}],
-                },
-                "results": {"interval": "100ms"},
-            }
-        )
-    )
+    sections = {
+        "name": name,
+        "network": {
+            "transport": "tls",
+            "topology": {"type": "star"},
+            "link": {"rate": "20Gbps", "delay": "15us"},
+            "mtu": 65535,
+            "tcp": {"sendBuffer": "4MB", "receiveBuffer": "4MB"},
+        },
+        "hosts": {"testbed": {"nodes": "*", "shared": True, "cores": 2, "profile": "epyc-go-1.19"}},
+        "crypto": {"execution": "modelled"},
+        "fabric": {
+            "version": "3.1",
+            "organizations": 2,
+            "orderers": orderers,
+            "costs": COSTS,
+            "channel": "mychannel",
+            "chaincode": "asset-transfer-basic",
+            "chaincodeName": "basic",
+            "BatchTimeout": "2s",
+            "BatchSize": {
+                "MaxMessageCount": 10,
+                "AbsoluteMaxBytes": "99MB",
+                "PreferredMaxBytes": "512KB",
+            },
+        },
+        "workload": {
+            "workers": 1,
+            "clients": 2,
+            "gateways": ["peer1.org1", "peer1.org2"],
+            "roundPause": f"{PAUSE:g}s",
+            "rounds": [*before, {"label": ROUND, "operation": "CreateAsset", **work}],
+        },
+        "results": {"interval": "100ms"},
+    }
+    scenario = Scenario.parse(json.dumps(sections))
     if ordering == "BFT":
-        scenario.set("fabric.OrdererType", "BFT").set(
-            "fabric.SmartBFT.RequestBatchMaxInterval", BFT_INTERVAL
-        )
+        scenario.set("fabric.OrdererType", "BFT")
+        scenario.set("fabric.SmartBFT.RequestBatchMaxInterval", BFT_INTERVAL)
     return scenario
 
 
@@ -400,27 +396,22 @@ def make_scenario(experiment: Experiment, inputs: Path) -> Scenario:
         # real run's phase.
         pause = PAUSE + -(PAUSE + COMMIT_LAG + row["first_block_s"]) % _get_interval(row)
         scenario.set("workload.roundPause", f"{pause:.3f}s")
-    if not math.isnan(delay := row["relay_delay_ms"]):
-        # The relays delayed only the connections between orderers, so each of those is a site.
-        sites = [
-            {"name": f"site{number}", "nodes": [f"orderer{number}"]}
-            for number in range(1, orderers + 1)
-        ]
-        scenario.set(
-            "network.topology",
-            {
-                "type": "sites",
-                "sites": [*sites, {"name": "others", "nodes": ["*"]}],
-                "delays": [
-                    [
-                        f"{delay:g}ms" if one != other and orderers not in (one, other) else "0ms"
-                        for other in range(orderers + 1)
-                    ]
-                    for one in range(orderers + 1)
-                ],
-            },
-        )
+    if not math.isnan(row["relay_delay_ms"]):
+        scenario.set("network.topology", _relay_topology(orderers, row["relay_delay_ms"]))
     return scenario
+
+
+def _relay_topology(orderers: int, delay_ms: float) -> dict[str, Any]:
+    """Return a topology with a site for each orderer: the relays delayed only their connections."""
+    sites = [
+        {"name": f"site{number}", "nodes": [f"orderer{number}"]}
+        for number in range(1, orderers + 1)
+    ]
+    sites.append({"name": "others", "nodes": ["*"]})
+    delays = [["0ms"] * len(sites) for _ in sites]
+    for source, target in itertools.permutations(range(orderers), 2):
+        delays[source][target] = f"{delay_ms:g}ms"
+    return {"type": "sites", "sites": sites, "delays": delays}
 
 
 def _rate_control(experiment: Experiment, inputs: Path) -> dict[str, Any]:

@@ -44,21 +44,16 @@ def read_calls() -> list[dict[str, str]]:
 
 async def client(node: Node, msp: str) -> None:
     """Makes the calls of one organization's client, each at its time."""
-    begin, sent = node.now, []
+    begin = node.now
+    sent = []
     steps = [call["step"] for call in read_calls()]
     for index, call in enumerate(read_calls()):
         if call["client"] == msp:
-            await node.sleep(
-                begin
-                + int(call["step"]) * STEP
-                + (index - steps.index(call["step"])) * GAP
-                - node.now
-            )
-            sent.append(
-                node.submit(
-                    call["function"], *call["arguments"].split(), endorsers=call["named"].split()
-                )
-            )
+            place_in_step = index - steps.index(call["step"])
+            due = begin + int(call["step"]) * STEP + place_in_step * GAP
+            await node.sleep(due - node.now)
+            arguments = call["arguments"].split()
+            sent.append(node.submit(call["function"], *arguments, endorsers=call["named"].split()))
     for transaction in sent:
         await transaction
 
@@ -91,16 +86,15 @@ def make_scenario() -> dict[str, Any]:
 def compare(transactions: Sequence[dict[str, Any]]) -> list[Finding]:
     """The code and the size of each call. @param transactions rows of transactions.csv"""
     findings = []
-    for call, row in zip(
-        read_calls(), sorted(transactions, key=lambda row: float(row["submit_s"])), strict=True
-    ):
-        item = f"step {call['step']}, {call['case']}: {call['function']} {call['arguments']}"
+    rows = sorted(transactions, key=lambda row: float(row["submit_s"]))
+    for call, row in zip(read_calls(), rows, strict=True):
+        label = f"step {call['step']}, {call['case']}: {call['function']} {call['arguments']}"
         endorsers = ("named " if call["named"] else "the gateway chose ") + call["endorsers"]
         error = 100 * (row["envelope_bytes"] / int(call["envelope_bytes"]) - 1)
         findings += [
             Finding(
                 SOURCE,
-                item,
+                label,
                 endorsers,
                 "",
                 call["code"],
@@ -110,7 +104,7 @@ def compare(transactions: Sequence[dict[str, Any]]) -> list[Finding]:
             ),
             Finding(
                 SOURCE,
-                item,
+                label,
                 endorsers,
                 "B",
                 call["envelope_bytes"],
@@ -128,18 +122,18 @@ def run(out: Path, stream: IO[str] | None = None) -> list[Finding]:
     out.mkdir(parents=True, exist_ok=True)
     write_csv(findings, out / "comparison.csv")
     codes, sizes = findings[::2], findings[1::2]
+    worst = max(abs(size.error_percent) for size in sizes)
     lines = [
         f"{SOURCE}:",
-        f"{sum(code.holds for code in codes)} of {len(codes)} transactions have the measured validation code",
-        f"{sum(size.holds for size in sizes)} of {len(sizes)} envelopes are within {ENVELOPE_PERCENT:g} % of the "
-        f"measured size (at most {max(abs(size.error_percent) for size in sizes):.2f} % off), so they have as "
+        f"{sum(code.holds for code in codes)} of {len(codes)} transactions have the measured "
+        "validation code",
+        f"{sum(size.holds for size in sizes)} of {len(sizes)} envelopes are within "
+        f"{ENVELOPE_PERCENT:g} % of the measured size (at most {worst:.2f} % off), so they have as "
         "many endorsements",
-        *(
-            f"missed: {row.item}: measured {row.published}, simulated {row.simulated}"
-            for row in findings
-            if not row.holds
-        ),
-        f"results: {out / 'comparison.csv'}",
     ]
+    for row in findings:
+        if not row.holds:
+            lines.append(f"missed: {row.item}: measured {row.published}, simulated {row.simulated}")
+    lines.append(f"results: {out / 'comparison.csv'}")
     print("\n".join(lines), file=stream)
     return findings

@@ -48,10 +48,12 @@ ENVELOPE_PERCENT = 0.5  # certificates and signatures vary by a few bytes
 TIMER_SECONDS = 1.5  # attempts to pull are 1 s apart
 RATIO_PERCENT = 15.0
 PEERS = 4
-# [s] Measured once each: how long two blocks waited for private data whose only holder was killed,
-# on a network with one peer per organization; and how long Endorse took with requiredPeerCount 1
-# and the only other member frozen.
-FIRST_WAIT, SECOND_WAIT, FROZEN_ENDORSE = 61.05, 60.05, 33.03
+# Measured once each: how long two blocks waited for private data whose only holder was killed, on a
+# network with one peer per organization.
+FIRST_WAIT = 61.05  # [s]
+SECOND_WAIT = 60.05  # [s]
+# Measured once: how long Endorse took with requiredPeerCount 1 and the only other member frozen.
+FROZEN_ENDORSE = 33.03  # [s]
 
 
 def read_calls() -> list[dict[str, str]]:
@@ -97,9 +99,9 @@ def compare_calls() -> list[Finding]:
         for index, call in enumerate(calls):
             if call["client"] == msp:
                 await node.sleep(begins[0] + index * STEP - node.now)
-                transient = (
-                    {"v": "x" * int(call["transient_bytes"])} if call["transient_bytes"] else {}
-                )
+                transient = {}
+                if call["transient_bytes"]:
+                    transient["v"] = "x" * int(call["transient_bytes"])
                 outcomes[index] = await getattr(node, call["call"])(
                     call["function"],
                     *call["arguments"].split(),
@@ -111,17 +113,16 @@ def compare_calls() -> list[Finding]:
         group: {"program": client, "organization": name, "parameters": {"msp": f"{name}MSP"}}
         for group, name in (("first", "Org1"), ("second", "Org2"))
     }
-    sizes = single.run(make_scenario({}, devices=devices)).transactions.sort_values("submit_s")[
-        "envelope_bytes"
-    ]
+    transactions = single.run(make_scenario({}, devices=devices)).transactions
+    sizes = transactions.sort_values("submit_s")["envelope_bytes"]
     findings = []
     for index, (call, size) in enumerate(zip(calls, sizes, strict=True)):
         if call["case"] == "setup":
             continue
-        outcome, item = outcomes[index], f"{call['case']}: {call['function']} {call['arguments']}"
-        code = re.sub(
-            "(?<=[a-z])(?=[A-Z])", "_", call["code"]
-        ).upper()  # Go spells gRPC's codes in camel case
+        outcome = outcomes[index]
+        label = f"{call['case']}: {call['function']} {call['arguments']}"
+        # Go spells gRPC's codes in camel case.
+        code = re.sub("(?<=[a-z])(?=[A-Z])", "_", call["code"]).upper()
         holds = (
             outcome.code == code
             and outcome.value == call["result"].replace("<the value>", "x" * 100)
@@ -132,7 +133,7 @@ def compare_calls() -> list[Finding]:
         findings.append(
             Finding(
                 SOURCE,
-                item,
+                label,
                 "outcome",
                 "",
                 f"{code} {call['result']}{call['error']} {call['detail']}",
@@ -146,7 +147,7 @@ def compare_calls() -> list[Finding]:
             findings.append(
                 Finding(
                     SOURCE,
-                    item,
+                    label,
                     "envelope",
                     "B",
                     call["envelope_bytes"],
@@ -166,14 +167,15 @@ def compare_timers() -> list[Finding]:
     async def write(node: Node, collection: str, count: int) -> None:
         begin = node.now
         await node.submit("Put", "first", "1")  # opens the gateway's connections
-        await node.submit(
-            "Unknown"
-        )  # and that to the other peer of its organization, which it tries after an error
+        # This opens its connection to the other peer of its organization, which it tries after an
+        # error.
+        await node.submit("Unknown")
         await node.sleep(begin + 3 - node.now)
-        for sent in [
+        sent = [
             node.submit("PutPrivate", collection, key, transient={"v": "x"}) for key in range(count)
-        ]:
-            await sent
+        ]
+        for transaction in sent:
+            await transaction
         await node.sleep(count * 65)
 
     unpushed = {
@@ -184,32 +186,26 @@ def compare_timers() -> list[Finding]:
     }
     # The slow link lets the holder die after the orderer has the transactions, but before their
     # blocks arrive.
-    events = single.run(
-        make_scenario(
-            {"organizations": 2, "BatchSize": {"MaxMessageCount": 1}, "collections": [unpushed]},
-            network={**NETWORK, "links": [{"nodes": "orderer1", "delay": "200ms"}]},
-            devices={"d": {"program": write, "parameters": {"collection": "nopush", "count": 2}}},
-            faults=[{"type": "crash", "node": "peer1.org1", "at": "3.4s"}],
-            workload={"patience": "1s"},
-        )
-    ).events
-    first, second = events.loc[events["event"] == "private-data-missing", "seconds"]
-    frozen = (
-        single.run(
-            make_scenario(
-                {},
-                devices={"d": {"program": write, "parameters": {"collection": "one1", "count": 1}}},
-                faults=[{"type": "link-down", "node": "peer2.org1", "at": "2.9s", "until": "40s"}],
-                workload={"timeouts": {"endorse": "60s"}},
-            )
-        )
-        .transactions["latency_s"]
-        .iloc[-1]
+    crashed_holder = make_scenario(
+        {"organizations": 2, "BatchSize": {"MaxMessageCount": 1}, "collections": [unpushed]},
+        network={**NETWORK, "links": [{"nodes": "orderer1", "delay": "200ms"}]},
+        devices={"d": {"program": write, "parameters": {"collection": "nopush", "count": 2}}},
+        faults=[{"type": "crash", "node": "peer1.org1", "at": "3.4s"}],
+        workload={"patience": "1s"},
     )
+    events = single.run(crashed_holder).events
+    first, second = events.loc[events["event"] == "private-data-missing", "seconds"]
+    frozen_member = make_scenario(
+        {},
+        devices={"d": {"program": write, "parameters": {"collection": "one1", "count": 1}}},
+        faults=[{"type": "link-down", "node": "peer2.org1", "at": "2.9s", "until": "40s"}],
+        workload={"timeouts": {"endorse": "60s"}},
+    )
+    frozen = single.run(frozen_member).transactions["latency_s"].iloc[-1]
     return [
         Finding(
             SOURCE,
-            item,
+            label,
             "timer",
             "s",
             f"{real:.1f}",
@@ -217,7 +213,7 @@ def compare_timers() -> list[Finding]:
             100 * (found / real - 1),
             abs(found - real) <= TIMER_SECONDS,
         )
-        for item, real, found in (
+        for label, real, found in (
             ("wait of the first block without a holder", FIRST_WAIT, first),
             ("wait of the second block", SECOND_WAIT, second),
             ("failed Endorse with a frozen member", FROZEN_ENDORSE, frozen),
@@ -235,42 +231,35 @@ def simulate_runs(runs: pd.DataFrame) -> dict[str, float]:
         "transient": {"v": "${bytes:1000}"},
         "endorsers": first["named"].split(),
     }
-    result = single.run(
-        make_scenario(
-            {
-                "orderers": 4,
-                "BatchTimeout": first["BatchTimeout"],
-                "costs": "epyc-2-core",
-                "BatchSize": {"MaxMessageCount": int(first["MaxMessageCount"])},
-            },
-            network={
-                "transport": "tls",
-                "link": {"rate": "20Gbps", "delay": "15us"},
-                "mtu": 65535,
-                "tcp": {"sendBuffer": "4MB", "receiveBuffer": "4MB"},
-            },
-            hosts={
-                "testbed": {"nodes": "*", "shared": True, "cores": 2, "profile": "epyc-go-1.19"}
-            },
-            results={"interval": "250ms"},
-            workload={
-                "clients": 2,
-                "gateways": ["peer1.org1", "peer1.org2"],
-                "operations": {"write": operation},
-                "rounds": [
-                    {
-                        "label": "measured",
-                        "operation": "write",
-                        "txNumber": int(min(runs["n"].min(), 500)),
-                        "rateControl": {
-                            "type": "closed-loop",
-                            "opts": {"slots": int(first["in_flight"])},
-                        },
-                    }
-                ],
-            },
-        )
+    measured_round = {
+        "label": "measured",
+        "operation": "write",
+        "txNumber": int(min(runs["n"].min(), 500)),
+        "rateControl": {"type": "closed-loop", "opts": {"slots": int(first["in_flight"])}},
+    }
+    scenario = make_scenario(
+        {
+            "orderers": 4,
+            "BatchTimeout": first["BatchTimeout"],
+            "costs": "epyc-2-core",
+            "BatchSize": {"MaxMessageCount": int(first["MaxMessageCount"])},
+        },
+        network={
+            "transport": "tls",
+            "link": {"rate": "20Gbps", "delay": "15us"},
+            "mtu": 65535,
+            "tcp": {"sendBuffer": "4MB", "receiveBuffer": "4MB"},
+        },
+        hosts={"testbed": {"nodes": "*", "shared": True, "cores": 2, "profile": "epyc-go-1.19"}},
+        results={"interval": "250ms"},
+        workload={
+            "clients": 2,
+            "gateways": ["peer1.org1", "peer1.org2"],
+            "operations": {"write": operation},
+            "rounds": [measured_round],
+        },
     )
+    result = single.run(scenario)
     rows, resources = result.transactions, result.resources
     begin, end = rows["submit_s"].min(), rows["end_s"].max()
     traffic = resources[resources["time_s"] > begin].groupby("role")[["tx_bytes", "rx_bytes"]].sum()
@@ -286,44 +275,46 @@ def compare_costs(setting: str) -> list[Finding]:
     """Public and private writes in the runs of one setting, and the ratio of both."""
     runs = pd.read_csv(RUNS, keep_default_na=False).query("setting == @setting")
     real, found = [], []
-    for _, own in runs.groupby("collection"):  # the public runs first
+    for _, group in runs.groupby("collection"):  # the public runs first
+        sent = group["bytes_among_peers"] + group["bytes_peers_to_orderers"]
         real.append(
             {
-                "tps": own["tps"].mean(),
-                "endorse": own["endorse_ms"].mean(),
-                "cpu": 1e3 * (own["cpu_peer_s"] / own["n"]).mean(),
-                "bytes": (
-                    (own["bytes_among_peers"] + own["bytes_peers_to_orderers"]) / own["n"]
-                ).mean(),
+                "tps": group["tps"].mean(),
+                "endorse": group["endorse_ms"].mean(),
+                "cpu": 1e3 * (group["cpu_peer_s"] / group["n"]).mean(),
+                "bytes": (sent / group["n"]).mean(),
             }
         )
-        found.append(simulate_runs(own))
-    quantities = (
-        [("endorse", "Endorse", "ms")]
-        if setting == "lone"
-        else [
+        found.append(simulate_runs(group))
+    if setting == "lone":
+        quantities = [("endorse", "Endorse", "ms")]
+    else:
+        quantities = [
             ("tps", "throughput", "1/s"),
             ("cpu", "a peer's CPU time per transaction", "ms"),
             ("bytes", "sent by peers to other servers per transaction", "B"),
         ]
-    )
     findings = []
-    for key, item, unit in quantities:
-        for kind, one, other in (
+    for key, label, unit in quantities:
+        for kind, measured, simulated in (
             ("public", real[0][key], found[0][key]),
             ("private", real[1][key], found[1][key]),
             ("private / public", real[1][key] / real[0][key], found[1][key] / found[0][key]),
         ):
-            error, is_ratio = 100 * (other / one - 1), "/" in kind
-            digits = 2 if is_ratio else 1 if one < 100 else 0
+            error = 100 * (simulated / measured - 1)
+            is_ratio = "/" in kind
+            if is_ratio:
+                digits = 2
+            else:
+                digits = 1 if measured < 100 else 0
             findings.append(
                 Finding(
                     SOURCE,
-                    f"{item}, {kind}",
+                    f"{label}, {kind}",
                     setting,
                     "1" if is_ratio else unit,
-                    f"{one:.{digits}f}",
-                    f"{other:.{digits}f}",
+                    f"{measured:.{digits}f}",
+                    f"{simulated:.{digits}f}",
                     error,
                     abs(error) <= RATIO_PERCENT,
                     is_ratio and setting == "alternating",
@@ -335,14 +326,9 @@ def compare_costs(setting: str) -> list[Finding]:
 def run(out: Path) -> list[Finding]:
     """Simulates all of it, prints the comparison and writes comparison.csv into a folder."""
     calls = compare_calls()
-    figures = [
-        *compare_timers(),
-        *(
-            row
-            for setting in ("lone", "saturated", "alternating")
-            for row in compare_costs(setting)
-        ),
-    ]
+    figures = compare_timers()
+    for setting in ("lone", "saturated", "alternating"):
+        figures += compare_costs(setting)
     out.mkdir(parents=True, exist_ok=True)
     write_csv([*calls, *figures], out / "comparison.csv")
     print_table(
@@ -354,19 +340,15 @@ def run(out: Path) -> list[Finding]:
         ],
         texts=("runs", "quantity", "unit"),
     )
-    outcomes, sizes = (
-        [row for row in calls if row.condition == kind] for kind in ("outcome", "envelope")
-    )
+    outcomes = [row.holds for row in calls if row.condition == "outcome"]
+    sizes = [row.holds for row in calls if row.condition == "envelope"]
+    print(f"{sum(outcomes)} of {len(outcomes)} calls have the measured code, result and error")
     print(
-        f"{sum(row.holds for row in outcomes)} of {len(outcomes)} calls have the measured code, result and error",
-        f"{sum(row.holds for row in sizes)} of {len(sizes)} envelopes are within {ENVELOPE_PERCENT:g} % of the "
-        "measured size",
-        *(
-            f"missed: {row.item}: measured {row.published}, simulated {row.simulated}"
-            for row in (*calls, *figures)
-            if row.is_judged and not row.holds
-        ),
-        f"results: {out / 'comparison.csv'}",
-        sep="\n",
+        f"{sum(sizes)} of {len(sizes)} envelopes are within {ENVELOPE_PERCENT:g} % of the "
+        "measured size"
     )
+    for row in (*calls, *figures):
+        if row.is_judged and not row.holds:
+            print(f"missed: {row.item}: measured {row.published}, simulated {row.simulated}")
+    print(f"results: {out / 'comparison.csv'}")
     return [*calls, *figures]

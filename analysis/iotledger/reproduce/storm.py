@@ -27,7 +27,8 @@ from .comparison import Comparison, print_table, write_csv
 RECORDED = Path(__file__).with_name("storm-mosquitto.csv")
 CLIENTS = 500  # of a storm that was recorded
 CROWD = 100  # clients that mosquitto's listen backlog has room for
-LIMIT_PERCENT = 50.0  # On a shared machine, the slowest sample of a CPU time is about so far above the quickest.
+# On a shared machine, the slowest sample of a CPU time is about so far above the quickest.
+LIMIT_PERCENT = 50.0
 
 TICKETS = {"network.tls.resumption": True, "network.tls.lastingTicketKey": True}
 # What each changes in scenarios/broker-restart.yaml, at the first point of its sweep.
@@ -52,12 +53,14 @@ REMEDIES: dict[str, dict[str, Any]] = {
 }
 
 # The recording's setting. The clients are back 1 s after the restart, at RETURN.
-LOOPBACK = """
-name: loopback
-network: { fidelity: message, link: { rate: 10Gbps, delay: 100us }, links: [{ nodes: subscriber1, delay: 100us }] }
-mqtt: { profile: mosquitto, listenBacklog: 100, keepAlive: 10min }
-traffic: { duration: 20s, startSpread: 5s, patience: 10s, publishers: { interval: 1000h } }
-"""
+LOOPBACK = (
+    "\n"
+    "name: loopback\n"
+    "network: { fidelity: message, link: { rate: 10Gbps, delay: 100us }, "
+    "links: [{ nodes: subscriber1, delay: 100us }] }\n"
+    "mqtt: { profile: mosquitto, listenBacklog: 100, keepAlive: 10min }\n"
+    "traffic: { duration: 20s, startSpread: 5s, patience: 10s, publishers: { interval: 1000h } }\n"
+)
 RESTART = {"type": "restart", "node": "broker", "at": "10s"}
 RETURN = 11.0  # [s]
 
@@ -84,8 +87,9 @@ def run(out: Path, jobs: int | None, stream: IO[str] | None = None) -> None:
 def changed(scenario: Scenario, *settings: Mapping[str, Any]) -> Scenario:
     """A copy with other values of some keys."""
     scenario = scenario.copy()
-    for key, value in (pair for each in settings for pair in each.items()):
-        scenario.set(key, value)
+    for changes in settings:
+        for key, value in changes.items():
+            scenario.set(key, value)
     return scenario
 
 
@@ -102,15 +106,9 @@ def try_remedies(
     points = []
     for number, (name, remedy) in enumerate(REMEDIES.items(), 1):
         scenario = changed(first, settings or {}, remedy)
-        points.append(
-            Point(
-                number,
-                {},
-                name.replace(" ", "-"),
-                scenario.to_yaml(),
-                expected_seconds(scenario.core),
-            )
-        )
+        folder = name.replace(" ", "-")
+        cost = expected_seconds(scenario.core)
+        points.append(Point(number, {}, folder, scenario.to_yaml(), cost))
     plan = sweeps.plan_points(points, 1, out)
     with sweeps.locked(out):
         sweeps.make_runs(plan, sweeps.prepare(plan), jobs, progress=for_stream())
@@ -140,10 +138,9 @@ def compare() -> list[Comparison]:
     """The broker's CPU time for each kind of connection, and the course of its storms."""
     measured = read_recorded()["median"]
     rows = []
-    for connection, profile in [
-        ("tcp", "none"),
-        *((name, "mosquitto") for name in measured.index.unique(0)),
-    ]:
+    cases = [("tcp", "none")]
+    cases += [(name, "mosquitto") for name in measured.index.unique(0)]
+    for connection, profile in cases:
         scenario = on_loopback(connection).set("mqtt.profile", profile)
         found = {"cpu": simulate_cpu(scenario)}
         if (connection, "left") in measured:
@@ -151,14 +148,13 @@ def compare() -> list[Comparison]:
         if (connection, "last") in measured:
             wait = simulate_storm(scenario)
             found.update(half=wait.median(), last=wait.max())
-        is_plain = (
-            profile == "none"
-        )  # mqtt.acceptCost, which is from the recording, is most of its cost
+        # Without a profile, most of the cost is mqtt.acceptCost, which is from the recording.
+        is_plain = profile == "none"
         rows += [
             Comparison(
                 "mosquitto",
                 quantity,
-                connection + " without profile" * is_plain,
+                f"{connection} without profile" if is_plain else connection,
                 "s",
                 measured[connection, quantity],
                 value,
@@ -171,7 +167,7 @@ def compare() -> list[Comparison]:
 
 
 def on_loopback(connection: str) -> Scenario:
-    """@param connection as the recording names it"""
+    """Return the scenario of the recording. @param connection as the recording names it"""
     certificate, _, tickets = connection.partition(" with ")
     tls = {
         "network.transport": "tls",
@@ -187,22 +183,17 @@ def on_loopback(connection: str) -> Scenario:
 
 
 def simulate_cpu(scenario: Scenario, leaves: bool = False) -> float:
-    """@param leaves the clients crash after their ClientHello
+    """Return the broker's CPU time for a client [s].
 
-    @return the broker's CPU time for a client [s]
+    @param leaves the clients crash after their ClientHello
     """
     scenario = changed(scenario, {"traffic.publishers.count": CROWD - 1})  # and the subscriber
     if leaves:  # The restart, SYN and its answer take 0.3 ms, a key share less than 0.2 ms.
-        scenario.set(
-            "faults",
-            [
-                RESTART,
-                *(
-                    {"type": "crash", "node": node, "at": f"{RETURN + 0.0005}s"}
-                    for node in ("publisher*", "subscriber1")
-                ),
-            ],
-        )
+        crashes = [
+            {"type": "crash", "node": node, "at": f"{RETURN + 0.0005}s"}
+            for node in ("publisher*", "subscriber1")
+        ]
+        scenario.set("faults", [RESTART, *crashes])
     rows = single.run(scenario).resources
     broker = rows[rows["node"] == "broker"]
     seconds = broker["cpu_util"] * broker["time_s"].diff()
@@ -211,15 +202,9 @@ def simulate_cpu(scenario: Scenario, leaves: bool = False) -> float:
 
 def simulate_storm(scenario: Scenario) -> pd.Series:
     """@return the time from their SYN until clients that share one core have their CONNACK [s]."""
-    waits = reconnects.waits(
-        single.run(
-            changed(
-                scenario,
-                {
-                    "traffic.publishers.count": CLIENTS - 1,
-                    "hosts.clients": {"nodes": ["publisher*"], "shared": True},
-                },
-            )
-        ).events
-    )
+    settings = {
+        "traffic.publishers.count": CLIENTS - 1,
+        "hosts.clients": {"nodes": ["publisher*"], "shared": True},
+    }
+    waits = reconnects.waits(single.run(changed(scenario, settings)).events)
     return waits["ended"] + waits["wait"] - RETURN

@@ -34,18 +34,19 @@ class Testbed:
 
     def __init__(self, path: Path, scenario: Path):
         """@param scenario whose keys it sets @throws OSError, TableError"""
-        self._path, self._scenario = path, scenario
+        self._path = path
+        self._scenario = scenario
         self._modes: dict[str, dict[str, Any]] = {}
         self._runs: dict[str, dict[str, Any]] = {}
         try:
             root = compose(path.read_bytes(), yaml.SafeLoader)
         except yaml.YAMLError as error:
             raise TableError(f"{path}: expected YAML, got {' '.join(str(error).split())}") from None
-        for name, value in self._read_map(root).items() if root else ():
+        sections = self._read_map(root) if root else {}
+        for name, value in sections.items():
             if name == "runs":
-                self._runs = {
-                    pattern: self._read_keys(own) for pattern, own in self._read_map(value).items()
-                }
+                for pattern, keys in self._read_map(value).items():
+                    self._runs[pattern] = self._read_keys(keys)
             elif name in MODES:
                 self._modes[name] = self._read_keys(value)
             else:
@@ -55,12 +56,11 @@ class Testbed:
 
     def get_settings(self, mode: str, run: str) -> dict[str, Any]:
         """The values by key for one run."""
-        every = [
-            self._modes.get("all", {}),
-            self._modes.get(mode, {}),
-            *(own for pattern, own in self._runs.items() if fnmatchcase(run, pattern)),
-        ]
-        return {key: value for own in every for key, value in own.items()}
+        settings = {**self._modes.get("all", {}), **self._modes.get(mode, {})}
+        for pattern, keys in self._runs.items():
+            if fnmatchcase(run, pattern):
+                settings.update(keys)
+        return settings
 
     def _read_map(self, node: yaml.Node) -> dict[str, yaml.Node]:
         if not isinstance(node, yaml.MappingNode):
@@ -68,15 +68,15 @@ class Testbed:
         return accuracy.entries(node)
 
     def _read_keys(self, node: yaml.Node) -> dict[str, Any]:
-        scenario, keys = Scenario.load(self._scenario), {}
+        scenario = Scenario.load(self._scenario)
+        keys = {}
         for key, value in self._read_map(node).items():
             try:
                 keys[key] = yaml_value(serialize(value))
                 scenario.set(key, keys[key])
             except (ValueError, yaml.YAMLError) as error:
-                raise self._refuse(
-                    value, str(error).removeprefix("Scenario.set").lstrip(":1 ")
-                ) from None
+                reason = str(error).removeprefix("Scenario.set").lstrip(":1 ")
+                raise self._refuse(value, reason) from None
         return keys
 
     def _refuse(self, node: yaml.Node, message: str) -> TableError:
