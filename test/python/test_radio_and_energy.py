@@ -416,7 +416,7 @@ def test_the_page_tells_how_far_published_measurements_are_off(program):
     ratios = [row.simulated / row.published for row in program.comparisons()]
     assert ratios == pytest.approx([0.21, 0.87, 0.44, 1.0, 0.94, 1.3, 0.66, 0.53], rel=0.2)
     page = program.csv_tables.filled(program.PAGE, program.TABLES)
-    assert page == program.PAGE.read_text(encoding="utf-8"), "run doc/radio-and-energy.py"
+    assert page == program.PAGE.read_text(encoding="utf-8"), "run doc/scripts/radio-and-energy.py"
 
 
 @pytest.mark.long

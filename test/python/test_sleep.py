@@ -244,7 +244,7 @@ def test_settings_that_would_mislead_are_warned_of(scenario, said):
 def test_the_page_has_the_results_and_its_conclusions_hold():
     program = load("sleep")
     page = program.csv_tables.filled(program.PAGE, program.TABLES)
-    assert page == program.PAGE.read_text(encoding="utf-8"), "run doc/sleep.py"
+    assert page == program.PAGE.read_text(encoding="utf-8"), "run doc/scripts/sleep.py"
     often, tuned, rare, full, resumed, batched, unassisted, no_nat = (
         program.way(name).at["battery.publisher.life", "mean"] for name in program.WAYS
     )

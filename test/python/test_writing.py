@@ -409,7 +409,7 @@ def test_the_estimates_are_those_of_the_program():
         scenario = il.Scenario.load(name).core
         assert efforts[name] == shipped.Effort.of(
             scenario, expand(scenario)
-        ), "run doc/parameters.py"
+        ), "run doc/scripts/parameters.py"
 
 
 def test_list_init_and_explain_need_no_simulator():

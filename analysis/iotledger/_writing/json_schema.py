@@ -1,8 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Makes the JSON Schema of scenarios from the descriptions of their keys. doc/parameters.py writes
-it to a file.
+"""Makes the JSON Schema of scenarios from the descriptions of their keys.
+
+doc/scripts/parameters.py writes it to a file.
 
 Each key and each section has a definition, whose title is its dotted name. The schema checks names,
 types and the ranges of plain numbers. Relations between keys are left to the simulator.
@@ -53,7 +54,7 @@ def text_of(rows: Sequence[Row]) -> str:
     head = {
         "$schema": "http://json-schema.org/draft-07/schema#",
         "title": "iot-ledger scenario",
-        "$comment": "doc/parameters.py writes this file.",
+        "$comment": "doc/scripts/parameters.py writes this file.",
         **maker.map_of(""),
     }
     lines = [

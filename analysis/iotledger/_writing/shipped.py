@@ -13,7 +13,7 @@ from typing import Any, Callable, NamedTuple, Sequence
 from .._base.places import SCENARIOS
 from .._base.points import Point, expand, yaml_value
 
-ESTIMATES = Path(__file__).with_name("estimates.json")  # doc/parameters.py writes it
+ESTIMATES = Path(__file__).with_name("estimates.json")  # doc/scripts/parameters.py writes it
 REPORT_SECONDS = 3.0  # CPU time [s] to start the command, merge the tables and write the report
 # CPU time [s] of setting a run up. These are rounded from `cpuSeconds` in the manifests of
 # fabric-attacks, fabric-connections and mtp-tamper.
