@@ -352,7 +352,7 @@ def test_a_start_that_was_not_measured_on_the_scenarios_release_is_warned_of(
 
 def test_a_shipped_profile_states_the_error_that_reproduce_validation_finds():
     rows = pd.concat(
-        pd.read_csv(path) for path in EXAMPLE.parents[1].glob("doc/fabric-validation*.csv")
+        pd.read_csv(path) for path in EXAMPLE.parents[1].glob("doc/data/fabric-validation*.csv")
     )
     rows = rows[
         (rows["condition"] == "check")

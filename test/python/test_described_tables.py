@@ -80,7 +80,7 @@ COMPUTED = {
     "serve-part.cc: event": [
         name
         for path in (ROOT / "analysis").rglob("*.py")
-        for name in re.findall(r'(?:self|sockets)\.warn\("([a-z-]+)"', path.read_text("utf-8"))
+        for name in re.findall(r'(?:self|sockets)\.warn\(\s*"([a-z-]+)"', path.read_text("utf-8"))
     ],
 }
 
