@@ -92,8 +92,9 @@ def _of_table(tables: Tables, kind: Activity) -> pd.DataFrame:
     names = {flow: kind.flow_name(tables, flow) for flow in flows["flow"].unique()}
     minor = {flow for flow, name in names.items() if name in kind.preparing or name.endswith(ACKS)}
     settles = (flows["first"] < flows["last"]) & (not kind.are_sequential)
+    warm_up = SETTLING * (flows["last"] - flows["first"])
     return flows.assign(
-        begin=flows["first"] + SETTLING * (flows["last"] - flows["first"]) * settles,
+        begin=flows["first"] + warm_up.where(settles, 0.0),
         end=flows["last"].where(settles, flows["done"]),
         flow=[f"{kind.name} {flow}" for flow in flows["flow"]],
         rank=[2 if flow in minor else 0 for flow in flows["flow"]],
