@@ -56,7 +56,8 @@ outputs:
       build:
         - ${{ compiler("c") }}
         - ${{ compiler("cxx") }}
-        - ${{ stdlib("c") }}
+        # posix_spawn_file_actions_addchdir_np needs glibc 2.29, and conda-forge has none between 2.28 and 2.34.
+        - sysroot_${{ target_platform }} 2.34.*
         - cmake 3.*
         - ninja
         - pkg-config
