@@ -6,12 +6,14 @@
 
 #include "scenario-error.h"
 
+#include "ns3/diagnostic-code.h"
 #include "ns3/utf8.h"
 
 #include <algorithm>
 #include <cctype>
 #include <limits>
 #include <numeric>
+#include <utility>
 
 namespace ns3
 {
@@ -60,16 +62,61 @@ ScenarioLocation::ToString() const
     return line > 0 ? file + ":" + std::to_string(line) : file;
 }
 
+Diagnostic
+Diagnostic::Because(DiagnosticCode code,
+                    ScenarioLocation location,
+                    std::string key,
+                    std::string reason,
+                    std::string hint)
+{
+    return {code, std::move(location), std::move(key), "", {}, std::move(reason), std::move(hint)};
+}
+
+std::string
+Diagnostic::ToString() const
+{
+    std::string line = location.file.empty() ? "" : location.ToString() + ": ";
+    if (!key.empty())
+    {
+        line += QuoteText(key, LONGEST_QUOTE) + ": ";
+    }
+    if (expected.empty())
+    {
+        line += reason;
+    }
+    else
+    {
+        line += "expected " + QuoteText(expected, LONGEST_PART);
+        line += value ? ", got '" + QuoteText(*value, LONGEST_QUOTE) + "'" : "";
+    }
+    return hint.empty() ? line : line + " (" + QuoteText(hint, LONGEST_PART) + ")";
+}
+
 ScenarioError::ScenarioError(const ScenarioLocation& location,
                              const std::string& key,
                              const std::string& expected,
                              const std::string& got,
                              const std::string& hint)
-    : std::invalid_argument(location.ToString() + ": " + QuoteText(key, LONGEST_QUOTE) +
-                            ": expected " + QuoteText(expected, LONGEST_PART) + ", got '" +
-                            QuoteText(got, LONGEST_QUOTE) + "'" +
-                            (hint.empty() ? "" : " (" + QuoteText(hint, LONGEST_PART) + ")"))
+    : ScenarioError(
+          Diagnostic{DiagnosticCode::INVALID_VALUE, location, key, expected, got, "", hint})
 {
+}
+
+ScenarioError::ScenarioError(const Diagnostic& error)
+    : ScenarioError(std::vector<Diagnostic>{error})
+{
+}
+
+ScenarioError::ScenarioError(const std::vector<Diagnostic>& errors)
+    : std::invalid_argument(errors.at(0).ToString()),
+      m_errors(std::make_shared<const std::vector<Diagnostic>>(errors))
+{
+}
+
+const std::vector<Diagnostic>&
+ScenarioError::GetDiagnostics() const
+{
+    return *m_errors;
 }
 
 std::pair<std::string, size_t>

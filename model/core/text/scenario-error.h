@@ -7,6 +7,9 @@
 #ifndef SCENARIO_ERROR_H
 #define SCENARIO_ERROR_H
 
+#include <cstdint>
+#include <memory>
+#include <optional>
 #include <stdexcept>
 #include <string>
 #include <vector>
@@ -25,11 +28,39 @@ struct ScenarioLocation
     std::string ToString() const; //!< @return FILE:LINE, or FILE alone
 };
 
+enum class DiagnosticCode : uint8_t; // diagnostic-code.h lists the codes
+
 /**
  * @ingroup iot-ledger
- * @brief A mistake in a scenario, said in one line.
+ * @brief An error or a warning. Programs read its fields; people read ToString.
  *
- * what() is `FILE:LINE: KEY: expected WHAT, got 'VALUE'`.
+ * It has either an expectation, with the value that does not meet it, or a reason.
+ */
+struct Diagnostic
+{
+    DiagnosticCode code{};
+    ScenarioLocation location;          //!< no file: it is about a run, not about a place
+    std::string key;                    //!< dotted; empty: it is about no key
+    std::string expected{};             //!< what should be there
+    std::optional<std::string> value{}; //!< what is there; nothing if it is missing or secret
+    std::string reason{};               //!< what is wrong, if no expectation says it
+    std::string hint{};                 //!< what to do; may be empty
+
+    /// @return a diagnostic that gives a reason, and no expectation.
+    static Diagnostic Because(DiagnosticCode code,
+                              ScenarioLocation location,
+                              std::string key,
+                              std::string reason,
+                              std::string hint = "");
+
+    /// @return one line: `FILE:LINE: KEY: expected WHAT, got 'VALUE' (HINT)`, or
+    /// `FILE:LINE: KEY: REASON (HINT)`. Empty fields are left out.
+    std::string ToString() const;
+};
+
+/**
+ * @ingroup iot-ledger
+ * @brief The mistakes in a scenario. what() says the first one in one line.
  */
 class ScenarioError : public std::invalid_argument
 {
@@ -46,6 +77,14 @@ class ScenarioError : public std::invalid_argument
                   const std::string& expected,
                   const std::string& got,
                   const std::string& hint = "");
+
+    explicit ScenarioError(const Diagnostic& error);
+    explicit ScenarioError(const std::vector<Diagnostic>& errors); //!< @param errors at least one
+
+    const std::vector<Diagnostic>& GetDiagnostics() const; //!< @return at least one
+
+  private:
+    std::shared_ptr<const std::vector<Diagnostic>> m_errors; //!< copying must not throw
 };
 
 /// @return the one of @p names with the smallest Levenshtein distance to @p name, and that
