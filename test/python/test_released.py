@@ -143,6 +143,44 @@ def test_a_served_result_replays_its_own_recording_whatever_lies_at_its_old_plac
     assert list(again["from_program_bytes"]) == list(served["from_program_bytes"]) == [29]
 
 
+WITH_STUDIES = pytest.mark.parametrize("stored", ["d7b8fd1f"], indirect=True)  # traces, sensitivity and --json
+
+
+def fields_in(value, path=""):
+    """The dotted names of all fields of a JSON value; the entries of a list share theirs."""
+    if isinstance(value, list):
+        return {field for entry in value for field in fields_in(entry, path)}
+    if isinstance(value, dict):
+        return {path}.union(*(fields_in(inner, f"{path}.{name}") for name, inner in value.items()))
+    return {path}
+
+
+@WITH_STUDIES
+@pytest.mark.parametrize("command", [
+    ["run", "sweep.yaml", "--messages", "--keep", "--out", "result", "--require", "p95 telemetry latency < 1min"],
+    ["sensitivity", "small.yaml", "--vary", "link.delay", "--repetitions", "2", "--out", "sensitivity"],
+    ["compare", "sensitivity/baseline", "sensitivity/baseline"],
+    ["find", "small.yaml", "link.delay", "--while", "p95 latency < 50ms"]], ids=lambda command: command[0])
+def test_commands_go_on_in_stored_folders_and_print_the_same_json_fields(stored, command, monkeypatch, capfd):
+    monkeypatch.chdir(stored)
+    then = json.loads((stored / "json" / f"{command[0]}.json").read_text(encoding="utf-8"))
+
+    assert cli.main([*command, "--json"]) == 0
+
+    today = json.loads(capfd.readouterr().out)
+    assert today["format"] == then["format"] and fields_in(then) - fields_in(today) == set()
+    assert len(list((stored / "result" / "traces").iterdir())) == 3
+
+
+@WITH_STUDIES
+def test_the_trust_of_a_stored_result_names_the_same_costs(stored):
+    then = json.loads((stored / "json" / "run.json").read_text(encoding="utf-8"))["trust"]
+
+    today = il.Result(stored / "result").answer.trust
+
+    assert {cost.name for cost in today.costs} == {cost["name"] for cost in then["costs"]}
+
+
 @pytest.mark.long
 def test_members_stay_and_plug_ins_need_only_public_headers():
     import members
