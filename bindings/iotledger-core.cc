@@ -295,7 +295,7 @@ DescribeTables()
 py::list
 DescribeTableColumns()
 {
-    constexpr const char* JOINS[]{"append", "by-time", "add-counts", "busiest"};
+    constexpr const char* JOINS[]{"append", "by-time", "add-counts", "busiest", "distinct"};
     constexpr const char* TYPES[]{"text", "integer", "real"};
     py::list rows;
     for (const auto& section : GetSections())

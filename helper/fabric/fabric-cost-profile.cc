@@ -79,7 +79,7 @@ GetAttributes(const ProfileValue& root, const std::string& section)
 FabricCostProfile
 FabricCostProfile::Load(const std::string& nameOrPath)
 {
-    return FabricCostProfile(ProfileFile("Fabric cost profile", "fabric", nameOrPath));
+    return FabricCostProfile(ProfileFile(FABRIC_PROFILES, nameOrPath));
 }
 
 FabricCostProfile::FabricCostProfile(const ProfileFile& file)

@@ -27,7 +27,7 @@ RateLimitSettings::Read(const ScenarioPoint& point)
     RateLimitSettings settings{CreateObject<MqttRateLimits>(), "", ""};
     MqttRateLimits& limits = *settings.limits;
     const auto load = [&](const std::string& name) {
-        const ProfileFile file("rate limit profile", "rate-limits", name);
+        const ProfileFile file(RATE_LIMIT_PROFILES, name);
         const auto root = file.GetRoot({"name", "description", "rateLimit"});
         root.Get("name").GetText();
         const auto figures = root.Get("rateLimit");

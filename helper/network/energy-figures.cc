@@ -83,7 +83,7 @@ FindTime(const ProfileValue& map, const std::string& name)
 MachineEnergy
 Load(const std::string& nameOrPath)
 {
-    const ProfileFile file("crypto profile", "", nameOrPath);
+    const ProfileFile file(HOST_PROFILES, nameOrPath);
     const auto energy =
         file.GetRoot(
                 {"name", "description", "library", "date", "quantiles", "operations", "energy"})

@@ -51,12 +51,9 @@ HostHelper::Place(const std::string& node)
     if (placement.shared && made != m_shared.end())
     {
         m_hosts[node] = made->second.host;
-        return made->second;
-    }
-    auto& profile = m_profiles[placement.profile];
-    if (!profile)
-    {
-        profile = std::make_shared<CryptoProfile>(CryptoProfile::Load(placement.profile));
+        Machine machine = made->second;
+        machine.profile = GetProfile(number, node);
+        return machine;
     }
     auto& model = m_models[number];
     if (!model)
@@ -67,7 +64,7 @@ HostHelper::Place(const std::string& node)
     Machine machine{placement.shared ? placement.name : node,
                     CopyObject(model),
                     placement.hasDisk ? CreateObject<Disk>() : nullptr,
-                    profile,
+                    GetProfile(number, node),
                     placement.background};
     if (machine.disk)
     {
@@ -89,6 +86,31 @@ HostHelper::Place(const std::string& node)
         m_busyMachines.push_back(machine);
     }
     return machine;
+}
+
+std::shared_ptr<const CryptoProfile>
+HostHelper::GetProfile(std::size_t placement, const std::string& node)
+{
+    auto& recording = m_recording[{placement, node.substr(0, node.find_first_of("0123456789"))}];
+    if (!recording)
+    {
+        const auto& name = m_placements[placement].profile;
+        auto& profile = m_profiles[name];
+        if (!profile)
+        {
+            profile = std::make_shared<CryptoProfile>(CryptoProfile::Load(name));
+        }
+        const auto charged = std::make_shared<ChargedOperations>();
+        recording = std::make_shared<CryptoProfile>(profile->Recording(charged));
+        m_charges.push_back({node, charged});
+    }
+    return recording;
+}
+
+const std::vector<HostCharges>&
+HostHelper::GetCharges() const
+{
+    return m_charges;
 }
 
 Ptr<Host>

@@ -35,6 +35,14 @@ struct Machine
     BackgroundUse background;
 };
 
+/// The nodes of one placement whose names begin alike, and what they took from its profile.
+/// @ingroup iot-ledger
+struct HostCharges
+{
+    std::string node; //!< the first of them
+    std::shared_ptr<const ChargedOperations> operations;
+};
+
 /**
  * @ingroup iot-ledger
  * @brief Gives each node the machine that a HostPlacement, or a scenario's `hosts:`, describes.
@@ -66,7 +74,12 @@ class HostHelper
     /// @return name and digest of every profile used so far, sorted.
     std::vector<std::pair<std::string, std::string>> GetProfileDigests() const;
 
+    const std::vector<HostCharges>& GetCharges() const; //!< of the nodes placed so far
+
   private:
+    /// @return the profile of a placement, which records what @p node and its like take from it.
+    std::shared_ptr<const CryptoProfile> GetProfile(std::size_t placement, const std::string& node);
+
     std::vector<HostPlacement> m_placements;
     NodeIndex m_index; //!< of their nodes
     std::function<void(Host& host, Disk& disk)> m_configure;
@@ -75,6 +88,9 @@ class HostHelper
     std::vector<Ptr<Host>> m_models; //!< by placement: what its hosts are copies of
     std::unordered_map<std::string, Ptr<Host>> m_hosts; //!< by node; never iterated
     std::vector<Machine> m_busyMachines;
+    /// By placement, and by what a node's name has before its number.
+    std::map<std::pair<std::size_t, std::string>, std::shared_ptr<const CryptoProfile>> m_recording;
+    std::vector<HostCharges> m_charges;
 };
 
 } // namespace iotledger

@@ -144,7 +144,7 @@ FillIn(ScenarioPoint& point, ScenarioFields& fields, const std::string& prefix)
 LinkProfile
 LinkProfile::Load(const std::string& nameOrPath)
 {
-    const ProfileFile file("link profile", "links", nameOrPath);
+    const ProfileFile file(LINK_PROFILES, nameOrPath);
     const auto root = file.GetRoot({"name", "description", "link", "energy"});
     root.Get("name").GetText();
     const bool isFile = nameOrPath.find('/') != std::string::npos;

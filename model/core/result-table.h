@@ -59,6 +59,7 @@ struct ResultTable
         BY_TIME,    //!< sorted by time_s
         ADD_COUNTS, //!< the last column is summed over rows that agree in all others
         BUSIEST,    //!< the busiest node of each kind, role and time is kept
+        DISTINCT,   //!< one after the other, without the rows that an earlier partition has
     };
 
     std::string name;               //!< of its file, without .csv

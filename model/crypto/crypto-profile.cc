@@ -52,10 +52,45 @@ GetCryptoOperationName(CryptoOperation operation)
     return CRYPTO_OPERATIONS[static_cast<std::size_t>(operation)].name;
 }
 
+void
+ChargedOperations::Add(CryptoOperation operation, uint32_t bits)
+{
+    if (bits == 0)
+    {
+        m_withoutKeySize[static_cast<std::size_t>(operation)] = true;
+    }
+    else
+    {
+        m_withKeySize.insert({operation, bits});
+    }
+}
+
+std::set<ChargedOperations::Entry>
+ChargedOperations::GetAll() const
+{
+    auto all = m_withKeySize;
+    for (const auto& entry : CRYPTO_OPERATIONS)
+    {
+        if (m_withoutKeySize[static_cast<std::size_t>(entry.operation)])
+        {
+            all.insert({entry.operation, 0});
+        }
+    }
+    return all;
+}
+
 CryptoProfile
 CryptoProfile::Load(const std::string& nameOrPath)
 {
-    return CryptoProfile(ProfileFile("crypto profile", "", nameOrPath));
+    return CryptoProfile(ProfileFile(HOST_PROFILES, nameOrPath));
+}
+
+CryptoProfile
+CryptoProfile::Recording(std::shared_ptr<ChargedOperations> charged) const
+{
+    CryptoProfile copy = *this;
+    copy.m_charged = std::move(charged);
+    return copy;
 }
 
 CryptoProfile::CryptoProfile(const ProfileFile& file)
@@ -76,7 +111,7 @@ CryptoProfile::CryptoProfile(const ProfileFile& file)
         {
             if (named.value.text.find_first_of("/.") == std::string::npos)
             {
-                lender.emplace("crypto profile", "", named.value.text);
+                lender.emplace(HOST_PROFILES, named.value.text);
             }
         }
         catch (const std::invalid_argument&) // refused below, with its place in this file
@@ -105,7 +140,8 @@ CryptoProfile::CryptoProfile(const ProfileFile& file)
             rows.RefuseName("an operation such as rsa-keygen");
         }
     }
-    m_rows.resize(CRYPTO_OPERATIONS.size());
+    const auto allRows = std::make_shared<Rows>();
+    m_rows = allRows;
     m_maxRsaBits = UINT32_MAX;
     for (const auto& [operation, name, kind] : CRYPTO_OPERATIONS)
     {
@@ -114,7 +150,7 @@ CryptoProfile::CryptoProfile(const ProfileFile& file)
             continue;
         }
         const auto value = operations.Get(std::string(name));
-        auto& rows = m_rows[static_cast<std::size_t>(operation)];
+        auto& rows = (*allRows)[static_cast<std::size_t>(operation)];
         if (kind == CostKind::BY_KEY_SIZE)
         {
             ReadRsa(value, rows);
@@ -206,7 +242,7 @@ CryptoProfile::GetDigest() const
 bool
 CryptoProfile::Has(CryptoOperation operation) const
 {
-    return !m_rows[static_cast<std::size_t>(operation)].empty();
+    return !(*m_rows)[static_cast<std::size_t>(operation)].empty();
 }
 
 bool
@@ -219,11 +255,16 @@ Time
 CryptoProfile::GetCost(CryptoOperation operation, uint64_t size, double quantile) const
 {
     const auto index = static_cast<std::size_t>(operation);
-    const auto& rows = m_rows[index];
+    const auto& rows = (*m_rows)[index];
     NS_ABORT_MSG_IF(rows.empty(),
                     "profile " << m_name << " has no " << GetCryptoOperationName(operation));
+    const bool isRsa = CRYPTO_OPERATIONS[index].kind == CostKind::BY_KEY_SIZE;
+    if (m_charged)
+    {
+        m_charged->Add(operation, isRsa ? static_cast<uint32_t>(size) : 0);
+    }
     double cost;
-    if (CRYPTO_OPERATIONS[index].kind == CostKind::BY_KEY_SIZE)
+    if (isRsa)
     {
         cost = GetRsaCost(rows, static_cast<uint32_t>(size), quantile);
     }

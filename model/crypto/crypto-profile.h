@@ -10,9 +10,13 @@
 #include "ns3/nstime.h"
 
 #include <array>
+#include <bitset>
 #include <cstdint>
+#include <memory>
+#include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace ns3
@@ -131,6 +135,21 @@ IsPostQuantum(CryptoOperation operation)
     return operation >= CryptoOperation::ML_KEM_512_KEYGEN;
 }
 
+/// The operations whose costs were taken from a CryptoProfile. @ingroup iot-ledger
+class ChargedOperations
+{
+  public:
+    /// An operation, and its key size [bit] if it is one of RSA; otherwise 0.
+    using Entry = std::pair<CryptoOperation, uint32_t>;
+
+    void Add(CryptoOperation operation, uint32_t bits = 0);
+    std::set<Entry> GetAll() const;
+
+  private:
+    std::bitset<CRYPTO_OPERATIONS.size()> m_withoutKeySize; //!< by CryptoOperation
+    std::set<Entry> m_withKeySize;
+};
+
 /**
  * @ingroup iot-ledger
  * @brief What each operation costs on one kind of machine, as a distribution.
@@ -176,6 +195,9 @@ class CryptoProfile
      */
     static CryptoProfile Load(const std::string& nameOrPath);
 
+    /// @return a copy that adds each operation of GetCost to @p charged. It shares the costs.
+    CryptoProfile Recording(std::shared_ptr<ChargedOperations> charged) const;
+
     const std::string& GetName() const;
     const std::string& GetDescription() const; //!< the machine
     const std::string& GetLibrary() const;     //!< library and version that was measured
@@ -212,6 +234,9 @@ class CryptoProfile
         std::vector<double> factors; //!< of fixed + perByte * bytes, one at each of m_levels
     };
 
+    /// By CryptoOperation, then by key size.
+    using Rows = std::array<std::vector<Row>, CRYPTO_OPERATIONS.size()>;
+
     explicit CryptoProfile(const ProfileFile& file);
     void ReadRsa(const ProfileValue& sizes, std::vector<Row>& rows);
     Row ReadRow(const ProfileValue& value, CostKind kind) const;
@@ -228,7 +253,8 @@ class CryptoProfile
     std::string m_date;
     std::string m_digest;
     std::vector<double> m_levels;         //!< quantiles at which the factors are given, ascending
-    std::vector<std::vector<Row>> m_rows; //!< by CryptoOperation, then by key size
+    std::shared_ptr<const Rows> m_rows;
+    std::shared_ptr<ChargedOperations> m_charged; //!< null: nothing is recorded
     uint32_t m_minRsaBits{0};             //!< smallest key size with all RSA costs
     uint32_t m_maxRsaBits{0};             //!< largest key size with all RSA costs
 };

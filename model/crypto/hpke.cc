@@ -274,8 +274,7 @@ DrawHpkeCost(Crypto& crypto, CryptoOperation cipher, uint64_t bytes, bool isSeal
 {
     const auto quantile = crypto.DrawQuantile();
     const auto& profile = crypto.GetProfile();
-    const auto keyPair = profile.GetCost(CryptoOperation::ECDSA_P256_KEYGEN, 0, quantile);
-    return (isSealing ? keyPair : Time()) +
+    return (isSealing ? profile.GetCost(CryptoOperation::ECDSA_P256_KEYGEN, 0, quantile) : Time()) +
            profile.GetCost(CryptoOperation::ECDH_P256_DERIVE, 0, quantile) +
            2 * HMACS * profile.GetCost(CryptoOperation::SHA_256, HMAC_INPUT, quantile) +
            profile.GetCost(cipher, bytes, quantile);

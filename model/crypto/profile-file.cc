@@ -77,9 +77,9 @@ FindShippedProfiles()
     return IOT_LEDGER_PROFILE_DIR;
 }
 
-/// @return the path of the file that @p nameOrPath names.
-std::string
-FindFile(const std::string& kind, const std::string& subfolder, const std::string& nameOrPath)
+/// @return the path of the file that @p nameOrPath names, and whether it is a shipped one.
+std::pair<std::string, bool>
+FindFile(const ProfileKind& kind, const std::string& nameOrPath)
 {
     const std::string suffix = ".yaml";
     const auto isFile =
@@ -87,41 +87,76 @@ FindFile(const std::string& kind, const std::string& subfolder, const std::strin
         nameOrPath.compare(nameOrPath.size() - suffix.size(), suffix.size(), suffix) == 0;
     if (isFile || nameOrPath.find('/') != std::string::npos)
     {
-        return nameOrPath;
+        return {nameOrPath, false};
     }
-    const auto shipped = FindShippedProfiles() / subfolder;
-    const auto* own = std::getenv("IOT_LEDGER_PROFILES"); // the user's, which go before ours
-    for (const auto& folder : {own ? std::filesystem::path(own) / subfolder : shipped, shipped})
+    const auto shipped = FindShippedProfiles() / kind.folder;
+    const auto* variable = std::getenv("IOT_LEDGER_PROFILES");
+    const auto preferred =
+        variable && *variable ? std::filesystem::path(variable) / kind.folder : shipped;
+    for (const auto& folder : {preferred, shipped})
     {
         const auto path = folder / (nameOrPath + suffix);
-        if (!nameOrPath.empty() && std::filesystem::exists(path))
+        std::error_code unreadable;
+        if (!nameOrPath.empty() && std::filesystem::exists(path, unreadable))
         {
-            return path.string();
+            return {path.string(), folder == shipped};
         }
     }
-    throw std::invalid_argument(kind + ": expected one of " + ListProfiles(shipped) +
-                                "or a .yaml file, got '" + nameOrPath + "'");
+    throw std::invalid_argument(std::string(kind.title) + ": expected one of " +
+                                ListProfiles(shipped) + "or a .yaml file, got '" + nameOrPath +
+                                "'");
+}
+
+/// @return the text of a profile in UTF-8. @throws std::invalid_argument
+std::string
+ReadProfileText(const ProfileKind& kind, const std::string& path)
+{
+    try
+    {
+        return ToUtf8(ReadInputFile(path, LARGEST_TEXT_FILE));
+    }
+    catch (const std::invalid_argument& error)
+    {
+        throw std::invalid_argument(path + ": " + std::string(kind.title) +
+                                    ": expected a file of text, got none: " + error.what());
+    }
+}
+
+std::string
+DigestProfileText(const std::string& text)
+{
+    return SharedBytes(Sha256Digest(SharedBytes(text))).ToHex();
 }
 
 } // namespace
 
-ProfileFile::ProfileFile(std::string kind,
-                         const std::string& subfolder,
-                         const std::string& nameOrPath)
-    : m_kind(std::move(kind))
+std::optional<ProfilePlace>
+ProfilePlace::Find(const ProfileKind& kind, const std::string& nameOrPath)
 {
-    const auto path = FindFile(m_kind, subfolder, nameOrPath);
-    std::string text;
     try
     {
-        text = ToUtf8(ReadInputFile(path, LARGEST_TEXT_FILE));
+        const auto [found, isShipped] = FindFile(kind, nameOrPath);
+        const auto digest = DigestProfileText(ReadProfileText(kind, found));
+        const auto path = std::filesystem::absolute(found).lexically_normal();
+        const bool hasSuffix = path.extension() == ".yaml" || path.extension() == ".yml";
+        return ProfilePlace{std::string(kind.name),
+                            (hasSuffix ? path.stem() : path.filename()).string(),
+                            path.string(),
+                            digest,
+                            isShipped};
     }
-    catch (const std::invalid_argument& error)
+    catch (const std::invalid_argument&)
     {
-        throw std::invalid_argument(path + ": " + m_kind +
-                                    ": expected a file of text, got none: " + error.what());
+        return std::nullopt;
     }
-    m_digest = SharedBytes(Sha256Digest(SharedBytes(text))).ToHex();
+}
+
+ProfileFile::ProfileFile(const ProfileKind& kind, const std::string& nameOrPath)
+    : m_kind(kind.title)
+{
+    const auto path = FindFile(kind, nameOrPath).first;
+    const auto text = ReadProfileText(kind, path);
+    m_digest = DigestProfileText(text);
     // Parsing takes far longer than reading, and each point of a sweep names the same files.
     thread_local std::map<std::string, std::pair<std::string, ScenarioValue>> parsed; // by path
     auto& [digest, root] = parsed[path];
@@ -154,6 +189,12 @@ ProfileFile::GetRoot(std::initializer_list<std::string_view> known) const
                        keys.entries.end());
     ProfileValue{keys, "", nullptr}.CheckKeys(known);
     return root;
+}
+
+ProfileValue
+ProfileFile::GetCheckedRoot() const
+{
+    return {m_root, "", nullptr};
 }
 
 const std::string&

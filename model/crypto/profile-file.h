@@ -22,31 +22,57 @@ namespace iotledger
 
 struct ProfileValue;
 
+/// A kind of profile. Internal.
+struct ProfileKind
+{
+    std::string_view name;   //!< in the column `kind` of result tables
+    std::string_view title;  //!< in errors
+    std::string_view folder; //!< below a folder of profiles; empty: that folder itself
+};
+
+inline constexpr ProfileKind HOST_PROFILES{"host", "crypto profile", ""};
+inline constexpr ProfileKind LINK_PROFILES{"link", "link profile", "links"};
+inline constexpr ProfileKind BROKER_PROFILES{"broker", "broker profile", "brokers"};
+inline constexpr ProfileKind RATE_LIMIT_PROFILES{"rate limit", "rate limit profile", "rate-limits"};
+inline constexpr ProfileKind FABRIC_PROFILES{"Fabric", "Fabric cost profile", "fabric"};
+
+/// Where the file of a profile is. Internal.
+struct ProfilePlace
+{
+    std::string kind;      //!< ProfileKind::name
+    std::string name;      //!< of the file, without its folder and without .yaml or .yml
+    std::string path;      //!< absolute
+    std::string digest;    //!< hexadecimal SHA-256 of its text in UTF-8
+    bool isShipped{false}; //!< it was found by its name, among the shipped profiles
+
+    /// @return the file that ProfileFile reads; nothing if there is none that can be read.
+    static std::optional<ProfilePlace> Find(const ProfileKind& kind, const std::string& nameOrPath);
+};
+
 /**
- * @brief The YAML file of a profile: of cryptography, of a broker or of a Fabric network. Internal.
+ * @brief The YAML file of a profile. Internal.
  *
  * A profile is named by its file, or by a name without a slash that does not end in .yaml. Such a
- * name is looked for in a subfolder of the folder of shipped profiles, or of the folder that the
- * environment variable IOT_LEDGER_PROFILES names.
+ * name is looked for first in the folder that the environment variable IOT_LEDGER_PROFILES names,
+ * and then in the folder of shipped profiles.
  */
 class ProfileFile
 {
   public:
     /**
      * Reads the file.
-     * @param kind how refusals call it, such as "crypto profile"
-     * @param subfolder of the folder of profiles; empty: the folder itself
-     * @param nameOrPath a shipped profile's name or a file
      * @throws std::invalid_argument for an unknown name, listing the known ones, and for a file
      * that cannot be read or is no YAML
      */
-    ProfileFile(std::string kind, const std::string& subfolder, const std::string& nameOrPath);
+    ProfileFile(const ProfileKind& kind, const std::string& nameOrPath);
 
     const std::string& GetDigest() const; //!< @return hexadecimal SHA-256 of the file
 
     /// @return the whole file as a map, which has no keys but @p known and `measured`. That one
     /// says how accurate the profile is; only the analysis reads it (doc/trust.rst).
     ProfileValue GetRoot(std::initializer_list<std::string_view> known) const;
+
+    ProfileValue GetCheckedRoot() const; //!< @return the same, of a file that was accepted before
 
   private:
     std::string m_kind;

@@ -43,7 +43,7 @@ ReadAmount(const ProfileValue& map, const std::string& key)
 MqttBrokerProfile
 MqttBrokerProfile::Read(const std::string& nameOrPath)
 {
-    return MqttBrokerProfile(ProfileFile("broker profile", "brokers", nameOrPath));
+    return MqttBrokerProfile(ProfileFile(BROKER_PROFILES, nameOrPath));
 }
 
 MqttBrokerProfile::MqttBrokerProfile(const ProfileFile& file)

@@ -38,6 +38,13 @@ def _append(_columns: list[str], sources: Sequence[BinaryIO], target: BinaryIO) 
         shutil.copyfileobj(source, target, 1 << 20)
 
 
+def _keep_distinct(_columns: list[str], sources: Sequence[BinaryIO], target: BinaryIO) -> None:
+    rows = (tuple(row) for source in sources for row in csv.reader(map(bytes.decode, source)))
+    text = io.StringIO()
+    csv.writer(text, lineterminator="\n").writerows(dict.fromkeys(rows))
+    target.write(text.getvalue().encode())
+
+
 def _sort_by_time(columns: list[str], sources: Sequence[BinaryIO], target: BinaryIO) -> None:
     place = columns.index("time_s")
     lines = [line for source in sources for line in source]
@@ -102,4 +109,5 @@ _JOINS: dict[str, Callable[[list[str], Sequence[BinaryIO], BinaryIO], None]] = {
     "by-time": _sort_by_time,
     "busiest": _keep_busiest,
     "add-counts": _add_counts,
+    "distinct": _keep_distinct,
 }
