@@ -108,8 +108,10 @@ DescribeDevices()
             "Program (a plug-in) that each device of the group runs. If you run the scenario from "
             "a Python script, you can omit this key and pass the program as an argument.")
             .OrOwn(OWN_DEVICES.kind),
-        OwnParameters("devices.*.parameters", "the device program"),
-        Own("devices.*.count", Form::COUNT, "1", "Number of devices in the group.").UpTo(1'000'000),
+        OwnParameters("devices.*.parameters", "the device program")
+            .AsSetting("parameter of the program"),
+        Own("devices.*.count", Form::COUNT, "1", "Number of devices in the group.").UpTo(1'000'000)
+            .AsSetting("number of devices"),
         Own("devices.*.lastingSession", Form::FLAG, "false",
             "Whether the devices use persistent sessions, which the broker keeps while a device is "
             "disconnected. QoS 1 and 2 messages to and from a device can then be delivered after "

@@ -7,8 +7,10 @@
 #include "fabric-keys.h"
 
 #include "ns3/fabric-rows.h"
+#include "ns3/factor-rules.h"
 #include "ns3/own-consensus.h"
 #include "ns3/own-parts.h"
+#include "ns3/profile-file.h"
 #include "ns3/scenario-fields.h"
 
 namespace ns3
@@ -37,6 +39,9 @@ DescribeFabric()
             .OnlyWith({{"fabric.OrdererType", "BFT"}});
     };
     SectionDescription section{"fabric", {}};
+    const FactorRule unlessBft = [](const FactorContext& context) {
+        return UseIf(context.GetText("fabric.OrdererType") != "BFT");
+    };
     // clang-format off
     section.keys = {
         Attribute("fabric.version", "FabricPeer", "Version").WithChoices({"2.4", "2.5", "3.1"}),
@@ -157,9 +162,9 @@ DescribeFabric()
         Own("fabric.BatchTimeout", Form::TIME, "2s",
             "Maximum time from when the leading orderer receives a block's first transaction until "
             "the block is cut. BFT uses fabric.SmartBFT.RequestBatchMaxInterval instead.")
-            .AtLeast(MicroSeconds(1)),
+            .AtLeast(MicroSeconds(1)).AsSetting("batch timeout", unlessBft),
         Own("fabric.BatchSize.MaxMessageCount", Form::COUNT, "500",
-            "Maximum number of transactions in a block."),
+            "Maximum number of transactions in a block.").AsSetting("transactions per block"),
         Own("fabric.BatchSize.AbsoluteMaxBytes", Form::SIZE, "10MB",
             "Maximum size of a transaction that an orderer accepts. With BFT, this is also the "
             "maximum total size of the transactions in a block."),
@@ -169,6 +174,7 @@ DescribeFabric()
         Own("fabric.EtcdRaft.TickInterval", Form::TIME, "500ms",
             "Duration of a tick, which is Raft's unit of time.")
             .OnlyWith(withRaft)
+            .AsSetting("unit of Raft's election timeout", IfFaults)
             .AtLeast(MilliSeconds(1)), // every orderer has an event at each tick
         Own("fabric.EtcdRaft.ElectionTick", Form::COUNT, "10",
             "Election timeout: the minimum number of ticks without a message from the leader "
@@ -188,7 +194,7 @@ DescribeFabric()
         smartBft("RequestBatchMaxInterval", Form::TIME, "50ms",
             "Maximum time that the BFT leader waits for a full block. The time is measured from "
             "when the orderers agreed on the previous block, not from the arrival of the first "
-            "transaction.").AtLeast(MilliSeconds(1)),
+            "transaction.").AtLeast(MilliSeconds(1)).AsSetting("batch timeout"),
         smartBft("RequestBatchMaxCount", Form::COUNT, "",
             "This key has no effect, as in Fabric: fabric.BatchSize.MaxMessageCount overrides "
             "it.").Optional(),
@@ -207,7 +213,8 @@ DescribeFabric()
             .AtLeast(MilliSeconds(1)),
         smartBft("RequestComplainTimeout", Form::TIME, "20s",
             "If a transaction is still not ordered this long after a follower forwarded it to the "
-            "leader, the follower requests a view change (a new leader).").AtLeast(MilliSeconds(1)),
+            "leader, the follower requests a view change (a new leader).").AtLeast(MilliSeconds(1))
+            .AsSetting("timeout for a complaint", IfFaults),
         smartBft("RequestAutoRemoveTimeout", Form::TIME, "180s",
             "An orderer drops a transaction that is still not ordered this long after its "
             "RequestComplainTimeout expired.")
@@ -223,7 +230,7 @@ DescribeFabric()
         smartBft("LeaderHeartbeatTimeout", Form::TIME, "60s",
             "If a follower receives no message from the leader for this long, it requests a view "
             "change (a new leader).")
-            .AtLeast(MilliSeconds(1)),
+            .AtLeast(MilliSeconds(1)).AsSetting("heartbeat timeout", IfFaults),
         smartBft("LeaderHeartbeatCount", Form::COUNT, "10",
             "Number of heartbeats that an idle leader sends within LeaderHeartbeatTimeout. The "
             "leader sends at most one heartbeat per second.").UpTo(10'000),
@@ -334,14 +341,21 @@ DescribeFabric()
             "clients: the name of a bundled profile (epyc-2-core, epyc-2-core-3.1 or "
             "paper-fabric-testbed), or a file written by iot-ledger calibrate --fabric. With the "
             "value none, the simulator's built-in processing times apply.")
-            .As(Shape::PROFILE),
-        Attribute("fabric.costFactors.validation", "FabricCostFactors", "Validation"),
-        Attribute("fabric.costFactors.commit", "FabricCostFactors", "Commit"),
-        Attribute("fabric.costFactors.disk", "FabricCostFactors", "Disk"),
-        Attribute("fabric.costFactors.endorsement", "FabricCostFactors", "Endorsement"),
-        Attribute("fabric.costFactors.chaincode", "FabricCostFactors", "Chaincode"),
-        Attribute("fabric.costFactors.ordering", "FabricCostFactors", "Ordering"),
-        Attribute("fabric.costFactors.client", "FabricCostFactors", "Client"),
+            .AsProfile(FABRIC_PROFILES),
+        Attribute("fabric.costFactors.validation", "FabricCostFactors", "Validation")
+            .AsCost("cost of validating a block"),
+        Attribute("fabric.costFactors.commit", "FabricCostFactors", "Commit")
+            .AsCost("cost of committing a block"),
+        Attribute("fabric.costFactors.disk", "FabricCostFactors", "Disk")
+            .AsCost("latency of a disk sync"),
+        Attribute("fabric.costFactors.endorsement", "FabricCostFactors", "Endorsement")
+            .AsCost("cost of endorsing"),
+        Attribute("fabric.costFactors.chaincode", "FabricCostFactors", "Chaincode")
+            .AsCost("cost of the chaincode"),
+        Attribute("fabric.costFactors.ordering", "FabricCostFactors", "Ordering")
+            .AsCost("cost of ordering"),
+        Attribute("fabric.costFactors.client", "FabricCostFactors", "Client")
+            .AsCost("cost of a client"),
         Own("results.peerLogs", Form::FLAG, "false",
             "Whether each Fabric peer writes a log, peer-logs/PEER.log in the results. The log "
             "has the lines of a real peer's log that report the durations of validation, commit, "

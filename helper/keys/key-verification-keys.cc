@@ -33,8 +33,10 @@ DescribeKeyVerification()
             "'Designing a secure and scalable service model using blockchain and MQTT for IoT "
             "devices', WACV workshops 2024.")
             .WithChoices({"mtp", "sscp"}),
-        Attribute("keyVerification.devices", "MtpExperiment", "Devices"),
-        Attribute("keyVerification.payload", "MtpExperiment", "Payload").InBytes(),
+        Attribute("keyVerification.devices", "MtpExperiment", "Devices")
+            .AsSetting("number of devices"),
+        Attribute("keyVerification.payload", "MtpExperiment", "Payload").InBytes()
+            .AsSetting("payload"),
         Attribute("keyVerification.rounds", "MtpExperiment", "Rounds"),
         Attribute("keyVerification.verificationTimeout", "MtpExperiment", "VerificationTimeout")
             .OnlyWith({{"keyVerification.verification.type", "none", true}}),
@@ -48,11 +50,11 @@ DescribeKeyVerification()
         Attribute("keyVerification.dataSendEnds", "MtpExperiment", "DataSendEnds")
             .WithChoices({"recipient", "everyone"}).OnlyWith({{"keyVerification.protocol", "mtp"}}),
         Attribute("keyVerification.scheduling.delayProbability", "DeviceScheduling",
-            "DelayProbability"),
+            "DelayProbability").AsCost("probability of a scheduling delay"),
         Attribute("keyVerification.scheduling.handlingDelay", "DeviceScheduling", "HandlingDelay")
-            .OnlyWith({delayed}),
+            .OnlyWith({delayed}).AsCost("scheduling delay"),
         Attribute("keyVerification.scheduling.answerDelay", "DeviceScheduling", "AnswerDelay")
-            .OnlyWith({delayed}),
+            .OnlyWith({delayed}).AsCost("scheduling delay of an answer"),
         Attribute("keyVerification.protectTopicKey", "SscpRegistry", "ProtectTopicKey")
             .OnlyWith({sscp}),
         Own("keyVerification.verification.type", Form::CHOICE, "broadcast",
@@ -68,9 +70,10 @@ DescribeKeyVerification()
         OwnParameters("keyVerification.verification.parameters", "the strategy plug-in"),
         Attribute("keyVerification.verification.witnesses", "QuorumVerification", "Witnesses")
             .OnlyWith({quorum, cached})
-            .OnlyWith({quorum, {"keyVerification.verification.underlying", "quorum"}}),
+            .OnlyWith({quorum, {"keyVerification.verification.underlying", "quorum"}})
+            .AsSetting("number of witnesses"),
         Attribute("keyVerification.verification.timeToLive", "CachedVerification", "TimeToLive")
-            .OnlyWith({cached}),
+            .OnlyWith({cached}).AsSetting("lifetime of a cached verification"),
         Own("keyVerification.verification.underlying", Form::CHOICE, "broadcast",
             "If the verification type is cached: the strategy that verifies a key on a cache miss.")
             .WithChoices({"broadcast", "quorum", "digest", "ledger"}).OnlyWith({cached})

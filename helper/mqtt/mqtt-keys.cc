@@ -4,7 +4,9 @@
  * SPDX-License-Identifier: GPL-2.0-only
  */
 
+#include "ns3/factor-rules.h"
 #include "ns3/mqtt-rows.h"
+#include "ns3/profile-file.h"
 #include "ns3/section-description.h"
 
 namespace ns3
@@ -22,22 +24,37 @@ DescribeMqtt()
     const KeyCondition acknowledged{"mqtt.qos", "0", true};
     const KeyCondition tls{"network.transport", "tls"};
     const auto* const globs = "names or globs of nodes such as publisher*, device1 or broker2";
+    const FactorRule withUsers = [](const FactorContext& context) {
+        return UseIf(context.HasItems("mqtt.users"));
+    };
+    const FactorRule ifIdlenessMatters = [](const FactorContext& context) {
+        const auto& nodes = context.nodes;
+        const bool matters = context.HasItems("faults") || nodes.hasNat || nodes.hasSleepingRadio;
+        return matters ? FactorUse::ALWAYS : FactorUse::FOR_ENERGY;
+    };
+    const FactorRule ifLosingConnections = [](const FactorContext& context) {
+        return context.nodes.hasNat ? FactorUse::ALWAYS : IfFaults(context);
+    };
     // clang-format off
     section.keys = {
         Own("mqtt.profile", Form::TEXT, "none",
             "Broker profile, which gives the broker's processing costs: the name of a measured "
             "profile (mosquitto), or a file. With the value none, the costs come from "
             "mqtt.packetCost and the other mqtt cost keys.")
-            .As(Shape::PROFILE),
+            .AsProfile(BROKER_PROFILES),
         Own("mqtt.bridgedBrokers", Form::COUNT, "0",
             "Number of additional brokers, named broker1, broker2 … Each is bridged to the main "
             "broker for all topics. Clients are assigned round-robin to the additional "
             "brokers.").FromZero()
-            .UpTo(1000),
-        Attribute("mqtt.packetCost", "MqttBroker", "PacketCost").OnlyWith({noProfile}),
-        Attribute("mqtt.deliveryCost", "MqttBroker", "DeliveryCost").OnlyWith({noProfile}),
-        Attribute("mqtt.connectCost", "MqttBroker", "ConnectCost").OnlyWith({noProfile}),
-        Attribute("mqtt.subscribeCost", "MqttBroker", "SubscribeCost").OnlyWith({noProfile}),
+            .UpTo(1000).AsSetting("number of bridged brokers"),
+        Attribute("mqtt.packetCost", "MqttBroker", "PacketCost").OnlyWith({noProfile})
+            .AsCost("broker's cost per packet", IfChanged),
+        Attribute("mqtt.deliveryCost", "MqttBroker", "DeliveryCost").OnlyWith({noProfile})
+            .AsCost("broker's cost per delivery", IfChanged),
+        Attribute("mqtt.connectCost", "MqttBroker", "ConnectCost").OnlyWith({noProfile})
+            .AsCost("broker's cost per connection", IfChanged),
+        Attribute("mqtt.subscribeCost", "MqttBroker", "SubscribeCost").OnlyWith({noProfile})
+            .AsCost("broker's cost per subscription", IfChanged),
         Attribute("mqtt.threads", "MqttBroker", "Threads"),
         Attribute("mqtt.maxConnections", "MqttBroker", "MaxConnections"),
         Own("mqtt.listenBacklog", Form::COUNT, "0",
@@ -46,7 +63,8 @@ DescribeMqtt()
             "response, and must wait for a TCP retransmission. mosquitto 2.0 uses 100. 0: no "
             "limit.").FromZero(),
         Attribute("mqtt.acceptCost", "ListenBacklog", "AcceptCost")
-            .OnlyWith({{"mqtt.listenBacklog", "0", true}}),
+            .OnlyWith({{"mqtt.listenBacklog", "0", true}})
+            .AsCost("broker's cost to accept a connection"),
         Attribute("mqtt.maxInflightMessages", "MqttBroker", "MaxInflightMessages")
             .OnlyWith({acknowledged}),
         Attribute("mqtt.maxQueuedMessages", "MqttBroker", "MaxQueuedMessages"),
@@ -108,7 +126,8 @@ DescribeMqtt()
         Own("mqtt.passwordCost", Form::TIME, "70us",
             "CPU time for the broker to hash the password of a user in mqtt.users, at each "
             "CONNECT. The default is for mosquitto's PBKDF2 with 101 iterations; bcrypt can take "
-            "100 ms. Source: github.com/halfgaar/FlashMQ, issue 17."),
+            "100 ms. Source: github.com/halfgaar/FlashMQ, issue 17.")
+            .AsCost("broker's cost per password", withUsers),
         Structure("mqtt.acl", Shape::LIST,
             "a list of rules such as [{ topic: 'plant/%c', access: write }]",
             "Access control list of all brokers, as in mosquitto's acl_file. If the list has any "
@@ -129,20 +148,28 @@ DescribeMqtt()
         Own("mqtt.rateLimit.profile", Form::TEXT, "",
             "Rate limit profile: the name of a bundled profile (aws-iot-core), a file, or none. "
             "The other keys in mqtt.rateLimit override the profile's values. Short form: "
-            "`rateLimit: aws-iot-core`.").As(Shape::PROFILE).MayStandAlone(),
-        Attribute("mqtt.rateLimit.publishes", "MqttRateLimits", "Publishes").Optional(),
-        Attribute("mqtt.rateLimit.deliveries", "MqttRateLimits", "Deliveries").Optional(),
-        Attribute("mqtt.rateLimit.bytesIn", "MqttRateLimits", "BytesIn").InBytes().Optional(),
-        Attribute("mqtt.rateLimit.bytesOut", "MqttRateLimits", "BytesOut").InBytes().Optional(),
-        Attribute("mqtt.rateLimit.connects", "MqttRateLimits", "Connects").Optional(),
-        Attribute("mqtt.rateLimit.burst", "MqttRateLimits", "Burst").Optional(),
+            "`rateLimit: aws-iot-core`.").AsProfile(RATE_LIMIT_PROFILES).MayStandAlone(),
+        Attribute("mqtt.rateLimit.publishes", "MqttRateLimits", "Publishes").Optional()
+            .AsSetting("rate limit"),
+        Attribute("mqtt.rateLimit.deliveries", "MqttRateLimits", "Deliveries").Optional()
+            .AsSetting("limit of deliveries"),
+        Attribute("mqtt.rateLimit.bytesIn", "MqttRateLimits", "BytesIn").InBytes().Optional()
+            .AsSetting("limit of inbound bytes"),
+        Attribute("mqtt.rateLimit.bytesOut", "MqttRateLimits", "BytesOut").InBytes().Optional()
+            .AsSetting("limit of outbound bytes"),
+        Attribute("mqtt.rateLimit.connects", "MqttRateLimits", "Connects").Optional()
+            .AsSetting("limit of connects"),
+        Attribute("mqtt.rateLimit.burst", "MqttRateLimits", "Burst").Optional()
+            .AsSetting("burst that the rate limit allows"),
         Attribute("mqtt.rateLimit.action", "MqttRateLimits", "Action")
             .WithChoices({"drop", "delay"}).Optional(),
         Attribute("mqtt.protocolVersion", "MqttClient", "ProtocolVersion"),
-        Attribute("mqtt.keepAlive", "MqttClient", "KeepAlive"),
+        Attribute("mqtt.keepAlive", "MqttClient", "KeepAlive")
+            .AsSetting("keep-alive interval", ifIdlenessMatters),
         Attribute("mqtt.connectTimeout", "MqttClient", "ConnectTimeout"),
         Attribute("mqtt.sendMaximum", "MqttClient", "SendMaximum"),
-        Attribute("mqtt.reconnectDelay", "MqttClient", "ReconnectDelay"),
+        Attribute("mqtt.reconnectDelay", "MqttClient", "ReconnectDelay")
+            .AsSetting("first wait before reconnecting", ifLosingConnections),
         Attribute("mqtt.maxReconnectDelay", "MqttClient", "MaximumReconnectDelay")
             .OnlyWith({{"mqtt.reconnectDelay", "0s", true}}),
         Attribute("mqtt.reconnectJitter", "MqttClient", "ReconnectJitter")

@@ -4,7 +4,9 @@
  * SPDX-License-Identifier: GPL-2.0-only
  */
 
+#include "ns3/factor-rules.h"
 #include "ns3/network-rows.h"
+#include "ns3/profile-file.h"
 #include "ns3/section-description.h"
 
 namespace ns3
@@ -21,6 +23,25 @@ DescribeNetwork()
     const KeyCondition tls{"network.transport", "tls"};
     const KeyCondition sites{"network.topology.type", "sites"};
     const auto globs = "names or globs of nodes such as broker, device1*, peer1.org1 or orderer*";
+    const FactorRule ifLimited = [](const FactorContext& link) { return UseIf(link.isChanged); };
+    const FactorRule withPsm = [](const FactorContext& link) {
+        return UseIf(link.GetText("psm") == "true");
+    };
+    const FactorRule ifReconnecting = [](const FactorContext& context) {
+        return context.MayReconnect() ? FactorUse::ALWAYS : FactorUse::ON_REQUEST;
+    };
+    const FactorRule ifBroker = [](const FactorContext& host) {
+        return UseIf(host.nodes.roles == std::set<std::string>{"broker"});
+    };
+    const FactorRule unlessBroker = [](const FactorContext& host) {
+        return UseIf(host.nodes.roles != std::set<std::string>{"broker"});
+    };
+    const FactorRule ifParallel = [](const FactorContext& host) {
+        const auto has = [&host](const char* role) { return host.nodes.roles.count(role) > 0; };
+        const bool isParallel = has("peer") || has("orderer") || has("gateway") ||
+                                (has("broker") && host.GetText("mqtt.threads") != "1");
+        return isParallel ? FactorUse::ALWAYS : FactorUse::ON_REQUEST;
+    };
     // clang-format off
     section.keys = {
         Own("network.fidelity", Form::CHOICE, "packet",
@@ -38,7 +59,8 @@ DescribeNetwork()
             "x25519-ml-kem-768", "p-256-ml-kem-768", "ml-kem-512", "ml-kem-768", "ml-kem-1024"})
             .OnlyWith({tls}),
         Attribute("network.tls.mutual", "TlsTransport", "ClientAuthentication").OnlyWith({tls}),
-        Attribute("network.tls.resumption", "TlsTransport", "Resumption").OnlyWith({tls}),
+        Attribute("network.tls.resumption", "TlsTransport", "Resumption").OnlyWith({tls})
+            .AsSetting("TLS session resumption", ifReconnecting),
         Attribute("network.tls.ticketLifetime", "TlsTransport", "TicketLifetime")
             .OnlyWith({tls}).OnlyWith({{"network.tls.resumption", "true"}}),
         Own("network.topology.type", Form::CHOICE, "tree",
@@ -60,37 +82,47 @@ DescribeNetwork()
             "One-way delays between the sites (for the topology type sites): a single delay for "
             "all pairs of sites, or a symmetric matrix such as [[0ms, 10ms], [10ms, "
             "0ms]].").OrSingle(Form::TIME)
-            .OnlyWith({sites}),
+            .OnlyWith({sites}).AsCost("delays between the sites"),
         Own("network.link.profile", Form::TEXT, "",
             "Link profile, which is a preset of link settings: wifi, wifi-power-save, 802.15.4, "
             "lte-m, nb-iot, lorawan-backhaul, a profile file, or none (a wired link). Other keys "
             "of network.link override the profile's values. The settings in network.link apply to "
             "all nodes, including peers and orderers, except stations of Wi-Fi cells and nodes on "
             "a backbone link (see network.trunk.rate). Short form: `link: nb-iot`.")
-            .As(Shape::PROFILE).MayStandAlone(),
+            .AsProfile(LINK_PROFILES).MayStandAlone(),
         Own("network.link.downRate", Form::RATE, "",
             "Downlink data rate, from the switch to the node. Default: network.link.rate. A link "
-            "profile's downlink rate applies only if you set neither rate nor downRate."),
-        Attribute("network.link.jitter", "Radio", "Jitter").Optional(),
-        Attribute("network.link.duty", "Radio", "Duty").Optional(),
-        Attribute("network.link.wakeTime", "Radio", "WakeTime").Optional(),
-        Attribute("network.link.sleepAfter", "Radio", "SleepAfter").Optional(),
-        Attribute("network.link.listenInterval", "Radio", "ListenInterval").Optional(),
-        Attribute("network.link.joinTime", "Radio", "JoinTime").Optional(),
-        Attribute("network.link.releaseAssistance", "Radio", "ReleaseAssistance").Optional(),
-        Attribute("network.link.psm", "Radio", "Psm").Optional(),
-        Attribute("network.link.activeTimer", "Radio", "ActiveTimer").Optional(),
-        Attribute("network.link.rate", "NetworkTopology", "LinkRate"),
-        Attribute("network.link.delay", "NetworkTopology", "LinkDelay"),
+            "profile's downlink rate applies only if you set neither rate nor downRate.")
+            .AsCost("downlink rate", OnRequest),
+        Attribute("network.link.jitter", "Radio", "Jitter").Optional().AsCost("link jitter"),
+        Attribute("network.link.duty", "Radio", "Duty").Optional()
+            .AsCost("duty cycle of the radio", ifLimited),
+        Attribute("network.link.wakeTime", "Radio", "WakeTime").Optional()
+            .AsCost("time for the radio to wake up", IfRadioSleeps),
+        Attribute("network.link.sleepAfter", "Radio", "SleepAfter").Optional()
+            .AsCost("time until the radio sleeps"),
+        Attribute("network.link.listenInterval", "Radio", "ListenInterval").Optional()
+            .AsSetting("listen interval of the radio", IfRadioSleeps),
+        Attribute("network.link.joinTime", "Radio", "JoinTime").Optional()
+            .AsCost("time to join the network", IfBoardSleeps),
+        Attribute("network.link.releaseAssistance", "Radio", "ReleaseAssistance").Optional()
+            .AsSetting("release assistance", ForEnergyIfRadioSleeps),
+        Attribute("network.link.psm", "Radio", "Psm").Optional()
+            .AsSetting("power saving mode", ForEnergyIfRadioSleeps),
+        Attribute("network.link.activeTimer", "Radio", "ActiveTimer").Optional()
+            .AsSetting("time until power saving mode", withPsm),
+        Attribute("network.link.rate", "NetworkTopology", "LinkRate").AsCost("link rate"),
+        Attribute("network.link.delay", "NetworkTopology", "LinkDelay").AsCost("link delay"),
         Own("network.link.delayCost", Form::TIME, "0s",
             "CPU time that a delay emulator spends on each packet, at the reference CPU speed "
             "(hosts.*.speed = 1). A delay emulator is a program that some testbeds run on each "
-            "host to add an artificial link delay. 0: no emulator is simulated."),
-        Attribute("network.link.loss", "NetworkTopology", "LinkLoss"),
+            "host to add an artificial link delay. 0: no emulator is simulated.")
+            .AsCost("cost of the delay emulator"),
+        Attribute("network.link.loss", "NetworkTopology", "LinkLoss").AsCost("packet loss"),
         Own("network.link.natTimeout", Form::TIME, "",
             "Idle timeout of a NAT between the node and the network, as mobile carriers have. The "
             "NAT drops a TCP connection that has carried no packet for this long. Default, or 0: "
-            "there is no NAT."),
+            "there is no NAT.").AsCost("idle timeout of the NAT"),
         Own("network.link.natAction", Form::CHOICE, "",
             "What the NAT does with a connection that has been idle for natTimeout. drop (the "
             "default): the NAT silently discards the connection's further packets. reject: like "
@@ -98,9 +130,11 @@ DescribeNetwork()
             "reject, but the NAT also sends a reset to both ends as soon as the timeout expires.")
             .WithChoices({"drop", "reject", "reset"}),
         Attribute("network.link.queue", "NetworkTopology", "LinkQueue"),
-        Attribute("network.trunk.rate", "NetworkTopology", "TrunkRate"),
-        Attribute("network.trunk.delay", "NetworkTopology", "TrunkDelay"),
-        Attribute("network.trunk.loss", "NetworkTopology", "TrunkLoss"),
+        Attribute("network.trunk.rate", "NetworkTopology", "TrunkRate")
+            .AsCost("backbone rate", IfChanged),
+        Attribute("network.trunk.delay", "NetworkTopology", "TrunkDelay").AsCost("backbone delay"),
+        Attribute("network.trunk.loss", "NetworkTopology", "TrunkLoss")
+            .AsCost("backbone packet loss", IfChanged),
         Attribute("network.trunk.queue", "NetworkTopology", "TrunkQueue"),
         Attribute("network.mtu", "NetworkTopology", "Mtu").InBytes(),
         Attribute("network.tcp.sendBuffer", "TcpTransport", "SendBuffer").InBytes(),
@@ -122,26 +156,37 @@ DescribeNetwork()
         Own("network.links[].profile", Form::TEXT, "",
             "Link profile, as in network.link.profile. For the selected nodes, the profile "
             "overrides network.link and earlier entries of network.links. The value none selects a "
-            "wired link.").As(Shape::PROFILE),
+            "wired link.").AsProfile(LINK_PROFILES),
         Own("network.links[].downRate", Form::RATE, "",
             "Downlink data rate, from the switch to each of the selected nodes. Default: the "
             "entry's rate, or else its profile's downlink rate. If the entry has no rate and no "
-            "profile, the nodes keep their downlink rate."),
-        Attribute("network.links[].jitter", "Radio", "Jitter").Optional(),
-        Attribute("network.links[].duty", "Radio", "Duty").Optional(),
-        Attribute("network.links[].wakeTime", "Radio", "WakeTime").Optional(),
-        Attribute("network.links[].sleepAfter", "Radio", "SleepAfter").Optional(),
-        Attribute("network.links[].listenInterval", "Radio", "ListenInterval").Optional(),
-        Attribute("network.links[].joinTime", "Radio", "JoinTime").Optional(),
-        Attribute("network.links[].releaseAssistance", "Radio", "ReleaseAssistance").Optional(),
-        Attribute("network.links[].psm", "Radio", "Psm").Optional(),
-        Attribute("network.links[].activeTimer", "Radio", "ActiveTimer").Optional(),
-        Attribute("network.links[].rate", "NetworkTopology", "LinkRate").Optional(),
-        Attribute("network.links[].delay", "NetworkTopology", "LinkDelay").Optional(),
-        Attribute("network.links[].loss", "NetworkTopology", "LinkLoss").Optional(),
+            "profile, the nodes keep their downlink rate.").AsCost("downlink rate", OnRequest),
+        Attribute("network.links[].jitter", "Radio", "Jitter").Optional().AsCost("link jitter"),
+        Attribute("network.links[].duty", "Radio", "Duty").Optional()
+            .AsCost("duty cycle of the radio", ifLimited),
+        Attribute("network.links[].wakeTime", "Radio", "WakeTime").Optional()
+            .AsCost("time for the radio to wake up", IfRadioSleeps),
+        Attribute("network.links[].sleepAfter", "Radio", "SleepAfter").Optional()
+            .AsCost("time until the radio sleeps"),
+        Attribute("network.links[].listenInterval", "Radio", "ListenInterval").Optional()
+            .AsSetting("listen interval of the radio", IfRadioSleeps),
+        Attribute("network.links[].joinTime", "Radio", "JoinTime").Optional()
+            .AsCost("time to join the network", IfBoardSleeps),
+        Attribute("network.links[].releaseAssistance", "Radio", "ReleaseAssistance").Optional()
+            .AsSetting("release assistance", ForEnergyIfRadioSleeps),
+        Attribute("network.links[].psm", "Radio", "Psm").Optional()
+            .AsSetting("power saving mode", ForEnergyIfRadioSleeps),
+        Attribute("network.links[].activeTimer", "Radio", "ActiveTimer").Optional()
+            .AsSetting("time until power saving mode", withPsm),
+        Attribute("network.links[].rate", "NetworkTopology", "LinkRate").Optional()
+            .AsCost("link rate"),
+        Attribute("network.links[].delay", "NetworkTopology", "LinkDelay").Optional()
+            .AsCost("link delay"),
+        Attribute("network.links[].loss", "NetworkTopology", "LinkLoss").Optional()
+            .AsCost("packet loss"),
         Own("network.links[].natTimeout", Form::TIME, "",
             "Idle timeout of a NAT between each of the selected nodes and the network, as in "
-            "network.link.natTimeout. 0: there is no NAT."),
+            "network.link.natTimeout. 0: there is no NAT.").AsCost("idle timeout of the NAT"),
         Own("network.links[].natAction", Form::CHOICE, "",
             "What the NAT of the selected nodes does with a connection that has been idle for "
             "natTimeout, as in network.link.natAction.").WithChoices({"drop", "reject", "reset"}),
@@ -155,7 +200,7 @@ DescribeNetwork()
             "Crypto profile of all hosts that do not set their own: the name of a bundled profile, "
             "or a file. A crypto profile lists the CPU time of each cryptographic operation on one "
             "kind of machine.")
-            .As(Shape::PROFILE),
+            .AsProfile(HOST_PROFILES),
         Attribute("crypto.execution", "Crypto", "Execution").WithChoices({"real", "modelled"}),
         Structure("hosts", Shape::NAMED, "a map of hosts by name",
             "Hosts (machines) that the nodes run on. An entry that is named after a role, such as "
@@ -167,9 +212,11 @@ DescribeNetwork()
             "is named after a role, such as broker.").Optional(),
         Own("hosts.*.profile", Form::TEXT, "",
             "Crypto profile of the host, which lists the CPU time of each cryptographic operation. "
-            "Default: crypto.profile.").As(Shape::PROFILE),
-        Attribute("hosts.*.cores", "Host", "Cores"),
-        Attribute("hosts.*.speed", "Host", "Speed"),
+            "Default: crypto.profile.").AsProfile(HOST_PROFILES),
+        Attribute("hosts.*.cores", "Host", "Cores").AsSetting("number of cores", ifParallel),
+        Attribute("hosts.*.speed", "Host", "Speed")
+            .AsCost("CPU speed", unlessBroker)
+            .AsCost("CPU speed, which scales all of the broker's costs", ifBroker),
         Own("hosts.*.shared", Form::FLAG, "false",
             "true: all nodes that this entry selects run on one machine. false: each node has its "
             "own machine."),
@@ -183,28 +230,33 @@ DescribeNetwork()
             "The host's disk, which peers, orderers, the message queue and the object store use. "
             "This key requires a scenario with a ledger. A cost profile (fabric.costs) can change "
             "the disk's defaults.").Optional(),
-        Attribute("hosts.*.disk.syncLatency", "Disk", "SyncLatency").Optional(),
-        Attribute("hosts.*.disk.syncCost", "Disk", "SyncCost").Optional(),
-        Attribute("hosts.*.disk.writeBandwidth", "Disk", "WriteBandwidth").Optional(),
-        Attribute("hosts.*.disk.readBandwidth", "Disk", "ReadBandwidth").Optional(),
+        Attribute("hosts.*.disk.syncLatency", "Disk", "SyncLatency").Optional()
+            .AsCost("latency of a disk sync"),
+        Attribute("hosts.*.disk.syncCost", "Disk", "SyncCost").Optional()
+            .AsCost("CPU time of a disk sync"),
+        Attribute("hosts.*.disk.writeBandwidth", "Disk", "WriteBandwidth").Optional()
+            .AsCost("write bandwidth of the disk"),
+        Attribute("hosts.*.disk.readBandwidth", "Disk", "ReadBandwidth").Optional()
+            .AsCost("read bandwidth of the disk"),
         Structure("hosts.*.power", Shape::MAP, "a map",
             "Power consumption of the host. These values override those in the host's crypto "
             "profile (hosts.*.profile).")
             .Optional(),
         Own("hosts.*.power.idle", Form::TEXT, "",
             "Power that the host draws when all its cores are idle, such as 11mW. The units are "
-            "uW, mW, W and kW."),
+            "uW, mW, W and kW.").AsCost("idle power", ForEnergy),
         Own("hosts.*.power.busy", Form::TEXT, "",
             "Power that the host draws when all its cores are busy. Default: the idle power, plus "
-            "the number of cores times the power per busy core in the host's crypto profile."),
+            "the number of cores times the power per busy core in the host's crypto profile.")
+            .AsCost("power with busy cores", ForEnergy),
         Own("hosts.*.power.sleep", Form::TEXT, "",
             "Power that the host draws in deep sleep, such as 33uW. Default: the value in the "
             "host's crypto profile (hosts.*.profile), or the idle power if the profile has no such "
-            "value."),
+            "value.").AsCost("power in deep sleep", ForEnergyIfBoardSleeps),
         Own("hosts.*.wakeTime", Form::TIME, "",
             "Time that the host needs to boot from deep sleep, excluding the time to join the "
             "network. Default: the value in the host's crypto profile (hosts.*.profile), or 0 if "
-            "the profile has no such value."),
+            "the profile has no such value.").AsCost("time to boot", IfBoardSleeps),
         Structure("hosts.*.battery", Shape::MAP, "a capacity such as 2400mAh, or a map",
             "The host's battery, whose life the results then report. The host's power consumption "
             "must be known, from hosts.*.profile or hosts.*.power. The short form `battery: "
@@ -212,17 +264,19 @@ DescribeNetwork()
             "host.").Optional().OrSingle(Form::TEXT),
         Own("hosts.*.battery.capacity", Form::TEXT, "",
             "Nominal capacity of the battery, as a charge such as 2400mAh (units mAh and Ah) or as "
-            "an energy such as 8.6Wh (units mWh, Wh, kWh, J and kJ).").MayStandAlone(),
+            "an energy such as 8.6Wh (units mWh, Wh, kWh, J and kJ).").MayStandAlone()
+            .AsSetting("battery capacity", ForEnergy),
         Own("hosts.*.battery.voltage", Form::TEXT, "",
             "Nominal voltage of the battery, used to convert a capacity in mAh or Ah to energy. "
-            "Default: 3.6V, the voltage of a lithium thionyl chloride cell."),
+            "Default: 3.6V, the voltage of a lithium thionyl chloride cell.")
+            .AsCost("battery voltage", OnRequest),
         Own("hosts.*.battery.usable", Form::NUMBER, "1",
             "Share of the battery's nominal capacity that the host can use, such as 80%. Lower the "
             "share to allow for a voltage regulator's losses, for low temperatures, or for a high "
-            "cut-off voltage."),
+            "cut-off voltage.").AsCost("usable share of the battery", OnRequest),
         Own("hosts.*.battery.selfDischarge", Form::NUMBER, "0",
             "Share of the nominal capacity that the battery loses per year without any load, such "
-            "as 1%."),
+            "as 1%.").AsCost("self-discharge per year", ForEnergy),
         Structure("hosts.*.background", Shape::MAP, "a map",
             "Constant background load of the host. This load is added to the usage reported in "
             "resources.csv, but does not slow down any node.").Optional(),

@@ -4,6 +4,7 @@
  * SPDX-License-Identifier: GPL-2.0-only
  */
 
+#include "ns3/factor-rules.h"
 #include "ns3/node-group.h"
 #include "ns3/own-parts.h"
 #include "ns3/platform-rows.h"
@@ -23,6 +24,9 @@ DescribePlatform()
     SectionDescription section{"platform", {}};
     const KeyCondition hasGateways{"platform.gateways.count", "0", true};
     const KeyCondition hasNoStorage{"storage", "none"};
+    const FactorRule ifBatching = [](const FactorContext& gateways) {
+        return gateways.GetText("batchSize") != "1" ? FactorUse::ALWAYS : FactorUse::ON_REQUEST;
+    };
     // clang-format off
     section.keys = {
         Own("platform.duration", Form::TIME, "600s",
@@ -51,7 +55,7 @@ DescribePlatform()
             "Number of MQTT gateways. Devices and applications with useGateway: true send their "
             "calls through an MQTT broker to a gateway, which accesses the ledger for them. With 0 "
             "gateways, they access the ledger directly.")
-            .FromZero().UpTo(1000),
+            .FromZero().UpTo(1000).AsSetting("number of gateways"),
         Own("platform.gateways.protocol", Form::CHOICE, "mqtt",
             "Protocol between the MQTT gateways and their clients: plain MQTT messages (mqtt), or "
             "encrypted messages with key verification (mtp or sscp, as set in the scenario's "
@@ -60,10 +64,11 @@ DescribePlatform()
             .WithChoices({"mqtt", "mtp", "sscp"}).OnlyWith({hasGateways}),
         Attribute("platform.gateways.qos", "GatewayLink", "Qos").OnlyWith({hasGateways}),
         Attribute("platform.gateways.batchSize", "PlatformGateway", "BatchSize")
-            .OnlyWith({hasGateways}),
+            .OnlyWith({hasGateways}).AsSetting("readings per transaction", ifBatching),
         Attribute("platform.gateways.batchTimeout", "PlatformGateway", "BatchTimeout")
             .OnlyWith({hasGateways})
-            .OnlyWith({{"platform.gateways.batchSize", "1", true}}),
+            .OnlyWith({{"platform.gateways.batchSize", "1", true}})
+            .AsSetting("batch timeout of a gateway", ifBatching),
         Own("platform.gateways.maxCalls", Form::COUNT, "0",
             "Maximum number of concurrent ledger calls that an MQTT gateway makes for incoming "
             "MQTT requests and messages; the rest are queued. Each service request, or batch of "
@@ -90,7 +95,7 @@ DescribePlatform()
             "A group of devices that offer services, or a list of groups. The devices are named "
             "provider1, provider2 …"),
         Own("platform.providers[].count", Form::COUNT, "1",
-            "Number of devices in the group.").UpTo(100'000),
+            "Number of devices in the group.").UpTo(100'000).AsSetting("number of providers"),
         Structure("platform.providers[].services", Shape::NAMES,
             "names of services, without slashes, such as [light, lock]",
             "The services that each device offers: one name or a list.").Required(),
@@ -100,9 +105,9 @@ DescribePlatform()
             "organization. Default: each device belongs to one organization, assigned "
             "round-robin.").Optional(),
         Attribute("platform.providers[].computeTime", "TimedAction", "ComputeTime")
-            .OnlyWith({hasNoStorage}),
+            .OnlyWith({hasNoStorage}).AsCost("CPU time of a service"),
         Attribute("platform.providers[].actTime", "TimedAction", "ActTime")
-            .OnlyWith({hasNoStorage}),
+            .OnlyWith({hasNoStorage}).AsCost("time of an action"),
         Attribute("platform.providers[].variation", "TimedAction", "Variation")
             .OnlyWith({hasNoStorage}),
         Attribute("platform.providers[].payload", "TimedAction", "AnswerBytes").InBytes()
@@ -132,7 +137,7 @@ DescribePlatform()
             "are named application1, application2 …"),
         Own("platform.applications[].count", Form::COUNT, "1",
             "Number of applications in the group.")
-            .UpTo(100'000),
+            .UpTo(100'000).AsSetting("number of applications"),
         Own("platform.applications[].service", Form::TEXT, "",
             "Name of the service that the applications request. If several devices offer the "
             "service, the applications are spread across them. A request that gets no response is "
@@ -143,7 +148,7 @@ DescribePlatform()
             "assigned round-robin to all organizations."),
         Own("platform.applications[].payload", Form::SIZE, "10B",
             "Size of the data that an application sends with each service request.")
-            .UpTo(10'000'000),
+            .UpTo(10'000'000).AsSetting("payload"),
         Own("platform.applications[].data", Form::CHOICE, "ledger",
             "Where the data of a service request is stored: on the ledger in the request itself "
             "(ledger), off-chain in the object store (objects), or off-chain in the message queue "

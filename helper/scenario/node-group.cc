@@ -142,7 +142,8 @@ ListArrivalKeys(const std::string& groups, const std::string& what)
             .WithChoices({"periodic", "poisson", "bursts", "recorded"})
             .OrOwn(OWN_ARRIVALS.kind),
         Attribute(groups + "[].interval", type, "Interval")
-            .OnlyWith({{"arrivals", "recorded", true}}),
+            .OnlyWith({{"arrivals", "recorded", true}})
+            .AsSetting("time between " + what),
         Attribute(groups + "[].jitter", type, "Jitter").OnlyWith({{"arrivals", "periodic"}}),
         Attribute(groups + "[].burstLength", type, "BurstLength")
             .OnlyWith({{"arrivals", "bursts"}}),

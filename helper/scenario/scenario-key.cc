@@ -12,6 +12,7 @@
 #include "ns3/program-name.h"
 #include "ns3/scenario-error.h"
 #include "ns3/scenario-quantity.h"
+#include "ns3/scenario-value.h"
 #include "ns3/section.h"
 #include "ns3/uinteger.h"
 
@@ -156,6 +157,58 @@ ScenarioKey::OnlyWith(std::vector<KeyCondition> conditions) const
     ScenarioKey key = *this;
     key.m_conditions.push_back(std::move(conditions));
     return key;
+}
+
+ScenarioKey
+ScenarioKey::AsProfile(const ProfileKind& kind) const
+{
+    return As(ScenarioShape::PROFILE).With(&ScenarioKey::m_profileKind, &kind);
+}
+
+ScenarioKey
+ScenarioKey::AsCost(std::string meaning, FactorRule rule) const
+{
+    ScenarioKey key = *this;
+    key.m_factors.push_back({true, std::move(meaning), rule, ""});
+    return key;
+}
+
+ScenarioKey
+ScenarioKey::AsSetting(std::string meaning, FactorRule rule, std::string field) const
+{
+    ScenarioKey key = *this;
+    key.m_factors.push_back({false, std::move(meaning), rule, std::move(field)});
+    return key;
+}
+
+const std::vector<KeyCondition>*
+ScenarioKey::FindUnmet(const ScenarioValue& map, const std::set<std::string>& assumed) const
+{
+    const auto holds = [&](const KeyCondition& condition) {
+        const auto* value = map.FindPath(condition.key); // null: of a section that is not there
+        return !value || assumed.count(condition.key) > 0 ||
+               (value->text == condition.value) != condition.isExcluded;
+    };
+    for (const auto& conditions : m_conditions)
+    {
+        if (std::none_of(conditions.begin(), conditions.end(), holds))
+        {
+            return &conditions;
+        }
+    }
+    return nullptr;
+}
+
+const std::vector<KeyFactor>&
+ScenarioKey::GetFactors() const
+{
+    return m_factors;
+}
+
+const ProfileKind*
+ScenarioKey::GetProfileKind() const
+{
+    return m_profileKind;
 }
 
 const std::string&

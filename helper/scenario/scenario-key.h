@@ -13,6 +13,7 @@
 
 #include <limits>
 #include <optional>
+#include <set>
 #include <stdexcept>
 #include <string>
 #include <string_view>
@@ -47,6 +48,32 @@ struct KeyCondition
     std::string key; //!< dotted; for a field of a list's entry, another field of that entry
     std::string value;
     bool isExcluded{false}; //!< the key must have any other value
+};
+
+struct FactorContext;
+struct ProfileKind;
+struct ScenarioValue;
+
+/// When `iot-ledger sensitivity` varies a key of a scenario. @ingroup iot-ledger
+enum class FactorUse
+{
+    NONE,       //!< it does not apply to the scenario
+    ON_REQUEST, //!< if the user names it
+    FOR_ENERGY, //!< also if an energy, a power or a battery life is analyzed
+    ALWAYS,
+};
+
+/// Decides on a key that has a value and whose conditions hold. factor-rules.h has common ones.
+using FactorRule = FactorUse (*)(const FactorContext& context);
+
+/// Says that a key is a cost, which one measures, or a main setting, which one chooses.
+/// @ingroup iot-ledger
+struct KeyFactor
+{
+    bool isCost;
+    std::string meaning; //!< a few words, such as "link delay"
+    FactorRule rule;     //!< null: FactorUse::ALWAYS
+    std::string field;   //!< dotted, within the key's structure; empty: the key's own value
 };
 
 /**
@@ -112,6 +139,28 @@ class ScenarioKey
     /// demand. Without effect it is warned of, and an entry of a list is printed without it.
     ScenarioKey OnlyWith(std::vector<KeyCondition> conditions) const;
 
+    /// Makes a TEXT the PROFILE of this kind, which is one of profile-file.h.
+    ScenarioKey AsProfile(const ProfileKind& kind) const;
+
+    /// Declares a cost, which parameters.csv then lists and `iot-ledger sensitivity` varies.
+    /// Of a FREE map, each number counts; of a matrix, the greatest. For the arguments, see
+    /// KeyFactor.
+    ScenarioKey AsCost(std::string meaning, FactorRule rule = nullptr) const;
+
+    /// Does the same for a main setting.
+    ScenarioKey AsSetting(std::string meaning,
+                          FactorRule rule = nullptr,
+                          std::string field = "") const;
+
+    /// @param map has the keys that the conditions name
+    /// @param assumed keys on which every condition holds
+    /// @return the first conditions of OnlyWith of which none holds; null: the key has an effect
+    const std::vector<KeyCondition>* FindUnmet(const ScenarioValue& map,
+                                               const std::set<std::string>& assumed = {}) const;
+
+    const std::vector<KeyFactor>& GetFactors() const; //!< by call of AsCost and AsSetting
+    const ProfileKind* GetProfileKind() const;        //!< @return null without AsProfile
+
     /// @return the dotted name; in it * stands for any one name and [] for each element of a list.
     const std::string& GetName() const;
     const std::string& GetTypeName() const;  //!< @return the attribute's class, or empty
@@ -160,6 +209,8 @@ class ScenarioKey
     ScenarioShape m_shape{ScenarioShape::SCALAR};
     std::vector<std::string> m_choices;
     std::vector<std::vector<KeyCondition>> m_conditions;
+    std::vector<KeyFactor> m_factors;
+    const ProfileKind* m_profileKind{nullptr};
     std::string m_ownKind;
     std::string m_ownParameters;
     bool m_inBytes{false};

@@ -300,30 +300,23 @@ ExplainNoEffect(const ScenarioKey& key,
                 const ScenarioValue& map,
                 const std::set<std::string>& assumed = {})
 {
-    const auto holds = [&](const KeyCondition& condition) {
-        const auto* value = map.FindPath(condition.key); // null: of a section that is not there
-        return !value || assumed.count(condition.key) > 0 ||
-               (value->text == condition.value) != condition.isExcluded;
-    };
-    for (const auto& conditions : key.GetConditions())
+    const auto* conditions = key.FindUnmet(map, assumed);
+    if (!conditions)
     {
-        std::string reason;
-        for (const auto& [other, value, isExcluded] : conditions)
-        {
-            reason += !reason.empty() ? " or "
-                      : isExcluded    ? "no effect with "
-                                      : "no effect without ";
-            reason.append(other).append(": ").append(value);
-        }
-        if (std::none_of(conditions.begin(), conditions.end(), holds))
-        {
-            const auto& field = conditions.front().key;
-            const bool isOfEntry = key.GetName().find('[') != std::string::npos;
-            return isOfEntry ? "no effect with " + field + ": " + map.FindPath(field)->text
-                             : reason;
-        }
+        return "";
     }
-    return "";
+    if (key.GetName().find('[') != std::string::npos)
+    {
+        const auto& field = conditions->front().key;
+        return "no effect with " + field + ": " + map.FindPath(field)->text;
+    }
+    std::string reason;
+    for (const auto& [other, value, isExcluded] : *conditions)
+    {
+        reason += !reason.empty() ? " or " : isExcluded ? "no effect with " : "no effect without ";
+        reason.append(other).append(": ").append(value);
+    }
+    return reason;
 }
 
 /// @param pattern of the value's key

@@ -4,6 +4,7 @@
  * SPDX-License-Identifier: GPL-2.0-only
  */
 
+#include "ns3/factor-rules.h"
 #include "ns3/scenario-fields.h"
 #include "ns3/scenario-parts.h"
 #include "ns3/storage-rows.h"
@@ -52,7 +53,7 @@ DescribeObjectStore()
         Own("storage.objects.pinTime", Form::TIME, "0s",
             "How long the data that an application adds to the object store stays pinned (safe "
             "from garbage collection). 0: the data stays pinned permanently.")
-            .OnlyWith({{"storage.objects.enableGc", "true"}}),
+            .OnlyWith({{"storage.objects.enableGc", "true"}}).AsCost("time to pin an object"),
         Attribute("storage.objects.blockSize", "ObjectStoreNode", "BlockSize").InBytes(),
         Attribute("storage.objects.enableGc", "ObjectStoreNode", "EnableGc"),
         Attribute("storage.objects.storageMax", "ObjectStoreNode", "StorageMax").InBytes()
@@ -79,7 +80,7 @@ DescribeQueue()
             "Number of partitions of each topic of the message queue, as with num.partitions in "
             "Kafka 3.9. The queue has one topic for each service whose request data is stored in "
             "it (platform.applications[].data).")
-            .UpTo(1000),
+            .UpTo(1000).AsSetting("number of partitions"),
         Own("storage.queue.replicas", Form::COUNT, "1",
             "Replication factor: the number of brokers that store each partition (Kafka 3.9, "
             "default.replication.factor).")
@@ -91,6 +92,7 @@ DescribeQueue()
             "consumer group. If a reader's session expires, the others take over its "
             "partitions.").FromZero().UpTo(1000),
         Attribute("storage.queue.sessionTimeout", "QueueConsumer", "SessionTimeout")
+            .AsSetting("session timeout of a consumer", IfFaults)
             .AtLeast(Seconds(6)), // Kafka 3.9, group.min.session.timeout.ms
     };
     section.events = {
@@ -146,12 +148,14 @@ DescribeStreaming()
             "Number of cameras in the group.")
             .UpTo(10'000),
         Attribute("storage.streaming.cameras[].frameRate", "StreamPublisher", "FrameRate"),
-        Attribute("storage.streaming.cameras[].bitRate", "StreamPublisher", "BitRate"),
+        Attribute("storage.streaming.cameras[].bitRate", "StreamPublisher", "BitRate")
+            .AsSetting("video bit rate"),
         Attribute("storage.streaming.cameras[].keyFrameInterval", "StreamPublisher",
             "KeyFrameInterval"),
         Attribute("storage.streaming.gopCache", "StreamServer", "GopCache"),
         Attribute("storage.streaming.tokenLifetime", "StreamServer", "TokenLifetime"),
-        Attribute("storage.streaming.startBuffer", "StreamViewer", "StartBuffer"),
+        Attribute("storage.streaming.startBuffer", "StreamViewer", "StartBuffer")
+            .AsSetting("playback buffer"),
         Attribute("storage.streaming.resumeBuffer", "StreamViewer", "ResumeBuffer"),
         Own("storage.streaming.watchTime", Form::TIME, "30s",
             "How long a viewer watches a video stream, measured from when the viewer receives its "

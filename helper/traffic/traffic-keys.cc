@@ -39,7 +39,7 @@ DescribeTraffic()
             "subscriber2 … The key network.trunk configures the subscribers' links. Default: one "
             "node that subscribes to all topics."),
         Own("traffic.subscribers[].count", Form::COUNT, "1",
-            "Number of nodes in the group.").UpTo(100'000),
+            "Number of nodes in the group.").UpTo(100'000).AsSetting("number of subscribers"),
         Structure("traffic.subscribers[].topics", Shape::TEXTS,
             "a list of topic filters such as [plant/#]",
             "Topic filters to which each node of the group subscribes. Default: all topics."),
@@ -48,7 +48,8 @@ DescribeTraffic()
             "With the value n, each subscriber of the group is also a Fabric client, and anchors "
             "every nth reading (message) of each publisher: it submits a transaction that records "
             "the reading on the ledger. The scenario needs a fabric section, and publishing starts "
-            "when the chaincode can be invoked. Default: the group does not use the ledger."),
+            "when the chaincode can be invoked. Default: the group does not use the ledger.")
+            .AsSetting("readings per transaction"),
         Own("traffic.subscribers[].organization", Form::TEXT, "",
             "The organization that issues the subscribers' Fabric identities, if the group sets "
             "anchorEvery. The subscribers use that organization's first channel, and its peers as "
@@ -64,7 +65,7 @@ DescribeTraffic()
             "A group of publishers, or a list of groups. The nodes are named publisher1, "
             "publisher2 …"),
         Own("traffic.publishers[].count", Form::COUNT, "1",
-            "Number of nodes in the group.").UpTo(100'000),
+            "Number of nodes in the group.").UpTo(100'000).AsSetting("number of publishers"),
         Own("traffic.publishers[].name", Form::TEXT, "",
             "Name of the group, which is appended to the names of its nodes. For example, the "
             "nodes of a group named de are publisher1.de, publisher2.de and so on. A pattern such "
@@ -72,11 +73,12 @@ DescribeTraffic()
             "Publishers are numbered consecutively across all groups."),
         Own("traffic.publishers[].topic", Form::TEXT, "telemetry/{node}",
             "Topic of the messages. {node} is replaced by the publisher's name."),
-        Attribute("traffic.publishers[].payload", "TelemetryPublisher", "Payload").InBytes(),
+        Attribute("traffic.publishers[].payload", "TelemetryPublisher", "Payload").InBytes()
+            .AsSetting("payload"),
         Attribute("traffic.publishers[].qos", "TelemetryPublisher", "Qos"),
         Attribute("traffic.publishers[].sleep", "TelemetryPublisher", "Sleep"),
         Attribute("traffic.publishers[].batch", "TelemetryPublisher", "Batch")
-            .OnlyWith({{"sleep", "true"}}),
+            .OnlyWith({{"sleep", "true"}}).AsSetting("readings per wake-up"),
         Attribute("traffic.publishers[].awakeTimeout", "TelemetryPublisher", "AwakeTimeout")
             .OnlyWith({{"sleep", "true"}}),
     };

@@ -4,6 +4,7 @@
  * SPDX-License-Identifier: GPL-2.0-only
  */
 
+#include "ns3/factor-rules.h"
 #include "ns3/section-description.h"
 #include "ns3/wifi-rows.h"
 
@@ -50,7 +51,7 @@ DescribeWifi()
         Own("wifi.*.y", Form::NUMBER, "0", "The y coordinate of the access point [m]."),
         Own("wifi.*.radius", Form::NUMBER, "10",
             "Maximum distance from the access point of the stations that have no entry in "
-            "wifi.*.positions [m]."),
+            "wifi.*.positions [m].").AsSetting("radius of the cell"),
         Own("wifi.*.layout", Form::CHOICE, "disc",
             "How the stations that have no entry in wifi.*.positions are placed around the access "
             "point: evenly over a disc, or on a ring. wifi.*.radius sets the radius of the disc or "
@@ -71,9 +72,10 @@ DescribeWifi()
             "that of ns-3."),
         Own("wifi.*.pathLossExponent", Form::NUMBER, "3",
             "Exponent of the log-distance path loss model, from 1 to 10. In free space, the "
-            "exponent is 2. Default: that of ns-3."),
+            "exponent is 2. Default: that of ns-3.").AsCost("path loss exponent", OnRequest),
         Own("wifi.*.delay", Form::TIME, "0s",
-            "One-way delay of the wired link between the access point and the network's switch."),
+            "One-way delay of the wired link between the access point and the network's switch.")
+            .AsCost("delay behind the access point"),
         Own("wifi.*.queue", Form::COUNT, "500",
             "Queue length of the access point and of each station that generates background "
             "traffic (wifi.*.background.stations) [packets]. Packets that do not fit are dropped. "
@@ -81,48 +83,52 @@ DescribeWifi()
         Own("wifi.*.background.stations", Form::COUNT, "0",
             "Number of additional stations that only generate background traffic, by sending "
             "datagrams to the access point. This traffic starts once all stations on the channel "
-            "have had time to associate.").FromZero().UpTo(1000),
+            "have had time to associate.").FromZero().UpTo(1000)
+            .AsCost("number of other stations in the cell"),
         Own("wifi.*.background.rate", Form::RATE, "",
             "Mean data rate that each background station offers, with Poisson arrivals. Default: "
             "the stations are saturated, which means that they always have a packet to send.")
-            .OnlyWith({{"background.stations", "0", true}}),
+            .OnlyWith({{"background.stations", "0", true}}).AsCost("other traffic in the cell"),
         Own("wifi.*.background.packet", Form::SIZE, "1500B",
             "Size of a background station's IP packets.").UpTo(2296)
             .OnlyWith({{"background.stations", "0", true}}),
         Own("wifi.*.powerSave", Form::FLAG, "false",
             "Whether the stations use power save. An idle station then dozes between beacons, and "
             "the access point buffers the station's packets until the station next wakes for a "
-            "beacon."),
+            "beacon.").AsSetting("power save", ForEnergy),
         Own("wifi.*.dtim", Form::COUNT, "1",
             "DTIM period: with the value n, a station in power save wakes for every nth beacon. "
             "Beacons are 102.4 ms apart.")
-            .UpTo(100).OnlyWith({{"powerSave", "true"}}),
+            .UpTo(100).OnlyWith({{"powerSave", "true"}}).AsSetting("DTIM period"),
         Own("wifi.*.sleepAfter", Form::TIME, "50ms",
             "Idle time after which a station in power save (wifi.*.powerSave) starts to doze. "
             "Default: that of the link profile "
-            "wifi-power-save.").AtLeast(MilliSeconds(1)).OnlyWith({{"powerSave", "true"}}),
+            "wifi-power-save.").AtLeast(MilliSeconds(1)).OnlyWith({{"powerSave", "true"}})
+            .AsCost("time until the radio sleeps"),
         Own("wifi.*.beaconTime", Form::TIME, "5ms",
             "How long a station in power save stays awake to receive a beacon. During this time, "
             "its radio draws the power wifi.*.power.listen. By default, a beacon costs about as "
             "much energy as in the link profile wifi-power-save.")
-            .OnlyWith({{"powerSave", "true"}}),
+            .OnlyWith({{"powerSave", "true"}}).AsCost("time to receive a beacon", ForEnergy),
         Own("wifi.*.joinTime", Form::TIME, "1556ms",
             "Time that a station needs to join the network after its board wakes from deep sleep. "
             "The frames that a station exchanges to join are not simulated. Default: that of the "
-            "link profile wifi."),
+            "link profile wifi.").AsCost("time to join the network", IfBoardSleeps),
         Own("wifi.*.power.join", Form::TEXT, "327mW",
             "Mean power that a station's radio draws during wifi.*.joinTime, in addition to the "
             "idle power of its host. If the value is lower than wifi.*.power.listen, the radio "
-            "draws wifi.*.power.listen instead. Default: that of the link profile wifi."),
+            "draws wifi.*.power.listen instead. Default: that of the link profile wifi.")
+            .AsCost("radio power while joining the network", ForEnergyIfBoardSleeps),
         Own("wifi.*.power.transmit", Form::TEXT, "495mW",
             "Power that a station's radio draws while it transmits, in addition to the idle power "
             "of its host. Default: the power of an ESP32 at 3.3 V, which draws 180 mA while it "
             "transmits, minus its idle current of 30 mA (ESP32 Series Datasheet v5.3, tables 4-2 "
-            "and 5-4)."),
+            "and 5-4).").AsCost("radio power during a transfer", ForEnergy),
         Own("wifi.*.power.listen", Form::TEXT, "231mW",
             "Power that a station's radio draws while it listens or receives, in addition to the "
             "idle power of its host. Default: the power of an ESP32 at 3.3 V, which draws 100 mA "
-            "while it listens, minus its idle current of 30 mA."),
+            "while it listens, minus its idle current of 30 mA.")
+            .AsCost("radio power while awake", ForEnergy),
     };
     // clang-format on
     section.tables = {WifiRow::Describe()};

@@ -5,6 +5,7 @@
  */
 
 #include "ns3/caliper-row.h"
+#include "ns3/factor-rules.h"
 #include "ns3/section-description.h"
 
 namespace ns3
@@ -21,6 +22,9 @@ DescribeWorkload()
     constexpr uint32_t MOST_CLIENTS = 100'000;
     constexpr uint32_t MOST_RETRIES = 1'000;
     SectionDescription section{"workload", {}};
+    const FactorRule ifReported = [](const FactorContext& round) {
+        return UseIf(round.GetText("report") != "false");
+    };
     // clang-format off
     section.keys = {
         Own("workload.workers", Form::COUNT, "1",
@@ -127,7 +131,11 @@ DescribeWorkload()
             "consults the round's rate controller once per batch.").UpTo(10'000),
         Structure("workload.rounds[].rateControl", Shape::OWN, "a map of type and opts",
             "Rate controller, which decides when transactions are sent: a map with the fields type "
-            "and opts, as in Caliper. A rate in opts is the total of all workers."),
+            "and opts, as in Caliper. A rate in opts is the total of all workers.")
+            .AsSetting("send rate", ifReported, "opts.tps")
+            .AsSetting("final send rate", ifReported, "opts.finishingTps")
+            .AsSetting("unfinished transactions", ifReported, "opts.transactionLoad")
+            .AsSetting("transactions in flight", ifReported, "opts.slots"),
         Own("workload.rounds[].report", Form::FLAG, "true",
             "Whether the round appears in caliper.csv. Use false for a round that only prepares "
             "data."),
