@@ -429,6 +429,7 @@ PYBIND11_MODULE(_core, m)
         .def("__copy__", [](const Scenario& scenario) { return Scenario(scenario); });
 
     BindRun(m);
+    BindInputs(m);
     BindCheck(m);
     m.def(
         "seconds",

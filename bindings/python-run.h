@@ -198,6 +198,7 @@ std::shared_ptr<Chaincode> MakePythonChaincode(py::object invoke);
 
 void BindState(py::module_& module);  //!< see python-state.cc, also for the one above
 void BindCheck(py::module_& module);  //!< see python-check.cc
+void BindInputs(py::module_& module); //!< see python-inputs.cc
 void BindFuture(py::module_& module); //!< see python-future.cc, also for the two above
 void BindOwnParts(py::module_& module, py::class_<PythonRun>& run);   //!< see python-parts.cc
 void BindTraces(py::module_& module, py::class_<PythonRun>& run);     //!< see python-traces.cc

@@ -6,8 +6,7 @@
 
 #include "scenario-runner.h"
 
-#include "ns3/rng-seed-manager.h"
-#include "ns3/simulation.h"
+#include "ns3/result-record.h"
 
 namespace ns3
 {
@@ -20,10 +19,7 @@ RunScenario(const Scenario& scenario,
             const std::string& folder,
             const RunTraces& traces)
 {
-    // Before any random variable is made: its stream depends on them.
-    RngSeedManager::SetSeed(scenario.GetSeed());
-    RngSeedManager::SetRun(run);
-    return Simulation(scenario.GetPoint(), run, traces).Run(folder);
+    return ResultRecorder(scenario).Run(scenario, run, folder, traces);
 }
 
 } // namespace iotledger

@@ -23,6 +23,7 @@ namespace iotledger
  * @ingroup iot-ledger
  * Simulates one point of a scenario (its sweep, if any, is ignored) and writes events.csv,
  * resources.csv and the tables of its parts: see KeyVerificationPart, TrafficPart and LedgerPart.
+ * Last it writes iot-ledger-run.json, by which `iot-ledger report` and Python open the folder.
  * ns-3's simulator must be unused; it is destroyed at the end.
  *
  *     Scenario scenario = Scenario::Load("scenarios/quickstart.yaml");

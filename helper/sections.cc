@@ -6,6 +6,7 @@
 
 #include "ns3/fabric-keys.h"
 #include "ns3/name-list.h"
+#include "ns3/needed-components.h"
 #include "ns3/section.h"
 
 #include <map>
@@ -157,6 +158,7 @@ DescribeScenario(const std::vector<SectionDescription>& others)
                 "");
         }
     };
+    section.inputs = {{"include", InputKey::Kind::CONTENTS}};
     section.related = {"faults", "timeLimit", "results.interval", "serve.duration"};
     return section;
 }
@@ -223,6 +225,46 @@ FindComponent(const std::string& name)
     };
     const auto found = components.find(name.substr(0, name.find('.')));
     return found == components.end() ? "mqtt" : found->second;
+}
+
+std::set<std::string>
+ListComponents(const ScenarioPoint& point)
+{
+    static const std::set<std::string> ofBase{"faultSchedule", "network", "results", "scenario"};
+    // The components that each one calls directly, as cmake/components.cmake links them.
+    static const std::multimap<std::string, std::string> calls{
+        {"contracts", "ledger"},
+        {"ledger-extras", "ledger"},
+        {"platform", "contracts"},
+        {"platform", "tools"},
+        {"python", "tools"},
+        {"tools", "mqtt"},
+    };
+    const auto& chosen = point.Get<NeededComponents>().names;
+    std::vector<std::string> pending(chosen.begin(), chosen.end());
+    for (const auto* section : point.GetParts().GetAll())
+    {
+        if (ofBase.count(section->name) == 0)
+        {
+            pending.push_back(FindComponent(section->name));
+        }
+    }
+    if (!point.GetOwnParts().empty() || point.Has("serve"))
+    {
+        pending.emplace_back("python");
+    }
+    std::set<std::string> components;
+    while (!pending.empty())
+    {
+        const auto component = pending.back();
+        pending.pop_back();
+        components.insert(component);
+        for (auto [call, end] = calls.equal_range(component); call != end; ++call)
+        {
+            pending.push_back(call->second);
+        }
+    }
+    return components;
 }
 
 } // namespace iotledger

@@ -10,10 +10,11 @@
 //
 // The points of its sweep and their repetitions are simulated one after another. Each leaves its
 // tables in DIRECTORY/POINT/runNUMBER; those of an earlier run there are replaced when it has
-// ended. `iot-ledger run` does more: several processes, a summary, plots and a report.
+// ended. `iot-ledger report DIRECTORY` then writes the summary, the plots and the report.
 
 #include "ns3/command-line.h"
 #include "ns3/iot-ledger-module.h"
+#include "ns3/result-record.h"
 #include "ns3/rng-seed-manager.h"
 
 #include <chrono>
@@ -22,7 +23,6 @@
 #include <fstream>
 #include <iomanip>
 #include <iostream>
-#include <map>
 #include <sstream>
 #include <stdexcept>
 #include <string>
@@ -37,25 +37,29 @@ namespace
 
 constexpr int BAD_INPUT = 2; //!< exit code
 
-using Values = std::map<std::string, std::string>; //!< YAML texts by key
-
 /// @return every combination of the values of @p axes, the last axis fastest.
-std::vector<Values>
+std::vector<RecordedPoint>
 Combine(const std::vector<SweepAxis>& axes)
 {
-    std::vector<Values> points{{}};
+    std::vector<RecordedPoint> points(1);
     for (const auto& axis : axes)
     {
-        std::vector<Values> longer;
+        std::vector<RecordedPoint> longer;
         for (const auto& point : points)
         {
             for (const auto& value : axis.values)
             {
                 longer.push_back(point);
-                longer.back()[axis.key] = value;
+                longer.back().values[axis.key] = value;
             }
         }
         points = std::move(longer);
+    }
+    for (std::size_t i = 0; i < points.size(); ++i)
+    {
+        std::ostringstream number;
+        number << std::setw(4) << std::setfill('0') << i + 1;
+        points[i].folder = number.str();
     }
     return points;
 }
@@ -69,15 +73,19 @@ Tell(const std::vector<std::string>& warnings)
     }
 }
 
-/// Simulates one run of @p scenario and moves its files to @p folder when all are there.
+/// Simulates one run of @p point and moves its files to @p folder when all are there.
 /// @return what the run warns of
 std::vector<std::string>
-Simulate(const Scenario& scenario, uint64_t run, const fs::path& folder, const RunTraces& traces)
+Simulate(const ResultRecorder& recorder,
+         const Scenario& point,
+         uint64_t run,
+         const fs::path& folder,
+         const RunTraces& traces)
 {
     const fs::path part = folder.string() + ".part";
     fs::remove_all(part);
     fs::create_directories(part);
-    auto warnings = RunScenario(scenario, run, part.string(), traces).warnings;
+    auto warnings = recorder.Run(point, run, part.string(), traces).warnings;
     fs::remove_all(folder);
     fs::rename(part, folder);
     return warnings;
@@ -88,25 +96,26 @@ void
 SimulateAll(const Scenario& scenario, uint64_t first, const fs::path& out, const RunTraces& traces)
 {
     const auto points = Combine(scenario.GetAxes());
-    for (std::size_t i = 0; i < points.size(); ++i)
+    fs::create_directories(out);
+    const ResultRecorder recorder(scenario);
+    recorder.AnnounceSweep(points, first, out.string());
+    for (const auto& [name, values] : points)
     {
-        std::ostringstream number;
-        number << std::setw(4) << std::setfill('0') << i + 1;
-        const auto folder = out / number.str();
-        const auto point = scenario.AtPoint(points[i]);
+        const auto folder = out / name;
+        const auto point = scenario.AtPoint(values);
         fs::create_directories(folder);
         std::ofstream(folder / "scenario.yaml") << point.ToYaml();
         for (uint64_t run = first; run < first + scenario.GetRepetitions(); ++run)
         {
             const auto place = folder / ("run" + std::to_string(run));
             std::cout << place.string();
-            for (const auto& [key, value] : points[i])
+            for (const auto& [key, value] : values)
             {
                 std::cout << "  " << key << "=" << value;
             }
             std::cout << std::flush;
             const auto began = std::chrono::steady_clock::now();
-            const auto warnings = Simulate(point, run, place, traces);
+            const auto warnings = Simulate(recorder, point, run, place, traces);
             const std::chrono::duration<double> took = std::chrono::steady_clock::now() - began;
             std::cout << "  " << std::fixed << std::setprecision(1) << took.count() << " s"
                       << std::endl;

@@ -11,6 +11,7 @@
 #include "ns3/go-json.h"
 #include "ns3/input-file.h"
 #include "ns3/name-list.h"
+#include "ns3/needed-components.h"
 #include "ns3/private-write-set.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-yaml.h"
@@ -296,7 +297,7 @@ ReadStateDatabase(ScenarioPoint& point)
     }
     if (areUsed)
     {
-        MAKE_COUCH_STATE.Load();
+        NeededComponents::Add(point, MAKE_COUCH_STATE);
         ReadCouchIndexes(point);
     }
 }

@@ -558,6 +558,13 @@ DescribeFabric()
         }
     };
     section.related = {"fabric"};
+    section.inputs = {
+        {"fabric.configtx", InputKey::Kind::CONTENTS},
+        {"fabric.collections", InputKey::Kind::CONTENTS},
+        {"fabric.indexes", InputKey::Kind::CONTENTS},
+        {"fabric.chaincodes.*.collections", InputKey::Kind::CONTENTS},
+        {"fabric.chaincodes.*.indexes", InputKey::Kind::CONTENTS},
+    };
     return section;
 }
 

@@ -15,6 +15,7 @@
 #include "ns3/fabric-checks.h"
 #include "ns3/fabric-keys.h"
 #include "ns3/fabric-release.h"
+#include "ns3/needed-components.h"
 #include "ns3/network-section.h"
 #include "ns3/node-group.h"
 #include "ns3/ordering-settings.h"
@@ -248,20 +249,19 @@ PrintFaultsByNode(const ScenarioPoint& point, ScenarioValue& printed)
     printed.Put("faults", std::move(faults));
 }
 
-/// Loads what the run will need, so that it is built before any run starts.
 void
-LoadChosenComponents(const ScenarioPoint& point)
+AddChosenComponents(ScenarioPoint& point)
 {
-    if (point.GetText("fabric.OrdererType") == "BFT" ||
+    if (point.GetText("fabric.OrdererType") == "BFT" || HasChaincodePrograms(point) ||
         point.Get<LedgerSettings>().workload.RunsModules())
     {
-        CHECK_CHAINCODE_PROGRAMS.Load(); // its component has these, too
+        NeededComponents::Add(point, CHECK_CHAINCODE_PROGRAMS); // its component has these, too
     }
     for (const auto& spec : ReadChaincodes(point))
     {
         if (spec.source == "iot-service-platform")
         {
-            MAKE_PLATFORM_CHAINCODE.Load();
+            NeededComponents::Add(point, MAKE_PLATFORM_CHAINCODE);
         }
     }
 }
@@ -338,7 +338,7 @@ class FabricSection : public Section
             CHECK_CHAINCODE_PROGRAMS(point, point.Get<LedgerSettings>().organizations);
         }
         CheckCollections(point);
-        LoadChosenComponents(point);
+        AddChosenComponents(point);
     }
 
     void Print(const ScenarioPoint& point, ScenarioValue& printed) const override

@@ -351,7 +351,14 @@ ModuleWorkers::StartProcesses()
     {
         try
         {
-            m_scratch = m_scratch.empty() ? MakeScratchFolder() : m_scratch;
+            // Only a workspace that a result keeps is copied again; see caliper-worker.js.
+            if (std::error_code ignored;
+                m_scratch.empty() &&
+                std::filesystem::exists(m_scenario.GetText("workload.workspace") + "/.origin.json",
+                                        ignored))
+            {
+                m_scratch = MakeScratchFolder();
+            }
             m_workers[worker].process = std::make_unique<ModuleProcess>(timeout);
         }
         catch (const ProgramError& error)

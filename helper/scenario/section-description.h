@@ -70,6 +70,22 @@ struct EventType
     std::vector<Field> fields{};
 };
 
+/// A key that names an input, where its ScenarioKey does not say so by its shape or by OrOwn.
+/// @ingroup iot-ledger
+struct InputKey
+{
+    enum class Kind
+    {
+        CONTENTS,     //!< a file or a folder whose contents become part of the resolved scenario
+        WORKSPACE,    //!< the folder that each MODULE is in; by default, the scenario's
+        MODULE,       //!< a script, by its path in the WORKSPACE
+        RATE_CONTROL, //!< a rate controller of Caliper: plug-ins, and recordings that it replays
+    };
+
+    std::string key;
+    Kind kind;
+};
+
 /**
  * @ingroup iot-ledger
  * @brief What a section of scenarios says of itself, as data.
@@ -105,6 +121,8 @@ struct SectionDescription
     bool canBeCut{false}; //!< its part keeps nothing that nodes of several partitions share
 
     std::vector<EventType> events{};
+
+    std::vector<InputKey> inputs{};
 };
 
 /// @return all sections, in the order in which they are read and their parts are made.

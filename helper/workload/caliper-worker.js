@@ -498,7 +498,8 @@
             return undefined;
         }
         const { origin, files } = parse(fs.readFileSync(path.join(stored, '.origin.json')));
-        const base = path.resolve(fs.existsSync(origin) ? origin : stored);
+        const original = path.resolve(fs.realpathSync(stored), origin);
+        const base = fs.existsSync(original) ? original : path.resolve(stored);
         const inScratch = (file) => path.join(setup.scratch, file);
         const link = (file) => {
             if (!fs.lstatSync(inScratch(file), { throwIfNoEntry: false })) {

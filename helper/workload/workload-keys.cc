@@ -200,6 +200,13 @@ DescribeWorkload()
     section.tables = {CaliperRow::Describe()};
     section.isAskedFor = [](const ScenarioValue&) { return false; }; // a ledger brings it
     section.related = {"workload"};
+    section.inputs = {
+        {"workload.caliper", InputKey::Kind::CONTENTS},
+        {"workload.network", InputKey::Kind::CONTENTS},
+        {"workload.workspace", InputKey::Kind::WORKSPACE},
+        {"workload.rounds[].module", InputKey::Kind::MODULE},
+        {"workload.rounds[].rateControl", InputKey::Kind::RATE_CONTROL},
+    };
     return section;
 }
 

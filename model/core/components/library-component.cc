@@ -36,19 +36,25 @@ GetComponentRegistry()
 bool
 OpenComponent(const std::string& component)
 {
-    std::string file = "libiot-ledger-" + component + ".so";
-    if (!dlopen("libiot-ledger-base.so", RTLD_NOW | RTLD_NOLOAD))
-    {
-        if (component == "mqtt" || component == "tools" || component == "python")
-        {
-            return true; // the main library and the whole Python module have these
-        }
-        file = component == "wifi" ? "libns3-iot-ledger-wifi.so" : "libns3-iot-ledger-fabric.so";
-    }
-    return dlopen(file.c_str(), RTLD_NOW) != nullptr;
+    const auto file = FindComponentLibrary(component);
+    return file.empty() || dlopen(file.c_str(), RTLD_NOW) != nullptr;
 }
 
 } // namespace
+
+std::string
+FindComponentLibrary(const std::string& component)
+{
+    if (dlopen("libiot-ledger-base.so", RTLD_NOW | RTLD_NOLOAD))
+    {
+        return "libiot-ledger-" + component + ".so";
+    }
+    if (component == "mqtt" || component == "tools" || component == "python")
+    {
+        return "";
+    }
+    return component == "wifi" ? "libns3-iot-ledger-wifi.so" : "libns3-iot-ledger-fabric.so";
+}
 
 void
 LoadComponent(const std::string& component)

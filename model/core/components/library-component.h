@@ -27,6 +27,10 @@ namespace iotledger
  * the ledger's and that of Wi-Fi. In an ns-3 tree there is one library, and nothing to load.
  */
 
+/// @return the file name of the library that has a component; empty if it is the main library or
+/// the Python module
+std::string FindComponentLibrary(const std::string& component);
+
 /// Loads the library that has a component, and first builds it if it is not there.
 /// @throws std::runtime_error if it cannot be loaded
 void LoadComponent(const std::string& component);
