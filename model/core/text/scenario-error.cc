@@ -13,6 +13,7 @@
 #include <cctype>
 #include <limits>
 #include <numeric>
+#include <tuple>
 #include <utility>
 
 namespace ns3
@@ -73,23 +74,62 @@ Diagnostic::Because(DiagnosticCode code,
 }
 
 std::string
-Diagnostic::ToString() const
+Diagnostic::GetMessage() const
 {
-    std::string line = location.file.empty() ? "" : location.ToString() + ": ";
-    if (!key.empty())
-    {
-        line += QuoteText(key, LONGEST_QUOTE) + ": ";
-    }
+    const std::string shown = isSecret ? "(hidden)"
+                              : value  ? "'" + QuoteText(*value, LONGEST_QUOTE) + "'"
+                                       : "";
+    std::string message;
     if (expected.empty())
     {
-        line += reason;
+        message = reason;
+        message += code == DiagnosticCode::INVALID_SYNTAX && !shown.empty() ? " at " + shown : "";
+        message += hint.empty() ? "" : "; " + hint;
     }
     else
     {
-        line += "expected " + QuoteText(expected, LONGEST_PART);
-        line += value ? ", got '" + QuoteText(*value, LONGEST_QUOTE) + "'" : "";
+        message = "expected " + QuoteText(expected, LONGEST_PART);
+        message += ", got " + (shown.empty() ? "nothing" : shown);
+        message += hint.empty() ? "" : " (" + QuoteText(hint, LONGEST_PART) + ")";
     }
-    return hint.empty() ? line : line + " (" + QuoteText(hint, LONGEST_PART) + ")";
+    return more == 0 ? message : message + " (and " + std::to_string(more) + " more)";
+}
+
+std::string
+Diagnostic::ToString() const
+{
+    return (location.file.empty() ? "" : location.ToString() + ": ") +
+           (key.empty() ? "" : QuoteText(key, LONGEST_QUOTE) + ": ") + GetMessage();
+}
+
+bool
+Diagnostic::operator==(const Diagnostic& other) const
+{
+    const auto tie = [](const Diagnostic& one) {
+        return std::tie(one.code,
+                        one.location.file,
+                        one.location.line,
+                        one.key,
+                        one.expected,
+                        one.value,
+                        one.reason,
+                        one.hint,
+                        one.more,
+                        one.isSecret);
+    };
+    return tie(*this) == tie(other);
+}
+
+std::vector<std::string>
+ToLines(const std::vector<Diagnostic>& diagnostics)
+{
+    std::vector<std::string> lines;
+    lines.reserve(diagnostics.size());
+    for (const auto& diagnostic : diagnostics)
+    {
+        lines.push_back(diagnostic.ToString());
+    }
+    return lines;
 }
 
 ScenarioError::ScenarioError(const ScenarioLocation& location,
@@ -97,8 +137,28 @@ ScenarioError::ScenarioError(const ScenarioLocation& location,
                              const std::string& expected,
                              const std::string& got,
                              const std::string& hint)
-    : ScenarioError(
-          Diagnostic{DiagnosticCode::INVALID_VALUE, location, key, expected, got, "", hint})
+    : ScenarioError(got.empty() ? DiagnosticCode::MISSING_VALUE : DiagnosticCode::INVALID_VALUE,
+                    location,
+                    key,
+                    expected,
+                    got,
+                    hint)
+{
+}
+
+ScenarioError::ScenarioError(DiagnosticCode code,
+                             const ScenarioLocation& location,
+                             const std::string& key,
+                             const std::string& expected,
+                             const std::string& got,
+                             const std::string& hint)
+    : ScenarioError(Diagnostic{code,
+                               location,
+                               key,
+                               expected,
+                               got.empty() ? std::nullopt : std::optional(got),
+                               "",
+                               hint})
 {
 }
 

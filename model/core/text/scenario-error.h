@@ -45,6 +45,8 @@ struct Diagnostic
     std::optional<std::string> value{}; //!< what is there; nothing if it is missing or secret
     std::string reason{};               //!< what is wrong, if no expectation says it
     std::string hint{};                 //!< what to do; may be empty
+    uint32_t more{0};                   //!< further places that have the same warning
+    bool isSecret{false};               //!< the value is withheld, as it may hold a password
 
     /// @return a diagnostic that gives a reason, and no expectation.
     static Diagnostic Because(DiagnosticCode code,
@@ -53,10 +55,18 @@ struct Diagnostic
                               std::string reason,
                               std::string hint = "");
 
-    /// @return one line: `FILE:LINE: KEY: expected WHAT, got 'VALUE' (HINT)`, or
-    /// `FILE:LINE: KEY: REASON (HINT)`. Empty fields are left out.
+    /// @return `expected WHAT, got 'VALUE' (HINT)`, or `REASON; HINT`. The reason of a syntax error
+    /// is followed by the value, which is the text at that place.
+    std::string GetMessage() const;
+
+    /// @return one line: `FILE:LINE: KEY: MESSAGE`. Empty fields are left out.
     std::string ToString() const;
+
+    bool operator==(const Diagnostic& other) const;
 };
+
+/// @return Diagnostic::ToString of each. @ingroup iot-ledger
+std::vector<std::string> ToLines(const std::vector<Diagnostic>& diagnostics);
 
 /**
  * @ingroup iot-ledger
@@ -69,10 +79,18 @@ class ScenarioError : public std::invalid_argument
      * @param location where the mistake is
      * @param key the dotted key it belongs to
      * @param expected what should be there
-     * @param got what is there; shortened and put on one line
+     * @param got what is there; shortened and put on one line. Empty: the value is missing
      * @param hint follows in brackets when not empty
      */
     ScenarioError(const ScenarioLocation& location,
+                  const std::string& key,
+                  const std::string& expected,
+                  const std::string& got,
+                  const std::string& hint = "");
+
+    /// The same with a code other than INVALID_VALUE or MISSING_VALUE.
+    ScenarioError(DiagnosticCode code,
+                  const ScenarioLocation& location,
                   const std::string& key,
                   const std::string& expected,
                   const std::string& got,
