@@ -6,6 +6,7 @@
 
 #include "released-defaults.h"
 
+#include "ns3/diagnostic-code.h"
 #include "ns3/name-list.h"
 #include "ns3/scenario-parts.h"
 #include "ns3/scenario-schema.h"
@@ -462,7 +463,7 @@ class Forgetter
         }
     }
 
-    std::vector<std::string> warnings;
+    std::vector<Diagnostic> warnings;
 
   private:
     /// Puts today's default in the place of a released one that is refused by now.
@@ -479,9 +480,8 @@ class Forgetter
             value.text = "31536000s"; // a year, which no run takes
             return;
         }
-        warnings.push_back(value.location.ToString() + ": " + name + ": " + value.text +
-                           " was the default once and is refused now; " + key->GetDefault() +
-                           " holds");
+        warnings.push_back({DiagnosticCode::CHANGED_DEFAULT, value.location, name, "", value.text,
+                            value.text + " was the default once and is refused now; " + key->GetDefault() + " holds"});
         value.text = key->GetDefault();
     }
 
@@ -501,7 +501,7 @@ GetReleasedDefaults(const std::string& key)
     return found == GetAllDefaults().end() ? none : found->second;
 }
 
-std::vector<std::string>
+std::vector<Diagnostic>
 ForgetReleasedDefaults(ScenarioValue& scenario)
 {
     Forgetter forgetter(scenario);

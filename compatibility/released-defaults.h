@@ -26,9 +26,9 @@ const std::vector<std::string>& GetReleasedDefaults(const std::string& key);
  * results of a release has all defaults of then. These are keys that its parts do not have any
  * more, and defaults that are out of range by now, in whose place today's stand. Any other value
  * stays, right or wrong.
- * @return a line for each value that changed
+ * @return a warning for each value that changed
  */
-std::vector<std::string> ForgetReleasedDefaults(ScenarioValue& scenario);
+std::vector<Diagnostic> ForgetReleasedDefaults(ScenarioValue& scenario);
 
 } // namespace iotledger
 } // namespace ns3

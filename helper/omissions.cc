@@ -621,7 +621,10 @@ Omissions::Check(const ScenarioPoint& point)
     const omissions::Warn warn = [this](const auto& location, const auto& key, const auto& text) {
         if (m_reported.insert(text).second)
         {
-            m_warnings.push_back(location.ToString() + ": " + key + ": not simulated: " + text);
+            m_warnings.push_back(Diagnostic::Because(DiagnosticCode::NOT_SIMULATED,
+                                                     location,
+                                                     key,
+                                                     "not simulated: " + text));
         }
     };
     const omissions::Links links(point);
@@ -641,8 +644,8 @@ Omissions::Check(const ScenarioPoint& point)
     }
 }
 
-const std::vector<std::string>&
-Omissions::GetWarnings() const
+const std::vector<Diagnostic>&
+Omissions::GetDiagnostics() const
 {
     return m_warnings;
 }

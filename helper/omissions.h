@@ -7,6 +7,8 @@
 #ifndef OMISSIONS_H
 #define OMISSIONS_H
 
+#include "ns3/scenario-error.h"
+
 #include <set>
 #include <string>
 #include <vector>
@@ -29,12 +31,12 @@ class Omissions
     /// Applies all rules to a point whose relations are checked.
     void Check(const ScenarioPoint& point);
 
-    /// @return a line for each omission that any point depends on: place, key and consequence.
-    const std::vector<std::string>& GetWarnings() const;
+    /// @return a warning for each omission that any point depends on, with its consequence.
+    const std::vector<Diagnostic>& GetDiagnostics() const;
 
   private:
-    std::vector<std::string> m_warnings;
-    std::set<std::string> m_reported; //!< texts of the warnings, without their places
+    std::vector<Diagnostic> m_warnings;
+    std::set<std::string> m_reported; //!< the omissions that have a warning
 };
 
 } // namespace iotledger

@@ -9,7 +9,6 @@
 #include "ns3/input-file.h"
 #include "ns3/omissions.h"
 #include "ns3/released-defaults.h"
-#include "ns3/run-length.h"
 #include "ns3/scenario-file.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-yaml.h"
@@ -80,24 +79,14 @@ Scenario::Scenario(ScenarioValue written)
         m_point->Refuse("name", "a valid folder name (1 to 255 bytes, no /, no leading .)");
     }
     Omissions omissions;
-    std::map<std::string, std::string> ofAnyPoint; // the first warning about each subject
     Time timeLimit;                              // the longest of any point
     const auto check = [&](const ScenarioPoint& checked) {
         omissions.Check(checked);
-        const auto& own = checked.Get<RunLength>().GetWarnings();
-        ofAnyPoint.insert(own.begin(), own.end());
-        for (const auto& fault : checked.GetNodeFaults())
-        {
-            if (const auto idle = fault.fields.find("idle"); idle != fault.fields.end())
-            {
-                ofAnyPoint.emplace(idle->second, idle->second);
-            }
-        }
         timeLimit = std::max(timeLimit, checked.GetTime("timeLimit"));
     };
     const auto& shared = m_point->Get<SweepDefaults>();
     shared.ApplyTo(scenario);
-    m_warnings = isPoint ? m_point->GetWarnings() : m_sweep.VisitPoints(scenario, check);
+    m_diagnostics = isPoint ? m_point->GetDiagnostics() : m_sweep.Diagnose(scenario, check);
     if (isPoint)
     {
         check(*m_point);
@@ -106,17 +95,11 @@ Scenario::Scenario(ScenarioValue written)
     {
         point->SetDefault("timeLimit", quantity::FormatTime(timeLimit));
     }
-    for (const auto& [key, line] : ofAnyPoint)
+    for (const auto* more : {&shared.warnings, &omissions.GetDiagnostics(), &changes})
     {
-        if (!IsAmong(line, m_warnings))
-        {
-            m_warnings.push_back(line);
-        }
+        m_diagnostics.insert(m_diagnostics.end(), more->begin(), more->end());
     }
-    m_warnings.insert(m_warnings.end(), shared.warnings.begin(), shared.warnings.end());
-    const auto& omitted = omissions.GetWarnings();
-    m_warnings.insert(m_warnings.end(), omitted.begin(), omitted.end());
-    m_warnings.insert(m_warnings.end(), changes.begin(), changes.end());
+    m_warnings = ToLines(m_diagnostics);
 }
 
 Scenario
@@ -335,6 +318,12 @@ const ScenarioWork&
 Scenario::GetWork() const
 {
     return m_point->GetWork();
+}
+
+const std::vector<Diagnostic>&
+Scenario::GetDiagnostics() const
+{
+    return m_diagnostics;
 }
 
 const std::vector<std::string>&

@@ -116,8 +116,10 @@ class Scenario
     /// @return how much a run has to do, about; of a scenario with a sweep: nothing.
     const ScenarioWork& GetWork() const;
 
-    /// @return a line for each key that has not the effect it seems to have.
-    const std::vector<std::string>& GetWarnings() const;
+    /// @return the warnings, such as of keys that do not have the effect that they seem to have.
+    const std::vector<Diagnostic>& GetDiagnostics() const;
+
+    const std::vector<std::string>& GetWarnings() const; //!< @return a line for each of them
 
     const std::vector<SweepAxis>& GetAxes() const;
     uint32_t GetRepetitions() const;
@@ -142,7 +144,8 @@ class Scenario
     ScenarioValue m_written; //!< as it was written, includes merged
     std::shared_ptr<const ScenarioPoint> m_point;
     ScenarioSweep m_sweep;
-    std::vector<std::string> m_warnings;
+    std::vector<Diagnostic> m_diagnostics;
+    std::vector<std::string> m_warnings; //!< their lines
 };
 
 } // namespace iotledger

@@ -119,6 +119,8 @@ class DevicesSection : public Section
         }
         point.AssumeConditions("mqtt.qos");
         RunLength::Add(point, "devices.duration", {});
+        const Time load = point.GetTime("devices.startSpread") + point.GetTime("devices.duration");
+        point.GetSettings<RunLength>().AddLoad("devices.duration", load.GetSeconds());
     }
 
     void Check(ScenarioPoint& point) const override

@@ -7,6 +7,7 @@
 #include "block-export.h"
 
 #include "ns3/fabric-ledger.h"
+#include "ns3/write-error.h"
 
 #include <filesystem>
 #include <fstream>
@@ -33,7 +34,7 @@ ExportBlocks(const FabricPeer& peer, const std::string& channel, const std::stri
         file.close();
         if (!file)
         {
-            throw std::runtime_error("cannot write " + path.string());
+            throw WriteError("cannot write " + path.string());
         }
     }
 }

@@ -18,6 +18,7 @@
 #include "ns3/simulation.h"
 #include "ns3/simulator.h"
 #include "ns3/trace-handlers.h"
+#include "ns3/write-error.h"
 
 #include <algorithm>
 #include <deque>
@@ -121,13 +122,24 @@ class ChaincodePart : public SimulationPart
         const auto lossy = nlohmann::json::error_handler_t::replace;
         if (!(std::ofstream(path) << DescribeFunctions().dump(2, ' ', false, lossy) << std::endl))
         {
-            throw std::runtime_error("cannot write " + path.string());
+            throw WriteError("cannot write " + path.string());
         }
     }
 
     void Describe(RunStatistics& statistics) const override
     {
-        statistics.warnings.insert(statistics.warnings.end(), m_warnings.begin(), m_warnings.end());
+        const auto warn = [&statistics](const std::string& chaincode, const std::string& text) {
+            statistics.diagnostics.push_back({DiagnosticCode::CHAINCODE,
+                                              {},
+                                              "",
+                                              "",
+                                              chaincode,
+                                              NameChaincodeInMessages(chaincode) + ": " + text});
+        };
+        for (const auto& [chaincode, text] : m_warnings)
+        {
+            warn(chaincode, text);
+        }
         std::set<std::string> rejecting; // chaincodes
         for (const auto& [name, process] : m_processes)
         {
@@ -135,9 +147,9 @@ class ChaincodePart : public SimulationPart
             const auto reason = process->FindUnhandledRejection();
             if (reason && rejecting.insert(chaincode).second)
             {
-                statistics.warnings.push_back(NameChaincodeInMessages(chaincode) +
-                                              ": unhandled promise rejection (" + *reason +
-                                              "); see logs/" + name + ".log in the run's folder");
+                warn(chaincode,
+                     "unhandled promise rejection (" + *reason + "); see logs/" + name +
+                         ".log in the run's folder");
             }
         }
     }
@@ -217,12 +229,13 @@ class ChaincodePart : public SimulationPart
     ProgramCommand MakeCommand(const ChaincodeSpec& spec, const ChaincodeSource& source)
     {
         ProgramCommand command;
-        const auto title = NameChaincodeInMessages(spec.name) + ": ";
         try
         {
             if (source.kind == ChaincodeSource::Kind::FOLDER)
             {
-                const auto warn = [&](const std::string& text) { m_warnings.insert(title + text); };
+                const auto warn = [&](const std::string& text) {
+                    m_warnings.emplace(spec.name, text);
+                };
                 command = ChaincodeBuilder(ChaincodeFolder(source.text), Watch, warn).Build();
             }
             else if (source.kind == ChaincodeSource::Kind::EXECUTABLE)
@@ -237,7 +250,8 @@ class ChaincodePart : public SimulationPart
         }
         catch (const ProgramError& error)
         {
-            throw RunError(title + "it " + error.what());
+            throw RunError(DiagnosticCode::CHAINCODE,
+                           NameChaincodeInMessages(spec.name) + ": it " + error.what());
         }
         for (const auto& parameter : spec.parameters.entries)
         {
@@ -261,7 +275,7 @@ class ChaincodePart : public SimulationPart
                 [this, chaincode](const std::string& function, const std::string& text) {
                     if (m_late.emplace(chaincode, function).second) // each call may have its key
                     {
-                        m_warnings.insert(NameChaincodeInMessages(chaincode) + ": " + text);
+                        m_warnings.emplace(chaincode, text);
                     }
                 },
                 [this](const std::string& text) {
@@ -281,7 +295,7 @@ class ChaincodePart : public SimulationPart
     {
         if (!m_failure.empty())
         {
-            throw RunError(m_failure);
+            throw RunError(DiagnosticCode::CHAINCODE, m_failure);
         }
     }
 
@@ -316,7 +330,7 @@ class ChaincodePart : public SimulationPart
     Processes m_processes; //!< by CHAINCODE.OWNER
     std::deque<CrashingChaincode> m_crashing;
     std::map<std::pair<std::string, std::string>, Function> m_functions; //!< by chaincode and name
-    std::set<std::string> m_warnings;
+    std::set<std::pair<std::string, std::string>> m_warnings;            //!< chaincodes and texts
     std::set<std::pair<std::string, std::string>> m_late; //!< chaincodes and functions warned of
     std::string m_failure;                                //!< the first
 };

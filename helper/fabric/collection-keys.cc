@@ -48,7 +48,7 @@ class CollectionReader
   public:
     /// @param key of the list @param warnings null: an unknown field is an error. Fabric passes
     /// over them in a file.
-    CollectionReader(const std::string& key, std::vector<std::string>* warnings)
+    CollectionReader(const std::string& key, std::vector<Diagnostic>* warnings)
         : m_key(key + "[]"),
           m_warnings(warnings)
     {
@@ -118,18 +118,22 @@ class CollectionReader
                 }
                 continue;
             }
-            const ScenarioError unknown(location,
-                                        key,
-                                        "one of the fields " + ListNames(names),
-                                        field,
-                                        m_warnings      ? "ignored, as by Fabric"
-                                        : distance <= 4 ? "did you mean '" + name + "'?"
-                                                        : "");
+            const auto expected = "one of the fields " + ListNames(names);
             if (!m_warnings)
             {
-                throw ScenarioError(unknown);
+                throw ScenarioError(location,
+                                    key,
+                                    expected,
+                                    field,
+                                    distance <= 4 ? "did you mean '" + name + "'?" : "");
             }
-            m_warnings->emplace_back(unknown.what());
+            m_warnings->push_back({DiagnosticCode::IGNORED,
+                                   location,
+                                   key,
+                                   expected,
+                                   field,
+                                   "",
+                                   "ignored, as by Fabric"});
         }
         return map;
     }
@@ -250,7 +254,7 @@ class CollectionReader
     }
 
     std::string m_key;
-    std::vector<std::string>* m_warnings;
+    std::vector<Diagnostic>* m_warnings;
     std::set<std::string> m_names; //!< of the collections so far
 };
 
@@ -358,11 +362,16 @@ CheckMembers(ScenarioPoint& point, const ScenarioValue& entry, const std::string
     }
     if (collection.requiredPeerCount > 0 && collection.requiredPeerCount >= peers)
     {
-        point.AddWarnings(
-            {entry.Find("requiredPeerCount")->location.ToString() + ": " + key +
-             ".requiredPeerCount: no member's peer can endorse a write to " + collection.name +
-             ", because it needs " + std::to_string(collection.requiredPeerCount) +
-             " other peers and the members have " + std::to_string(peers) + " in all"});
+        const auto needed = std::to_string(collection.requiredPeerCount);
+        point.AddDiagnostics(
+            {{DiagnosticCode::ALWAYS_FAILS,
+              entry.Find("requiredPeerCount")->location,
+              key + ".requiredPeerCount",
+              "",
+              needed,
+              "no member's peer can endorse a write to " + collection.name + ", because it needs " +
+                  needed + " other peers and the members have " + std::to_string(peers) +
+                  " in all"}});
     }
 }
 
@@ -383,18 +392,18 @@ ResolveCollectionsOf(ScenarioPoint& point, const ChaincodeSpec& chaincode)
     {
         return;
     }
-    std::vector<std::string> warnings;
+    std::vector<Diagnostic> warnings;
     if (!path.empty())
     {
         const auto text = ReadNamedFile(path, point.GetLocation(key), key);
         list = ReadYaml(text, {path, 1}, RepeatedKeys::LAST_HOLDS);
         if (!nlohmann::json::accept(text))
         {
-            const ScenarioError error({path, 1},
-                                      key,
-                                      "JSON, as Fabric does",
-                                      "YAML or a stray comma");
-            warnings.emplace_back(error.what());
+            warnings.push_back({DiagnosticCode::INVALID_VALUE,
+                                {path, 1},
+                                key,
+                                "JSON, as Fabric does",
+                                "YAML or a stray comma"});
         }
     }
     const std::string expected =
@@ -409,7 +418,7 @@ ResolveCollectionsOf(ScenarioPoint& point, const ChaincodeSpec& chaincode)
     {
         entries.push_back(reader.Read(item));
     }
-    point.AddWarnings(warnings);
+    point.AddDiagnostics(warnings);
     point.Edit(key) =
         entries.empty() ? ScenarioValue::MakeScalar("none") : ScenarioValue::MakeList(entries);
 }

@@ -153,9 +153,12 @@ struct IndexFiles
             }
             else if (!place.Matches(relative.string()))
             {
-                warnings.push_back(path.string() + ": " + key +
-                                   ": ignored, and Fabric does not package a chaincode with this "
-                                   "file; indexes belong in META-INF/statedb/couchdb/indexes");
+                warnings.push_back(Diagnostic::Because(
+                    DiagnosticCode::IGNORED,
+                    {path.string(), 0},
+                    key,
+                    "ignored, and Fabric does not package a chaincode with this file",
+                    "indexes belong in META-INF/statedb/couchdb/indexes"));
             }
             else
             {
@@ -182,8 +185,11 @@ struct IndexFiles
         }
         catch (const CouchIndex::Refusal& error)
         {
-            warnings.push_back(path + ": " + key + ": ignored, as on a real peer: expected " +
-                               error.what());
+            warnings.push_back(Diagnostic::Because(
+                DiagnosticCode::IGNORED,
+                {path, 0},
+                key,
+                std::string("ignored, as on a real peer: expected ") + error.what()));
         }
         catch (const std::invalid_argument& error)
         {
@@ -193,7 +199,7 @@ struct IndexFiles
 
     std::string key;
     std::vector<ScenarioValue> entries{}; //!< as in the key `indexes`
-    std::vector<std::string> warnings{};
+    std::vector<Diagnostic> warnings{};
 };
 
 IndexFiles
@@ -286,13 +292,13 @@ ReadStateDatabase(ScenarioPoint& point)
                  (written->text.find('/') != std::string::npos || written->text == "META-INF"))
         {
             const auto files = ReadNamedIndexFiles(*written, key);
-            point.AddWarnings(files.warnings);
+            point.AddDiagnostics(files.warnings);
             point.Edit(key) = files.entries.empty() ? ScenarioValue::MakeScalar(NO_INDEXES)
                                                     : ScenarioValue::MakeList(files.entries);
         }
         else if (!written && areUsed)
         {
-            point.AddWarnings(ReadOwnIndexFiles(spec).warnings);
+            point.AddDiagnostics(ReadOwnIndexFiles(spec).warnings);
         }
     }
     if (areUsed)

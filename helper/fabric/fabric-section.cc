@@ -29,6 +29,7 @@
 #include "ns3/start-date.h"
 
 #include <algorithm>
+#include <limits>
 #include <set>
 #include <stdexcept>
 
@@ -169,7 +170,9 @@ void
 AddRoundLengths(ScenarioPoint& point, const WorkloadSpec& workload)
 {
     auto& length = point.GetSettings<RunLength>();
+    const double pause = point.GetTime("workload.roundPause").GetSeconds();
     double seconds = 0;
+    bool isKnown = true;
     for (const auto& round : workload.rounds)
     {
         if (round.txNumber == 0)
@@ -183,11 +186,15 @@ AddRoundLengths(ScenarioPoint& point, const WorkloadSpec& workload)
         else
         {
             length.AddWait(FindReplayLength(round.rateControl, workload.workers));
+            isKnown = false;
         }
-        length.AddWait(point.GetTime("workload.roundPause").GetSeconds());
+        length.AddWait(pause);
     }
     const bool isCaliper = point.GetText("workload.caliper") != "none";
-    length.AddDuration(isCaliper ? "workload.caliper" : "workload.rounds", seconds);
+    const std::string key = isCaliper ? "workload.caliper" : "workload.rounds";
+    length.AddDuration(key, seconds);
+    const double pauses = pause * static_cast<double>(workload.rounds.size());
+    length.AddLoad(key, isKnown ? seconds + pauses : std::numeric_limits<double>::infinity());
     // The ledger settles twice: before its chaincode is defined, and afterwards.
     RunLength::Add(point, "", {"workload.settleTime", "workload.settleTime", "workload.patience"});
 }
@@ -321,7 +328,7 @@ class FabricSection : public Section
         }
         ReadStateDatabase(point);
         TakeFaults(point, ledger);
-        point.AddWarnings(ledger.workload.warnings);
+        point.AddDiagnostics(ledger.workload.diagnostics);
         point.AddNodes(ledger.GetNodeNames(point.GetCount("fabric.orderers"),
                                            point.GetCount("workload.clients")));
         SettleAdministrators(point, ledger);

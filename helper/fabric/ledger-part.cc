@@ -221,15 +221,15 @@ LedgerPart::Finish()
 {
     if (m_modules && !m_modules->GetFailure().empty())
     {
-        throw RunError(m_modules->GetFailure());
+        throw RunError(DiagnosticCode::WORKLOAD_MODULE, m_modules->GetFailure());
     }
     if (!m_course->GetFailure().empty())
     {
-        throw RunError(m_course->GetFailure());
+        throw RunError(DiagnosticCode::LEDGER_NOT_STARTED, m_course->GetFailure());
     }
     if (!m_course->HasBegun())
     {
-        throw RunError("the ledger did not start before timeLimit: it was waiting for " +
+        throw RunError(DiagnosticCode::LEDGER_NOT_STARTED, "the ledger did not start before timeLimit: it was waiting for " +
                        m_course->GetAwaited());
     }
     EndTransactions();
@@ -289,7 +289,7 @@ LedgerPart::Describe(RunStatistics& statistics) const
     if (m_modules)
     {
         const auto& warnings = m_modules->GetWarnings();
-        statistics.warnings.insert(statistics.warnings.end(), warnings.begin(), warnings.end());
+        statistics.diagnostics.insert(statistics.diagnostics.end(), warnings.begin(), warnings.end());
     }
     if (m_costs)
     {

@@ -6,6 +6,7 @@
 
 #include "module-workers.h"
 
+#include "ns3/diagnostic-code.h"
 #include "ns3/freezer.h"
 #include "ns3/module-process.h"
 #include "ns3/pem-encoding.h"
@@ -13,6 +14,7 @@
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/simulator.h"
+#include "ns3/write-error.h"
 
 #include <algorithm>
 #include <cerrno>
@@ -253,7 +255,7 @@ ModuleWorkers::GetFailure() const
     return m_failure;
 }
 
-const std::vector<std::string>&
+const std::vector<Diagnostic>&
 ModuleWorkers::GetWarnings() const
 {
     return m_warnings;
@@ -269,7 +271,7 @@ ModuleWorkers::Write(const std::string& folder) const
     const auto path = folder + "/caliper.log";
     if (!m_log.empty() && !(std::ofstream(path, std::ios::binary) << m_log << std::flush))
     {
-        throw std::runtime_error(path + ": cannot write: the modules' log");
+        throw WriteError(path + ": cannot write: the modules' log");
     }
 }
 
@@ -442,8 +444,12 @@ ModuleWorkers::HandleAnswer(uint32_t worker, const nlohmann::json& answer)
     }
     if (answer.contains("warning") && m_warnings.empty())
     {
-        m_warnings.push_back(DescribePlace(worker) + ": cleanupWorkloadModule failed: " +
-                             WithoutScratch(answer.at("warning").get<std::string>()));
+        m_warnings.push_back(
+            Diagnostic::Because(DiagnosticCode::WORKLOAD_MODULE,
+                                {},
+                                "",
+                                DescribePlace(worker) + ": cleanupWorkloadModule failed: " +
+                                    WithoutScratch(answer.at("warning").get<std::string>())));
     }
     SetTimer(worker, answer);
     if (answer.contains("batches"))

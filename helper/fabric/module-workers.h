@@ -10,6 +10,7 @@
 #include "ns3/caliper-network.h"
 #include "ns3/ledger-submitter.h"
 #include "ns3/library-component.h"
+#include "ns3/scenario-error.h"
 #include "ns3/workload-run.h"
 
 #include <deque>
@@ -66,7 +67,7 @@ class ModuleWorkers : public ModuleRunner
 
     /// @return one line, followed by the last lines of the log; empty if no module has failed
     virtual const std::string& GetFailure() const;
-    virtual const std::vector<std::string>& GetWarnings() const;
+    virtual const std::vector<Diagnostic>& GetWarnings() const;
 
     /// Writes what the modules have printed to caliper.log, and their files to workspace/, if there
     /// are any. @throws std::runtime_error
@@ -130,7 +131,7 @@ class ModuleWorkers : public ModuleRunner
     bool m_isStopped{false};
 
     std::string m_failure;
-    std::vector<std::string> m_warnings;
+    std::vector<Diagnostic> m_warnings;
     std::string m_log;
 };
 

@@ -7,7 +7,7 @@
 #include "ordering-settings.h"
 
 #include "ns3/fabric-release.h"
-#include "ns3/point-warnings.h"
+#include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/sweep-defaults.h"
 
@@ -109,10 +109,14 @@ ShareDefaults(ScenarioPoint& point,
     }
     auto& shared = point.GetSettings<SweepDefaults>();
     const bool isMixed = !std::all_of(types.items.begin(), types.items.end(), isBft);
-    const auto warn = [&](const std::string& text) {
+    const auto warn = [&](const std::string& reason, const std::string& hint = "") {
         if (isMixed)
         {
-            shared.warnings.push_back(types.location.ToString() + ": sweep." + TYPE + ": " + text);
+            shared.warnings.push_back(Diagnostic::Because(DiagnosticCode::SWEEP_DEFAULTS,
+                                                          types.location,
+                                                          "sweep." + TYPE,
+                                                          reason,
+                                                          hint));
         }
     };
     std::string chosen;
@@ -134,7 +138,8 @@ ShareDefaults(ScenarioPoint& point,
          point.GetTime(BATCH_TIMEOUT) != point.GetTime(BFT_INTERVAL)))
     {
         warn("BFT does not read " + BATCH_TIMEOUT + ", and cuts a block after " +
-             point.GetText(BFT_INTERVAL) + "; for equal timers, also set " + BFT_INTERVAL);
+                 point.GetText(BFT_INTERVAL),
+             "for equal timers, also set " + BFT_INTERVAL);
     }
 }
 
@@ -204,7 +209,9 @@ WarnOfIgnoredByBft(ScenarioPoint& point)
     const auto warnIfOverridden = [&point](const std::string& key, const std::string& by) {
         if (point.Find(key) && point.GetText(key) != point.GetText(by))
         {
-            PointWarnings::Add(point, point, key, "no effect, because " + by + " overrides it");
+            point.Warn(DiagnosticCode::OVERRIDDEN,
+                       key,
+                       "no effect, because " + by + " overrides it");
         }
     };
     warnIfOverridden(BFT + "RequestBatchMaxCount", MAX_COUNT);
@@ -212,14 +219,13 @@ WarnOfIgnoredByBft(ScenarioPoint& point)
     const auto buffer = BFT + "IncomingMessageBufferSize";
     if (point.GetCount(buffer) != Options().incomingMessageBufferSize)
     {
-        PointWarnings::Add(point, point, buffer, "not simulated: the buffer has no limit");
+        point.Warn(DiagnosticCode::NOT_SIMULATED, buffer, "not simulated: the buffer has no limit");
     }
     if (point.GetCount(ORDERERS) < FEWEST_FOR_BFT)
     {
-        PointWarnings::Add(point,
-                           point,
-                           ORDERERS,
-                           "BFT tolerates no faulty orderer with fewer than 4 (3f + 1 tolerate f)");
+        point.Warn(DiagnosticCode::NO_FAULT_TOLERANCE,
+                   ORDERERS,
+                   "BFT tolerates no faulty orderer with fewer than 4 (3f + 1 tolerate f)");
     }
 }
 

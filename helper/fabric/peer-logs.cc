@@ -9,6 +9,7 @@
 #include "ns3/fabric-network.h"
 #include "ns3/simulator.h"
 #include "ns3/trace-handlers.h"
+#include "ns3/write-error.h"
 
 #include <array>
 #include <cerrno>
@@ -114,7 +115,7 @@ PeerLogs::Write(const std::string& folder) const
         file.close();
         if (!file)
         {
-            throw std::runtime_error(path.string() + ": cannot write: " + std::strerror(errno));
+            throw WriteError(path.string() + ": cannot write: " + std::strerror(errno));
         }
     }
 }

@@ -209,6 +209,13 @@ class KeyVerificationSection : public Section
         RunLength::Add(point,
                        KEYS + "startSpread",
                        {KEYS + "announceInterval", KEYS + "operationTimeout"});
+        // Each operation begins when the one before it has ended, at the latest at its timeout.
+        const bool isSequential = point.GetText(KEYS + "registration") == "sequential";
+        const double operations = point.GetNumber(KEYS + "rounds") + (isSequential ? devices : 1);
+        point.GetSettings<RunLength>().AddLoad(
+            KEYS + "rounds",
+            point.GetTime(KEYS + "startSpread").GetSeconds() +
+                operations * point.GetTime(KEYS + "operationTimeout").GetSeconds());
     }
 
     void Check(ScenarioPoint& point) const override
@@ -224,7 +231,8 @@ class KeyVerificationSection : public Section
         const auto pairs = std::max(settings.pairs.size(), settings.topicPairs.size());
         if (pairs > point.GetCount(KEYS + "rounds"))
         {
-            point.Warn(KEYS + "pairs",
+            point.Warn(DiagnosticCode::UNUSED_ENTRIES,
+                       KEYS + "pairs",
                        "there are " + std::to_string(pairs) + ", one for each round, but " + KEYS +
                            "rounds is " + point.GetText(KEYS + "rounds"));
         }

@@ -64,9 +64,7 @@ CheckRestrictions(const ScenarioPoint& point)
         }
     };
     const std::string cost = "mqtt.passwordCost";
-    warnIf(!hasUsers && point.GetText(cost) != ScenarioSchema::Get(cost).GetDefault(),
-           cost,
-           "without mqtt.users");
+    warnIf(!hasUsers && point.IsChosen(point, cost), cost, "without mqtt.users");
     warnIf(!limits, "mqtt.rateLimit.burst", "without a limit in mqtt.rateLimit");
     warnIf(!limits || (limits->publishes == 0 && limits->deliveries == 0),
            "mqtt.rateLimit.action",
@@ -85,9 +83,11 @@ CheckRestrictions(const ScenarioPoint& point)
     });
     if (refusesUser && !admitsAny && !point.Has("serve"))
     {
-        point.Warn("mqtt.users",
+        point.Warn(DiagnosticCode::ALWAYS_FAILS,
+                   "mqtt.users",
                    "the broker will refuse every client, because none has a valid user name and "
-                   "password; name the clients of a user in its key 'nodes'");
+                   "password",
+                   "name the clients of a user in its key 'nodes'");
     }
     return limits                                  ? "mqtt.rateLimit"
            : !point.GetEntries("mqtt.acl").empty() ? "mqtt.acl"

@@ -6,7 +6,6 @@
 
 #include "link-profile.h"
 
-#include "ns3/point-warnings.h"
 #include "ns3/profile-file.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-schema.h"
@@ -40,29 +39,24 @@ using LinkProfiles = std::map<std::string, LinkProfile>; //!< by name or path
 
 /// Warns of a link that has the delay of a listening radio and the energy of a sleeping one.
 void
-WarnOfMixedModes(ScenarioPoint& point,
-                 const ScenarioFields& link,
-                 const std::string& prefix,
-                 const RadioEnergy& energy)
+WarnOfMixedModes(const ScenarioFields& link, const std::string& prefix, const RadioEnergy& energy)
 {
     const auto has = [&](const std::string& key) {
         return link.Find(prefix + key) && !link.GetTime(prefix + key).IsZero();
     };
     if (!has("sleepAfter") && energy.awake == 0)
     {
-        PointWarnings::Add(point,
-                           link,
-                           prefix + "profile",
-                           "without sleepAfter the radio always listens, but the profile has no "
-                           "energy.awake, so its energy omits listening");
+        link.Warn(DiagnosticCode::UNSUITABLE_PROFILE,
+                  prefix + "profile",
+                  "without sleepAfter the radio always listens, but the profile has no "
+                  "energy.awake, so its energy omits listening");
     }
     else if (has("sleepAfter") && !has("wakeTime") && !has("listenInterval"))
     {
-        PointWarnings::Add(point,
-                           link,
-                           prefix + "profile",
-                           "with sleepAfter but no wakeTime, the radio has the energy of a "
-                           "sleeping radio but the delay of a listening one");
+        link.Warn(DiagnosticCode::UNSUITABLE_PROFILE,
+                  prefix + "profile",
+                  "with sleepAfter but no wakeTime, the radio has the energy of a "
+                  "sleeping radio but the delay of a listening one");
     }
 }
 
@@ -135,7 +129,7 @@ FillIn(ScenarioPoint& point, ScenarioFields& fields, const std::string& prefix)
     }
     if (const auto& energy = profiles[name].energy)
     {
-        WarnOfMixedModes(point, fields, prefix, *energy);
+        WarnOfMixedModes(fields, prefix, *energy);
     }
 }
 

@@ -10,6 +10,7 @@
 #include "ns3/point-to-point-channel.h"
 #include "ns3/point-to-point-net-device.h"
 #include "ns3/simulator.h"
+#include "ns3/write-error.h"
 
 #include <algorithm>
 #include <iomanip>
@@ -48,7 +49,7 @@ NetworkAnimation::NetworkAnimation(const std::string& path)
 {
     if (!m_file)
     {
-        throw std::runtime_error(path + ": cannot be written");
+        throw WriteError(path + ": cannot be written");
     }
     m_file << "<anim ver=\"netanim-3.108\" filetype=\"animation\" >\n";
 }
@@ -105,7 +106,7 @@ NetworkAnimation::Close()
     m_file.close();
     if (!m_file)
     {
-        throw std::runtime_error(m_path + ": cannot be written: the disk may be full");
+        throw WriteError(m_path + ": cannot be written: the disk may be full");
     }
 }
 

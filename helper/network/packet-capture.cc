@@ -13,6 +13,7 @@
 #include "ns3/simulator.h"
 #include "ns3/trace-handlers.h"
 #include "ns3/trace-helper.h"
+#include "ns3/write-error.h"
 
 #include <cerrno>
 #include <cstring>
@@ -41,7 +42,7 @@ HasChecksums()
 Refuse(const std::string& path)
 {
     const std::string why = errno ? std::strerror(errno) : "the disk may be full";
-    throw std::runtime_error(path + ": cannot be written: " + why);
+    throw WriteError(path + ": cannot be written: " + why);
 }
 
 } // namespace

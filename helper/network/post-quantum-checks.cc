@@ -80,7 +80,8 @@ WarnIfReal(const ScenarioPoint& point, const std::string& what)
 {
     if (point.GetText("crypto.execution") == "real")
     {
-        point.Warn("crypto.execution",
+        point.Warn(DiagnosticCode::MODELED_ANYWAY,
+                   "crypto.execution",
                    what + " is modeled anyway, with its real sizes and times: the simulation has "
                           "no real ML-KEM and ML-DSA");
     }

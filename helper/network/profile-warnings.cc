@@ -8,7 +8,6 @@
 
 #include "ns3/energy-figures.h"
 #include "ns3/network-section.h"
-#include "ns3/point-warnings.h"
 #include "ns3/scenario-point.h"
 
 #include <algorithm>
@@ -74,10 +73,14 @@ FindSlowHosts(ScenarioPoint& point, const std::vector<std::string>& roles)
 
 /// Warns at the key that names the profile of @p host.
 void
-WarnOfHost(ScenarioPoint& point, const SlowHost& host, const std::string& reason)
+WarnOfHost(const ScenarioPoint& point,
+           const SlowHost& host,
+           const std::string& reason,
+           const std::string& hint)
 {
-    host.fields.FindWritten("profile") ? PointWarnings::Add(point, host.fields, "profile", reason)
-                                       : PointWarnings::Add(point, point, "crypto.profile", reason);
+    const auto code = DiagnosticCode::UNSUITABLE_PROFILE;
+    host.fields.FindWritten("profile") ? host.fields.Warn(code, "profile", reason, hint)
+                                       : point.Warn(code, "crypto.profile", reason, hint);
 }
 
 std::string
@@ -113,10 +116,12 @@ WarnOfCostsOnSlowHosts(ScenarioPoint& point,
         {
             auto reason = costs;
             reason += " apply to the machine on which they were measured (" + processor + "), ";
-            reason += "and are not slower on " + host.profile->GetName() + "; measure them there, ";
-            reason += "or set " + host.fields.GetName("speed");
-            reason += ", which scales them and cryptography (1 accepts them as they are)";
-            WarnOfHost(point, host, reason);
+            reason += "and are not slower on " + host.profile->GetName();
+            WarnOfHost(point,
+                       host,
+                       reason,
+                       "measure them there, or set " + host.fields.GetName("speed") +
+                           ", which scales them and cryptography (1 accepts them as they are)");
         }
     }
 }
@@ -131,8 +136,8 @@ WarnOfDisksOnSlowHosts(ScenarioPoint& point, const std::vector<std::string>& rol
             WarnOfHost(point,
                        host,
                        "the disk has the timings of a server disk, and is not slower on " +
-                           host.profile->GetName() + "; describe it in " +
-                           host.fields.GetName("disk"));
+                           host.profile->GetName(),
+                       "describe it in " + host.fields.GetName("disk"));
         }
     }
 }
@@ -146,11 +151,11 @@ WarnOfUnknownSleepPower(ScenarioPoint& point, const std::string& node)
         const auto energy = host.GetLabel() == name ? MachineEnergy::Read(host) : MachineEnergy();
         if (energy.idle && !energy.sleep)
         {
-            PointWarnings::Add(point,
-                               host,
-                               host.Find("power.idle") ? "power.idle" : "profile",
-                               "this host has no power figure for deep sleep, so it draws its idle "
-                               "power while it sleeps; set power.sleep");
+            host.Warn(DiagnosticCode::UNSUITABLE_PROFILE,
+                      host.Find("power.idle") ? "power.idle" : "profile",
+                      "this host has no power figure for deep sleep, so it draws its idle "
+                      "power while it sleeps",
+                      "set power.sleep");
         }
     }
 }
@@ -203,12 +208,12 @@ WarnOfServersWithRadio(ScenarioPoint& point)
     }
     if (!names.empty())
     {
-        PointWarnings::Add(
-            point,
-            point,
-            point.FindWritten("network.link.profile") ? "network.link.profile" : "network.link",
-            "servers get this radio too (" + names + "); to give them a wired link, add " +
-                "{ nodes: [" + globs + "], profile: none } to network.links");
+        point.Warn(DiagnosticCode::UNSUITABLE_PROFILE,
+                   point.FindWritten("network.link.profile") ? "network.link.profile"
+                                                             : "network.link",
+                   "servers get this radio too (" + names + ")",
+                   "to give them a wired link, add { nodes: [" + globs +
+                       "], profile: none } to network.links");
     }
 }
 

@@ -142,6 +142,16 @@ class PlatformSection : public Section
             timeout = std::max(timeout, group.GetTime("responseTimeout"));
         }
         point.GetSettings<RunLength>().AddWait(timeout.GetSeconds());
+        // Devices enroll and register first. The last viewers of a stream leave last.
+        Time load;
+        for (const char* key : {"platform.startSpread",
+                                "platform.patience",
+                                "platform.duration",
+                                "storage.streaming.watchTime"})
+        {
+            load += point.Find(key) ? point.GetTime(key) : Time();
+        }
+        point.GetSettings<RunLength>().AddLoad("platform.duration", load.GetSeconds());
     }
 
     void Check(ScenarioPoint& point) const override

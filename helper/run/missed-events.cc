@@ -6,6 +6,7 @@
 
 #include "missed-events.h"
 
+#include "ns3/diagnostic-code.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/simulator.h"
 
@@ -61,31 +62,42 @@ void
 MissedEvents::RecordMissed(const std::string& node, const std::string& type, Time at)
 {
     m_events.Add(node, type + "-missed", "the run ended before");
-    m_missed.push_back("faults: no " + type + " at " + quantity::FormatTime(at) +
-                       ", as the run ended before");
+    const auto time = quantity::FormatTime(at);
+    m_missed.push_back({DiagnosticCode::MISSED_FAULT, {}, "faults", "", time, "no " + type + " at " + time + ", as the run ended before"});
 }
 
 void
 MissedEvents::RecordIdle(const std::string& node,
                          const std::string& type,
-                         const std::string& warning)
+                         const Diagnostic& warning)
 {
     m_events.Add(node, type + "-missed", "it has no effect");
     m_missed.push_back(warning);
 }
 
-std::vector<std::string>
-MissedEvents::GetWarnings() const
+void
+MissedEvents::RecordIdle(const std::string& node, const std::string& type, const std::string& warning)
 {
-    std::vector<std::string> warnings;
+    RecordIdle(node, type, Diagnostic::Because(DiagnosticCode::IDLE_FAULT, {}, "", warning));
+}
+
+std::vector<Diagnostic>
+MissedEvents::GetDiagnostics() const
+{
+    std::vector<Diagnostic> warnings;
     if (m_count > 0)
     {
-        const auto others = std::to_string(m_count - 1);
-        warnings.push_back(m_count == 1 ? m_first
-                                        : m_first + "; " + others + " more in events.csv");
+        const auto others = m_count == 1 ? "" : std::to_string(m_count - 1) + " more in events.csv";
+        warnings.push_back(Diagnostic::Because(DiagnosticCode::GAVE_UP, {}, "", m_first, others));
     }
     warnings.insert(warnings.end(), m_missed.begin(), m_missed.end());
     return warnings;
+}
+
+std::vector<std::string>
+MissedEvents::GetWarnings() const
+{
+    return ToLines(GetDiagnostics());
 }
 
 } // namespace iotledger

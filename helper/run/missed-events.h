@@ -9,6 +9,7 @@
 
 #include "ns3/event-log.h"
 #include "ns3/nstime.h"
+#include "ns3/scenario-error.h"
 
 #include <cstdint>
 #include <functional>
@@ -46,10 +47,15 @@ class MissedEvents
     void RecordMissed(const std::string& node, const std::string& type, Time at);
 
     /// Records a fault that has no effect. @param warning says where it is written, and why
+    void RecordIdle(const std::string& node, const std::string& type, const Diagnostic& warning);
+
+    /// Does the same with a warning that has no fields.
     void RecordIdle(const std::string& node, const std::string& type, const std::string& warning);
 
-    /// @return one line on what the run gave up waiting for, and a line for each missed fault.
-    std::vector<std::string> GetWarnings() const;
+    /// @return one warning of what the run gave up waiting for, and one for each missed fault.
+    std::vector<Diagnostic> GetDiagnostics() const;
+
+    std::vector<std::string> GetWarnings() const; //!< @return a line for each of them
 
   private:
     void RecordGivenUp(const std::string& node, const std::string& text);
@@ -57,7 +63,7 @@ class MissedEvents
     EventLog& m_events;
     std::string m_first;
     uint32_t m_count{0};
-    std::vector<std::string> m_missed;
+    std::vector<Diagnostic> m_missed;
 };
 
 } // namespace iotledger

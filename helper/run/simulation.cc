@@ -316,7 +316,7 @@ Simulation::Finish()
     const auto& load = m_network.load.Finish();
     m_network.connections.Finish();
     RunStatistics statistics;
-    statistics.warnings = m_network.missed.GetWarnings();
+    statistics.diagnostics = m_network.missed.GetDiagnostics();
     statistics.events = Simulator::GetEventCount();
     statistics.simulatedSeconds = Simulator::Now().GetSeconds();
     statistics.profileDigests = m_network.hosts.GetProfileDigests();
@@ -329,6 +329,7 @@ Simulation::Finish()
         added.part->Describe(statistics);
         added.part->Write(m_folder);
     }
+    statistics.warnings = ToLines(statistics.diagnostics);
     m_network.events.GetTable().Write(m_folder + "/events.csv");
     m_network.resources->GetTable().Write(m_folder + "/resources.csv");
     load.Write(m_folder + "/load.csv");

@@ -6,6 +6,7 @@
 
 #include "ineffective-keys.h"
 
+#include "ns3/diagnostic-code.h"
 #include "ns3/near-names.h"
 #include "ns3/scenario-fields.h"
 
@@ -15,7 +16,7 @@ namespace iotledger
 {
 
 IneffectiveKeys::IneffectiveKeys(std::vector<std::string>& warnings, bool areRefused)
-    : m_warnings(warnings),
+    : m_lines(warnings),
       m_areRefused(areRefused)
 {
 }
@@ -34,7 +35,7 @@ IneffectiveKeys::ReportUnknown(const ScenarioEntry& entry,
 {
     if (!m_areRefused)
     {
-        Warn(entry.location, map + "." + entry.key, reason);
+        Warn(Diagnostic::Because(DiagnosticCode::IGNORED, entry.location, map + "." + entry.key, reason));
         return;
     }
     throw ScenarioError(entry.location,
@@ -54,7 +55,29 @@ IneffectiveKeys::Report(const ScenarioValue& value,
     {
         RefuseValue(value, name, expected);
     }
-    Warn(value.location, name, reason);
+    Warn({DiagnosticCode::SURPRISING_VALUE, value.location, name, "", QuoteValue(value), reason});
+}
+
+void
+IneffectiveKeys::Warn(Diagnostic warning)
+{
+    const auto [found, isNew] =
+        m_kinds.try_emplace({warning.code, warning.key, warning.reason, warning.hint},
+                            Kind{m_diagnostics.size(), m_lines.size(), {}});
+    Kind& kind = found->second;
+    // Rounds that share a YAML anchor have the same place.
+    const bool isElsewhere =
+        kind.places.emplace(warning.location.file, warning.location.line).second;
+    if (isNew)
+    {
+        Add({std::move(warning)});
+    }
+    else if (isElsewhere)
+    {
+        Diagnostic& first = m_diagnostics[kind.index];
+        ++first.more;
+        m_lines[kind.line] = first.ToString();
+    }
 }
 
 void
@@ -62,21 +85,23 @@ IneffectiveKeys::Warn(const ScenarioLocation& location,
                       const std::string& name,
                       const std::string& reason)
 {
-    const std::string text = name + ": " + reason;
-    const auto place = location.ToString();
-    const auto [found, isNew] = m_kinds.try_emplace(text, Kind{m_warnings.size(), "", {}});
-    Kind& kind = found->second;
-    if (isNew)
+    Warn(Diagnostic::Because(DiagnosticCode::NO_EFFECT, location, name, reason));
+}
+
+void
+IneffectiveKeys::Add(const std::vector<Diagnostic>& warnings)
+{
+    for (const auto& warning : warnings)
     {
-        kind.text = place + ": " + text;
-        m_warnings.push_back(kind.text);
+        m_diagnostics.push_back(warning);
+        m_lines.push_back(warning.ToString());
     }
-    else if (kind.places.count(place) == 0) // else rounds share an anchor
-    {
-        m_warnings[kind.index] =
-            kind.text + " (and " + std::to_string(kind.places.size()) + " more)";
-    }
-    kind.places.insert(place);
+}
+
+const std::vector<Diagnostic>&
+IneffectiveKeys::GetDiagnostics() const
+{
+    return m_diagnostics;
 }
 
 } // namespace iotledger

@@ -12,6 +12,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <tuple>
 #include <vector>
 
 namespace ns3
@@ -55,9 +56,16 @@ class IneffectiveKeys
                 const std::string& reason,
                 const std::string& expected);
 
-    /// Adds a warning of an effect that nobody would expect: one for a reason, whose further places
-    /// it counts.
+    /// Adds a warning. If an earlier one differs only in its place and value, that one counts it.
+    void Warn(Diagnostic warning);
+
+    /// Does the same for a key that has no effect.
     void Warn(const ScenarioLocation& location, const std::string& name, const std::string& reason);
+
+    /// Adds warnings that are complete: none is counted by another.
+    void Add(const std::vector<Diagnostic>& warnings);
+
+    const std::vector<Diagnostic>& GetDiagnostics() const; //!< @return the warnings, in order
 
     [[deprecated("its name is ReportUnknown")]] void TellUnknown(
         const ScenarioEntry& entry,
@@ -77,17 +85,19 @@ class IneffectiveKeys
     }
 
   private:
-    /// A warning, and what it is about.
+    /// A warning that counts its places.
     struct Kind
     {
-        std::size_t index; //!< among the warnings
-        std::string text;  //!< of the first place
-        std::set<std::string> places;
+        std::size_t index; //!< in m_diagnostics
+        std::size_t line;  //!< in m_lines
+        std::set<std::pair<std::string, int>> places;
     };
 
-    std::vector<std::string>& m_warnings;
+    std::vector<std::string>& m_lines;
     bool m_areRefused;
-    std::map<std::string, Kind> m_kinds; //!< by key and reason
+    std::vector<Diagnostic> m_diagnostics;
+    std::map<std::tuple<DiagnosticCode, std::string, std::string, std::string>, Kind>
+        m_kinds; //!< by code, key, reason and hint
 };
 
 } // namespace iotledger

@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 
 namespace ns3
 {
@@ -28,6 +29,17 @@ void
 RunLength::AddWait(double seconds)
 {
     m_sum += seconds;
+    m_waits += seconds;
+}
+
+void
+RunLength::AddLoad(const std::string& key, double seconds)
+{
+    if (seconds > m_longestLoad)
+    {
+        m_longestLoad = seconds;
+        m_loadKey = key;
+    }
 }
 
 void
@@ -66,14 +78,59 @@ RunLength::SetDefaultLimit(ScenarioPoint& point)
 void
 RunLength::WarnOfLimit(ScenarioPoint& point)
 {
-    auto& length = point.GetSettings<RunLength>();
-    for (const auto& [key, seconds] : length.m_durations)
+    for (const auto& [key, seconds] : point.Get<RunLength>().m_durations)
     {
         if (point.FindWritten(key) && seconds >= point.GetTime("timeLimit").GetSeconds())
         {
-            length.Warn(point,
-                        key,
-                        "the run ends earlier, at timeLimit: " + point.GetText("timeLimit"));
+            point.Warn(DiagnosticCode::CUT_OFF,
+                       key,
+                       "the run ends earlier, at timeLimit: " + point.GetText("timeLimit"));
+        }
+    }
+}
+
+void
+RunLength::WarnOfLateFaults(const ScenarioPoint& point)
+{
+    const auto faults = point.GetEntries("faults");
+    std::multimap<double, const ScenarioFields*> byStart; // [s]
+    for (const auto& fault : faults)
+    {
+        if (fault.Find("at"))
+        {
+            byStart.emplace(fault.GetTime("at").GetSeconds(), &fault);
+        }
+    }
+    const auto& length = point.Get<RunLength>();
+    const double limit = point.GetTime("timeLimit").GetSeconds();
+    double delay = 0; // [s] by which earlier faults may put the end off
+    double waits = 0; // [s] for nodes that are still down at the end
+    for (const auto& [at, fault] : byStart)
+    {
+        const double end = length.m_longestLoad + delay + waits;
+        if (at >= limit && limit <= end)
+        {
+            fault->Warn(DiagnosticCode::LATE_FAULT,
+                        "at",
+                        "the run ends before this fault, at timeLimit: " +
+                            point.GetText("timeLimit"),
+                        "choose an earlier time, or raise timeLimit");
+        }
+        else if (at > end && !length.m_loadKey.empty())
+        {
+            fault->Warn(
+                DiagnosticCode::LATE_FAULT,
+                "at",
+                "the run will probably end before this fault, because its load lasts about " +
+                    quantity::FormatNumber(std::ceil(length.m_longestLoad)) + "s",
+                "choose an earlier time, or extend " + length.m_loadKey);
+        }
+        else
+        {
+            const bool ends = fault->Find("until");
+            const double until = ends ? fault->GetTime("until").GetSeconds() : at;
+            delay += until - at;
+            waits = !ends || until >= length.m_longestLoad ? length.m_waits : waits;
         }
     }
 }
@@ -82,7 +139,7 @@ void
 RunLength::WarnOfSamples(ScenarioPoint& point, double servers, double rate)
 {
     constexpr double MOST_ROWS = 500'000; // about 50 MB in the run's table and the merged one
-    auto& length = point.GetSettings<RunLength>();
+    const auto& length = point.Get<RunLength>();
     double longest = 0; // [s]
     for (const auto& duration : length.m_durations)
     {
@@ -93,26 +150,11 @@ RunLength::WarnOfSamples(ScenarioPoint& point, double servers, double rate)
                         std::min(1 / point.GetTime("results.interval").GetSeconds(), 2 * rate);
     if (rows > MOST_ROWS)
     {
-        length.Warn(point,
-                    "results.interval",
-                    "resources.csv may get about " + quantity::FormatNumber(std::round(rows)) +
-                        " rows; a longer interval makes it smaller");
-    }
-}
-
-const std::vector<std::pair<std::string, std::string>>&
-RunLength::GetWarnings() const
-{
-    return m_warnings;
-}
-
-void
-RunLength::Warn(ScenarioPoint& point, const std::string& key, const std::string& reason)
-{
-    if (m_warnings.empty() || m_warnings.back().first != key)
-    {
-        point.Warn(key, reason);
-        m_warnings.emplace_back(key, point.GetWarnings().back());
+        point.Warn(DiagnosticCode::LARGE_TABLE,
+                   "results.interval",
+                   "resources.csv may get about " + quantity::FormatNumber(std::round(rows)) +
+                       " rows",
+                   "a longer interval makes it smaller");
     }
 }
 

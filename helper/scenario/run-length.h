@@ -41,6 +41,11 @@ class RunLength
                     const std::string& duration,
                     const std::vector<std::string>& waits);
 
+    /// Adds how long a section is expected to keep the run going, if nothing fails.
+    /// @param key with which the user can extend that time
+    /// @param seconds [s] on the clock of the faults; infinity: it is not known before the run
+    void AddLoad(const std::string& key, double seconds);
+
     /// Gives `timeLimit` its default: one day, or one day more than the sum if that exceeds half a
     /// day. Call it when all sections are read.
     static void SetDefaultLimit(ScenarioPoint& point);
@@ -48,19 +53,19 @@ class RunLength
     /// Warns of each duration that `timeLimit` cuts off.
     static void WarnOfLimit(ScenarioPoint& point);
 
+    /// Warns of faults that are due after the longest load, or after `timeLimit`.
+    static void WarnOfLateFaults(const ScenarioPoint& point);
+
     /// Warns if servers that are seldom idle would give resources.csv very many rows.
     /// @param servers that are sampled @param rate [1/s] how often they work without any load
     static void WarnOfSamples(ScenarioPoint& point, double servers, double rate);
 
-    /// @return the warnings above, each after its key. One point of a sweep is enough for them.
-    const std::vector<std::pair<std::string, std::string>>& GetWarnings() const;
-
   private:
-    void Warn(ScenarioPoint& point, const std::string& key, const std::string& reason);
-
     std::vector<std::pair<std::string, double>> m_durations; //!< [s] by key
     double m_sum{0};                                         //!< [s] of durations and waits
-    std::vector<std::pair<std::string, std::string>> m_warnings;
+    double m_waits{0};                                       //!< [s] their sum
+    double m_longestLoad{0};                                 //!< [s]
+    std::string m_loadKey;                                   //!< of the longest load
 };
 
 } // namespace iotledger

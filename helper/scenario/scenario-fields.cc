@@ -305,9 +305,23 @@ ScenarioFields::Refuse(const std::string& field,
 }
 
 void
+ScenarioFields::Warn(DiagnosticCode code,
+                     const std::string& field,
+                     const std::string& reason,
+                     const std::string& hint) const
+{
+    auto warning = Diagnostic::Because(code, GetLocation(field), GetName(field), reason, hint);
+    if (const auto* value = Find(field); value && value->IsScalar())
+    {
+        warning.value = value->text;
+    }
+    m_warnings->Warn(std::move(warning));
+}
+
+void
 ScenarioFields::Warn(const std::string& field, const std::string& reason) const
 {
-    m_warnings->Warn(GetLocation(field), GetName(field), reason);
+    Warn(DiagnosticCode::NO_EFFECT, field, reason);
 }
 
 ScenarioValue&

@@ -8,6 +8,7 @@
 #define SCENARIO_FIELDS_H
 
 #include "ns3/data-rate.h"
+#include "ns3/diagnostic-code.h"
 #include "ns3/name-list.h"
 #include "ns3/node-selection.h"
 #include "ns3/nstime.h"
@@ -116,7 +117,13 @@ class ScenarioFields
                              const std::optional<std::string>& got = {},
                              const std::string& hint = "") const;
 
-    /// Warns that a field has not the effect that it seems to have.
+    /// Warns of a field. @param reason what is wrong @param hint what to do
+    void Warn(DiagnosticCode code,
+              const std::string& field,
+              const std::string& reason,
+              const std::string& hint = "") const;
+
+    /// Warns that a field has no effect.
     void Warn(const std::string& field, const std::string& reason) const;
 
     /// @return a field to change, which is added if need be. Entries from GetEntries end then.

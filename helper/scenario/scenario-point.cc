@@ -60,8 +60,9 @@ ScenarioPoint::ScenarioPoint(const ScenarioValue& scenario,
     }
     WarnOfNoEffect(m_assumed, m_nodes);
     RunLength::WarnOfLimit(*this);
+    RunLength::WarnOfLateFaults(*this);
     m_faults = PlaceNodeFaults(ResolveFaultGroups(m_faults, *this, m_nodes), m_parts, m_nodes);
-    AddWarnings(MarkIdleFaults(m_faults, *this, m_nodes));
+    AddDiagnostics(MarkIdleFaults(m_faults, *this, m_nodes));
     for (const auto* part : m_parts.GetAll())
     {
         Section::Get(part->name).Check(*this);

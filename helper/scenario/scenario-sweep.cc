@@ -7,15 +7,14 @@
 #include "scenario-sweep.h"
 
 #include "ns3/node-group.h"
-#include "ns3/point-warnings.h"
 #include "ns3/scenario-fields.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/scenario-yaml.h"
+#include "ns3/sweep-warnings.h"
 
 #include <algorithm>
-#include <optional>
 
 namespace ns3
 {
@@ -171,17 +170,19 @@ std::vector<std::string>
 ScenarioSweep::VisitPoints(const ScenarioValue& scenario,
                            const std::function<void(const ScenarioPoint&)>& visit) const
 {
+    return ToLines(Diagnose(scenario, visit));
+}
+
+std::vector<Diagnostic>
+ScenarioSweep::Diagnose(const ScenarioValue& scenario,
+                        const std::function<void(const ScenarioPoint&)>& visit) const
+{
     ValuesByType cache;
-    std::optional<std::vector<std::string>> common;
+    SweepWarnings warnings;
     const auto check = [&](const ScenarioValue& point) {
         const ScenarioPoint checked(point, ScenarioRelations::CHECKED, cache);
         visit(checked);
-        const auto& found = checked.GetWarnings();
-        auto& lines = common ? *common : common.emplace(found);
-        const auto isElsewhere = [&found](const std::string& line) {
-            return std::find(found.begin(), found.end(), line) == found.end();
-        };
-        lines.erase(std::remove_if(lines.begin(), lines.end(), isElsewhere), lines.end());
+        warnings.AddPoint(checked.GetDiagnostics());
     };
     ScenarioValue first = scenario;
     for (const auto& axis : m_values)
@@ -220,8 +221,7 @@ ScenarioSweep::VisitPoints(const ScenarioValue& scenario,
         }
         check(last);
     }
-    PointWarnings::AppendTo(*common, cache);
-    return *common;
+    return warnings.Get();
 }
 
 void

@@ -53,7 +53,7 @@ class ScenarioSweep
      * Checks every value of every axis, and every combination of those axes whose values depend on
      * each other, as their sections say.
      * @param scenario the one this was read from
-     * @return the warnings that every point has
+     * @return a line for each warning that Diagnose returns
      * @throws ScenarioError
      */
     std::vector<std::string> CheckPoints(const ScenarioValue& scenario) const;
@@ -62,6 +62,11 @@ class ScenarioSweep
     std::vector<std::string> VisitPoints(
         const ScenarioValue& scenario,
         const std::function<void(const ScenarioPoint&)>& visit) const;
+
+    /// Does the same. @return the warnings that every point has, and then those that make the
+    /// results of some points doubtful
+    std::vector<Diagnostic> Diagnose(const ScenarioValue& scenario,
+                                     const std::function<void(const ScenarioPoint&)>& visit) const;
 
     template <typename Profiles>
     [[deprecated("it keeps the profiles itself")]] std::vector<std::string> CheckPoints(

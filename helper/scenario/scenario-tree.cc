@@ -363,10 +363,32 @@ HasOwnPart(const ScenarioFields& map, const std::string& field)
     });
 }
 
+/// @return how many keys of a map, outside lists and named entries, @p file sets to their defaults.
+/// @param name of the map
+std::size_t
+CountWrittenDefaults(const ScenarioValue& map, const std::string& name, const std::string& file)
+{
+    std::size_t count = 0;
+    for (const auto& [field, location, value] : map.entries)
+    {
+        const auto inner = JoinKey(name, field);
+        const auto* key = ScenarioSchema::Find(inner);
+        if (!key || key->GetShape() == ScenarioShape::MAP)
+        {
+            count += CountWrittenDefaults(value, inner, file);
+        }
+        else if (value.IsScalar() && value.location.file == file && value.text == key->GetDefault())
+        {
+            ++count;
+        }
+    }
+    return count;
+}
+
 /// Finds what has no effect in a scenario, for ScenarioTree::WarnOfNoEffect.
 struct EffectCheck
 {
-    const ScenarioFields& scenario;
+    const ScenarioTree& scenario;
     const std::set<std::string>& assumed;
     IneffectiveKeys& ineffective;
     std::vector<std::pair<NodeSelection, std::string>>
@@ -383,10 +405,28 @@ struct EffectCheck
             {
                 CheckKey(map, *key, prefix + field);
             }
-            else if (map.FindWritten(prefix + field))
+            else if (const auto* written = map.FindWritten(prefix + field))
             {
-                CheckKeys(map, own, prefix + field + ".");
+                written->entries.empty() ? CheckEmptyMap(map, own, prefix + field)
+                                         : CheckKeys(map, own, prefix + field + ".");
             }
+        }
+    }
+
+    /// Warns of a map such as `tls: {}` if none of its keys would have an effect.
+    void CheckEmptyMap(const ScenarioFields& map,
+                       const std::string& pattern,
+                       const std::string& field) const
+    {
+        std::vector<std::string> reasons;
+        for (const auto& inner : ScenarioSchema::GetFields(pattern))
+        {
+            const auto* key = ScenarioSchema::Find(JoinKey(pattern, inner));
+            reasons.push_back(key ? ExplainNoEffect(*key, map.GetValue(), assumed) : "");
+        }
+        if (!reasons.empty() && !IsAmong("", reasons))
+        {
+            map.Warn(field, reasons.front());
         }
     }
 
@@ -409,7 +449,7 @@ struct EffectCheck
             {
                 ineffective.Warn(swept->location, "sweep." + map.GetName(field), reason);
             }
-            else if (value->IsScalar() ? value->text != key.GetDefault()
+            else if (value->IsScalar() ? scenario.IsChosen(map, field)
                                        : !written->items.empty() || !written->entries.empty())
             {
                 map.Warn(field, reason);
@@ -453,9 +493,13 @@ struct EffectCheck
             const auto& [selection, name] = selections[i];
             if (!isThere[i])
             {
-                ineffective.Warn(selection.GetLocation(),
-                                 name,
-                                 "there is no " + selection.GetGlobs().front() + ", no effect");
+                const auto& glob = selection.GetGlobs().front();
+                ineffective.Warn({DiagnosticCode::UNKNOWN_NODE,
+                                  selection.GetLocation(),
+                                  name,
+                                  "",
+                                  glob,
+                                  "there is no " + glob + ", no effect"});
             }
         }
     }
@@ -512,6 +556,12 @@ ScenarioTree::ScenarioTree(const std::map<std::string, ScenarioValue>& values)
     }
 }
 
+const std::vector<Diagnostic>&
+ScenarioTree::GetDiagnostics() const
+{
+    return ineffective.GetDiagnostics();
+}
+
 const std::vector<std::string>&
 ScenarioTree::GetWarnings() const
 {
@@ -519,9 +569,41 @@ ScenarioTree::GetWarnings() const
 }
 
 void
+ScenarioTree::AddDiagnostics(const std::vector<Diagnostic>& found)
+{
+    ineffective.Add(found);
+}
+
+void
 ScenarioTree::AddWarnings(const std::vector<std::string>& lines)
 {
-    warnings.insert(warnings.end(), lines.begin(), lines.end());
+    for (const auto& line : lines)
+    {
+        AddDiagnostics({Diagnostic::Because(DiagnosticCode::OTHER, {}, "", line)});
+    }
+}
+
+bool
+ScenarioTree::IsChosen(const ScenarioFields& map, const std::string& field) const
+{
+    constexpr std::size_t BULK =
+        20; // the resolved scenarios of all releases have over 40 such keys
+    const auto* value = map.FindWritten(field);
+    if (!value)
+    {
+        return false;
+    }
+    const auto* key = ScenarioSchema::Find(map.GetName(field));
+    if (!key || map.FindText(field) != key->GetDefault())
+    {
+        return true;
+    }
+    const auto [file, isNew] = m_listsDefaults.try_emplace(value->location.file);
+    if (isNew)
+    {
+        file->second = CountWrittenDefaults(written, "", file->first) >= BULK;
+    }
+    return !file->second;
 }
 
 ScenarioValue

@@ -45,8 +45,18 @@ class ScenarioTree : protected ScenarioTreeValues, public ScenarioFields
     ScenarioTree(const ScenarioTree&) = delete;
     ScenarioTree& operator=(const ScenarioTree&) = delete;
 
-    const std::vector<std::string>& GetWarnings() const;
-    void AddWarnings(const std::vector<std::string>& lines); //!< that a reader of its own has made
+    const std::vector<Diagnostic>& GetDiagnostics() const; //!< @return the warnings
+    const std::vector<std::string>& GetWarnings() const;   //!< @return a line for each of them
+
+    void AddDiagnostics(const std::vector<Diagnostic>& found); //!< warnings of another reader
+    void AddWarnings(const std::vector<std::string>& lines);   //!< that have no fields
+
+    /**
+     * @return whether the user has chosen the value of a field: it is written, and is not a default
+     * in a file that lists defaults in bulk, as the scenario of a result does.
+     * @param map this tree, or one of its entries
+     */
+    bool IsChosen(const ScenarioFields& map, const std::string& field) const;
 
     /// @return the tree as a scenario has it: a single group without a list, and entries
     /// without the fields that have no effect there.
@@ -63,6 +73,9 @@ class ScenarioTree : protected ScenarioTreeValues, public ScenarioFields
     /// @param assumed keys on which every condition holds
     void WarnOfNoEffect(const std::set<std::string>& assumed,
                         const std::vector<std::string>& nodes);
+
+  private:
+    mutable std::map<std::string, bool> m_listsDefaults; //!< by file, for IsChosen
 };
 
 /// @return the absolute path of a file that a scenario names, relative to the scenario's own.

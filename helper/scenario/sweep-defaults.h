@@ -28,7 +28,7 @@ namespace iotledger
 struct SweepDefaults
 {
     std::map<std::string, std::string> texts; //!< by dotted key
-    std::vector<std::string> warnings;        //!< lines that tell the user of them
+    std::vector<Diagnostic> warnings;         //!< that tell the user of them
 
     void ApplyTo(ScenarioValue& scenario) const
     {

@@ -114,7 +114,9 @@ ServePart::Write(const std::string& folder) const
 void
 ServePart::Describe(RunStatistics& statistics) const
 {
-    statistics.warnings.insert(statistics.warnings.end(), m_warnings.begin(), m_warnings.end());
+    statistics.diagnostics.insert(statistics.diagnostics.end(),
+                                  m_warnings.begin(),
+                                  m_warnings.end());
 }
 
 void
@@ -286,7 +288,8 @@ ServePart::Apply(const RelayEntry& entry)
         const auto event = text.substr(0, text.find(' '));
         const auto detail = text.substr(std::min(text.size(), event.size() + 1));
         m_network.events.Add("run", event, detail);
-        m_warnings.push_back("serve: " + detail);
+        m_warnings.push_back(
+            Diagnostic::Because(DiagnosticCode::REAL_PROGRAM, {}, "serve", detail));
     }
     else
     {
@@ -328,27 +331,29 @@ ServePart::EndRecording()
             Apply({entry.kind, 0, entry.data, Simulator::Now()});
         }
     }
+    const auto warn = [this](const std::string& reason) {
+        m_warnings.push_back(
+            Diagnostic::Because(DiagnosticCode::REAL_PROGRAM, {}, "serve.recording", reason));
+    };
     const SharedBytes answers(std::to_string(m_relay.GetFingerprint()));
     if (m_recording)
     {
         m_recording->Add({RelayEntry::Kind::STOP, 0, answers, Simulator::Now()});
         if (const auto failure = Flush(); !failure.empty())
         {
-            m_warnings.push_back("serve.recording: the recording ends before the run, because " +
-                                 failure);
+            warn("the recording ends before the run, because " + failure);
         }
     }
     else if (m_replay && m_due.front().kind == RelayEntry::Kind::STOP &&
              m_due.front().data.IsEmpty())
     {
-        m_warnings.emplace_back("serve.recording: the recording is shorter than the original run, "
-                                "so the replay ends early");
+        warn("the recording is shorter than the original run, "
+             "so the replay ends early");
     }
     else if (m_replay && m_due.front().data != answers)
     {
-        m_warnings.emplace_back(
-            "serve.recording: the simulation responds differently than during the recording, so "
-            "the real programs might have sent different data");
+        warn("the simulation responds differently than during the recording, so "
+             "the real programs might have sent different data");
     }
 }
 

@@ -105,7 +105,7 @@ class ServePart : public SimulationPart
     std::optional<RelayRecording> m_recording;
     std::optional<RelayReplay> m_replay;
     std::deque<RelayEntry> m_due; //!< what was fed, or the next entry of the replay
-    std::vector<std::string> m_warnings;
+    std::vector<Diagnostic> m_warnings;
     std::function<void()> m_ended;
     std::function<void()> m_opened; //!< null: nobody serves
     bool m_isOver{false};           //!< the run need not wait for guests

@@ -122,6 +122,11 @@ class ServeSection : public Section
         point.AddNodes(guests);
         SettleGuests(point, guests);
         RunLength::Add(point, "serve.duration", {"serve.warmUp"});
+        const Time served =
+            point.GetTime(point.Find("serve.duration") ? "serve.duration" : "timeLimit");
+        point.GetSettings<RunLength>().AddLoad(
+            "serve.duration",
+            (point.GetTime("serve.warmUp") + served).GetSeconds());
         if (ofMqtt > 0)
         {
             point.AssumeConditions("mqtt.qos");

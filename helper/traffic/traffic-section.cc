@@ -8,7 +8,6 @@
 
 #include "ns3/mqtt-string.h"
 #include "ns3/mqtt-topic-tree.h"
-#include "ns3/point-warnings.h"
 #include "ns3/profile-warnings.h"
 #include "ns3/run-length.h"
 #include "ns3/scenario-point.h"
@@ -17,6 +16,7 @@
 #include "ns3/work-rhythm.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace ns3
 {
@@ -71,7 +71,8 @@ WarnOfLateMessages(const ScenarioPoint& point)
         const auto& times = group.times;
         if (const auto late = times.end() - std::lower_bound(times.begin(), times.end(), length))
         {
-            point.Warn(DURATION,
+            point.Warn(DiagnosticCode::UNUSED_ENTRIES,
+                       DURATION,
                        std::to_string(late) + " of the " + std::to_string(times.size()) +
                            " times in " + group.fields.at("times") + " are later");
         }
@@ -107,11 +108,11 @@ WarnOfExpiredTickets(ScenarioPoint& point)
             WorkRhythm::OfArrivals("traffic", group, group.GetCount("batch")).cycle >
                 point.GetTime("network.tls.ticketLifetime"))
         {
-            PointWarnings::Add(point,
-                               point,
-                               "network.tls.resumption",
-                               "no effect on publishers that sleep for longer than their session "
-                               "tickets last; raise network.tls.ticketLifetime");
+            point.Warn(DiagnosticCode::EXPIRED_TICKETS,
+                       "network.tls.resumption",
+                       "no effect on publishers that sleep for longer than their session "
+                       "tickets last",
+                       "raise network.tls.ticketLifetime");
         }
     }
 }
@@ -152,6 +153,43 @@ WarnOfSilence(const ScenarioPoint& point, const TrafficReach& reach)
     }
 }
 
+/// Warns of subscribers whose QoS is below that of their publishers, because the lower one holds
+/// (MQTT 5.0, 3.8.4). A QoS that the group sets itself is accepted unless faults can disconnect it.
+void
+WarnOfLowerQos(const ScenarioPoint& point, const TrafficReach& reach)
+{
+    const auto publishers = point.GetEntries(PUBLISHERS);
+    const auto subscribers = point.GetEntries(SUBSCRIBERS);
+    const bool hasFaults =
+        !point.GetNodeFaults().empty() || !point.FindText("faultSchedule.program").empty();
+    std::map<std::pair<uint64_t, uint64_t>, uint64_t> firstNodes; // by both levels of QoS
+    uint64_t next = 1; // number of the next group's first node
+    for (std::size_t i = 0; i < subscribers.size(); ++i)
+    {
+        const auto& group = subscribers[i];
+        const uint64_t number = std::exchange(next, next + group.GetCount("count"));
+        const auto* sender = reach.highestQos[i] ? &publishers[*reach.highestQos[i]] : nullptr;
+        const uint64_t sent = sender ? sender->GetCount("qos") : 0;
+        const uint64_t received = group.GetCount("qos");
+        const bool isWritten = group.FindWritten("qos");
+        if (received >= sent || (isWritten && !hasFaults))
+        {
+            continue;
+        }
+        const auto first = firstNodes.try_emplace({sent, received}, number).first->second;
+        (isWritten ? group : *sender)
+            .Warn(DiagnosticCode::LOWER_QOS,
+                  "qos",
+                  "the publishers use QoS " + std::to_string(sent) + ", but subscriber" +
+                      std::to_string(first) + " subscribes at QoS " + std::to_string(received) +
+                      (received == 0
+                           ? " with a clean session, so it loses messages while it is disconnected"
+                           : ", so it can receive a message twice"),
+                  "set " + (isWritten ? group.GetName("qos") : "mqtt.qos") + " to " +
+                      std::to_string(sent));
+    }
+}
+
 class TrafficSection : public Section
 {
   public:
@@ -177,6 +215,8 @@ class TrafficSection : public Section
         traffic = ReadTraffic(point, point.GetText("mqtt.qos"), point.MayBeIncomplete());
         point.AddNodes(traffic.GetNodeNames());
         RunLength::Add(point, DURATION, {"traffic.startSpread", "traffic.patience"});
+        const Time load = point.GetTime("traffic.startSpread") + point.GetTime(DURATION);
+        point.GetSettings<RunLength>().AddLoad(DURATION, load.GetSeconds());
         if (traffic.HasQos())
         {
             point.AssumeConditions("mqtt.qos");
@@ -207,6 +247,7 @@ class TrafficSection : public Section
         WarnOfLateMessages(point);
         WarnOfSleep(point);
         WarnOfExpiredTickets(point);
+        WarnOfLowerQos(point, reach);
         AddTrafficRhythms(point);
         // Otherwise others publish, too.
         if (!point.Has("keyVerification") && !point.Has("platform") && !point.Has("devices") &&
@@ -315,9 +356,14 @@ FindReach(const TrafficSettings& traffic)
             namesNodes = namesNodes || topic.find("publisher") != std::string::npos;
         }
     }
+    reach.highestQos.resize(traffic.subscribers.size());
+    const auto getQos = [&traffic](std::size_t group) -> const std::string& {
+        return traffic.publishers[group].fields.at("qos");
+    };
     uint32_t number = 1; // of the publisher
-    for (const auto& group : traffic.publishers)
+    for (std::size_t index = 0; index < traffic.publishers.size(); ++index)
     {
+        const auto& group = traffic.publishers[index];
         const bool areAlike = !namesNodes || group.topic.find(NODE) == std::string::npos;
         double sum = 0;
         for (uint32_t i = 0; i < (areAlike ? 1 : group.count); ++i)
@@ -328,6 +374,11 @@ FindReach(const TrafficSettings& traffic)
             {
                 const Filter& filter = filters[match.subscriber];
                 reach.silentFilters.erase(filter.text);
+                if (auto& highest = reach.highestQos[filter.group];
+                    !highest || getQos(*highest) < getQos(index))
+                {
+                    highest = index;
+                }
                 sum += reached.insert(filter.group).second ? filter.listeners : 0;
             }
         }

@@ -9,6 +9,7 @@
 
 #include "ns3/node-group.h"
 
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -66,6 +67,10 @@ struct TrafficReach
     /// nodes.
     std::vector<double> subscribers;
     std::set<std::string> silentFilters; //!< that fit no topic
+
+    /// By group of subscribers: of the groups of publishers that it hears, the first one with the
+    /// highest QoS.
+    std::vector<std::optional<std::size_t>> highestQos{};
 };
 
 TrafficReach FindReach(const TrafficSettings& traffic); //!< @return what the settings lead to

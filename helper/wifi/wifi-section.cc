@@ -259,7 +259,7 @@ WarnOfReplacedDefault(const ScenarioPoint& point)
     for (const char* field : {"profile", "rate", "delay", "loss"})
     {
         const std::string key = std::string("network.link.") + field;
-        if (point.FindWritten(key) && point.FindText(key) != ScenarioSchema::Get(key).GetDefault())
+        if (point.IsChosen(point, key))
         {
             point.Warn(key, "no effect, because a Wi-Fi cell replaces the link of its stations");
             return;

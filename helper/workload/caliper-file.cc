@@ -93,6 +93,7 @@ ParseCaliper(const std::string& text,
     {
         TypeArguments(*ReadTypedYaml(text, {source, 1}).FindPath("test.rounds"), spec.rounds);
     }
+    spec.diagnostics = reader.GetDiagnostics();
     read.locations = reader.GetLocations();
     return read;
 }

@@ -6,6 +6,7 @@
 
 #include "rate-control-reader.h"
 
+#include "ns3/diagnostic-code.h"
 #include "ns3/name-list.h"
 #include "ns3/own-parts.h"
 #include "ns3/rate-controller.h"
@@ -296,10 +297,10 @@ RateControlReader::Check(const ScenarioValue& value,
     }
     if (spec.type == "composite-rate" && LosesPause(spec, m_duration.GetSeconds()))
     {
-        m_ineffective.Warn(GetField(value, "opts.weights").location,
+        m_ineffective.Warn(Diagnostic::Because(DiagnosticCode::SURPRISING_VALUE, GetField(value, "opts.weights").location,
                            name + ".opts.weights",
                            "leaves less than 1 s to zero-rate, which then does not pause, because "
-                           "shares are whole seconds");
+                           "shares are whole seconds"));
     }
 }
 

@@ -247,9 +247,14 @@ RoundReader::RoundReader(uint32_t workers,
     : m_workers(workers),
       m_modules(modules),
       m_limits(limits),
-      m_warnings(warnings),
       m_ineffective(warnings, !modules)
 {
+}
+
+const std::vector<Diagnostic>&
+RoundReader::GetDiagnostics() const
+{
+    return m_ineffective.GetDiagnostics();
 }
 
 void
@@ -495,8 +500,10 @@ RoundReader::InsertPreparation(const ScenarioValue& preparation,
         round.PutPath("rateControl.type", ScenarioValue::MakeScalar("closed-loop"));
         round.PutPath("rateControl.opts.slots", ScenarioValue::MakeScalar(std::to_string(slots)));
     }
-    RoundReader reader(m_workers, nullptr, m_limits, m_warnings);
+    std::vector<std::string> lines;
+    RoundReader reader(m_workers, nullptr, m_limits, lines);
     const auto prepared = reader.Read(ScenarioValue::MakeList({round}), name);
+    m_ineffective.Add(reader.GetDiagnostics());
     specs.insert(specs.end() - 1, prepared.front());
     m_locations.insert(m_locations.end() - 1, reader.GetLocations().front());
 }

@@ -111,6 +111,8 @@ class RoundReader
     const std::vector<RoundLocations>& GetLocations()
         const; //!< @return of the rounds read, in order
 
+    const std::vector<Diagnostic>& GetDiagnostics() const; //!< @return the warnings, with fields
+
   private:
     RoundSpec ReadRound(const ScenarioValue& round, const std::string& name);
     void CheckKeys(const ScenarioValue& round, const std::string& name);
@@ -131,7 +133,6 @@ class RoundReader
     uint32_t m_workers;
     const WorkloadModules* m_modules; //!< null: the rounds are a scenario's
     RoundLimits m_limits;
-    std::vector<std::string>& m_warnings;
     IneffectiveKeys m_ineffective;
     ScenarioValue m_work; //!< what the module of the round does
     std::vector<RoundLocations> m_locations;

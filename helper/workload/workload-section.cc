@@ -197,6 +197,7 @@ ReadWorkload(ScenarioPoint& point,
         if (!mayBeIdle || !rounds.IsList() || !rounds.items.empty())
         {
             workload.rounds = reader.Read(rounds, "workload.rounds");
+            workload.diagnostics = reader.GetDiagnostics();
         }
         settings.locations = reader.GetLocations();
         addOwn();
@@ -310,11 +311,14 @@ DropUnusedArguments(WorkloadSettings& settings)
     }
     if (first)
     {
-        IneffectiveKeys(settings.workload.warnings, false)
-            .Warn(first->arguments,
-                  first->argumentsKey,
-                  "no operation uses " + ListNames(dropped) +
-                      "; workload.modules can say what they do");
+        auto& workload = settings.workload;
+        workload.diagnostics.push_back(
+            Diagnostic::Because(DiagnosticCode::IGNORED,
+                                first->arguments,
+                                first->argumentsKey,
+                                "no operation uses " + ListNames(dropped),
+                                "workload.modules can say what they do"));
+        workload.warnings = ToLines(workload.diagnostics);
     }
 }
 

@@ -8,6 +8,7 @@
 
 #include "ns3/abort.h"
 #include "ns3/assert.h"
+#include "ns3/write-error.h"
 
 #include <algorithm>
 #include <array>
@@ -59,7 +60,7 @@ Quote(std::string_view text, char* out)
 [[noreturn]] void
 Fail(const std::string& path, int error)
 {
-    throw std::runtime_error(path + ": cannot write: " + std::strerror(error));
+    throw WriteError(path + ": cannot write: " + std::strerror(error));
 }
 
 /// @return the name of the file that becomes @p path when it is whole.

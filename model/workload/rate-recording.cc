@@ -8,6 +8,7 @@
 
 #include "ns3/input-file.h"
 #include "ns3/recorded-times.h"
+#include "ns3/write-error.h"
 
 #include <algorithm>
 #include <array>
@@ -267,7 +268,7 @@ RateRecordings::Write(const std::string& folder) const
         stream.close();
         if (!stream)
         {
-            throw std::runtime_error("cannot write the recording " + path.string());
+            throw WriteError("cannot write the recording " + path.string());
         }
     }
 }

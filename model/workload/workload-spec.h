@@ -9,6 +9,7 @@
 
 #include "ns3/nstime.h"
 #include "ns3/rate-control-spec.h"
+#include "ns3/scenario-error.h"
 
 #include <algorithm>
 #include <cstdint>
@@ -52,7 +53,8 @@ struct WorkloadSpec
 {
     uint32_t workers{1};
     std::vector<RoundSpec> rounds;
-    std::vector<std::string> warnings; //!< on settings without effect, a line each
+    std::vector<std::string> warnings; //!< a line for each of the diagnostics
+    std::vector<Diagnostic> diagnostics{}; //!< warnings of settings without effect
 
     bool RunsModules() const
     {

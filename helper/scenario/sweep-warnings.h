@@ -1,0 +1,59 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#ifndef SWEEP_WARNINGS_H
+#define SWEEP_WARNINGS_H
+
+#include "ns3/scenario-error.h"
+
+#include <map>
+#include <string>
+#include <tuple>
+#include <vector>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+/**
+ * @ingroup iot-ledger
+ * @brief Chooses the warnings of a sweep from those of its points.
+ *
+ * A key that has an effect at some points is no mistake, so most warnings count only if every point
+ * has them. One point is enough for a warning whose code says that the results are doubtful.
+ */
+class SweepWarnings
+{
+  public:
+    void AddPoint(const std::vector<Diagnostic>& warnings);
+
+    /// @return the warnings of all points, then the doubts about some. A warning has no value if
+    /// its points differ in that.
+    std::vector<Diagnostic> Get() const;
+
+  private:
+    /// A warning, as the first point that has it gives it.
+    struct Seen
+    {
+        Diagnostic warning;
+        std::size_t points{0};    //!< how many have it
+        std::size_t lastPoint{0}; //!< that has it, counted from 1
+    };
+
+    /// Code, file, line, key, reason and value of an expectation.
+    using Identity =
+        std::tuple<DiagnosticCode, std::string, int, std::string, std::string, std::string>;
+
+    std::size_t m_points{0};
+    std::vector<Seen> m_seen;
+    std::map<Identity, std::size_t> m_indices; //!< in m_seen
+};
+
+} // namespace iotledger
+} // namespace ns3
+
+#endif // SWEEP_WARNINGS_H
