@@ -8,6 +8,7 @@
 
 #include "ns3/text-pattern.h"
 #include "ns3/utf8.h"
+#include "ns3/scenario-quantity.h"
 #include "ns3/written-text.h"
 
 #include <algorithm>
@@ -215,22 +216,11 @@ FindDecimalMark(std::string_view number)
     return looksGrouped ? 0 : number[last];
 }
 
-/// What a header may call a unit, and how long it is [ns].
-constexpr std::pair<std::string_view, int64_t> UNITS[] = {{"d", 86'400 * SECOND},
-                                                          {"days", 86'400 * SECOND},
-                                                          {"h", 3'600 * SECOND},
-                                                          {"hours", 3'600 * SECOND},
-                                                          {"min", 60 * SECOND},
-                                                          {"minutes", 60 * SECOND},
-                                                          {"s", SECOND},
-                                                          {"sec", SECOND},
-                                                          {"seconds", SECOND},
-                                                          {"ms", SECOND / 1'000},
-                                                          {"milliseconds", SECOND / 1'000},
-                                                          {"us", SECOND / 1'000'000},
-                                                          {"µs", SECOND / 1'000'000},
-                                                          {"μs", SECOND / 1'000'000},
-                                                          {"ns", 1}};
+// clang-format off
+/// What a header may call a unit. Others, such as y, are too often the names of other columns.
+constexpr std::string_view HEADER_UNITS[] = {"d", "days", "h", "hours", "min", "minutes", "s",
+    "sec", "seconds", "ms", "milliseconds", "us", "µs", "μs", "ns"};
+// clang-format on
 
 /// @return [ns] the unit that a header such as `time_ms`, `t [s]` or `ms` names; 0 if it names none
 int64_t
@@ -240,7 +230,7 @@ FindUnit(std::string_view header)
     std::transform(name.begin(), name.end(), name.begin(), [](unsigned char c) {
         return c >= 'A' && c <= 'Z' ? static_cast<char>(c + ('a' - 'A')) : static_cast<char>(c);
     });
-    for (const auto& [written, unit] : UNITS)
+    for (const auto written : HEADER_UNITS)
     {
         const std::string text(written);
         for (const auto& end : {"_" + text, " in " + text, "(" + text + ")", "[" + text + "]"})
@@ -249,7 +239,7 @@ FindUnit(std::string_view header)
                                  name.compare(name.size() - end.size(), end.size(), end) == 0;
             if (isAtEnd || name == text || name == end)
             {
-                return unit;
+                return std::llround(quantity::FindUnit(written)->factor * SECOND);
             }
         }
     }

@@ -6,14 +6,12 @@
 
 #include "scenario-quantity.h"
 
-#include "ns3/text-pattern.h"
-
+#include <algorithm>
 #include <charconv>
 #include <cmath>
 #include <limits>
 #include <locale>
 #include <sstream>
-#include <vector>
 
 namespace ns3
 {
@@ -25,46 +23,98 @@ namespace quantity
 namespace
 {
 
-/// A unit and how many of the smallest unit it is.
-struct Unit
-{
-    std::string name;
-    uint64_t factor;
-};
-
-using Units = std::vector<Unit>; //!< from the largest to the smallest
-
 /// [ns] 10,000 hours, more than a year: sums of many such times still fit ns-3's clock.
 constexpr uint64_t LONGEST_TIME = 36'000'000'000'000'000;
 
-const Units&
-GetTimeUnits() // in nanoseconds, ns-3's default resolution
+constexpr double DAY = 86'400;        //!< [s]
+constexpr double YEAR = 365.25 * DAY; //!< [s] a Julian year
+
+// clang-format off
+/// Times, rates and sizes begin with the units in which they are printed, the largest first.
+constexpr Unit ALL_UNITS[] = {
+    {"", "", 1}, {"%", "", 0.01},
+    {"d", "s", DAY}, {"h", "s", 3600}, {"min", "s", 60}, {"s", "s", 1},
+    {"ms", "s", 1e-3}, {"us", "s", 1e-6}, {"ns", "s", 1e-9},
+    {"milliseconds", "s", 1e-3, true}, {"sec", "s", 1, true}, {"seconds", "s", 1, true},
+    {"minutes", "s", 60, true}, {"hour", "s", 3600, true}, {"hours", "s", 3600, true},
+    {"day", "s", DAY, true}, {"days", "s", DAY, true}, {"w", "s", 7 * DAY, true},
+    {"week", "s", 7 * DAY, true}, {"weeks", "s", 7 * DAY, true},
+    {"month", "s", YEAR / 12, true}, {"months", "s", YEAR / 12, true},
+    {"y", "s", YEAR, true}, {"yr", "s", YEAR, true},
+    {"year", "s", YEAR, true}, {"years", "s", YEAR, true},
+    {"Gbps", "bit/s", 1e9}, {"Mbps", "bit/s", 1e6}, {"kbps", "bit/s", 1e3}, {"bps", "bit/s", 1},
+    {"GB", "B", 1 << 30}, {"MB", "B", 1 << 20}, {"KB", "B", 1 << 10}, {"B", "B", 1},
+    {"kB", "B", 1 << 10}, {"MiB", "B", 1 << 20, true}, {"KiB", "B", 1 << 10, true},
+    {"bytes", "B", 1, true},
+    {"/s", "1/s", 1, true, true}, {"1/s", "1/s", 1, true}, {"tps", "1/s", 1, true, true},
+    {"tx/s", "1/s", 1, true},
+    {"kW", "W", 1e3}, {"W", "W", 1}, {"mW", "W", 1e-3}, {"uW", "W", 1e-6}, {"nW", "W", 1e-9},
+    {"A", "A", 1}, {"mA", "A", 1e-3}, {"uA", "A", 1e-6}, {"nA", "A", 1e-9},
+    {"V", "V", 1, false, true}, {"mV", "V", 1e-3, false, true},
+    {"kJ", "J", 1e3, false, true}, {"J", "J", 1, false, true},
+    {"mJ", "J", 1e-3}, {"uJ", "J", 1e-6}, {"nJ", "J", 1e-9},
+    {"kWh", "J", 3.6e6, false, true}, {"Wh", "J", 3600, false, true},
+    {"mWh", "J", 3.6, false, true},
+    {"Ah", "C", 3600, false, true}, {"mAh", "C", 3.6, false, true},
+};
+// clang-format on
+
+/// Removes the first of @p prefixes that @p text begins with. @return whether there was one
+bool
+TakePrefix(std::string_view& text, std::initializer_list<std::string_view> prefixes)
 {
-    static const Units units{{"d", 86'400'000'000'000},
-                             {"h", 3'600'000'000'000},
-                             {"min", 60'000'000'000},
-                             {"s", 1'000'000'000},
-                             {"ms", 1'000'000},
-                             {"us", 1'000},
-                             {"ns", 1}};
-    return units;
+    for (const auto prefix : prefixes)
+    {
+        if (text.substr(0, prefix.size()) == prefix)
+        {
+            text.remove_prefix(prefix.size());
+            return true;
+        }
+    }
+    return false;
 }
 
-const Units&
-GetRateUnits()
+bool
+TakeSpace(std::string_view& text)
 {
-    static const Units units{{"Gbps", 1'000'000'000},
-                             {"Mbps", 1'000'000},
-                             {"kbps", 1'000},
-                             {"bps", 1}};
-    return units;
+    return TakePrefix(text, {" ", "\t", "\u00a0", "\u2009", "\u202f"});
 }
 
-const Units&
-GetSizeUnits()
+bool
+TakeMicro(std::string_view& text)
 {
-    static const Units units{{"GB", 1u << 30}, {"MB", 1u << 20}, {"KB", 1u << 10}, {"B", 1}};
-    return units;
+    return TakePrefix(text, {"\u00b5", "\u03bc"}); // micro sign, Greek letter
+}
+
+char
+ToLowerCase(char letter)
+{
+    return letter >= 'A' && letter <= 'Z' ? static_cast<char>(letter - 'A' + 'a') : letter;
+}
+
+/// @return how many nanoseconds, bits per second or bytes a unit is; ns-3 counts these.
+uint64_t
+CountSteps(const Unit& unit)
+{
+    return static_cast<uint64_t>(std::llround(unit.base == "s" ? unit.factor * 1e9 : unit.factor));
+}
+
+/// @return whether a quantity has a unit of @p base, spelled as scenario keys take it.
+bool
+HasKeyUnit(const Quantity& quantity, std::string_view base)
+{
+    auto gap = quantity.gap;
+    TakeSpace(gap);
+    const auto* unit = quantity.unit;
+    return unit && unit->base == base && !unit->isAlias && gap.empty();
+}
+
+/// @return whether a number has neither a sign nor an exponent, and digits around its point.
+bool
+IsPlainDecimal(std::string_view digits)
+{
+    return digits.find_first_not_of("0123456789.") == std::string_view::npos &&
+           digits.front() != '.' && digits.back() != '.';
 }
 
 /// Reads digits of a decimal number, whatever the locale.
@@ -78,58 +128,102 @@ ReadDecimal(const std::string& digits)
     return stream.fail() || !stream.eof() ? std::nullopt : std::make_optional(value);
 }
 
-/// @return the name that the tables of units have for @p unit.
-std::string
-Respell(const std::string& unit)
-{
-    const bool isMicro = unit == "\u00b5s" || unit == "\u03bcs"; // micro sign, Greek letter
-    return isMicro ? "us" : unit == "kB" ? "KB" : unit;
-}
-
-/// @param bareUnit the unit of a number without one; without it only 0 may stand alone
+/// @param mayBeBare whether a number needs no unit; otherwise only 0 may stand alone
+/// @return a quantity in the steps of CountSteps
 std::optional<uint64_t>
-ParseWithUnit(const std::string& text,
-              const Units& units,
-              const std::optional<std::string>& bareUnit = std::nullopt)
+ParseSteps(const std::string& text, std::string_view base, bool mayBeBare = false)
 {
-    static const TextPattern form("([0-9]{1,20}(\\.[0-9]{1,20})?)(?: |\u00a0|\u202f)?"
-                                  "([A-Za-z]*|(?:\u00b5|\u03bc)s)");
-    const auto parts = form.Split(text);
-    if (parts.empty())
+    const auto quantity = Parse(text);
+    if (!quantity || !IsPlainDecimal(quantity->digits) ||
+        !(quantity->symbol.empty() ? mayBeBare || quantity->number == 0
+                                   : HasKeyUnit(*quantity, base)))
     {
         return std::nullopt;
     }
-    const auto number = ReadDecimal(parts[1]);
-    const std::string name = parts[3].empty() ? bareUnit.value_or("") : Respell(parts[3]);
-    for (const auto& unit : units)
-    {
-        if (unit.name == name)
-        {
-            const long double value = std::round(*number * unit.factor);
-            const auto limit = static_cast<long double>(std::numeric_limits<int64_t>::max());
-            return value < limit ? std::make_optional(static_cast<uint64_t>(value)) : std::nullopt;
-        }
-    }
-    return name.empty() && *number == 0 ? std::make_optional<uint64_t>(0) : std::nullopt;
+    const auto number = ReadDecimal(std::string(quantity->digits)); // a double would round it
+    const auto limit = static_cast<long double>(std::numeric_limits<int64_t>::max());
+    const long double value = std::round(number.value_or(limit) * CountSteps(*quantity->unit));
+    return value < limit ? std::make_optional(static_cast<uint64_t>(value)) : std::nullopt;
 }
 
+/// @param value in the steps of CountSteps
 /// @param largest largest unit that may be used; zero is written in it
 std::string
-FormatWithUnit(uint64_t value, const Units& units, const std::string& largest)
+FormatSteps(uint64_t value, std::string_view largest)
 {
-    bool allowed = false;
-    for (const auto& unit : units)
+    const auto* unit = FindUnit(largest);
+    while (value % CountSteps(*unit) != 0)
     {
-        allowed = allowed || unit.name == largest;
-        if (allowed && value % unit.factor == 0)
-        {
-            return std::to_string(value / unit.factor) + unit.name;
-        }
+        ++unit;
     }
-    return std::to_string(value) + units.back().name;
+    return std::to_string(value / CountSteps(*unit)).append(unit->name);
 }
 
 } // namespace
+
+const Unit*
+FindUnit(std::string_view name)
+{
+    std::string spelling = TakeMicro(name) ? "u" : "";
+    spelling += name;
+    const auto isSameLetter = [](char a, char b) { return ToLowerCase(a) == ToLowerCase(b); };
+    for (const auto& unit : ALL_UNITS)
+    {
+        if (unit.hasAnyCase ? std::equal(spelling.begin(),
+                                         spelling.end(),
+                                         unit.name.begin(),
+                                         unit.name.end(),
+                                         isSameLetter)
+                            : unit.name == spelling)
+        {
+            return &unit;
+        }
+    }
+    return nullptr;
+}
+
+std::optional<Quantity>
+Parse(std::string_view text)
+{
+    auto rest = text;
+    TakePrefix(rest, {"-", "+"});
+    if (rest.find_first_of("0123456789.") != 0) // from_chars would take inf and nan
+    {
+        return std::nullopt;
+    }
+    Quantity quantity{};
+    const auto [end, error] =
+        std::from_chars(rest.data(), rest.data() + rest.size(), quantity.number);
+    if (error != std::errc())
+    {
+        return std::nullopt;
+    }
+    quantity.number *= text.front() == '-' ? -1 : 1;
+    quantity.digits = text.substr(0, static_cast<std::size_t>(end - text.data()));
+    quantity.symbol = rest = text.substr(quantity.digits.size());
+    while (TakeSpace(quantity.symbol))
+    {
+        quantity.gap = rest.substr(0, rest.size() - quantity.symbol.size());
+    }
+    quantity.unit = FindUnit(quantity.symbol);
+    const bool isWord = std::all_of(quantity.symbol.begin(), quantity.symbol.end(), [](char c) {
+        return ToLowerCase(c) >= 'a' && ToLowerCase(c) <= 'z';
+    });
+    return quantity.unit || isWord ? std::make_optional(quantity) : std::nullopt;
+}
+
+std::optional<double>
+ParseIn(std::string_view text, std::string_view base)
+{
+    constexpr double LARGEST = 1e12; // products of several stay finite
+    const auto quantity = Parse(text);
+    if (!quantity || !quantity->unit || (quantity->unit->base != base && text != "0") ||
+        quantity->number < 0 || quantity->number >= LARGEST)
+    {
+        return std::nullopt;
+    }
+    return quantity->number * quantity->unit->factor;
+}
 
 std::optional<uint64_t>
 ParseCount(const std::string& text)
@@ -144,61 +238,50 @@ ParseCount(const std::string& text)
 std::optional<double>
 ParseNumber(const std::string& text)
 {
-    static const TextPattern form("-?([0-9]+\\.?[0-9]*|\\.[0-9]+)([eE][-+]?[0-9]+)?");
-    if (!form.Matches(text))
-    {
-        return std::nullopt;
-    }
-    std::istringstream stream(text);
-    stream.imbue(std::locale::classic());
-    double value = 0;
-    stream >> value;
-    return stream.fail() || !std::isfinite(value) ? std::nullopt : std::make_optional(value);
+    const auto quantity = Parse(text);
+    return quantity && quantity->digits == text && text.front() != '+'
+               ? std::make_optional(quantity->number)
+               : std::nullopt;
 }
 
 std::optional<double>
 ParseShare(const std::string& text)
 {
-    static const TextPattern percent("([0-9.]+) ?%");
-    const auto parts = percent.Split(text);
-    return ParseNumber(parts.empty() ? text : parts[1] + "e-2");
+    const auto quantity = Parse(text);
+    const bool isPercentage = quantity && quantity->symbol == "%" && text.front() != '-';
+    return ParseNumber(isPercentage ? std::string(quantity->digits) + "e-2" : text);
 }
 
 std::optional<Time>
 ParseTime(const std::string& text)
 {
-    const auto value = ParseWithUnit(text, GetTimeUnits());
+    const auto value = ParseSteps(text, "s");
     return value && *value <= LONGEST_TIME ? std::make_optional(NanoSeconds(*value)) : std::nullopt;
 }
 
 std::optional<double>
 ParseNanoseconds(const std::string& text)
 {
-    double number = NAN;
-    std::string name(std::from_chars(text.data(), text.data() + text.size(), number).ptr);
-    name = Respell(name.substr(name.rfind(' ', 0) == 0 ? 1 : 0));
-    for (const auto& unit : GetTimeUnits())
+    const auto quantity = Parse(text);
+    if (!quantity || !(text == "0" || HasKeyUnit(*quantity, "s")))
     {
-        const double time = number * static_cast<double>(unit.factor);
-        if ((unit.name == name || text == "0") && time >= 0 && std::isfinite(time))
-        {
-            return time;
-        }
+        return std::nullopt;
     }
-    return std::nullopt;
+    const double time = quantity->number * static_cast<double>(CountSteps(*quantity->unit));
+    return time >= 0 && std::isfinite(time) ? std::make_optional(time) : std::nullopt;
 }
 
 std::optional<DataRate>
 ParseRate(const std::string& text)
 {
-    const auto value = ParseWithUnit(text, GetRateUnits());
+    const auto value = ParseSteps(text, "bit/s");
     return value ? std::make_optional(DataRate(*value)) : std::nullopt;
 }
 
 std::optional<uint64_t>
 ParseSize(const std::string& text)
 {
-    return ParseWithUnit(text, GetSizeUnits(), "B");
+    return ParseSteps(text, "B", true);
 }
 
 std::optional<QueueSize>
@@ -207,7 +290,7 @@ ParseQueue(const std::string& text)
     const bool packets = text.size() > 1 && text.back() == 'p';
     const std::size_t spaces = text.size() > 2 && text[text.size() - 2] == ' ' ? 1 : 0;
     const auto value = packets ? ParseCount(text.substr(0, text.size() - 1 - spaces))
-                               : ParseWithUnit(text, GetSizeUnits());
+                               : ParseSteps(text, "B");
     if (!value || *value > std::numeric_limits<uint32_t>::max())
     {
         return std::nullopt;
@@ -241,19 +324,19 @@ FormatNumber(double value)
 std::string
 FormatTime(Time value)
 {
-    return FormatWithUnit(value.GetNanoSeconds(), GetTimeUnits(), "s");
+    return FormatSteps(value.GetNanoSeconds(), "s");
 }
 
 std::string
 FormatRate(DataRate value)
 {
-    return FormatWithUnit(value.GetBitRate(), GetRateUnits(), "Gbps");
+    return FormatSteps(value.GetBitRate(), "Gbps");
 }
 
 std::string
 FormatSize(uint64_t bytes)
 {
-    return bytes == 0 ? "0B" : FormatWithUnit(bytes, GetSizeUnits(), "GB");
+    return bytes == 0 ? "0B" : FormatSteps(bytes, "GB");
 }
 
 std::string

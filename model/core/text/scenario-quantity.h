@@ -14,6 +14,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 
 namespace ns3
 {
@@ -31,6 +32,35 @@ namespace iotledger
  */
 namespace quantity
 {
+
+/// A unit that a number may have.
+struct Unit
+{
+    std::string_view name;
+    std::string_view base; //!< s, bit/s, B, 1/s, W, A, V, J or C; empty: a plain number
+    double factor;         //!< how many of the base unit it is
+    bool isAlias{false};   //!< a word such as `seconds`, which scenario keys do not take
+    bool hasAnyCase{false}; //!< `mah` and `MAH` stand for it, too
+};
+
+/// @return the unit of this name, in which µ may stand for u; null if there is none.
+const Unit* FindUnit(std::string_view name);
+
+/// A number with its unit, as it was written. It refers to the text that it was read from.
+struct Quantity
+{
+    double number;
+    std::string_view digits; //!< with sign and exponent
+    std::string_view gap;    //!< the spaces before the symbol
+    std::string_view symbol; //!< of the unit; may be empty
+    const Unit* unit;        //!< null: the symbol is unknown
+};
+
+/// Reads any quantity: `5ms`, `-2.5e3 tps`, `10 years`, `3%`, `7`. All other parsers build on it.
+std::optional<Quantity> Parse(std::string_view text);
+
+/// @param base as Unit::base @return a quantity from 0 in that unit, such as 0.011 for 11mW and W
+std::optional<double> ParseIn(std::string_view text, std::string_view base);
 
 std::optional<uint64_t> ParseCount(const std::string& text); //!< a whole number
 std::optional<double> ParseNumber(const std::string& text);  //!< a decimal number, 1.5 or 1e-3

@@ -6,8 +6,10 @@
 
 #include "go-duration.h"
 
+#include "ns3/scenario-quantity.h"
+
+#include <algorithm>
 #include <array>
-#include <charconv>
 #include <cmath>
 #include <utility>
 
@@ -79,33 +81,28 @@ std::optional<Time>
 ParseGoDuration(const std::string& text)
 {
     double nanoseconds = 0;
-    const char* next = text.data();
-    const char* const end = next + text.size();
     if (text == "0")
     {
         return Time(0);
     }
-    while (next < end || text.empty())
+    constexpr const char* DIGITS = "0123456789.";
+    for (std::string_view rest = text; !rest.empty() || text.empty();)
     {
-        double number = NAN;
-        const auto parsed = std::from_chars(next, end, number, std::chars_format::fixed);
-        auto unitEnd = parsed.ptr;
-        while (unitEnd < end && *unitEnd >= 'a' && *unitEnd <= 'z')
-        {
-            unitEnd++;
-        }
-        const std::string unit(parsed.ptr, unitEnd);
-        double size = NAN;
-        for (const auto& [name, length] : UNITS)
-        {
-            size = unit == name ? static_cast<double>(length) : size;
-        }
-        nanoseconds += number * size;
-        if (!(number >= 0) || !(nanoseconds < LONGEST)) // NaN is refused too
+        const auto term = rest.substr(0, rest.find_first_of(DIGITS, rest.find_first_not_of(DIGITS)));
+        const auto read = quantity::Parse(term);
+        const auto unit = std::find_if(UNITS.begin(), UNITS.end(), [&read](const auto& known) {
+            return read && read->gap.empty() && read->symbol == known.first;
+        });
+        if (unit == UNITS.end())
         {
             return std::nullopt;
         }
-        next = unitEnd;
+        nanoseconds += read->number * static_cast<double>(unit->second);
+        if (nanoseconds >= LONGEST)
+        {
+            return std::nullopt;
+        }
+        rest.remove_prefix(term.size());
     }
     return NanoSeconds(static_cast<uint64_t>(std::llround(nanoseconds)));
 }
