@@ -1,0 +1,96 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+/**
+ * @file
+ * `Scenario.outline`. scenario-outline.h explains the fields.
+ */
+
+#include "python-run.h"
+
+#include "ns3/scenario-outline.h"
+#include "ns3/scenario.h"
+
+#include <pybind11/stl.h>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+void
+BindOutline(py::module_& module)
+{
+    py::class_<PublisherLoad>(module, "PublisherLoad", "What a group of publishers offers.")
+        .def_readonly("interval_s", &PublisherLoad::interval)
+        .def_readonly("count", &PublisherLoad::count)
+        .def_readonly("payload_bytes", &PublisherLoad::payload)
+        .def_readonly("is_received", &PublisherLoad::isReceived);
+    py::class_<RoundLoad>(module, "RoundLoad", "What a round of a workload offers.")
+        .def_readonly("label", &RoundLoad::label)
+        .def_readonly("controller", &RoundLoad::controller)
+        .def_readonly("tx_number", &RoundLoad::txNumber)
+        .def_readonly("rate_tps", &RoundLoad::rate)
+        .def_readonly("duration_s", &RoundLoad::duration)
+        .def_readonly("in_flight", &RoundLoad::inFlight)
+        .def_readonly("is_reported", &RoundLoad::isReported);
+    py::class_<LedgerOutline>(module, "LedgerOutline", "The settings that set a ledger's pace.")
+        .def_readonly("version", &LedgerOutline::version)
+        .def_readonly("consensus", &LedgerOutline::consensus)
+        .def_readonly("state_database", &LedgerOutline::stateDatabase)
+        .def_readonly("cost_profile", &LedgerOutline::costProfile)
+        .def_readonly("batch_timer_key", &LedgerOutline::batchTimerKey)
+        .def_readonly("batch_timeout_s", &LedgerOutline::batchTimeout)
+        .def_readonly("batch_count", &LedgerOutline::batchCount);
+    py::class_<MqttOutline>(module, "MqttOutline", "The settings that can hold messages back.")
+        .def_readonly("protocol_version", &MqttOutline::protocolVersion)
+        .def_readonly("qos", &MqttOutline::qos)
+        .def_readonly("may_acknowledge", &MqttOutline::mayAcknowledge)
+        .def_readonly("send_maximum", &MqttOutline::sendMaximum)
+        .def_readonly("receive_maximum", &MqttOutline::receiveMaximum)
+        .def_readonly("bridged_brokers", &MqttOutline::bridgedBrokers)
+        .def_readonly("autosave_interval_s", &MqttOutline::autosaveInterval)
+        .def_readonly("rate_burst_s", &MqttOutline::rateBurst)
+        .def_readonly("has_users", &MqttOutline::hasUsers);
+    py::class_<TransportOutline>(module, "TransportOutline", "The settings of links and sockets.")
+        .def_readonly("protocol", &TransportOutline::protocol)
+        .def_readonly("fidelity", &TransportOutline::fidelity)
+        .def_readonly("has_packet_level", &TransportOutline::hasPacketLevel)
+        .def_readonly("has_message_level", &TransportOutline::hasMessageLevel)
+        .def_readonly("link_delay_s", &TransportOutline::linkDelay)
+        .def_readonly("losses", &TransportOutline::losses)
+        .def_readonly("duties", &TransportOutline::duties)
+        .def_readonly("send_buffer_bytes", &TransportOutline::sendBuffer)
+        .def_readonly("receive_buffer_bytes", &TransportOutline::receiveBuffer);
+    py::class_<ServeOutline>(module, "ServeOutline", "How real programs reach a run.")
+        .def_readonly("has_mqtt_ports", &ServeOutline::hasMqttPorts)
+        .def_readonly("has_fabric_ports", &ServeOutline::hasFabricPorts)
+        .def_readonly("has_real_broker", &ServeOutline::hasRealBroker);
+    py::class_<ScenarioOutline>(module, "Outline", "A scenario's loads, and what limits them.")
+        .def_readonly("durations_s", &ScenarioOutline::durations)
+        .def_readonly("time_limit_s", &ScenarioOutline::timeLimit)
+        .def_readonly("publishers", &ScenarioOutline::publishers)
+        .def_readonly("publisher_start_spread_s", &ScenarioOutline::publisherStartSpread)
+        .def_readonly("rounds", &ScenarioOutline::rounds)
+        .def_readonly("device_groups", &ScenarioOutline::deviceGroups)
+        .def_readonly("battery_hosts", &ScenarioOutline::batteryHosts)
+        .def_readonly("platform_gateways", &ScenarioOutline::platformGateways)
+        .def_readonly("has_faults", &ScenarioOutline::hasFaults)
+        .def_readonly("last_fault_s", &ScenarioOutline::lastFault)
+        .def_readonly("has_real_crypto", &ScenarioOutline::hasRealCrypto)
+        .def_readonly("transport", &ScenarioOutline::transport)
+        .def_readonly("mqtt", &ScenarioOutline::mqtt)
+        .def_readonly("ledger", &ScenarioOutline::ledger)
+        .def_readonly("serve", &ScenarioOutline::serve);
+    const auto outline = [](const Scenario& scenario) {
+        return OutlineScenario(scenario.GetPoint());
+    };
+    py::reinterpret_borrow<py::class_<Scenario>>(py::type::of<Scenario>())
+        .def_property_readonly("outline", py::cpp_function(outline, Locked()));
+}
+
+} // namespace iotledger
+} // namespace ns3

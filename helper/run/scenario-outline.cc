@@ -1,0 +1,113 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "scenario-outline.h"
+
+#include "ns3/network-section.h"
+#include "ns3/scenario-point.h"
+
+#include <algorithm>
+
+namespace ns3
+{
+namespace iotledger
+{
+namespace
+{
+
+bool
+HasListEntries(const ScenarioPoint& point, const std::string& key)
+{
+    const auto* list = point.Find(key);
+    return list && !(list->items.empty() && list->entries.empty());
+}
+
+TransportOutline
+OutlineTransport(const ScenarioPoint& point)
+{
+    TransportOutline transport;
+    transport.protocol = point.GetText("network.transport");
+    transport.fidelity = point.GetText("network.fidelity");
+    transport.hasPacketLevel = HasFidelity(point, "packet");
+    transport.hasMessageLevel = HasFidelity(point, "message");
+    transport.linkDelay = GetSecondsOf(point, "network.link.delay");
+    transport.sendBuffer = point.GetSize("network.tcp.sendBuffer");
+    transport.receiveBuffer = point.GetSize("network.tcp.receiveBuffer");
+    const auto addLink = [&transport](const ScenarioFields& fields,
+                                      const std::string& prefix,
+                                      const std::string& key) {
+        if (fields.Find(prefix + "loss") && fields.GetNumber(prefix + "loss") > 0)
+        {
+            transport.losses[key + "loss"] = fields.GetNumber(prefix + "loss");
+        }
+        if (fields.Find(prefix + "duty") && fields.GetNumber(prefix + "duty") < 1)
+        {
+            transport.duties[key + "duty"] = fields.GetNumber(prefix + "duty");
+        }
+    };
+    for (const std::string link : {"network.link.", "network.trunk."})
+    {
+        addLink(point, link, link);
+    }
+    std::size_t number = 0;
+    for (const auto& entry : point.GetEntries("network.links"))
+    {
+        addLink(entry, "", "network.links[" + std::to_string(number++) + "].");
+    }
+    return transport;
+}
+
+} // namespace
+
+double
+GetSecondsOf(const ScenarioFields& fields, const std::string& field)
+{
+    // Time::GetSeconds can be off by a rounding error, which a later ceil would turn into a second.
+    return fields.Find(field) ? static_cast<double>(fields.GetTime(field).GetNanoSeconds()) / 1e9
+                              : 0;
+}
+
+ScenarioOutline
+OutlineScenario(const ScenarioPoint& point)
+{
+    auto outline = point.Get<ScenarioOutline>();
+    for (const std::string section : {"traffic", "devices", "platform"})
+    {
+        if (point.Has(section))
+        {
+            outline.durations[section] = GetSecondsOf(point, section + ".duration");
+        }
+    }
+    outline.timeLimit = GetSecondsOf(point, "timeLimit");
+    outline.publisherStartSpread = GetSecondsOf(point, "traffic.startSpread");
+    for (const auto& group : point.GetEntries("devices"))
+    {
+        outline.deviceGroups.push_back(group.GetLabel());
+    }
+    for (const auto& host : point.GetEntries("hosts"))
+    {
+        if (host.Find("battery"))
+        {
+            outline.batteryHosts.push_back(host.GetLabel());
+        }
+    }
+    point.Take("platform.gateways.count", &ScenarioFields::GetCount, outline.platformGateways);
+    outline.hasFaults =
+        HasListEntries(point, "faults") || !point.FindText("faultSchedule.program").empty();
+    for (const auto& fault : point.GetEntries("faults"))
+    {
+        outline.lastFault = std::max(outline.lastFault, GetSecondsOf(fault, "at"));
+    }
+    outline.hasRealCrypto = point.FindText("crypto.execution") == "real";
+    outline.transport = OutlineTransport(point);
+    outline.serve.hasMqttPorts = HasListEntries(point, "serve.mqtt");
+    outline.serve.hasFabricPorts = HasListEntries(point, "serve.fabric");
+    point.Take("serve.realBroker", &ScenarioFields::GetFlag, outline.serve.hasRealBroker);
+    return outline;
+}
+
+} // namespace iotledger
+} // namespace ns3
