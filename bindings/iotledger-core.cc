@@ -431,6 +431,7 @@ PYBIND11_MODULE(_core, m)
     BindRun(m);
     BindInputs(m);
     BindCheck(m);
+    BindOutline(m);
     m.def(
         "seconds",
         [](const std::string& text) {

@@ -22,6 +22,7 @@
 #include "ns3/platform-chaincode.h"
 #include "ns3/rate-recording.h"
 #include "ns3/run-length.h"
+#include "ns3/scenario-outline.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-yaml.h"
@@ -165,25 +166,62 @@ FindReplayLength(const RateControlSpec& control, uint32_t workers)
     return seconds;
 }
 
-/// Tells the RunLength how long the rounds take at the rates that they ask for.
+RoundLoad
+OutlineRound(const RoundSpec& round)
+{
+    const auto& control = round.rateControl;
+    RoundLoad load{round.label, control.type, round.txNumber};
+    load.rate = control.GetAskedRate(round.txNumber == 0).value_or(0);
+    if (round.txNumber == 0)
+    {
+        load.duration = static_cast<double>(round.txDuration.GetNanoSeconds()) / 1e9;
+    }
+    else if (load.rate > 0)
+    {
+        load.duration = static_cast<double>(round.txNumber) / load.rate;
+    }
+    const auto* type = RateControllerType::Find(control.type);
+    for (const char* option : {"slots", "transactionLoad"})
+    {
+        if (type && type->FindOption(option))
+        {
+            load.inFlight = control.GetNumber(option);
+        }
+    }
+    load.isReported = round.isReported;
+    return load;
+}
+
+LedgerOutline
+OutlineLedger(const ScenarioPoint& point)
+{
+    LedgerOutline ledger;
+    ledger.version = point.GetText("fabric.version");
+    ledger.consensus = point.GetText("fabric.OrdererType");
+    ledger.stateDatabase = point.FindText("fabric.stateDatabase");
+    ledger.costProfile = point.FindText("fabric.costs");
+    ledger.batchTimerKey =
+        ledger.consensus == "BFT" ? GetOrdererTickKey(point) : "fabric.BatchTimeout";
+    ledger.batchTimeout = GetSecondsOf(point, ledger.batchTimerKey);
+    point.Take("fabric.BatchSize.MaxMessageCount", &ScenarioFields::GetCount, ledger.batchCount);
+    return ledger;
+}
+
+/// Adds the rounds to the ScenarioOutline, and tells the RunLength how long they take at the rates
+/// that they ask for.
 void
 AddRoundLengths(ScenarioPoint& point, const WorkloadSpec& workload)
 {
     auto& length = point.GetSettings<RunLength>();
+    auto& loads = point.GetSettings<ScenarioOutline>().rounds;
     const double pause = point.GetTime("workload.roundPause").GetSeconds();
     double seconds = 0;
     bool isKnown = true;
     for (const auto& round : workload.rounds)
     {
-        if (round.txNumber == 0)
-        {
-            seconds += round.txDuration.GetSeconds();
-        }
-        else if (const double rate = round.rateControl.GetAskedRate(false).value_or(0); rate > 0)
-        {
-            seconds += static_cast<double>(round.txNumber) / rate;
-        }
-        else
+        loads.push_back(OutlineRound(round));
+        seconds += loads.back().duration;
+        if (round.txNumber > 0 && loads.back().duration == 0)
         {
             length.AddWait(FindReplayLength(round.rateControl, workload.workers));
             isKnown = false;
@@ -333,6 +371,7 @@ class FabricSection : public Section
                                            point.GetCount("workload.clients")));
         SettleAdministrators(point, ledger);
         AddRoundLengths(point, ledger.workload);
+        point.GetSettings<ScenarioOutline>().ledger = OutlineLedger(point);
     }
 
     void Check(ScenarioPoint& point) const override

@@ -6,14 +6,17 @@
 
 #include "ns3/mqtt-accounts.h"
 #include "ns3/mqtt-broker-profile.h"
+#include "ns3/mqtt-broker.h"
 #include "ns3/node-group.h"
 #include "ns3/partitioning.h"
 #include "ns3/profile-warnings.h"
 #include "ns3/rate-limit-settings.h"
 #include "ns3/run-length.h"
+#include "ns3/scenario-outline.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/section.h"
+#include "ns3/uinteger.h"
 
 #include <algorithm>
 #include <cstdint>
@@ -96,6 +99,36 @@ CheckRestrictions(const ScenarioPoint& point)
                                                    : "";
 }
 
+MqttOutline
+OutlineMqtt(const ScenarioPoint& point)
+{
+    MqttOutline mqtt;
+    mqtt.protocolVersion = point.GetCount("mqtt.protocolVersion");
+    mqtt.qos = point.GetCount("mqtt.qos");
+    mqtt.mayAcknowledge =
+        mqtt.qos > 0 || point.Has("devices") ||
+        (point.Find("platform.gateways.qos") && point.GetCount("platform.gateways.qos") > 0);
+    for (const auto& group : point.GetEntries("traffic.publishers"))
+    {
+        mqtt.mayAcknowledge = mqtt.mayAcknowledge || group.GetCount("qos") > 0;
+    }
+    mqtt.sendMaximum = point.GetCount("mqtt.sendMaximum");
+    TypeId::AttributeInformation attribute; // no key sets it
+    MqttBroker::GetTypeId().LookupAttributeByName("ReceiveMaximum", &attribute);
+    mqtt.receiveMaximum = DynamicCast<const UintegerValue>(attribute.initialValue)->Get();
+    mqtt.bridgedBrokers = point.GetCount("mqtt.bridgedBrokers");
+    if (point.GetFlag("mqtt.persistence"))
+    {
+        mqtt.autosaveInterval = GetSecondsOf(point, "mqtt.autosaveInterval");
+    }
+    if (const auto limits = RateLimitSettings::Read(point).limits)
+    {
+        mqtt.rateBurst = limits->burst.GetSeconds();
+    }
+    mqtt.hasUsers = !point.GetEntries("mqtt.users").empty();
+    return mqtt;
+}
+
 class MqttSection : public Section
 {
   public:
@@ -110,6 +143,7 @@ class MqttSection : public Section
     void Check(ScenarioPoint& point) const override
     {
         point.GetSettings<BrokerRefusals>().key = CheckRestrictions(point);
+        point.GetSettings<ScenarioOutline>().mqtt = OutlineMqtt(point);
         if (const std::string key = "mqtt.maxReconnectDelay";
             point.FindWritten(key) && point.GetTime(key) < point.GetTime("mqtt.reconnectDelay"))
         {

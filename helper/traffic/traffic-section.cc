@@ -10,6 +10,7 @@
 #include "ns3/mqtt-topic-tree.h"
 #include "ns3/profile-warnings.h"
 #include "ns3/run-length.h"
+#include "ns3/scenario-outline.h"
 #include "ns3/scenario-point.h"
 #include "ns3/section.h"
 #include "ns3/text-pattern.h"
@@ -135,6 +136,26 @@ AddTrafficRhythms(ScenarioPoint& point)
     }
 }
 
+/// Adds the groups of publishers to the ScenarioOutline.
+void
+OutlinePublishers(ScenarioPoint& point, const TrafficReach& reach)
+{
+    auto& loads = point.GetSettings<ScenarioOutline>().publishers;
+    for (const auto& group : point.GetEntries(PUBLISHERS))
+    {
+        PublisherLoad load;
+        if (const auto& arrivals = group.GetText("arrivals");
+            arrivals == "periodic" || arrivals == "poisson")
+        {
+            load.interval = GetSecondsOf(group, "interval");
+        }
+        load.count = static_cast<uint32_t>(group.GetCount("count"));
+        load.payload = group.GetSize("payload");
+        load.isReceived = reach.subscribers[loads.size()] > 0;
+        loads.push_back(load);
+    }
+}
+
 /// Warns of filters that no publisher's topic fits.
 void
 WarnOfSilence(const ScenarioPoint& point, const TrafficReach& reach)
@@ -244,6 +265,7 @@ class TrafficSection : public Section
                           MOST_MESSAGES,
                           "messages in " + DURATION + " to all subscribers together");
         point.AddWork({messages + deliveries, 0});
+        OutlinePublishers(point, reach);
         WarnOfLateMessages(point);
         WarnOfSleep(point);
         WarnOfExpiredTickets(point);
