@@ -7,6 +7,7 @@
 #include "omissions.h"
 
 #include "ns3/energy-figures.h"
+#include "ns3/network-description.h"
 #include "ns3/network-section.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
@@ -590,6 +591,31 @@ CheckQueue(const ScenarioPoint& point, const Warn& warn)
     }
 }
 
+/// doc/energy.rst. A host profile's energy per byte leaves out joining and listening, which use
+/// most.
+void
+CheckRadioEnergy(const ScenarioPoint& point, const Warn& warn)
+{
+    if (point.Get<BatterySpecs>().empty())
+    {
+        return;
+    }
+    const NetworkDescription network(point);
+    for (const auto& group : network.GetGroups())
+    {
+        if (group.battery && !group.link.energy)
+        {
+            const std::string key = "hosts." + group.host->name + ".battery";
+            warn(point.GetLocation(key),
+                 key,
+                 "the energy of the radio. The battery life leaves out communication, because a "
+                 "node has no link profile with energy and is in no Wi-Fi cell; choose a link "
+                 "profile such as nb-iot or wifi");
+            return;
+        }
+    }
+}
+
 /// doc/streaming.rst
 void
 CheckCameras(const ScenarioPoint& point, const Links& links, const Warn& warn)
@@ -631,6 +657,7 @@ Omissions::Check(const ScenarioPoint& point)
     omissions::CheckTransport(point, links, warn);
     omissions::CheckRadios(point, links, warn);
     omissions::CheckHosts(point, warn);
+    omissions::CheckRadioEnergy(point, warn);
     omissions::CheckProtocols(point, warn);
     omissions::CheckCrashes(point, warn);
     omissions::CheckCameras(point, links, warn);
