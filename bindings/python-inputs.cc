@@ -11,7 +11,6 @@
 
 #include "python-run.h"
 
-#include "ns3/needed-components.h"
 #include "ns3/scenario-schema.h"
 
 #include <pybind11/stl.h>
@@ -64,12 +63,6 @@ BindInputs(py::module_& module)
                &DescribeInputKeys,
                Locked(),
                "The keys that may name a file, a folder, a program or a plug-in, with its kind.");
-    module.def(
-        "components",
-        [](const Scenario& scenario) { return ListComponents(scenario.GetPoint()); },
-        py::arg("scenario"),
-        Locked(),
-        "The components that a run of a scenario without a sweep may call, apart from the base.");
     module.def("component_library",
                &FindComponentLibrary,
                py::arg("name"),

@@ -177,6 +177,13 @@ def module() -> str:
             row["help"] = f"{same[needs]['help']} Or: {row['help']}"
             row["fields"] = dict.fromkeys([*same[needs]["fields"].split(), *row["fields"]])
         same[needs] = {"node": row["node"], "fields": " ".join(row["fields"]), "help": row["help"]}
+    inputs = _core.input_keys()
+    alone = [row["key"] for row in il.schema() if row["alone"] or row["key"].endswith(".type")]
+    short = {key.rpartition(".")[0]: inputs[key] for key in alone if key in inputs}
+    for name, meaning, kinds in (
+            ("INPUT_KEYS", "The keys that may name a file, a folder, a program or a plug-in, and its kind.", inputs),
+            ("SHORT_INPUT_KEYS", "The maps in whose place such a value may be written.", short)):
+        text += f"\n# {meaning}\n{literal(kinds, lead=f'{name}: dict[str, str] = ')}\n"
     for name, meaning, value in (
             ("FAULT_TYPES", "What each type of fault does, by the section that it needs.", types),
             ("TABLES", "What a row is, how partitions join the table, and each column's type, unit and meaning.", tables),
