@@ -170,6 +170,12 @@ PythonRun::Finish()
     result["simulated_seconds"] = statistics.simulatedSeconds;
     result["profile_digests"] = digests;
     result["warnings"] = statistics.warnings;
+    py::list diagnostics; // as plain data, which partitions can send to each other
+    for (auto& diagnostic : statistics.diagnostics)
+    {
+        diagnostics.append(py::cast(std::move(diagnostic)).attr("to_dict")());
+    }
+    result["diagnostics"] = diagnostics;
     return result;
 }
 

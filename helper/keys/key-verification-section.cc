@@ -209,13 +209,16 @@ class KeyVerificationSection : public Section
         RunLength::Add(point,
                        KEYS + "startSpread",
                        {KEYS + "announceInterval", KEYS + "operationTimeout"});
-        // Each operation begins when the one before it has ended, at the latest at its timeout.
+        // Only timeouts tell how long registrations and rounds can take.
         const bool isSequential = point.GetText(KEYS + "registration") == "sequential";
-        const double operations = point.GetNumber(KEYS + "rounds") + (isSequential ? devices : 1);
+        const auto getSeconds = [&point](const char* field) {
+            return point.GetTime(KEYS + field).GetSeconds();
+        };
         point.GetSettings<RunLength>().AddLoad(
             KEYS + "rounds",
-            point.GetTime(KEYS + "startSpread").GetSeconds() +
-                operations * point.GetTime(KEYS + "operationTimeout").GetSeconds());
+            getSeconds("startSpread") +
+                (isSequential ? devices : 1) * getSeconds("operationTimeout") +
+                point.GetNumber(KEYS + "rounds") * getSeconds("verificationTimeout"));
     }
 
     void Check(ScenarioPoint& point) const override

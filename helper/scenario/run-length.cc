@@ -121,7 +121,7 @@ RunLength::WarnOfLateFaults(const ScenarioPoint& point)
             fault->Warn(
                 DiagnosticCode::LATE_FAULT,
                 "at",
-                "the run will probably end before this fault, because its load lasts about " +
+                "the run will probably end before this fault, because its load ends within about " +
                     quantity::FormatNumber(std::ceil(length.m_longestLoad)) + "s",
                 "choose an earlier time, or extend " + length.m_loadKey);
         }

@@ -115,6 +115,7 @@ network: { link: { loss: 1 } }
     EXPECT_EQ(run.statistics.warnings,
               std::vector<std::string>{
                   "waited for device1 and 2 more to connect until timeLimit of 20s was over"});
+    EXPECT_EQ(run.statistics.diagnostics.at(0).code, DiagnosticCode::GAVE_UP);
 }
 
 // The orderer takes three transactions with it, and their client waits for them for long.

@@ -77,17 +77,44 @@ TEST(IneffectiveKeys, AreWarnedOfWhereTheyStand)
     }
 }
 
-TEST(IneffectiveKeys, AreNoneThatHaveAnEffectOrTheirDefault)
+TEST(IneffectiveKeys, AreNoneThatHaveAnEffectOrAreResolved)
 {
     for (const auto* yaml :
          {"keyVerification: { verification: { type: cached, underlying: quorum, witnesses: 3 } }",
           "keyVerification: { verification: { type: quorum, witnesses: 3 } }",
           "keyVerification: {}\nnetwork: { transport: tls, tls: { version: 1.2 } }",
-          "keyVerification: { topics: [], protectTopicKey: false }\nmqtt: { qos: 0 }"})
+          "keyVerification: { topics: [] }\nmqtt: { qos: 0 }"})
     {
         EXPECT_EQ(WarningsOf(yaml), Lines{}) << yaml;
         EXPECT_EQ(WarningsOf(Parse(yaml).ToYaml()), Lines{}) << "with all defaults written";
     }
+}
+
+TEST(IneffectiveKeys, IncludeThoseWrittenAtTheirDefaults)
+{
+    const std::string noTls = ": no effect without network.transport: tls";
+    EXPECT_EQ(WarningsOf(DEVICES + "network: { transport: tcp, tls: { version: 1.3 } }\n"),
+              Lines{"f.yaml:2: network.tls.version" + noTls});
+    EXPECT_EQ(WarningsOf(DEVICES + "network: { tls: {} }\n"),
+              Lines{"f.yaml:2: network.tls" + noTls});
+    auto resolved = Parse(Parse(DEVICES).ToYaml());
+    resolved.Set("network.tls.mutual", "false");
+    EXPECT_EQ(resolved.GetWarnings(), Lines{"--set: network.tls.mutual" + noTls});
+}
+
+TEST(IneffectiveKeys, KeepTheirFieldsAndCountFurtherPlaces)
+{
+    const auto scenario = Parse("traffic:\n  publishers:\n    - { batch: 4 }\n    - { batch: 5 }\n");
+
+    ASSERT_EQ(scenario.GetDiagnostics().size(), 1U);
+    const auto& warning = scenario.GetDiagnostics().front();
+    EXPECT_EQ(warning.code, DiagnosticCode::NO_EFFECT);
+    EXPECT_EQ(warning.location.line, 3);
+    EXPECT_EQ(warning.key, "traffic.publishers[].batch");
+    EXPECT_EQ(warning.value, "4");
+    EXPECT_EQ(warning.more, 1U);
+    EXPECT_EQ(scenario.GetWarnings(),
+              Lines{"f.yaml:3: traffic.publishers[].batch: no effect with sleep: false (and 1 more)"});
 }
 
 // The broker drops a QoS 0 message if the client has that many unsent packets.
