@@ -148,7 +148,8 @@ DescribeMqtt()
         Own("mqtt.rateLimit.profile", Form::TEXT, "",
             "Rate limit profile: the name of a bundled profile (aws-iot-core), a file, or none. "
             "The other keys in mqtt.rateLimit override the profile's values. Short form: "
-            "`rateLimit: aws-iot-core`.").AsProfile(RATE_LIMIT_PROFILES).MayStandAlone(),
+            "`rateLimit: aws-iot-core`.").AsProfile(RATE_LIMIT_PROFILES).MayStandAlone()
+            .AsSetting("rate limit profile", OnRequest),
         Attribute("mqtt.rateLimit.publishes", "MqttRateLimits", "Publishes").Optional()
             .AsSetting("rate limit"),
         Attribute("mqtt.rateLimit.deliveries", "MqttRateLimits", "Deliveries").Optional()

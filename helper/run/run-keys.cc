@@ -4,21 +4,15 @@
  * SPDX-License-Identifier: GPL-2.0-only
  */
 
+#include "ns3/cost-rows.h"
 #include "ns3/event-row.h"
 #include "ns3/run-rows.h"
 #include "ns3/section-description.h"
-#include "ns3/section.h"
 
 namespace ns3
 {
 namespace iotledger
 {
-namespace
-{
-
-const Section RESULTS_SECTION("results");
-
-} // namespace
 
 SectionDescription
 DescribeResults()
@@ -77,7 +71,11 @@ DescribeResults()
     section.tables = {EventRow::Describe(),
                       ResourceRow::Describe(),
                       LoadRow::Describe(),
-                      BatteryRow::Describe()};
+                      BatteryRow::Describe(),
+                      ParameterRow::Describe(),
+                      ProfileRow::Describe(),
+                      PropertyRow::Describe(),
+                      ChargeRow::Describe()};
     section.isAskedFor = [](const ScenarioValue&) { return true; };
     return section;
 }

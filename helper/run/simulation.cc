@@ -9,6 +9,7 @@
 #include "ns3/access-links.h"
 #include "ns3/application.h"
 #include "ns3/battery-recorder.h"
+#include "ns3/cost-models.h"
 #include "ns3/direct-simulator.h"
 #include "ns3/flow-transport.h"
 #include "ns3/global-value.h"
@@ -333,6 +334,8 @@ Simulation::Finish()
     m_network.events.GetTable().Write(m_folder + "/events.csv");
     m_network.resources->GetTable().Write(m_folder + "/resources.csv");
     load.Write(m_folder + "/load.csv");
+    MakeChargeTable(m_network.hosts, *m_network.description, m_network.run)
+        .Write(m_folder + "/charges.csv");
     if (m_network.batteries)
     {
         m_network.batteries->Finish(m_network.run).Write(m_folder + "/battery.csv");

@@ -34,7 +34,7 @@ struct FactorContext
     const ScenarioValue& scenario; //!< as it is printed back
     const ScenarioValue& entry;    //!< the entry, such as a host, that has the key; or else its map
     const FactorNodes& nodes;      //!< of the key's host, link or cell; for other keys, all nodes
-    bool isChanged;                //!< the value is not the built-in one
+    bool isChanged;                //!< the scenario or a profile gives a value of its own
 
     /// @return the value of a field of the entry, or else of a key of the scenario; empty if there
     /// is none.

@@ -130,6 +130,14 @@ DigestProfileText(const std::string& text)
 
 } // namespace
 
+std::string
+ProfilePlace::NameOf(const std::string& nameOrPath)
+{
+    const std::filesystem::path path(nameOrPath);
+    const bool hasSuffix = path.extension() == ".yaml" || path.extension() == ".yml";
+    return (hasSuffix ? path.stem() : path.filename()).string();
+}
+
 std::optional<ProfilePlace>
 ProfilePlace::Find(const ProfileKind& kind, const std::string& nameOrPath)
 {
@@ -137,11 +145,9 @@ ProfilePlace::Find(const ProfileKind& kind, const std::string& nameOrPath)
     {
         const auto [found, isShipped] = FindFile(kind, nameOrPath);
         const auto digest = DigestProfileText(ReadProfileText(kind, found));
-        const auto path = std::filesystem::absolute(found).lexically_normal();
-        const bool hasSuffix = path.extension() == ".yaml" || path.extension() == ".yml";
         return ProfilePlace{std::string(kind.name),
-                            (hasSuffix ? path.stem() : path.filename()).string(),
-                            path.string(),
+                            NameOf(nameOrPath),
+                            std::filesystem::absolute(found).lexically_normal().string(),
                             digest,
                             isShipped};
     }

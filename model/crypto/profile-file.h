@@ -40,10 +40,13 @@ inline constexpr ProfileKind FABRIC_PROFILES{"Fabric", "Fabric cost profile", "f
 struct ProfilePlace
 {
     std::string kind;      //!< ProfileKind::name
-    std::string name;      //!< of the file, without its folder and without .yaml or .yml
+    std::string name;      //!< see NameOf
     std::string path;      //!< absolute
     std::string digest;    //!< hexadecimal SHA-256 of its text in UTF-8
     bool isShipped{false}; //!< it was found by its name, among the shipped profiles
+
+    /// @return what results call a profile: its file without the folder, and without .yaml or .yml.
+    static std::string NameOf(const std::string& nameOrPath);
 
     /// @return the file that ProfileFile reads; nothing if there is none that can be read.
     static std::optional<ProfilePlace> Find(const ProfileKind& kind, const std::string& nameOrPath);

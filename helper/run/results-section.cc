@@ -1,0 +1,47 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "ns3/cost-models.h"
+#include "ns3/cost-parameters.h"
+#include "ns3/cost-properties.h"
+#include "ns3/network-description.h"
+#include "ns3/scenario-point.h"
+#include "ns3/section.h"
+
+namespace ns3
+{
+namespace iotledger
+{
+namespace
+{
+
+/// Describes the costs of all sections.
+class ResultsSection : public Section
+{
+  public:
+    using Section::Section;
+
+    void Describe(const ScenarioPoint& point, NetworkDescription& network) const override
+    {
+        std::vector<ProfileRow> profiles;
+        for (const auto& [kind, role, host, key, place] : ListCostModels(point, network))
+        {
+            profiles.push_back(
+                {0, kind, role, host, key, place ? place->name : "", place ? place->digest : ""});
+        }
+        network.AddRows(std::move(profiles));
+        const auto printed = point.Print();
+        network.AddRows(ListCostParameters(printed, network));
+        network.AddRows(ListCostProperties(point, printed, network));
+    }
+};
+
+const ResultsSection RESULTS_SECTION("results");
+
+} // namespace
+
+} // namespace iotledger
+} // namespace ns3
