@@ -24,7 +24,6 @@ from ._commands.arguments import Parser
 from ._commands.errors import BAD_INPUT, FAILED, BadInput, one_line, warn
 
 RUN_POINT = "iotledger._runs.worker:run_point"
-CANNOT_WRITE = ": cannot write: "  # what a run in this process says of a table, see csv-table.cc
 
 
 def main(arguments: Sequence[str] | None = None, run_point: str = RUN_POINT) -> int:
@@ -59,7 +58,8 @@ def main(arguments: Sequence[str] | None = None, run_point: str = RUN_POINT) -> 
         _drop_output()
         print(f"iot-ledger: {one_line(error)}", file=sys.stderr)
     except RuntimeError as error:
-        if CANNOT_WRITE not in str(error):
+        core = sys.modules.get("iotledger._core")  # loaded if a run was in this process
+        if not core or not isinstance(error, core.WriteError):
             raise
         print(f"iot-ledger: {one_line(error)}", file=sys.stderr)
     return FAILED

@@ -130,6 +130,7 @@ class Scenario:
     seed = property(lambda self: self.data["seed"])
     has = lambda self, part: part in self.data
     warnings = property(lambda self: self.data["test"]["warnings"])
+    diagnostics = property(lambda self: diagnostics_of(self.warnings))
     messages = property(lambda self: 4 * self.data.get("keyVerification", {"devices": 0})["devices"])
     transactions = property(lambda self: 0)
     repetitions = property(lambda self: self.sweep.get("repetitions", 1))
@@ -208,7 +209,14 @@ def run(scenario, number, out_dir, pcap=(), netanim=False, messages=False, expor
         f"{fake_ledger.RESOURCES}\n{number},1,h1,broker,broker,{draw.uniform(0.2, 0.4)!r},10,10,0,0,0,\n",
         encoding="utf-8")
     return {"events": devices * 10, "simulated_seconds": 1.5, "profile_digests": {},
-            "warnings": test["missed"]}
+            "warnings": test["missed"],
+            "diagnostics": [warning.to_dict() for warning in diagnostics_of(test["missed"])]}
+
+
+def diagnostics_of(lines):
+    from iotledger._core import Code, Diagnostic
+
+    return [Diagnostic(Code.OTHER, reason=line) for line in lines]
 
 
 def operations(devices, delay, data, number, draw):

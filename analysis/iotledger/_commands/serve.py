@@ -130,10 +130,9 @@ def execute(options: argparse.Namespace) -> int:
             f"{one_line(error)}; choose another folder with --out, or add --replace"
         ) from None
     except core.RunError as error:
-        cause, _, log = str(error).partition("\n")  # the log is that of a real chaincode
-        if log:
-            print(f"{log}\n", file=sys.stderr)
-        print(f"failed: {cause}", file=sys.stderr)
+        if error.log:  # of a real chaincode
+            print(f"{error.log}\n", file=sys.stderr)
+        print(f"failed: {error.diagnostic}", file=sys.stderr)
         return FAILED
     except (Exception, SystemExit) as error:
         if isinstance(error, OSError) and not is_blamed(error):

@@ -115,8 +115,8 @@ class Controls:
         try:
             self._run.add_fault(kind, nodes, time, fields)
         except _core.ScenarioError as error:
-            if "faults[].node: expected a node" not in str(error):
-                raise ValueError("expected " + str(error).partition(": expected ")[2]) from None
+            if error.code is not _core.Code.UNKNOWN_NODE or error.key != "faults[].node":
+                raise ValueError(error.diagnostics[0].message) from None
             raise ValueError(
                 f"expected a node of the scenario or a glob that matches one, got {nodes!r}"
             ) from None

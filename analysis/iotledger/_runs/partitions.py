@@ -109,17 +109,18 @@ def _relay(processes: Processes, ranks: Ranks) -> None:
 def _sum_up(partitions: Mapping[str, Mapping[str, Any]]) -> dict[str, Any]:
     """Return the statistics of the run. @param partitions their statistics, by name"""
     digests: list[tuple[str, str]] = []
-    warnings: list[str] = []
+    warnings: dict[str, Any] = {}  # diagnostics, by their lines
     for statistics in partitions.values():
         digests += statistics["profile_digests"].items()
-        warnings += statistics["warnings"]
+        warnings.update(zip(statistics["warnings"], statistics["diagnostics"]))
     return {
         "events": sum(statistics["events"] for statistics in partitions.values()),
         "simulated_seconds": max(
             statistics["simulated_seconds"] for statistics in partitions.values()
         ),
         "profile_digests": dict(sorted(digests)),
-        "warnings": list(dict.fromkeys(warnings)),
+        "warnings": list(warnings),
+        "diagnostics": list(warnings.values()),
         "partitions": [
             {
                 "name": name,

@@ -135,6 +135,11 @@ class Scenario:
         return self.core.warnings
 
     @property
+    def diagnostics(self) -> list[_core.Diagnostic]:
+        """The same warnings with their fields, such as `code`, `file`, `line`, `key`, `value` and `hint`."""
+        return self.core.diagnostics
+
+    @property
     def repetitions(self) -> int:
         """The number of runs per point of the sweep."""
         return self.core.repetitions

@@ -14,6 +14,7 @@ import weakref
 from pathlib import Path
 from typing import Any, Callable, Iterable, Mapping
 
+from .. import _core
 from .._base.blame import is_blamed
 from .._base.traces import Traces
 from .._parts import listeners
@@ -112,7 +113,7 @@ class Simulation(Controls):
         inputs.check_place(self._named)
         began, folder, part = manifest.clocks(), self._folder, self._part
         self._describe = lambda statistics: manifest.of_run(
-            text, run, statistics, began, manifest.run_digest(text, run), traces.arguments(), point.core.warnings,
+            text, run, statistics, began, manifest.run_digest(text, run), traces.arguments(), point.core.diagnostics,
             scenario.core.written, inputs.origins(resolved, folder), part)
         self._session = session = Session(point.core, run, self._part, traces.arguments(), scenario.objects)
         super().__init__(session.run, point.core, session.cast.devices)
@@ -193,7 +194,8 @@ class Simulation(Controls):
         except BaseException as error:
             if was_ready:
                 self.close()
-                if type(error) is RuntimeError and not is_blamed(error):  # a file could not be written
+                # A file could not be written, or a folder could not be made.
+                if type(error) in (_core.WriteError, RuntimeError) and not is_blamed(error):
                     raise OSError(str(error)) from None
             raise
 

@@ -118,7 +118,7 @@ def make_plan(scenario: Any, out: str | Path,
     profile_facts.refuse_errors(scenario.to_yaml())
     merge.wants_parquet(scenario.to_yaml())
     written = (*scenario.written, *(axis.key for axis in scenario.axes))
-    lines = tuple(scenario.warnings)
+    diagnostics = tuple(scenario.diagnostics)
     given = scenario
     if keep:
         scenario, changed = folders.with_older_defaults(Path(out), scenario)
@@ -131,7 +131,7 @@ def make_plan(scenario: Any, out: str | Path,
         points = [replace_fields(own, values=named.values, folder=named.folder)  # swept files, as they were written
                   for own, named in zip(points, expand(given))]
     plan = plan_points(points, given.repetitions, Path(out), scenario.to_yaml(), traces, objects, cores,
-                       run_point=run_point, warnings=lines, written=written)
+                       run_point=run_point, warnings=diagnostics, written=written)
     # A resolved scenario has its repetitions only together with axes.
     lacks_them = plan.repetitions > 1 and "\nsweep:" not in plan.scenario_yaml
     repetitions = f"sweep:\n  repetitions: {plan.repetitions}\n" if lacks_them else ""

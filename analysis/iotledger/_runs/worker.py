@@ -76,6 +76,8 @@ def _run_point_of(task: WorkerTask) -> RunPoint:
 
 def execute(task: WorkerTask, pipes: Sequence[int] = ()) -> None:
     """Runs one task. @param pipes to the other ranks, if it has a rank"""
+    from .. import _core
+
     began = manifest.clocks()
     parcel = task.parcel
     run = _run_point_of(task)
@@ -83,10 +85,10 @@ def execute(task: WorkerTask, pipes: Sequence[int] = ()) -> None:
         most = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
         resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
     text = Path(task.scenario).read_text(encoding="utf-8")
-    warnings = list(task.warnings)
+    warnings = [_core.Diagnostic.from_dict(warning) for warning in task.warnings]
 
     def warn(line: str) -> None:
-        warnings.append(line)
+        warnings.append(_core.Diagnostic(_core.Code.CHANGED_INPUT, reason=line))
         print(line, file=sys.stderr)  # a run that fails has no manifest
 
     if programs := _find_programs(text, task, warn):
@@ -143,16 +145,17 @@ def main() -> int:
     """Entry point."""
     signal.signal(signal.SIGINT, signal.SIG_DFL)  # a run in C++ code could not stop otherwise
     request, pipes = fork_server.serve(_prepare)
+    from .. import _core
+
     task = WorkerTask.decode(request)
     threading.Thread(target=_report, args=(Path(task.mark),), daemon=True).start()
     try:
         execute(task, pipes)
     except (ValueError, RuntimeError, OSError) as error:
-        said, _, log = str(error).partition("\n")
-        if log and type(error).__name__ == "RunError":  # of a real chaincode
+        if isinstance(error, _core.RunError) and error.log:  # of a real chaincode
             from .workers import OWN_ERROR
 
-            print(f"{log}\n\n{said}", file=sys.stderr)
+            print(f"{error.log}\n\n{error.diagnostic}", file=sys.stderr)
             return OWN_ERROR
         print(error, file=sys.stderr)
         return 1

@@ -24,7 +24,7 @@ class WorkerTask:
     digest: str  # `manifest.run_digest`, as the process that began the sweep computed it
     run_point: str  # module:function that simulates the run
     traces: Mapping[str, Any]  # `Traces.arguments`
-    warnings: Sequence[str]  # from reading the scenario
+    warnings: Sequence[Mapping[str, Any]]  # from reading the scenario: `Diagnostic.to_dict`
     written: Sequence[str] | None  # the scenario's keys that the user wrote
     origins: Mapping[str, str]  # `Inputs.origins`
     cores: int  # partitions that simulate at a time; 0 if the run is not partitioned

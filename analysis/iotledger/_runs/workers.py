@@ -23,7 +23,7 @@ import time
 from dataclasses import asdict, dataclass, field
 from functools import partial
 from pathlib import Path
-from typing import Iterable, Mapping
+from typing import TYPE_CHECKING, Iterable, Mapping
 
 from .._base.interrupts import how_ended
 from .._base.places import OWN_PROFILES
@@ -33,6 +33,9 @@ from .._store.inputs import Roots, add_modules
 from .fork_server import SERVERS, Child
 from .partition_ranks import run_on_all
 from .worker_task import WorkerTask
+
+if TYPE_CHECKING:
+    from .._core import Diagnostic
 
 STDERR_LINES = 3  # last lines of a failed run's standard error that are shown
 OWN_ERROR = 3  # exit code of a run that the user's code has ended; its standard error is the traceback
@@ -93,7 +96,7 @@ class Task:
     digest: str
     run_point: str = "iotledger._runs.worker:run_point"  # module:function
     traces: Traces = Traces()
-    warnings: tuple[str, ...] = ()  # of reading the scenario, for the manifest
+    warnings: tuple[Diagnostic, ...] = ()  # of reading the scenario, for the manifest
     written: tuple[str, ...] | None = None  # keys of the scenario that somebody wrote, for the manifest
     directory: str = field(default_factory=os.getcwd)  # from which files are named
     environment: tuple[tuple[str, str], ...] = field(default_factory=_carried)
@@ -177,7 +180,8 @@ def _start_worker(task: Task, part: Path, rank: tuple[int, int, int] | None = No
             known = manifest.of_scenario(scenario.read_text(encoding="utf-8"), scenario.parent)
         request = WorkerTask(
             scenario=task.scenario, run=task.run, out=str(part), mark=str(task.mark), digest=task.digest,
-            run_point=task.run_point, traces=task.traces.arguments(), warnings=task.warnings, written=task.written,
+            run_point=task.run_point, traces=task.traces.arguments(), warnings=[warning.to_dict() for warning in task.warnings],
+            written=task.written,
             origins=dict(task.origins), cores=task.cores, rank=rank[:2] if rank else None, parcel=parcel, known=known)
         return server.fork(request.encode(), log.fileno(), rank[2:] if rank else ())
 

@@ -12,6 +12,7 @@ from functools import cached_property
 from typing import Any, Iterator, Mapping, Sequence
 
 from .. import _core
+from .._base.refusals import without_place
 from .._find.limit_key import Key, tree_of
 from .._find.limit_length import number
 from .._runs import key_places
@@ -199,7 +200,7 @@ class Catalog:
             return Factor(
                 name, factors.kind_of(name), value, lambda new_value: Change({name: new_value})
             )
-        raise ValueError(str(errors[0]).removeprefix("vary: "))
+        raise ValueError(without_place(errors[0], "vary"))
 
     def _of_keys(self, meanings: Mapping[str, str]) -> Iterator[Factor]:
         for name, meaning in meanings.items():

@@ -18,6 +18,7 @@ import pandas as pd
 
 from .._base.points import yaml_text
 from .._base.progress import Progress, for_caller
+from .._base.refusals import without_place
 from .._base.text import listed, noun, percent
 from .._find.limit_key import tree_of
 from .._find.limit_scenario import CRYPTO
@@ -165,7 +166,7 @@ class Study:
         try:
             self._ranges = variants.choose(catalog, wishes, with_defaults, with_energy)
         except ValueError as error:
-            raise ValueError(f"vary: {str(error).removeprefix('Scenario.set: ')}") from None
+            raise ValueError(f"vary: {without_place(error, 'Scenario.set')}") from None
         self._lossless: list[str] = []
         if with_defaults or not wishes:
             varied = {factor_range.factor.name for factor_range in self._ranges}

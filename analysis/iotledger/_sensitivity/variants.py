@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Iterable, Mapping, NamedTuple, Sequence
 
 from .._base.points import file_name
+from .._base.refusals import without_place
 from .._find.limit_length import number
 from .._results import merge
 from .._runs import key_places
@@ -151,6 +152,6 @@ def make(baseline: Scenario, ranges: Sequence[Range], profiles: Path) -> list[Va
                     key_places.set_key(scenario.core, key, text, "vary")
                 found[name] = Variant(factor_range, side, name, settings, scenario.at_point({}))
             except ValueError as error:
-                refusal = str(error).removeprefix("vary: ")
+                refusal = without_place(error, "vary")
                 found[name] = Variant(factor_range, side, name, settings, None, refusal)
     return list(found.values())

@@ -16,6 +16,7 @@ from typing import Any, Mapping, Sequence
 import numpy as np
 
 from .._base.points import parse_quantity
+from .._base.refusals import without_place
 from .._base.saved_table import COUNT, NUMBER, NoHeader, Row, SavedTable, TableError
 from .._runs.scenario import Scenario
 from .validation_runs import ROUND, RunsError
@@ -169,9 +170,7 @@ def read_experiments(folder: Path = MEASURED) -> list[Experiment]:
             try:
                 make_scenario(Experiment("run", [run], ()), folder)
             except ValueError as error:
-                raise RunsError(
-                    f"{path}: row {row.line}: {str(error).partition(': ')[2]}"
-                ) from None
+                raise RunsError(f"{path}: row {row.line}: {without_place(error)}") from None
             _read_details(folder / "runs", run, arrivals)
             repeats.setdefault(REPEAT.sub("", run["run"]), []).append(run)
     except OSError as error:

@@ -18,6 +18,7 @@ from typing import Any, Callable
 import yaml
 
 from .._base.points import yaml_value
+from .._base.refusals import without_place
 from .._base.saved_table import TableError
 from .._base.text import clipped
 from .._runs.scenario import Scenario
@@ -75,8 +76,7 @@ class Testbed:
                 keys[key] = yaml_value(serialize(value))
                 scenario.set(key, keys[key])
             except (ValueError, yaml.YAMLError) as error:
-                reason = str(error).removeprefix("Scenario.set").lstrip(":1 ")
-                raise self._refuse(value, reason) from None
+                raise self._refuse(value, without_place(error, "Scenario.set")) from None
         return keys
 
     def _refuse(self, node: yaml.Node, message: str) -> TableError:

@@ -15,6 +15,7 @@ import pandas as pd
 
 from .._base.places import SCENARIOS
 from .._base.saved_table import COUNT, NUMBER, RATE, NoHeader, Row, SavedTable, TableError
+from .._core import ScenarioError
 from .._runs.scenario import Scenario
 from .testbed import Testbed
 
@@ -101,9 +102,9 @@ def read_runs(folder: Path) -> list[Run]:
             runs[run.name] = run
             try:
                 make_scenario(run)
-            except ValueError as error:
-                key, _, reason = str(error).partition(": ")[2].partition(": ")
-                raise RunsError(f"{path}: row {row.line}: {BY_KEY.get(key, key)}: {reason}") from None
+            except ScenarioError as error:
+                key, message = error.key, error.diagnostics[0].message
+                raise RunsError(f"{path}: row {row.line}: {BY_KEY.get(key, key)}: {message}") from None
     except OSError as error:
         raise RunsError(f"{path}: expected a table of runs, got {error.strerror or error}") from None
     except TableError as error:
