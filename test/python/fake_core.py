@@ -133,6 +133,10 @@ class Scenario:
     diagnostics = property(lambda self: diagnostics_of(self.warnings))
     messages = property(lambda self: 4 * self.data.get("keyVerification", {"devices": 0})["devices"])
     transactions = property(lambda self: 0)
+    outline = property(lambda self: SimpleNamespace(transport=SimpleNamespace(
+        fidelity=self.data["network"]["fidelity"],
+        has_packet_level=self.data["network"]["fidelity"] == "packet",
+        has_message_level=self.data["network"]["fidelity"] == "message")))
     repetitions = property(lambda self: self.sweep.get("repetitions", 1))
     axes = property(lambda self: [
         SimpleNamespace(key=key, values=[text_of(value) for value in values])

@@ -20,6 +20,7 @@ import iotledger as il
 from fake_results import published, write_sweep
 from iotledger import cli
 from iotledger._base import text
+from iotledger._base.heading import Heading
 from iotledger._results import answer, conditions, report, summary
 from iotledger._subjects import load
 
@@ -574,7 +575,7 @@ def test_an_including_file_inherits_the_requirement_but_not_the_question():
     keys = yaml.safe_load(il.Scenario.load("own.yaml").to_yaml())
 
     assert {"question", "answer", "require"} & set(keys) == {"require"}
-    assert conditions.requirement_of({"require": "none"}) == ""
+    assert Heading.of({"require": "none"}).requirement == ""
 
 
 @pytest.mark.parametrize("path", SHIPPED, ids=lambda path: path.stem)

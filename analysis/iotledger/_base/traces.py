@@ -9,7 +9,6 @@ from __future__ import annotations
 from dataclasses import asdict, dataclass, replace
 from typing import Any, Iterable, Mapping
 
-from .points import yaml_value
 
 
 @dataclass(frozen=True)
@@ -40,9 +39,8 @@ class Traces:
         if self.export_blocks and not scenario.has("fabric"):
             raise ValueError("--export-blocks: expected a scenario with 'fabric'")
         if self.pcap or self.netanim:
-            network = yaml_value(scenario.to_yaml()).get("network", {})
-            levels = {link.get("fidelity") for link in [network, *network.get("links", [])]}
-            if "message" in levels and (self.netanim or "packet" not in levels):
+            transport = scenario.outline.transport
+            if transport.has_message_level and (self.netanim or not transport.has_packet_level):
                 raise ValueError("--pcap, --netanim: expected network.fidelity packet: there are no packets to record "
                                  "at message level")
 

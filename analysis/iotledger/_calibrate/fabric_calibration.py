@@ -14,7 +14,6 @@ import numpy as np
 import pandas as pd
 
 from .._base.text import amount, clipped, listed
-from .._find.limit_length import number
 from .._store import accuracy
 from . import fabric_fit
 from .fabric_costs import COSTS, DELAY
@@ -102,7 +101,8 @@ def calibrate(
     if not any(load.has(Use.FITTED) for load in loads):
         raise ValueError("expected a measurement that can be fitted, got only held-out ones")
     shares = np.linspace(0, 1, fabric_fit.STEPS + 3)
-    shortest_delay = min(map(_get_link_delay, loads)) + start.delay  # [s]
+    delays = [load.scenario.core.outline.transport.link_delay_s for load in loads]
+    shortest_delay = min(delays) + start.delay  # [s]
     lowest_delay = min(-1e3 * shortest_delay, 0)  # [ms], so that no link gets a negative delay
 
     def report_step(step: int) -> None:
@@ -146,14 +146,6 @@ def calibrate(
             "is cut off there; check that the scenario describes the real network"
         )
     return Calibration(start, fit, table, measured_range, warnings)
-
-
-def _get_link_delay(load: Load) -> float:
-    """Return the link delay of a load's scenario [s]; 0 if a link profile sets it."""
-    try:
-        return number(load.scenario.get("network.link.delay"))
-    except KeyError:
-        return 0.0
 
 
 def _find_missed(figures: pd.DataFrame) -> pd.DataFrame:

@@ -6,8 +6,9 @@
 from __future__ import annotations
 
 from pathlib import Path
-from typing import Any, Collection, Sequence
+from typing import Collection, Sequence
 
+from .. import _core
 from .._base.points import yaml_value
 from .._measured.caliper_report import CaliperReport, Round
 from .._measured.files import read_measurement
@@ -104,23 +105,18 @@ def _select_peers(logs: Sequence[PeerLog], scenario: Scenario, notes: list[str])
     return peers
 
 
-def _get_rounds(scenario: Scenario) -> list[dict[str, Any]]:
-    rounds = yaml_value(scenario.to_yaml()).get("workload", {}).get("rounds") or ()
-    return [spec for spec in rounds if spec.get("report", True)]
+def _get_rounds(scenario: Scenario) -> list[_core.RoundLoad]:
+    return [load for load in scenario.core.outline.rounds if load.is_reported]
 
 
 def _list_open_loops(scenario: Scenario) -> list[str]:
-    return [
-        str(spec["label"])
-        for spec in _get_rounds(scenario)
-        if spec.get("rateControl", {}).get("type") not in CLOSED
-    ]
+    return [load.label for load in _get_rounds(scenario) if load.controller not in CLOSED]
 
 
 def _pair(
     report: CaliperReport, name: str, scenario: Scenario, notes: list[str]
 ) -> dict[str, Round]:
-    labels = [str(spec["label"]) for spec in _get_rounds(scenario)]
+    labels = [load.label for load in _get_rounds(scenario)]
     if not labels:
         raise ValueError(f"{name}: workload.rounds: expected the rounds of {report.path}, got none")
     pairs, pairing_notes = pair_rounds(report, labels)

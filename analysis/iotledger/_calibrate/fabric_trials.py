@@ -17,8 +17,7 @@ from typing import Any, Mapping, NamedTuple, Sequence
 import numpy as np
 import pandas as pd
 
-from .._base.points import expand, expected_seconds, yaml_value
-from .._find.limit_length import batch_timer, number
+from .._base.points import expand, expected_seconds
 from .._results.result import Result
 from .._runs import sweeps
 from .._runs.scenario import Scenario
@@ -174,7 +173,7 @@ class Trials:
         before = scenarios
         scenarios = [_at_message_level(scenario) for scenario in scenarios]
         if any(
-            new.get("network.fidelity") != old.get("network.fidelity")
+            new.core.outline.transport.fidelity != old.core.outline.transport.fidelity
             for new, old in zip(scenarios, before)
         ):
             self.notes.append(
@@ -221,29 +220,23 @@ def _shorten(scenario: Scenario, share: float) -> Scenario:
 
     Faults happen at fixed times, so a scenario with such faults stays as it is.
     """
-    keys = yaml_value(scenario.to_yaml())
-    rounds = keys.get("workload", {}).get("rounds")
-    if (
-        share >= 1
-        or not rounds
-        or any(number(fault.get("at")) for fault in keys.get("faults") or ())
-    ):
+    outline = scenario.core.outline
+    rounds = outline.rounds
+    if share >= 1 or not rounds or not outline.ledger or outline.last_fault_s:
         return scenario
-    _, timer = batch_timer(keys)
-    options = [spec.get("rateControl", {}).get("opts") or {} for spec in rounds]
-    in_flight = max(
-        number(opts.get(name)) for opts in options for name in ("slots", "transactionLoad")
-    )
-    highest_rate = max(number(opts.get("tps")) for opts in options)
-    per_block = min(timer * highest_rate, keys["fabric"]["BatchSize"]["MaxMessageCount"])
+    timer = outline.ledger.batch_timeout_s
+    in_flight = max(load.in_flight for load in rounds)
+    per_block = min(timer * max(load.rate_tps for load in rounds), outline.ledger.batch_count)
     # Rounds of the same length get the same length again, because one may read what another has
     # written.
-    fewest = {
-        "txNumber": max(FEWEST_TRANSACTIONS, FEWEST_TURNS * in_flight, FEWEST_BLOCKS * per_block),
-        "txDuration": FEWEST_BLOCKS * max(timer, 1),
-    }
-    for spec in rounds:
-        for key, least in fewest.items():
-            if (length := number(spec.get(key))) > least:
-                spec[key] = math.ceil(max(share * length, least))
-    return scenario.copy().set("workload.rounds", rounds)
+    fewest = max(FEWEST_TRANSACTIONS, FEWEST_TURNS * in_flight, FEWEST_BLOCKS * per_block)
+    shortest = FEWEST_BLOCKS * max(timer, 1)
+    shortened = scenario.copy()
+    for place, load in enumerate(rounds):
+        if load.tx_number > fewest:
+            count = math.ceil(max(share * load.tx_number, fewest))
+            shortened.set(f"workload.rounds[{place}].txNumber", count)
+        elif not load.tx_number and load.duration_s > shortest:
+            seconds = math.ceil(max(share * load.duration_s, shortest))
+            shortened.set(f"workload.rounds[{place}].txDuration", seconds)
+    return shortened

@@ -112,12 +112,13 @@ def _find_start(loads: Sequence[Load]) -> Profile:
     from .._calibrate.fabric_profile import Profile
     from .._store import profile_facts
 
-    names = list(dict.fromkeys(str(load.scenario.get("fabric.costs")) for load in loads))
+    ledgers = [ledger for load in loads if (ledger := load.scenario.core.outline.ledger)]
+    names = list(dict.fromkeys(ledger.cost_profile for ledger in ledgers))
     if len(names) > 1:
         raise BadInput(
             f"fabric.costs: expected the same profile in all scenarios, got {listed(names)}"
         )
-    version = str(loads[0].scenario.get("fabric.version"))
+    version = ledgers[0].version
     name = names[0]
     if name in ("none", *STARTS.values()):
         best = STARTS.get(version[0], name)
@@ -128,7 +129,7 @@ def _find_start(loads: Sequence[Load]) -> Profile:
             )
             warn([advice])
     path = None if name == "none" else profile_facts.find_file("fabric.costs", name, Path())
-    has_couchdb = any(load.scenario.get("fabric.stateDatabase") == "CouchDB" for load in loads)
+    has_couchdb = any(ledger.state_database == "CouchDB" for ledger in ledgers)
     return Profile(path, has_couchdb)
 
 

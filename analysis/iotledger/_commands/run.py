@@ -209,7 +209,7 @@ def _faster_way(scenario: Any, needs_packets: bool) -> str:
     if (
         needs_packets
         or scenario.has("wifi")
-        or scenario.get("network.fidelity") != "packet"
+        or scenario.outline.transport.fidelity != "packet"
         or any(axis.key == "network.fidelity" for axis in scenario.axes)
     ):
         return ""

@@ -225,6 +225,8 @@ class Cast:
         self.scenario = scenario
         self.devices: dict[str, Node] = {}
         self._restore = restore
+        mqtt = scenario.outline.mqtt
+        self._qos = mqtt.qos if mqtt else 0
 
     def add(self, kind: str, name: str, recipe: Recipe) -> None:
         """Has the simulator make the part that scenarios call @p name by a recipe."""
@@ -257,8 +259,7 @@ class Cast:
     def _device(
         self, recipe: Recipe, parameters: Parameters, name: str, number: int, device: _core.Device
     ) -> Firmware:
-        qos = int(self.scenario.get("mqtt.qos"))
-        node = self.devices[name] = Node(self.stage, name, number, device, qos)
+        node = self.devices[name] = Node(self.stage, name, number, device, self._qos)
         return Firmware(node, self._lazily(recipe, parameters, node))
 
     def _strategy(

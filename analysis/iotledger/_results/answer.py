@@ -13,7 +13,7 @@ from typing import Any, Mapping, Sequence
 
 import pandas as pd
 
-from .._base.points import ASKING
+from .._base.heading import Heading
 from .._base.text import listed, noun, percent
 from .._subjects import battery, failures, load, offline, restrictions, transactions, wifi
 from .._subjects.steady import SETTLING
@@ -42,7 +42,7 @@ OF_BATTERIES = (
 MOST_RECORDED = 4  # quantities of programmed devices that are added to these
 MOST_FAILURES = 10  # kinds that are listed
 
-_made: weakref.WeakKeyDictionary[Tables, tuple[list[Any], Answer]] = weakref.WeakKeyDictionary()
+_made: weakref.WeakKeyDictionary[Tables, tuple[Heading, Answer]] = weakref.WeakKeyDictionary()
 
 
 def of(tables: Tables, summary: pd.DataFrame, scenario: Mapping[str, Any]) -> Answer:
@@ -50,33 +50,32 @@ def of(tables: Tables, summary: pd.DataFrame, scenario: Mapping[str, Any]) -> An
 
     @param scenario resolved
     """
-    asked = [scenario.get(key) for key in ASKING]
+    asked = Heading.of(scenario)
     if tables not in _made or _made[tables][0] != asked:
         _made[tables] = asked, _make(tables, summary, scenario)
     return _made[tables][1]
 
 
 def _make(tables: Tables, summary: pd.DataFrame, scenario: Mapping[str, Any]) -> Answer:
+    heading = Heading.of(scenario)
     runs, places = gate.Runs(tables, scenario), Places(tables)
     reader = Reader(runs, summary)
-    named = {
-        text: reader.read(conditions.parse_term(text)) for text in conditions.terms_of(scenario)
-    }
-    entries = [entry for entry in named.values() if entry] or _choose(reader, scenario, tables)
+    named = {text: reader.read(conditions.parse_term(text)) for text in heading.terms}
+    entries = [entry for entry in named.values() if entry] or _choose(reader, heading, tables)
     if not any(conditions.parse_term(text).quantity == conditions.BATTERY for text in named):
         lives = [
             life for text in OF_BATTERIES if (life := reader.read(conditions.parse_term(text)))
         ]
         entries = [*entries, *lives] if named else [*lives, *entries]
     sentences = answer_sentences.write(entries, places)
-    if len(broken := failures.find(tables, scenario)) == len(tables.points):
+    if len(broken := failures.find(tables)) == len(tables.points):
         where = f" at any point; with {places.one(min(broken))}" if len(broken) > 1 else ""
         sentences = [f"Nothing succeeded{where}: {broken[min(broken)]}.", *sentences[:1]]
     figures = [figure for entry in entries for figure in entry]
     if figures and len(tables.points) > 1:
         main = answer_sentences.lead(entries[0])
         figures.sort(key=lambda figure: figure is not main)
-    requirement = conditions.requirement_of(scenario)
+    requirement = heading.requirement
     checks = gate.judge(runs, requirement) if requirement else {}
     warnings = []
     if tables.unfinished:
@@ -118,7 +117,7 @@ def _make(tables: Tables, summary: pd.DataFrame, scenario: Mapping[str, Any]) ->
             line for activity in tables.activities for line in activity.energy_notes(tables)
         ]
     return Answer(
-        " ".join(str(scenario.get("question", "")).split()) or _ask(entries, tables),
+        heading.question or _ask(entries, tables),
         figures,
         sentences or ["No latency, loss or utilization was measured."],
         answer_table.of_figures(entries, tables, sentences),
@@ -154,9 +153,9 @@ def _worst_flows(checks: Mapping[int, Sequence[gate.Check]]) -> list[str]:
     ]
 
 
-def _choose(reader: Reader, scenario: Mapping[str, Any], tables: Tables) -> list[list[Figure]]:
+def _choose(reader: Reader, heading: Heading, tables: Tables) -> list[list[Figure]]:
     """The figures of a scenario that names none that it has."""
-    has_faults = scenario.get("faults") or "faults" in tables.keys or reader.failing_rounds
+    has_faults = heading.has_faults or "faults" in tables.keys or reader.failing_rounds
     is_lossy = battery.tell_loss(tables) or offline.tell_timeouts(
         tables
     )  # saving energy can cost messages

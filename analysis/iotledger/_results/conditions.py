@@ -14,15 +14,17 @@ import math
 import operator
 import re
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, Mapping, NamedTuple, Protocol, Sequence, TypeVar
+from typing import TYPE_CHECKING, Any, NamedTuple, Protocol, Sequence, TypeVar
 
 from .._base.described import EVENTS, TABLES
-from .._base.points import DAY, QUANTITY, YEAR, parse_quantity, yaml_value
+from .._base.heading import read_heading
+from .._base.points import DAY, QUANTITY, YEAR, parse_quantity
 from .._base.text import human, listed, percent
 
 if TYPE_CHECKING:
     import pandas as pd
 
+    from .. import _core
     from .._subjects.load import Use
     from .._subjects.outcomes import Activity
     from .outcome import Flow, Outcome
@@ -153,7 +155,6 @@ STAGE, CAUSE, ATTACKS = (
     "successful attacks",
 )  # only in `answer`: they name something
 NAMING = re.compile(rf"(?i)(?:the )?(?:main )?({STAGE}|{CAUSE}|{ATTACKS})(?: of (.+))?")
-NO_CONDITION = "none"  # as the value of `require`
 FILLERS = ("of", "the", "rate", "ratio", "usage")
 EXAMPLE = "such as 'p95 latency < 1s and loss < 1%'"
 PAUSE, HALTED = (
@@ -423,41 +424,30 @@ def parse_term(text: str) -> Term:
     return term
 
 
-def terms_of(scenario: Mapping[str, Any]) -> list[str]:
-    """The entries of a resolved scenario's `answer`."""
-    return [str(entry) for entry in scenario.get("answer") or ()]
-
-
-def requirement_of(scenario: Mapping[str, Any]) -> str:
-    """The condition of a resolved scenario's `require`; empty if it has none."""
-    text = " ".join(str(scenario.get("require", "")).split())
-    return "" if text == NO_CONDITION else text
-
-
 def check(scenario: Any) -> list[str]:
     """What is wrong with the keys `answer` and `require`, as far as that is known before a run: a
     line for each error.
 
     @param scenario a `Scenario`, or the compiled one
     """
-    tree = yaml_value(scenario.to_yaml()) or {}
-    requirement = requirement_of(tree)
-    entries = [("answer", text) for text in terms_of(tree)]
-    if requirement:
-        entries.append(("require", requirement))
+    core = getattr(scenario, "core", scenario)
+    heading = read_heading(core.to_yaml())
+    entries = [("answer", text) for text in heading.terms]
+    if heading.requirement:
+        entries.append(("require", heading.requirement))
     errors = []
     for key, text in entries:
         try:
             if key == "answer":
-                _check_name(parse_term(text), tree)
+                _check_name(parse_term(text), core)
             for clause in parse(text) if key == "require" else ():
-                _check_name(clause, tree)
-                if unknown := _unknown_flow(clause, tree):
+                _check_name(clause, core)
+                if unknown := _unknown_flow(clause, core):
                     raise ValueError(unknown)
-                if "devices" not in tree:  # programs may record shares of any name
+                if not core.has("devices"):  # programs may record shares of any name
                     _check_share(clause)
         except ValueError as error:
-            place = getattr(scenario, "core", scenario).locate(key)
+            place = core.locate(key)
             errors.append(f"{place}: {key}: {str(error).removeprefix('condition: ')}")
     return errors
 
@@ -468,11 +458,11 @@ def warnings_of(scenario: Any) -> list[str]:
 
     Such a scenario runs, and its answer leaves the entry out.
     """
-    tree = yaml_value(scenario.to_yaml()) or {}
+    core = getattr(scenario, "core", scenario)
     return [
-        f"{getattr(scenario, 'core', scenario).locate('answer')}: answer: {unknown}"
-        for text in terms_of(tree)
-        if (unknown := _unknown_flow(parse_term(text), tree))
+        f"{core.locate('answer')}: answer: {unknown}"
+        for text in read_heading(core.to_yaml()).terms
+        if (unknown := _unknown_flow(parse_term(text), core))
     ]
 
 
@@ -484,13 +474,10 @@ def refuse_errors(scenario: Any) -> None:
         raise ScenarioError(error)
 
 
-def _check_name(term: Term | Clause, tree: Mapping[str, Any]) -> None:
-    """Refuses a misspelled name. Device programs may record quantities of any name.
-
-    @param tree resolved scenario
-    """
+def _check_name(term: Term | Clause, scenario: _core.Scenario) -> None:
+    """Refuses a misspelled name. Device programs may record quantities of any name."""
     if (
-        "devices" in tree
+        scenario.has("devices")
         or term.quantity in (*QUANTITIES, STAGE, CAUSE, ATTACKS)
         or COUNTS.fullmatch(f"{term.subject}.{term.quantity}")
     ):
@@ -507,28 +494,18 @@ def _check_name(term: Term | Clause, tree: Mapping[str, Any]) -> None:
         raise ValueError(f"expected a quantity, got '{term.quantity}'; did you mean '{near}'?")
 
 
-def _unknown_flow(term: Term | Clause, tree: Mapping[str, Any]) -> str:
-    """What is wrong if a term is about a flow or a battery that a resolved scenario cannot have;
-    else nothing.
-    """
+def _unknown_flow(term: Term | Clause, scenario: _core.Scenario) -> str:
+    """Return what is wrong if a scenario cannot have the flow or battery of a term; else empty."""
     if term.quantity == BATTERY:
-        return missing_battery(term, tree)
-    renames = any(
-        re.search(
-            r"^(devices(\.[^.]+)?|workload(\.(rounds|caliper))?)$|\.(label|operation)$", str(key)
-        )
-        for key in tree.get("sweep") or ()
-    )
-    if term.quantity not in OF_FLOWS or not term.subject or renames:
+        return missing_battery(term, scenario)
+    renaming = r"^(devices(\.[^.]+)?|workload(\.(rounds|caliper))?)$|\.(label|operation)$"
+    if term.quantity not in OF_FLOWS or not term.subject or _sweeps(scenario, renaming):
         return ""
+    outline = scenario.outline
     flow_names = [
-        *(str(entry.get("label")) for entry in (tree.get("workload") or {}).get("rounds") or ()),
-        *(
-            name
-            for name, group in (tree.get("devices") or {}).items()
-            if isinstance(group, Mapping)
-        ),
-        *(name for section, names in FLOWS.items() if section in tree for name in names),
+        *(load.label for load in outline.rounds),
+        *outline.device_groups,
+        *(name for section, names in FLOWS.items() if scenario.has(section) for name in names),
     ]
     known = {
         name.lower()
@@ -544,11 +521,15 @@ def _unknown_flow(term: Term | Clause, tree: Mapping[str, Any]) -> str:
     return f"{term.text}: expected the {term.quantity} of {expected}, got '{term.subject}'"
 
 
-def missing_battery(term: Term | Clause, tree: Mapping[str, Any]) -> str:
-    """What is wrong if a resolved scenario has no battery that a term can be about; else empty."""
-    if any(re.match(r"hosts(\.[^.]+)?(\.battery|$)", str(key)) for key in tree.get("sweep") or ()):
+def _sweeps(scenario: _core.Scenario, pattern: str) -> bool:
+    return any(re.search(pattern, axis.key) for axis in scenario.axes)
+
+
+def missing_battery(term: Term | Clause, scenario: _core.Scenario) -> str:
+    """Return what is wrong if a scenario has no battery that a term can be about; else empty."""
+    if _sweeps(scenario, r"^hosts(\.[^.]+)?(\.battery|$)"):
         return ""
-    hosts = [str(name) for name, host in (tree.get("hosts") or {}).items() if "battery" in host]
+    hosts = scenario.outline.battery_hosts
     if not hosts:
         return (
             f"{term.text}: expected a scenario with a battery, "

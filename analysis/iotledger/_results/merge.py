@@ -20,7 +20,8 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, BinaryIO, Callable, Mapping, Sequence
 
 from .._base import described
-from .._base.points import Point, cells, expand, yaml_value
+from .._base.heading import read_heading
+from .._base.points import Point, cells, expand
 from .._base.text import noun
 from .._store import folders, manifest
 from .._store.inputs import Inputs
@@ -107,7 +108,7 @@ def _secure_meanwhile(out: Path, names: Sequence[str]) -> Future[dict[str, Any]]
 
 def wants_parquet(scenario_yaml: str) -> bool:
     """Whether a resolved scenario asks for Parquet. @throws ResultError if nothing here writes that"""
-    if ((yaml_value(scenario_yaml) or {}).get("results") or {}).get("format") != "parquet":
+    if not read_heading(scenario_yaml).is_parquet:
         return False
     from .._store import parquet
 
@@ -171,7 +172,7 @@ def withdraw_unfinished(out: Path) -> None:
 
 def points_of(facts: Mapping[str, Any], scenario_yaml: str) -> list[Point]:
     """The points that a sweep's manifest lists, their keys in the order of the scenario."""
-    keys = (yaml_value(scenario_yaml) or {}).get("sweep") or {}
+    keys = read_heading(scenario_yaml).swept
     return [Point(entry["point"], {key: entry["values"][key] for key in keys if key in entry["values"]},
                   entry["folder"], "") for entry in facts["points"]]
 

@@ -11,6 +11,7 @@ from typing import Any, Callable, Collection, Iterator, Mapping, Sequence
 
 import pandas as pd
 
+from .._base.heading import Heading
 from .._base.points import Point, yaml_value
 from .._base.text import human, noun
 from .._figures import report_page
@@ -56,6 +57,7 @@ def load_libraries() -> None:
 def page(tables: Tables, numbers: pd.DataFrame, repetitions: int, scenario_yaml: str) -> dict[str, Any]:
     """What the template shows. @param numbers the summary"""
     scenario = yaml_value(scenario_yaml) or {}
+    heading = Heading.of(scenario)
     answer = answers.of(tables, numbers, scenario)
     numbers = tables.labelled(numbers)
     chapters: dict[str, list[Section]] = {  # an empty one would count in the ids of later plots
@@ -64,18 +66,18 @@ def page(tables: Tables, numbers: pd.DataFrame, repetitions: int, scenario_yaml:
         chapters.setdefault(subject.chapter, []).extend(subject.show(tables, numbers))
     chapters[WHOLE_RUN] += chaincode_times.show(tables.folder)
     chapters[WHOLE_RUN] += [*events.show_all(tables), Section(tables=[_all_quantities(tables, numbers)])]
-    has_headings = sum(bool(sections) for heading, sections in chapters.items() if heading != WHOLE_RUN) > 1
+    has_headings = sum(bool(sections) for title, sections in chapters.items() if title != WHOLE_RUN) > 1
     swept = " × ".join(_swept(name, {point.values[key] for point in tables.points})
                        for key, name in zip(tables.keys, tables.names))
     return {
-        "name": scenario.get("name", "results"),
+        "name": heading.name,
         "swept": " · ".join(filter(None, [swept, f"{repetitions} {noun(repetitions, 'repetitions')}",
-                                          f"seed {scenario.get('seed', 1)}"])),
+                                          f"seed {heading.seed}"])),
         "opening": _opening(answer, tables, numbers, scenario),
         "leading": list(_show_answer(answer)),
         # A sum over different designs would describe none of them.
         "cards": [card for subject in tables.subjects if len(tables.points) == 1 for card in subject.cards(tables)],
-        "chapters": [(heading if has_headings else "", sections) for heading, sections in chapters.items()],
+        "chapters": [(title if has_headings else "", sections) for title, sections in chapters.items()],
         "scenario": scenario_yaml.strip()}
 
 

@@ -9,7 +9,6 @@ import heapq
 from typing import Iterable, Mapping, NamedTuple, Sequence
 
 from .. import _core
-from .._base.points import parse_quantity
 
 # CPU times [s], fitted to the `cpuSeconds` in the manifests of seven variants of bench/cores.yaml,
 # with and without `--cores`, on two cores of an AMD EPYC. On another machine their ratios matter
@@ -50,7 +49,8 @@ def estimate(scenario: _core.Scenario) -> Estimate:
     """Estimates a scenario without a sweep. @throws ScenarioError if it cannot be partitioned"""
     names, nanoseconds = _core.partitioning(scenario)
     counts = dict(zip(names, _core.partition_work(scenario)))
-    transport = scenario.get("network.transport")
+    outline = scenario.outline
+    transport = outline.transport.protocol
     clients = sum(count["clients"] for count in counts.values())
     work = {}
     overhead = {}
@@ -64,11 +64,11 @@ def estimate(scenario: _core.Scenario) -> Estimate:
         foreign = clients - count["clients"]
         overhead[name] = PROCESS + foreign * FOREIGN_NODE + count["remote_packets"] * REMOTE_PACKET
     lookahead = nanoseconds / 1e9
-    duration = min(_seconds_of(scenario, "traffic.duration"), _seconds_of(scenario, "timeLimit"))
+    duration = min(outline.durations_s["traffic"], outline.time_limit_s)
     packets = sum(count["publisher_packets"] + count["other_packets"] for count in counts.values())
     # A step is half a lookahead. Steps in which nothing happens are skipped, which leaves about one
     # for each packet.
-    steps = min(2 * (duration + _seconds_of(scenario, "traffic.startSpread")) / lookahead, packets)
+    steps = min(2 * (duration + outline.publisher_start_spread_s) / lookahead, packets)
     return Estimate(
         work,
         overhead,
@@ -77,11 +77,6 @@ def estimate(scenario: _core.Scenario) -> Estimate:
         lookahead,
         scenario.messages * lookahead / max(duration, lookahead),
     )
-
-
-def _seconds_of(scenario: _core.Scenario, key: str) -> float:
-    quantity = parse_quantity(scenario.get(key))
-    return quantity[0] if quantity else 0.0
 
 
 def speedup(runs: Sequence[Estimate], cores: int, machine: int, jobs: int | None = None) -> float:

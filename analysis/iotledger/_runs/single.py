@@ -95,7 +95,7 @@ class Simulation(Controls):
         if run < 1:
             raise ValueError(f"run: expected a whole number from 1, got '{run}'")
         traces = Traces.chosen(pcap, netanim, messages, export_blocks)
-        traces.check(scenario)
+        traces.check(scenario.core)
         conditions.refuse_errors(scenario)
         point = scenario.at_point({})
         resolved = point.to_yaml()

@@ -63,7 +63,7 @@ def choose(plan: Plan, entries: Sequence[str]) -> list[Figure]:
         for text in entries:
             if text not in found_entries:
                 message = f"figure: expected a figure that the scenario has, got '{text}'"
-                why = failures.find(tables, scenario).get(1, "")
+                why = failures.find(tables).get(1, "")
                 raise ValueError(f"{message}; {why}" if why else message)
         if not any(_quantity_of(figure) in (LOSS, "success") for figure in found):
             found += reader.read(conditions.parse_term(LOSS))

@@ -16,6 +16,7 @@ from typing import Any, Callable, Iterable, Mapping, Sequence
 
 import pandas as pd
 
+from .._base.heading import read_heading
 from .._base.points import yaml_text
 from .._base.progress import Progress, for_caller
 from .._base.refusals import without_place
@@ -152,9 +153,7 @@ class Study:
         self._point = {axis.key: axis.values[0] for axis in scenario.core.axes}
         self._baseline = Scenario(scenario.core.at_point(self._point), scenario.objects)
         self._entries = [_check_entry(text, self._baseline) for text in entries]
-        self._is_modelled = (
-            not as_written and tree_of(self._baseline).get("crypto", {}).get("execution") == "real"
-        )
+        self._is_modelled = not as_written and self._baseline.core.outline.has_real_crypto
         if self._is_modelled:
             # As in `find`: it takes the same simulated time, and half of the CPU time.
             self._baseline.set(CRYPTO, "modelled")
@@ -336,7 +335,7 @@ class Study:
 def _depends_on_energy(scenario: Scenario, entries: Sequence[str]) -> bool:
     """Return whether a figure depends on energy. @param entries none: the scenario's answer"""
     tree = tree_of(scenario)
-    if any(map(OF_ENERGY.search, entries or conditions.terms_of(tree))):
+    if any(map(OF_ENERGY.search, entries or read_heading(scenario.to_yaml()).terms)):
         return True
     return not entries and any("battery" in host for host in tree["hosts"].values())
 

@@ -23,7 +23,7 @@ from typing import Any, Callable, Iterator, Mapping, Sequence
 
 from .. import _core
 from .._base.interrupts import SIGNALS
-from .._base.points import file_name, yaml_value
+from .._base.points import file_name
 from .._base.text import clipped, human
 from .._base.traces import Traces
 from .._parts.script_objects import Objects
@@ -134,23 +134,25 @@ def choose_point(scenario: _core.Scenario, wishes: Wishes) -> _core.Scenario:
             file=sys.stderr,
         )
     point = scenario.at_point(first)
-    section = yaml_value(point.to_yaml())["serve"]
+    outline = point.outline
+    has_ports = {"mqtt": outline.serve.has_mqtt_ports, "fabric": outline.serve.has_fabric_ports}
     if wishes.broker:
         point.set("serve.realBroker", "true", "--broker")
-    elif section["realBroker"]:
+    elif outline.serve.has_real_broker:
         raise ValueError("--broker: expected HOST:PORT, as the scenario has serve.realBroker")
     for protocol, is_there in (
         ("mqtt", point.has("mqtt") or not point.has("fabric")),
         ("fabric", point.has("fabric")),
     ):
-        is_usual = is_there and not (section["mqtt"] or section["fabric"] or wishes.broker)
+        is_usual = is_there and not (any(has_ports.values()) or wishes.broker)
         is_wanted = (wishes.mqtt if protocol == "mqtt" else wishes.wants_fabric) or is_usual
-        if is_wanted and not section[protocol]:
+        if is_wanted and not has_ports[protocol]:
             point.set(f"serve.{protocol}", "[{node: guest1}]", f"--{protocol}")
     if wishes.is_test_network:
         point.set("network.transport", "tls", "--test-network")
         # Its configtx.yaml has the application capability V2_5. BFT has a later default of its own.
-        if "fabric.version" not in point.written and point.get("fabric.OrdererType") != "BFT":
+        is_bft = outline.ledger is not None and outline.ledger.consensus == "BFT"
+        if "fabric.version" not in point.written and not is_bft:
             point.set("fabric.version", "2.5", "--test-network")
     return point
 
@@ -364,8 +366,8 @@ def _announce(ports: Sequence[serve_files.Port], broker: Address | None, out: Pa
 
 
 def _warn_of_open_broker(point: _core.Scenario) -> None:
-    scenario = yaml_value(point.to_yaml())
-    if scenario["serve"]["mqtt"] and not scenario["mqtt"].get("users"):
+    outline = point.outline
+    if outline.serve.has_mqtt_ports and outline.mqtt and not outline.mqtt.has_users:
         print(
             "the broker accepts any user name and password, because the scenario has no mqtt.users",
             file=sys.stderr,

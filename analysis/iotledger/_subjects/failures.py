@@ -12,10 +12,8 @@ What only prepares these, as registering does, is no success where they fail.
 
 from __future__ import annotations
 
-import json
 import re
 from collections import Counter
-from dataclasses import replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Iterator, Mapping
 
@@ -51,15 +49,11 @@ class Failures(Subject):
                 Table([*tables.names, *COLUMNS], rows, len(tables.keys) + len(COLUMNS) - 1)])
 
 
-def find(tables: Tables, scenario: Mapping[str, Any] | None = None) -> dict[int, str]:
-    """What went wrong at the points of a sweep at which nothing worked: a line for each.
-
-    @param scenario resolved; the points of a stored result do not have theirs
-    """
+def find(tables: Tables) -> dict[int, str]:
+    """What went wrong at the points of a sweep at which nothing worked: a line for each."""
     events = dict(iter(tables.events.groupby("point")))
     found = {}
-    text = json.dumps(scenario, ensure_ascii=False, default=str)
-    for point in (own if own.yaml else replace(own, yaml=text) for own in tables.points):
+    for point in tables.points:
         lines = []
         for activity in (own for own in activities_of(tables) if own.succeeded):
             ends = activity.counted(tables.whole(activity.name).ends)

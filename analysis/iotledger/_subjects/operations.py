@@ -61,7 +61,7 @@ class Operations(Activity):
 
     def wanted(self, tables: Tables, point: Point, ends: pd.DataFrame) -> pd.DataFrame | None:
         meant = ends[~ends["operation"].isin(self.preparing)]
-        if meant.empty and _rounds(point) == 0:  # only preparing was wanted
+        if meant.empty and _rounds(tables, point) == 0:  # only preparing was wanted
             return None if ends.empty or ends["is_good"].any() else ends
         return meant
 
@@ -140,9 +140,9 @@ class Operations(Activity):
         yield from sequence.show(tables, summary)
 
 
-def _rounds(point: Point) -> int | None:
+def _rounds(tables: Tables, point: Point) -> int | None:
     swept = point.values.get("keyVerification.rounds")
-    return yaml_value(swept) if swept else ((yaml_value(point.yaml) or {}).get("keyVerification") or {}).get("rounds")
+    return yaml_value(swept) if swept else tables.scenario(point.number).get("keyVerification", {}).get("rounds")
 
 
 def _outcome_counts(ends: pd.DataFrame) -> pd.DataFrame:

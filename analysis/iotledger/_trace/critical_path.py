@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pandas as pd
 
-from .._base.points import yaml_text, yaml_value
+from .._base.points import yaml_value
 from .._results.result import Result
 from .._runs.scenario import ScenarioLike
 from .._store import trace_files
@@ -149,9 +149,6 @@ def trace(
     path = spans.of_steps(repeat.steps_of(row, folder, repeated), row.source)
     planned = yaml_value(repeated.to_yaml()).get("faults") or []
     values = [f"{name} {value}" for name, value in zip(tables.names, tables.values[row.point])]
-    name = result.manifest["scenario"].get("name", "the scenario")
-    setting = ", ".join(
-        [name if isinstance(name, str) else yaml_text(name), *values, f"run {row.run}"]
-    )
+    setting = ", ".join([repeated.name, *values, f"run {row.run}"])
     nodes = {node for span in path for node in (span.node, span.peer)}
     return CriticalPath(Story(row, setting, path, faults.met_by(tables, row, nodes, planned)))

@@ -10,8 +10,9 @@ import json
 from pathlib import Path
 from typing import Any, Callable, NamedTuple, Sequence
 
+from .._base.heading import read_heading
 from .._base.places import SCENARIOS
-from .._base.points import Point, expand, yaml_value
+from .._base.points import Point, expand
 
 ESTIMATES = Path(__file__).with_name("estimates.json")  # doc/scripts/parameters.py writes it
 REPORT_SECONDS = 3.0  # CPU time [s] to start the command, merge the tables and write the report
@@ -53,7 +54,7 @@ def scenarios() -> list[tuple[str, str, Effort | None]]:
     return [
         (
             path.stem,
-            " ".join(str(yaml_value(path.read_text(encoding="utf-8")).get("question", "")).split()),
+            read_heading(path.read_text(encoding="utf-8")).question,
             Effort(*efforts[path.stem]) if path.stem in efforts else None,
         )
         for path in _paths()

@@ -1,0 +1,55 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The keys of a scenario that say how its results are presented.
+
+They are read from the resolved text, because a stored result must show its answer even if the
+simulator cannot load its scenario any more. What a scenario builds and does is in its description.
+"""
+
+from __future__ import annotations
+
+from functools import lru_cache
+from typing import Any, Mapping, NamedTuple
+
+from .points import yaml_value
+
+NO_CONDITION = "none"  # as the value of `require`
+
+
+class Heading(NamedTuple):
+    """What a scenario is called, and what it asks of its results."""
+
+    name: str
+    seed: int
+    question: str  # empty: none
+    terms: tuple[str, ...]  # the entries of `answer`
+    requirement: str  # a condition; empty: none
+    has_faults: bool  # failures then lead the default answer
+    is_parquet: bool  # the format of the merged tables
+    swept: tuple[str, ...]  # the keys of `sweep`, in their order
+
+    @classmethod
+    def of(cls, scenario: Mapping[str, Any]) -> Heading:
+        """Return the heading of a resolved scenario, as a manifest has it."""
+        requirement = _one_line(scenario.get("require", ""))
+        return cls(
+            str(scenario.get("name", "results")),
+            scenario.get("seed", 1),
+            _one_line(scenario.get("question", "")),
+            tuple(map(str, scenario.get("answer") or ())),
+            "" if requirement == NO_CONDITION else requirement,
+            bool(scenario.get("faults")),
+            scenario.get("results", {}).get("format") == "parquet",
+            tuple(map(str, scenario.get("sweep") or ())),
+        )
+
+
+@lru_cache(maxsize=4)
+def read_heading(scenario_yaml: str) -> Heading:
+    """Return the heading of a scenario's text."""
+    return Heading.of(yaml_value(scenario_yaml) or {})
+
+
+def _one_line(text: object) -> str:
+    return " ".join(str(text).split())
