@@ -10,11 +10,6 @@
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
 
-#include <algorithm>
-#include <cctype>
-#include <initializer_list>
-#include <utility>
-
 namespace ns3
 {
 namespace iotledger
@@ -22,40 +17,14 @@ namespace iotledger
 namespace
 {
 
-using UnitFactors = std::initializer_list<std::pair<const char*, double>>;
-
-/// @return a number above 0 times the factor of its unit; nothing if it has none of these units.
-/// @param units in lower case, as people write mAh, mah and MAH alike
-std::optional<double>
-ParseBatteryFigure(std::string text, UnitFactors units)
-{
-    constexpr double LARGEST = 1e12;
-    std::transform(text.begin(), text.end(), text.begin(), [](unsigned char letter) {
-        return static_cast<char>(std::tolower(letter));
-    });
-    const auto end = text.find_last_of("0123456789.") + 1;
-    const auto number = quantity::ParseNumber(text.substr(0, end));
-    const auto written = text.substr(end + (text[end] == ' ' ? 1 : 0));
-    for (const auto& [unit, factor] : units)
-    {
-        if (written == unit && number && *number > 0 && *number < LARGEST)
-        {
-            return *number * factor;
-        }
-    }
-    return std::nullopt;
-}
-
 BatterySpec
 ReadBattery(ScenarioFields& host)
 {
     constexpr double YEAR = 365.25 * 86400; // [s]
     const auto capacity = host.FindText("battery.capacity");
-    const auto charge = ParseBatteryFigure(capacity, {{"mah", 3.6}, {"ah", 3600}});
-    const auto energy =
-        ParseBatteryFigure(capacity,
-                           {{"mwh", 3.6}, {"wh", 3600}, {"kwh", 3.6e6}, {"j", 1}, {"kj", 1e3}});
-    if (!charge && !energy)
+    const auto charge = quantity::ParseIn(capacity, "C");
+    const auto energy = quantity::ParseIn(capacity, "J");
+    if (charge.value_or(0) == 0 && energy.value_or(0) == 0)
     {
         host.Refuse("battery.capacity",
                     "a capacity such as 2400mAh or 8.6Wh (units mAh Ah mWh Wh kWh J kJ), or a map "
@@ -65,13 +34,8 @@ ReadBattery(ScenarioFields& host)
     {
         host.SetDefault("battery.voltage", "3.6V"); // of a lithium thionyl chloride cell
     }
-    const auto voltage =
-        ParseBatteryFigure(host.FindText("battery.voltage"), {{"v", 1}, {"mv", 1e-3}});
-    if (!voltage && (charge || host.Find("battery.voltage")))
-    {
-        host.Refuse("battery.voltage", "a voltage such as 3.6V (units V mV)");
-    }
-    if (energy && voltage)
+    const auto voltage = FindVoltage(host, "battery.voltage");
+    if (energy && voltage && (!HasCurrent(host) || host.Find("power.voltage")))
     {
         host.Warn("battery.voltage", "no effect, because the capacity is an energy");
     }
@@ -113,6 +77,7 @@ CheckBatteries(const ScenarioPoint& point)
 {
     for (const auto& host : point.GetEntries("hosts"))
     {
+        WarnOfUnusedVoltage(host);
         if (host.Find("battery") && !MachineEnergy::Read(host).idle)
         {
             host.Refuse("battery",

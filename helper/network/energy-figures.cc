@@ -10,9 +10,8 @@
 #include "ns3/scenario-fields.h"
 #include "ns3/scenario-quantity.h"
 
-#include <array>
+#include <algorithm>
 #include <cmath>
-#include <utility>
 
 namespace ns3
 {
@@ -24,51 +23,58 @@ namespace
 
 const char* const POWER = "a power such as 2.7W (uW, mW, W, kW)";
 const char* const ENERGY = "an energy such as 130uJ (nJ, uJ, mJ, J)";
+const char* const VOLTAGE = "a voltage such as 3.6V (units V mV)";
+const char* const OR_CURRENT = ", or a current such as 5mA (nA, uA, mA, A)";
 
-/// @return a number with a prefix of the SI and @p unit, in that unit; nothing if it is none.
+/// @return [V] the `voltage` among the `energy` figures of a profile.
 std::optional<double>
-Parse(const std::string& text, const std::string& unit)
+FindProfileVoltage(const ProfileValue& energy)
 {
-    static const std::array<std::pair<const char*, double>, 6> prefixes{
-        {{"n", 1e-9}, {"u", 1e-6}, {"µ", 1e-6}, {"m", 1e-3}, {"k", 1e3}, {"", 1}}};
-    if (text == "0")
+    const auto figure = energy.Find("voltage");
+    if (!figure)
     {
-        return 0;
+        return std::nullopt;
     }
-    for (const auto& [prefix, factor] : prefixes)
+    const auto voltage = quantity::ParseIn(ReadFigure(*figure).value.text, "V");
+    if (voltage.value_or(0) == 0)
     {
-        const std::string ending = prefix + unit;
-        if (text.size() > ending.size() && text.substr(text.size() - ending.size()) == ending)
-        {
-            auto digits = text.substr(0, text.size() - ending.size());
-            digits.resize(digits.size() - (digits.back() == ' ' ? 1 : 0));
-            const auto number = quantity::ParseNumber(digits);
-            const bool fits = number && *number >= 0 && *number < 1e12;
-            return fits ? std::optional(*number * factor) : std::nullopt;
-        }
+        ReadFigure(*figure).Refuse(VOLTAGE);
     }
-    return std::nullopt;
+    return voltage;
 }
 
-/// @return a figure in @p unit, W or J.
+/// @return the figure @p name among the `energy` figures of a profile, in @p unit: W or J.
 double
-ReadAmount(const ProfileValue& figure, const std::string& unit)
+ReadAmount(const ProfileValue& energy, const std::string& name, const std::string& unit)
 {
-    const auto value = ReadFigure(figure);
-    const auto amount = Parse(value.value.text, unit);
-    if (!amount)
+    const auto value = ReadFigure(energy.Get(name));
+    if (const auto amount = quantity::ParseIn(value.value.text, unit))
     {
-        value.Refuse(unit == "W" ? POWER : ENERGY);
+        return *amount;
     }
-    return *amount;
+    const auto current = quantity::ParseIn(value.value.text, "A");
+    if (unit != "W" || !current)
+    {
+        value.Refuse(unit == "W" ? std::string(POWER) + OR_CURRENT : ENERGY);
+    }
+    const auto voltage = FindProfileVoltage(energy);
+    if (!voltage)
+    {
+        throw ScenarioError(Diagnostic::Because(
+            DiagnosticCode::MISSING_VALUE,
+            value.value.location,
+            value.key,
+            "the current " + value.value.text + " needs a supply voltage",
+            "set energy.voltage in this profile, such as { value: 3.3V, source: data sheet }"));
+    }
+    return *current * *voltage;
 }
 
-/// @return the figure @p name of a map; zero if it has none.
+/// Does the same, but returns zero if there is no such figure.
 double
-FindAmount(const ProfileValue& map, const std::string& name, const std::string& unit)
+FindAmount(const ProfileValue& energy, const std::string& name, const std::string& unit)
 {
-    const auto figure = map.Find(name);
-    return figure ? ReadAmount(*figure, unit) : 0;
+    return energy.Find(name) ? ReadAmount(energy, name, unit) : 0;
 }
 
 /// @return the figure @p name of a map, a time; zero if it has none.
@@ -93,9 +99,11 @@ Load(const std::string& nameOrPath)
     {
         return machine;
     }
-    energy->CheckKeys({"idle", "busy", "cores", "sent", "received", "sleep", "wakeTime", "wake"});
-    machine.idle = ReadAmount(energy->Get("idle"), "W");
-    const double busy = ReadAmount(energy->Get("busy"), "W");
+    energy->CheckKeys(
+        {"idle", "busy", "cores", "sent", "received", "sleep", "wakeTime", "wake", "voltage"});
+    machine.voltage = FindProfileVoltage(*energy);
+    machine.idle = ReadAmount(*energy, "idle", "W");
+    const double busy = ReadAmount(*energy, "busy", "W");
     const double cores = energy->Get("cores").GetNumber(1e6);
     if (cores < 1 || cores != std::floor(cores))
     {
@@ -106,9 +114,9 @@ Load(const std::string& nameOrPath)
         ReadFigure(energy->Get("busy")).Refuse("at least the idle power");
     }
     machine.perCore = (busy - *machine.idle) / cores;
-    if (const auto sleep = energy->Find("sleep"))
+    if (energy->Find("sleep"))
     {
-        machine.sleep = ReadAmount(*sleep, "W");
+        machine.sleep = ReadAmount(*energy, "sleep", "W");
     }
     machine.wakeTime = FindTime(*energy, "wakeTime");
     if (const auto wake = energy->Find("wake"))
@@ -117,7 +125,7 @@ Load(const std::string& nameOrPath)
         {
             wake->RefuseName("a wakeTime above 0 with it");
         }
-        machine.booting = ReadAmount(*wake, "J") / machine.wakeTime.GetSeconds();
+        machine.booting = ReadAmount(*energy, "wake", "J") / machine.wakeTime.GetSeconds();
     }
     if (energy->Find("sent") || energy->Find("received"))
     {
@@ -145,21 +153,65 @@ ReadFigure(const ProfileValue& figure)
 }
 
 std::optional<double>
-FindPower(const ScenarioFields& fields, const std::string& field)
+FindVoltage(const ScenarioFields& fields, const std::string& field)
 {
-    const auto power = Parse(fields.FindText(field), "W");
-    if (fields.Find(field) && !power)
+    const auto voltage = quantity::ParseIn(fields.FindText(field), "V");
+    if (fields.Find(field) && voltage.value_or(0) == 0)
     {
-        fields.Refuse(field, POWER);
+        fields.Refuse(field, VOLTAGE);
     }
-    return power;
+    return voltage;
+}
+
+std::optional<double>
+FindPower(const ScenarioFields& fields, const std::string& field, std::optional<double> voltage)
+{
+    const auto text = fields.FindText(field);
+    if (const auto power = quantity::ParseIn(text, "W"); power || !fields.Find(field))
+    {
+        return power;
+    }
+    const auto current = quantity::ParseIn(text, "A");
+    if (!current)
+    {
+        fields.Refuse(field, std::string(POWER) + OR_CURRENT);
+    }
+    if (!voltage)
+    {
+        throw ScenarioError(
+            Diagnostic::Because(DiagnosticCode::MISSING_VALUE,
+                                fields.GetLocation(field),
+                                fields.GetName(field),
+                                "the current " + text + " needs a supply voltage",
+                                "set " + fields.GetName("power.voltage") + ", such as 3.3V"));
+    }
+    return *current * *voltage;
+}
+
+bool
+HasCurrent(const ScenarioFields& entry)
+{
+    const auto power = GetField(entry.GetValue(), "power");
+    return std::any_of(power.entries.begin(), power.entries.end(), [](const auto& field) {
+        return field.value.text != "0" && quantity::ParseIn(field.value.text, "A");
+    });
+}
+
+void
+WarnOfUnusedVoltage(const ScenarioFields& entry)
+{
+    if (entry.Find("power.voltage") && !HasCurrent(entry))
+    {
+        entry.Warn("power.voltage", "no effect, because no power here is given as a current");
+    }
 }
 
 RadioEnergy
 RadioEnergy::Read(const ProfileValue& energy)
 {
     energy.CheckKeys(
-        {"sent", "received", "active", "activeTime", "awake", "wake", "listen", "join"});
+        {"sent", "received", "active", "activeTime", "awake", "wake", "listen", "join", "voltage"});
+    FindProfileVoltage(energy); // refuses a wrong one, even if no figure is a current
     return {FindAmount(energy, "sent", "J"),
             FindAmount(energy, "received", "J"),
             FindAmount(energy, "active", "W"),
@@ -180,8 +232,12 @@ MachineEnergy
 MachineEnergy::Read(const ScenarioFields& host)
 {
     auto machine = Load(host.GetText("profile"));
-    const auto idle = FindPower(host, "power.idle");
-    const auto busy = FindPower(host, "power.busy");
+    for (const char* field : {"battery.voltage", "power.voltage"})
+    {
+        machine.voltage = host.Find(field) ? FindVoltage(host, field) : machine.voltage;
+    }
+    const auto idle = FindPower(host, "power.idle", machine.voltage);
+    const auto busy = FindPower(host, "power.busy", machine.voltage);
     if (!machine.idle && idle.has_value() != busy.has_value())
     {
         host.Refuse(idle ? "power.busy" : "power.idle",
@@ -199,7 +255,7 @@ MachineEnergy::Read(const ScenarioFields& host)
         }
         machine.perCore = (*busy - *machine.idle) / static_cast<double>(host.GetCount("cores"));
     }
-    if (const auto sleep = FindPower(host, "power.sleep"))
+    if (const auto sleep = FindPower(host, "power.sleep", machine.voltage))
     {
         if (!machine.idle)
         {

@@ -29,17 +29,30 @@ struct ProfileValue;
  */
 ProfileValue ReadFigure(const ProfileValue& figure);
 
-/// @return [W] a field such as 11mW; nothing if it has no value. Internal. @throws ScenarioError
-std::optional<double> FindPower(const ScenarioFields& fields, const std::string& field);
+/// @return [V] a field such as 3.3V; nothing if it has no value. Internal. @throws ScenarioError
+std::optional<double> FindVoltage(const ScenarioFields& fields, const std::string& field);
+
+/// @return [W] a field such as 11mW or 3mA; nothing if it has no value. Internal.
+/// @param voltage [V] at which a current flows @throws ScenarioError, also if a current has none
+std::optional<double> FindPower(const ScenarioFields& fields,
+                                const std::string& field,
+                                std::optional<double> voltage);
+
+/// @return whether the `power` of a host or a Wi-Fi cell has a current. Internal.
+bool HasCurrent(const ScenarioFields& entry);
+
+/// Warns of a `power.voltage` that converts no current. Internal.
+void WarnOfUnusedVoltage(const ScenarioFields& entry);
 
 /**
  * @ingroup iot-ledger
  * @brief What a radio uses beside the idle power of its machine. What is not written is zero.
  *
  *     energy:
+ *       voltage: FIGURE          of the supply; needed if a power is given as a current
  *       sent: FIGURE             for each byte, such as 130uJ (nJ, uJ, mJ, J)
  *       received: FIGURE
- *       active: FIGURE           such as 155mW (uW, mW, W, kW)
+ *       active: FIGURE           such as 155mW (uW, mW, W, kW) or 47mA (nA, uA, mA, A)
  *       activeTime: FIGURE
  *       awake: FIGURE            all the time, if the link has no sleepAfter
  *       wake: FIGURE
@@ -67,6 +80,7 @@ struct RadioEnergy
  * @brief What a machine uses. Its crypto profile may have these figures:
  *
  *     energy:
+ *       voltage: FIGURE          of the supply; needed if a power is given as a current
  *       idle: FIGURE             power while no core works
  *       busy: FIGURE             power while `cores` cores work
  *       cores: N
@@ -84,6 +98,8 @@ struct MachineEnergy
     std::optional<double> sleep;      //!< [W] in deep sleep
     Time wakeTime;
     std::optional<double> booting; //!< [W] during wakeTime
+    std::optional<double>
+        voltage; //!< [V] of the supply: the host's, its battery's or its profile's
 
     /// @param host an entry of `hosts:`; its `power` goes before its profile @throws ScenarioError
     static MachineEnergy Read(const ScenarioFields& host);

@@ -244,7 +244,8 @@ DescribeNetwork()
             .Optional(),
         Own("hosts.*.power.idle", Form::TEXT, "",
             "Power that the host draws when all its cores are idle, such as 11mW. The units are "
-            "uW, mW, W and kW.").AsCost("idle power", ForEnergy),
+            "uW, mW, W and kW. Each power can also be a current in nA, uA, mA or A: see "
+            "hosts.*.power.voltage.").AsCost("idle power", ForEnergy),
         Own("hosts.*.power.busy", Form::TEXT, "",
             "Power that the host draws when all its cores are busy. Default: the idle power, plus "
             "the number of cores times the power per busy core in the host's crypto profile.")
@@ -253,6 +254,9 @@ DescribeNetwork()
             "Power that the host draws in deep sleep, such as 33uW. Default: the value in the "
             "host's crypto profile (hosts.*.profile), or the idle power if the profile has no such "
             "value.").AsCost("power in deep sleep", ForEnergyIfBoardSleeps),
+        Own("hosts.*.power.voltage", Form::TEXT, "",
+            "Supply voltage, such as 3.3V. It converts the currents in hosts.*.power to powers. "
+            "Default: hosts.*.battery.voltage, or else the voltage in the host's crypto profile."),
         Own("hosts.*.wakeTime", Form::TIME, "",
             "Time that the host needs to boot from deep sleep, excluding the time to join the "
             "network. Default: the value in the host's crypto profile (hosts.*.profile), or 0 if "

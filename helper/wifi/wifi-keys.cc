@@ -129,6 +129,9 @@ DescribeWifi()
             "idle power of its host. Default: the power of an ESP32 at 3.3 V, which draws 100 mA "
             "while it listens, minus its idle current of 30 mA.")
             .AsCost("radio power while awake", ForEnergy),
+        Own("wifi.*.power.voltage", Form::TEXT, "",
+            "Supply voltage of the stations' radios, such as 3.3V. With it, the other keys of "
+            "wifi.*.power also take currents, in nA, uA, mA or A."),
     };
     // clang-format on
     section.tables = {WifiRow::Describe()};

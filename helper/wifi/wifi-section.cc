@@ -80,13 +80,16 @@ ReadSleep(const ScenarioFields& entry)
 RadioEnergy
 ReadEnergy(const ScenarioFields& entry)
 {
+    WarnOfUnusedVoltage(entry);
+    const auto voltage = FindVoltage(entry, "power.voltage");
     RadioEnergy energy;
-    energy.active = FindPower(entry, "power.transmit").value_or(0);
-    energy.awake = FindPower(entry, "power.listen").value_or(0);
+    energy.active = FindPower(entry, "power.transmit", voltage).value_or(0);
+    energy.awake = FindPower(entry, "power.listen", voltage).value_or(0);
     energy.listen =
         energy.awake * ReadAtMost(entry, "beaconTime", MicroSeconds(BEACON_INTERVAL)).GetSeconds();
-    energy.join = std::max(FindPower(entry, "power.join").value_or(0) - energy.awake, 0.0) *
-                  entry.GetTime("joinTime").GetSeconds();
+    energy.join =
+        std::max(FindPower(entry, "power.join", voltage).value_or(0) - energy.awake, 0.0) *
+        entry.GetTime("joinTime").GetSeconds();
     return energy;
 }
 
@@ -122,7 +125,6 @@ ReadCell(const ScenarioFields& entry)
     cell.background.size = static_cast<uint32_t>(entry.GetSize("background.packet"));
     entry.Take("background.rate", &ScenarioFields::GetRate, cell.background.rate);
     cell.sleep = ReadSleep(entry);
-    cell.energy = ReadEnergy(entry);
     return cell;
 }
 
@@ -277,6 +279,10 @@ class WifiSection : public Section
         for (const auto& entry : point.GetEntries("wifi"))
         {
             auto cell = ReadCell(entry);
+            if (!point.MayBeIncomplete()) // a sweep may set the voltage
+            {
+                cell.energy = ReadEnergy(entry);
+            }
             if (entry.GetFlag("enabled"))
             {
                 point.GetSettings<WifiSettings>().cells.push_back(std::move(cell));
