@@ -376,21 +376,23 @@ PYBIND11_MODULE(_core, m)
         .def_readonly("key", &SweepAxis::key)
         .def_readonly("values", &SweepAxis::values);
 
+    BindOverride(m);
+    const auto overrides = py::arg("overrides") = ScenarioOverrides();
     py::class_<Scenario, std::unique_ptr<Scenario, ScenarioDeleter>>(
         m,
         "Scenario",
         "A validated scenario; iotledger.Scenario wraps it.")
-        .def_static("load", &Scenario::Load, py::arg("path"), Locked())
+        .def_static("load", &Scenario::Load, py::arg("path"), overrides, Locked())
         .def_static("load_with",
                     &Scenario::LoadWith,
                     py::arg("path"),
                     py::arg("yaml"),
                     py::arg("source"),
-                    Locked())
+ overrides, Locked())
         .def_static("parse",
                     &Scenario::Parse,
                     py::arg("yaml"),
-                    py::arg("source") = "text",
+                    py::arg("source") = "text", overrides,
                     Locked())
         .def("set",
              &Scenario::Set,
@@ -398,6 +400,8 @@ PYBIND11_MODULE(_core, m)
              py::arg("yaml"),
              py::arg("source") = "--set",
              Locked())
+        .def("set_all", &Scenario::SetAll, py::arg("overrides"), Locked())
+        .def_property_readonly("overridden", &Scenario::GetOverriddenKeys)
         .def("get", &Scenario::GetText, py::arg("key"), Locked())
         .def(
             "locate",
@@ -429,6 +433,7 @@ PYBIND11_MODULE(_core, m)
         .def("__copy__", [](const Scenario& scenario) { return Scenario(scenario); });
 
     BindRun(m);
+    BindKeyPlaces(m);
     BindInputs(m);
     BindCheck(m);
     BindOutline(m);

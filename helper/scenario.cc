@@ -10,6 +10,7 @@
 #include "ns3/omissions.h"
 #include "ns3/released-defaults.h"
 #include "ns3/scenario-file.h"
+#include "ns3/scenario-overrides.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-yaml.h"
 #include "ns3/sweep-defaults.h"
@@ -23,44 +24,19 @@ namespace ns3
 namespace iotledger
 {
 
-namespace
+ScenarioOverride
+ScenarioOverride::Parse(const std::string& setting, const std::string& source)
 {
-
-/// Sets the value at a dotted key; after `sweep.`, the rest is the key of one axis, dots included.
-void
-PutKey(ScenarioValue& scenario, const std::string& key, ScenarioValue value)
-{
-    const std::string prefix = "sweep.";
-    if (key.compare(0, prefix.size(), prefix) != 0)
+    const auto equals = setting.find('=');
+    if (equals == 0 || equals == std::string::npos)
     {
-        scenario.PutPath(key, std::move(value));
-        return;
+        return {setting, std::nullopt, source};
     }
-    const ScenarioValue* written = scenario.Find("sweep");
-    ScenarioValue sweep = written ? *written : ScenarioValue{};
-    sweep.Put(key.substr(prefix.size()), std::move(value));
-    scenario.Put("sweep", std::move(sweep));
+    auto key = setting.substr(0, equals);
+    key.erase(0, key.find_first_not_of(" \t"));
+    key.erase(key.find_last_not_of(" \t") + 1);
+    return {key, setting.substr(equals + 1), source};
 }
-
-/// Adds the names of the scalars, and of the lists of such, in a value. @param name its own
-void
-ListKeys(const ScenarioValue& value, const std::string& name, std::set<std::string>& keys)
-{
-    for (const auto& entry : value.entries)
-    {
-        ListKeys(entry.value, name.empty() ? entry.key : name + "." + entry.key, keys);
-    }
-    for (const auto& item : value.items)
-    {
-        ListKeys(item, name, keys);
-    }
-    if (value.IsScalar() || (value.kind == ScenarioValue::Kind::LIST && value.items.empty()))
-    {
-        keys.insert(name);
-    }
-}
-
-} // namespace
 
 Scenario::Scenario(ScenarioValue written)
     : m_written(std::move(written))
@@ -103,44 +79,61 @@ Scenario::Scenario(ScenarioValue written)
 }
 
 Scenario
-Scenario::Load(const std::string& path)
+Scenario::Load(const std::string& path, const ScenarioOverrides& overrides)
 {
-    return Scenario(ReadScenarioFile(path));
+    return FromWritten(ReadScenarioFile(path), overrides);
 }
 
 Scenario
-Scenario::LoadWith(const std::string& path, const std::string& yaml, const std::string& source)
+Scenario::LoadWith(const std::string& path, const std::string& yaml, const std::string& source, const ScenarioOverrides& overrides)
 {
     ScenarioValue written = ReadScenarioFile(path);
     written.Inherit(ReadYaml(yaml, {source, 0}));
-    return Scenario(std::move(written));
+    return FromWritten(std::move(written), overrides);
 }
 
 Scenario
-Scenario::Parse(const std::string& yaml, const std::string& source)
+Scenario::Parse(const std::string& yaml, const std::string& source, const ScenarioOverrides& overrides)
 {
-    return Scenario(ReadScenarioText(yaml, source));
+    return FromWritten(ReadScenarioText(yaml, source), overrides);
 }
 
 Scenario
-Scenario::FromWritten(ScenarioValue written)
+Scenario::FromWritten(ScenarioValue written, const ScenarioOverrides& overrides)
 {
-    return Scenario(std::move(written));
+    auto [keys, errors] = ApplyOverrides(written, overrides);
+    try
+    {
+        Scenario scenario(std::move(written));
+        if (errors.empty())
+        {
+            scenario.m_overridden = std::move(keys);
+            return scenario;
+        }
+    }
+    catch (const ScenarioError& error)
+    {
+        errors.insert(errors.begin(), error.GetDiagnostics().begin(), error.GetDiagnostics().end());
+    }
+    throw ScenarioError(errors);
 }
 
 void
 Scenario::Set(const std::string& key, const std::string& yaml, const std::string& source)
 {
-    const ScenarioLocation location{source, 0};
-    if (key.empty() || key == "include" || key.back() == '.' || key.front() == '.')
-    {
-        throw ScenarioError(location, key, "a key that can be set", key);
-    }
-    CheckGroupKey(m_written, key, location);
-    ScenarioValue written = m_written;
-    PutKey(written, key, ReadYaml(yaml, location));
-    ScenarioSweep::Fix(written, key, location);
-    *this = Scenario(std::move(written));
+    SetAll({{key, yaml, source}});
+}
+
+void
+Scenario::SetAll(const ScenarioOverrides& overrides)
+{
+    *this = FromWritten(m_written, overrides);
+}
+
+const std::vector<std::string>&
+Scenario::GetOverriddenKeys() const
+{
+    return m_overridden;
 }
 
 Scenario
@@ -184,7 +177,7 @@ std::set<std::string>
 Scenario::GetWrittenKeys() const
 {
     std::set<std::string> keys;
-    ListKeys(m_written, "", keys);
+    ListWrittenKeys(m_written, "", keys);
     return keys;
 }
 

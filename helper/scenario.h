@@ -14,6 +14,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -26,6 +27,28 @@ class ObjectFactory;
 
 namespace iotledger
 {
+
+/**
+ * @ingroup iot-ledger
+ * @brief A value that replaces what a scenario has for a key, or for a whole section.
+ *
+ * The key may be abbreviated (`create.tps`), and may select entries of a list
+ * (`traffic.publishers[1].payload`, `workload.rounds[create].txNumber`, `network.links[].rate`) or
+ * all groups (`devices.*.count`). A key set so is no longer swept: the user has fixed it.
+ * `sweep.KEY` sets the values of one axis.
+ */
+struct ScenarioOverride
+{
+    std::string key;
+    std::optional<std::string> yaml; //!< an override without a value is refused
+    std::string source{"--set"};     //!< what errors name in place of a file
+    bool isDefault{false};           //!< it applies only if the full key is not written by then
+
+    /// @param setting KEY=VALUE; any other text is refused when the override is applied
+    static ScenarioOverride Parse(const std::string& setting, const std::string& source = "--set");
+};
+
+using ScenarioOverrides = std::vector<ScenarioOverride>; //!< in the order in which they apply
 
 /**
  * @ingroup iot-ledger
@@ -43,30 +66,35 @@ namespace iotledger
 class Scenario
 {
   public:
-    /// Reads a file and what it includes. @throws ScenarioError
-    static Scenario Load(const std::string& path);
+    /// Reads a file and what it includes, applies all overrides, and then validates the result.
+    /// @throws ScenarioError with the errors of the file and of the overrides
+    static Scenario Load(const std::string& path, const ScenarioOverrides& overrides = {});
 
     /// Does the same, with the keys of the text @p yaml where the file does not set them.
     /// @param source name of that text in errors @throws ScenarioError
     static Scenario LoadWith(const std::string& path,
                              const std::string& yaml,
-                             const std::string& source);
+                             const std::string& source,
+                             const ScenarioOverrides& overrides = {});
 
     /// Reads a text, and what it includes. @param source name of the text in errors @throws
     /// ScenarioError
-    static Scenario Parse(const std::string& yaml, const std::string& source = "text");
+    static Scenario Parse(const std::string& yaml, const std::string& source = "text", const ScenarioOverrides& overrides = {});
 
     /// Checks a scenario that ReadScenarioFile has read, and that may have been edited since.
     /// @throws ScenarioError
-    static Scenario FromWritten(ScenarioValue written);
+    static Scenario FromWritten(ScenarioValue written, const ScenarioOverrides& overrides = {});
 
-    /**
-     * Sets a key, or a whole section, to a YAML text, which replaces what was there. A key set so
-     * is no longer swept: the user has fixed it. `sweep.KEY` sets the values of one axis.
-     * @param source what errors name in place of a file
-     * @throws ScenarioError if the scenario would be wrong; it then stays as it was.
-     */
+    /// Applies one ScenarioOverride.
+    /// @throws ScenarioError if the scenario would be wrong; it then stays as it was.
     void Set(const std::string& key, const std::string& yaml, const std::string& source = "--set");
+
+    /// Does the same with several. The scenario is validated once, after the last.
+    void SetAll(const ScenarioOverrides& overrides);
+
+    /// @return the full key, without list entries, of each override in the last call that has
+    /// made or changed this scenario.
+    const std::vector<std::string>& GetOverriddenKeys() const;
 
     /// @param values YAML texts by key; any key may be set, swept or not
     /// @return this scenario with @p values in place, without its sweep
@@ -144,6 +172,7 @@ class Scenario
     ScenarioValue m_written; //!< as it was written, includes merged
     std::shared_ptr<const ScenarioPoint> m_point;
     ScenarioSweep m_sweep;
+    std::vector<std::string> m_overridden;
     std::vector<Diagnostic> m_diagnostics;
     std::vector<std::string> m_warnings; //!< their lines
 };

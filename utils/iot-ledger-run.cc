@@ -147,17 +147,12 @@ main(int argc, char* argv[])
         {
             throw std::invalid_argument("expected a scenario file, see --PrintHelp");
         }
-        auto scenario = Scenario::Load(file);
+        ScenarioOverrides overrides;
         for (std::size_t i = 0; i < commandLine.GetNExtraNonOptions(); ++i)
         {
-            const auto setting = commandLine.GetExtraNonOption(i);
-            const auto equals = setting.find('=');
-            if (equals == std::string::npos)
-            {
-                throw std::invalid_argument("expected KEY=VALUE, got '" + setting + "'");
-            }
-            scenario.Set(setting.substr(0, equals), setting.substr(equals + 1));
+            overrides.push_back(ScenarioOverride::Parse(commandLine.GetExtraNonOption(i)));
         }
+        const auto scenario = Scenario::Load(file, overrides);
         Tell(scenario.GetWarnings());
         RunTraces traces;
         traces.hasAnimation = netanim;

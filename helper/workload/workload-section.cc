@@ -9,6 +9,7 @@
 #include "ns3/argument-template.h"
 #include "ns3/caliper-file.h"
 #include "ns3/round-writer.h"
+#include "ns3/scenario-overrides.h"
 #include "ns3/scenario-point.h"
 #include "ns3/section.h"
 
@@ -214,7 +215,7 @@ ReadWorkload(ScenarioPoint& point,
         point.Refuse("workload.workers",
                      "no number of workers, because the file in workload.caliper sets it");
     }
-    if (rounds.kind != ScenarioValue::Kind::NOTHING)
+    if (rounds.kind != ScenarioValue::Kind::NOTHING && !IsEditedCopy(rounds))
     {
         point.Refuse("workload.rounds",
                      "no rounds, because the file in workload.caliper defines them",
@@ -226,6 +227,13 @@ ReadWorkload(ScenarioPoint& point,
     workload = std::move(file.workload);
     settings.locations = std::move(file.locations);
     DropUnusedArguments(settings);
+    if (IsEditedCopy(rounds)) // an override has changed the file's rounds
+    {
+        RoundReader reader(workload.workers, nullptr, limits, workload.warnings);
+        reader.SetWorkspace(workspace);
+        workload.rounds = reader.Read(rounds, "workload.rounds");
+        settings.locations = reader.GetLocations();
+    }
     addOwn();
     point.Set("workload.workers", std::to_string(workload.workers));
     point.Set("workload.caliper", "none"); // the other keys have its contents now

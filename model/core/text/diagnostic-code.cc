@@ -73,6 +73,8 @@ GetDiagnosticCodes()
             "The ledger did not become ready for its load."},
         {Code::OTHER, "other",
             "An error or a warning that was given as text. Its whole line is the reason."},
+        {Code::AMBIGUOUS_KEY, "ambiguous-key", "An abbreviated key fits several keys."},
+        {Code::UNKNOWN_ENTRY, "unknown-entry", "A key selects an entry that its list does not have."},
     };
     // clang-format on
     return codes;

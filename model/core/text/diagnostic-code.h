@@ -57,6 +57,8 @@ enum class DiagnosticCode : uint8_t
     CHANGED_INPUT,
     LEDGER_NOT_STARTED,
     OTHER,
+    AMBIGUOUS_KEY,
+    UNKNOWN_ENTRY,
 };
 
 /// What the manual says of a code. @ingroup iot-ledger

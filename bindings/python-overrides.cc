@@ -1,0 +1,151 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+/**
+ * @file
+ * How Python reads what users write: overrides, the places that a key means, and quantities.
+ */
+
+#include "python-run.h"
+
+#include "ns3/energy-figures.h"
+#include "ns3/key-places.h"
+#include "ns3/scenario-point.h"
+#include "ns3/scenario-quantity.h"
+#include "ns3/scenario-yaml.h"
+
+#include <pybind11/stl.h>
+
+namespace ns3
+{
+namespace iotledger
+{
+namespace
+{
+
+/// A quantity::Quantity that outlives its text.
+struct ParsedQuantity
+{
+    double number;
+    std::string symbol;
+    const quantity::Unit* unit;
+};
+
+void
+BindQuantities(py::module_& module)
+{
+    using quantity::Unit;
+    py::class_<Unit>(module, "Unit", "A unit that a number may have.")
+        .def_readonly("base", &Unit::base, "s, bit/s, B, 1/s, W, A, V, J or C; empty for a number.")
+        .def_readonly("factor", &Unit::factor, "How many of the base unit it is.")
+        .def_readonly("is_alias", &Unit::isAlias, "Whether scenario keys do not take it.");
+    py::class_<ParsedQuantity>(module, "Quantity", "A number with its unit, as it was written.")
+        .def_readonly("number", &ParsedQuantity::number)
+        .def_readonly("symbol", &ParsedQuantity::symbol)
+        .def_property_readonly(
+            "unit",
+            [](const ParsedQuantity& parsed) {
+                return parsed.unit ? std::optional(*parsed.unit) : std::nullopt;
+            },
+            "None if the symbol is unknown.");
+    module.def(
+        "find_unit",
+        [](const std::string& symbol) {
+            const auto* unit = quantity::FindUnit(symbol);
+            return unit ? std::optional(*unit) : std::nullopt;
+        },
+        py::arg("symbol"),
+        "The unit with this symbol, such as ms; None if there is none.");
+    module.def(
+        "quantity",
+        [](const std::string& text) -> std::optional<ParsedQuantity> {
+            const auto read = quantity::Parse(text);
+            if (!read)
+            {
+                return std::nullopt;
+            }
+            return ParsedQuantity{read->number, std::string(read->symbol), read->unit};
+        },
+        py::arg("text"),
+        "Any quantity, such as 5ms, 3 mA or 10 years; None if the text is none.");
+}
+
+std::optional<double>
+FindSupplyVoltage(const Scenario& scenario, const std::string& section, const std::string& name)
+{
+    for (const auto& entry : scenario.GetPoint().GetEntries(section))
+    {
+        if (entry.GetLabel() == name)
+        {
+            return section == "hosts" ? MachineEnergy::Read(entry).voltage
+                                      : FindVoltage(entry, "power.voltage");
+        }
+    }
+    return std::nullopt;
+}
+
+} // namespace
+
+void
+BindOverride(py::module_& module)
+{
+    py::class_<ScenarioOverride>(module, "Override", "A key, and the YAML that replaces its value.")
+        .def(py::init([](std::string key, std::string yaml, std::string source, bool isDefault) {
+                 return ScenarioOverride{key, yaml, source, isDefault};
+             }),
+             py::arg("key"),
+             py::arg("yaml"),
+             py::arg("source") = "--set",
+             py::arg("is_default") = false)
+        .def_static("parse",
+                    &ScenarioOverride::Parse,
+                    py::arg("setting"),
+                    py::arg("source") = "--set",
+                    "Reads KEY=VALUE. Any other text is refused when the override is applied.");
+}
+
+void
+BindKeyPlaces(py::module_& module)
+{
+    py::class_<KeyPlace>(module, "Place", "A value, a map or a list of a resolved scenario.")
+        .def_readonly("steps", &KeyPlace::steps, "Keys of maps, and positions in lists.")
+        .def_readonly("key", &KeyPlace::key, "The dotted key, without positions.")
+        .def_readonly("name", &KeyPlace::name, "Such as workload.rounds[create].txNumber.")
+        .def_readonly("text", &KeyPlace::text, "None if it is no single value.");
+    py::class_<KeyPlaces>(module, "Places", "Finds what abbreviated keys mean in a scenario.")
+        .def(py::init([](const Scenario& scenario) {
+                 const Ns3Lock lock;
+                 return std::make_unique<KeyPlaces>(scenario.GetPoint());
+             }),
+             py::arg("scenario"))
+        .def("match",
+             &KeyPlaces::Match,
+             py::arg("key"),
+             py::arg("preferred"),
+             py::arg("is_single") = true,
+             "All places that a key may mean; only those of the preferred keys, if there are any.")
+        .def("find",
+             &KeyPlaces::Find,
+             py::arg("key"),
+             py::arg("preferred"),
+             py::arg("is_single") = true,
+             "Does the same, but raises ScenarioError if the key is ambiguous.")
+        .def(
+            "to_yaml",
+            [](const KeyPlaces& places) { return WriteYamlBlock(places.GetScenario()); },
+            "The resolved scenario that the steps of a place lead through, without a sweep.");
+    module.def("supply_voltage",
+               &FindSupplyVoltage,
+               py::arg("scenario"),
+               py::arg("section"),
+               py::arg("name"),
+               Locked(),
+               "The voltage [V] that converts the currents of an entry of hosts or wifi, or None.");
+    BindQuantities(module);
+}
+
+} // namespace iotledger
+} // namespace ns3

@@ -1,0 +1,53 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#ifndef SCENARIO_OVERRIDES_H
+#define SCENARIO_OVERRIDES_H
+
+#include "ns3/scenario-value.h"
+
+#include <set>
+#include <string>
+#include <vector>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+struct ScenarioOverride;
+
+/// What became of some overrides. @ingroup iot-ledger
+struct AppliedOverrides
+{
+    std::vector<std::string> keys;  //!< the full key of each that was set, without list entries
+    std::vector<Diagnostic> errors; //!< of those that could not be set
+};
+
+/**
+ * Edits a scenario as a user would edit its file, so that defaults still follow other keys. The
+ * scenario need not be valid, before or afterwards: it is validated once, by Scenario. That also
+ * refuses a wrong value, and a key that means nothing.
+ *
+ * A full key costs no reading of the scenario. For others, KeyPlaces needs its defaults, which are
+ * worked out again only after an override that may have changed which keys there are.
+ */
+AppliedOverrides ApplyOverrides(ScenarioValue& written,
+                                const std::vector<ScenarioOverride>& overrides);
+
+/// @return whether the user did not write a value: ApplyOverrides has copied it from the resolved
+/// scenario, to edit a part of it. It then takes the place of the file that it came from.
+bool IsEditedCopy(const ScenarioValue& value);
+
+/// Adds the dotted keys of the scalars, and of the empty lists, in a value. @param name its key
+void ListWrittenKeys(const ScenarioValue& value,
+                     const std::string& name,
+                     std::set<std::string>& keys);
+
+} // namespace iotledger
+} // namespace ns3
+
+#endif // SCENARIO_OVERRIDES_H
