@@ -10,6 +10,7 @@
 #include "ns3/network-description.h"
 #include "ns3/scenario-point.h"
 #include "ns3/section.h"
+#include "ns3/work-size.h"
 
 namespace ns3
 {
@@ -18,7 +19,7 @@ namespace iotledger
 namespace
 {
 
-/// Describes the costs of all sections.
+/// Describes the costs and the work of all sections.
 class ResultsSection : public Section
 {
   public:
@@ -36,6 +37,7 @@ class ResultsSection : public Section
         const auto printed = point.Print();
         network.AddRows(ListCostParameters(printed, network));
         network.AddRows(ListCostProperties(point, printed, network));
+        network.AddRows(std::vector{MeasureWork(point)});
     }
 };
 

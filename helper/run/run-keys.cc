@@ -8,6 +8,7 @@
 #include "ns3/event-row.h"
 #include "ns3/run-rows.h"
 #include "ns3/section-description.h"
+#include "ns3/work-size.h"
 
 namespace ns3
 {
@@ -75,7 +76,8 @@ DescribeResults()
                       ParameterRow::Describe(),
                       ProfileRow::Describe(),
                       PropertyRow::Describe(),
-                      ChargeRow::Describe()};
+                      ChargeRow::Describe(),
+                      WorkRow::Describe()};
     section.isAskedFor = [](const ScenarioValue&) { return true; };
     return section;
 }

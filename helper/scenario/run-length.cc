@@ -58,6 +58,17 @@ RunLength::Add(ScenarioPoint& point,
     }
 }
 
+double
+RunLength::GetLongestDuration(const ScenarioPoint& point)
+{
+    double longest = 0;
+    for (const auto& [key, seconds] : point.Get<RunLength>().m_durations)
+    {
+        longest = std::max(longest, seconds);
+    }
+    return std::min(longest, point.GetTime("timeLimit").GetSeconds());
+}
+
 void
 RunLength::SetDefaultLimit(ScenarioPoint& point)
 {

@@ -46,6 +46,9 @@ class RunLength
     /// @param seconds [s] on the clock of the faults; infinity: it is not known before the run
     void AddLoad(const std::string& key, double seconds);
 
+    /// @return the longest duration of any section, as far as `timeLimit` allows it [s].
+    static double GetLongestDuration(const ScenarioPoint& point);
+
     /// Gives `timeLimit` its default: one day, or one day more than the sum if that exceeds half a
     /// day. Call it when all sections are read.
     static void SetDefaultLimit(ScenarioPoint& point);

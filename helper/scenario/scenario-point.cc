@@ -27,6 +27,16 @@ ScenarioWork::operator+=(const ScenarioWork& more)
 {
     messages += more.messages;
     transactions += more.transactions;
+    queries += more.queries;
+    bytes += more.bytes;
+    servers += more.servers;
+    notifications += more.notifications;
+    realKeys += more.realKeys;
+    frames += more.frames;
+    beacons += more.beacons;
+    receptions += more.receptions;
+    sleepingReceptions += more.sleepingReceptions;
+    isOpenEnded = isOpenEnded || more.isOpenEnded;
     return *this;
 }
 

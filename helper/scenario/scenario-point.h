@@ -35,6 +35,18 @@ struct ScenarioWork
     double messages{0};     //!< over MQTT, one for the sender and one for each receiver
     double transactions{0}; //!< and queries of a ledger
 
+    // The columns of work.csv have the meaning of these.
+    double queries{0};
+    double bytes{0}; //!< [B]
+    double servers{0};
+    double notifications{0};
+    double realKeys{0};
+    double frames{0};
+    double beacons{0};
+    double receptions{0};
+    double sleepingReceptions{0};
+    bool isOpenEnded{false};
+
     ScenarioWork& operator+=(const ScenarioWork& more);
 };
 
