@@ -13,6 +13,7 @@
 #include "python-run.h"
 
 #include "ns3/calibration-file.h"
+#include "ns3/needed-components.h"
 #include "ns3/nghttp2-version.h"
 #include "ns3/released-defaults.h"
 #include "ns3/scenario-quantity.h"
@@ -427,6 +428,9 @@ PYBIND11_MODULE(_core, m)
             "transactions",
             [](const Scenario& scenario) { return scenario.GetWork().transactions; })
         .def_property_readonly("own_parts", &DescribeOwnParts)
+        .def_property_readonly(
+            "components",
+            [](const Scenario& scenario) { return ListComponents(scenario.GetPoint()); })
         .def_property_readonly(
             "nodes",
             [](const Scenario& scenario) { return scenario.GetPoint().GetNodeNames(); })
