@@ -14,7 +14,10 @@
 #include "ns3/cost-models.h"
 #include "ns3/network-description.h"
 #include "ns3/scenario-schema.h"
+#include "ns3/scenario-tree.h"
 
+#include <algorithm>
+#include <filesystem>
 #include <map>
 #include <pybind11/stl.h>
 
@@ -25,15 +28,28 @@ namespace iotledger
 namespace
 {
 
+/// @param key dotted, without places in lists
 const ProfileKind&
 GetKindOfProfileKey(const std::string& key)
 {
-    const auto* found = ScenarioSchema::Find(key);
-    if (!found || !found->GetProfileKind())
+    const auto dot = std::min(key.rfind('.'), key.size());
+    for (const auto& name : {key, key.substr(0, dot) + "[]" + key.substr(dot)})
     {
-        throw std::invalid_argument(key + ": expected a key that names a profile");
+        if (const auto* found = ScenarioSchema::Find(name); found && found->GetProfileKind())
+        {
+            return *found->GetProfileKind();
+        }
     }
-    return *found->GetProfileKind();
+    throw std::invalid_argument(key + ": expected a key that names a profile");
+}
+
+std::optional<ProfilePlace>
+FindProfilePlace(const std::string& key,
+                 const std::string& nameOrPath,
+                 const std::filesystem::path& folder)
+{
+    const ScenarioLocation scenario{(folder / "scenario.yaml").string(), 1};
+    return ProfilePlace::Find(GetKindOfProfileKey(key), ResolveProfile(nameOrPath, scenario));
 }
 
 std::map<std::string, ProfilePlace>
@@ -73,14 +89,16 @@ BindProfiles(py::module_& module)
                       "Whether it was found by its name among the shipped profiles.");
     module.def(
         "find_profile",
-        [](const std::string& key, const std::string& nameOrPath) {
-            return ProfilePlace::Find(GetKindOfProfileKey(key), nameOrPath);
+        [](const std::string& key, const std::string& nameOrPath, const py::str& folder) {
+            const auto bytes = py::module_::import("os").attr("fsencode")(folder);
+            return FindProfilePlace(key, nameOrPath, bytes.cast<std::string>());
         },
         py::arg("key"),
         py::arg("name_or_path"),
+        py::arg("folder") = ".",
         Locked(),
-        "The profile that a key of the schema, such as hosts.*.profile, names by this value. None "
-        "if there is no such file.");
+        "The profile that a key, such as network.links.profile, names by this value in a scenario "
+        "in `folder`. None if there is no such file.");
     module.def("profiles",
                &ListProfilePlaces,
                py::arg("scenario"),
