@@ -202,6 +202,7 @@ void BindInputs(py::module_& module);    //!< see python-inputs.cc
 void BindOutline(py::module_& module);   //!< see python-outline.cc
 void BindKeyPlaces(py::module_& module); //!< see python-overrides.cc
 void BindOverride(py::module_& module);  //!< likewise
+void BindProfiles(py::module_& module);  //!< see python-profiles.cc
 void BindFuture(py::module_& module);    //!< see python-future.cc, also for the two above
 void BindOwnParts(py::module_& module, py::class_<PythonRun>& run);   //!< see python-parts.cc
 void BindTraces(py::module_& module, py::class_<PythonRun>& run);     //!< see python-traces.cc
