@@ -11,6 +11,7 @@
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-yaml.h"
 #include "ns3/simulation.h"
+#include "ns3/write-error.h"
 
 #include <cerrno>
 #include <cstdio>
@@ -21,7 +22,6 @@
 #include <iomanip>
 #include <locale>
 #include <sstream>
-#include <stdexcept>
 #include <sys/stat.h>
 #include <tuple>
 #include <unistd.h>
@@ -126,7 +126,7 @@ ToJsonDiagnostic(const Diagnostic& diagnostic)
     });
 }
 
-/// @throws std::runtime_error
+/// @throws WriteError
 void
 WriteRecordFile(const std::string& path, JsonMembers members)
 {
@@ -140,7 +140,7 @@ WriteRecordFile(const std::string& path, JsonMembers members)
     {
         const std::string reason = std::strerror(errno);
         std::remove(temporary.c_str());
-        throw std::runtime_error("cannot write " + path + ": " + reason);
+        throw WriteError("cannot write " + path + ": " + reason);
     }
 }
 

@@ -13,6 +13,7 @@ import matplotlib
 import numpy as np
 import pandas as pd
 
+from .._base.files import replacing
 from .._base.points import as_text_cell
 from .._base.text import WIDTH, amount, clipped, listed, noun, print_table, shortened
 from .._figures import chart_drawing
@@ -139,7 +140,8 @@ def draw(calibration: Calibration, path: Path) -> None:
             ncol=3,
             frameon=False,
         )
-        figure.savefig(path)
+        with replacing(path) as draft:
+            figure.savefig(draft, format="png")
 
 
 def _name(calibration: Calibration, rows: pd.DataFrame) -> list[str]:

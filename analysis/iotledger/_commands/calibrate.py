@@ -11,6 +11,7 @@ import sys
 from pathlib import Path
 from typing import Callable
 
+from .._base.files import replacing
 from . import calibrate_fabric
 from .arguments import Commands, to_count, to_path
 from .common import simulator
@@ -129,12 +130,7 @@ def _calibrate_broker(path: str, progress: Callable[[str, float], None]) -> None
     from .._calibrate import broker_calibration, broker_profile
 
     output = Path(path)
-    draft = Path(f"{path}.part")
-    try:
-        # Open the file first, to fail early: measuring takes minutes.
-        with open(draft, "w", encoding="utf-8") as file:
-            costs = broker_calibration.calibrate(progress)
-            file.write(broker_profile.write_profile(output.stem, costs))
-        draft.replace(output)
-    finally:
-        draft.unlink(missing_ok=True)
+    # Open the file first, to fail early: measuring takes minutes.
+    with replacing(output) as draft, open(draft, "w", encoding="utf-8") as file:
+        costs = broker_calibration.calibrate(progress)
+        file.write(broker_profile.write_profile(output.stem, costs))

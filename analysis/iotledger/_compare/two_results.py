@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Any, Iterable, Sequence
 
 import pandas as pd
 
+from .._base.files import replacing
 from .._base.points import file_name, short_labels
 from .._base.text import WIDTH
 from .._results import terminal
@@ -213,7 +214,8 @@ class Comparison:
         write_text(
             table, self._saved().to_csv(index=False, float_format="%.10g", lineterminator="\n")
         )
-        figure.savefig(picture, metadata={"Software": None})
+        with replacing(picture) as draft:
+            figure.savefig(draft, format="png", metadata={"Software": None})
         return table, picture
 
     def write_report(

@@ -20,6 +20,8 @@ from typing import Iterable, Mapping, NamedTuple, Sequence
 
 from PIL import Image, ImageDraw, ImageFont
 
+from .._base import files
+
 DPI = 150
 # Lengths are in pixels.
 MARGIN = 18  # around a panel
@@ -142,7 +144,7 @@ def write(picture: Picture, path: Path) -> None:
         for label in line:
             _draw_key(image, label, picture.legend[label], left, middle)
             left += _legend_width([label]) + KEY_GAP
-    path.write_bytes(_encode(image))
+    files.write_bytes(path, _encode(image))
 
 
 def _encode(image: Image.Image) -> bytes:

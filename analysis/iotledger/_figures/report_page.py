@@ -13,6 +13,7 @@ from typing import Any, Mapping, NamedTuple, Sequence
 
 from markupsafe import Markup
 
+from .._base import files
 from .._base import passwords
 from .._base.text import noun
 
@@ -97,9 +98,8 @@ class Opening:
 
 def write(out: Path, file: str = "report.html", **page: Any) -> Path:
     """Writes a page whole or not at all. @param page what the template names @return its path"""
-    temporary = out / f"{file}.part"
-    temporary.write_text(render(**page), encoding="utf-8")
-    return temporary.replace(out / file)
+    files.write_bytes(out / file, render(**page).encode())
+    return out / file
 
 
 def render(state: str = "", opening: Opening | None = None, cards: Sequence[Card] = (),

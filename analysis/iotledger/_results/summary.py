@@ -205,6 +205,7 @@ from typing import IO, Any, Collection, Iterator
 import numpy as np
 import pandas as pd
 
+from .._base import files
 from .._base.interrupts import undisguised
 from .._base.points import cells
 from .._base.quantities import COLUMNS, Quantity, by_run, describe, half_width, percentile
@@ -272,7 +273,11 @@ def percentile_of(tables: Tables, names: Collection[str], share: float) -> dict[
 
 def write(summary: pd.DataFrame, path: Path | IO[str]) -> None:
     """Writes summary.csv, numbers to ten digits."""
-    summary.to_csv(path, index=False, float_format="%.10g", lineterminator="\n")
+    text = summary.to_csv(index=False, float_format="%.10g", lineterminator="\n")
+    if isinstance(path, Path):
+        files.write_bytes(path, text.encode())
+    else:
+        path.write(text)
 
 
 @undisguised()

@@ -13,6 +13,7 @@ from urllib.parse import quote
 
 import pandas as pd
 
+from .._base.files import replacing
 from .._base.points import as_text_cell
 from .._base.text import noun, percent
 from .._figures import panels, report_page
@@ -70,14 +71,13 @@ def _row(tornado: Tornado, finding: Finding, effect: Effect, repetitions: int) -
 def write(out: Path, findings: Findings, name: str, scenario_yaml: str, trust: Trust) -> None:
     """Writes each file whole or not at all. @param name, scenario_yaml of the baseline"""
     table = table_of(findings)
-    table = table.assign(
-        **{column: table[column].map(as_text_cell) for column in table.select_dtypes(object)}
-    )
+    texts = [column for column in table if table[column].dtype.kind == "O"]
+    table = table.assign(**{column: table[column].map(as_text_cell) for column in texts})
     merge.write_text(
         out / TABLE, table.to_csv(index=False, float_format="%.10g", lineterminator="\n")
     )
-    tornado_plot.draw(findings.main).savefig(out / f"{PLOT}.part", format="png")
-    (out / f"{PLOT}.part").replace(out / PLOT)
+    with replacing(out / PLOT) as draft:
+        tornado_plot.draw(findings.main).savefig(draft, format="png")
     main, *others = findings.tornadoes
     top = []
     for kind, ranked in main.by_kind().items():

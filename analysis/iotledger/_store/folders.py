@@ -13,13 +13,13 @@ import errno
 import json
 import shutil
 from pathlib import Path
-from typing import Any, Mapping, Sequence
+from typing import Any, Iterable, Mapping, Sequence
 
 import yaml
 
 from .._base.points import ASKING_LINES, yaml_text, yaml_value
 from .._base.traces import Traces
-from . import manifest, relocation, stored, trace_files
+from . import cpp_results, manifest, relocation, stored
 from .inputs import RECORDING, Inputs
 from .mentions import json_text
 from .stored import Difference, Pairs
@@ -114,6 +114,8 @@ def describe(changed: Pairs) -> str:
 def _facts_of(folder: Path) -> dict[str, Any] | None:
     """The scenario that the results in a folder were made from, as a manifest has it; none if nothing is
     finished."""
+    if facts := cpp_results.facts_of(folder):
+        return facts
     with contextlib.suppress(manifest.ResultError):
         return manifest.load(folder)
     runs = []  # of a sweep that was interrupted
@@ -143,11 +145,10 @@ def _text(value: Any) -> str:
 
 
 def remove_listed(folder: Path, keep: str = "") -> None:
-    """Removes a folder's traces and the files that its manifest lists, the manifest first: it is no result then.
+    """Removes the files that a folder's manifest lists, the manifest first: it is no result then.
 
     @param keep name of one that stays
     """
-    trace_files.remove(folder)
     with contextlib.suppress(manifest.ResultError):
         names = [name for name in manifest.load(folder)["files"] if name != keep]
         (folder / manifest.NAME).unlink()
@@ -155,6 +156,15 @@ def remove_listed(folder: Path, keep: str = "") -> None:
             (folder / name).unlink(missing_ok=True)
         for place in sorted({(folder / name).parent for name in names} - {folder}, reverse=True):
             _remove_empty(place)
+
+
+def identify_runs(runs: Iterable[Path]) -> set[str]:
+    """The finished runs among some folders, as `manifest.identify` names them."""
+    found = set()
+    for run in runs:
+        with contextlib.suppress(manifest.ResultError):
+            found.add(manifest.identify(manifest.load(run)))
+    return found
 
 
 def remove_points(folder: Path, planned: Mapping[str, int]) -> None:

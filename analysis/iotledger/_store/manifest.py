@@ -23,9 +23,10 @@ import resource
 import time
 from functools import lru_cache
 from pathlib import Path, PurePath
-from typing import TYPE_CHECKING, Any, Iterable, Mapping, Sequence
+from typing import TYPE_CHECKING, Any, Callable, Iterable, Mapping, Sequence
 
 from .._base.described import CODE_KEYS
+from .._base.files import replacing
 from .._base.places import PROFILES, VERSION
 
 if TYPE_CHECKING:
@@ -38,6 +39,8 @@ FIRST_FILES = ("scenario.yaml", "operations.csv", "transactions.csv", "blocks.cs
                "caliper.csv", "messages.csv", "summary.csv", "report.html", "latency.png", "parts.png",
                "netanim.xml", "pcap/*.pcap", "blocks/*/block_*.pb")
 SUCCESSOR = "successor"  # in the entry of a file that is being replaced: the entry of the file that takes its place
+TOTALS: dict[str, Callable[..., Any]] = {  # of a sweep's runs
+    "wallSeconds": sum, "cpuSeconds": sum, "peakRssBytes": max, "eventsExecuted": sum, "simulatedSeconds": sum}
 LEDGER_LIBRARY = "libns3-iot-ledger-fabric.so"
 WIFI_LIBRARY = "libns3-iot-ledger-wifi.so"
 _PLUG_IN = r'"[^"\n$]*:[A-Za-z_][\w.-]*"'  # MODULE:NAME
@@ -143,6 +146,12 @@ def run_digest(scenario_yaml: str, run: int, objects: str = "", is_cut: bool = F
     text = json.dumps([scenario_yaml, run, _program_of(scenario_yaml),
                        *filter(None, [objects, is_cut])])
     return hashlib.sha256(text.encode()).hexdigest()
+
+
+def identify(facts: Mapping[str, Any]) -> str:
+    """What the manifests of two runs have in common only if the same happened in both."""
+    names = ("digest", "profileDigests", "codeDigests", "objectsDigest", "eventsExecuted", "simulatedSeconds")
+    return hashlib.sha256(json.dumps([facts.get(name) for name in names], sort_keys=True).encode()).hexdigest()[:16]
 
 
 def clocks() -> tuple[float, float]:
@@ -253,16 +262,14 @@ def of_sweep(scenario_yaml: str, points: Sequence[Any], repetitions: int,
         **({"origins": origins} if origins else {}),
         "warnings": list(dict.fromkeys(line for run in runs for line in run.get("warnings", ()))),
         **({"written": runs[0]["written"]} if runs and "written" in runs[0] else {}),
-        "wallSeconds": sum(run["wallSeconds"] for run in runs),
-        "cpuSeconds": sum(run.get("cpuSeconds", 0.0) for run in runs),
-        "peakRssBytes": max((run["peakRssBytes"] for run in runs), default=0),
-        "eventsExecuted": sum(run["eventsExecuted"] for run in runs),
-        "simulatedSeconds": sum(run["simulatedSeconds"] for run in runs),
+        # The record of a C++ program's run has no facts of the machine, and that of an earlier release no counts.
+        **{key: join(run.get(key, 0) for run in runs) for key, join in TOTALS.items()
+           if any(key in run for run in runs)},
         "repetitions": repetitions,
         "points": [{"point": point.number, "folder": point.folder, "values": dict(point.values)}
                    for point in points],
         "runs": [{key: run[key] for key in ("run", "digest", "wallSeconds", "peakRssBytes",
-                                            "eventsExecuted", "simulatedSeconds")}
+                                            "eventsExecuted", "simulatedSeconds") if key in run}
                  for run in runs],
     }
 
@@ -288,14 +295,12 @@ def write(folder: str | Path, facts: Mapping[str, Any], names: Iterable[str],
 
 
 def _store(folder: Path, facts: Mapping[str, Any]) -> None:
-    target = folder / NAME
-    temporary = target.with_suffix(".json.part")
-    with open(temporary, "w", encoding="utf-8", errors="backslashreplace") as file:  # as JSON escapes
+    with (replacing(folder / NAME) as draft,
+          open(draft, "w", encoding="utf-8", errors="backslashreplace") as file):  # as JSON escapes
         json.dump(facts, file, indent=2, sort_keys=True, ensure_ascii=False)
         file.write("\n")
         file.flush()
         os.fsync(file.fileno())
-    os.replace(temporary, target)
 
 
 def link_files(folder: Path, source: Path, files: Mapping[str, Mapping[str, Any]]) -> None:

@@ -24,6 +24,7 @@ from pandas.io.parquet import get_engine
 
 from .._base import interrupts
 from .._base.described import TABLES
+from .._base.files import replacing
 from . import columns, records
 from .manifest import ResultError
 
@@ -60,18 +61,16 @@ def convert(table: Path, texts: Iterable[str] = columns.TEXTS) -> None:
     kinds |= {"point": "integer", **dict.fromkeys(recorded, "real")}
     reals, integers = ([name for name in names if kinds.get(name) == kind and name not in texts]
                        for kind in ("real", "integer"))
-    target = table.with_suffix(".parquet")
-    part = target.with_name(f"{target.name}.part")
     engine = find_engine()
-    if engine == PANDAS:
-        rows = columns.read(table, texts)
-        rows.astype(dict.fromkeys(reals, float)).to_parquet(part, compression="zstd", index=False)
-    else:
-        types = {**dict.fromkeys(reals, "DOUBLE"), **dict.fromkeys(integers, "BIGINT"),
-                 **{name: "VARCHAR" for name in texts if name in names}}
-        source = READ.format(name=table.name, types=", ".join(f"'{name}': '{kind}'" for name, kind in types.items()))
-        _ask(engine, table.parent, f"COPY (FROM {source}) TO '{part.name}' (FORMAT parquet, COMPRESSION zstd)")
-    os.replace(part, target)
+    with replacing(table.with_suffix(".parquet")) as part:
+        if engine == PANDAS:
+            rows = columns.read(table, texts)
+            rows.astype(dict.fromkeys(reals, float)).to_parquet(part, compression="zstd", index=False)
+        else:
+            types = {**dict.fromkeys(reals, "DOUBLE"), **dict.fromkeys(integers, "BIGINT"),
+                     **{name: "VARCHAR" for name in texts if name in names}}
+            source = READ.format(name=table.name, types=", ".join(f"'{name}': '{kind}'" for name, kind in types.items()))
+            _ask(engine, table.parent, f"COPY (FROM {source}) TO '{part.name}' (FORMAT parquet, COMPRESSION zstd)")
     table.unlink()
 
 

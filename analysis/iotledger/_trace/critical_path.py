@@ -13,7 +13,7 @@ import pandas as pd
 from .._base.points import yaml_value
 from .._results.result import Result
 from .._runs.scenario import ScenarioLike
-from .._store import trace_files
+from .._store import manifest, trace_files
 from . import faults, page, picture, repeat, rows, spans, terminal, trace_events
 from .story import Story
 
@@ -35,9 +35,10 @@ class CriticalPath:
             end.
     """
 
-    def __init__(self, story: Story):
-        """`trace` makes it."""
+    def __init__(self, story: Story, run: str):
+        """`trace` makes it. @param run as `manifest.identify` names it"""
         self._story = story
+        self._run = run
         self.id: str = story.row.id
         self.latency_s: float = story.latency / 1e9
         self.spans: pd.DataFrame = pd.DataFrame(
@@ -94,7 +95,7 @@ class CriticalPath:
         Path(folder).mkdir(parents=True, exist_ok=True)
         paths = [Path(folder, f"{stem}.{ending}") for ending in texts]
         for path, text in zip(paths, texts.values()):
-            trace_files.write(path, text)
+            trace_files.write(path, text, self._run)
         return paths
 
     def __str__(self) -> str:
@@ -151,4 +152,5 @@ def trace(
     values = [f"{name} {value}" for name, value in zip(tables.names, tables.values[row.point])]
     setting = ", ".join([repeated.name, *values, f"run {row.run}"])
     nodes = {node for span in path for node in (span.node, span.peer)}
-    return CriticalPath(Story(row, setting, path, faults.met_by(tables, row, nodes, planned)))
+    story = Story(row, setting, path, faults.met_by(tables, row, nodes, planned))
+    return CriticalPath(story, manifest.identify(manifest.load(folder)))
