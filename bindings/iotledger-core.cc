@@ -13,6 +13,7 @@
 #include "python-run.h"
 
 #include "ns3/calibration-file.h"
+#include "ns3/cause-code.h"
 #include "ns3/needed-components.h"
 #include "ns3/nghttp2-version.h"
 #include "ns3/released-defaults.h"
@@ -22,6 +23,7 @@
 #include "ns3/section.h"
 #include "ns3/simulated-clock.h"
 #include "ns3/simulator.h"
+#include "ns3/timer-types.h"
 
 #include <pybind11/functional.h>
 #include <pybind11/pybind11.h>
@@ -346,6 +348,35 @@ DescribeEvents()
     return rows;
 }
 
+py::list
+DescribeCauses()
+{
+    py::list rows;
+    for (const auto& cause : GetCauseTypes())
+    {
+        if (cause.code != CauseCode::NONE)
+        {
+            rows.append(py::dict(py::arg("code") = cause.name,
+                                 py::arg("kind") = cause.GetKindName(),
+                                 py::arg("text") = cause.text,
+                                 py::arg("key") = cause.key,
+                                 py::arg("meaning") = cause.meaning));
+        }
+    }
+    return rows;
+}
+
+py::dict
+DescribeTimers()
+{
+    py::dict names;
+    for (const auto& timer : GetTimerTypes())
+    {
+        names[py::cast(timer.code)] = timer.name;
+    }
+    return names;
+}
+
 py::dict
 DescribeVersions()
 {
@@ -503,5 +534,7 @@ PYBIND11_MODULE(_core, m)
           &DescribeEvents,
           Locked(),
           "The events of events.csv, once for each section that lists them.");
+    m.def("causes", &DescribeCauses, Locked(), "The causes of losses and failures, with codes.");
+    m.def("timers", &DescribeTimers, Locked(), "The names of the timers of traces, by code.");
     m.def("versions", &DescribeVersions, "Versions of the compiled parts.");
 }

@@ -70,6 +70,8 @@ DescribeResults()
     };
     // clang-format on
     section.tables = {EventRow::Describe(),
+                      CauseRow::Describe(),
+                      FaultRow::Describe(),
                       ResourceRow::Describe(),
                       LoadRow::Describe(),
                       BatteryRow::Describe(),

@@ -35,7 +35,7 @@ namespace iotledger
  *
  * In an ordinary run there is no observer, and this branch is all that a place costs. An observer
  * changes nothing that the models can see. Times are in steps of Time. Labels are literals,
- * except that of Resume.
+ * except that of Resume. The label of a TIMER is a code of helper/run/timer-types.cc.
  */
 class CauseObserver
 {

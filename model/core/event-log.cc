@@ -6,6 +6,7 @@
 
 #include "event-log.h"
 
+#include "ns3/cause-code.h"
 #include "ns3/event-row.h"
 #include "ns3/simulator.h"
 
@@ -31,19 +32,6 @@ MakeOneLine(std::string text)
         [](uint8_t c) { return c < 0x20; },
         ' ');
     return text;
-}
-
-/// @return @p text in one line, after @p word if a spreadsheet might take it for a formula: a real
-/// program can choose it.
-std::string
-GuardAgainstFormula(const char* word, const std::string& text)
-{
-    auto line = MakeOneLine(text);
-    if (line.find_first_of("=+-@ ") == 0)
-    {
-        line.insert(0, " ").insert(0, word);
-    }
-    return line;
 }
 
 } // namespace
@@ -97,6 +85,14 @@ EventFields::Cause(std::string cause)
     return *this;
 }
 
+EventFields&
+EventFields::Cause(CauseCode code, const std::string& cause, std::string message)
+{
+    m_causeCode = code;
+    m_message = std::move(message);
+    return Cause(cause.empty() ? DescribeCause(code) : cause);
+}
+
 EventLog::EventLog(uint64_t run)
     : m_run(run),
       m_table(MakeCsvTable(EventRow::Describe()))
@@ -121,14 +117,19 @@ EventLog::Add(const std::string& node,
     row.node = node;
     row.event = event;
     row.detail = MakeOneLine(detail);
-    row.peer = GuardAgainstFormula("client", fields.m_peer);
-    row.channel = GuardAgainstFormula("channel", fields.m_channel);
+    row.peer = GuardCell("client", MakeOneLine(fields.m_peer));
+    row.channel = GuardCell("channel", MakeOneLine(fields.m_channel));
     row.round = MakeOneLine(fields.m_round);
     row.count = fields.m_count;
     row.seconds = fields.m_duration ? TimeCell(*fields.m_duration) : TimeCell();
     row.code = MakeOneLine(fields.m_code);
-    row.cause = GuardAgainstFormula("reason", fields.m_cause);
+    row.cause = GuardCell("reason", MakeOneLine(fields.m_cause));
     AddRow(m_table, row);
+    if (!row.cause.empty())
+    {
+        const auto message = GuardCell("reason", MakeOneLine(fields.m_message));
+        ++m_causes[{event, row.cause, fields.m_causeCode, message}];
+    }
     for (const auto& listener : m_listeners)
     {
         listener(node, event, detail);
@@ -141,10 +142,48 @@ EventLog::Listen(Listener listener)
     m_listeners.push_back(std::move(listener));
 }
 
+std::size_t
+EventLog::BeginFault(const std::string& node, const std::string& type, Time end)
+{
+    m_faults.push_back({node, type, Simulator::Now(), std::move(end)});
+    return m_faults.size() - 1;
+}
+
+void
+EventLog::EndFault(std::size_t number)
+{
+    Time& end = m_faults.at(number).end;
+    end = std::min(end, Simulator::Now());
+}
+
 const CsvTable&
 EventLog::GetTable() const
 {
     return m_table;
+}
+
+void
+EventLog::Write(const std::string& folder) const
+{
+    m_table.Write(folder + "/events.csv");
+    auto causes = MakeCsvTable(CauseRow::Describe());
+    for (const auto& [key, count] : m_causes)
+    {
+        const auto& [event, cause, code, message] = key;
+        AddRow(causes, CauseRow{m_run, event, cause, GetCauseType(code).name, message, count});
+    }
+    causes.Write(folder + "/causes.csv");
+    if (m_faults.empty())
+    {
+        return;
+    }
+    auto faults = MakeCsvTable(FaultRow::Describe());
+    for (const auto& [node, type, begin, end] : m_faults)
+    {
+        const TimeCell ended = end <= Simulator::Now() ? TimeCell(end) : TimeCell();
+        AddRow(faults, FaultRow{m_run, type, node, begin, ended});
+    }
+    faults.Write(folder + "/faults.csv");
 }
 
 } // namespace iotledger

@@ -12,13 +12,18 @@
 #include <cstdint>
 #include <functional>
 #include <list>
+#include <map>
 #include <optional>
 #include <string>
+#include <tuple>
+#include <vector>
 
 namespace ns3
 {
 namespace iotledger
 {
+
+enum class CauseCode : uint8_t;
 
 /**
  * @ingroup iot-ledger
@@ -39,6 +44,10 @@ class EventFields
     EventFields& Code(std::string code);   //!< of a transaction
     EventFields& Cause(std::string cause); //!< a reason or an error message
 
+    /// The same, with its code for causes.csv. @param cause empty: the code's own text
+    /// @param message the part of an error that the node at its origin has worded
+    EventFields& Cause(CauseCode code, const std::string& cause = "", std::string message = "");
+
   private:
     friend class EventLog;
 
@@ -49,11 +58,16 @@ class EventFields
     std::optional<Time> m_duration;
     std::string m_code;
     std::string m_cause;
+    CauseCode m_causeCode{};
+    std::string m_message;
 };
 
 /**
  * @ingroup iot-ledger
  * @brief The rows of events.csv: faults, detections, rejected inputs, each at its simulated time.
+ *
+ * It also keeps the codes of their causes (causes.csv), and how long each fault lasted
+ * (faults.csv).
  */
 class EventLog
 {
@@ -76,12 +90,33 @@ class EventLog
 
     void Listen(Listener listener); //!< to the events that are added from now on
 
+    /// Notes that a fault begins now. This adds no event.
+    /// @param end when it will end at the latest @return its number, for EndFault
+    std::size_t BeginFault(const std::string& node, const std::string& type, Time end = Time::Max());
+    void EndFault(std::size_t number); //!< now, unless it has ended
+
     const CsvTable& GetTable() const;
 
+    /// Writes the three tables, at the end of the run. @throws std::runtime_error
+    void Write(const std::string& folder) const;
+
   private:
+    struct Period
+    {
+        std::string node;
+        std::string type;
+        Time begin;
+        Time end;
+    };
+
+    /// An event's name, and its cause's text, code and message.
+    using Cause = std::tuple<std::string, std::string, CauseCode, std::string>;
+
     uint64_t m_run;
     CsvTable m_table;
     std::list<Listener> m_listeners; //!< a list, as one may add another while it is called
+    std::map<Cause, uint64_t> m_causes; //!< how many events have each
+    std::vector<Period> m_faults;
 };
 
 } // namespace iotledger

@@ -44,8 +44,53 @@ EventRow::Describe()
             "A duration whose meaning depends on the event, such as a recovery time."),
         Column("code", &Row::code, "", "Validation code or gRPC status of a transaction."),
         Column("cause", &Row::cause, "",
-            "Reason or error message. A text that a spreadsheet could mistake for a formula is "
-            "prefixed with the word reason."),
+            "Reason or error message; causes.csv gives its code. A text that a spreadsheet could "
+            "mistake for a formula is prefixed with the word reason."),
+    });
+    // clang-format on
+    return table;
+}
+
+const ResultTable&
+CauseRow::Describe()
+{
+    using Row = CauseRow;
+    // clang-format off
+    static const auto table = DescribeTable("causes", ResultTable::Join::ADD_COUNTS,
+        "One row per combination of event and cause in events.csv, with the code of that cause. "
+        "Scripts should test the code, because the wording of a cause may change.", {
+        Column("run", &Row::run, "", "Number of the run."),
+        Column("event", &Row::event, "", "Name of the event."),
+        Column("cause", &Row::cause, "", "The cause, as in events.csv."),
+        Column("cause_code", &Row::code, "",
+            "Code of the cause, from the list of causes. Empty if the cause has no code."),
+        Column("message", &Row::message, "",
+            "For the event failed, the error of the chaincode or of the last node that was asked, "
+            "without what the gateway has added. Empty for other events."),
+        Column("events", &Row::events, "", "Number of rows of events.csv."),
+    });
+    // clang-format on
+    return table;
+}
+
+const ResultTable&
+FaultRow::Describe()
+{
+    using Row = FaultRow;
+    // clang-format off
+    static const auto table = DescribeTable("faults", ResultTable::Join::APPEND,
+        "One row per fault or attack that began, and per node that it affected, in the order of "
+        "their start. Faults that overlap have a row each. The table is written only if a fault "
+        "began.", {
+        Column("run", &Row::run, "", "Number of the run."),
+        Column("type", &Row::type, "",
+            "Type of the fault. A restart has no row: it ends a crash or a stop. The restart of a "
+            "running node is a crash that ends immediately."),
+        Column("node", &Row::node, "", "The affected node, or the attacker's own node."),
+        Column("begin_s", &Row::begin, "s", "When the fault began."),
+        Column("end_s", &Row::end, "s",
+            "When the fault ended. Equal to begin_s for a single action, such as revoke. Empty if "
+            "the fault outlasted the run."),
     });
     // clang-format on
     return table;

@@ -34,6 +34,31 @@ struct EventRow
     std::string cause;
 };
 
+/// A row of causes.csv. @ingroup iot-ledger
+struct CauseRow
+{
+    static const ResultTable& Describe(); //!< in event-row.cc
+
+    uint64_t run{0};
+    std::string_view event;
+    std::string_view cause;
+    std::string_view code;
+    std::string_view message;
+    uint64_t events{0};
+};
+
+/// A row of faults.csv. @ingroup iot-ledger
+struct FaultRow
+{
+    static const ResultTable& Describe(); //!< in event-row.cc
+
+    uint64_t run{0};
+    std::string_view type;
+    std::string_view node;
+    TimeCell begin;
+    TimeCell end;
+};
+
 } // namespace iotledger
 } // namespace ns3
 

@@ -59,6 +59,13 @@ AsInteger(ResultColumn text)
     return text;
 }
 
+std::string
+GuardCell(std::string_view word, std::string_view text)
+{
+    const bool isPlain = text.substr(0, 1).find_first_of("=+-@ \t\r\n") == std::string_view::npos;
+    return isPlain ? std::string(text) : std::string(word).append(" ").append(text);
+}
+
 ResultTable
 DescribeTable(const char* name,
               ResultTable::Join join,

@@ -104,6 +104,10 @@ Column(const char* name, Value Row::*member, const char* unit, const char* meani
 ResultColumn OrNumber(ResultColumn text);  //!< @return it with ResultColumn::mayBeNumber
 ResultColumn AsInteger(ResultColumn text); //!< for a member that has an integer as its digits
 
+/// @return @p text, after @p word if a spreadsheet might take it for a formula. Every cell whose
+/// beginning a real program can choose passes this: GuardCell("client", "=1") is "client =1".
+std::string GuardCell(std::string_view word, std::string_view text);
+
 /// @param row what a row is @param columns all of one row struct, in the order of the file
 ResultTable DescribeTable(const char* name,
                           ResultTable::Join join,

@@ -43,7 +43,7 @@ SilenceTimer::Arm(Time delay)
     }
     if (auto* causes = CauseObserver::Get())
     {
-        causes->NameDelay(CauseObserver::Kind::TIMER, "keep-alive or connect timeout");
+        causes->NameDelay(CauseObserver::Kind::TIMER, "keep-alive");
     }
     m_alarm.Set(delay, [this] { RunOut(); });
 }
