@@ -113,8 +113,7 @@ DescribeScenario(const std::vector<SectionDescription>& others)
         Own("faults[].node", Form::TEXT, "leader",
             "Affected node, or a list of nodes such as [orderer1, peer1.org2]. A wildcard pattern "
             "(peer*.org3), a role (peer) or the name of a device group selects all matching nodes "
-            "that support this type of fault. If the wildcard pattern of a crash or stop fault "
-            "matches any peers or orderers, the fault affects only those peers and orderers. The "
+            "that support this type of fault. The "
             "value leader selects the leading orderer at the time of the fault. The name of a site "
             "(see network.topology.sites) selects the site's nodes or, for a degrade fault, its "
             "links to other sites.")

@@ -380,9 +380,9 @@ DescribeFabric()
     };
     section.roles = {
         {"client", {"client*"}, true, {"expire", "revoke", "forge-endorsement", "replay"}},
-        {"orderer", {"orderer*"}, true, {"add-consenter", "compromise", "crash",
-            "remove-consenter", "stop"}, "[1-9][0-9]*", "leader"},
-        {"peer", {"peer*"}, true, {"crash", "stop"}, "[1-9][0-9]*\\.[a-z0-9-]+"},
+        {"orderer", {"orderer*"}, true, {"add-consenter", "compromise", "remove-consenter"},
+            "[1-9][0-9]*", "leader"},
+        {"peer", {"peer*"}, true, {}, "[1-9][0-9]*\\.[a-z0-9-]+"},
     };
     section.faults = {
         {"add-consenter", Target::ROLES, "an orderer or leader", {},
@@ -497,7 +497,8 @@ DescribeFabric()
         {"forked",
             "A peer committed a block that differs from the one that the orderers agreed on.", {
             {"channel", "The channel."}}},
-        {"compromise", "This orderer started to behave maliciously."},
+        {"compromise", 
+            "This orderer started to behave maliciously, or changed to the lie of another fault."},
         {"compromise-ended", "The compromised orderer behaves correctly again."},
         {"forge-endorsement", "The client started to forge endorsements."},
         {"forge-endorsement-ended", "The client stopped forging endorsements."},

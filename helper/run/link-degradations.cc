@@ -60,9 +60,18 @@ LinkDegradations::Change(const NodeFault& fault, bool begins)
         m_random = CreateObject<UniformRandomVariable>();
         m_random->SetStream(m_stream);
         const auto& links = m_network.topology->GetLinks();
+        const auto& sites = m_network.scenario.Get<NetworkSettings>().sites; // one for each switch
         for (std::size_t i = 0; i < links.size(); ++i)
         {
-            links[i].isTrunk ? m_trunks.push_back(i) : void(m_ownLinks[links[i].from] = i);
+            if (!links[i].isTrunk)
+            {
+                m_ownLinks[links[i].from] = i;
+            }
+            else if (std::max(links[i].from, links[i].to) < sites.size())
+            {
+                m_trunks.emplace(sites[links[i].from].name, i);
+                m_trunks.emplace(sites[links[i].to].name, i);
+            }
         }
     }
     auto degradation = ReadDegradation(fault);
@@ -97,18 +106,15 @@ LinkDegradations::FindLinks(const NodeFault& fault)
         return {m_ownLinks.at(m_network.faults.GetNode(fault.node)->GetId())};
     }
     const auto others = ListOtherSide(fault);
-    const auto& sites = m_network.scenario.Get<NetworkSettings>().sites; // one for each switch
-    const auto joins = [&](uint32_t one, uint32_t other) {
-        return sites[one].name == site->second &&
-               (others.empty() || std::count(others.begin(), others.end(), sites[other].name) > 0);
-    };
+    const auto& sites = m_network.scenario.Get<NetworkSettings>().sites;
     std::vector<std::size_t> found;
-    for (const std::size_t trunk : m_trunks)
+    for (auto [trunk, end] = m_trunks.equal_range(site->second); trunk != end; ++trunk)
     {
-        const auto& link = m_network.topology->GetLinks()[trunk];
-        if (joins(link.from, link.to) || joins(link.to, link.from))
+        const auto& link = m_network.topology->GetLinks()[trunk->second];
+        const auto& other = sites[sites[link.from].name == site->second ? link.to : link.from].name;
+        if (others.empty() || std::count(others.begin(), others.end(), other) > 0)
         {
-            found.push_back(trunk);
+            found.push_back(trunk->second);
         }
     }
     return found;

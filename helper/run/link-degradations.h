@@ -53,9 +53,9 @@ class LinkDegradations
 
     SharedNetwork& m_network;
     int64_t m_stream;
-    Ptr<UniformRandomVariable> m_random;        //!< null until the first fault
-    std::map<uint32_t, std::size_t> m_ownLinks; //!< by node; empty until the first fault
-    std::vector<std::size_t> m_trunks;          //!< likewise
+    Ptr<UniformRandomVariable> m_random;              //!< null until the first fault
+    std::map<uint32_t, std::size_t> m_ownLinks;       //!< by node; empty until the first fault
+    std::multimap<std::string, std::size_t> m_trunks; //!< by the site at either end; likewise
     std::map<std::size_t, std::map<std::string, Cause>> m_causes; //!< by link and field `group`
 };
 

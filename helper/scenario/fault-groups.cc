@@ -11,8 +11,7 @@
 #include "ns3/scenario-quantity.h"
 
 #include <algorithm>
-#include <iterator>
-#include <map>
+#include <numeric>
 #include <set>
 #include <sstream>
 
@@ -20,48 +19,129 @@ namespace ns3
 {
 namespace iotledger
 {
-namespace
-{
 
-/// @return the nodes of the site @p name; none if there is no such site, or a node has that name.
-std::vector<std::string>
-FindNodesOfSite(const std::string& name,
-                const ScenarioFields& scenario,
-                const std::vector<std::string>& nodes)
+FaultTargets::FaultTargets(const Names& nodes, const ScenarioFields* scenario)
+    : m_nodes(nodes),
+      m_scenario(scenario)
 {
-    std::vector<std::string> found;
-    if (!scenario.Find("network.topology.sites"))
-    {
-        return found;
-    }
-    std::vector<NodeSelection> earlier; // a node is at the first site that matches it
-    for (const auto& site : scenario.GetEntries("network.topology.sites"))
-    {
-        const auto own = site.GetNodes("nodes");
-        if (site.GetText("name") == name && std::count(nodes.begin(), nodes.end(), name) == 0)
-        {
-            std::copy_if(nodes.begin(), nodes.end(), std::back_inserter(found), [&](auto& node) {
-                const auto hasIt = [&](const auto& other) { return other.Matches(node); };
-                return own.Matches(node) && std::none_of(earlier.begin(), earlier.end(), hasIt);
-            });
-            break;
-        }
-        earlier.push_back(own);
-    }
-    return found;
 }
 
-} // namespace
+std::vector<std::size_t>::const_iterator
+FaultTargets::Seek(const std::string& name)
+{
+    if (m_sorted.empty())
+    {
+        m_sorted.resize(m_nodes.size());
+        std::iota(m_sorted.begin(), m_sorted.end(), 0);
+        std::stable_sort(m_sorted.begin(), m_sorted.end(), [this](auto one, auto other) {
+            return m_nodes[one] < m_nodes[other];
+        });
+    }
+    return std::partition_point(m_sorted.cbegin(), m_sorted.cend(), [&](auto place) {
+        return m_nodes[place] < name;
+    });
+}
+
+FaultTargets::Names
+FaultTargets::Match(const std::string& glob)
+{
+    const auto start = glob.substr(0, glob.find_first_of("*?[\\"));
+    const auto length = start == glob ? std::string::npos : start.size(); // that is compared
+    const NodeSelection selection({glob});
+    std::vector<std::size_t> places;
+    for (auto place = Seek(start);
+         place != m_sorted.end() && m_nodes[*place].compare(0, length, start) == 0;
+         ++place)
+    {
+        if (selection.Matches(m_nodes[*place]))
+        {
+            places.push_back(*place);
+        }
+    }
+    std::sort(places.begin(), places.end());
+    Names names;
+    names.reserve(places.size());
+    for (const auto place : places)
+    {
+        names.push_back(m_nodes[place]);
+    }
+    return names;
+}
+
+std::size_t
+FaultTargets::CountSites() const
+{
+    const auto* sites = m_scenario ? m_scenario->Find("network.topology.sites") : nullptr;
+    return sites ? sites->items.size() : 0;
+}
+
+const FaultTargets::Names&
+FaultTargets::FindSite(const std::string& name)
+{
+    static const Names none;
+    if (m_sites.empty() && CountSites() > 0)
+    {
+        NodeIndex index;
+        std::vector<Names*> members;
+        for (const auto& site : m_scenario->GetEntries("network.topology.sites"))
+        {
+            index.Add(site.GetNodes("nodes"));
+            members.push_back(&m_sites[site.GetText("name")]);
+        }
+        for (const auto& node : m_nodes)
+        {
+            if (const auto sites = index.Find(node); !sites.empty())
+            {
+                members[sites.front()]->push_back(node); // the first site that matches it
+            }
+        }
+    }
+    const auto site = m_sites.find(name);
+    if (site == m_sites.end())
+    {
+        return none;
+    }
+    const auto node = Seek(name);
+    return node != m_sorted.end() && m_nodes[*node] == name ? none : site->second;
+}
+
+const FaultTargets::Names&
+FaultTargets::FindOtherSide(const NodeFault& fault)
+{
+    const auto from = fault.fields.find("from");
+    if (from == fault.fields.end())
+    {
+        return m_nodes;
+    }
+    if (const auto known = m_sides.find(from->second); known != m_sides.end())
+    {
+        return known->second;
+    }
+    Names side;
+    for (const auto& name : ListOtherSide(fault))
+    {
+        const auto& ofSite = FindSite(name);
+        const auto found = ofSite.empty() ? Match(name) : ofSite;
+        if (found.empty())
+        {
+            throw ScenarioError(DiagnosticCode::UNKNOWN_NODE,
+                                fault.location,
+                                "faults[].from",
+                                "a node or a site of the scenario",
+                                name);
+        }
+        side.insert(side.end(), found.begin(), found.end());
+    }
+    return m_sides[from->second] = std::move(side);
+}
 
 std::vector<NodeFault>
-ResolveFaultGroups(const std::vector<NodeFault>& faults,
-                   const ScenarioFields& scenario,
-                   const std::vector<std::string>& nodes)
+ResolveFaultGroups(const std::vector<NodeFault>& faults, FaultTargets& targets)
 {
     std::vector<NodeFault> resolved;
     for (const auto& fault : faults)
     {
-        const auto ofSite = FindNodesOfSite(fault.node, scenario, nodes);
+        const auto& ofSite = targets.FindSite(fault.node);
         if (fault.type == "degrade")
         {
             ReadDegradation(fault);
@@ -75,7 +155,7 @@ ResolveFaultGroups(const std::vector<NodeFault>& faults,
                                         fault.node,
                                         "a node has only one link");
                 }
-                if (name == fault.node || FindNodesOfSite(name, scenario, nodes).empty())
+                if (name == fault.node || targets.FindSite(name).empty())
                 {
                     throw ScenarioError(fault.location, "faults[].from", "another site", name);
                 }
@@ -83,7 +163,7 @@ ResolveFaultGroups(const std::vector<NodeFault>& faults,
         }
         else if (fault.fields.count("from") > 0)
         {
-            FindOtherSide(fault, scenario, nodes);
+            targets.FindOtherSide(fault);
         }
         for (const auto& node : ofSite.empty() ? std::vector{fault.node} : ofSite)
         {
@@ -97,42 +177,8 @@ ResolveFaultGroups(const std::vector<NodeFault>& faults,
     return resolved;
 }
 
-std::vector<std::string>
-FindOtherSide(const NodeFault& fault,
-              const ScenarioFields& scenario,
-              const std::vector<std::string>& nodes)
-{
-    if (fault.fields.count("from") == 0)
-    {
-        return nodes;
-    }
-    std::vector<std::string> side;
-    for (const auto& name : ListOtherSide(fault))
-    {
-        auto found = FindNodesOfSite(name, scenario, nodes);
-        if (found.empty())
-        {
-            const NodeSelection glob({name});
-            std::copy_if(nodes.begin(), nodes.end(), std::back_inserter(found), [&](auto& node) {
-                return glob.Matches(node);
-            });
-        }
-        if (found.empty())
-        {
-            throw ScenarioError(fault.location,
-                                "faults[].from",
-                                "a node or a site of the scenario",
-                                name);
-        }
-        side.insert(side.end(), found.begin(), found.end());
-    }
-    return side;
-}
-
-std::vector<std::string>
-MarkIdleFaults(std::vector<NodeFault>& faults,
-               const ScenarioFields& scenario,
-               const std::vector<std::string>& nodes)
+std::vector<Diagnostic>
+MarkIdleFaults(std::vector<NodeFault>& faults, FaultTargets& targets)
 {
     std::map<uint64_t, std::vector<NodeFault*>> entries; // by the field `group`
     for (auto& fault : faults)
@@ -142,7 +188,7 @@ MarkIdleFaults(std::vector<NodeFault>& faults,
             entries[std::stoull(fault.fields.at("group"))].push_back(&fault);
         }
     }
-    std::vector<std::string> warnings;
+    std::vector<Diagnostic> warnings;
     for (const auto& [number, entry] : entries)
     {
         const NodeFault& first = *entry.front();
@@ -153,10 +199,10 @@ MarkIdleFaults(std::vector<NodeFault>& faults,
             group.insert(fault->node);
             isOfSites = isOfSites && fault->fields.count("site") > 0;
         }
-        bool isIdle = isOfSites && scenario.Find("network.topology.sites")->items.size() == 1;
+        bool isIdle = isOfSites && targets.CountSites() == 1;
         if (first.type == "partition")
         {
-            const auto others = FindOtherSide(first, scenario, nodes);
+            const auto& others = targets.FindOtherSide(first);
             isIdle = std::all_of(others.begin(), others.end(), [&group](const auto& node) {
                 return group.count(node) > 0;
             });
@@ -166,14 +212,14 @@ MarkIdleFaults(std::vector<NodeFault>& faults,
             warnings.push_back(DescribeIdleFault(first));
             for (auto* fault : entry)
             {
-                fault->fields["idle"] = warnings.back();
+                fault->fields["idle"] = "true";
             }
         }
     }
     return warnings;
 }
 
-std::string
+Diagnostic
 DescribeIdleFault(const NodeFault& fault)
 {
     const char* text = fault.type != "partition"
@@ -182,7 +228,7 @@ DescribeIdleFault(const NodeFault& fault)
                            ? "the partition has no effect, because from selects only nodes that "
                              "node selects too"
                            : "the partition has no effect, because node selects all nodes";
-    return fault.location.ToString() + ": faults[].node: " + text;
+    return Diagnostic::Because(DiagnosticCode::IDLE_FAULT, fault.location, "faults[].node", text);
 }
 
 std::vector<std::string>

@@ -10,6 +10,7 @@
 #include "ns3/link-degradation.h"
 #include "ns3/node-fault.h"
 
+#include <map>
 #include <string>
 #include <vector>
 
@@ -18,29 +19,61 @@ namespace ns3
 namespace iotledger
 {
 
+/**
+ * @ingroup iot-ledger
+ * @brief Finds the nodes that the names, globs and sites of faults select.
+ *
+ * A name or a glob is held only against the nodes that begin like it, so that many faults in a
+ * large network take linear time. The indexes are built when they are first needed.
+ */
+class FaultTargets
+{
+  public:
+    using Names = std::vector<std::string>;
+
+    /// Both arguments outlive this. @param nodes names of all @param scenario null: no sites
+    explicit FaultTargets(const Names& nodes, const ScenarioFields* scenario = nullptr);
+
+    Names Match(const std::string& glob); //!< @return the nodes, in their order
+
+    /// @return the nodes of a site; none if there is no such site, or a node has that name
+    const Names& FindSite(const std::string& name);
+
+    std::size_t CountSites() const;
+
+    /// @return the nodes that the field `from` of a partition selects; all if it has none. Equal
+    /// fields give the same object. @throws ScenarioError if one of its names selects no node
+    const Names& FindOtherSide(const NodeFault& fault);
+
+  private:
+    /// @return where @p name is in m_sorted, or would be
+    std::vector<std::size_t>::const_iterator Seek(const std::string& name);
+
+    const Names& m_nodes;
+    const ScenarioFields* m_scenario;
+    std::vector<std::size_t> m_sorted;    //!< places in m_nodes, by name
+    std::map<std::string, Names> m_sites; //!< their nodes, by name
+    std::map<std::string, Names> m_sides; //!< by the field `from`
+};
+
 /// @return @p faults, with each one that names a site replaced by one for each node of the site.
-/// A node's name hides a site's. @param nodes names of all @ingroup iot-ledger
-/// Those of a degradation get the site's name in the field `site`.
+/// Those of a degradation get the site's name in the field `site`. @ingroup iot-ledger
 /// @throws ScenarioError if a name in the field `from` selects nothing, or a degradation is wrong
 std::vector<NodeFault> ResolveFaultGroups(const std::vector<NodeFault>& faults,
-                                          const ScenarioFields& scenario,
-                                          const std::vector<std::string>& nodes);
+                                          FaultTargets& targets);
 
-/// @return the nodes that the field `from` of a partition selects; all if it has none.
-/// @throws ScenarioError if one of its names selects no node @ingroup iot-ledger
-std::vector<std::string> FindOtherSide(const NodeFault& fault,
-                                       const ScenarioFields& scenario,
-                                       const std::vector<std::string>& nodes);
+/// Does what PlaceNodeFaults of node-fault.h does, which defines it. @ingroup iot-ledger
+std::vector<NodeFault> PlaceNodeFaults(const std::vector<NodeFault>& faults,
+                                       const ScenarioParts& parts,
+                                       FaultTargets& targets);
 
 /// @return a warning for each entry of `faults:` that is a partition and separates no nodes, or
-/// degrades the links of the only site. Its faults get it as the field `idle`. @ingroup iot-ledger
+/// degrades the links of the only site. Its faults get the field `idle`. @ingroup iot-ledger
 /// @param faults as PlaceNodeFaults returns them
-std::vector<std::string> MarkIdleFaults(std::vector<NodeFault>& faults,
-                                        const ScenarioFields& scenario,
-                                        const std::vector<std::string>& nodes);
+std::vector<Diagnostic> MarkIdleFaults(std::vector<NodeFault>& faults, FaultTargets& targets);
 
 /// @return the warning that a partition or a degradation has no effect. @ingroup iot-ledger
-std::string DescribeIdleFault(const NodeFault& fault);
+Diagnostic DescribeIdleFault(const NodeFault& fault);
 
 /// @return the names in a fault's field `from`, as they are written. @ingroup iot-ledger
 std::vector<std::string> ListOtherSide(const NodeFault& fault);

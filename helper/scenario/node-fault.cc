@@ -6,9 +6,11 @@
 
 #include "node-fault.h"
 
+#include "ns3/fault-groups.h"
 #include "ns3/scenario-fields.h"
 #include "ns3/scenario-parts.h"
 
+#include <algorithm>
 #include <set>
 
 namespace ns3
@@ -60,53 +62,64 @@ FindFaultType(const ScenarioFields& fault, const ScenarioParts& parts)
     return *found;
 }
 
-/// @return those of the nodes that a fault's name matches which suffer it. @throws ScenarioError
-std::vector<std::string>
-ChooseVictims(const NodeFault& fault,
-              const ScenarioParts& parts,
-              const std::vector<std::string>& matches)
+/// The nodes that can suffer a type of fault.
+class FaultVictims
 {
-    const FaultType* type = nullptr;
-    for (const auto* section : parts.GetAll())
+  public:
+    FaultVictims(const std::string& name, const ScenarioParts& parts)
     {
-        for (const auto& own : section->faults)
+        for (const auto* section : parts.GetAll())
         {
-            type = own.name == fault.type && HasNodes(own) ? &own : type;
+            for (const auto& type : section->faults)
+            {
+                m_type = type.name == name && HasNodes(type) ? &type : m_type;
+            }
         }
-    }
-    const bool isOfEvery = type && type->target == FaultType::Target::EVERY_NODE;
-    std::vector<std::string> globs; // of the roles that list the fault
-    for (const auto& role : parts.GetRoles())
-    {
-        const bool isListed = IsAmong(fault.type, role.faults);
-        if (role.alias == fault.node && (isListed || isOfEvery))
+        const bool isOfEvery = m_type && m_type->target == FaultType::Target::EVERY_NODE;
+        std::vector<std::string> globs;
+        for (const auto& role : parts.GetRoles())
         {
-            return {role.alias};
+            if (isOfEvery || IsAmong(name, role.faults))
+            {
+                globs.insert(globs.end(), role.globs.begin(), role.globs.end());
+                m_aliases.insert(role.alias);
+            }
         }
-        globs.insert(globs.end(),
-                     role.globs.begin(),
-                     isListed ? role.globs.end() : role.globs.begin());
+        m_aliases.erase("");
+        m_nodes = NodeSelection(isOfEvery ? std::vector<std::string>{"*"} : globs);
     }
-    std::vector<std::string> victims;
-    std::copy_if(
-        matches.begin(),
-        matches.end(),
-        std::back_inserter(victims),
-        [listed = NodeSelection(globs)](const auto& node) { return listed.Matches(node); });
-    if (victims.empty() && (!isOfEvery || matches.empty()))
+
+    /// @return those that the name or glob of @p fault selects @throws ScenarioError if none
+    std::vector<std::string> Choose(const NodeFault& fault, FaultTargets& targets) const
     {
-        throw ScenarioError(fault.location,
-                            "faults[].node",
-                            type ? type->nodes : "no node",
-                            fault.node);
+        if (m_aliases.count(fault.node) > 0)
+        {
+            return {fault.node};
+        }
+        auto victims = targets.Match(fault.node);
+        const auto isImmune = [this](const auto& node) { return !m_nodes.Matches(node); };
+        victims.erase(std::remove_if(victims.begin(), victims.end(), isImmune), victims.end());
+        if (victims.empty())
+        {
+            throw ScenarioError(DiagnosticCode::UNKNOWN_NODE,
+                                fault.location,
+                                "faults[].node",
+                                m_type ? m_type->nodes : "no node",
+                                fault.node);
+        }
+        return victims;
     }
-    return victims.empty() ? matches : victims;
-}
+
+  private:
+    const FaultType* m_type{nullptr};
+    NodeSelection m_nodes;
+    std::set<std::string> m_aliases;
+};
 
 /// @return the names and globs of a fault's field `node`, each with its own location. The resolved
 /// scenario gets them too: with roles expanded, and a single one without a list.
 std::vector<ScenarioValue>
-ReadFaultNodes(ScenarioFields& fault, const ScenarioParts& parts)
+ReadFaultNodes(ScenarioFields& fault, const std::vector<NodeRole>& roles)
 {
     const auto* node = fault.Find("node");
     if (!node)
@@ -114,7 +127,6 @@ ReadFaultNodes(ScenarioFields& fault, const ScenarioParts& parts)
         fault.Refuse("node", "a name or a list of names", "[]");
     }
     std::vector<ScenarioValue> names;
-    const auto roles = parts.GetRoles();
     for (const auto& item : node->IsScalar() ? std::vector{*node} : node->items)
     {
         for (const auto& glob : ExpandRole(item.text, roles))
@@ -132,6 +144,7 @@ std::vector<NodeFault>
 ReadNodeFaults(ScenarioFields& scenario, const ScenarioParts& parts)
 {
     std::vector<NodeFault> faults;
+    const auto roles = parts.GetRoles();
     for (auto& entry : scenario.GetEntries("faults"))
     {
         const auto& type = FindFaultType(entry, parts);
@@ -173,13 +186,13 @@ ReadNodeFaults(ScenarioFields& scenario, const ScenarioParts& parts)
             for (const auto& name :
                  from && from->IsScalar() ? std::vector{from->text} : entry.GetTexts("from"))
             {
-                for (const auto& glob : ExpandRole(name, parts.GetRoles()))
+                for (const auto& glob : ExpandRole(name, roles))
                 {
                     fields["from"] += glob + "\n";
                 }
             }
         }
-        for (const auto& node : ReadFaultNodes(entry, parts))
+        for (const auto& node : ReadFaultNodes(entry, roles))
         {
             fields["node"] = node.text;
             faults.push_back(
@@ -194,32 +207,36 @@ PlaceNodeFaults(const std::vector<NodeFault>& faults,
                 const ScenarioParts& parts,
                 const std::vector<std::string>& nodes)
 {
+    FaultTargets targets(nodes);
+    return PlaceNodeFaults(faults, parts, targets);
+}
+
+std::vector<NodeFault>
+PlaceNodeFaults(const std::vector<NodeFault>& faults,
+                const ScenarioParts& parts,
+                FaultTargets& targets)
+{
     constexpr std::size_t MOST = 1'000'000; // some hundred bytes each
-    NodeIndex index;
+    std::map<std::string, FaultVictims> byType;
+    std::vector<std::vector<std::string>> victims; // of each fault
+    std::size_t count = 0;
     for (const auto& fault : faults)
     {
-        index.Add(NodeSelection({fault.node}));
-    }
-    std::vector<std::vector<std::string>> matches(faults.size());
-    std::size_t count = 0;
-    for (std::size_t i = 0; i < nodes.size() && !faults.empty(); ++i)
-    {
-        for (const auto fault : index.Find(nodes[i]))
+        const auto& ofType = byType.try_emplace(fault.type, fault.type, parts).first->second;
+        count += victims.emplace_back(ofType.Choose(fault, targets)).size();
+        if (count > MOST)
         {
-            matches[fault].push_back(nodes[i]);
-            if (++count > MOST)
-            {
-                throw ScenarioError(faults[fault].location,
-                                    "faults[].node",
-                                    "at most " + std::to_string(MOST) + " faults of all nodes",
-                                    faults[fault].node);
-            }
+            throw ScenarioError(fault.location,
+                                "faults[].node",
+                                "at most " + std::to_string(MOST) + " faults of all nodes",
+                                fault.node);
         }
     }
     std::vector<NodeFault> placed;
+    placed.reserve(count);
     for (std::size_t i = 0; i < faults.size(); ++i)
     {
-        for (const auto& node : ChooseVictims(faults[i], parts, matches[i]))
+        for (const auto& node : victims[i])
         {
             placed.emplace_back(faults[i]).node = node;
         }

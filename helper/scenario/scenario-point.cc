@@ -71,8 +71,9 @@ ScenarioPoint::ScenarioPoint(const ScenarioValue& scenario,
     WarnOfNoEffect(m_assumed, m_nodes);
     RunLength::WarnOfLimit(*this);
     RunLength::WarnOfLateFaults(*this);
-    m_faults = PlaceNodeFaults(ResolveFaultGroups(m_faults, *this, m_nodes), m_parts, m_nodes);
-    AddDiagnostics(MarkIdleFaults(m_faults, *this, m_nodes));
+    FaultTargets targets(m_nodes, this);
+    m_faults = PlaceNodeFaults(ResolveFaultGroups(m_faults, targets), m_parts, targets);
+    AddDiagnostics(MarkIdleFaults(m_faults, targets));
     for (const auto* part : m_parts.GetAll())
     {
         Section::Get(part->name).Check(*this);

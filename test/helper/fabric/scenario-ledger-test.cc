@@ -282,7 +282,8 @@ TEST(ScenarioLedger, AFaultHappensToEveryNodeOfItsKindThatItsGlobMatches)
     }
 
     EXPECT_EQ(nodes,
-              "peer1.a! peer2.a! orderer1 orderer2 peer1.a peer2.a peer1.b client1 client2 ");
+              "peer1.a! peer2.a! orderer1 orderer2 peer1.a peer2.a peer1.b client1 client2 "
+              "client1 client2 ");
     EXPECT_EQ(Parse(scenario.ToYaml()).ToYaml(), scenario.ToYaml());
     EXPECT_EQ(ErrorOf(ledger + "faults: [{ type: crash, node: '*.c' }]\n"),
               "f.yaml:3: faults[].node: expected a node of the scenario, got '*.c'");
