@@ -11,15 +11,13 @@
 
 #include "python-run.h"
 
-#include "ns3/network-section.h"
+#include "ns3/network-description.h"
 #include "ns3/scenario-file.h"
 #include "ns3/scenario-point.h"
 
-#include <algorithm>
 #include <map>
 #include <pybind11/stl.h>
-#include <tuple>
-#include <utility>
+#include <stdexcept>
 
 namespace ns3
 {
@@ -71,59 +69,21 @@ UnpackWritten(const py::tuple& packed)
     return value;
 }
 
-/// Name without the number, what follows its dot, site, host, the entries of network.links, and
-/// the Wi-Fi cell.
-using NodeTraits = std::tuple<std::string,
-                              std::string,
-                              std::string,
-                              std::string,
-                              std::vector<std::size_t>,
-                              std::string>;
-
-/// What some nodes have in common, the first and the last of them, and how many they are.
-using AlikeNodes = std::tuple<NodeTraits, std::string, std::string, std::size_t>;
-
-std::vector<AlikeNodes>
-GroupAlikeNodes(const Scenario& scenario)
+/// @return the tables of a NetworkDescription as the text of their files, by name.
+std::map<std::string, std::string>
+DescribeAsTables(const Scenario& scenario)
 {
-    const auto& network = scenario.GetPoint().Get<NetworkSettings>();
-    const bool hasSites = scenario.GetText("network.topology.type") == "sites";
-    const NodeIndex sites(network.sites);
-    const NodeIndex hosts(network.hosts);
-    const NodeIndex links(network.links);
-    std::vector<std::pair<std::string, NodeSelection>> cells;
-    for (const auto& cell : scenario.GetPoint().GetEntries("wifi"))
+    if (!scenario.GetAxes().empty())
     {
-        if (cell.GetFlag("enabled"))
-        {
-            cells.emplace_back(cell.GetLabel(), cell.GetNodes("nodes"));
-        }
+        throw std::invalid_argument("a scenario with a sweep has a description for each point");
     }
-    std::vector<AlikeNodes> groups;
-    std::map<NodeTraits, std::size_t> places;
-    for (const auto& node : scenario.GetPoint().GetNodeNames())
+    const NetworkDescription network(scenario.GetPoint());
+    std::map<std::string, std::string> texts;
+    for (const auto& [name, table] : network.MakeTables(1))
     {
-        const auto site = sites.Find(node);
-        const auto host = hosts.Find(node);
-        const auto dot = node.find('.');
-        const auto cell = std::find_if(cells.begin(), cells.end(), [&node](const auto& own) {
-            return own.second.Matches(node);
-        });
-        const NodeTraits traits{node.substr(0, node.find_first_of("0123456789")),
-                                dot == std::string::npos ? "" : node.substr(dot + 1),
-                                hasSites && !site.empty() ? network.sites[site.front()].name : "",
-                                (host.empty() ? network.hosts.back() : network.hosts[host[0]]).name,
-                                cell == cells.end() ? links.Find(node) : std::vector<std::size_t>(),
-                                cell == cells.end() ? "" : cell->first};
-        const auto [place, isNew] = places.try_emplace(traits, groups.size());
-        if (isNew)
-        {
-            groups.emplace_back(traits, node, node, 0);
-        }
-        std::get<2>(groups[place->second]) = node;
-        ++std::get<3>(groups[place->second]);
+        texts[name] = table.ToString();
     }
-    return groups;
+    return texts;
 }
 
 std::map<std::string, std::vector<std::string>>
@@ -158,11 +118,11 @@ BindCheck(py::module_& module)
         py::arg("written"),
         Locked(),
         "Checks what read_written has returned.");
-    module.def("alike_nodes",
-               &GroupAlikeNodes,
+    module.def("describe",
+               &DescribeAsTables,
                py::arg("scenario"),
                Locked(),
-               "The nodes of a scenario without a sweep, by role, site, host and links.");
+               "What a scenario without a sweep builds: tables of its run 1 as CSV, by name.");
     module.def("node_globs", &ListNodeGlobs, Locked(), "Globs of the nodes of each section.");
 }
 

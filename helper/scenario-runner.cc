@@ -19,6 +19,10 @@ RunScenario(const Scenario& scenario,
             const std::string& folder,
             const RunTraces& traces)
 {
+    if (!scenario.GetAxes().empty()) // only a point is checked, and has all its nodes
+    {
+        return RunScenario(scenario.AtPoint({}), run, folder, traces);
+    }
     return ResultRecorder(scenario).Run(scenario, run, folder, traces);
 }
 

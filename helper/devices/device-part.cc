@@ -53,7 +53,7 @@ DevicePart::AddNodes()
             const auto name = group.name + std::to_string(number);
             m_devices.push_back(
                 {m_mqtt->Place(name, m_network.hosts, m_network.transport), &group, number});
-            m_network.nodes.push_back({m_devices.back().environment.node, name, NodeTier::CLIENT});
+            m_network.AddNode(m_devices.back().environment.node, name);
             if (group.hasKeys)
             {
                 m_keys->Add(m_devices.back().environment);

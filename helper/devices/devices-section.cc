@@ -9,10 +9,10 @@
 #include "ns3/key-verification-section.h"
 #include "ns3/network-section.h"
 #include "ns3/node-group.h"
+#include "ns3/node-plan.h"
 #include "ns3/run-length.h"
 #include "ns3/scenario-point.h"
 #include "ns3/section.h"
-#include "ns3/work-rhythm.h"
 
 #include <algorithm>
 
@@ -113,9 +113,16 @@ class DevicesSection : public Section
         std::sort(groups.begin(), groups.end(), [](const auto& a, const auto& b) {
             return a.name < b.name;
         });
+        const WorkRhythm rhythm{"devices",
+                                WorkRhythm::PROGRAM,
+                                Time(),
+                                point.Has("mqtt") ? point.GetTime("mqtt.keepAlive") : Time(),
+                                point.GetTime("devices.startSpread")};
         for (const auto& group : groups)
         {
-            point.AddNodes(NameNodes(group.name, group.count));
+            NodeSet nodes{group.name, "devices." + group.name, {group.name, group.count}};
+            nodes.rhythm = rhythm;
+            NodePlan::Declare(point, std::move(nodes));
         }
         point.AssumeConditions("mqtt.qos");
         RunLength::Add(point, "devices.duration", {});
@@ -134,13 +141,6 @@ class DevicesSection : public Section
             {
                 CheckDeviceOrganization(point, entry);
             }
-            point.GetSettings<WorkRhythms>().Add(
-                entry.GetLabel(),
-                {"devices",
-                 WorkRhythm::PROGRAM,
-                 Time(),
-                 point.Has("mqtt") ? point.GetTime("mqtt.keepAlive") : Time(),
-                 point.GetTime("devices.startSpread")});
         }
         std::vector<std::string> withKeys;
         for (const auto& group : groups)
@@ -155,6 +155,23 @@ class DevicesSection : public Section
         point.AddWork(
             {CountNodes(groups) * GUESSED_RATE * point.GetLength("devices.duration").GetSeconds(),
              0});
+    }
+
+    void Assign(const ScenarioPoint& point, NodePlan& plan) const override
+    {
+        uint64_t clients = 0; // of the ledger: their turns go on from group to group
+        for (const auto& group : point.Get<DeviceSettings>().groups)
+        {
+            for (auto* nodes : plan.Edit(group.name))
+            {
+                plan.AssignBrokers(*nodes);
+                if (group.usesLedger)
+                {
+                    plan.AssignLedgerClients(*nodes, group.organization, clients);
+                    clients += group.count;
+                }
+            }
+        }
     }
 };
 

@@ -887,7 +887,7 @@ FabricNetwork::InstallAddedClients(Ptr<Transport> transport, int64_t stream)
             if (!connection)
             {
                 const auto number = nodes[user.organization]++;
-                connection = Connect(own, GetPeer(user.organization, number));
+                connection = Connect(own, user.peer.empty() ? GetPeer(user.organization, number) : GetParticipant(user.peer));
                 next += connection->AssignStreams(next);
             }
             added.clients.push_back(MakeClient(own, connection));

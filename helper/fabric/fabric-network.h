@@ -120,6 +120,7 @@ class FabricNetwork
         std::string name;
         std::string organization;
         ClientAttributes attributes{}; //!< override those of the organization's clients
+        std::string peer{}; //!< whose gateway it calls; empty: those of its organization in turn
     };
 
     FabricNetwork();

@@ -13,11 +13,13 @@
 #include "ns3/configtx-keys.h"
 #include "ns3/couch-indexes.h"
 #include "ns3/fabric-checks.h"
+#include "ns3/fabric-cost-profile.h"
 #include "ns3/fabric-keys.h"
 #include "ns3/fabric-release.h"
 #include "ns3/needed-components.h"
 #include "ns3/network-section.h"
 #include "ns3/node-group.h"
+#include "ns3/node-plan.h"
 #include "ns3/ordering-settings.h"
 #include "ns3/platform-chaincode.h"
 #include "ns3/rate-recording.h"
@@ -311,6 +313,65 @@ AddChosenComponents(ScenarioPoint& point)
     }
 }
 
+/// Declares the orderers, the clients of the workload, and a NodeSet of peers for each
+/// organization.
+void
+DeclareLedgerNodes(ScenarioPoint& point, const LedgerSettings& ledger)
+{
+    const std::string orderers = "fabric.orderers";
+    const std::string clients = "workload.clients";
+    NodePlan::Declare(point,
+                      {"orderer", orderers, {"orderer", point.GetCount(orderers)}, NodeTier::HUB});
+    for (std::size_t place = 0; place < ledger.organizations.size(); ++place)
+    {
+        const auto& organization = ledger.organizations[place];
+        NodePlan::Declare(point,
+                          {"peer",
+                           NameListEntry("fabric.organizations", place),
+                           NodeNames::From(organization.GetNodeName(1), organization.peers),
+                           NodeTier::SERVER});
+    }
+    NodePlan::Declare(point, {"client", clients, {"client", point.GetCount(clients)}});
+}
+
+/// Gives these nodes their organizations, and the clients their gateways.
+void
+AssignLedgerNodes(const ScenarioPoint& point, NodePlan& plan)
+{
+    const auto& ledger = point.Get<LedgerSettings>();
+    for (auto* orderers : plan.Edit("orderer"))
+    {
+        plan.AssignIdentities(*orderers, {ORDERER_ORGANIZATION}, 0);
+    }
+    std::map<std::string, std::string> organizations; // by peer
+    const auto peerSets = plan.Edit("peer");
+    for (std::size_t place = 0; place < ledger.organizations.size(); ++place)
+    {
+        const auto& organization = ledger.organizations[place];
+        std::vector<std::string> peers;
+        for (uint32_t number = 1; number <= organization.peers; ++number)
+        {
+            peers.push_back(organization.GetNodeName(number));
+            organizations[peers.back()] = organization.name;
+        }
+        plan.AddOrganization(organization.name, std::move(peers));
+        plan.AssignIdentities(*peerSets.at(place), {organization.name}, 0);
+    }
+    for (auto* clients : plan.Edit("client"))
+    {
+        for (uint32_t client = 0; client < clients->names.count; ++client)
+        {
+            const auto peer = FindGateway(ledger.organizations, ledger.gateways, client);
+            auto& access = clients->access.emplace_back();
+            access.organizations = {organizations.at(peer)};
+            if (!HasDirectClients(point))
+            {
+                access.peers[organizations.at(peer)] = peer;
+            }
+        }
+    }
+}
+
 class FabricSection : public Section
 {
   public:
@@ -367,8 +428,7 @@ class FabricSection : public Section
         ReadStateDatabase(point);
         TakeFaults(point, ledger);
         point.AddDiagnostics(ledger.workload.diagnostics);
-        point.AddNodes(ledger.GetNodeNames(point.GetCount("fabric.orderers"),
-                                           point.GetCount("workload.clients")));
+        DeclareLedgerNodes(point, ledger);
         SettleAdministrators(point, ledger);
         AddRoundLengths(point, ledger.workload);
         point.GetSettings<ScenarioOutline>().ledger = OutlineLedger(point);
@@ -385,6 +445,22 @@ class FabricSection : public Section
         }
         CheckCollections(point);
         AddChosenComponents(point);
+    }
+
+    void Assign(const ScenarioPoint& point, NodePlan& plan) const override
+    {
+        AssignLedgerNodes(point, plan);
+        if (const auto& profile = point.GetText("fabric.costs"); profile != "none")
+        {
+            const Time addedDelay = FabricCostProfile::Load(profile).GetAddedDelay();
+            for (const char* role : {"orderer", "peer", "client"})
+            {
+                for (auto* nodes : plan.Edit(role))
+                {
+                    nodes->addedDelay = addedDelay;
+                }
+            }
+        }
     }
 
     void Print(const ScenarioPoint& point, ScenarioValue& printed) const override
@@ -427,6 +503,12 @@ LedgerSettings::GetNodeNames(uint32_t orderers, uint32_t clients) const
     const auto others = NameNodes("client", clients);
     names.insert(names.end(), others.begin(), others.end());
     return names;
+}
+
+bool
+HasDirectClients(const ScenarioPoint& point)
+{
+    return point.GetText("workload.sdk") == "fabric-network";
 }
 
 std::vector<std::string>

@@ -47,6 +47,9 @@ struct LedgerSettings : WorkloadSettings
     std::vector<std::string> GetNodeNames(uint32_t orderers, uint32_t clients) const;
 };
 
+/// @return whether the clients of the workload call endorsers and orderers without a gateway.
+bool HasDirectClients(const ScenarioPoint& point);
+
 /// @return the names of the channels: @p channel, or if there are several, that and their numbers.
 std::vector<std::string> MakeChannelNames(const std::string& channel, uint64_t count);
 

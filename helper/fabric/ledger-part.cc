@@ -138,14 +138,7 @@ LedgerPart::AddNodes()
     ScaleDisks(m_fabric, *m_factors);
     for (const auto& participant : m_fabric.GetParticipants())
     {
-        const auto tier = participant.role == "orderer" ? NodeTier::HUB
-                          : participant.role == "peer"  ? NodeTier::SERVER
-                                                        : NodeTier::CLIENT;
-        m_network.nodes.push_back({participant.environment.node,
-                                   participant.environment.name,
-                                   tier,
-                                   false,
-                                   m_costs ? m_costs->GetAddedDelay() : Time()});
+        m_network.AddNode(participant.environment.node, participant.environment.name);
     }
 }
 

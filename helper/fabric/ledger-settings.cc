@@ -73,7 +73,7 @@ MakeLedgerSettings(const ScenarioPoint& scenario)
     settings.clients = static_cast<uint32_t>(scenario.GetCount("workload.clients"));
     settings.workers = ledger.workload.workers;
     settings.identities = static_cast<uint32_t>(scenario.GetCount("workload.identities"));
-    settings.hasDirectClients = scenario.GetText("workload.sdk") == "fabric-network";
+    settings.hasDirectClients = HasDirectClients(scenario);
     settings.hasNodeClients = scenario.GetText("workload.connections") == "caliper";
     settings.gateways = ledger.gateways;
     settings.channels =

@@ -63,7 +63,7 @@ KeyVerificationPart::AddNodes()
     {
         for (const auto& environment : *environments)
         {
-            m_network.nodes.push_back({environment.node, environment.name, NodeTier::CLIENT});
+            m_network.AddNode(environment.node, environment.name);
         }
     }
     if (m_ledger)

@@ -8,6 +8,7 @@
 
 #include "ns3/network-section.h"
 #include "ns3/node-group.h"
+#include "ns3/node-plan.h"
 #include "ns3/post-quantum-checks.h"
 #include "ns3/run-length.h"
 #include "ns3/scenario-point.h"
@@ -204,8 +205,11 @@ class KeyVerificationSection : public Section
             settings.rsaUses.clear();
         }
         settings.faults = ReadFaults(point, devices, settings.topics.GetNames());
-        point.AddNodes(NameNodes("device", point.MayBeIncomplete() ? 0 : devices));
-        point.AddNodes(NameNodes("attacker", CountAttackers(settings.faults)));
+        NodePlan::Declare(
+            point,
+            {"device", KEYS + "devices", {"device", point.MayBeIncomplete() ? 0 : devices}});
+        NodePlan::Declare(point,
+                          {"attacker", "faults", {"attacker", CountAttackers(settings.faults)}});
         RunLength::Add(point,
                        KEYS + "startSpread",
                        {KEYS + "announceInterval", KEYS + "operationTimeout"});
@@ -238,6 +242,16 @@ class KeyVerificationSection : public Section
                        KEYS + "pairs",
                        "there are " + std::to_string(pairs) + ", one for each round, but " + KEYS +
                            "rounds is " + point.GetText(KEYS + "rounds"));
+        }
+    }
+
+    void Assign(const ScenarioPoint& point, NodePlan& plan) const override
+    {
+        plan.AssignBrokers("device");
+        plan.AssignBrokers("attacker");
+        if (point.Has("keyLedger"))
+        {
+            plan.AssignLedgerClients("device");
         }
     }
 };

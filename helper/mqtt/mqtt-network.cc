@@ -120,6 +120,12 @@ MqttNetwork::SetFilter(NodeFilter isHere)
 }
 
 void
+MqttNetwork::SetBrokerChoice(BrokerChoice choose)
+{
+    m_chooseBroker = std::move(choose);
+}
+
+void
 MqttNetwork::SetClientWatcher(ClientWatcher watcher)
 {
     m_watcher = std::move(watcher);
@@ -129,7 +135,7 @@ MqttNetwork::Environment
 MqttNetwork::Place(const std::string& name, HostHelper& hosts, Ptr<Transport> transport)
 {
     const auto node = MakeNode(name);
-    if (const uint32_t broker = GetNextBroker(); m_isHere && !m_isHere(node->GetId(), name, broker))
+    if (const uint32_t broker = ChooseBroker(name); m_isHere && !m_isHere(node->GetId(), name, broker))
     {
         ++m_clients;
         return {node, name, {}, nullptr, nullptr, nullptr, broker};
@@ -146,7 +152,7 @@ MqttNetwork::Join(Ptr<Node> node,
                   Ptr<Transport> transport)
 {
     NS_ABORT_MSG_IF(m_brokers.empty(), "MqttNetwork: the broker is to be placed before " << name);
-    const uint32_t broker = GetNextBroker();
+    const uint32_t broker = ChooseBroker(name);
     ++m_clients;
     const auto& server = m_brokers[broker].environment.name;
     return Secure({node, name, machine, nullptr, strand, transport, broker}, server);
@@ -265,9 +271,14 @@ MqttNetwork::GetExtensionMemory() const
 }
 
 uint32_t
-MqttNetwork::GetNextBroker() const
+MqttNetwork::ChooseBroker(const std::string& node) const
 {
-    return m_brokers.size() < 2 ? 0 : 1 + m_clients % (m_brokers.size() - 1);
+    if (m_brokers.size() < 2)
+    {
+        return 0;
+    }
+    const auto chosen = m_chooseBroker ? m_chooseBroker(node) : std::nullopt;
+    return chosen.value_or(1 + m_clients % (m_brokers.size() - 1));
 }
 
 /// @return @p environment with cryptography and, if the network has it, TLS over its transport.

@@ -106,6 +106,11 @@ class MqttNetwork
     /// Has only some of the nodes that are placed from now on get machines and programs.
     void SetFilter(NodeFilter isHere);
 
+    /// Returns which of GetBrokers a node connects to; nothing: the one whose turn it is.
+    using BrokerChoice = std::function<std::optional<uint32_t>(const std::string& node)>;
+
+    void SetBrokerChoice(BrokerChoice choose); //!< for the nodes that are placed from now on
+
     using ClientWatcher = std::function<void(MqttClient& client, const Environment& environment)>;
 
     /// Shows @p watcher each client that AddClient makes from now on.
@@ -144,7 +149,7 @@ class MqttNetwork
     uint64_t GetExtensionMemory() const; //!< [B]
 
   private:
-    uint32_t GetNextBroker() const; //!< @return that of the next client
+    uint32_t ChooseBroker(const std::string& node) const; //!< of the next client
     Environment Secure(Environment environment, const std::string& server) const;
     Ptr<Transport> AddWebSocket(Ptr<Transport> below, const std::string& server) const;
 
@@ -161,6 +166,7 @@ class MqttNetwork
     int64_t m_jitterStreams{0}; //!< the first
     Ptr<TlsProvisioning> m_tls;
     NodeFilter m_isHere; //!< null: all are
+    BrokerChoice m_chooseBroker; //!< may be null
     std::vector<Broker> m_brokers;
     uint32_t m_clients{0}; //!< how many there are so far
     std::function<uint64_t()> m_extensionMemory;

@@ -14,6 +14,7 @@
 #include "ns3/mqtt-accounts.h"
 #include "ns3/mqtt-broker-profile.h"
 #include "ns3/mqtt-network.h"
+#include "ns3/network-description.h"
 #include "ns3/network-section.h"
 #include "ns3/partition.h"
 #include "ns3/partitioning.h"
@@ -62,6 +63,10 @@ MqttPart::MqttPart(SharedNetwork& network)
     scenario.Configure(m_mqtt->GetClientFactory(), "mqtt");
     m_mqtt->GetBrokerFactory().Set("Mosquitto", StringValue(scenario.GetText("mqtt.mosquitto")));
     m_mqtt->GetBrokerFactory().Set("NoDelay", StringValue(scenario.GetText("mqtt.noDelay")));
+    m_mqtt->SetBrokerChoice([description = network.description](const std::string& node) {
+        const auto* group = description->Find(node);
+        return group ? group->broker : std::nullopt;
+    });
     if (const auto partition = network.partition)
     {
         m_mqtt->SetFilter([partition](uint32_t node, const std::string& name, uint32_t broker) {
@@ -124,7 +129,7 @@ MqttPart::AddNodes()
     for (const auto& broker : m_mqtt->GetBrokers())
     {
         const auto& environment = broker.environment;
-        m_network.nodes.push_back({environment.node, environment.name, NodeTier::HUB, true});
+        m_network.AddNode(environment.node, environment.name);
     }
 }
 

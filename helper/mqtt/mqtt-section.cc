@@ -7,7 +7,7 @@
 #include "ns3/mqtt-accounts.h"
 #include "ns3/mqtt-broker-profile.h"
 #include "ns3/mqtt-broker.h"
-#include "ns3/node-group.h"
+#include "ns3/node-plan.h"
 #include "ns3/partitioning.h"
 #include "ns3/profile-warnings.h"
 #include "ns3/rate-limit-settings.h"
@@ -136,8 +136,11 @@ class MqttSection : public Section
 
     void Read(ScenarioPoint& point) const override
     {
-        point.AddNodes({"broker"});
-        point.AddNodes(NameNodes("broker", point.GetCount("mqtt.bridgedBrokers")));
+        const std::string key = "mqtt.bridgedBrokers";
+        NodePlan::Declare(point,
+                          {"broker", "mqtt", NodeNames::From("broker"), NodeTier::HUB, true});
+        NodePlan::Declare(point,
+                          {"broker", key, {"broker", point.GetCount(key)}, NodeTier::HUB, true});
     }
 
     void Check(ScenarioPoint& point) const override
@@ -163,6 +166,17 @@ class MqttSection : public Section
                                      1 + point.GetNumber("mqtt.bridgedBrokers"),
                                      static_cast<double>(point.GetNodeNames().size() - 1) /
                                          keepAlive);
+        }
+    }
+
+    void Assign(const ScenarioPoint& /* point */, NodePlan& plan) const override
+    {
+        for (auto* brokers : plan.Edit("broker"))
+        {
+            if (brokers->names.first > 0) // they are bridged to the first broker
+            {
+                brokers->findBroker = [](uint64_t /* index */) { return 0U; };
+            }
         }
     }
 };

@@ -44,55 +44,50 @@ AccessLinks::HasRadios() const
     return hasRadio(m_general) || std::any_of(m_entries.begin(), m_entries.end(), hasRadio);
 }
 
+std::vector<std::size_t>
+AccessLinks::FindEntries(const std::string& node) const
+{
+    return m_index.Find(node);
+}
+
+LinkDescription
+AccessLinks::Describe(const std::vector<std::size_t>& entries,
+                      bool hasTrunk,
+                      FlowNetwork::LinkSpec link) const
+{
+    LinkDescription description;
+    if (const auto* whole = Apply(entries, hasTrunk, link))
+    {
+        description.profile = whole->profile;
+        if (whole->energy)
+        {
+            description.energy = *whole->energy;
+        }
+    }
+    description.rate = link.rate;
+    description.downRate = link.downRate;
+    description.delay = link.delay;
+    description.loss = link.loss;
+    description.radio = link.radio;
+    return description;
+}
+
 void
 AccessLinks::Adjust(uint32_t node,
                     const std::string& name,
                     bool hasTrunk,
                     FlowNetwork::LinkSpec& link)
 {
-    Use use;
-    std::map<std::string, Ptr<AttributeValue>> attributes;
-    const auto apply = [&](const Settings& settings) {
-        if (settings.isWhole)
-        {
-            use.energy = settings.energy;
-            use.hasProfile = settings.hasProfile;
-            attributes.clear();
-        }
-        link.rate = settings.rate.value_or(link.rate);
-        link.downRate = settings.rate || settings.downRate ? settings.downRate : link.downRate;
-        link.delay = settings.delay.value_or(link.delay);
-        link.loss = settings.loss.value_or(link.loss);
-        for (const auto& [attribute, value] : settings.radio)
-        {
-            attributes[attribute] = value;
-        }
-    };
-    if (!hasTrunk)
-    {
-        apply(m_general);
-    }
-    for (const auto number : m_index.Find(name))
-    {
-        apply(m_entries[number]);
-    }
-    if (!attributes.empty() || (use.energy && use.energy->DependsOnTime()))
+    const auto* whole = Apply(FindEntries(name), hasTrunk, link);
+    const Use use{link.radio, whole ? whole->energy : nullptr, whole && !whole->profile.empty()};
+    if (use.radio)
     {
         if (!m_normal)
         {
             m_normal = CreateObject<NormalRandomVariable>();
             m_normal->SetStream(m_stream);
         }
-        link.radio = use.radio = CreateObject<Radio>();
         use.radio->SetRandom(m_normal);
-        for (const auto& [attribute, value] : attributes)
-        {
-            use.radio->SetAttribute(attribute, *value);
-        }
-        if (use.energy && !use.energy->activeTime.IsZero()) // so long, it is busy with a packet
-        {
-            use.radio->SetAttribute("ReleaseTime", TimeValue(use.energy->activeTime));
-        }
         if (use.radio->HasReleaseAssistance())
         {
             NodeList::GetNode(node)->AggregateObject(use.radio); // for the node's MqttClient
@@ -129,15 +124,61 @@ AccessLinks::GetProfileDigests() const
     return digests;
 }
 
+const AccessLinks::Settings*
+AccessLinks::Apply(const std::vector<std::size_t>& entries,
+                   bool hasTrunk,
+                   FlowNetwork::LinkSpec& link) const
+{
+    const Settings* whole = nullptr;
+    std::map<std::string, Ptr<AttributeValue>> attributes;
+    const auto apply = [&](const Settings& settings) {
+        if (settings.isWhole)
+        {
+            whole = &settings;
+            attributes.clear();
+        }
+        link.rate = settings.rate.value_or(link.rate);
+        link.downRate = settings.rate || settings.downRate ? settings.downRate : link.downRate;
+        link.delay = settings.delay.value_or(link.delay);
+        link.loss = settings.loss.value_or(link.loss);
+        for (const auto& [attribute, value] : settings.radio)
+        {
+            attributes[attribute] = value;
+        }
+    };
+    if (!hasTrunk)
+    {
+        apply(m_general);
+    }
+    for (const auto number : entries)
+    {
+        apply(m_entries[number]);
+    }
+    const auto* energy = whole ? whole->energy : nullptr;
+    if (!attributes.empty() || (energy && energy->DependsOnTime()))
+    {
+        link.radio = CreateObject<Radio>();
+        for (const auto& [attribute, value] : attributes)
+        {
+            link.radio->SetAttribute(attribute, *value);
+        }
+        if (energy && !energy->activeTime.IsZero()) // so long, it is busy with a packet
+        {
+            link.radio->SetAttribute("ReleaseTime", TimeValue(energy->activeTime));
+        }
+    }
+    return whole;
+}
+
 AccessLinks::Settings
 AccessLinks::Read(const ScenarioFields& fields, const std::string& prefix)
 {
     Settings settings;
     const auto name = fields.FindText(prefix + "profile");
     settings.isWhole = !name.empty();
-    settings.hasProfile = settings.isWhole && name != "none";
-    if (settings.hasProfile)
+    if (settings.isWhole && name != "none")
     {
+        settings.profile = name;
         if (m_profiles.count(name) == 0)
         {
             m_profiles.emplace(name, LinkProfile::Load(name));

@@ -25,6 +25,31 @@ namespace iotledger
 
 class ScenarioFields;
 
+/// The link between an end node and its switch. @ingroup iot-ledger
+struct LinkDescription
+{
+    std::string profile{};  //!< its name or path; empty: none
+    std::string cell{};     //!< the Wi-Fi cell whose station the node is; empty: none
+    std::string standard{}; //!< of that cell, such as 802.11n
+
+    std::optional<DataRate> rate{};     //!< from the node; nothing: its Wi-Fi cell adapts the rate
+    std::optional<DataRate> downRate{}; //!< to the node; nothing: the same
+    Time delay{};           //!< one way. Of a station, that between its access point and the switch
+    double loss{0};         //!< share of packets lost, in each direction
+    bool hasPackets{false}; //!< its `fidelity` is packet
+    std::optional<RadioEnergy> energy{}; //!< of its profile or cell
+
+    /// A Radio like that of the node, which is not used; null: the link behaves as a wire.
+    Ptr<const Radio> radio{};
+};
+
+/// @return the delay of a link to which a cost profile adds @p added, which may be negative.
+inline Time
+AddLinkDelay(const Time& delay, const Time& added)
+{
+    return Max(delay + added, Time());
+}
+
 /**
  * @ingroup iot-ledger
  * @brief Gives the link of each end node what `network.link` and `network.links` say of it.
@@ -49,6 +74,14 @@ class AccessLinks
     bool IsPlain() const;   //!< @return whether Adjust changes no link
     bool HasRadios() const; //!< @return whether some link may need a Radio
 
+    /// @return the places in `network.links` of the entries that apply to a node, ascending.
+    std::vector<std::size_t> FindEntries(const std::string& node) const;
+
+    /// @return what Adjust makes of @p link, without its fidelity. @param entries of FindEntries
+    LinkDescription Describe(const std::vector<std::size_t>& entries,
+                             bool hasTrunk,
+                             FlowNetwork::LinkSpec link) const;
+
     /// Changes the link of a node. @param node its id @param hasTrunk `network.link` is not for it
     void Adjust(uint32_t node, const std::string& name, bool hasTrunk, FlowNetwork::LinkSpec& link);
 
@@ -63,8 +96,8 @@ class AccessLinks
     /// What one place in a scenario says of a link.
     struct Settings
     {
-        bool isWhole{false};    //!< it names a profile
-        bool hasProfile{false}; //!< other than none
+        bool isWhole{false}; //!< it names a profile
+        std::string profile; //!< empty: none
         const RadioEnergy* energy{nullptr};
         std::optional<DataRate> rate;
         std::optional<DataRate> downRate;
@@ -72,6 +105,12 @@ class AccessLinks
         std::optional<double> loss;
         std::map<std::string, Ptr<AttributeValue>> radio; //!< by attribute of Radio
     };
+
+    /// Applies the settings to a link, and gives it a Radio if it needs one.
+    /// @return the last of them that names a profile; null if none does
+    const Settings* Apply(const std::vector<std::size_t>& entries,
+                          bool hasTrunk,
+                          FlowNetwork::LinkSpec& link) const;
 
     /// @param prefix of the link's keys in @p fields
     Settings Read(const ScenarioFields& fields, const std::string& prefix);

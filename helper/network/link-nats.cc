@@ -61,24 +61,36 @@ LinkNats::FindKey() const
     return isInList ? "network.links" : "";
 }
 
-void
-LinkNats::Install(uint32_t node, const std::string& name, bool hasTrunk, EventLog& events) const
+std::optional<NatDescription>
+LinkNats::Find(const std::string& name, bool hasTrunk) const
 {
-    Settings own = hasTrunk ? Settings() : m_general;
+    Settings nat = hasTrunk ? Settings() : m_general;
     for (const auto number : m_index.Find(name))
     {
         const Settings& entry = m_entries[number];
-        own.timeout = entry.isWhole || entry.timeout ? entry.timeout : own.timeout;
-        own.action = entry.isWhole || entry.action ? entry.action : own.action;
+        nat.timeout = entry.isWhole || entry.timeout ? entry.timeout : nat.timeout;
+        nat.action = entry.isWhole || !entry.action.empty() ? entry.action : nat.action;
     }
-    if (own.HasNat())
+    if (!nat.HasNat())
     {
-        const auto expired = [&events, name, idle = *own.timeout](uint32_t other) {
+        return std::nullopt;
+    }
+    return NatDescription{*nat.timeout, nat.action.empty() ? "drop" : nat.action};
+}
+
+void
+LinkNats::Install(uint32_t node, const std::string& name, bool hasTrunk, EventLog& events) const
+{
+    if (const auto nat = Find(name, hasTrunk))
+    {
+        const auto expired = [&events, name, idle = nat->timeout](uint32_t other) {
             const auto peer = Names::FindName(NodeList::GetNode(other));
             events.Add(name, "nat-timeout", peer, EventFields().Peer(peer).Duration(idle));
         };
-        const auto action = own.action.value_or(CarrierNat::Action::DROP);
-        CarrierNat::Install(node, *own.timeout, action, expired);
+        const auto action = nat->action == "drop"     ? CarrierNat::Action::DROP
+                            : nat->action == "reject" ? CarrierNat::Action::REJECT
+                                                      : CarrierNat::Action::RESET;
+        CarrierNat::Install(node, nat->timeout, action, expired);
     }
 }
 
@@ -94,12 +106,7 @@ LinkNats::Read(const ScenarioFields& fields, const std::string& prefix)
     Settings settings;
     settings.isWhole = !fields.FindText(prefix + "profile").empty();
     fields.Take(prefix + "natTimeout", &ScenarioFields::GetTime, settings.timeout);
-    if (const auto name = fields.FindText(prefix + "natAction"); !name.empty())
-    {
-        settings.action = name == "drop"     ? CarrierNat::Action::DROP
-                          : name == "reject" ? CarrierNat::Action::REJECT
-                                             : CarrierNat::Action::RESET;
-    }
+    settings.action = fields.FindText(prefix + "natAction");
     return settings;
 }
 

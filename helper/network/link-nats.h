@@ -23,6 +23,13 @@ namespace iotledger
 class EventLog;
 class ScenarioFields;
 
+/// The NAT between a node and the network. @ingroup iot-ledger
+struct NatDescription
+{
+    Time timeout;       //!< of an idle connection
+    std::string action; //!< drop, reject or reset
+};
+
 /**
  * @ingroup iot-ledger
  * @brief Puts nodes behind a CarrierNat, as the keys `natTimeout` and `natAction` of `network.link`
@@ -39,8 +46,10 @@ class LinkNats
     /// @return `network.link.natTimeout` or `network.links` if that key has a NAT; else empty.
     std::string FindKey() const;
 
-    /// Gives a node its NAT, if it has one. @param node its id
-    /// @param hasTrunk `network.link` is not for it @param events outlives the run
+    /// @return the NAT of a node, if it has one. @param hasTrunk `network.link` is not for it
+    std::optional<NatDescription> Find(const std::string& name, bool hasTrunk) const;
+
+    /// Gives a node that NAT. @param node its id @param events outlives the run
     void Install(uint32_t node, const std::string& name, bool hasTrunk, EventLog& events) const;
 
   private:
@@ -49,7 +58,7 @@ class LinkNats
     {
         bool isWhole{false};         //!< it names a profile
         std::optional<Time> timeout; //!< zero: there is no NAT
-        std::optional<CarrierNat::Action> action;
+        std::string action;          //!< empty: not given
 
         bool HasNat() const;
     };

@@ -326,7 +326,7 @@ DescribeNetwork()
             "The node's suspended programs resumed, or crashed while they were suspended."},
     };
     // clang-format on
-    section.tables = {HandshakeRow::Describe()};
+    section.tables = {NodeGroupRow::Describe(), HandshakeRow::Describe()};
     section.isAskedFor = [](const ScenarioValue&) { return true; };
     section.related = {"hosts",
                        "crypto",
@@ -336,6 +336,117 @@ DescribeNetwork()
                        "network.link.profile",
                        "mqtt.profile"};
     return section;
+}
+
+const ResultTable&
+NodeGroupRow::Describe()
+{
+    using Row = NodeGroupRow;
+    // clang-format off
+    static const auto table = DescribeTable("nodes", ResultTable::Join::APPEND,
+        "The network that the run built: one row per group of nodes that have all these columns "
+        "in common. The table follows from the scenario alone, so all runs of a point have the "
+        "same rows, and scenario.nodes has them without a run. Faults do not change it.", {
+        Column("run", &Row::run, "", "Number of the run."),
+        Column("role", &Row::role, "", "Role of the nodes, as in resources.csv."),
+        Column("names", &Row::names, "",
+            "Names of the nodes. The numbers of several nodes are listed in brackets, as single "
+            "numbers, ranges, and ranges with a step: device[1-3,10-20/5] stands for the devices "
+            "1, 2, 3, 10, 15 and 20."),
+        Column("count", &Row::count, "", "Number of nodes."),
+        Column("section", &Row::section, "",
+            "The section of the scenario that adds the nodes, such as traffic or devices."),
+        Column("key", &Row::key, "",
+            "The key that adds the nodes, such as traffic.publishers[0] or devices.meter."),
+        Column("tier", &Row::tier, "",
+            "Kind of node: hub (an MQTT broker or an orderer), server (such as a peer, a gateway "
+            "or a subscriber) or client."),
+        Column("site", &Row::site, "", "Site of the nodes. Empty if the topology has no sites."),
+        Column("organization", &Row::organization, "",
+            "The organization that issued each node's identity on the ledger. If each node has "
+            "several identities, spaces separate their organizations. Empty if the nodes have no "
+            "such identity."),
+        Column("broker", &Row::broker, "",
+            "The MQTT broker that the nodes connect to; for a guest, that of its first port. Empty "
+            "if they are not MQTT clients."),
+        Column("gateway", &Row::gateway, "",
+            "The node through which the nodes call the ledger: a peer, or an MQTT gateway "
+            "(platform.gateways). A node that acts for several organizations has a peer of each, "
+            "separated by spaces. Empty if the nodes do not call the ledger through a gateway."),
+        Column("host", &Row::host, "", "Name of the scenario's hosts entry that applies to the nodes."),
+        Column("host_profile", &Row::hostProfile, "", "Crypto profile of the host."),
+        Column("cores", &Row::cores, "", "Number of the host's CPU cores."),
+        Column("speed", &Row::speed, "", "Speed of the host, relative to its profile."),
+        Column("shared", &Row::isShared, "",
+            "1 if all nodes of the host share one machine, and 0 if each has its own."),
+        Column("battery_j", &Row::battery, "J",
+            "Nominal energy of the host's battery. Empty if the host has no battery."),
+        Column("sleep_w", &Row::sleepPower, "W",
+            "Power that the host draws in deep sleep. Empty if it is unknown."),
+        Column("link", &Row::link, "",
+            "Kind of link: access (network.link) or trunk (network.trunk), both as changed by "
+            "network.links, or cell (the nodes are stations of a Wi-Fi cell)."),
+        Column("link_profile", &Row::linkProfile, "",
+            "Profile of the link. Empty if the link has no profile."),
+        Column("cell", &Row::cell, "", "Name of the Wi-Fi cell. Empty for other links."),
+        Column("standard", &Row::standard, "", "Standard of the Wi-Fi cell. Empty for other links."),
+        Column("rate_bps", &Row::rate, "bit/s",
+            "Data rate from each node to its switch. Empty in a Wi-Fi cell that adapts its rate."),
+        Column("down_rate_bps", &Row::downRate, "bit/s",
+            "Data rate from the switch to each node. Empty in a Wi-Fi cell that adapts its rate."),
+        Column("delay_s", &Row::delay, "s",
+            "Mean one-way delay of the link, including what a cost profile (fabric.costs) adds. "
+            "For a station, this is the delay between its access point and the switch."),
+        Column("loss", &Row::loss, "",
+            "Fraction of packets that the link loses in each direction. It is 0 for a station, "
+            "whose losses result from the simulation of its cell."),
+        Column("jitter_s", &Row::jitter, "s", "Standard deviation of the link's delay."),
+        Column("duty", &Row::duty, "", "Fraction of time in which each node may transmit."),
+        Column("fidelity", &Row::fidelity, "", "Level of detail of the link: packet or message."),
+        Column("radio_energy", &Row::hasRadioEnergy, "",
+            "1 if the link's profile or Wi-Fi cell has energy figures, and 0 otherwise."),
+        Column("nat_timeout_s", &Row::natTimeout, "s",
+            "Idle timeout of the NAT in front of each node. Empty if there is no NAT."),
+        Column("nat_action", &Row::natAction, "",
+            "What the NAT does with an idle connection: drop, reject or reset. Empty if there is "
+            "no NAT."),
+        Column("sleep_after_s", &Row::sleepAfter, "s",
+            "Idle time after which the radio sleeps. Empty if it stays awake."),
+        Column("wake_time_s", &Row::wakeTime, "s", "Time that a sleeping radio needs to wake up."),
+        Column("listen_interval_s", &Row::listenInterval, "s",
+            "Interval at which a sleeping radio wakes for a beacon. Empty if it does not."),
+        Column("join_time_s", &Row::joinTime, "s",
+            "Time that the radio needs to join the network after deep sleep."),
+        Column("release_assistance", &Row::hasReleaseAssistance, "",
+            "1 if the modem uses release assistance indication (RAI), and 0 otherwise."),
+        Column("psm", &Row::hasPsm, "", "1 if the modem uses power saving mode, and 0 otherwise."),
+        Column("active_timer_s", &Row::activeTimer, "s",
+            "How long the modem stays reachable after it has gone to sleep. Empty without power "
+            "saving mode."),
+        Column("arrivals", &Row::arrivals, "",
+            "Arrival process of each node's messages or requests, such as periodic. Empty except "
+            "for publishers and applications."),
+        Column("interval_s", &Row::interval, "s",
+            "Mean time between two arrivals; with bursts, within a burst. Empty if it is unknown."),
+        Column("batch", &Row::batch, "",
+            "Number of arrivals that a node sends together. Empty if the column arrivals is."),
+        Column("sleep", &Row::sleeps, "",
+            "1 for publishers that are in deep sleep between their batches, and 0 otherwise."),
+        Column("pattern", &Row::pattern, "",
+            "Traffic pattern: periodic, irregular (periodic with jitter), random (Poisson arrivals "
+            "or bursts) or program (a device that runs your own program). Empty if it is unknown."),
+        Column("cycle_s", &Row::cycle, "s",
+            "Length of one cycle of the traffic: interval_s times batch, or one burst and one "
+            "pause. Empty if it is unknown."),
+        Column("keep_alive_s", &Row::keepAlive, "s",
+            "Interval of the MQTT keep-alive pings of a publisher, subscriber or device program. "
+            "Empty for other nodes, and if a node sends no pings or the same ones in each cycle."),
+        Column("start_spread_s", &Row::startSpread, "s",
+            "Time within which the programs of a device group start. Empty for other nodes, and if "
+            "all start at once."),
+    });
+    // clang-format on
+    return table;
 }
 
 const ResultTable&

@@ -14,6 +14,60 @@ namespace ns3
 namespace iotledger
 {
 
+/// A row of nodes.csv. @ingroup iot-ledger
+struct NodeGroupRow
+{
+    static const ResultTable& Describe(); //!< in network-keys.cc
+
+    uint64_t run{0};
+    std::string_view role;
+    std::string names;
+    uint64_t count{0};
+    std::string section;
+    std::string_view key;
+    std::string_view tier;
+    std::string_view site;
+    std::string organization;
+    std::string broker;
+    std::string gateway;
+    std::string_view host;
+    std::string_view hostProfile;
+    uint64_t cores{0};
+    std::optional<double> speed;
+    uint64_t isShared{0};
+    std::optional<double> battery;
+    std::optional<double> sleepPower;
+    std::string_view link;
+    std::string_view linkProfile;
+    std::string_view cell;
+    std::string_view standard;
+    std::optional<uint64_t> rate;
+    std::optional<uint64_t> downRate;
+    TimeCell delay;
+    std::optional<double> loss;
+    TimeCell jitter;
+    std::optional<double> duty;
+    std::string_view fidelity;
+    uint64_t hasRadioEnergy{0};
+    TimeCell natTimeout;
+    std::string_view natAction;
+    TimeCell sleepAfter;
+    TimeCell wakeTime;
+    TimeCell listenInterval;
+    TimeCell joinTime;
+    uint64_t hasReleaseAssistance{0};
+    uint64_t hasPsm{0};
+    TimeCell activeTimer;
+    std::string_view arrivals;
+    TimeCell interval;
+    std::optional<uint64_t> batch;
+    uint64_t sleeps{0};
+    std::string_view pattern;
+    TimeCell cycle;
+    TimeCell keepAlive;
+    TimeCell startSpread;
+};
+
 /// A row of handshakes.csv. @ingroup iot-ledger
 struct HandshakeRow
 {

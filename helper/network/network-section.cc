@@ -11,6 +11,7 @@
 #include "ns3/energy-figures.h"
 #include "ns3/link-nats.h"
 #include "ns3/link-profile.h"
+#include "ns3/node-table.h"
 #include "ns3/post-quantum-checks.h"
 #include "ns3/profile-warnings.h"
 #include "ns3/scenario-point.h"
@@ -236,6 +237,11 @@ class NetworkSection : public Section
                        locate("network.topology.sites"),
                        locate(DELAYS));
         }
+    }
+
+    void Describe(const ScenarioPoint& point, NetworkDescription& network) const override
+    {
+        AddNodeTable(point, network);
     }
 
     void Print(const ScenarioPoint& point, ScenarioValue& printed) const override

@@ -9,6 +9,7 @@
 #include "ns3/access-links.h"
 #include "ns3/link-nats.h"
 #include "ns3/network-section.h"
+#include "ns3/node-plan.h"
 #include "ns3/scenario-point.h"
 #include "ns3/section-description.h"
 
@@ -202,13 +203,14 @@ Partitioning::DivideBetweenBrokers(const ScenarioPoint& scenario)
                   "star or sites",
                   "the clients of all brokers share the trunks of a tree");
     }
-    AccessLinks links(scenario, 0);
+    const AccessLinks links(scenario, 0);
     Time first;
     for (uint32_t number = 0; number <= bridged; ++number)
     {
         m_names.push_back(number == 0 ? "broker" : "broker" + std::to_string(number));
-        FlowNetwork::LinkSpec link{DataRate(1), scenario.GetTime("network.trunk.delay"), 0};
-        links.Adjust(number, m_names.back(), true, link);
+        const auto link = links.Describe(links.FindEntries(m_names.back()),
+                                         scenario.Get<NodePlan>().Find(m_names.back())->hasTrunk,
+                                         {DataRate(1), scenario.GetTime("network.trunk.delay"), 0});
         if (link.radio)
         {
             RefuseKey(scenario,

@@ -8,6 +8,7 @@
 
 #include "ns3/energy-figures.h"
 #include "ns3/network-section.h"
+#include "ns3/node-plan.h"
 #include "ns3/scenario-point.h"
 
 #include <algorithm>
@@ -167,8 +168,15 @@ WarnOfServersWithRadio(ScenarioPoint& point)
     {
         return;
     }
-    // Brokers, subscribers and gateways have network.trunk.
-    const auto servers = SelectRoles(point, {"ca", "orderer", "peer", "queue", "store"});
+    std::vector<std::string> roles;
+    for (const auto& set : point.Get<NodePlan>().GetSets())
+    {
+        if (set.tier != NodeTier::CLIENT && !set.hasTrunk)
+        {
+            roles.push_back(set.role);
+        }
+    }
+    const auto servers = SelectRoles(point, roles);
     NodeIndex chosen;
     for (const auto& link : point.GetEntries("network.links"))
     {

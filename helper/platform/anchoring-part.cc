@@ -64,13 +64,7 @@ class AnchoringPart : public SimulationPart
                 {
                     continue;
                 }
-                const auto& organization = group.organization.empty()
-                                               ? m_nodes.GetOrganization(m_subscribers.size())
-                                               : group.organization;
-                m_ledger.GetNetwork().AddClient(own->name,
-                                                {{own->name, organization}},
-                                                own->node,
-                                                own->machine);
+                m_nodes.Join(own->name, own->node, own->machine);
                 m_subscribers.emplace(own->name,
                                       Subscriber{group, LedgerOperation(group.operation)});
             }

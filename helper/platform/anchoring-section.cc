@@ -10,6 +10,7 @@
 #include "ns3/fabric-section.h"
 #include "ns3/mqtt-string.h"
 #include "ns3/name-list.h"
+#include "ns3/node-plan.h"
 #include "ns3/scenario-point.h"
 #include "ns3/section.h"
 #include "ns3/traffic-section.h"
@@ -162,6 +163,22 @@ class AnchoringSection : public Section
                           MOST_TRANSACTIONS,
                           "transactions in traffic.duration");
         point.AddWork({0, anchors});
+    }
+
+    void Assign(const ScenarioPoint& point, NodePlan& plan) const override
+    {
+        const auto& groups = point.Get<AnchoringSettings>().groups;
+        const auto subscribers = plan.Edit("subscriber");
+        uint64_t clients = 0; // only the subscribers that anchor readings take a turn
+        for (std::size_t place = 0; place < groups.size(); ++place)
+        {
+            if (groups[place].every > 0)
+            {
+                auto& nodes = *subscribers.at(place);
+                plan.AssignLedgerClients(nodes, groups[place].organization, clients);
+                clients += nodes.names.count;
+            }
+        }
     }
 };
 

@@ -61,17 +61,11 @@ class DeviceLedgerPart : public SimulationPart
                 ReadClientAttributes(GetField(group.GetValue(), "attributes"),
                                      group.GetName("attributes"));
         }
-        std::size_t number = 0;
         for (const auto& device : m_devices.GetDevices())
         {
             if (const auto& own = device.environment; device.group->usesLedger)
             {
-                m_ledger.GetNetwork().AddClient(own.name,
-                                                {{own.name,
-                                                  GetOrganization(*device.group, number++),
-                                                  attributes[device.group->name]}},
-                                                own.node,
-                                                own.machine);
+                m_nodes.Join(own.name, own.node, own.machine, attributes[device.group->name]);
             }
         }
     }
@@ -84,7 +78,7 @@ class DeviceLedgerPart : public SimulationPart
         {
             if (device.group->usesLedger)
             {
-                Equip(*device.node, *device.group, number++);
+                Equip(*device.node, number++);
                 m_network.connections.Watch(device.environment.node, device.environment.name);
             }
         }
@@ -115,13 +109,7 @@ class DeviceLedgerPart : public SimulationPart
     static constexpr const char* ROUND = "devices";
 
     /// @param number of the client, from 0
-    const std::string& GetOrganization(const DeviceGroup& group, std::size_t number) const
-    {
-        return group.organization.empty() ? m_nodes.GetOrganization(number) : group.organization;
-    }
-
-    /// @param number of the client, from 0
-    void Equip(DeviceNode& node, const DeviceGroup& group, std::size_t number)
+    void Equip(DeviceNode& node, std::size_t number)
     {
         const auto& name = node.GetName();
         node.GetAccess().transact = [this,
@@ -156,12 +144,12 @@ class DeviceLedgerPart : public SimulationPart
         {
             return;
         }
-        node.GetAccess().call = [this, &name, &group, number](const std::string& service,
-                                                              const std::string& method,
-                                                              const DeviceNode::Texts& arguments,
-                                                              const auto& done) {
+        node.GetAccess().call = [this, &name, number](const std::string& service,
+                                                      const std::string& method,
+                                                      const DeviceNode::Texts& arguments,
+                                                      const auto& done) {
             const auto application =
-                FindApplication({name, service, GetOrganization(group, number), number});
+                FindApplication({name, service, m_nodes.GetOrganization(name), number});
             ++m_pending;
             // A new application has started by then.
             Simulator::Schedule(NanoSeconds(1), [this, application, method, arguments, done] {

@@ -35,11 +35,7 @@ FabricKeyLedger::AddClients(const std::vector<MqttNetwork::Environment>& devices
 {
     for (const auto& device : devices)
     {
-        const auto& organization = m_nodes.GetOrganization(m_names.size());
-        m_ledger.GetNetwork().AddClient(device.name,
-                                        {{device.name, organization}},
-                                        device.node,
-                                        device.machine);
+        m_nodes.Join(device.name, device.node, device.machine);
         m_names.push_back(device.name);
     }
 }

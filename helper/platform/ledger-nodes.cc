@@ -8,6 +8,7 @@
 
 #include "ns3/caller-identity.h"
 #include "ns3/freezer.h"
+#include "ns3/network-description.h"
 #include "ns3/platform-sdk.h"
 #include "ns3/simulator.h"
 
@@ -18,35 +19,42 @@ namespace iotledger
 
 LedgerNodes::LedgerNodes(SharedNetwork& network, LedgerPart& ledger)
     : m_network(network),
-      m_ledger(ledger),
       m_fabric(ledger.GetNetwork())
 {
 }
 
 void
-LedgerNodes::Add(const std::string& name,
-                 const std::vector<FabricNetwork::User>& users,
-                 NodeTier tier,
-                 bool hasTrunk)
+LedgerNodes::Add(const std::vector<std::string>& names)
 {
-    m_fabric.AddClient(name, users, m_network.hosts);
-    m_network.nodes.push_back({GetEnvironment(name).node, name, tier, hasTrunk});
-}
-
-void
-LedgerNodes::AddInTurn(const std::vector<std::string>& names, NodeTier tier)
-{
-    for (std::size_t i = 0; i < names.size(); ++i)
+    for (const auto& name : names)
     {
-        Add(names[i], {{names[i], GetOrganization(i)}}, tier);
+        Add(name, ListUsers(name, {}));
     }
 }
 
-const std::string&
-LedgerNodes::GetOrganization(std::size_t number) const
+void
+LedgerNodes::Add(const std::string& name, std::vector<FabricNetwork::User> users)
 {
-    const auto& organizations = m_ledger.GetOrganizations();
-    return organizations[number % organizations.size()].name;
+    SetPeers(name, users);
+    m_fabric.AddClient(name, users, m_network.hosts);
+    m_network.AddNode(GetEnvironment(name).node, name);
+}
+
+void
+LedgerNodes::Join(const std::string& name,
+                  Ptr<Node> node,
+                  const Machine& machine,
+                  const ClientAttributes& attributes)
+{
+    auto users = ListUsers(name, attributes);
+    SetPeers(name, users);
+    m_fabric.AddClient(name, users, node, machine);
+}
+
+const std::string&
+LedgerNodes::GetOrganization(const std::string& name) const
+{
+    return m_network.description->Get(name).ledger.organizations.front();
 }
 
 const FabricEnvironment&
@@ -128,6 +136,27 @@ LedgerNodes::Describe(const std::string& name, const std::string& role, bool isS
     source.processes = FabricNetwork::GetProcesses(participant);
     source.disk = participant.environment.disk;
     return source;
+}
+
+std::vector<FabricNetwork::User>
+LedgerNodes::ListUsers(const std::string& name, const ClientAttributes& attributes) const
+{
+    std::vector<FabricNetwork::User> users;
+    for (const auto& organization : m_network.description->Get(name).ledger.organizations)
+    {
+        users.push_back({name, organization, attributes});
+    }
+    return users;
+}
+
+void
+LedgerNodes::SetPeers(const std::string& name, std::vector<FabricNetwork::User>& users) const
+{
+    const auto& peers = m_network.description->Get(name).ledger.peers;
+    for (auto& user : users)
+    {
+        user.peer = peers.at(user.organization);
+    }
 }
 
 } // namespace iotledger

@@ -36,17 +36,20 @@ class LedgerNodes
     /// @param network and @param ledger outlive this
     LedgerNodes(SharedNetwork& network, LedgerPart& ledger);
 
-    /// Adds a node. @param users whose identities it holds @param hasTrunk see NetworkNode
-    void Add(const std::string& name,
-             const std::vector<FabricNetwork::User>& users,
-             NodeTier tier,
-             bool hasTrunk = false);
+    /// Adds nodes of the scenario, with the identities and peers of their descriptions.
+    void Add(const std::vector<std::string>& names);
 
-    /// Adds nodes that have one identity each, of the organisations in turn.
-    void AddInTurn(const std::vector<std::string>& names, NodeTier tier);
+    /// Adds a node that holds the identities of @p users.
+    void Add(const std::string& name, std::vector<FabricNetwork::User> users);
 
-    /// @return the name of the organisation whose turn is @p number, from 0.
-    const std::string& GetOrganization(std::size_t number) const;
+    /// Makes a node that another part has added a client, likewise.
+    void Join(const std::string& name,
+              Ptr<Node> node,
+              const Machine& machine,
+              const ClientAttributes& attributes = {});
+
+    /// @return the name of the organization of a node's first identity.
+    const std::string& GetOrganization(const std::string& name) const;
 
     const FabricEnvironment& GetEnvironment(const std::string& name) const;
     const Machine& GetMachine(const std::string& name) const;
@@ -75,8 +78,14 @@ class LedgerNodes
                                       bool isSampled) const;
 
   private:
+    /// @return a user for each of a node's own identities.
+    std::vector<FabricNetwork::User> ListUsers(const std::string& name,
+                                               const ClientAttributes& attributes) const;
+
+    /// Gives the users on a node the peers that it connects to.
+    void SetPeers(const std::string& name, std::vector<FabricNetwork::User>& users) const;
+
     SharedNetwork& m_network;
-    LedgerPart& m_ledger;
     FabricNetwork& m_fabric;
 };
 

@@ -43,7 +43,7 @@ PlatformEnrollment::PlatformEnrollment(SharedNetwork& network, LedgerPart& ledge
 void
 PlatformEnrollment::AddNodes()
 {
-    m_nodes.AddInTurn(m_names, NodeTier::SERVER);
+    m_nodes.Add(m_names);
 }
 
 void
@@ -54,7 +54,7 @@ PlatformEnrollment::Install()
         const auto& environment = m_nodes.GetEnvironment(m_names[i]);
         auto server = CreateObject<FabricCaServer>();
         server->SetEnvironment(environment);
-        server->SetOrganization(m_ledger.GetNetwork().GetOrganization(m_nodes.GetOrganization(i)));
+        server->SetOrganization(m_ledger.GetNetwork().GetOrganization(m_nodes.GetOrganization(m_names[i])));
         environment.node->AddApplication(server);
         m_servers.push_back(server);
     }
@@ -78,7 +78,7 @@ PlatformEnrollment::Enroll(const std::vector<std::string>& nodes,
         const auto& users = m_ledger.GetNetwork().GetUsers(node);
         for (std::size_t user = 0; user < users.size(); ++user)
         {
-            const auto& [name, organization, attributes] = users[user];
+            const auto& [name, organization, attributes, peer] = users[user];
             m_servers[FindServer(organization)]->Register(name, {GetSecret(name)});
             m_pending.emplace(node, user);
             Enroll(node, user);
@@ -124,7 +124,7 @@ PlatformEnrollment::Enroll(const std::string& node, std::size_t user)
     }
     const Freezer::Scope ofNode(m_nodes.GetEnvironment(node).node);
     auto& fabric = m_ledger.GetNetwork();
-    const auto& [name, organization, attributes] = fabric.GetUsers(node)[user];
+    const auto& [name, organization, attributes, peer] = fabric.GetUsers(node)[user];
     const auto& server = m_names[FindServer(organization)];
     const auto port = FabricCaServer::PORT;
     auto client = std::make_unique<FabricCaClient>(
@@ -174,7 +174,7 @@ std::size_t
 PlatformEnrollment::FindServer(const std::string& organization) const
 {
     std::size_t number = 0;
-    while (m_nodes.GetOrganization(number) != organization)
+    while (m_nodes.GetOrganization(m_names[number]) != organization)
     {
         ++number;
     }

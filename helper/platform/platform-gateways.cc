@@ -8,6 +8,7 @@
 
 #include "ns3/freezer.h"
 #include "ns3/ledger-operation.h"
+#include "ns3/network-description.h"
 #include "ns3/simulator.h"
 #include "ns3/trace-handlers.h"
 #include "ns3/uinteger.h"
@@ -69,7 +70,7 @@ PlatformGateways::PlatformGateways(SharedNetwork& network,
         const auto name = "gateway" + std::to_string(i + 1);
         m_numbers[name] = i;
         m_gateways.push_back({name,
-                              {{name, m_nodes.GetOrganization(i)}},
+                              {{name, m_nodes.GetOrganization(name)}},
                               CreateObject<PlatformGateway>(),
                               CreateObject<GatewayLink>()});
     }
@@ -87,9 +88,11 @@ PlatformGateways::GetNames() const
 }
 
 PlatformMember
-PlatformGateways::AddMember(const std::string& name, const std::vector<std::string>& organizations)
+PlatformGateways::AddMember(const std::string& name)
 {
-    auto& gateway = m_gateways[m_members++ % m_gateways.size()];
+    const auto& access = m_network.description->Get(name).ledger;
+    const auto& organizations = access.organizations;
+    auto& gateway = m_gateways[m_numbers.at(access.gateway)];
     PlatformMember member{name, organizations, gateway.name, gateway.users.size()};
     for (const auto& organization : organizations)
     {
@@ -97,7 +100,7 @@ PlatformGateways::AddMember(const std::string& name, const std::vector<std::stri
     }
     member.environment = m_mqtt->Place(name, m_network.hosts, m_network.transport);
     member.link = CreateObject<GatewayLink>();
-    m_network.nodes.push_back({member.environment.node, name, NodeTier::CLIENT});
+    m_network.AddNode(member.environment.node, name);
     if (m_protocol)
     {
         m_protocol->Add(member.environment);
@@ -110,7 +113,7 @@ PlatformGateways::AddNodes()
 {
     for (auto& gateway : m_gateways)
     {
-        m_nodes.Add(gateway.name, gateway.users, NodeTier::SERVER, true);
+        m_nodes.Add(gateway.name, gateway.users);
         const auto& environment = m_nodes.GetEnvironment(gateway.name);
         gateway.environment = m_mqtt->Join(environment.node,
                                            gateway.name,

@@ -66,9 +66,9 @@ class PlatformGateways
 
     std::vector<std::string> GetNames() const;
 
-    /// Makes a node that has its identities at a gateway, each gateway in turn.
-    PlatformMember AddMember(const std::string& name,
-                             const std::vector<std::string>& organizations);
+    /// Makes a node that has its identities at the gateway that its description names.
+    PlatformMember AddMember(const std::string& name);
+
     /// Adds the gateways' own nodes. Call it once they have their members.
     void AddNodes();
 
@@ -144,7 +144,6 @@ class PlatformGateways
     std::function<void()> m_handleAnswered;
     std::vector<Gateway> m_gateways;
     std::map<std::string, std::size_t> m_numbers; //!< of these, from 0, by name
-    std::size_t m_members{0};
     std::map<std::pair<std::string, uint64_t>, Forwarded> m_forwarded; //!< by node and number
     uint64_t m_operations{0}; //!< called for messages of topics, that have not ended
 };

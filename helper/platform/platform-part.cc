@@ -10,6 +10,7 @@
 #include "ns3/freezer.h"
 #include "ns3/key-verification-part.h"
 #include "ns3/mqtt-part.h"
+#include "ns3/network-description.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/simulation.h"
 #include "ns3/simulator.h"
@@ -80,11 +81,8 @@ PlatformPart::AddNodes()
         for (uint32_t i = 0; i < group.count; ++i)
         {
             const auto number = m_devices.size();
-            const auto own = group.organizations.empty()
-                                 ? std::vector{m_nodes.GetOrganization(number)}
-                                 : group.organizations;
             m_devices.push_back(
-                {AddMember("provider" + std::to_string(number + 1), own, group.usesGateway),
+                {AddMember("provider" + std::to_string(number + 1)),
                  &group,
                  CreateObject<ServiceProvider>()});
         }
@@ -94,10 +92,8 @@ PlatformPart::AddNodes()
         for (uint32_t i = 0; i < group.count; ++i)
         {
             const auto number = m_applications.size();
-            const auto& own =
-                group.organization.empty() ? m_nodes.GetOrganization(number) : group.organization;
             m_applications.push_back(
-                {AddMember("application" + std::to_string(number + 1), {own}, group.usesGateway),
+                {AddMember("application" + std::to_string(number + 1)),
                  &group,
                  CreateObject<ArrivalSchedule>()});
         }
@@ -214,23 +210,17 @@ PlatformPart::FindStorage(const std::string& name) const
     return found == m_storages.end() ? nullptr : found->second;
 }
 
-/// Makes a node, and decides who speaks to the ledger for it: it does itself, or a gateway.
+/// Makes a node that speaks to the ledger itself, or for which a gateway does.
 PlatformMember
-PlatformPart::AddMember(const std::string& name,
-                        const std::vector<std::string>& organizations,
-                        bool usesGateway)
+PlatformPart::AddMember(const std::string& name)
 {
-    if (usesGateway && !m_gateways.GetNames().empty())
+    const auto& access = m_network.description->Get(name).ledger;
+    if (!access.gateway.empty())
     {
-        return m_gateways.AddMember(name, organizations);
+        return m_gateways.AddMember(name);
     }
-    std::vector<FabricNetwork::User> users;
-    for (const auto& organization : organizations)
-    {
-        users.push_back({name, organization});
-    }
-    m_nodes.Add(name, users, NodeTier::CLIENT);
-    return {name, organizations, name};
+    m_nodes.Add({name});
+    return {name, access.organizations, name};
 }
 
 /// @return how many random streams it took.

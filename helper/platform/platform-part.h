@@ -111,9 +111,7 @@ class PlatformPart : public SimulationPart
     };
 
     StorageService* FindStorage(const std::string& name) const; //!< @return null if it is none
-    PlatformMember AddMember(const std::string& name,
-                             const std::vector<std::string>& organizations,
-                             bool usesGateway);
+    PlatformMember AddMember(const std::string& name);
     int64_t InstallDevice(Device& device, int64_t stream);
     int64_t InstallApplication(std::size_t number, int64_t stream); //!< @param number from 0
     ServiceProvider::Handler AskOnward(const Device& device,

@@ -9,13 +9,13 @@
 #include "ns3/fabric-section.h"
 #include "ns3/mqtt-string.h"
 #include "ns3/mtp-topic.h"
+#include "ns3/node-plan.h"
 #include "ns3/platform-checks.h"
 #include "ns3/run-length.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/section.h"
 #include "ns3/sscp-message.h"
-#include "ns3/work-rhythm.h"
 
 #include <algorithm>
 
@@ -122,6 +122,91 @@ ReadTopicRule(const ScenarioFields& entry)
     return rule;
 }
 
+/// Declares a NodeSet for each group of providers and of applications, the gateways, and the CAs.
+/// @param organizations how many the ledger has
+void
+DeclarePlatformNodes(ScenarioPoint& point, uint64_t organizations)
+{
+    for (const std::string role : {"provider", "application"})
+    {
+        const auto list = "platform." + role + "s";
+        std::size_t place = 0;
+        uint64_t first = 1; // number of the group's first node
+        for (const auto& group : point.GetEntries(list))
+        {
+            NodeSet nodes{role,
+                          NameListEntry(list, place++),
+                          {role, group.GetCount("count"), first}};
+            nodes.rhythm = role == "provider" ? WorkRhythm{"platform"}
+                                              : WorkRhythm::OfArrivals("platform", group);
+            first += nodes.names.count;
+            NodePlan::Declare(point, std::move(nodes));
+        }
+    }
+    const uint64_t gateways = point.GetCount("platform.gateways.count");
+    NodePlan::Declare(
+        point,
+        {"gateway", "platform.gateways", {"gateway", gateways}, NodeTier::SERVER, true});
+    const uint64_t authorities = point.GetFlag("platform.enroll") ? organizations : 0;
+    NodePlan::Declare(point, {"ca", "platform.enroll", {"ca", authorities}, NodeTier::SERVER});
+}
+
+/// Gives these nodes their organizations, and their brokers, gateways or peers.
+void
+AssignPlatformNodes(const PlatformSettings& platform, NodePlan& plan)
+{
+    plan.AssignLedgerClients("ca");
+    const auto gatewaySets = plan.Edit("gateway");
+    NodeSet* const gateways = gatewaySets.empty() ? nullptr : gatewaySets.front();
+    std::vector<const LedgerAccess*> members; // which take the gateways in turn
+    const auto assign =
+        [&](NodeSet& nodes, const std::vector<std::string>& organizations, bool usesGateway) {
+            plan.AssignIdentities(nodes, organizations, nodes.names.first - 1);
+            if (!usesGateway || !gateways)
+            {
+                plan.AssignPeers(nodes);
+                return;
+            }
+            plan.AssignBrokers(nodes);
+            for (auto& access : nodes.access)
+            {
+                access.gateway = gateways->names.Get(members.size() % gateways->names.count);
+                members.push_back(&access);
+            }
+        };
+    const auto providers = plan.Edit("provider");
+    for (std::size_t place = 0; place < platform.providers.size(); ++place)
+    {
+        const auto& group = platform.providers[place];
+        assign(*providers.at(place), group.organizations, group.usesGateway);
+    }
+    const auto applications = plan.Edit("application");
+    for (std::size_t place = 0; place < platform.applications.size(); ++place)
+    {
+        const auto& group = platform.applications[place];
+        const std::vector organizations(group.organization.empty() ? 0 : 1, group.organization);
+        assign(*applications.at(place), organizations, group.usesGateway);
+    }
+    if (!gateways)
+    {
+        return;
+    }
+    plan.AssignBrokers(*gateways);
+    plan.AssignIdentities(*gateways, {}, 0);
+    for (std::size_t number = 0; number < gateways->access.size(); ++number)
+    {
+        auto& access = gateways->access[number];
+        plan.AssignPeer(access, access.organizations.front());
+        for (auto member = number; member < members.size(); member += gateways->access.size())
+        {
+            for (const auto& organization : members[member]->organizations)
+            {
+                plan.AssignPeer(access, organization);
+            }
+        }
+    }
+}
+
 class PlatformSection : public Section
 {
   public:
@@ -132,9 +217,7 @@ class PlatformSection : public Section
         const auto& organizations = point.Get<LedgerSettings>().organizations;
         auto& platform = point.GetSettings<PlatformSettings>();
         platform = ReadPlatform(point, organizations);
-        point.AddNodes(platform.GetNodeNames(point.GetCount("platform.gateways.count")));
-        point.AddNodes(
-            NameNodes("ca", point.GetFlag("platform.enroll") ? organizations.size() : 0));
+        DeclarePlatformNodes(point, organizations.size());
         RunLength::Add(point, "platform.duration", {"platform.startSpread", "platform.patience"});
         Time timeout;
         for (const auto& group : point.GetEntries("platform.applications"))
@@ -157,14 +240,11 @@ class PlatformSection : public Section
     void Check(ScenarioPoint& point) const override
     {
         CheckPlatform(point);
-        auto& rhythms = point.GetSettings<WorkRhythms>();
-        rhythms.Add("provider", {"platform"});
-        for (const auto& group : point.GetEntries("platform.applications"))
-        {
-            rhythms.Add("application",
-                        WorkRhythm::OfArrivals("platform", group),
-                        group.GetCount("count"));
-        }
+    }
+
+    void Assign(const ScenarioPoint& point, NodePlan& plan) const override
+    {
+        AssignPlatformNodes(point.Get<PlatformSettings>(), plan);
     }
 
     void Print(const ScenarioPoint& point, ScenarioValue& printed) const override

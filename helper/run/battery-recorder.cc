@@ -8,6 +8,7 @@
 
 #include "ns3/freezer.h"
 #include "ns3/network-section.h"
+#include "ns3/node-plan.h"
 #include "ns3/run-rows.h"
 #include "ns3/scenario-point.h"
 #include "ns3/simulator.h"
@@ -28,17 +29,20 @@ BatteryRecorder::BatteryRecorder(const ScenarioPoint& scenario, ResourceRecorder
 {
     const auto& specs = scenario.Get<BatterySpecs>();
     const auto& hosts = scenario.Get<NetworkSettings>().hosts;
+    const NodeIndex hostIndex(hosts);
     const auto sources = resources.GetSources();
     std::map<std::string, std::size_t> places; // in m_batteries, by machine
     for (std::size_t source = 0; source < sources.size(); ++source)
     {
         const auto& node = *sources[source];
-        const auto spec = node.node ? specs.find(FindHost(hosts, node.name).name) : specs.end();
+        const auto& host = hosts[hostIndex.FindFirst(node.name).value_or(hosts.size() - 1)];
+        const auto spec = node.node ? specs.find(host.name) : specs.end();
         if (spec == specs.end())
         {
             continue;
         }
-        const auto rhythm = scenario.Get<WorkRhythms>().Find(node.role, node.name);
+        const auto* set = scenario.Get<NodePlan>().Find(node.name);
+        const auto rhythm = set ? set->rhythm : WorkRhythm();
         const auto [place, isNew] = places.emplace(node.hostName, m_batteries.size());
         if (isNew)
         {

@@ -17,6 +17,7 @@
 #include "ns3/mixed-transport.h"
 #include "ns3/names.h"
 #include "ns3/network-cuts.h"
+#include "ns3/network-description.h"
 #include "ns3/network-section.h"
 #include "ns3/node-list.h"
 #include "ns3/partition.h"
@@ -75,7 +76,7 @@ MakeLinkAdjuster(const SharedNetwork& network)
         }
         if (own)
         {
-            link.delay = Max(link.delay + own->addedDelay, Time());
+            link.delay = AddLinkDelay(link.delay, own->addedDelay);
         }
         if (!delayCost.IsZero() && !link.delay.IsZero())
         {
@@ -98,9 +99,9 @@ MakeTopology(const ScenarioPoint& scenario)
     {
         auto sites = CreateObject<SitesTopology>();
         sites->SetSites(scenario.Get<NetworkSettings>().delays,
-                        [sites = scenario.Get<NetworkSettings>().sites](Ptr<Node> node) {
+                        [index = NodeIndex(scenario.Get<NetworkSettings>().sites)](Ptr<Node> node) {
                             return static_cast<uint32_t>(
-                                FindSite(sites, Names::FindName(node)).value());
+                                index.FindFirst(Names::FindName(node)).value());
                         });
         topology = sites;
     }
@@ -215,7 +216,8 @@ SharedNetwork::SharedNetwork(const ScenarioPoint& said,
       resources(CreateObject<ResourceRecorder>()),
       events(number),
       faults(said.GetNodeFaults(), nodes, events),
-      waits(std::make_shared<TimeoutWaits>(*resources, partition ? &partition->GetExchange() : nullptr))
+      waits(std::make_shared<TimeoutWaits>(*resources, partition ? &partition->GetExchange() : nullptr)),
+      description(std::make_shared<NetworkDescription>(said))
 {
     topology->SetLinkAdjuster(MakeLinkAdjuster(*this));
     const auto all = [](const Ptr<Node>& /* node */) { return true; }; // may talk to a station
@@ -244,6 +246,18 @@ SharedNetwork::SharedNetwork(const ScenarioPoint& said,
         const auto link = links->GetUse(source.node->GetId());
         return m_meters->Make(source.name, source.hostName, link, source.board);
     });
+}
+
+void
+SharedNetwork::AddNode(Ptr<Node> node, const std::string& name)
+{
+    const auto* group = description->Find(name);
+    if (!group)
+    {
+        nodes.push_back({node, name, NodeTier::CLIENT});
+        return;
+    }
+    nodes.push_back({node, name, group->set->tier, group->set->hasTrunk, group->set->addedDelay});
 }
 
 std::shared_ptr<BoardSleep>

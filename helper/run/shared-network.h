@@ -18,6 +18,7 @@
 #include "ns3/network-topology.h"
 #include "ns3/resource-recorder.h"
 #include "ns3/run-traces.h"
+#include "ns3/section-description.h"
 
 #include <cstdint>
 #include <map>
@@ -35,17 +36,10 @@ class AccessLinks;
 class BatteryRecorder;
 class BoardSleep;
 class EnergyMeters;
+class NetworkDescription;
 class Partition;
 class ScenarioPoint;
 class TimeoutWaits;
-
-/// Where a node stands in a picture of the network, from top to bottom. @ingroup iot-ledger
-enum class NodeTier
-{
-    HUB,    //!< a broker or an orderer
-    SERVER, //!< a peer or a subscriber to telemetry
-    CLIENT, //!< below the switches
-};
 
 /// A node that a part adds to the network. @ingroup iot-ledger
 struct NetworkNode
@@ -77,6 +71,10 @@ struct SharedNetwork
                   uint64_t run,
                   const RunTraces& traces,
                   std::optional<uint32_t> own = {});
+
+    /// Adds a node to `nodes`, with the tier and link of its description. A node that the scenario
+    /// does not have becomes a client.
+    void AddNode(Ptr<Node> node, const std::string& name);
 
     /// Has a fault begin now. FaultSchedule::Open was called.
     /// @param type crash, restart, freeze, link-down or partition
@@ -118,6 +116,7 @@ struct SharedNetwork
     FaultSchedule faults;
     std::shared_ptr<TimeoutWaits> waits; //!< parts tell it when they only wait for a timeout
     std::shared_ptr<BatteryRecorder> batteries; //!< null: there are none, or no programs yet
+    std::shared_ptr<const NetworkDescription> description; //!< of the scenario's nodes
 
   private:
     std::map<std::string, int> m_outages; //!< faults that keep the link of a node down now

@@ -16,6 +16,7 @@
 #include "ns3/link-nats.h"
 #include "ns3/map-scheduler.h"
 #include "ns3/names.h"
+#include "ns3/network-description.h"
 #include "ns3/partition.h"
 #include "ns3/priority-queue-scheduler.h"
 #include "ns3/scenario-point.h"
@@ -331,6 +332,13 @@ Simulation::Finish()
         added.part->Write(m_folder);
     }
     statistics.warnings = ToLines(statistics.diagnostics);
+    // Each partition describes all nodes, and their tables are appended.
+    const bool isFirst = !m_network.partition || m_network.partition->GetOwn() == 0;
+    const auto run = isFirst ? std::optional(m_network.run) : std::nullopt;
+    for (const auto& [name, table] : m_network.description->MakeTables(run))
+    {
+        table.Write(m_folder + "/" + name + ".csv");
+    }
     m_network.events.GetTable().Write(m_folder + "/events.csv");
     m_network.resources->GetTable().Write(m_folder + "/resources.csv");
     load.Write(m_folder + "/load.csv");

@@ -161,7 +161,9 @@ NodeIndex::Add(const NodeSelection& selection)
 {
     for (const auto& glob : selection.GetGlobs())
     {
-        m_globs[glob.substr(0, glob.find_first_of(WILDCARDS))].push_back({glob, m_count});
+        const auto beginning = glob.substr(0, glob.find_first_of(WILDCARDS));
+        m_globs[beginning].push_back({glob, m_count});
+        m_lengths.insert(beginning.size());
     }
     ++m_count;
 }
@@ -170,8 +172,12 @@ std::vector<std::size_t>
 NodeIndex::Find(const std::string& node) const
 {
     std::vector<std::size_t> found;
-    for (std::size_t length = 0; length <= node.size(); ++length)
+    for (const std::size_t length : m_lengths)
     {
+        if (length > node.size())
+        {
+            break;
+        }
         const auto globs = m_globs.find(node.substr(0, length));
         if (globs == m_globs.end())
         {
@@ -189,6 +195,13 @@ NodeIndex::Find(const std::string& node) const
     std::sort(found.begin(), found.end());
     found.erase(std::unique(found.begin(), found.end()), found.end());
     return found;
+}
+
+std::optional<std::size_t>
+NodeIndex::FindFirst(const std::string& node) const
+{
+    const auto found = Find(node);
+    return found.empty() ? std::nullopt : std::optional(found.front());
 }
 
 uint64_t

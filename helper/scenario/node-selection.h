@@ -11,6 +11,8 @@
 #include "ns3/section-description.h"
 
 #include <cstdint>
+#include <optional>
+#include <set>
 #include <string>
 #include <unordered_map>
 #include <vector>
@@ -85,6 +87,9 @@ class NodeIndex
     /// @return the numbers of the selections that match, each once, in ascending order.
     std::vector<std::size_t> Find(const std::string& node) const;
 
+    /// @return the number of the first selection that matches; nothing if none does.
+    std::optional<std::size_t> FindFirst(const std::string& node) const;
+
     /// @return how many globs have been held against names so far.
     uint64_t GetComparisons() const;
 
@@ -96,6 +101,7 @@ class NodeIndex
     };
 
     std::unordered_map<std::string, std::vector<Glob>> m_globs; //!< by beginning; never iterated
+    std::set<std::size_t> m_lengths;                            //!< of these beginnings
     std::size_t m_count{0};                                     //!< of selections
     mutable uint64_t m_comparisons{0};
 };

@@ -23,6 +23,14 @@ namespace iotledger
 
 class ScenarioParts;
 
+/// Where a node stands in a picture of the network, from top to bottom. @ingroup iot-ledger
+enum class NodeTier
+{
+    HUB,    //!< a broker or an orderer
+    SERVER, //!< a peer or a subscriber to telemetry
+    CLIENT, //!< below the switches
+};
+
 /// A kind of nodes that a section has. @ingroup iot-ledger
 struct NodeRole
 {

@@ -15,6 +15,8 @@ namespace ns3
 namespace iotledger
 {
 
+class NetworkDescription;
+class NodePlan;
 class ScenarioParts;
 class ScenarioPoint;
 struct ScenarioValue;
@@ -48,6 +50,17 @@ class Section
 
     /// Checks that keys fit each other. Before a sweep has set its keys, this is left out.
     virtual void Check(ScenarioPoint& /* point */) const
+    {
+    }
+
+    /// Says which brokers, gateways and organizations the section's nodes have. This and Describe
+    /// are called only when a NetworkDescription is made.
+    virtual void Assign(const ScenarioPoint& /* point */, NodePlan& /* plan */) const
+    {
+    }
+
+    /// Adds the section's tables to a description, whose groups of nodes are complete.
+    virtual void Describe(const ScenarioPoint& /* point */, NetworkDescription& /* network */) const
     {
     }
 

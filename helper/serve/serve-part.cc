@@ -47,7 +47,7 @@ ServePart::AddNodes()
         const auto node = CreateObject<Node>();
         Names::Add(name, node);
         m_machines.push_back(m_network.hosts.Place(name));
-        m_network.nodes.push_back({node, name, NodeTier::CLIENT});
+        m_network.AddNode(node, name);
     }
 }
 

@@ -9,6 +9,7 @@
 #include "ns3/guest-origins.h"
 #include "ns3/network-section.h"
 #include "ns3/node-group.h"
+#include "ns3/node-plan.h"
 #include "ns3/relay-recording.h"
 #include "ns3/run-length.h"
 #include "ns3/scenario-point.h"
@@ -119,7 +120,8 @@ class ServeSection : public Section
         const uint32_t ofFabric = ReadGuestPorts(point, "fabric", "peer");
         auto& guests = point.GetSettings<ServeSettings>().guests;
         guests = NameNodes("guest", std::max({1U, ofMqtt, ofFabric}));
-        point.AddNodes(guests);
+        NodePlan::Declare(point,
+                          {"guest", "serve", NodeNames::From(guests.front(), guests.size())});
         SettleGuests(point, guests);
         RunLength::Add(point, "serve.duration", {"serve.warmUp"});
         const Time served =
@@ -171,6 +173,28 @@ class ServeSection : public Section
         {
             point.Refuse("serve.recording", "a recording that serve has written", {}, error.what());
         }
+    }
+
+    void Assign(const ScenarioPoint& point, NodePlan& plan) const override
+    {
+        NodeSet& guests = *plan.Edit("guest").front();
+        std::vector<std::optional<uint32_t>> brokers(guests.names.count);
+        guests.access.resize(guests.names.count);
+        for (const auto& port : point.Get<ServeSettings>().ports)
+        {
+            const uint64_t guest = plan.Locate(port.node).value().second;
+            if (port.protocol == "fabric")
+            {
+                const auto& peer =
+                    plan.Find(port.server)->access.front(); // all of its set are alike
+                guests.access[guest].peers.emplace(peer.organizations.front(), port.server);
+            }
+            else if (!brokers[guest])
+            {
+                brokers[guest] = static_cast<uint32_t>(NodeNames::From(port.server).first);
+            }
+        }
+        guests.findBroker = [brokers](uint64_t index) { return brokers[index]; };
     }
 };
 

@@ -35,7 +35,7 @@ ObjectStorePart::ObjectStorePart(SharedNetwork& network, LedgerPart& ledger)
 void
 ObjectStorePart::AddNodes()
 {
-    m_nodes.AddInTurn(m_servers, NodeTier::SERVER);
+    m_nodes.Add(m_servers);
 }
 
 void

@@ -45,11 +45,8 @@ QueuePart::QueuePart(SharedNetwork& network, LedgerPart& ledger)
 void
 QueuePart::AddNodes()
 {
-    for (const auto& name : m_servers)
-    {
-        m_nodes.Add(name, {{name, m_nodes.GetOrganization(0)}}, NodeTier::SERVER);
-    }
-    m_nodes.AddInTurn(m_readers, NodeTier::CLIENT);
+    m_nodes.Add(m_servers);
+    m_nodes.Add(m_readers);
 }
 
 void

@@ -6,6 +6,8 @@
 
 #include "storage-sections.h"
 
+#include "ns3/fabric-section.h"
+#include "ns3/node-plan.h"
 #include "ns3/run-length.h"
 #include "ns3/scenario-point.h"
 #include "ns3/section.h"
@@ -41,12 +43,18 @@ class ObjectStoreSection : public Section
 
     void Read(ScenarioPoint& point) const override
     {
-        point.AddNodes(NameNodes("store", point.GetCount("storage.objects.nodes")));
+        const std::string key = "storage.objects.nodes";
+        NodePlan::Declare(point, {"store", key, {"store", point.GetCount(key)}, NodeTier::SERVER});
     }
 
     void Check(ScenarioPoint& point) const override
     {
         WarnIfUnused(point, "objects");
+    }
+
+    void Assign(const ScenarioPoint& /* point */, NodePlan& plan) const override
+    {
+        plan.AssignLedgerClients("store");
     }
 };
 
@@ -57,8 +65,13 @@ class QueueSection : public Section
 
     void Read(ScenarioPoint& point) const override
     {
-        point.AddNodes(NameQueueNodes(point.GetCount("storage.queue.brokers")));
-        point.AddNodes(NameNodes("reader", point.GetCount("storage.queue.readers")));
+        const std::string brokers = "storage.queue.brokers";
+        const std::string readers = "storage.queue.readers";
+        const auto controller = NodeNames::From(NameQueueNodes(0).front());
+        NodePlan::Declare(point, {"queue", "storage.queue", controller, NodeTier::SERVER});
+        NodePlan::Declare(point,
+                          {"queue", brokers, {"queue", point.GetCount(brokers)}, NodeTier::SERVER});
+        NodePlan::Declare(point, {"reader", readers, {"reader", point.GetCount(readers)}});
     }
 
     void Check(ScenarioPoint& point) const override
@@ -79,6 +92,16 @@ class QueueSection : public Section
         }
         WarnIfUnused(point, "queue");
     }
+
+    void Assign(const ScenarioPoint& point, NodePlan& plan) const override
+    {
+        const auto& organization = point.Get<LedgerSettings>().organizations.front().name;
+        for (auto* servers : plan.Edit("queue"))
+        {
+            plan.AssignLedgerClients(*servers, organization, 0);
+        }
+        plan.AssignLedgerClients("reader");
+    }
 };
 
 class StreamingSection : public Section
@@ -89,7 +112,13 @@ class StreamingSection : public Section
     void Read(ScenarioPoint& point) const override
     {
         const auto& cameras = point.GetSettings<StreamingSettings>().cameras = ReadCameras(point);
-        point.AddNodes(NameNodes("camera", CountNodes(cameras)));
+        uint64_t first = 1; // number of the group's first node
+        for (std::size_t place = 0; place < cameras.size(); ++place)
+        {
+            const NodeNames names{"camera", cameras[place].count, first};
+            NodePlan::Declare(point, {"camera", NameListEntry(CAMERAS, place), names});
+            first += names.count;
+        }
         RunLength::Add(point, "storage.streaming.watchTime", {});
     }
 
@@ -112,6 +141,11 @@ class StreamingSection : public Section
         pictures *= point.GetLength("platform.duration").GetSeconds();
         point.CheckAmount(CAMERAS, pictures, MOST_MESSAGES, "pictures in platform.duration");
         point.AddWork({pictures, 0});
+    }
+
+    void Assign(const ScenarioPoint& /* point */, NodePlan& plan) const override
+    {
+        plan.AssignLedgerClients("camera");
     }
 };
 

@@ -46,7 +46,7 @@ StreamPart::StreamPart(SharedNetwork& network, LedgerPart& ledger)
 void
 StreamPart::AddNodes()
 {
-    m_nodes.AddInTurn(m_cameras, NodeTier::CLIENT);
+    m_nodes.Add(m_cameras);
 }
 
 void

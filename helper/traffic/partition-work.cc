@@ -6,6 +6,7 @@
 
 #include "partition-work.h"
 
+#include "ns3/network-description.h"
 #include "ns3/partitioning.h"
 #include "ns3/scenario-point.h"
 #include "ns3/traffic-section.h"
@@ -28,6 +29,7 @@ class WorkTally
     /// @param clients the names of publishers and subscribers
     WorkTally(const ScenarioPoint& scenario, std::vector<std::string> clients)
         : m_partitioning(scenario),
+          m_network(scenario),
           m_clients(std::move(clients)),
           m_work(m_partitioning.GetNames().size())
     {
@@ -49,8 +51,7 @@ class WorkTally
         {
             const auto drawn = static_cast<uint32_t>(std::fmod(i * GOLDEN, 1) * count);
             const uint32_t number = first + (sampled < count ? drawn : i);
-            // Clients connect to the bridged brokers in turn.
-            const uint32_t broker = m_brokers.size() < 2 ? 0 : 1 + number % (m_brokers.size() - 1);
+            const uint32_t broker = m_network.Get(m_clients[number]).broker.value();
             const uint32_t own = m_partitioning.Find(m_clients[number], broker);
             m_work[own].clients += static_cast<double>(count) / sampled;
             m_work[m_brokers[broker]].accepted += static_cast<double>(count) / sampled;
@@ -88,6 +89,7 @@ class WorkTally
     }
 
     Partitioning m_partitioning;
+    NetworkDescription m_network;
     std::vector<std::string> m_clients;
     std::vector<uint32_t> m_brokers; //!< their partitions
     std::vector<PartitionWork> m_work;

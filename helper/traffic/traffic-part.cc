@@ -64,8 +64,8 @@ TrafficPart::AddNodes()
     const auto& traffic = m_network.scenario.Get<TrafficSettings>();
     const auto names = traffic.GetNodeNames();
     const auto subscribers = names.begin() + CountNodes(traffic.publishers);
-    m_subscriberEnvironments = Place({subscribers, names.end()}, NodeTier::SERVER);
-    m_publisherEnvironments = Place({names.begin(), subscribers}, NodeTier::CLIENT);
+    m_subscriberEnvironments = Place({subscribers, names.end()});
+    m_publisherEnvironments = Place({names.begin(), subscribers});
 }
 
 void
@@ -234,13 +234,13 @@ TrafficPart::GetRecorder() const
 }
 
 std::vector<MqttNetwork::Environment>
-TrafficPart::Place(const std::vector<std::string>& names, NodeTier tier)
+TrafficPart::Place(const std::vector<std::string>& names)
 {
     std::vector<Environment> environments;
     for (const auto& name : names)
     {
         environments.push_back(m_mqtt->Place(name, m_network.hosts, m_network.transport));
-        m_network.nodes.push_back({environments.back().node, name, tier, tier == NodeTier::SERVER});
+        m_network.AddNode(environments.back().node, name);
         if (environments.back().IsHere())
         {
             m_absent[name] = {};

@@ -89,7 +89,7 @@ class TrafficPart : public SimulationPart
 
     using Environment = MqttNetwork::Environment;
 
-    std::vector<Environment> Place(const std::vector<std::string>& names, NodeTier tier);
+    std::vector<Environment> Place(const std::vector<std::string>& names);
     void InstallSubscriber(const Environment& environment, const SubscriberGroup& group);
     void AddPublisherElsewhere(const Environment& environment, const PublisherGroup& group);
     int64_t InstallPublisher(const Environment& environment,

@@ -8,6 +8,7 @@
 
 #include "ns3/mqtt-string.h"
 #include "ns3/mqtt-topic-tree.h"
+#include "ns3/node-plan.h"
 #include "ns3/profile-warnings.h"
 #include "ns3/run-length.h"
 #include "ns3/scenario-outline.h"
@@ -118,21 +119,43 @@ WarnOfExpiredTickets(ScenarioPoint& point)
     }
 }
 
-/// Says when publishers and subscribers work, for the life of their batteries.
+/// Declares the publishers and the subscribers: a NodeSet for each group.
 void
-AddTrafficRhythms(ScenarioPoint& point)
+DeclareTrafficNodes(ScenarioPoint& point)
 {
-    auto& rhythms = point.GetSettings<WorkRhythms>();
+    const auto& traffic = point.Get<TrafficSettings>();
     const Time keepAlive = point.GetTime("mqtt.keepAlive");
-    rhythms.Add("subscriber", {"traffic", "", Time(), keepAlive});
-    for (const auto& group : point.GetEntries(PUBLISHERS))
+    const auto entries = point.GetEntries(PUBLISHERS);
+    uint32_t first = 1; // number of the group's first node
+    for (std::size_t place = 0; place < traffic.publishers.size(); ++place)
     {
-        const uint64_t batch = group.GetFlag("sleep") ? group.GetCount("batch") : 1;
-        auto rhythm = WorkRhythm::OfArrivals("traffic", group, batch);
+        const auto& entry = entries[place];
+        const auto& group = traffic.publishers[place];
+        NodeSet nodes{"publisher",
+                      NameListEntry(PUBLISHERS, place),
+                      NodeNames::From(group.GetNodeName(first), group.count)};
+        const bool sleeps = entry.GetFlag("sleep");
+        nodes.rhythm =
+            WorkRhythm::OfArrivals("traffic", entry, sleeps ? entry.GetCount("batch") : 1);
+        nodes.rhythm.sleeps = sleeps;
         // Each acknowledgement restarts the timer, so that all periods have the same pings.
-        const bool isSteady = group.GetText("arrivals") == "periodic" && group.GetCount("qos") > 0;
-        rhythm.keepAlive = isSteady ? Time() : keepAlive;
-        rhythms.Add("publisher", rhythm, group.GetCount("count"));
+        const bool isSteady = nodes.rhythm.arrivals == "periodic" && entry.GetCount("qos") > 0;
+        nodes.rhythm.keepAlive = isSteady ? Time() : keepAlive;
+        NodePlan::Declare(point, std::move(nodes));
+        first += group.count;
+    }
+    first = 1;
+    for (std::size_t place = 0; place < traffic.subscribers.size(); ++place)
+    {
+        const uint32_t count = traffic.subscribers[place].count;
+        NodePlan::Declare(point,
+                          {"subscriber",
+                           NameListEntry(SUBSCRIBERS, place),
+                           {"subscriber", count, first},
+                           NodeTier::SERVER,
+                           true,
+                           {"traffic", "", Time(), keepAlive}});
+        first += count;
     }
 }
 
@@ -234,7 +257,7 @@ class TrafficSection : public Section
     {
         auto& traffic = point.GetSettings<TrafficSettings>();
         traffic = ReadTraffic(point, point.GetText("mqtt.qos"), point.MayBeIncomplete());
-        point.AddNodes(traffic.GetNodeNames());
+        DeclareTrafficNodes(point);
         RunLength::Add(point, DURATION, {"traffic.startSpread", "traffic.patience"});
         const Time load = point.GetTime("traffic.startSpread") + point.GetTime(DURATION);
         point.GetSettings<RunLength>().AddLoad(DURATION, load.GetSeconds());
@@ -270,13 +293,18 @@ class TrafficSection : public Section
         WarnOfSleep(point);
         WarnOfExpiredTickets(point);
         WarnOfLowerQos(point, reach);
-        AddTrafficRhythms(point);
         // Otherwise others publish, too.
         if (!point.Has("keyVerification") && !point.Has("platform") && !point.Has("devices") &&
             !point.Has("serve"))
         {
             WarnOfSilence(point, reach);
         }
+    }
+
+    void Assign(const ScenarioPoint& /* point */, NodePlan& plan) const override
+    {
+        plan.AssignBrokers("subscriber");
+        plan.AssignBrokers("publisher");
     }
 };
 

@@ -8,6 +8,7 @@
 
 #include "ns3/name-list.h"
 #include "ns3/network-section.h"
+#include "ns3/node-plan.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
@@ -249,11 +250,10 @@ WarnOfReplacedLinks(const ScenarioPoint& point)
 void
 WarnOfReplacedDefault(const ScenarioPoint& point)
 {
-    static const TextPattern onTrunk("(broker|subscriber|gateway).*"); // NetworkNode::hasTrunk
     const auto stations = SelectStations(point);
     const auto& nodes = point.GetNodeNames();
-    if (std::any_of(nodes.begin(), nodes.end(), [&stations](const std::string& node) {
-            return !stations.Matches(node) && !onTrunk.Matches(node);
+    if (std::any_of(nodes.begin(), nodes.end(), [&](const std::string& node) {
+            return !stations.Matches(node) && !point.Get<NodePlan>().Find(node)->hasTrunk;
         }))
     {
         return;
@@ -325,6 +325,24 @@ class WifiSection : public Section
         }
         WarnOfReplacedLinks(point);
         WarnOfReplacedDefault(point);
+    }
+
+    void Assign(const ScenarioPoint& point, NodePlan& plan) const override
+    {
+        for (const auto& cell : point.Get<WifiSettings>().cells)
+        {
+            LinkDescription link;
+            link.cell = cell.name;
+            link.standard = cell.settings.standard;
+            link.rate = cell.settings.rate;
+            link.delay = cell.delay;
+            link.hasPackets = true;
+            link.energy = cell.energy;
+            const auto radio = CreateObject<Radio>();
+            cell.sleep.Configure(*radio);
+            link.radio = radio;
+            plan.AddCell({cell.nodes, std::move(link)});
+        }
     }
 };
 

@@ -137,11 +137,17 @@ WifiStation::SetBackground(const Background& background, int64_t stream)
 }
 
 void
+WifiStation::Sleep::Configure(Radio& radio) const
+{
+    radio.SetAttribute("JoinTime", TimeValue(joinTime));
+    radio.SetAttribute("SleepAfter", TimeValue(dozeAfter));
+    radio.SetAttribute("ListenInterval", TimeValue(listenInterval));
+}
+
+void
 WifiStation::SetSleep(const Sleep& sleep)
 {
-    m_radio->SetAttribute("JoinTime", TimeValue(sleep.joinTime));
-    m_radio->SetAttribute("SleepAfter", TimeValue(sleep.dozeAfter));
-    m_radio->SetAttribute("ListenInterval", TimeValue(sleep.listenInterval));
+    sleep.Configure(*m_radio);
 }
 
 Ptr<Radio>

@@ -44,6 +44,8 @@ class WifiStation : public CellStation
         Time joinTime;       //!< after its board wakes from deep sleep; at most an hour
         Time dozeAfter;      //!< power save: the idle time before it dozes; zero: it never does
         Time listenInterval; //!< at which it looks for packets while it dozes; at most 10.24 s
+
+        void Configure(Radio& radio) const; //!< sets the attributes that stand for these
     };
 
     static TypeId GetTypeId();

@@ -1,0 +1,189 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "node-table.h"
+
+#include "ns3/boolean.h"
+#include "ns3/double.h"
+#include "ns3/network-description.h"
+#include "ns3/network-rows.h"
+#include "ns3/scenario-point.h"
+
+#include <map>
+#include <utility>
+
+namespace ns3
+{
+namespace iotledger
+{
+namespace
+{
+
+TimeCell
+UnlessZero(const Time& time)
+{
+    return time.IsZero() ? TimeCell() : TimeCell(time);
+}
+
+void
+AddWord(std::string& words, const std::string& word)
+{
+    words += (words.empty() || word.empty() ? "" : " ") + word;
+}
+
+void
+SetServerCells(NodeGroupRow& row, const NodeDescription& group)
+{
+    for (const auto& organization : group.ledger.organizations)
+    {
+        AddWord(row.organization, organization);
+    }
+    if (group.broker)
+    {
+        row.broker = NodeNames{"broker", 1, *group.broker}.Get(0);
+    }
+    row.gateway = group.ledger.gateway;
+    for (const auto& [organization, peer] : group.ledger.peers)
+    {
+        AddWord(row.gateway, peer);
+    }
+}
+
+void
+SetHostCells(NodeGroupRow& row, const NodeDescription& group)
+{
+    row.host = group.host->name;
+    row.hostProfile = group.host->profile;
+    row.cores = group.host->cores;
+    row.speed = group.host->speed;
+    row.isShared = group.host->shared;
+    if (group.battery)
+    {
+        row.battery = group.battery->energy;
+    }
+}
+
+void
+SetLinkCells(NodeGroupRow& row, const NodeDescription& group)
+{
+    const auto& link = group.link;
+    row.link = !link.cell.empty() ? "cell" : group.set->hasTrunk ? "trunk" : "access";
+    row.linkProfile = link.profile;
+    row.cell = link.cell;
+    row.standard = link.standard;
+    if (link.rate)
+    {
+        row.rate = link.rate->GetBitRate();
+        row.downRate = link.downRate.value_or(*link.rate).GetBitRate();
+    }
+    row.delay = link.delay;
+    row.loss = link.loss;
+    row.fidelity = link.hasPackets ? "packet" : "message";
+    row.hasRadioEnergy = link.energy.has_value();
+    if (group.nat)
+    {
+        row.natTimeout = group.nat->timeout;
+        row.natAction = group.nat->action;
+    }
+}
+
+void
+SetRadioCells(NodeGroupRow& row, const Radio& radio)
+{
+    const auto getTime = [&radio](const std::string& attribute) {
+        TimeValue time;
+        radio.GetAttribute(attribute, time);
+        return time.Get();
+    };
+    DoubleValue duty;
+    radio.GetAttribute("Duty", duty);
+    row.jitter = getTime("Jitter");
+    row.duty = duty.Get();
+    row.sleepAfter = UnlessZero(radio.GetSleepAfter());
+    row.wakeTime = getTime("WakeTime");
+    row.listenInterval = UnlessZero(radio.GetListenInterval());
+    row.joinTime = getTime("JoinTime");
+    row.hasReleaseAssistance = radio.HasReleaseAssistance();
+    if (const auto timer = radio.GetActiveTimer())
+    {
+        row.hasPsm = true;
+        row.activeTimer = *timer;
+    }
+}
+
+void
+SetRhythmCells(NodeGroupRow& row, const WorkRhythm& rhythm)
+{
+    row.arrivals = rhythm.arrivals;
+    row.interval = UnlessZero(rhythm.interval);
+    if (!rhythm.arrivals.empty())
+    {
+        row.batch = rhythm.batch;
+    }
+    row.sleeps = rhythm.sleeps;
+    row.pattern = rhythm.pattern;
+    row.cycle = UnlessZero(rhythm.cycle);
+    row.keepAlive = UnlessZero(rhythm.keepAlive);
+    row.startSpread = UnlessZero(rhythm.startSpread);
+}
+
+/// @return [W] by the name of each host of a scenario, its power in deep sleep, if that is known.
+std::map<std::string, std::optional<double>>
+ReadSleepPowers(const ScenarioPoint& point)
+{
+    std::map<std::string, std::optional<double>> powers;
+    std::map<std::string, std::optional<double>> ofProfiles; // reading one takes long
+    for (const auto& host : point.GetEntries("hosts"))
+    {
+        if (host.Find("power"))
+        {
+            powers[host.GetLabel()] = MachineEnergy::Read(host).sleep;
+            continue;
+        }
+        const auto [ofProfile, isNew] = ofProfiles.try_emplace(host.GetText("profile"));
+        if (isNew)
+        {
+            ofProfile->second = MachineEnergy::Read(host).sleep;
+        }
+        powers[host.GetLabel()] = ofProfile->second;
+    }
+    return powers;
+}
+
+} // namespace
+
+void
+AddNodeTable(const ScenarioPoint& point, NetworkDescription& network)
+{
+    const auto sleepPowers = ReadSleepPowers(point);
+    const Ptr<const Radio> wire = CreateObject<Radio>(); // whose defaults have no effect
+    std::vector<NodeGroupRow> rows;
+    rows.reserve(network.GetGroups().size());
+    for (const auto& group : network.GetGroups())
+    {
+        const auto& set = *group.set;
+        auto& row = rows.emplace_back();
+        row.role = set.role;
+        row.names = group.GetNames();
+        row.count = group.count;
+        row.section = set.key.substr(0, set.key.find('.'));
+        row.key = set.key;
+        row.tier = set.tier == NodeTier::HUB      ? "hub"
+                   : set.tier == NodeTier::SERVER ? "server"
+                                                  : "client";
+        row.site = group.site;
+        row.sleepPower = sleepPowers.at(group.host->name);
+        SetServerCells(row, group);
+        SetHostCells(row, group);
+        SetLinkCells(row, group);
+        SetRadioCells(row, group.link.radio ? *group.link.radio : *wire);
+        SetRhythmCells(row, set.rhythm);
+    }
+    network.AddRows(std::move(rows));
+}
+
+} // namespace iotledger
+} // namespace ns3

@@ -1,0 +1,42 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "work-rhythm.h"
+
+#include "ns3/scenario-fields.h"
+
+namespace ns3
+{
+namespace iotledger
+{
+
+WorkRhythm
+WorkRhythm::OfArrivals(std::string_view section, const ScenarioFields& group, uint64_t batch)
+{
+    WorkRhythm rhythm{section};
+    rhythm.arrivals = group.GetText("arrivals");
+    rhythm.batch = batch;
+    if (rhythm.arrivals == "bursts")
+    {
+        rhythm.pattern = RANDOM;
+        rhythm.interval = group.GetTime("interval");
+        rhythm.cycle = group.GetTime("burstLength") + group.GetTime("pause");
+    }
+    else if (rhythm.arrivals == "periodic" || rhythm.arrivals == "poisson")
+    {
+        rhythm.pattern = rhythm.arrivals == "poisson"       ? RANDOM
+                         : group.GetTime("jitter").IsZero() ? PERIODIC
+                                                            : IRREGULAR;
+        rhythm.interval = group.GetTime("interval");
+        const auto factor = static_cast<int64_t>(batch);
+        const bool fits = rhythm.interval.GetTimeStep() <= Time::Max().GetTimeStep() / factor;
+        rhythm.cycle = fits ? rhythm.interval * factor : Time::Max();
+    }
+    return rhythm;
+}
+
+} // namespace iotledger
+} // namespace ns3
