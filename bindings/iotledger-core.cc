@@ -24,6 +24,7 @@
 #include "ns3/simulated-clock.h"
 #include "ns3/simulator.h"
 #include "ns3/timer-types.h"
+#include "ns3/write-error.h"
 
 #include <pybind11/functional.h>
 #include <pybind11/pybind11.h>
@@ -390,6 +391,35 @@ DescribeVersions()
     return versions;
 }
 
+void
+BindRunErrors(py::module_& module)
+{
+    py::register_exception<WriteError>(module, "WriteError", PyExc_RuntimeError).doc() =
+        "A run cannot write one of its files. The message names the file.";
+    static const py::handle type = py::exception<RunError>(module, "RunError", PyExc_RuntimeError);
+    type.doc() = "The scenario is valid, but its run failed without a result. `diagnostic` says "
+                 "why, and `log` has the last output of a real program that failed.";
+    type.attr("diagnostic") = py::none(); // of one that Python raises
+    type.attr("log") = "";
+    py::register_exception_translator([](std::exception_ptr thrown) {
+        try
+        {
+            std::rethrow_exception(std::move(thrown));
+        }
+        catch (const RunError& error)
+        {
+            // A real program's output need not be UTF-8.
+            const auto decode = [](const std::string& text) {
+                return py::bytes(text).attr("decode")("utf-8", "replace");
+            };
+            const py::object exception = type(decode(error.what()));
+            exception.attr("diagnostic") = error.GetDiagnostic();
+            exception.attr("log") = decode(error.GetLog());
+            PyErr_SetObject(type.ptr(), exception.ptr());
+        }
+    });
+}
+
 } // namespace
 
 PYBIND11_MODULE(_core, m)
@@ -401,8 +431,7 @@ PYBIND11_MODULE(_core, m)
     });
     py::register_exception<ScenarioError>(m, "ScenarioError", PyExc_ValueError).doc() =
         "The scenario is invalid. The one-line message says where, and what was expected.";
-    py::register_exception<RunError>(m, "RunError", PyExc_RuntimeError).doc() =
-        "The scenario is valid, but its run failed without a result. The message says why.";
+    BindRunErrors(m);
 
     py::class_<SweepAxis>(m, "SweepAxis", "A swept key and its values as YAML texts.")
         .def_readonly("key", &SweepAxis::key)
@@ -453,6 +482,7 @@ PYBIND11_MODULE(_core, m)
         .def_property_readonly("axes", &Scenario::GetAxes)
         .def_property_readonly("repetitions", &Scenario::GetRepetitions)
         .def_property_readonly("warnings", &Scenario::GetWarnings)
+        .def_property_readonly("diagnostics", &Scenario::GetDiagnostics, py::return_value_policy::copy)
         .def_property_readonly("messages",
                                [](const Scenario& scenario) { return scenario.GetWork().messages; })
         .def_property_readonly(
