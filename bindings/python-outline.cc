@@ -13,6 +13,7 @@
 
 #include "ns3/scenario-outline.h"
 #include "ns3/scenario.h"
+#include "ns3/work-size.h"
 
 #include <pybind11/stl.h>
 
@@ -24,6 +25,25 @@ namespace iotledger
 void
 BindOutline(py::module_& module)
 {
+    py::class_<WorkRow>(module, "Work", "The size of a run's work: the row of work.csv.")
+        .def_readonly("duration_s", &WorkRow::seconds)
+        .def_readonly("nodes", &WorkRow::nodes)
+        .def_readonly("servers", &WorkRow::servers)
+        .def_readonly("messages", &WorkRow::messages)
+        .def_readonly("pings", &WorkRow::pings)
+        .def_readonly("connections", &WorkRow::connections)
+        .def_readonly("handshakes", &WorkRow::handshakes)
+        .def_readonly("payload_bytes", &WorkRow::bytes)
+        .def_readonly("packets", &WorkRow::packets)
+        .def_readonly("transactions", &WorkRow::transactions)
+        .def_readonly("queries", &WorkRow::queries)
+        .def_readonly("notifications", &WorkRow::notifications)
+        .def_readonly("real_keys", &WorkRow::realKeys)
+        .def_readonly("frames", &WorkRow::frames)
+        .def_readonly("beacons", &WorkRow::beacons)
+        .def_readonly("receptions", &WorkRow::receptions)
+        .def_readonly("sleeping_receptions", &WorkRow::sleepingReceptions)
+        .def_readonly("open_ended", &WorkRow::isOpenEnded);
     py::class_<PublisherLoad>(module, "PublisherLoad", "What a group of publishers offers.")
         .def_readonly("interval_s", &PublisherLoad::interval)
         .def_readonly("count", &PublisherLoad::count)

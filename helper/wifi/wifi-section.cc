@@ -14,6 +14,7 @@
 #include "ns3/scenario-schema.h"
 #include "ns3/section.h"
 #include "ns3/text-pattern.h"
+#include "ns3/wifi-work.h"
 
 #include <algorithm>
 #include <utility>
@@ -29,8 +30,6 @@ constexpr double FARTHEST = 100'000; //!< [m] from the origin
 
 /// Every frame reaches every station, so a run's work grows with the square of their number.
 constexpr std::size_t MOST_STATIONS = 1000;
-
-constexpr uint64_t BEACON_INTERVAL = 102'400; //!< [us] 100 time units, ns-3's default
 
 constexpr uint64_t WIFI_MTU = 2296; //!< [B] IEEE 802.11's largest MSDU, less the LLC/SNAP header
 
@@ -322,6 +321,7 @@ class WifiSection : public Section
                 stations.push_back(point.GetNodeNames()[node]);
             }
             CheckStations(point, entry, cell, stations);
+            point.AddWork(CountCellWork(point, cell, stations));
         }
         WarnOfReplacedLinks(point);
         WarnOfReplacedDefault(point);
