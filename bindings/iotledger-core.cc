@@ -256,6 +256,8 @@ DescribeKeys()
         row["required"] = key.IsRequired();
         row["optional"] = key.IsOptional();
         row["sweepable"] = key.IsSweepable();
+        const auto& factors = key.GetFactors();
+        row["factor"] = factors.empty() ? "" : factors.front().isCost ? "cost" : "setting";
         row["single"] = key.GetSingleForm() ? GetFormName(*key.GetSingleForm()) : "";
         row["alone"] = key.CanStandAlone();
         rows.append(row);
@@ -501,6 +503,7 @@ PYBIND11_MODULE(_core, m)
     BindKeyPlaces(m);
     BindInputs(m);
     BindCheck(m);
+    BindProfiles(m);
     BindOutline(m);
     m.def(
         "seconds",
