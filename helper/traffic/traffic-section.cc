@@ -273,11 +273,15 @@ class TrafficSection : public Section
         const auto reach = FindReach(point.Get<TrafficSettings>());
         double messages = 0;
         double deliveries = 0;
+        ScenarioWork work;
         for (std::size_t i = 0; i < groups.size(); ++i)
         {
             const double sent = groups[i].CountMessages(point.GetLength(DURATION));
             messages += sent;
-            deliveries += sent / groups[i].count * reach.subscribers[i];
+            const double delivered = sent / groups[i].count * reach.subscribers[i];
+            deliveries += delivered;
+            const auto payload = quantity::ParseSize(groups[i].fields.at("payload")).value_or(0);
+            work.bytes += (sent + delivered) * static_cast<double>(payload);
         }
         point.CheckAmount(PUBLISHERS + "[].interval",
                           messages,
@@ -287,7 +291,8 @@ class TrafficSection : public Section
                           deliveries,
                           MOST_MESSAGES,
                           "messages in " + DURATION + " to all subscribers together");
-        point.AddWork({messages + deliveries, 0});
+        work.messages = messages + deliveries;
+        point.AddWork(work);
         OutlinePublishers(point, reach);
         WarnOfLateMessages(point);
         WarnOfSleep(point);
