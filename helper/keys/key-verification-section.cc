@@ -123,6 +123,37 @@ CountKeyMessages(const ScenarioPoint& point, const KeySettings& settings)
     return messages;
 }
 
+/// @return the messages, their payload, and the keys to generate. @throws ScenarioError
+ScenarioWork
+CountKeyWork(const ScenarioPoint& point, const KeySettings& settings)
+{
+    constexpr double KEY_BYTES = 294; // an RSA-2048 public key as a SubjectPublicKeyInfo
+    const double devices = point.GetNumber(KEYS + "devices");
+    double receivers = devices; // of the data of a round
+    if (point.GetText(KEYS + "protocol") == "sscp")
+    {
+        std::size_t subscribers = settings.topics.subscribersPerTopic;
+        for (const auto& topic : settings.topics.listed)
+        {
+            subscribers = std::max(subscribers, topic.subscribers.size());
+        }
+        receivers = std::min(devices, static_cast<double>(subscribers) + 1);
+    }
+    ScenarioWork work;
+    work.messages = CountKeyMessages(point, settings);
+    work.bytes = point.GetNumber(KEYS + "rounds") * receivers *
+                 static_cast<double>(point.GetSize(KEYS + "payload"));
+    if (point.GetText(KEYS + "registration") != "provisioned")
+    {
+        work.bytes += devices * devices * KEY_BYTES;
+    }
+    if (point.GetText("crypto.execution") == "real" && !settings.rsaUses.empty())
+    {
+        work.realKeys = devices;
+    }
+    return work;
+}
+
 /// Checks that an RSA key can carry an AES key, of whose block RSAES-OAEP with SHA-1 takes 42 bytes
 /// (RFC 8017, section 7.1.1), and that the hosts' profiles have its costs. @throws ScenarioError
 void
@@ -228,7 +259,7 @@ class KeyVerificationSection : public Section
     void Check(ScenarioPoint& point) const override
     {
         const auto& settings = point.Get<KeySettings>();
-        point.AddWork({CountKeyMessages(point, settings), 0});
+        point.AddWork(CountKeyWork(point, settings));
         CheckKeySizes(point, settings);
         // The broker makes the keys of topics, and its machine those of an eavesdropper.
         CheckPostQuantumKeys(point,
