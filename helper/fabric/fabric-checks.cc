@@ -10,6 +10,7 @@
 #include "ns3/fabric-cost-profile.h"
 #include "ns3/ordering-settings.h"
 #include "ns3/profile-warnings.h"
+#include "ns3/program-name.h"
 #include "ns3/run-length.h"
 #include "ns3/scenario-point.h"
 #include "ns3/text-pattern.h"
@@ -167,28 +168,51 @@ CheckExpiries(const LedgerSettings& ledger)
     }
 }
 
-/// Refuses rounds of too many transactions, and too many events of the nodes meanwhile.
-/// @param servers how many peers and orderers there are @return how many transactions there are
+/// @return the share of a round's transactions that only read, from 0 to 1.
 double
+FindQueryShare(const RoundSpec& round, const OperationTable& operations)
+{
+    double all = 0;
+    double queries = 0;
+    for (const auto& [name, weight] : round.operations)
+    {
+        const auto operation = operations.find(name);
+        const bool isQuery = operation != operations.end() && operation->second.isReadOnly;
+        all += weight;
+        queries += round.isReadOnly.value_or(isQuery) ? weight : 0;
+    }
+    return all > 0 ? queries / all : 0;
+}
+
+/// Refuses rounds of too many transactions, and too many events of the nodes meanwhile.
+/// @param servers how many peers and orderers there are @return the work of the rounds
+ScenarioWork
 CountTransactions(const ScenarioPoint& point, double servers)
 {
     const Time limit = point.GetTime("timeLimit");
     const bool isCaliper = point.FindWritten("workload.caliper") != nullptr;
     const std::string key = isCaliper ? "workload.caliper" : "workload.rounds";
-    double transactions = 0;
+    const auto& ledger = point.Get<LedgerSettings>();
+    ScenarioWork work;
+    work.servers = servers;
+    work.isOpenEnded = IsProgramPath(point.GetText("fabric.chaincode")) ||
+                       IsProgramAddress(point.GetText("fabric.chaincode"));
     double seconds = 0; // that the rounds take at least
-    for (const auto& round : point.Get<LedgerSettings>().workload.rounds)
+    for (const auto& round : ledger.workload.rounds)
     {
         const bool isTimed = round.txNumber == 0;
         const auto rate = round.rateControl.GetAskedRate(isTimed);
         const double most = std::min(round.txDuration, limit).GetSeconds();
         const double number =
             isTimed ? rate.value_or(0) * most : static_cast<double>(round.txNumber);
-        transactions += rate ? std::min(number, *rate * limit.GetSeconds()) : number;
+        const double sent = rate ? std::min(number, *rate * limit.GetSeconds()) : number;
+        work.transactions += sent;
+        work.queries += sent * FindQueryShare(round, ledger.operations);
+        work.isOpenEnded = work.isOpenEnded || (isTimed && !rate) || !round.module.empty();
         seconds += isTimed ? most : rate && *rate > 0 ? number / *rate : 0;
     }
     point.CheckAmount(key,
-                      transactions,
+                      work.transactions,
                       MOST_TRANSACTIONS,
                       "transactions in all rounds until timeLimit");
     const double length = std::min(seconds, limit.GetSeconds());
@@ -204,7 +228,7 @@ CountTransactions(const ScenarioPoint& point, double servers)
                           MOST_MESSAGES,
                           "events of all peers and orderers during the rounds");
     }
-    return transactions;
+    return work;
 }
 
 /// Refuses costs that cannot be read, and warns of hosts for which they do not hold.
@@ -269,7 +293,7 @@ CheckLedger(ScenarioPoint& point)
     CheckGossip(point);
     CheckRounds(ledger, point.GetNodeNames());
     CheckExpiries(ledger);
-    point.AddWork({0, CountTransactions(point, static_cast<double>(servers))});
+    point.AddWork(CountTransactions(point, static_cast<double>(servers)));
     RunLength::WarnOfSamples(point,
                              static_cast<double>(servers),
                              1 / point.GetTime(GetOrdererTickKey(point)).GetSeconds());

@@ -228,15 +228,31 @@ CheckPlatform(ScenarioPoint& point)
         point.Refuse("mqtt.bridgedBrokers", "0 with platform.gateways");
     }
     double requests = 0;
+    ScenarioWork work;
     for (const auto& group : platform.applications)
     {
-        requests += group.CountMessages(point.GetLength("platform.duration"));
+        const double sent = group.CountMessages(point.GetLength("platform.duration"));
+        requests += sent;
+        const auto payload = group.fields.find("payload");
+        if (payload != group.fields.end())
+        {
+            // The ledger copies the data to each server; a store, to the provider.
+            const double copies = group.UsesStore() ? 2 : point.GetWork().servers;
+            work.bytes += sent * copies *
+                          static_cast<double>(quantity::ParseSize(payload->second).value_or(0));
+        }
     }
     point.CheckAmount(APPLICATIONS + "[].interval",
                       requests,
                       MOST_TRANSACTIONS,
                       "requests in platform.duration");
-    point.AddWork({0, 2 * requests}); // one transaction asks, one answers
+    // One transaction asks, and one answers. A provider registers itself, and its service.
+    const double providers = CountNodes(platform.providers);
+    work.transactions = 2 * requests + 2 * providers;
+    const double listeners = gateways > 0 ? static_cast<double>(gateways)
+                                          : providers + CountNodes(platform.applications);
+    work.notifications = work.transactions * listeners;
+    point.AddWork(work);
 }
 
 void

@@ -134,13 +134,20 @@ class StreamingSection : public Section
                          "");
         }
         double pictures = 0;
+        double bits = 0;
         for (const auto& entry : point.GetEntries(CAMERAS))
         {
             pictures += entry.GetNumber("count") * entry.GetNumber("frameRate");
+            bits += entry.GetNumber("count") *
+                    static_cast<double>(entry.GetRate("bitRate").GetBitRate());
         }
-        pictures *= point.GetLength("platform.duration").GetSeconds();
+        const double seconds = point.GetLength("platform.duration").GetSeconds();
+        pictures *= seconds;
         point.CheckAmount(CAMERAS, pictures, MOST_MESSAGES, "pictures in platform.duration");
-        point.AddWork({pictures, 0});
+        ScenarioWork work;
+        work.messages = pictures;
+        work.bytes = 2 * bits / 8 * seconds; // to the server, and to about one viewer
+        point.AddWork(work);
     }
 
     void Assign(const ScenarioPoint& /* point */, NodePlan& plan) const override
