@@ -6,7 +6,7 @@
 
 /**
  * @file
- * `Scenario.outline`. scenario-outline.h explains the fields.
+ * `Scenario.outline` and `Scenario.work`. scenario-outline.h and work-size.cc explain the fields.
  */
 
 #include "python-run.h"
@@ -108,7 +108,9 @@ BindOutline(py::module_& module)
     const auto outline = [](const Scenario& scenario) {
         return OutlineScenario(scenario.GetPoint());
     };
+    const auto work = [](const Scenario& scenario) { return MeasureWork(scenario.GetPoint()); };
     py::reinterpret_borrow<py::class_<Scenario>>(py::type::of<Scenario>())
+        .def_property_readonly("work", py::cpp_function(work, Locked()))
         .def_property_readonly("outline", py::cpp_function(outline, Locked()));
 }
 

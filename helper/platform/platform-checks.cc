@@ -12,6 +12,7 @@
 #include "ns3/mtp-topic.h"
 #include "ns3/network-section.h"
 #include "ns3/scenario-point.h"
+#include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/sscp-message.h"
 

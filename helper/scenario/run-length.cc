@@ -150,14 +150,8 @@ void
 RunLength::WarnOfSamples(ScenarioPoint& point, double servers, double rate)
 {
     constexpr double MOST_ROWS = 500'000; // about 50 MB in the run's table and the merged one
-    const auto& length = point.Get<RunLength>();
-    double longest = 0; // [s]
-    for (const auto& duration : length.m_durations)
-    {
-        longest = std::max(longest, duration.second);
-    }
     // Each piece of work has a sample, and the idle time before it has another.
-    const double rows = servers * std::min(longest, point.GetTime("timeLimit").GetSeconds()) *
+    const double rows = servers * GetLongestDuration(point) *
                         std::min(1 / point.GetTime("results.interval").GetSeconds(), 2 * rate);
     if (rows > MOST_ROWS)
     {

@@ -13,6 +13,7 @@
 #include "ns3/run-length.h"
 #include "ns3/scenario-outline.h"
 #include "ns3/scenario-point.h"
+#include "ns3/scenario-quantity.h"
 #include "ns3/section.h"
 #include "ns3/text-pattern.h"
 #include "ns3/work-rhythm.h"

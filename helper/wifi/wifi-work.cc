@@ -52,7 +52,7 @@ CountStationPackets(const ScenarioPoint& point, const WorkRhythm& rhythm, double
 double
 CountBackgroundPackets(const CellSpec& cell, double seconds)
 {
-    constexpr double EFFICIENCY = 0.5; // rounded from the saturation throughput in doc/wifi.rst
+    constexpr double EFFICIENCY = 0.5; // our estimate of a saturated cell's share of its rate
     const auto fastest =
         cell.settings.rate.value_or(WifiCell::GetRates(cell.settings.standard).back());
     const double capacity = EFFICIENCY * static_cast<double>(fastest.GetBitRate());
