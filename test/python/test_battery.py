@@ -311,6 +311,52 @@ def test_an_empty_battery_and_a_link_without_energy_figures_are_noted(sensors):
     assert (result.telemetry["outcome"] == "ok").all()
 
 
+def esp32(settings):
+    """Sleeping boards whose profile has an energy per byte, on a link without a profile."""
+    return il.Scenario.of(
+        {
+            "network": {"fidelity": "message", "link": {"rate": "20Mbps", "delay": "3ms"}},
+            "hosts": {"publisher": {"profile": "esp32", "battery": "2400mAh"}},
+            "traffic": {
+                "duration": "5min",
+                "publishers": {"count": 2, "interval": "1min", "qos": 1, "sleep": True},
+            },
+        }
+    ).at_point(settings)
+
+
+@pytest.mark.parametrize(
+    "settings, lacks_radio",
+    [
+        ({}, True),
+        ({"network.link.profile": "wifi"}, False),
+        ({"network.links": [{"nodes": ["publisher1"], "profile": "wifi"}]}, True),
+        ({"network.links": [{"nodes": ["publisher*"], "profile": "wifi"}]}, False),
+        ({"wifi.hall.nodes": ["publisher*"]}, False),
+        ({"wifi.hall.nodes": ["publisher2"]}, True),
+        # The broker is on the trunk, to which network.link does not apply.
+        (
+            {
+                "network.link.profile": "wifi",
+                "hosts.broker": {"profile": "raspberry-pi-4", "battery": "90Wh"},
+            },
+            True,
+        ),
+    ],
+)
+def test_a_battery_without_the_energy_of_its_radio_is_warned_of_and_noted(settings, lacks_radio):
+    scenario = esp32(settings)
+
+    assert ("leaves out communication" in " ".join(scenario.warnings)) == lacks_radio
+    assert ("leaves out communication" in notes(il.run(scenario))) == lacks_radio
+
+
+def test_the_note_names_the_point_of_a_sweep_that_has_no_radio(tmp_path):
+    result = il.sweep(esp32({}), {"network.link.profile": ["wifi", "none"]}, out=tmp_path / "out")
+
+    assert "publisher with profile none leaves out communication" in notes(result)
+
+
 def test_an_application_of_the_platform_is_measured_over_whole_cycles():
     scenario = il.Scenario.load("platform").at_point(
         {

@@ -66,6 +66,7 @@ async def idle(node):
             "p95 latency < 1s",
             2000 / 2,
         ),
+        (site(**{"traffic.subscribers.topics": ["$share/pool/plant/#"]}), "p95 latency < 1s", 12),
         (
             site(faults=[{"type": "crash", "node": "broker", "at": "30min"}]),
             "p95 latency < 1s",
@@ -102,6 +103,18 @@ def test_a_round_is_shortened_only_as_far_as_its_faults_and_the_condition_allow(
 
     trial = variants(scenario, "tps", condition).quick(100)
     assert trial.changes.get("workload.rounds[create].txDuration") == seconds
+
+
+def test_a_trial_is_short_even_if_the_scenario_as_written_has_too_many_messages():
+    made = variants(
+        site(**{"traffic.duration": "100d", "traffic.publishers": [{**SENSORS, "count": 10}]}),
+        "publishers[0].count",
+        "p95 latency < 1s",
+    )
+
+    assert made.quick(1000).changes["traffic.duration"] == "12s"
+    with pytest.raises(il.ScenarioError, match="messages in traffic.duration"):
+        made.written(1000)
 
 
 @pytest.mark.long
