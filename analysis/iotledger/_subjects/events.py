@@ -13,7 +13,7 @@ from .._base.described import ATTACKS, FAULTS
 from .._base.quantities import Quantity
 from .._base.text import clipped, noun
 from .._figures.report_page import MAX_ROWS, Section, Table
-from .._store import old_events
+from .._store import old_results
 from .._store.measures import ATTACKED
 from . import reconnects, restrictions
 from .subject import Subject, once
@@ -35,7 +35,7 @@ class Events(Subject):
 
     def read(self, tables: Tables) -> pd.DataFrame:
         """Adds `time` [s], which counts from when the load began."""
-        rows = old_events.with_fields(tables.all_events[tables.all_events["event"] != LOAD_BEGAN])
+        rows = old_results.with_fields(tables.all_events[tables.all_events["event"] != LOAD_BEGAN])
         return rows.assign(time=tables.of_load(rows, "time_s"))
 
     def quantities(self, tables: Tables) -> Iterator[Quantity]:

@@ -1,9 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The fields of events in results of earlier releases, which have only the sentence `detail`.
+"""Gives results of earlier releases the tables and fields that a new result has.
 
-No other module takes anything out of that sentence.
+No other module takes anything out of the sentences of these releases, or works out their network.
 """
 
 from __future__ import annotations
