@@ -229,7 +229,7 @@ def cells(figures: Mapping[str, Any]) -> list[list[str]]:
 
 def versions(sample: Mapping[str, Any]) -> str:
     """Return a line with the versions and the processor. @param sample of a pair with SimGrid"""
-    installed = manifest.versions("")
+    installed = manifest.versions()
     cpuinfo = Path("/proc/cpuinfo").read_text(encoding="utf-8")
     models = re.findall(r"^model name\s*: (.+)$", cpuinfo, re.MULTILINE)
     processor = f"{len(models)} × {models[0]}" if models else platform.machine()

@@ -17,7 +17,7 @@ def add_parser(commands: Commands) -> None:
     report = commands.add_parser(
         "report",
         help="rebuild the summary, report and plots; for a running or "
-        "interrupted sweep, use the finished runs",
+        "interrupted sweep, use the finished runs; also for the results of iot-ledger-run",
     )
     report.add_argument("folder", metavar="DIR", type=to_path)
     add_all(report)
@@ -26,10 +26,15 @@ def add_parser(commands: Commands) -> None:
 
 def execute(options: argparse.Namespace) -> int:
     """Executes the command. @return the exit code"""
-    from .._results import merge
+    from .._results import cpp_report, merge
+    from .._store import cpp_results
 
+    printer = Printer(options.prints_all)
     try:
-        tables = merge.rebuild(options.folder, Printer(options.prints_all))
+        if result := cpp_results.find(options.folder):
+            tables = cpp_report.publish(result, printer)
+        else:
+            tables = merge.rebuild(options.folder, printer)
     except ValueError as error:  # of the results, or of the scenario of an unfinished sweep
         raise BadInput(error) from None
     except BrokenPipeError:

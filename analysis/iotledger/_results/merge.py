@@ -11,7 +11,6 @@ from __future__ import annotations
 import contextlib
 import csv
 import io
-import os
 import tempfile
 import threading
 import warnings
@@ -19,11 +18,11 @@ from concurrent.futures import Future
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, BinaryIO, Callable, Mapping, Sequence
 
-from .._base import described
+from .._base import described, files
 from .._base.heading import read_heading
 from .._base.points import Point, cells, expand
 from .._base.text import noun
-from .._store import folders, manifest
+from .._store import cpp_results, folders, manifest, trace_files
 from .._store.inputs import Inputs
 from .._store.manifest import ResultError
 
@@ -53,7 +52,7 @@ def publish(out: Path, points: Sequence[Point], repetitions: int, scenario_yaml:
     @return the merged tables, as far as they were read
     """
     runs = _runs_of(out, points, repetitions)
-    tables = _publish(out, runs, repetitions, scenario_yaml, answer=answer, are_checked=True)
+    tables = publish_runs(out, runs, repetitions, scenario_yaml, answer=answer, are_checked=True)
     if len(runs) == 1 and not points[0].values and not wants_parquet(scenario_yaml):
         merged = {name: written for name, written in manifest.load(out)["files"].items() if name in TABLES}
         if sum(written["bytes"] for written in merged.values()) > MOST_STORED_TWICE:
@@ -65,8 +64,8 @@ def _runs_of(out: Path, points: Sequence[Point], repetitions: int) -> list[tuple
     return [(point, out / point.folder / f"run{run}") for point in points for run in range(1, repetitions + 1)]
 
 
-def _publish(out: Path, runs: Sequence[tuple[Point, Path]], repetitions: int, scenario_yaml: str, state: str = "",
-             answer: Callable[..., None] | None = None, are_checked: bool = False) -> Tables:
+def publish_runs(out: Path, runs: Sequence[tuple[Point, Path]], repetitions: int, scenario_yaml: str, state: str = "",
+                 answer: Callable[..., None] | None = None, are_checked: bool = False) -> Tables:
     """Does so for some runs, which it does not change.
 
     @param state of the sweep, for the report, if it has not ended @param are_checked as `_checked` has it
@@ -129,6 +128,8 @@ def rebuild(out: Path, answer: Callable[..., None] | None = None) -> Tables:
     """Makes the merged files anew from a sweep's runs. @param answer as `publish` has it @throws ResultError"""
     if not (out / manifest.NAME).exists() and any(out.glob(f"{folders.POINTS}/run*/{manifest.NAME}")):
         return _publish_unfinished(out, answer)
+    if not (out / manifest.NAME).exists() and (reason := cpp_results.explain_missing(out)):
+        raise ResultError(f"{out}: expected a folder of finished results, found no {manifest.NAME}{reason}")
     facts = manifest.load(out)
     if "points" not in facts:
         raise ResultError(f"{out}: expected the results of a scenario, got those of one run")
@@ -139,7 +140,7 @@ def rebuild(out: Path, answer: Callable[..., None] | None = None) -> Tables:
         points = points_of(facts, text)
     except (KeyError, TypeError):
         raise ResultError(f"{out / manifest.NAME}: expected the manifest of a sweep") from None
-    return _publish(out, _runs_of(out, points, repetitions), repetitions, text, answer=answer)
+    return publish_runs(out, _runs_of(out, points, repetitions), repetitions, text, answer=answer)
 
 
 def _publish_unfinished(out: Path, answer: Callable[..., None] | None) -> Tables:
@@ -159,15 +160,34 @@ def _publish_unfinished(out: Path, answer: Callable[..., None] | None) -> Tables
     total = len(points) * scenario.repetitions
     withdraw_unfinished(out)
     (out / UNFINISHED).mkdir(exist_ok=True)
-    return _publish(out / UNFINISHED, runs, scenario.repetitions, Inputs(text).stored(text),
-                    f"{len(runs)} of {total} {noun(total, 'runs')} had finished" * (len(runs) < total), answer)
+    return publish_runs(out / UNFINISHED, runs, scenario.repetitions, Inputs(text).stored(text),
+                        f"{len(runs)} of {total} {noun(total, 'runs')} had finished" * (len(runs) < total), answer)
 
 
 def withdraw_unfinished(out: Path) -> None:
     """Removes what was merged while not all runs had finished."""
+    trace_files.remove(out / UNFINISHED)
     folders.remove_listed(out / UNFINISHED)
     with contextlib.suppress(OSError):  # not there, or somebody else has files in it
         (out / UNFINISHED).rmdir()
+
+
+def open_cpp_result(result: cpp_results.CppResult, top: Path) -> Path:
+    """Lays a C++ program's result out in an empty folder: a run as it is, others with their merged tables.
+
+    @return the folder with the manifest @throws ResultError
+    """
+    runs = result.link(top)
+    if result.is_single:
+        return runs[0][1]
+    merge_tables(top, runs)
+    write_text(top / "scenario.yaml", result.scenario_yaml)
+    points = list({point.number: point for point, _ in runs}.values())
+    facts = manifest.of_sweep(result.scenario_yaml, points, result.repetitions,
+                              [manifest.load(folder) for _, folder in runs])
+    sizes = {name: {"bytes": (top / name).stat().st_size} for name in TABLES if (top / name).is_file()}
+    manifest.write(top, {**facts, UNFINISHED: result.unfinished} if result.unfinished else facts, sizes, sizes)
+    return top
 
 
 def points_of(facts: Mapping[str, Any], scenario_yaml: str) -> list[Point]:
@@ -188,13 +208,10 @@ def merge_tables(out: Path, runs: Sequence[tuple[Point, Path]]) -> None:
             warnings.warn(f"{out}: {lacking} of {len(runs)} runs {'has' if lacking == 1 else 'have'} no message "
                           "balance, as happens with runs kept from an earlier release; the balance and the deliveries "
                           "cover only the other runs", stacklevel=2)
-        temporary = out / f"{name}.part"
-        temporary.unlink(missing_ok=True)  # a killed process may have left a link
-        if not (_is_merged(parts) and manifest.link(parts[0][1], temporary)):
-            with open(temporary, "wb") as target:
-                _join(target, parts, swept)
-        os.replace(temporary, out / name)
-        temporary.unlink(missing_ok=True)  # it stays if both are links to one file
+        with files.replacing(out / name) as draft:
+            if not (_is_merged(parts) and manifest.link(parts[0][1], draft)):
+                with open(draft, "wb") as target:
+                    _join(target, parts, swept)
 
 
 def _is_merged(parts: Sequence[tuple[Point, Path]]) -> bool:
@@ -263,6 +280,4 @@ def has_text(path: Path, text: str) -> bool:
 def write_text(path: Path, text: str) -> None:
     """Writes a file whole or not at all; leaves one alone that is right already."""
     if not has_text(path, text):
-        temporary = path.with_name(f"{path.name}.part")
-        temporary.write_bytes(text.encode())
-        os.replace(temporary, path)
+        files.write_bytes(path, text.encode())

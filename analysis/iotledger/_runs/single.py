@@ -24,7 +24,7 @@ from .._parts.world import Controls
 from .._results import conditions
 from .._results.merge import TABLES
 from .._results.result import Result
-from .._store import folders, manifest, profile_facts
+from .._store import cpp_results, folders, manifest, profile_facts, trace_files
 from .._store.inputs import Inputs, add_modules, leave_out_present
 from .scenario import Scenario, ScenarioLike
 from .session import Session
@@ -111,10 +111,11 @@ class Simulation(Controls):
         if not replace:
             folders.check_same(self._named, resolved, run, inputs)
         inputs.check_place(self._named)
+        components = tuple(point.core.components)
         began, folder, part = manifest.clocks(), self._folder, self._part
         self._describe = lambda statistics: manifest.of_run(
-            text, run, statistics, began, manifest.run_digest(text, run), traces.arguments(), point.core.diagnostics,
-            scenario.core.written, inputs.origins(resolved, folder), part)
+            text, run, statistics, began, manifest.run_digest(text, components, run), traces.arguments(),
+            point.core.diagnostics, scenario.core.written, inputs.origins(resolved, folder), part, components=components)
         self._session = session = Session(point.core, run, self._part, traces.arguments(), scenario.objects)
         super().__init__(session.run, point.core, session.cast.devices)
         self._close = weakref.finalize(self, _discard, session, self._part)
@@ -168,6 +169,7 @@ class Simulation(Controls):
         statistics = self._do(self._session.finish)
         try:
             add_modules(self._part, self._inputs.roots(self._part))
+            self._inputs.note_origins(self._part, self._folder)
             Inputs().remove_older(self._folder)
             _replace(self._folder, self._part, self._describe(statistics))
         finally:
@@ -238,6 +240,8 @@ def _check_place(folder: Path, part: Path) -> None:
 
 def _replace(folder: Path, part: Path, facts: Mapping[str, Any]) -> None:
     """Puts the files of a run in the place of an older one's."""
+    trace_files.remove(folder, {manifest.identify(facts)})
+    cpp_results.forget(folder)
     folders.remove_listed(folder)
     folders.remove_points(folder, {})
     leave_out_present(part, folder)

@@ -33,7 +33,7 @@ from .._base.progress import Progress, Silent, TimeLeft, for_caller
 from .._base.text import noun
 from .._base.traces import Traces
 from .._results import conditions, merge
-from .._store import folders, manifest, profile_facts
+from .._store import cpp_results, folders, manifest, profile_facts, trace_files
 from .._store.inputs import UP, Inputs, add_modules
 from . import executors
 from .fork_server import SERVERS
@@ -169,9 +169,10 @@ def plan_points(points: list[Point], repetitions: int, out: Path, scenario_yaml:
         parcel = parcels.get(point.number)
         origins = tuple(inputs.origins(resolved[point.number], out).items())
         for run in range(1, repetitions + 1):
-            digest = manifest.run_digest(point.yaml, run, parcel.digest if parcel else "", cores > 0)
+            digest = manifest.run_digest(point.yaml, point.components, run, parcel.digest if parcel else "", cores > 0)
             costs[Task(point.number, run, str(folder / "scenario.yaml"), str(folder / f"run{run}"), digest,
-                       traces=traces.of_run(run), parcel=parcel, cores=cores, origins=origins, **options)] = point.cost
+                       traces=traces.of_run(run), parcel=parcel, cores=cores, origins=origins,
+                       components=point.components, **options)] = point.cost
     return Plan(out, points, repetitions, costs, inputs.stored(scenario_yaml), inputs=inputs, resolved=resolved)
 
 
@@ -237,19 +238,37 @@ def execute(plan: Plan, jobs: int | None = None, executor: Any = None, progress:
             merge.withdraw_unfinished(plan.out)
             return tables
         except BaseException:  # a full disk, Ctrl-C
-            _withdraw_merged(plan.out)
+            _withdraw_broken(plan.out)
             raise
 
 
 def begin(plan: Plan, replace: bool) -> list[Task]:
-    """Makes the folder of a plan that of an unfinished sweep. @return as `prepare` does @throws as `execute` does"""
+    """Makes the folder of a plan that of an unfinished sweep, unless it has the plan's finished result.
+
+    Traces stay as long as their runs do. @return as `prepare` does @throws as `execute` does
+    """
     _check_place(plan.out)
     changed = {} if replace else folders.check_same(plan.out, plan.inputs.scenario_yaml, inputs=plan.inputs)
     plan.inputs.check_place(plan.out)
-    _withdraw_merged(plan.out)
+    has_traces = (plan.out / trace_files.FOLDER).is_dir()
+    earlier = folders.identify_runs(plan.out.glob(f"{folders.POINTS}/run*")) if has_traces else set()
+    cpp_results.forget(plan.out)
+    if not merge.has_text(plan.out / "scenario.yaml", plan.scenario_yaml):
+        _withdraw_merged(plan.out)
     plan.inputs.remove_older(plan.out)
     merge.write_text(plan.out / "scenario.yaml", plan.scenario_yaml)
-    return prepare(plan, changed, replace)
+    waiting = prepare(plan, changed, replace)
+    if waiting:
+        _withdraw_merged(plan.out)
+    if has_traces:
+        kept = folders.identify_runs(Path(task.folder) for task in set(plan.tasks).difference(waiting))
+        trace_files.remove(plan.out, kept, keep_unmarked=bool(earlier) and earlier <= kept)
+    return waiting
+
+
+def is_finished(plan: Plan) -> bool:
+    """Whether a plan's folder has all its runs, as this build makes them."""
+    return all(map(_is_finished, plan.tasks))
 
 
 def prepare(plan: Plan, changed: folders.Pairs | None = None, replace: bool = True) -> list[Task]:
@@ -410,6 +429,18 @@ def _withdraw_merged(out: Path) -> None:
     for name in (manifest.NAME, *merge.DERIVED, *merge.TABLES):
         (out / name).unlink(missing_ok=True)
         (out / f"{name}.part").unlink(missing_ok=True)
+
+
+def _withdraw_broken(out: Path) -> None:
+    """Removes the merged files of an attempt that failed. Those of an earlier result stay if all are intact."""
+    try:
+        facts = manifest.load(out)
+        manifest.check(out, facts)
+    except manifest.ResultError:
+        _withdraw_merged(out)
+        return
+    for name in {*merge.DERIVED, *merge.TABLES}.difference(facts["files"]):
+        (out / name).unlink(missing_ok=True)
 
 
 def _remove_leftovers(out: Path) -> None:

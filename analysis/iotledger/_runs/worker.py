@@ -94,14 +94,14 @@ def execute(task: WorkerTask, pipes: Sequence[int] = ()) -> None:
     if programs := _find_programs(text, task, warn):
         run = partial(run, originals=programs)
     cores = task.cores
-    if manifest.run_digest(text, task.run, parcel["digest"] if parcel else "", cores > 0) != task.digest:
+    if manifest.run_digest(text, task.components, task.run, parcel["digest"] if parcel else "", cores > 0) != task.digest:
         raise RuntimeError(f"{platform.node()}: expected the build of iot-ledger that began the sweep, got another")
     statistics = _run_cut(task, pipes) if cores else run(task.scenario, task.run, task.out, task.traces)
     if statistics is None:
         return  # the first rank writes the manifest
     facts = manifest.of_run(text, task.run, statistics, began, task.digest, task.traces,
                             warnings, task.written, task.origins,
-                            Path(task.scenario).parent, task.known)
+                            Path(task.scenario).parent, task.known, task.components)
     manifest.write(task.out, facts, manifest.files_in(task.out))
 
 
@@ -132,11 +132,10 @@ def _prepare(request: bytes) -> None:
     with contextlib.suppress(Exception):  # the run meets the same error, and reports it
         task = WorkerTask.decode(request)
         _run_point_of(task)
-        text = Path(task.scenario).read_text(encoding="utf-8")
-        manifest.versions(text)
+        manifest.versions(task.components)
         from .. import _core
 
-        for component in manifest.components_of(text):  # a later build must not mix with these libraries
+        for component in task.components:  # a later build must not mix with these libraries
             _core.load_component(component)
         load(task.scenario, {})
 
@@ -148,6 +147,8 @@ def main() -> int:
     from .. import _core
 
     task = WorkerTask.decode(request)
+    if task.temporary:
+        os.environ["TMPDIR"] = task.temporary
     threading.Thread(target=_report, args=(Path(task.mark),), daemon=True).start()
     try:
         execute(task, pipes)

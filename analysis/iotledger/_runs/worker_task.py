@@ -21,7 +21,9 @@ class WorkerTask:
     run: int  # number of the repetition
     out: str  # folder for the run's files
     mark: str  # file in which the run reports its simulated time
+    temporary: str  # its own folder for temporary files; empty if it has none
     digest: str  # `manifest.run_digest`, as the process that began the sweep computed it
+    components: Sequence[str]  # of the program, that the scenario needs
     run_point: str  # module:function that simulates the run
     traces: Mapping[str, Any]  # `Traces.arguments`
     warnings: Sequence[Mapping[str, Any]]  # from reading the scenario: `Diagnostic.to_dict`

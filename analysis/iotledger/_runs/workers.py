@@ -14,16 +14,18 @@ itself when that folder is gone.
 from __future__ import annotations
 
 import base64
+import contextlib
 import glob
 import os
 import platform
 import shutil
 import sys
+import tempfile
 import time
 from dataclasses import asdict, dataclass, field
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Iterable, Mapping
+from typing import TYPE_CHECKING, Iterable, Iterator, Mapping
 
 from .._base.interrupts import how_ended
 from .._base.places import OWN_PROFILES
@@ -104,6 +106,7 @@ class Task:
     cores: int = 0  # how many of its partitions simulate at a time; 0: it is not cut
     has_ranks: bool = False  # its partitions go to all processes of the MPI job
     origins: tuple[tuple[str, str], ...] = ()  # as `Inputs.origins` has them, for the manifest
+    components: tuple[str, ...] = ()  # of the program, that the scenario needs
 
     @property
     def log(self) -> Path:
@@ -140,8 +143,8 @@ def run_in_process(task: Task) -> Outcome:
         shutil.rmtree(part, ignore_errors=True)
         part.mkdir()
         task.log.write_bytes(b"")
-        with SERVERS.kept():
-            start = partial(_start_worker, task, part)
+        with SERVERS.kept(), _temporary_folder(task) as temporary:
+            start = partial(_start_worker, task, part, temporary)
             code = run_on_all(start) if task.has_ranks else start().wait()
         if code == 0:
             shutil.rmtree(folder, ignore_errors=True)
@@ -162,7 +165,24 @@ def run_in_process(task: Task) -> Outcome:
     return Outcome(task, time.monotonic() - began, error, traceback)
 
 
-def _start_worker(task: Task, part: Path, rank: tuple[int, int, int] | None = None) -> Child:
+@contextlib.contextmanager
+def _temporary_folder(task: Task) -> Iterator[str]:
+    """Yields a run's own TMPDIR, or nothing if it has no inputs or none can be made.
+
+    A run that is interrupted cannot clean up, so this process removes the copies that it has made of its inputs.
+    """
+    folder = ""
+    if task.origins:
+        with contextlib.suppress(OSError):  # a run that needs the folder says what is wrong
+            folder = tempfile.mkdtemp(prefix="iot-ledger-", dir=os.path.abspath(os.environ.get("TMPDIR") or "/tmp"))
+    try:
+        yield folder
+    finally:
+        if folder:
+            shutil.rmtree(folder, ignore_errors=True)
+
+
+def _start_worker(task: Task, part: Path, temporary: str, rank: tuple[int, int, int] | None = None) -> Child:
     """Starts a run's process. @param rank of an MPI job: its number, how many there are, and a pipe to the others"""
     parcel = known = None
     if task.parcel:
@@ -180,6 +200,7 @@ def _start_worker(task: Task, part: Path, rank: tuple[int, int, int] | None = No
             known = manifest.of_scenario(scenario.read_text(encoding="utf-8"), scenario.parent)
         request = WorkerTask(
             scenario=task.scenario, run=task.run, out=str(part), mark=str(task.mark), digest=task.digest,
+            temporary=temporary, components=task.components,
             run_point=task.run_point, traces=task.traces.arguments(), warnings=[warning.to_dict() for warning in task.warnings],
             written=task.written,
             origins=dict(task.origins), cores=task.cores, rank=rank[:2] if rank else None, parcel=parcel, known=known)

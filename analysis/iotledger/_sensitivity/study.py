@@ -380,6 +380,8 @@ def _make_runs(plans: Sequence[sweeps.Plan], jobs: int | None, progress: Progres
         waiting = []
         for plan in plans:
             locks.enter_context(sweeps.locked(plan.out))
+            if sweeps.is_finished(plan):  # its report stays, even if it is of further repetitions
+                continue
             try:
                 waiting += sweeps.begin(plan, replace=False)
             except OtherResults:

@@ -237,6 +237,7 @@ def serve(
             task.written,
             dict(task.origins),
             Path(task.scenario).parent,
+            components=task.components,
         )
         facts |= {"lagSeconds": serving.lag.facts(), "speed": wishes.speed}
         manifest.write(task.folder, facts, manifest.files_in(task.folder))

@@ -32,8 +32,9 @@ import shutil
 import uuid
 import warnings
 from pathlib import Path, PurePath
-from typing import Callable, Iterable, Iterator, Mapping, NamedTuple
+from typing import Callable, Iterable, Iterator, Mapping, NamedTuple, Sequence
 
+from .._base.files import replacing
 from .._base.places import OWN_PROFILES
 from . import manifest, mentions, modules, profile_facts, programs, workspaces
 from .mentions import MARK, Kind, Mention, Place
@@ -59,7 +60,7 @@ class Input(NamedTuple):
     source: Path  # of a pathTemplate, with its marks
     digest: str  # SHA-256
     copies: Mapping[str, Path]  # the sources of files in the result folder, by their names there
-    notes: Mapping[str, bytes] = {}  # further files there, with their contents
+    workspace_files: Sequence[str] | None = None  # of a workspace: those that count
 
     def origin(self, folder: Path) -> str:
         """Return its path relative to a result folder, which survives moving the whole study."""
@@ -190,13 +191,25 @@ class Inputs:
         """Makes the copies that a result folder lacks."""
         sources = {name: source for file in self._all() for name, source in file.copies.items()}
         copied = [name for name, source in sources.items() if _copy(source, folder / name)]
-        for file in self._all():
-            for name, data in file.notes.items():
-                _write(folder / name, data)
-                copied.append(name)
+        copied += self.note_origins(folder, folder)
         _note_copies(folder, [name for name in copied if name != RECORDING])
         for name, text in self.modules.items():
             _add_module(name, text, self.roots(folder))
+
+    def note_origins(self, folder: Path, result: Path) -> list[str]:
+        """Writes into each copy of a workspace where its original is, and returns these files.
+
+        @param folder has the copies
+        @param result the folder in which they will be read
+        """
+        names = []
+        for file in self._all():
+            if file.workspace_files is not None:
+                copy = result / file.stored
+                note = workspaces.describe_origin(file.source, file.workspace_files, copy)
+                names.append(f"{file.stored}/{workspaces.ORIGIN}")
+                _write(folder / names[-1], note)
+        return names
 
     def check_place(self, folder: Path) -> None:
         """Refuses a folder that has the user's own files where the copies would go.
@@ -307,7 +320,7 @@ class Inputs:
             source,
             digest,
             {os.path.normpath(f"{stored}/{name}"): path for name, path in files.items()},
-            {f"{stored}/{workspaces.ORIGIN}": workspaces.describe_origin(source, files)},
+            list(files),
         )
 
     def _read_data(self, mention: Mention) -> Input | None:
@@ -424,19 +437,19 @@ def _add_module(name: str, text: bytes, roots: Roots) -> None:
 
 
 def _write(target: Path, text: bytes) -> None:
-    temporary = _temporary(target)
-    temporary.write_bytes(text)
-    os.replace(temporary, target)
+    if not target.is_file() or target.read_bytes() != text:
+        with replacing(target, _temporary(target)) as draft:
+            draft.write_bytes(text)
 
 
 def _copy(source: Path, target: Path) -> bool:
     """Copies a file, and returns whether the target was missing or had other contents."""
     if target.is_file() and manifest.file_digest(target) == manifest.file_digest(source):
         return False
-    temporary = shutil.copyfile(source, _temporary(target))
-    executable_bits = source.stat().st_mode & 0o111
-    temporary.chmod(temporary.stat().st_mode | executable_bits)
-    os.replace(temporary, target)
+    with replacing(target, _temporary(target)) as draft:
+        shutil.copyfile(source, draft)
+        executable_bits = source.stat().st_mode & 0o111
+        draft.chmod(draft.stat().st_mode | executable_bits)
     return True
 
 

@@ -25,7 +25,6 @@ from functools import lru_cache
 from pathlib import Path, PurePath
 from typing import TYPE_CHECKING, Any, Callable, Iterable, Mapping, Sequence
 
-from .._base.described import CODE_KEYS
 from .._base.files import replacing
 from .._base.places import PROFILES, VERSION
 
@@ -41,25 +40,6 @@ FIRST_FILES = ("scenario.yaml", "operations.csv", "transactions.csv", "blocks.cs
 SUCCESSOR = "successor"  # in the entry of a file that is being replaced: the entry of the file that takes its place
 TOTALS: dict[str, Callable[..., Any]] = {  # of a sweep's runs
     "wallSeconds": sum, "cpuSeconds": sum, "peakRssBytes": max, "eventsExecuted": sum, "simulatedSeconds": sum}
-LEDGER_LIBRARY = "libns3-iot-ledger-fabric.so"
-WIFI_LIBRARY = "libns3-iot-ledger-wifi.so"
-_PLUG_IN = r'"[^"\n$]*:[A-Za-z_][\w.-]*"'  # MODULE:NAME
-_CODE_KEY = "|".join({key.rpartition(".")[2] for key in CODE_KEYS} | {"type"})  # the last is a rate controller's
-# The components that are loaded on first use: what a resolved scenario has if it may need one, and which further
-# library has it in an installed program.
-_COMPONENTS = {
-    "mqtt": (r"^mqtt:", None),
-    "tools": (r"^serve:", None),
-    "python": (rf"^(devices|serve):|\b({_CODE_KEY}): {_PLUG_IN}", None),
-    "ledger": (r"^fabric:", LEDGER_LIBRARY),
-    "ledger-extras": (rf": (BFT|CouchDB)\b|\bworkspace: |\bchaincode: (?!{_PLUG_IN})\S*[/:]", LEDGER_LIBRARY),
-    "contracts": (r"\bchaincode: iot-service-platform\b", LEDGER_LIBRARY),
-    "platform": (r"^(platform|storage):|(?s:\A(?=.*^fabric:).*(^(devices|keyVerification|serve):|\banchorEvery:))",
-                 LEDGER_LIBRARY),
-    "wifi": (r"^wifi:", WIFI_LIBRARY),
-}
-_CALLED = {"tools": ("mqtt",), "python": ("tools", "mqtt"), "ledger-extras": ("ledger",), "contracts": ("ledger",),
-           "platform": ("contracts", "ledger", "tools", "mqtt")}  # directly or not; see cmake/components.cmake
 
 
 class ResultError(ValueError):
@@ -73,12 +53,10 @@ def file_digest(path: str | Path) -> str:
 
 
 @lru_cache(maxsize=None)
-def program_digest(has_ledger: bool, has_cells: bool = False, others: frozenset[str] = frozenset()) -> str:
+def program_digest(components: frozenset[str]) -> str:
     """SHA-256 over the compiled parts of the program that decide the outcome of a run.
 
-    @param has_ledger whether the run has one: otherwise the library of ledgers does not count
-    @param has_cells likewise, for Wi-Fi
-    @param others further components that count
+    @param components that the run may call, as its scenario lists them
     """
     try:
         from .. import _core
@@ -88,7 +66,6 @@ def program_digest(has_ledger: bool, has_cells: bool = False, others: frozenset[
     if not binary:
         return str(getattr(_core, "__version__", "none"))
     digest = hashlib.sha256()
-    components = others | {name for name, counts in (("ledger", has_ledger), ("wifi", has_cells)) if counts}
     for path in (Path(binary).resolve(), *_libraries(components)):
         digest.update(file_digest(path).encode())
     return digest.hexdigest()
@@ -103,31 +80,21 @@ def _libraries(components: frozenset[str]) -> list[Path]:
     found = re.search(r"/.*/(libiot-ledger-base|libns3-iot-ledger)\.so$", maps, re.MULTILINE)
     if not found:
         return []
+    from .. import _core
+
     files = {main := Path(found[0])}
     for component in components:
-        name = f"libiot-ledger-{component}.so" if found[1] == "libiot-ledger-base" else _COMPONENTS[component][1]
-        if name:
+        if name := _core.component_library(component):
             files.add(file := main.with_name(name))
             if not file.is_file():
-                from .. import _core
                 _core.load_component(component)
     return sorted(file for file in files if file.is_file())
 
 
-def components_of(scenario_yaml: str) -> frozenset[str]:
-    """The components of the simulator that a resolved scenario may need."""
-    named = [name for name, (sign, _) in _COMPONENTS.items() if re.search(sign, scenario_yaml, re.MULTILINE)]
-    return frozenset(named).union(*(_CALLED.get(name, ()) for name in named))
-
-
-def _program_of(scenario_yaml: str) -> str:
-    components = components_of(scenario_yaml)
-    return program_digest("ledger" in components, "wifi" in components, components)
-
-
-def versions(scenario_yaml: str) -> dict[str, str]:
-    """Versions of the program, as far as a resolved scenario needs it, and of what it stands on."""
-    found = {"iot-ledger": VERSION, "python": platform.python_version(), "program": _program_of(scenario_yaml)}
+def versions(components: Iterable[str] = ()) -> dict[str, str]:
+    """Versions of the program with some of its components, and of what it stands on."""
+    found = {"iot-ledger": VERSION, "python": platform.python_version(),
+             "program": program_digest(frozenset(components))}
     try:
         from .. import _core
     except ImportError:
@@ -137,13 +104,14 @@ def versions(scenario_yaml: str) -> dict[str, str]:
     return found
 
 
-def run_digest(scenario_yaml: str, run: int, objects: str = "", is_cut: bool = False) -> str:
+def run_digest(scenario_yaml: str, components: Iterable[str], run: int, objects: str = "", is_cut: bool = False) -> str:
     """What identifies one run: its resolved scenario (with the seed), its number, the program.
 
+    @param components of the program that the scenario needs
     @param objects digest of the objects of a script that the scenario names, if it names any
     @param is_cut whether it is simulated in partitions, on however many cores
     """
-    text = json.dumps([scenario_yaml, run, _program_of(scenario_yaml),
+    text = json.dumps([scenario_yaml, run, program_digest(frozenset(components)),
                        *filter(None, [objects, is_cut])])
     return hashlib.sha256(text.encode()).hexdigest()
 
@@ -187,7 +155,7 @@ def of_run(scenario_yaml: str, run: int, statistics: Mapping[str, Any], began: t
            digest: str, traces: Mapping[str, Any] | None = None,
            warnings: Iterable[str] = (), written: Iterable[str] | None = None,
            origins: Mapping[str, str] | None = None, folder: Path = Path(),
-           known: Mapping[str, Any] | None = None) -> dict[str, Any]:
+           known: Mapping[str, Any] | None = None, components: Iterable[str] = ()) -> dict[str, Any]:
     """The manifest of one run, made in the process that ran it.
 
     @param statistics what `_core.run` returned: events, simulated_seconds, profile_digests, warnings;
@@ -198,6 +166,7 @@ def of_run(scenario_yaml: str, run: int, statistics: Mapping[str, Any], began: t
     @param written keys of the scenario that somebody wrote: others have their values by default
     @param origins as `Inputs.origins` has them @param folder from which the scenario names its files
     @param known what `of_scenario` returns, if another process has already called it
+    @param components as `run_digest` has them
     """
     known = known or of_scenario(scenario_yaml, folder)
     recording = _recording_in(known["scenario"])
@@ -211,7 +180,7 @@ def of_run(scenario_yaml: str, run: int, statistics: Mapping[str, Any], began: t
         "digest": digest,
         "run": run,
         **known,
-        "versions": versions(scenario_yaml),
+        "versions": versions(components),
         "profileDigests": {**profiles, **({recording: file_digest(folder / recording)} if recording else {})},
         **({"origins": dict(origins), "copiedProfiles": own} if origins else {}),
         **({"codeDigests": statistics["code_digests"], "objectsDigest": statistics.get("objects_digest", "")}
@@ -256,7 +225,7 @@ def of_sweep(scenario_yaml: str, points: Sequence[Any], repetitions: int,
     return {
         "seed": scenario.get("seed", 1),
         "scenario": scenario,
-        "versions": runs[0]["versions"] if runs else versions(scenario_yaml),
+        "versions": runs[0]["versions"] if runs else versions(),
         "profileDigests": profiles,
         **({"codeDigests": {path: digest for (_, path), digest in code.items()}} if code else {}),
         **({"origins": origins} if origins else {}),

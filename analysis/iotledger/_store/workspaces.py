@@ -51,14 +51,18 @@ def find_files(workspace: Path, scenario_yamls: Iterable[str]) -> list[Path]:
     return sorted(found)
 
 
-def describe_origin(workspace: Path, names: Iterable[str]) -> bytes:
+def describe_origin(workspace: Path, names: Iterable[str], copy: Path) -> bytes:
     """Return the contents of ORIGIN, by which a run finds packages and all else of the original.
+
+    It names the original relative to the copy, which survives moving the whole study.
 
     @param names of the files that count, relative to the workspace
     """
-    with contextlib.suppress(OSError):  # it is a copy itself
-        return (workspace / ORIGIN).read_bytes()
-    return json.dumps({"origin": str(workspace), "files": list(names)}).encode()
+    note: dict[str, Any] = {"origin": str(workspace), "files": list(names)}
+    with contextlib.suppress(OSError, ValueError):  # it is a copy itself
+        note = json.loads((workspace / ORIGIN).read_bytes())
+    origin = os.path.relpath(workspace.resolve() / note["origin"], copy.resolve())
+    return json.dumps({**note, "origin": origin}).encode()
 
 
 def _rounds(scenario: dict[str, Any]) -> Iterator[dict[str, Any]]:

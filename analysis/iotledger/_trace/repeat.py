@@ -56,13 +56,13 @@ def steps_of(row: Row, folder: Path, scenario: Scenario) -> list[Step]:
 def run_of(result: Result, row: Row, script: ScenarioLike | None) -> tuple[Path, Scenario]:
     """The folder and the scenario of a row's run. @param script has the objects of a script"""
     given = None if script is None else Scenario.of(script)
-    folder = result.folder.absolute()
+    top = folder = result._files.absolute()
     for point in result.manifest.get("points", ()):
         if point["point"] == row.point:
             folder = folder / point["folder"] / f"run{row.run}"
-    is_of_sweep = folder != result.folder.absolute()
+    is_of_sweep = folder != top
     if is_of_sweep or re.fullmatch(r"\d{4}.*/run\d+", "/".join(folder.parts[-2:])):
-        stored = Scenario.load(folder.parent / "scenario.yaml")
+        stored = _load_point(folder.parent / "scenario.yaml", result)
     elif given:
         stored = given.at_point({})
     else:  # `il.run` keeps it in the manifest
@@ -73,6 +73,18 @@ def run_of(result: Result, row: Row, script: ScenarioLike | None) -> tuple[Path,
         )
         stored = Scenario.parse(text, str(folder / manifest.NAME))
     return folder, Scenario(stored.core, given.objects if given else None)
+
+
+def _load_point(path: Path, result: Result) -> Scenario:
+    try:
+        return Scenario.load(path)
+    except _core.ScenarioError as error:
+        if result._files == result.folder:
+            raise
+        raise ValueError(
+            f"{result.folder}: cannot repeat this run of a C++ program, which needs a file that is "
+            f"gone or a plug-in of that program ({error.key}: {error.diagnostics[0].message})"
+        ) from None
 
 
 def _repeat(scenario: Scenario, row: Row, folder: Path, is_whole: bool) -> list[Step]:
@@ -102,7 +114,10 @@ def _doubt(folder: Path, scenario: Scenario) -> str:
         return (
             "it was divided among cores, which changes its times; run the scenario without --cores"
         )
-    if facts.get("versions", {}).get("program") != manifest.versions(scenario.to_yaml())["program"]:
+    if (
+        facts.get("versions", {}).get("program")
+        != manifest.versions(scenario.core.components)["program"]
+    ):
         return "another build of the program made it; run the scenario again"
     if scenario.has("serve"):
         return (
