@@ -16,6 +16,7 @@ hosts:
 traffic:
   duration: 20h                        # five cycles of the longest interval
   publishers: { count: 10, payload: 100B, interval: 10min, qos: 1, sleep: true }
+  subscribers: { qos: 0 }              # always connected, so it needs no persistent session
 
 sweep:
   traffic.publishers.interval: [5min, 15min, 1h, 4h]

@@ -15,6 +15,7 @@ traffic:
   duration: 6h
   patience: 1h                         # a client needs two keep-alive intervals to notice a silent drop
   publishers: { count: 10, payload: 100B, interval: 15min, qos: 1 }
+  subscribers: { qos: 0 }              # always connected, so it needs no persistent session
 
 sweep:
   mqtt.keepAlive: [1min, 290s, 20min]

@@ -16,6 +16,7 @@ mqtt:
 traffic:
   duration: 1h
   publishers: { count: 10, payload: 100B, interval: 1min, qos: 1 }
+  subscribers: { qos: 0 }              # always connected, so it needs no persistent session
 
 sweep:
   network.link.profile: [wifi, 802.15.4, lte-m, nb-iot, lorawan-backhaul]

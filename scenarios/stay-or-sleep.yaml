@@ -16,6 +16,7 @@ traffic:
   duration: 12h
   patience: 1h                         # a client needs two keep-alive intervals to notice a silent drop
   publishers: { count: 4, payload: 100B, interval: 30min, qos: 1 }
+  subscribers: { qos: 0 }              # always connected, so it needs no persistent session
 
 sweep:
   traffic.publishers.sleep: [false, true]

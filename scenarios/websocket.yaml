@@ -13,6 +13,7 @@ network:
 traffic:
   duration: 10min
   publishers: { count: 5, payload: 100B, interval: 1min, qos: 1 }
+  subscribers: { qos: 0 }              # always connected, so it needs no persistent session
 
 sweep:
   traffic.publishers.sleep: [false, true]
