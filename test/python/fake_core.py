@@ -23,6 +23,9 @@ from types import SimpleNamespace
 import fake_ledger
 import yaml
 
+import iotledger
+from iotledger._core import Code, Diagnostic, find_unit, quantity  # noqa: F401; these are real
+
 __version__ = "fake 1"
 DEFAULTS = {
     "name": "fake", "seed": 1,
@@ -43,6 +46,24 @@ class RunError(RuntimeError):
     """A run without a result, in one line."""
 
 
+class Override(SimpleNamespace):
+    """A key with its YAML text, which is None if the setting is malformed."""
+
+    def __init__(self, key, yaml_text, source="--set"):
+        super().__init__(key=key, yaml=yaml_text, source=source)
+
+    @staticmethod
+    def parse(setting):
+        """Reads KEY=VALUE."""
+        key, equals, value = setting.partition("=")
+        return Override(key, value if equals else None)
+
+
+def install():
+    """Puts this module in the simulator's place, for the rest of the process."""
+    sys.modules["iotledger._core"] = iotledger._core = sys.modules[__name__]
+
+
 def text_of(value):
     """YAML on one line."""
     return yaml.safe_dump(value, default_flow_style=True).removesuffix("...\n").strip()
@@ -58,6 +79,7 @@ class Scenario:
     """A tree of settings, the last word of which may be anything."""
 
     own_parts = ()
+    overridden = ()
 
     def __init__(self, data, where="fake"):
         self.where = where
@@ -66,15 +88,15 @@ class Scenario:
         self.written = set()
 
     @staticmethod
-    def load(path):
+    def load(path, overrides=()):
         """Reads a file over the defaults."""
         try:
-            return Scenario.parse(Path(path).read_text(encoding="utf-8"), path)
+            return Scenario.parse(Path(path).read_text(encoding="utf-8"), path, overrides)
         except OSError:
             raise ScenarioError(f"{path}:0: file: expected a scenario, got nothing") from None
 
     @staticmethod
-    def parse(text, path="text"):
+    def parse(text, path="text", overrides=()):
         """Reads a text over the defaults."""
         given = yaml.safe_load(text) or {}
         data = copy.deepcopy(DEFAULTS)
@@ -85,6 +107,7 @@ class Scenario:
         scenario.written = {key for key, _ in flat(given)}
         for key, value in flat(given):
             scenario.put(f"{path}:1", key, value)
+        scenario.set_all(overrides)
         scenario.check()
         return scenario
 
@@ -118,6 +141,14 @@ class Scenario:
         else:
             self.put("--set", key, value)
             self.written.add(key)
+
+    def set_all(self, overrides):
+        """Sets several keys."""
+        for override in overrides:
+            if override.yaml is None:
+                raise ScenarioError(f"--set: expected KEY=VALUE, got '{override.key}'")
+            self.set(override.key, override.yaml)
+        self.overridden = [override.key for override in overrides]
 
     def __copy__(self):
         return Scenario({**copy.deepcopy(self.data), "sweep": self.sweep}, self.where)
@@ -218,8 +249,6 @@ def run(scenario, number, out_dir, pcap=(), netanim=False, messages=False, expor
 
 
 def diagnostics_of(lines):
-    from iotledger._core import Code, Diagnostic
-
     return [Diagnostic(Code.OTHER, reason=line) for line in lines]
 
 

@@ -3,11 +3,9 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """What a worker process runs in tests: a point of the fake simulator."""
 
-import sys
-
 import fake_core
 
-sys.modules["iotledger._core"] = fake_core  # of which manifests tell the version
+fake_core.install()  # of which manifests tell the version
 
 
 def run_point(scenario_file, run, out_dir, traces):

@@ -32,7 +32,7 @@ from iotledger._subjects import failures
 # has ignored in what it starts in the background, and hangups, which nohup has.
 PROGRAM = ("import signal; signal.signal(signal.SIGINT, signal.default_int_handler); "
            "signal.signal(signal.SIGHUP, signal.SIG_DFL); "
-           "import sys, fake_core; sys.modules['iotledger._core'] = fake_core; "
+           "import sys, fake_core; fake_core.install(); "
            "from iotledger import cli; "
            f"sys.exit(cli.main(sys.argv[1:], run_point='{RUN_POINT}'))")
 
@@ -106,7 +106,7 @@ def test_bad_input_is_one_line_and_exit_code_2(scenario, capfd, arguments, said)
 
 
 def test_too_little_memory_is_one_line_and_exit_code_1(scenario, capfd, monkeypatch):
-    def load(path):
+    def load(path, overrides):
         raise MemoryError("std::bad_alloc")
 
     monkeypatch.setattr("fake_core.Scenario.load", load)

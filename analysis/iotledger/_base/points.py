@@ -14,11 +14,14 @@ import itertools
 import math
 import re
 from dataclasses import dataclass, field
-from typing import Any, Iterable, Iterator, Mapping, Sequence
+from typing import TYPE_CHECKING, Any, Collection, Iterable, Iterator, Mapping, Sequence
 
 import yaml
 
 from . import fault_labels
+
+if TYPE_CHECKING:
+    from .. import _core
 
 MAX_SHOWN = 24  # characters of a swept list or map that is shown as it was written
 MAX_LABEL = 120  # bytes of a folder name; file systems allow 255
@@ -29,19 +32,8 @@ SECONDS = {"packet": (70e-6, 3e-3), "message": (10e-6, 0.9e-3)}
 
 DAY, YEAR = 86400.0, 365.25 * 86400  # [s]
 
-# Factors to the base unit. Sizes are powers of 1024, as everywhere in a scenario.
-UNITS: dict[str, tuple[float, str]] = {
-    "": (1, ""),
-    **{unit: (factor, "s") for unit, factor in
-       (("ns", 1e-9), ("us", 1e-6), ("ms", 1e-3), ("s", 1), ("min", 60), ("h", 3600), ("d", 86400))},
-    **{unit: (factor, "bit/s") for unit, factor in
-       (("bps", 1), ("kbps", 1e3), ("Mbps", 1e6), ("Gbps", 1e9))},
-    **{unit: (1024.0**power, "B") for power, unit in enumerate(("B", "KB", "MB", "GB"))},
-    "\N{MICRO SIGN}s": (1e-6, "s"), "\N{GREEK SMALL LETTER MU}s": (1e-6, "s"),
-    "kB": (1024.0, "B"), "%": (0.01, ""),
-}
+PLAIN_BASES = ("", "s", "bit/s", "B")  # base units of the keys that are a number, a time, a rate or a size
 ENDINGS = {"s": "s", "bit/s": "bps", "B": "bytes", "d": "d"}  # of columns, by base unit
-QUANTITY = re.compile(r"([-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?)\s*([A-Za-z\u00b5\u03bc%]*)")
 ASKING = ("question", "answer", "require")  # keys that say what is asked of the results; they change no run
 ASKING_LINES = re.compile(rf"^(?:{'|'.join(ASKING)}):.*\n(?:[ -].*\n)*", re.MULTILINE)  # in a resolved scenario
 
@@ -74,19 +66,34 @@ def expected_gain(scenario: Any) -> float:
     return SECONDS["packet"][kind] / SECONDS["message"][kind]
 
 
-def parse_quantity(text: str) -> tuple[float, str] | None:
-    """Reads `5ms` as (0.005, "s"), `10` as (10.0, ""). None if it is no quantity."""
-    match = QUANTITY.fullmatch(str(text).strip().strip("'\""))
-    if not match or match[2] not in UNITS:
+def split_quantity(text: str) -> _core.Quantity | None:
+    """The number and the unit of a text such as `5 mA`, as the simulator reads them. None if it is no quantity."""
+    from .. import _core  # not at the top: `list`, `init` and `explain` work without it
+
+    return _core.quantity(text.strip())
+
+
+def find_unit(symbol: str) -> _core.Unit | None:
+    """The unit that a symbol such as `ms` or `KiB` stands for. None if there is none."""
+    from .. import _core
+
+    return _core.find_unit(symbol)
+
+
+def parse_quantity(text: str, bases: Collection[str] = PLAIN_BASES) -> tuple[float, str] | None:
+    """Reads `5ms` as (0.005, "s"), `10` as (10.0, ""). None if it is no quantity with one of these base units."""
+    quantity = split_quantity(str(text).strip().strip("'\""))
+    unit = quantity.unit if quantity else None
+    if not quantity or not unit or unit.is_alias or unit.base not in bases:
         return None
-    factor, unit = UNITS[match[2]]
-    value = float(match[1]) * factor
-    return (value, unit) if math.isfinite(value) else None
+    value = quantity.number * unit.factor
+    return (value, unit.base) if math.isfinite(value) else None
 
 
 def as_text_cell(cell: str) -> str:
     """Keeps a spreadsheet from taking a user's text for a formula."""
-    return f"'{cell}" if cell.lstrip().startswith(tuple("=+-@")) and not QUANTITY.fullmatch(cell) else cell
+    is_formula = cell.lstrip().startswith(tuple("=+-@")) and (cell != cell.strip() or not split_quantity(cell))
+    return f"'{cell}" if is_formula else cell
 
 
 def cells(points: Sequence[Point]) -> dict[int, dict[str, str]]:

@@ -13,7 +13,6 @@ What could mean two things is refused with both. The rules for numbers are those
 
 from __future__ import annotations
 
-import codecs
 import csv
 import math
 import re
@@ -23,8 +22,9 @@ from functools import cached_property
 from pathlib import Path
 from typing import Iterator, Mapping, Sequence
 
-from .points import UNITS
+from .points import find_unit
 from .text import clipped
+from .text_encoding import decode
 
 SEPARATORS = ",;\t|"
 MOST_DIGITS = 15  # that a double holds; a spreadsheet may save 0.33 as 0.33000000000000002
@@ -39,18 +39,6 @@ EXPECTED = {
     RATE: "a number per second",
     "s": "a time such as 0.25 or 250ms",
     "B": "a size such as 2048 or 2KB",
-}
-MORE_UNITS = {
-    "/s": (1.0, RATE),
-    "1/s": (1.0, RATE),
-    "tps": (1.0, RATE),
-    "TPS": (1.0, RATE),
-    "tx/s": (1.0, RATE),
-    "sec": (1.0, "s"),
-    "seconds": (1.0, "s"),
-    "bytes": (1.0, "B"),
-    "KiB": UNITS["KB"],
-    "MiB": UNITS["MB"],
 }
 # A number as it is written in a cell: digits, exponent, unit.
 WRITTEN = re.compile(r"([-+]?[.,]?\d[\d.,]*)([eE][-+]?\d+)?\s*([^\d\s.,]*|1/s)")
@@ -98,7 +86,7 @@ class SavedTable:
             lines = [line for _, line in excerpt]
             self._numbers = [number for number, _ in excerpt]
         else:
-            lines = re.split(r"\r\n|\r|\n", _decode(path.read_bytes()))
+            lines = re.split(r"\r\n|\r|\n", decode(path.read_bytes()))
             self._numbers = range(1, len(lines) + 1)
         place, self._separator, headings = self._find_header(lines, needed)
         self.columns = [name for name, _ in headings]
@@ -243,15 +231,6 @@ class SavedTable:
             ) from None
 
 
-def _decode(data: bytes) -> str:
-    if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
-        return data.decode("utf-16", errors="replace")
-    try:
-        return data.decode("utf-8-sig")
-    except UnicodeDecodeError:
-        return data.decode("cp1252", errors="replace")  # as spreadsheets on Windows save it
-
-
 def _without_comment(line: str) -> str:
     """Return a line up to a # that is outside quotes and not a spreadsheet error such as #N/A."""
     if line.lstrip().startswith(("#", '"#')):
@@ -275,8 +254,8 @@ def _split(text: str) -> re.Match[str] | None:
 
 def _factor(unit: str, kind: str) -> float | None:
     """Return the factor from a unit to a column's base unit, or None if it is of another kind."""
-    factor, base = MORE_UNITS.get(unit) or UNITS.get(unit) or (0.0, "unknown")
-    return factor if not unit or (base or NUMBER) == kind else None
+    known = find_unit(unit)
+    return known.factor if known and (not unit or (known.base or NUMBER) == kind) else None
 
 
 def _readings(digits: str) -> dict[str, str]:

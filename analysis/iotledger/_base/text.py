@@ -21,6 +21,7 @@ SCALES = {
     "bit/s": ((1e9, "Gbps"), (1e6, "Mbps"), (1e3, "kbps"), (1.0, "bps")),
     "J": ((1e6, "MJ"), (1e3, "kJ"), (1.0, "J"), (1e-3, "mJ"), (1e-6, "µJ"), (1e-9, "nJ")),
     "W": ((1e3, "kW"), (1.0, "W"), (1e-3, "mW"), (1e-6, "µW")),
+    "A": ((1.0, "A"), (1e-3, "mA"), (1e-6, "µA"), (1e-9, "nA")),
     "B": ((1024.0**3, "GB"), (1024.0**2, "MB"), (1024.0, "KB"), (1.0, "B")),
 }
 WIDTH = 100  # letters in a line of a table that is written to a file

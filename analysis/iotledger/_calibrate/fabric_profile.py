@@ -16,7 +16,7 @@ import numpy as np
 import yaml
 
 from .._base.points import parse_quantity, yaml_text, yaml_value
-from .._store.accuracy import decode
+from .._base.text_encoding import decode
 from .fabric_costs import COMMIT, COSTS, DELAY, WAKING, Vector
 
 LEAST, MOST = 0.01, 100.0  # of a factor in a profile

@@ -62,10 +62,10 @@ def execute(options: argparse.Namespace) -> int:
 
 def _read_loads(options: argparse.Namespace, inputs: Path) -> list[Load]:
     from .._calibrate.fabric_inputs import read_load
-    from .._runs import key_places
     from .._runs.scenario import Scenario
     from ..reproduce import calibration_loads
 
+    overrides = [simulator().Override.parse(setting) for setting in options.settings]
     loads: list[Load] = []
     notes: list[str] = []
     labels: list[str] = []
@@ -73,9 +73,7 @@ def _read_loads(options: argparse.Namespace, inputs: Path) -> list[Load]:
         if first.is_dir() and not files:
             found = calibration_loads.read_loads(first, inputs)
             for load in found:
-                for setting in options.settings:
-                    key, _, value = setting.partition("=")
-                    key_places.set_key(load.scenario.core, key.strip(), value, "--set")
+                load.scenario.core.set_all(overrides)
         elif files:
             path = places.find_scenario(first)
             if path.suffix.lower() in MEASUREMENTS:

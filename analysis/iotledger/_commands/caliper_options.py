@@ -24,6 +24,7 @@ LARGEST = 1 << 20  # [B] of a file that is looked into
 # Of a scenario that the arguments alone describe. The test network of fabric-samples uses TLS.
 NETWORK = {"fidelity": "message", "transport": "tls"}
 FLAGS = ("--caliper-workspace", "--caliper-networkconfig", "--caliper-benchconfig")
+NAMES_CHAINCODE = re.compile(r"(sweep\.)?fabric\.(chaincodes\..+\.)?chaincode")  # keys
 # The flags of Caliper's usual commands.
 IMPLIED = ("--caliper-flow-only-test", "--caliper-fabric-gateway-enabled")
 # The sections of caliper.yaml that change what real Caliper measures.
@@ -97,10 +98,13 @@ def without_other_flags(arguments: Sequence[str]) -> list[str]:
     return kept
 
 
-def load(core: Any, options: argparse.Namespace) -> Any | None:
+def load(core: Any, options: argparse.Namespace, overrides: Sequence[Any] = ()) -> Any | None:
     """The scenario that the arguments describe; None if they only name a scenario file.
 
-    It sets `options.is_benchmark` and `options.benchmark`. @param core the module `iotledger._core`
+    It sets `options.is_benchmark` and `options.benchmark`.
+
+    @param core the module `iotledger._core`
+    @param overrides those of --set, which win over the arguments
     """
     scenario = options.scenario
     benchmark = getattr(options, "caliper_benchconfig", None)
@@ -139,17 +143,21 @@ def load(core: Any, options: argparse.Namespace) -> Any | None:
     keys.update(_chaincode_keys(getattr(options, "chaincode", [])))
     if not keys:
         return None
+    texts = {key: json.dumps(value, ensure_ascii=False) for key, value in keys.items()}
+    # An override may replace a whole section. The arguments then apply to the new one.
+    kept = [core.Override(key, text, SOURCE, is_default=True) for key, text in texts.items()]
     if scenario:
-        defaults = json.dumps(_nested(keys), ensure_ascii=False)
-        loaded = core.Scenario.load_with(str(scenario), defaults, SOURCE)
-        for key, value in keys.items():  # they override the file
-            loaded.set(key, json.dumps(value, ensure_ascii=False), SOURCE)
-        return loaded
-    sets_chaincode = any(setting.startswith("fabric.chaincode") for setting in options.settings)
-    if "fabric.chaincode" not in keys and not sets_chaincode:
-        warn(["no --chaincode: the modules call the built-in asset-transfer-basic"])
-    written = {"name": benchmark.stem, "network": NETWORK, "fabric": {}, **_nested(keys)}
-    return core.Scenario.parse(json.dumps(written, ensure_ascii=False), SOURCE)
+        first = [core.Override(key, text, SOURCE) for key, text in texts.items()]
+        loaded = core.Scenario.load(str(scenario), [*first, *overrides, *kept])
+    else:
+        written = {"name": benchmark.stem, "network": NETWORK, "fabric": {}, **_nested(keys)}
+        text = json.dumps(written, ensure_ascii=False)
+        loaded = core.Scenario.parse(text, SOURCE, [*overrides, *kept])
+        if not any(map(NAMES_CHAINCODE.fullmatch, loaded.written)):
+            warn(["no --chaincode: the modules call the built-in asset-transfer-basic"])
+    if "fabric.chaincode" in keys and loaded.locate("fabric.chaincode") == "--set":
+        warn(["--chaincode: no effect on fabric.chaincode, because --set overrides it"])
+    return loaded
 
 
 def _chaincode_keys(values: list[str]) -> dict[str, str]:

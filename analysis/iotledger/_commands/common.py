@@ -11,7 +11,7 @@ import json
 import math
 import os
 import sys
-from typing import Any, Callable
+from typing import Any, Callable, Sequence
 
 from . import caliper_options
 from .errors import FAILED, BadInput, one_line
@@ -19,29 +19,32 @@ from .errors import FAILED, BadInput, one_line
 JSON_FORMAT = 1  # of what --json prints; it rises if a field goes or changes its meaning
 
 
-def load_scenario(options: argparse.Namespace, defaults: str = "") -> Any:
-    """The scenario with the settings of the command line.
+def read_scenario(options: argparse.Namespace, defaults: str = "", more: Sequence[Any] = ()) -> Any:
+    """Return the scenario with all overrides of the command line, validated once.
 
     @param defaults YAML with values for the keys that the file does not set
+    @param more a `_core.Override` for each of the command's own options that sets a key
+    @throws ScenarioError with the errors of the file and of all overrides
     """
     core = simulator()
-    from .._runs import key_places
     from .._store import relocation
 
+    overrides = [core.Override.parse(setting) for setting in options.settings]
+    if options.seed is not None:
+        overrides.append(core.Override("seed", options.seed))
+    overrides += more
+    path = str(options.scenario)
+    if defaults:
+        return core.Scenario.load_with(path, defaults, "serve", overrides)
+    return caliper_options.load(core, options, overrides) or relocation.load(core, path, overrides)
+
+
+def load_scenario(options: argparse.Namespace, defaults: str = "", more: Sequence[Any] = ()) -> Any:
+    """Return what `read_scenario` does, and check --pcap-nodes. @throws BadInput"""
+    core = simulator()
     try:
-        path = str(options.scenario)
-        if defaults:
-            scenario = core.Scenario.load_with(path, defaults, "serve")
-        else:
-            scenario = caliper_options.load(core, options) or relocation.load(core, path)
-        options.set_keys = []  # by their full names
-        for setting in options.settings:
-            key, equals, value = setting.partition("=")
-            if not equals or not key:
-                raise BadInput(f"--set: expected KEY=VALUE, got '{setting}'")
-            options.set_keys.append(key_places.set_key(scenario, key.strip(), value, "--set"))
-        if options.seed is not None:
-            scenario.set("seed", options.seed)
+        scenario = read_scenario(options, defaults, more)
+        options.set_keys = scenario.overridden  # by their full names
         if options.pcap:
             core.check_nodes(options.pcap, "--pcap-nodes", scenario)
     except ImportError as error:

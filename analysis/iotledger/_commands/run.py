@@ -16,7 +16,7 @@ from typing import Any
 
 from . import caliper_options
 from .arguments import Commands, add_pcap, add_scenario, to_count, to_path
-from .common import Printer, add_all, add_json, load_scenario, with_json
+from .common import Printer, add_all, add_json, load_scenario, simulator, with_json
 from .errors import DONE, FAILED, BadInput, one_line, refuse, tell_failures, unwritable, warn
 
 PRINTED_LINES = 10  # that are shown of what the user's code has printed
@@ -113,13 +113,14 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
             "--jobs: expected without --executor, whose workers decide how many runs execute in "
             "parallel"
         )
-    scenario = load_scenario(options)
+    more = []
+    if options.require:
+        condition = json.dumps(" and ".join(options.require), ensure_ascii=False)
+        more.append(simulator().Override("require", condition, "--require"))
+    scenario = load_scenario(options, more=more)
     out = options.out or Path("results") / file_name(scenario.name)
     printer = Printer(options.prints_all, options.is_benchmark)
     try:
-        if options.require:
-            condition = json.dumps(" and ".join(options.require), ensure_ascii=False)
-            scenario.set("require", condition, "--require")
         exports_blocks = options.export_blocks is not None
         traces = Traces(tuple(options.pcap), options.netanim, options.messages, exports_blocks)
         plan = sweeps.make_plan(

@@ -111,9 +111,10 @@ def execute(options: argparse.Namespace) -> int:
     printer = Printer(options.prints_all)
     try:
         wishes.check()
-        scenario = load_scenario(options, wishes.section())
+        more = []
         if options.duration:
-            scenario.set("serve.duration", options.duration, "--duration")
+            more.append(core.Override("serve.duration", options.duration, "--duration"))
+        scenario = load_scenario(options, wishes.section(), more)
         point = serve.choose_point(scenario, wishes)
         out = out or serve.choose_folder(point.name)
         if (out / "scenario.yaml").exists() and (out / "scenario.yaml").samefile(options.scenario):

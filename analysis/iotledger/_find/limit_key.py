@@ -15,9 +15,7 @@ from itertools import takewhile
 from typing import Any, Mapping, Sequence
 
 from .. import _core
-from .._base.points import QUANTITY, parse_quantity, yaml_texts
-from .._runs import key_places
-from .._runs.key_places import Place
+from .._base.points import PLAIN_BASES, parse_quantity, yaml_texts
 from .._runs.scenario import Scenario
 
 Steps = tuple[str | int, ...]  # as a `Place` has them
@@ -30,18 +28,14 @@ UNITS = {
     "bit/s": ((1e9, "Gbps"), (1e6, "Mbps"), (1e3, "kbps"), (1.0, "bps")),
     "mAh": ((1.0, "mAh"),),
     "Wh": ((1.0, "Wh"),),
+    "W": ((1.0, "W"), (1e-3, "mW"), (1e-6, "uW"), (1e-9, "nW")),
+    "A": ((1.0, "A"), (1e-3, "mA"), (1e-6, "uA"), (1e-9, "nA")),
+    "V": ((1.0, "V"),),
 }
 CAPACITY = re.compile(r"hosts\.[^.]+\.battery\.capacity")
-# The units of a battery's capacity, in lower case, each with its factor to a base unit.
-CAPACITIES = {
-    "mah": (1.0, "mAh"),
-    "ah": (1e3, "mAh"),
-    "mwh": (1e-3, "Wh"),
-    "wh": (1.0, "Wh"),
-    "kwh": (1e3, "Wh"),
-    "j": (1 / 3600, "Wh"),
-    "kj": (1 / 3.6, "Wh"),
-}
+# The units in which a capacity is searched, by base unit, each with its factor to that base unit.
+CAPACITIES = {"C": (3.6, "mAh"), "J": (3600.0, "Wh")}
+DRAWN = ("W", "A")  # the base units of a power, which a supply voltage converts into each other
 LONG_TIMES = ((86400.0, "d"), (3600.0, "h"), (60.0, "min"), *UNITS["s"])
 BASES = {"time": "s", "size": "B", "rate": "bit/s", "count": "", "number": ""}  # by type of a key
 # Keys of which more makes things easier, so that one asks for the least that will do.
@@ -59,6 +53,9 @@ FIRST = {
     "": 1e-3,
     "mAh": 1.0,
     "Wh": 1e-3,
+    "W": 1e-3,
+    "A": 1e-3,
+    "V": 1.0,
 }  # the first value if the key is 0
 # For the number of organizations. Each adds an endorsement that all others check, so the cost grows
 # with its square.
@@ -66,8 +63,10 @@ COUNT_STRIDE = 2.0
 
 
 def tree_of(scenario: Scenario) -> dict[str, Any]:
-    """A scenario with all defaults, each value as its text."""
+    """A scenario with all defaults, each value as its text. The steps of a key lead through it."""
     tree: dict[str, Any] = yaml_texts(scenario.to_yaml())
+    if len(tree["faults"]) > 1:  # they are printed in another order than that of the file
+        tree["faults"] = yaml_texts(_core.Places(scenario.core).to_yaml())["faults"]
     return tree
 
 
@@ -90,17 +89,19 @@ class Key:
     is_total: bool = False
     stride: float = math.inf  # a new load is at most this many times the greatest so far
     is_long: bool = False  # whether it is a time that is written in LONG_TIMES
+    voltage: float | None = None  # [V] of the supply, if the key is a power
 
     @classmethod
     def of(cls, scenario: Scenario, written: str) -> Key:
         """Finds a key by its name, or by enough of it. @throws ValueError if there is no one such
         number
         """
-        tree = tree_of(scenario)
+        places = _core.Places(scenario.core)
+        given = scenario.core.written
         if written.lower().rpartition(".")[2] == "battery":
             written += ".capacity"
-        scaled = _scaled(key_places.match(tree, written, scenario.core.written), written)
-        found = scaled or key_places.find(tree, written, scenario.core.written)
+        scaled = _scaled(places.match(written, given), written)
+        found = scaled or places.find(written, given)
         if cell := next(
             filter(WIFI_RATE.fullmatch, (written, *(place.key for place in found))), None
         ):
@@ -110,7 +111,7 @@ class Key:
             )
         if not found:
             plain = re.sub(r"\[.*?\]", "", written)
-            if key_places.match(tree, written, scenario.core.written, is_single=False):
+            if places.match(written, given, is_single=False):
                 raise ValueError(
                     f"{written}: expected a key with a numeric value, got a map or a list"
                 )
@@ -126,15 +127,15 @@ class Key:
             raise ValueError(
                 f"{written}: expected a key that has a value in this scenario; set a starting value"
             )
-        if found[0].key in key_places.singles():
-            _check_single(scenario, tree, found[0])
-        parts = [cls._at(place, key_places.spell(place, tree)) for place in found]
+        if _row(found[0].key).get("single") and isinstance(found[0].steps[-1], str):
+            _check_single(scenario, found[0])
+        parts = [cls._at(place, scenario) for place in found]
         if len(parts) == 1:
             return parts[0]
         key = replace(
             parts[0],
             name=found[0].key,
-            places=tuple(place.steps for place in found),
+            places=tuple(part.places[0] for part in parts),
             groups=tuple(part.name for part in parts),
         )
         if not scaled:
@@ -161,10 +162,11 @@ class Key:
         )
 
     @classmethod
-    def _at(cls, place: Place, name: str) -> Key:
+    def _at(cls, place: _core.Place, scenario: Scenario) -> Key:
+        name = place.name
         row = _row(place.key)
         kind, text = row.get("single") or row["type"], place.text or ""
-        quantity = _parse_capacity(text) if CAPACITY.fullmatch(place.key) else parse_quantity(text)
+        quantity = _parse_amount(text)
         if quantity is None or kind not in (*BASES, "", "text"):
             raise ValueError(f"{name}: expected a key with a numeric value, got '{text}'")
         unit = BASES.get(kind, quantity[1])
@@ -177,13 +179,14 @@ class Key:
         least = max(ends[0] if ends else 0.0, 1.0 if is_whole or unit == "bit/s" else 1e-9)
         return cls(
             name,
-            (place.steps,),
+            (tuple(place.steps),),
             unit,
             is_whole,
             least,
             ends[1] if len(ends) > 1 else 1e9 if unit != "bit/s" else 1e13,
             quantity[0],
             stride=COUNT_STRIDE if row.get("single") == "count" else math.inf,
+            voltage=_find_voltage(scenario, place) if unit in DRAWN else None,
         )
 
     @property
@@ -193,11 +196,20 @@ class Key:
 
     def read(self, text: object) -> float:
         """A value that a user has written, in the base unit. @throws ValueError"""
-        quantity = parse_quantity(str(text)) or _parse_capacity(str(text))
+        quantity = _parse_amount(str(text))
+        if quantity and {quantity[1], self.unit} == set(DRAWN):
+            quantity = self._convert(quantity[0], text), self.unit
         if quantity is None or quantity[1] not in ("", self.unit) or quantity[0] < 0:
             example = self.write(self.near(self.value))
             raise ValueError(f"{self.name}: expected a value such as {example}, got '{text}'")
         return quantity[0]
+
+    def _convert(self, value: float, text: object) -> float:
+        """Return a current as the key's power, or a power as the key's current."""
+        if not self.voltage:
+            key = f"{self.name.rpartition('.')[0]}.voltage"
+            raise ValueError(f"{self.name}: {text} needs a supply voltage; set {key}, such as 3.3V")
+        return value * self.voltage if self.unit == "W" else value / self.voltage
 
     def near(self, value: float) -> float:
         """The nearest value that the key takes and that has three digits."""
@@ -269,7 +281,7 @@ class Key:
                 (
                     depth
                     for depth in range(1, len(names))
-                    if ".".join(names[:depth]) in key_places.lists()
+                    if _row(".".join(names[:depth])).get("shape") in ("groups", "rules", "list")
                 ),
                 len(names),
             )
@@ -291,13 +303,21 @@ def apportion(total: int, weights: Sequence[float]) -> list[int]:
     return parts
 
 
-def _parse_capacity(text: str) -> tuple[float, str] | None:
-    """Reads `2.4Ah` as (2400.0, "mAh"). None if it is no capacity of a battery."""
-    match = QUANTITY.fullmatch(text.strip())
-    if not match or match[2].lower() not in CAPACITIES:
+def _parse_amount(text: str) -> tuple[float, str] | None:
+    """Return a quantity in one of the UNITS, such as (2400.0, "mAh") for `2.4Ah`, or None."""
+    quantity = parse_quantity(text, (*PLAIN_BASES, *CAPACITIES, *DRAWN, "V"))
+    if not quantity or quantity[1] not in CAPACITIES:
+        return quantity
+    factor, unit = CAPACITIES[quantity[1]]
+    return float(f"{quantity[0] / factor:.15g}"), unit
+
+
+def _find_voltage(scenario: Scenario, place: _core.Place) -> float | None:
+    """Return the supply voltage of the host or the Wi-Fi cell that has a power."""
+    section, name = place.steps[:2]
+    if section not in ("hosts", "wifi"):
         return None
-    factor, unit = CAPACITIES[match[2].lower()]
-    return float(match[1]) * factor, unit
+    return _core.supply_voltage(scenario.core, str(section), str(name))
 
 
 @cache
@@ -315,14 +335,14 @@ def _row(key: str) -> Mapping[str, Any]:
     )
 
 
-def _is_count(place: Place) -> bool:
+def _is_count(place: _core.Place) -> bool:
     """Whether it is the number of nodes in a group."""
     return place.steps[-1] == "count" and bool(
         _row(place.key).get("key", "").endswith(("[].count", "*.count"))
     )
 
 
-def _scaled(found: list[Place], written: str) -> list[Place]:
+def _scaled(found: list[_core.Place], written: str) -> list[_core.Place]:
     """The places that are scaled in proportion: those that * selects, or the counts of a section's
     groups.
 
@@ -341,7 +361,7 @@ def _scaled(found: list[Place], written: str) -> list[Place]:
     )
 
 
-def _pattern(found: Sequence[Place]) -> str:
+def _pattern(found: Sequence[_core.Place]) -> str:
     """The key of several places, with * where they differ: `devices.*.count`. Empty if they differ
     in depth.
     """
@@ -356,13 +376,13 @@ def _pattern(found: Sequence[Place]) -> str:
     )[1:]
 
 
-def _check_single(scenario: Scenario, tree: Mapping[str, Any], place: Place) -> None:
+def _check_single(scenario: Scenario, place: _core.Place) -> None:
     """Refuses a list that has more to it than one value can say: the search would drop that.
     @throws ValueError
     """
     with contextlib.suppress(ValueError):  # other keys name its entries
         if at(tree_of(scenario.at_point({place.key: place.text})), place.steps) == at(
-            tree, place.steps
+            tree_of(scenario), place.steps
         ):
             return
     raise ValueError(

@@ -30,6 +30,7 @@ from typing import Iterable
 import numpy as np
 import pandas as pd
 
+from .._base.points import parse_quantity
 from . import log_lines
 
 
@@ -89,7 +90,6 @@ DURATION = _field(
     r"(?:(\d{1,6})h)?(?:(\d{1,2})m)?(\d{1,12}(?:\.\d+)?(?:[eE][-+]?\d\d?)?)"
     r'(?:(m|n|u|[^\0-\x7f]+|\\u00[bB]5|M-BM-5|\?+)?(s))?(?=[\s",}]|$)',
 )
-SCALES = {None: 1.0, "m": 1e-3, "n": 1e-9}  # of a second; any other prefix is µ
 # The sequence number of a line, in the default formats.
 SEQUENCE = re.compile(r" [0-9a-f]{3,} INFO | INFO [0-9a-f]{3,} ")
 STRUCTURED = re.compile(
@@ -179,7 +179,8 @@ class Messages:
         hours, minutes, digits, prefix, unit = duration.groups()
         if not unit and (duration.end() == len(line) or not STRUCTURED.search(line)):
             return False  # the duration is cut off
-        seconds = float(digits) * SCALES.get(prefix, 1e-6)
+        symbol = f"{prefix or ''}s" if prefix in (None, "m", "n") else "us"  # a mangled µ
+        seconds, _ = parse_quantity(digits + symbol) or (0.0, "s")
         if minutes:
             seconds += int(hours or 0) * 3600 + int(minutes) * 60
         return self._add(number, line, start, Kind.CALL, method[1], code[1], seconds)

@@ -16,6 +16,8 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Iterator
 
+from .._base.text_encoding import encoding_of
+
 CHUNK = 2**20  # [B] that are read at a time, and by which the kind of a file is recognized
 SAMPLE = 2**16  # characters by which text is told from binary data
 MOST_BYTES = 4 * 2**30  # of text: about 16 million lines of a log, which take minutes to read
@@ -54,7 +56,7 @@ class TextFile:
         for signature, kind in ARCHIVES.items():
             if first.startswith(signature):
                 raise self.error(f"expected text or gzip, got {kind}")
-        decoder = codecs.getincrementaldecoder(_encoding(first))(errors="replace")
+        decoder = codecs.getincrementaldecoder(encoding_of(first))(errors="replace")
         self._decoder = io.IncrementalNewlineDecoder(decoder, translate=True)
         self.head = self._decoder.decode(first)
         if not self.head.strip():
@@ -133,22 +135,9 @@ def _too_large(path: Path) -> MeasurementError:
     )
 
 
-def _encoding(head: bytes) -> str:
-    if head.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
-        return "utf-16"  # as Windows PowerShell redirects output
-    for name, pattern in (("utf-16-le", rb"(?:[^\0]\0){8}"), ("utf-16-be", rb"(?:\0[^\0]){8}")):
-        if re.match(pattern, head):
-            return name
-    try:
-        codecs.getincrementaldecoder("utf-8")().decode(head)
-    except UnicodeDecodeError:
-        return "cp1252"  # as spreadsheets on Windows save it
-    return "utf-8-sig"
-
-
 def _is_binary(head: bytes) -> bool:
     """Return whether the start of a file is not text. Leading zeros do not count."""
-    encoding = _encoding(head).replace("cp1252", "utf-8")
+    encoding = encoding_of(head).replace("cp1252", "utf-8")
     text = head.decode(encoding, errors="replace").lstrip("\0")[:SAMPLE]
     unprintable = re.findall("[\0-\x08\x0e-\x1a\x1c-\x1f\ufffd]", text)
     return len(unprintable) >= MOST_UNPRINTABLE * len(text)

@@ -18,7 +18,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple, Protocol, Sequence, TypeVar
 
 from .._base.described import EVENTS, TABLES
 from .._base.heading import read_heading
-from .._base.points import DAY, QUANTITY, YEAR, parse_quantity
+from .._base.points import DAY, parse_quantity, split_quantity
 from .._base.text import human, listed, percent
 
 if TYPE_CHECKING:
@@ -56,17 +56,7 @@ OF_BATTERY = re.compile(
     r"(?i)\bbattery[ -]life(?:time)?\b|\bbattery\.(\S+)\.(?:shortest-)?life(?!\S)"
 )
 LIFE_STATISTICS = {**STATISTICS, "shortest": "min", "longest": "max"}
-LIFE_UNITS = {
-    name: seconds / DAY
-    for names, seconds in (  # [d]
-        ("h hour hours", 3600),
-        ("d day days", DAY),
-        ("w week weeks", 7 * DAY),
-        ("month months", YEAR / 12),
-        ("y yr year years", YEAR),
-    )
-    for name in names.split()
-}
+SHORTEST_LIFE_UNIT = 3600  # [s]
 # What can be asked of, by its names: unit, and for the use of things their kinds in load.csv.
 QUANTITIES = {
     "latency": "s",
@@ -303,10 +293,7 @@ def _parse_clause(text: str) -> Clause:
     term = _parse_term(match[1])
     quantity = term.quantity if term else ""
     unit = QUANTITIES.get(quantity)
-    bound = parse_quantity(
-        re.sub(r"(?i)\s*(tps|/\s*s)$", "", match[3].strip()) if unit == "1/s" else match[3]
-    )
-    bound = _parse_life(match[3]) if unit == "d" else bound
+    bound = _parse_bound(match[3], unit)
     if bound is None or (
         unit
         and bound[0] != 0
@@ -341,9 +328,20 @@ def _parse_clause(text: str) -> Clause:
     return clause
 
 
-def _parse_life(text: str) -> tuple[float, str] | None:
-    match = QUANTITY.fullmatch(text.strip())
-    days = float(match[1]) * LIFE_UNITS.get(match[2].lower(), math.nan) if match else math.nan
+def _parse_bound(text: str, base: str | None) -> tuple[float, str] | None:
+    """Return the value of a clause and its base unit; a number per second has none.
+
+    @param base that of the clause's quantity, if it is known
+    """
+    quantity = split_quantity(text.lower().replace("/ ", "/"))
+    unit = quantity.unit if quantity else None
+    if quantity and unit and base == unit.base == "1/s":
+        return quantity.number, ""
+    if base != "d":
+        return parse_quantity(text)
+    if not quantity or not unit or unit.base != "s" or unit.factor < SHORTEST_LIFE_UNIT:
+        return None
+    days = quantity.number * (unit.factor / DAY)
     return (days, "d") if 0 <= days < math.inf else None
 
 

@@ -18,7 +18,6 @@ from .._base.places import explain_misspelled, find_scenario
 from .._base.points import yaml_text
 from .._parts.script_objects import Objects
 from .._store import relocation
-from . import key_places
 
 
 class Scenario:
@@ -49,20 +48,26 @@ class Scenario:
             objects = Objects()
             written = objects.put({**given, **settings})
             return cls(_core.Scenario.parse(yaml_text(written), "dict"), objects)
-        scenario = given.copy() if isinstance(given, Scenario) else cls.load(given)
-        for key, value in settings.items():
-            scenario.set(key, value)
-        return scenario
+        if isinstance(given, Scenario):
+            return given.copy().update(settings) if settings else given.copy()
+        return cls.load(given, settings)
 
     @classmethod
-    def load(cls, path: str | os.PathLike[str]) -> Scenario:
+    def load(cls, path: str | os.PathLike[str], overrides: Mapping[str, Any] | None = None) -> Scenario:
         """Reads a YAML file and the files that it includes. A plain name, such as `quickstart`, is looked up as on
-        the command line: first in the current folder, then among the bundled scenarios."""
+        the command line: first in the current folder, then among the bundled scenarios.
+
+        Args:
+            overrides: Values by key, as `set` takes them. They apply before the scenario is validated, so they can
+                complete or correct the file.
+        """
         given = os.fsdecode(path)
         found = find_scenario(Path(given))
         if error := explain_misspelled(found):
             raise _core.ScenarioError(f"{given}:1: file: {error}")
-        return cls(relocation.load(_core, given if found == Path(given) else str(found)))
+        objects = Objects({})
+        changes = _to_overrides(overrides or {}, objects)
+        return cls(relocation.load(_core, given if found == Path(given) else str(found), changes), objects)
 
     @classmethod
     def parse(cls, text: str, source: str = "text") -> Scenario:
@@ -80,7 +85,15 @@ class Scenario:
         `value` is any YAML-serializable value, such as 50, "5ms", [[1, 3]] or {"cores": 4}, or a plug-in function
         or class. An invalid value raises ScenarioError immediately, and leaves the scenario unchanged.
         """
-        key_places.set_key(self.core, key, yaml_text(self.objects.put(value)), "Scenario.set")
+        return self.update({key: value})
+
+    def update(self, overrides: Mapping[str, Any]) -> Scenario:
+        """Overrides several keys, in their order and as `set` does, and returns self.
+
+        The scenario is validated once, after the last one. Use this method for keys that are valid only together,
+        such as `fabric.configtx` and `fabric.profile`.
+        """
+        self.core.set_all(_to_overrides(overrides, self.objects))
         return self
 
     def get(self, key: str) -> Any:
@@ -153,6 +166,11 @@ class Scenario:
 
     def __repr__(self) -> str:
         return f"<iotledger.Scenario {self.name!r}>"
+
+
+def _to_overrides(values: Mapping[str, Any], objects: Objects) -> list[_core.Override]:
+    """Returns an override for each key. Functions and classes among the values are added to `objects`."""
+    return [_core.Override(key, yaml_text(objects.put(value)), "Scenario.set") for key, value in values.items()]
 
 
 ScenarioLike = Scenario | str | os.PathLike[str] | Mapping[str, Any]

@@ -207,7 +207,7 @@ class Catalog:
             if ".*." in name:
                 words = name.split(".")[:1]
             else:
-                words = key_places.WORD.findall(name.replace("[*]", ""))
+                words = name.replace("[*]", "").split(".")
             if _has(self._tree, words):
                 with contextlib.suppress(ValueError):  # such as recorded times in place of a number
                     key = Key.of(self._scenario, name)

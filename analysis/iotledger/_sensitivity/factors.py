@@ -12,7 +12,7 @@ import re
 from dataclasses import dataclass, replace
 from typing import Any, Callable, Mapping, NamedTuple
 
-from .._base.points import QUANTITY, UNITS
+from .._base.points import split_quantity
 from .._find.limit_key import Key, Steps, at
 
 # The keys that describe the machines and the network, which an architect measures. All others are
@@ -104,8 +104,10 @@ def of_key(key: Key, tree: Mapping[str, Any], meaning: str = "") -> Factor:
 
 def _write_bytes(size: float) -> str:
     """Return a size in the largest unit of which it is a whole multiple."""
-    unit = next((name for name in ("MB", "KB") if size and size % UNITS[name][0] == 0), "B")
-    return f"{size / UNITS[unit][0]:.15g}{unit}"
+    for factor, unit in ((1024**2, "MB"), (1024, "KB")):
+        if size and size % factor == 0:
+            return f"{size / factor:.15g}{unit}"
+    return f"{size:.15g}B"
 
 
 def _spell(steps: Steps) -> str:
@@ -124,14 +126,14 @@ def _joined(settings: dict[str, str], key: Key, tree: Mapping[str, Any]) -> dict
 
 def number_in(text: str) -> float:
     """The number in front of a unit; 0 if the text is no quantity."""
-    match = QUANTITY.fullmatch(text.strip())
-    return float(match[1]) if match else 0.0
+    quantity = split_quantity(text)
+    return quantity.number if quantity else 0.0
 
 
 def multiple(text: str, times: float) -> str:
     """A multiple of a quantity in its own unit, such as `5.5mW` for half of `11mW`."""
-    match = QUANTITY.fullmatch(text.strip())
-    return f"{float(match[1]) * times:.9g}{match[2]}" if match else text
+    quantity = split_quantity(text)
+    return f"{quantity.number * times:.9g}{quantity.symbol}" if quantity else text
 
 
 def of_quantity(keys: list[str], name: str, value: str, meaning: str = "") -> Factor:

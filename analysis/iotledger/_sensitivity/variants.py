@@ -12,11 +12,11 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Iterable, Mapping, NamedTuple, Sequence
 
+from .. import _core
 from .._base.points import file_name
 from .._base.refusals import without_place
 from .._find.limit_length import number
 from .._results import merge
-from .._runs import key_places
 from .._runs.scenario import Scenario
 from .catalog import Catalog
 from .factors import Factor, Kind
@@ -148,8 +148,8 @@ def make(baseline: Scenario, ranges: Sequence[Range], profiles: Path) -> list[Va
                 settings = dict.fromkeys(settings, json.dumps(str(path), ensure_ascii=False))
             scenario = baseline.copy()
             try:
-                for key, text in settings.items():
-                    key_places.set_key(scenario.core, key, text, "vary")
+                overrides = [_core.Override(key, text, "vary") for key, text in settings.items()]
+                scenario.core.set_all(overrides)
                 found[name] = Variant(factor_range, side, name, settings, scenario.at_point({}))
             except ValueError as error:
                 refusal = without_place(error, "vary")

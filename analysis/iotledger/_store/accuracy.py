@@ -9,7 +9,6 @@ doc/trust.rst describes the format. The simulator ignores the key, so this modul
 
 from __future__ import annotations
 
-import codecs
 import os
 import re
 import statistics
@@ -20,6 +19,7 @@ import yaml
 
 from .._base.points import parse_quantity
 from .._base.text import shortened
+from .._base.text_encoding import decode
 
 KEY = "measured"
 TOLERANCE = 0.15  # of `within15`
@@ -91,12 +91,6 @@ def check_file(path: str | os.PathLike[str]) -> Measured | None:
     """
     top = compose(Path(path).read_bytes(), str(path))
     return read(top[KEY], str(path)) if KEY in top else None
-
-
-def decode(content: bytes) -> str:
-    """The text of a profile, which is in UTF-8 or UTF-16."""
-    is_wide = content.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
-    return content.decode("utf-16" if is_wide else "utf-8-sig", errors="replace")
 
 
 def compose(content: bytes, file: str) -> dict[str, yaml.Node]:

@@ -84,8 +84,8 @@ def has_same_contents(facts: Mapping[str, Any], today: Files, folders: Sequence[
     return manifest.has_code(code, folders)
 
 
-def load(core: Any, path: str) -> Any:
-    """Reads a scenario file.
+def load(core: Any, path: str, overrides: Sequence[Any] = ()) -> Any:
+    """Reads a scenario file, and applies each `_core.Override` before the validation.
 
     The scenario of an earlier release's result gets the files that the result keeps. The scenario
     of any result gets the original modules while their copies are the same, because these modules
@@ -94,7 +94,9 @@ def load(core: Any, path: str) -> Any:
     @param core the module `iotledger._core`
     """
     kept = _with_kept_files(Path(path))
-    return core.Scenario.parse(kept, path) if kept else core.Scenario.load(path)
+    return (
+        core.Scenario.parse(kept, path, overrides) if kept else core.Scenario.load(path, overrides)
+    )
 
 
 def _with_kept_files(path: Path) -> str | None:

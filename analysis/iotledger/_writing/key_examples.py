@@ -52,6 +52,7 @@ WRITTEN = {
     "power.idle": "2W",
     "power.busy": "5W",
     "power.sleep": "33uW",
+    "power.voltage": "3.3V",
     "background": "{ memory: 200MB }",
     "battery": "{ capacity: 2400mAh, voltage: 3.6V }",
     "battery.capacity": "2400mAh",

@@ -16,6 +16,7 @@ import yaml
 
 from .._base import places
 from .._base.points import yaml_text
+from .._base.text_encoding import decode
 from .._store.mentions import MARK, json_text
 
 FIRST = Path(__file__).with_name("first.yaml")
@@ -74,10 +75,7 @@ def create(target: Path, source: Path | None = None) -> list[Path]:
 
 
 def _read(source: Path) -> str:
-    try:
-        return source.read_text(encoding="utf-8-sig")
-    except UnicodeDecodeError:
-        raise ValueError(f"{source}: expected a file in UTF-8") from None
+    return decode(source.read_bytes()).replace("\r\n", "\n").replace("\r", "\n")
 
 
 def _parsed(text: str, source: Path) -> yaml.MappingNode:
