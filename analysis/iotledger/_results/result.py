@@ -22,6 +22,7 @@ if TYPE_CHECKING:
     from matplotlib.axes import Axes
     from matplotlib.figure import Figure
 
+    from .._core import Diagnostic
     from .._subjects.tables import Tables
     from .answer import Answer
 
@@ -188,6 +189,14 @@ class Result:
     def manifest(self) -> dict[str, Any]:
         """How the result was produced (scenario, seed and versions), and the time and memory that it took."""
         return manifest.load(self.folder)
+
+    @property
+    def diagnostics(self) -> list[Diagnostic]:
+        """The warnings of the scenario and of its runs, with fields such as `code`, `key` and `hint`."""
+        from .._core import Diagnostic
+        from .._store import old_results
+
+        return [Diagnostic.from_dict(warning) for warning in old_results.stored_diagnostics(self.manifest)]
 
     def _table(self, name: str) -> pandas.DataFrame:
         """Reads a CSV file, or the Parquet file in its place.

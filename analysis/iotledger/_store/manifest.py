@@ -30,6 +30,7 @@ from .._base.places import PROFILES, VERSION
 
 if TYPE_CHECKING:
     from .._base.traces import Traces
+    from .._core import Diagnostic
 
 NAME = "manifest.json"
 FORMAT = 1  # of a manifest; a higher one says that it is not to be read as here
@@ -153,12 +154,12 @@ def of_scenario(scenario_yaml: str, folder: Path) -> dict[str, Any]:
 
 def of_run(scenario_yaml: str, run: int, statistics: Mapping[str, Any], began: tuple[float, float],
            digest: str, traces: Mapping[str, Any] | None = None,
-           warnings: Iterable[str] = (), written: Iterable[str] | None = None,
+           warnings: Sequence[Diagnostic] = (), written: Iterable[str] | None = None,
            origins: Mapping[str, str] | None = None, folder: Path = Path(),
            known: Mapping[str, Any] | None = None, components: Iterable[str] = ()) -> dict[str, Any]:
     """The manifest of one run, made in the process that ran it.
 
-    @param statistics what `_core.run` returned: events, simulated_seconds, profile_digests, warnings;
+    @param statistics what `_core.run` returned: events, simulated_seconds, profile_digests, warnings, diagnostics;
            with code of the user's also code_digests and objects_digest; of a run that is cut, partitions
     @param began what `clocks` said when the run began
     @param traces what was written beside the rows, as `Traces.arguments` has it
@@ -190,7 +191,8 @@ def of_run(scenario_yaml: str, run: int, statistics: Mapping[str, Any], began: t
         "peakRssBytes": peak_rss_bytes() + sum(own["peakRssBytes"] for own in partitions),
         **({"partitions": partitions} if partitions else {}),
         "traces": dict(traces or {}),
-        "warnings": [*warnings, *statistics.get("warnings", ())],
+        "warnings": [*map(str, warnings), *statistics.get("warnings", ())],
+        "diagnostics": [*(warning.to_dict() for warning in warnings), *statistics.get("diagnostics", ())],
         **({} if written is None else {"written": sorted(written)}),
         "eventsExecuted": statistics.get("events", 0),
         "simulatedSeconds": statistics.get("simulated_seconds", 0.0),
@@ -230,6 +232,7 @@ def of_sweep(scenario_yaml: str, points: Sequence[Any], repetitions: int,
         **({"codeDigests": {path: digest for (_, path), digest in code.items()}} if code else {}),
         **({"origins": origins} if origins else {}),
         "warnings": list(dict.fromkeys(line for run in runs for line in run.get("warnings", ()))),
+        **_merge_diagnostics(runs),
         **({"written": runs[0]["written"]} if runs and "written" in runs[0] else {}),
         # The record of a C++ program's run has no facts of the machine, and that of an earlier release no counts.
         **{key: join(run.get(key, 0) for run in runs) for key, join in TOTALS.items()
@@ -241,6 +244,16 @@ def of_sweep(scenario_yaml: str, points: Sequence[Any], repetitions: int,
                                             "eventsExecuted", "simulatedSeconds") if key in run}
                  for run in runs],
     }
+
+
+def _merge_diagnostics(runs: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
+    """The field `diagnostics`, with an entry for each line of `warnings`; none if a run is older than the field."""
+    by_line: dict[str, Any] = {}
+    for run in runs:
+        if run.get("warnings") and "diagnostics" not in run:
+            return {}
+        by_line.update(zip(run.get("warnings", ()), run.get("diagnostics", ())))
+    return {"diagnostics": list(by_line.values())}
 
 
 def files_in(folder: str | Path) -> list[str]:

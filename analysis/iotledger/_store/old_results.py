@@ -8,6 +8,9 @@ No other module takes anything out of the sentences of these releases, or works 
 
 from __future__ import annotations
 
+import re
+from typing import Any, Mapping
+
 import pandas as pd
 
 TEXTS = ("peer", "channel", "round", "code", "cause")
@@ -25,6 +28,21 @@ SENTENCES = {
     "telemetry-heard": r"(?P<seconds>\d+(?:\.\d+)?)",
     "telemetry-lost": r"(?P<count>\d+) (?P<cause>.*)",
 }
+OF_CHAINCODE = re.compile(r"chaincode( \S+)?: ")  # how a warning of a real chaincode begins
+
+
+def stored_diagnostics(manifest: Mapping[str, Any]) -> list[dict[str, Any]]:
+    """Return the warnings of a manifest, each as `Diagnostic.to_dict` has it.
+
+    d7b8fd1f and earlier releases stored only lines, each of which becomes a reason.
+    """
+    if "diagnostics" in manifest:
+        return list(manifest["diagnostics"])
+    empty = {"file": "", "line": 0, "key": "", "expected": "", "value": None, "hint": "", "more": 0}
+    return [
+        {**empty, "code": "chaincode" if OF_CHAINCODE.match(line) else "other", "reason": line}
+        for line in manifest.get("warnings", ())
+    ]
 
 
 def with_fields(events: pd.DataFrame) -> pd.DataFrame:

@@ -11,13 +11,13 @@ from __future__ import annotations
 
 import contextlib
 import json
-import re
 from collections import defaultdict
 from pathlib import Path
 from typing import Any, Iterator
 
 from .._base.text import human, print_table, shortened
 from .._figures.report_page import Section, Table
+from .._store import old_results
 
 FILE = "logs/functions.json"  # of a run
 TITLE = "Chaincode: CPU time per call"
@@ -29,7 +29,6 @@ TIMES = {
 # Shown if a process is not ours, so that its CPU time is unknown.
 WALL = {"wallSeconds": "real, elapsed"}
 MOST_PRINTED = 10  # rows
-WARNING = re.compile(r"chaincode( \S+)?: ")  # how a run's warning of a real chaincode begins
 
 
 def table_of(folder: Path) -> Table | None:
@@ -87,7 +86,8 @@ def _warnings(folder: Path) -> list[str]:
     found: list[str] = []
     for path in (folder / "manifest.json", *sorted(folder.glob("[0-9]*/run*/manifest.json"))):
         with contextlib.suppress(OSError, ValueError):
-            found += filter(WARNING.match, json.loads(path.read_bytes()).get("warnings", []))
+            warnings = old_results.stored_diagnostics(json.loads(path.read_bytes()))
+            found += [warning["reason"] for warning in warnings if warning["code"] == "chaincode"]
     return list(dict.fromkeys(found))
 
 
