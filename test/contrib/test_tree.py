@@ -36,8 +36,8 @@ def test_a_scenario_file_runs(tmp_path):
     run("./ns3", "run", "--no-build",
         f"iot-ledger-run {scenario} sweep.repetitions=1 --out={tmp_path}")
 
-    points = sorted(tmp_path.iterdir())
-    assert points
+    points = sorted(tmp_path.glob("0*"))
+    assert points and (tmp_path / "iot-ledger-sweep.json").is_file()
     for point in points:
         assert (point / "scenario.yaml").is_file()
         assert ",register," in (point / "run1" / "operations.csv").read_text(encoding="utf-8")

@@ -79,6 +79,7 @@ class Scenario:
     """A tree of settings, the last word of which may be anything."""
 
     own_parts = ()
+    components = ()
     overridden = ()
 
     def __init__(self, data, where="fake"):

@@ -46,7 +46,7 @@ def fake():
     with pytest.MonkeyPatch.context() as patch:
         patch.setitem(sys.modules, "iotledger._core", fake_core)
         patch.setattr(iotledger, "_core", fake_core, raising=False)
-        patch.setattr(manifest, "_libraries", lambda has_ledger: [])  # of the simulator, which other tests may have loaded
+        patch.setattr(manifest, "_libraries", lambda components: [])  # of the simulator, which other tests may have loaded
         patch.setattr(sweeps, "_load_report", lambda: None)  # its thread could outlast the test
         patch.setenv("PYTHONPATH", os.pathsep.join([HERE, ANALYSIS]))
         forget_simulator()

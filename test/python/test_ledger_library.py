@@ -23,7 +23,7 @@ def is_loaded():
 
 il.Scenario.parse("keyVerification: { devices: 3 }")
 assert not is_loaded()
-others = manifest.run_digest("keyVerification: {}", 1)
+others = manifest.run_digest("keyVerification: {}", ["mqtt"], 1)
 """
 LEDGER = """
 il.Scenario.parse("fabric: {}\\nworkload: { rounds: [{ label: a, operation: CreateAsset, txNumber: 1, "
@@ -44,8 +44,8 @@ def test_a_ledger_is_built_and_loaded_when_a_scenario_has_one(tmp_path):
     done = read(tmp_path, "ledger_library.build = lambda name: shutil.copy(sys.argv[1], sys.argv[2])\n"
                 + LEDGER + "assert is_loaded()\n"
                 "manifest.program_digest.cache_clear()\n"
-                "assert manifest.run_digest('keyVerification: {}', 1) == others  # still good\n"
-                "assert manifest.program_digest(True) != manifest.program_digest(False)",
+                "assert manifest.run_digest('keyVerification: {}', ['mqtt'], 1) == others  # still good\n"
+                "assert manifest.versions(['ledger']) != manifest.versions()",
                 LIBRARIES / "libiot-ledger-ledger.so", tmp_path)
     assert (done.returncode, done.stderr) == (0, "")
 
@@ -58,7 +58,6 @@ def test_a_ledger_that_cannot_be_built_is_told(tmp_path):
 LOADED = """
 import re, sys
 import iotledger as il
-from iotledger._store import manifest
 
 def loaded():
     return set(re.findall(r"libiot-ledger-([a-z-]+)[.]so", open("/proc/self/maps").read())) - {"base"}
@@ -67,7 +66,7 @@ scenario = il.Scenario.load(sys.argv[1])
 for setting in sys.argv[2:]:
     scenario = scenario.set(*setting.split("="))
 print(*sorted(loaded()))
-print(*sorted(manifest.components_of(scenario.core.to_yaml())))
+print(*sorted(scenario.at_point({key: values[0] for key, values in scenario.axes.items()}).core.components))
 """
 
 
@@ -88,6 +87,23 @@ def test_a_scenario_loads_only_its_components_and_its_digest_covers_them(argumen
                           capture_output=True, text=True, check=True)
 
     assert done.stdout.splitlines() == [loaded, counted]
+
+
+def test_every_component_that_a_needed_one_links_is_needed_too():
+    import iotledger as il
+
+    linked = {}
+    cmake = (LIBRARIES.parents[1] / "cmake" / "components.cmake").read_text(encoding="utf-8")
+    for names in re.findall(r"^ *iot_ledger_add_component\((.*)\)", cmake, re.MULTILINE):
+        component, *called = names.split()
+        linked[component] = set(called) - {"base"}
+    seen = set()
+    for name in ("platform", "sleeping-devices", "fabric-latency", "fabric-bft", "wifi-cell"):
+        scenario = il.Scenario.load(name)
+        needed = scenario.at_point({key: values[-1] for key, values in scenario.axes.items()}).core.components
+        assert all(linked[component] <= needed for component in needed)
+        seen |= needed
+    assert seen == linked.keys() - {"base"}
 
 
 def test_a_first_ledger_compiles_none_of_what_it_does_not_use():

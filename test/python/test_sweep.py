@@ -220,9 +220,9 @@ def test_another_program_or_profile_makes_a_run_anew(tmp_path, monkeypatch):
     assert not manifest.is_finished(tmp_path, "abd")
     profile.write_text("rsa: 2", encoding="utf-8")
     assert not manifest.is_finished(tmp_path, "abc")
-    digest = manifest.run_digest("seed: 1", 1)
+    digest = manifest.run_digest("seed: 1", (), 1)
     monkeypatch.setattr(manifest, "program_digest", lambda *libraries: "another program")
-    assert manifest.run_digest("seed: 1", 1) != digest
+    assert manifest.run_digest("seed: 1", (), 1) != digest
 
 
 def test_a_longer_axis_keeps_the_runs_that_are_there(quick, tmp_path):

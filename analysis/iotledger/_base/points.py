@@ -4,7 +4,7 @@
 """The points of a sweep: every combination of the swept values, numbered from 1.
 
 A scenario here is anything with `name`, `seed`, `axes`, `repetitions`, `get`, `set`, `at_point`, `to_yaml`, `messages`,
-`transactions` and `own_parts`, as `iotledger._core.Scenario` has them.
+`transactions`, `own_parts` and `components`, as `iotledger._core.Scenario` has them.
 """
 
 from __future__ import annotations
@@ -48,6 +48,13 @@ class Point:
     yaml: str = field(repr=False)  # the resolved scenario of this point
     cost: float = 1.0  # CPU time that a run is expected to take [s]
     own_parts: Sequence[Any] = field(default=(), repr=False, compare=False)  # as `_core.Scenario` lists them
+    components: tuple[str, ...] = field(default=(), repr=False, compare=False)  # of the program, that its runs need
+
+    @classmethod
+    def of(cls, number: int, values: Mapping[str, str], folder: str, scenario: Any) -> Point:
+        """The point that a scenario without a sweep is."""
+        return cls(number, values, folder, ASKING_LINES.sub("", scenario.to_yaml()), expected_seconds(scenario),
+                   scenario.own_parts, tuple(sorted(scenario.components)))
 
 
 def expected_seconds(scenario: Any) -> float:
@@ -231,9 +238,7 @@ def expand(scenario: Any) -> list[Point]:
         chosen = dict(zip(keys, values))
         label = ",".join(f"{names[key]}={value}" for key, value in chosen.items())
         folder = f"{number:04d}-{file_name(label)}" if label else f"{number:04d}"
-        of_point = scenario.at_point(chosen)
-        points.append(Point(number, chosen, folder, ASKING_LINES.sub("", of_point.to_yaml()),
-                            expected_seconds(of_point), of_point.own_parts))
+        points.append(Point.of(number, chosen, folder, scenario.at_point(chosen)))
     return points
 
 

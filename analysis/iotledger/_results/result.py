@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING, Any, Iterable
 
 from .._base.described import TABLES
 from .._base.points import yaml_text
-from .._store import manifest
+from .._store import cpp_results, manifest
 
 if TYPE_CHECKING:
     import pandas
@@ -80,20 +80,35 @@ class Result:
     def __init__(self, folder: str | os.PathLike[str]) -> None:
         """Opens the finished result in a folder.
 
+        It may also be the folder of `iot-ledger-run`, of one of its points or runs, or of
+        `RunScenario`. The finished runs are then merged in a temporary folder.
+
         Raises FileNotFoundError if the folder has no finished result, and ValueError if one of its
         files is missing or has been modified.
         """
         self.folder: Path = Path(folder)
         self.temporary_folder: tempfile.TemporaryDirectory[str] | None = None  # removed with this
-        if not (self.folder / manifest.NAME).is_file():
+        self._open()
+
+    def _open(self) -> None:
+        self._files = self.folder  # the folder with the manifest and the tables
+        self._places = [self.folder]  # below which the runs have their traces
+        self._links: tempfile.TemporaryDirectory[str] | None = None  # removed with this
+        if found := cpp_results.find(self.folder):
+            from . import merge
+
+            self._links = tempfile.TemporaryDirectory(prefix="iot-ledger-")
+            self._files = merge.open_cpp_result(found, Path(self._links.name))
+            self._places = [run.folder for _, run in found.runs]
+        elif not (self.folder / manifest.NAME).is_file():
             raise FileNotFoundError(f"{self.folder}: expected a finished result, "
-                                    f"found no {manifest.NAME}")
-        manifest.check(self.folder, self.manifest, contents=False)
+                                    f"found no {manifest.NAME}{cpp_results.explain_missing(self.folder)}")
+        manifest.check(self._files, self.manifest, contents=False)
 
     @cached_property
     def block_files(self) -> list[Path]:
         """The paths of the exported blocks, if any. Fabric's tools can decode them."""
-        return sorted(self.folder.glob("**/blocks/*/block_*.pb"))
+        return sorted(path for place in self._places for path in place.glob("**/blocks/*/block_*.pb"))
 
     @cached_property
     def summary(self) -> pandas.DataFrame:
@@ -103,7 +118,7 @@ class Result:
         repetitions, in the row's `unit`. `ci95` is the half-width of the 95 % confidence interval
         of the mean. It needs at least two repetitions, and is NaN for a single run.
         """
-        if "points" in self.manifest:
+        if "points" in self.manifest and not self._links:
             return self._table("summary")
         from .._store import columns
         from . import summary
@@ -111,7 +126,7 @@ class Result:
         text = io.StringIO()  # as a sweep writes it, to the same digits
         summary.write(summary.summarise(self._tables()), text)
         text.seek(0)
-        return columns.read(text)
+        return columns.read(text, columns.texts_of(point["values"] for point in self.manifest.get("points", ())))
 
     @cached_property
     def answer(self) -> Answer:
@@ -171,24 +186,24 @@ class Result:
 
         for name, written in self.manifest["files"].items():
             if name in (*merge.TABLES, *merge.AS_PARQUET.values()):
-                manifest.check_file(self.folder / name, written)
+                manifest.check_file(self._files / name, written)
         if "points" not in self.manifest:
-            return Tables(self.folder)
-        scenario = self.folder / "scenario.yaml"  # has the keys in their order; an unfinished sweep has none
+            return Tables(self._files)
+        scenario = self._files / "scenario.yaml"  # has the keys in their order; an unfinished sweep has none
         text = scenario.read_text(encoding="utf-8") if scenario.is_file() else yaml_text(self.manifest["scenario"])
-        tables = Tables(self.folder, merge.points_of(self.manifest, text))
+        tables = Tables(self._files, merge.points_of(self.manifest, text))
         tables.unfinished = self.manifest.get(merge.UNFINISHED, "")
         return tables
 
     @cached_property
     def pcap(self) -> list[Path]:
         """The paths of the packet captures, if any."""
-        return sorted(self.folder.glob("**/pcap/*.pcap"))
+        return sorted(path for place in self._places for path in place.glob("**/pcap/*.pcap"))
 
     @cached_property
     def manifest(self) -> dict[str, Any]:
         """How the result was produced (scenario, seed and versions), and the time and memory that it took."""
-        return manifest.load(self.folder)
+        return manifest.load(self._files)
 
     @property
     def diagnostics(self) -> list[Diagnostic]:
@@ -208,7 +223,7 @@ class Result:
         """
         from .._store import columns, parquet, records
 
-        path = self.folder / f"{name}.csv"
+        path = self._files / f"{name}.csv"
         if f"{name}.parquet" in self.manifest["files"]:
             path = path.with_suffix(".parquet")
         written = self.manifest["files"].get(path.name)
@@ -228,6 +243,8 @@ class Result:
 
     def __getstate__(self) -> dict[str, Any]:
         """A temporary folder is deleted when its process ends, so the pickle contains the files themselves."""
+        if self._links:  # the copy makes its own
+            return {"folder": self.folder, "temporary_folder": None, "_links": True}
         state = dict(vars(self))
         if self.temporary_folder:
             for paths in ("pcap", "block_files"):
@@ -238,12 +255,16 @@ class Result:
 
     def __setstate__(self, state: dict[str, Any]) -> None:
         vars(self).update(state)
+        if state.get("_links"):
+            self._open()
+            return
         if isinstance(files := state["temporary_folder"], dict):
             self.temporary_folder = tempfile.TemporaryDirectory(prefix="iot-ledger-")
             self.folder = Path(self.temporary_folder.name)
             for name, content in files.items():
                 (self.folder / name).parent.mkdir(parents=True, exist_ok=True)
                 (self.folder / name).write_bytes(content)
+        self._files, self._places, self._links = self.folder, [self.folder], None
 
     def __repr__(self) -> str:
         return f"<iotledger.Result {str(self.folder)!r}>"

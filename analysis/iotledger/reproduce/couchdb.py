@@ -16,7 +16,7 @@ import pandas as pd
 from rich.console import Console
 from rich.table import Table
 
-from .._base.points import Point, expected_seconds
+from .._base.points import Point
 from .._base.progress import Progress, for_stream
 from .._base.text import human
 from .._runs import sweeps
@@ -175,8 +175,7 @@ def compare(
     for number, (experiment, database) in enumerate(dict.fromkeys(needed), 1):
         scenario = make_scenario(experiment, database)
         name = _folder_of(experiment, database)
-        cost = expected_seconds(scenario.core)
-        points.append(Point(number, {}, name, scenario.to_yaml(), cost=cost))
+        points.append(Point.of(number, {}, name, scenario.core))
     plan = sweeps.plan_points(points, repetitions, out)
     with sweeps.locked(out):
         sweeps.make_runs(plan, sweeps.prepare(plan), jobs, progress=progress)

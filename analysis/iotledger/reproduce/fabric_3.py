@@ -18,7 +18,7 @@ import pandas as pd
 from rich.console import Console
 from rich.table import Table
 
-from .._base.points import Point, expected_seconds, parse_quantity
+from .._base.points import Point, parse_quantity
 from .._base.progress import Progress, for_stream
 from .._base.traces import Traces
 from .._runs import sweeps
@@ -176,7 +176,7 @@ def simulate(
     if not scenarios:
         return
     points = [
-        Point(number, {}, scenario.name, scenario.to_yaml(), cost=expected_seconds(scenario.core))
+        Point.of(number, {}, scenario.name, scenario.core)
         for number, scenario in enumerate(scenarios, 1)
     ]
     plan = sweeps.plan_points(points, repetitions, out, traces=traces)

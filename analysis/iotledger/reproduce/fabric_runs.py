@@ -14,7 +14,7 @@ import pandas as pd
 import yaml
 
 from .._base.places import SCENARIOS
-from .._base.points import Point, expected_seconds, parse_quantity
+from .._base.points import Point, parse_quantity
 from .._runs.scenario import Scenario
 
 SCENARIO = SCENARIOS / "fabric-testbed.yaml"
@@ -81,8 +81,7 @@ def _make_point(number: int, values: Mapping[str, Any]) -> Point:
         scenario.set(KEYS[name], value)
     scenario.set("workload.rounds", list(_rounds(scenario, values)))
     label = ",".join(f"{name}={value}" for name, value in values.items())
-    return Point(number, {name: str(value) for name, value in values.items()}, label,
-                 scenario.to_yaml(), cost=expected_seconds(scenario.core))
+    return Point.of(number, {name: str(value) for name, value in values.items()}, label, scenario.core)
 
 
 def _rounds(scenario: Scenario, values: Mapping[str, Any]) -> Iterator[dict[str, Any]]:

@@ -18,7 +18,7 @@ from rich.console import Console
 from rich.table import Table
 
 from .._base.places import SCENARIOS
-from .._base.points import Point, expected_seconds
+from .._base.points import Point
 from .._base.progress import for_stream
 from .._base.quantities import half_width, mean_of
 from .._results.merge import write_text
@@ -135,8 +135,7 @@ def simulate(names: Sequence[str], out: Path, jobs: int | None, repetitions: int
         scenario = make_small(name)
         for fidelity in FIDELITIES:
             of_point = scenario.copy().set("network.fidelity", fidelity)
-            points.append(Point(len(points) + 1, {}, f"{name}-{fidelity}", of_point.to_yaml(),
-                                cost=expected_seconds(of_point.core), own_parts=of_point.core.own_parts))
+            points.append(Point.of(len(points) + 1, {}, f"{name}-{fidelity}", of_point.core))
     if points:
         plan = sweeps.plan_points(points, repetitions, out)
         with sweeps.locked(out):

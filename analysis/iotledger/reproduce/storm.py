@@ -16,7 +16,7 @@ import pandas as pd
 
 from .._base import text
 from .._base.places import SCENARIOS
-from .._base.points import Point, expected_seconds
+from .._base.points import Point
 from .._base.progress import for_stream
 from .._results.merge import write_text
 from .._runs import single, sweeps
@@ -107,8 +107,7 @@ def try_remedies(
     for number, (name, remedy) in enumerate(REMEDIES.items(), 1):
         scenario = changed(first, settings or {}, remedy)
         folder = name.replace(" ", "-")
-        cost = expected_seconds(scenario.core)
-        points.append(Point(number, {}, folder, scenario.to_yaml(), cost))
+        points.append(Point.of(number, {}, folder, scenario.core))
     plan = sweeps.plan_points(points, 1, out)
     with sweeps.locked(out):
         sweeps.make_runs(plan, sweeps.prepare(plan), jobs, progress=for_stream())

@@ -19,7 +19,7 @@ import pandas as pd
 from rich.console import Console
 from rich.table import Table
 
-from .._base.points import Point, expected_seconds
+from .._base.points import Point
 from .._base.progress import Progress, for_stream
 from .._runs import sweeps
 from .comparison import Comparison, write_csv
@@ -119,7 +119,7 @@ def simulate(runs: Sequence[Run], out: Path, jobs: int | None, progress: Progres
         scenario = make_scenario(run)
         for key, value in (settings or {}).items():
             scenario.set(key, value)
-        points.append(Point(number, {}, run.name, scenario.to_yaml(), cost=expected_seconds(scenario.core)))
+        points.append(Point.of(number, {}, run.name, scenario.core))
     plan = sweeps.plan_points(points, REPETITIONS, out)
     with sweeps.locked(out):
         sweeps.make_runs(plan, sweeps.prepare(plan), jobs, progress=progress)
