@@ -126,3 +126,82 @@ def test_an_item_of_a_programs_parameter_is_set():
         scenario.copy().set("devices.s.parameters.n[1]", 5).to_yaml()
         == scenario.set("devices.s.parameters.n", [1, 5]).to_yaml()
     )
+
+
+def test_a_later_override_of_a_default_reaches_the_entries():
+    text = "traffic: {publishers: [{count: 2}, {topic: a, qos: 2}]}"
+
+    changed = il.Scenario.parse(text).set("publishers[1].payload", "70B").set("mqtt.qos", 1)
+
+    edited = il.Scenario.parse(text.replace("qos: 2", "qos: 2, payload: 70B") + "\nmqtt: {qos: 1}")
+    assert changed.to_yaml() == edited.to_yaml()
+
+
+LEDGER = """
+network: {fidelity: message}
+fabric: {organizations: 3}
+workload: {rounds: [{label: a, operation: CreateAsset, txNumber: 5, rateControl: {type: fixed-rate}}]}
+"""
+FAULTS = """
+keyVerification: {devices: 3}
+faults: [{type: crash, node: device3, at: 1s}, {type: wrong-key, devices: [1], at: 2s}]
+"""
+
+
+@pytest.mark.parametrize(
+    "text, overrides, old, new",
+    [
+        (LEDGER, {"Org2.peers": 4}, ": 3}", ": [Org1, {name: Org2, peers: 4}, Org3]}"),
+        (
+            LEDGER,
+            {"organizations[0].peers": 4, "organizations[2].peers": 5},
+            ": 3}",
+            ": [{name: Org1, peers: 4}, Org2, {name: Org3, peers: 5}]}",
+        ),
+        (
+            LEDGER,
+            {"Org1.peers": 4, "fabric.organizations": 2, "organizations[*].peers": 3},
+            ": 3}",
+            ": [{name: Org1, peers: 3}, {name: Org2, peers: 3}]}",
+        ),
+        (LEDGER, {"a.tps": 7}, "fixed-rate", "fixed-rate, opts: {tps: 7}"),
+        (
+            LEDGER,
+            {"rounds[a].label": "b", "b.txNumber": 9},
+            "a, operation: CreateAsset, txNumber: 5",
+            "b, operation: CreateAsset, txNumber: 9",
+        ),
+        (FAULTS, {"faults[0].at": "5s"}, "1s", "5s"),
+        (TEXT, {"links[0].nodes[0]": "subscriber2"}, "subscriber1", "subscriber2"),
+    ],
+)
+def test_short_forms_and_several_overrides_are_set_as_in_the_file(text, overrides, old, new):
+    changed = il.Scenario.parse(text).update(overrides)
+
+    assert changed.to_yaml() == il.Scenario.parse(text.replace(old, new)).to_yaml()
+
+
+def test_an_entry_of_a_swept_list_is_refused():
+    scenario = il.Scenario.parse(LEDGER + "sweep: {fabric.organizations: [2, 4]}")
+
+    with pytest.raises(il.ScenarioError, match="swept"):
+        scenario.set("organizations[0].peers", 3)
+
+
+def test_rounds_of_a_caliper_file_still_follow_the_sweep(tmp_path):
+    bench = (
+        "test: {workers: {number: 1}, rounds: [{label: create, txNumber: 9, workload: "
+        "{module: create-asset.js}, rateControl: {type: fixed-rate, opts: {tps: 50}}}]}"
+    )
+    (tmp_path / "bench.yaml").write_text(bench)
+    (tmp_path / "a.yaml").write_text(
+        "fabric: {}\nworkload: {caliper: bench.yaml, modules: {create-asset.js: CreateAsset}}\n"
+        "sweep: {fabric.organizations: [1, 3]}"
+    )
+
+    changed = il.Scenario.load(tmp_path / "a.yaml", {"create.tps": 77})
+    points = [changed.at_point({"fabric.organizations": count}).to_yaml() for count in (1, 3)]
+
+    (tmp_path / "bench.yaml").write_text(bench.replace("50", "77"))
+    edited = il.Scenario.load(tmp_path / "a.yaml")
+    assert points == [edited.at_point({"fabric.organizations": n}).to_yaml() for n in (1, 3)]
