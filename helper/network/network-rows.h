@@ -68,6 +68,23 @@ struct NodeGroupRow
     TimeCell startSpread;
 };
 
+/// A row of network.csv. @ingroup iot-ledger
+struct NetworkRow
+{
+    static const ResultTable& Describe(); //!< in network-keys.cc
+
+    uint64_t run{0};
+    std::string_view topology;
+    std::string_view site;
+    TimeCell nearest;
+    TimeCell farthest;
+    uint64_t trunkRate{0};
+    TimeCell trunkDelay;
+    std::optional<double> trunkLoss;
+    std::string_view transport;
+    std::string_view fidelity;
+};
+
 /// A row of handshakes.csv. @ingroup iot-ledger
 struct HandshakeRow
 {

@@ -6,12 +6,13 @@
 
 #include "node-table.h"
 
-#include "ns3/boolean.h"
 #include "ns3/double.h"
 #include "ns3/network-description.h"
 #include "ns3/network-rows.h"
+#include "ns3/network-section.h"
 #include "ns3/scenario-point.h"
 
+#include <algorithm>
 #include <map>
 #include <utility>
 
@@ -181,6 +182,33 @@ AddNodeTable(const ScenarioPoint& point, NetworkDescription& network)
         SetLinkCells(row, group);
         SetRadioCells(row, group.link.radio ? *group.link.radio : *wire);
         SetRhythmCells(row, set.rhythm);
+    }
+    network.AddRows(std::move(rows));
+}
+
+void
+AddNetworkTable(const ScenarioPoint& point, NetworkDescription& network)
+{
+    NetworkRow row;
+    row.topology = point.GetText("network.topology.type");
+    row.trunkRate = point.GetRate("network.trunk.rate").GetBitRate();
+    row.trunkDelay = point.GetTime("network.trunk.delay");
+    row.trunkLoss = point.GetNumber("network.trunk.loss");
+    row.transport = point.GetText("network.transport");
+    row.fidelity = point.GetText("network.fidelity");
+    const auto& settings = point.Get<NetworkSettings>();
+    const std::size_t sites = row.topology == "sites" ? settings.sites.size() : 0;
+    std::vector<NetworkRow> rows(std::max<std::size_t>(sites, 1), row);
+    for (std::size_t site = 0; site < sites; ++site)
+    {
+        rows[site].site = settings.sites[site].name;
+        auto delays = settings.delays[site];
+        delays.erase(delays.begin() + static_cast<std::ptrdiff_t>(site));
+        if (!delays.empty())
+        {
+            rows[site].nearest = *std::min_element(delays.begin(), delays.end());
+            rows[site].farthest = *std::max_element(delays.begin(), delays.end());
+        }
     }
     network.AddRows(std::move(rows));
 }

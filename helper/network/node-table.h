@@ -18,6 +18,9 @@ class ScenarioPoint;
 /// Adds nodes.csv to a description: a row for each of its groups. @ingroup iot-ledger
 void AddNodeTable(const ScenarioPoint& point, NetworkDescription& network);
 
+/// Adds network.csv, which says what connects these nodes. @ingroup iot-ledger
+void AddNetworkTable(const ScenarioPoint& point, NetworkDescription& network);
+
 } // namespace iotledger
 } // namespace ns3
 
