@@ -153,6 +153,7 @@ BlockCommitter::WriteState()
     // Nobody reads the state until the lock is released, so it may change at once.
     m_commit = m_channel.kept.ledger.CommitBlock(std::move(*m_block), m_codes);
     m_privateData.Commit(m_commit);
+    m_isUnreported = true;
     if (!m_commit.conflicts.empty())
     {
         m_runtime.traces.conflictsFound(m_channel.GetName(), m_commit.number, m_commit.conflicts);
@@ -188,8 +189,26 @@ void
 BlockCommitter::Finish()
 {
     SetCommitting(false);
+    Report();
     const auto commit = std::exchange(m_commit, {});
     m_block.reset();
+    for (std::size_t i = 0; i < commit.codes.size(); i++)
+    {
+        m_channel.notifier.Notify(commit.txIds[i], commit.number, commit.codes[i]);
+    }
+    m_channel.NotifyWatchers();
+    m_isBusy = false;
+    Continue();
+}
+
+void
+BlockCommitter::Report()
+{
+    if (!std::exchange(m_isUnreported, false))
+    {
+        return;
+    }
+    const auto& commit = m_commit;
     for (std::size_t i = 0; i < commit.codes.size(); i++)
     {
         if (commit.codes[i] != fabric::VALID)
@@ -209,13 +228,6 @@ BlockCommitter::Finish()
                                     commit.number,
                                     static_cast<uint32_t>(commit.codes.size()),
                                     commit.validTransactions);
-    for (std::size_t i = 0; i < commit.codes.size(); i++)
-    {
-        m_channel.notifier.Notify(commit.txIds[i], commit.number, commit.codes[i]);
-    }
-    m_channel.NotifyWatchers();
-    m_isBusy = false;
-    Continue();
 }
 
 } // namespace iotledger

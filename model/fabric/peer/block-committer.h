@@ -49,6 +49,10 @@ class BlockCommitter
     /// Begins with the next block if it has come and no other is being worked on.
     void Continue();
 
+    /// Fires the trace sources of the block being worked on, once, if it is in the ledger. That
+    /// happens by itself when its commit ends, but the block also survives a crash before then.
+    void Report();
+
   private:
     void Validate(SharedBytes bytes);
     /// Refuses a block that does not follow the ledger's last one.
@@ -75,6 +79,7 @@ class BlockCommitter
     int m_transactions{0};                  //!< in it
     std::vector<uint8_t> m_codes;
     FabricLedger::Commit m_commit;
+    bool m_isUnreported{false}; //!< that commit
     Time m_stageBegan; //!< the validation, and then the commit
     Time m_validation; //!< how long it took
 };

@@ -428,6 +428,7 @@ FabricPeer::Crash()
 {
     if (const auto running = std::exchange(m_running, nullptr))
     {
+        running->ReportCommits();
         running->Stop();
         m_environment.process->Kill();
         if (m_chaincodeProcess)
@@ -443,6 +444,15 @@ void
 FabricPeer::Restart()
 {
     StartApplication();
+}
+
+void
+FabricPeer::ReportCommits()
+{
+    if (m_running)
+    {
+        m_running->ReportCommits();
+    }
 }
 
 bool

@@ -93,6 +93,11 @@ class FabricPeer : public Application,
     /// calls under way, the blocks that it has not committed and what gossip has told it.
     void Crash() override;
     void Restart() override;
+
+    /// Fires BlockCommitted for a block that is in the ledger although its commit has not ended.
+    /// Crash does this; call it for a peer that is suspended for good.
+    void ReportCommits();
+
     bool IsRunning() const;
 
     const FabricEnvironment& GetEnvironment() const;

@@ -171,6 +171,15 @@ PeerNode::Stop()
 }
 
 void
+PeerNode::ReportCommits()
+{
+    for (const auto& [name, inflow] : m_inflows)
+    {
+        inflow.committer->Report();
+    }
+}
+
+void
 PeerNode::HandleProposal(const SharedBytes& request, const std::shared_ptr<ServedCall>& call)
 {
     fabric::SignedProposal proposal;

@@ -54,6 +54,7 @@ class PeerNode
 
     /// Ends all work and all connections for good.
     void Stop();
+    void ReportCommits(); //!< see FabricPeer::ReportCommits
 
     uint64_t GetQueuedBytes() const;     //!< [B] of blocks that wait to be verified or validated
     uint64_t GetConnectionBytes() const; //!< [B] of what connections from others hold
