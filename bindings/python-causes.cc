@@ -8,7 +8,9 @@
 
 #include "ns3/cause-recorder.h"
 #include "ns3/critical-path.h"
+#include "ns3/timer-types.h"
 
+#include <iterator>
 #include <map>
 #include <memory>
 #include <string>
@@ -25,7 +27,28 @@ namespace
 
 using NodeNames = std::map<uint32_t, std::string>;
 
-/// @return a tuple for each span: begin, end, kind, label, node, bytes, and what it waited behind
+const char*
+GetKindName(CauseObserver::Kind kind)
+{
+    static constexpr const char* NAMES[]{"computation",
+                                         "disk",
+                                         "transmission",
+                                         "propagation",
+                                         "queue",
+                                         "retransmission",
+                                         "timer",
+                                         "departure",
+                                         "arrival",
+                                         "begin",
+                                         "end",
+                                         "subject",
+                                         "join"};
+    static_assert(std::size(NAMES) == static_cast<std::size_t>(CauseObserver::Kind::JOIN) + 1);
+    return NAMES[static_cast<std::size_t>(kind)];
+}
+
+/// @return a tuple for each span: begin, end, kind, label, node, bytes, what it waited behind, and
+/// the code of a timer
 py::list
 ListSpans(const std::vector<PathSpan>& spans, const NodeNames& names)
 {
@@ -33,13 +56,16 @@ ListSpans(const std::vector<PathSpan>& spans, const NodeNames& names)
     for (const auto& span : spans)
     {
         const auto name = names.find(span.step.node);
+        const bool isTimer = span.step.kind == CauseObserver::Kind::TIMER;
+        const auto label = isTimer ? NameTimer(span.step.label) : NamedTimer{"", span.step.label};
         rows.append(py::make_tuple(span.begin,
                                    span.end,
-                                   static_cast<int>(span.step.kind),
-                                   PythonRun::ToPython(std::string(span.step.label)),
+                                   GetKindName(span.step.kind),
+                                   PythonRun::ToPython(label.name),
                                    name == names.end() ? "" : name->second,
                                    span.step.bytes,
-                                   ListSpans(span.behind, names)));
+                                   ListSpans(span.behind, names),
+                                   std::string(label.code)));
     }
     return rows;
 }

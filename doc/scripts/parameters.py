@@ -48,6 +48,20 @@ Events
 These tables list the values of the column ``event`` in `events.csv`_, grouped by scenario section. Some names, such as
 ``refused``, appear in several sections. Scripts should read the columns under *fields* instead of parsing ``detail``.
 """
+CAUSES_HEAD = """
+Causes
+------
+
+The column ``cause_code`` of `causes.csv`_ has one of these codes. The column ``cause`` of `balance.csv`_, and of the
+tables of MQTT messages, has the text of one. In an event, more words can follow the text; a cause without a text is
+worded by the protocol. *Key* is the scenario key that governs the cause.
+"""
+TIMERS_HEAD = """
+Timers
+------
+
+The column ``timer`` of the spans of a `trace <trace.rst>`_ has one of these codes.
+"""
 SECTION_TITLES = {"scenario": "Faults that did not happen", "results": "Any scenario"}
 
 
@@ -114,6 +128,12 @@ def results() -> str:
     for section, rows in sections.items():
         title = SECTION_TITLES.get(section, f"Section {section}")
         lines += ["", title, "~" * len(title), *list_table(("event", "meaning", "fields"), rows)]
+    lines += CAUSES_HEAD.splitlines()
+    lines += list_table(("code", "kind", "text", "meaning", "key"),
+                        [(f"``{cause['code']}``", cause["kind"], cause["text"], cell(cause["meaning"]),
+                          cause["key"] and f"``{cause['key']}``") for cause in _core.causes()])
+    lines += TIMERS_HEAD.splitlines()
+    lines += list_table(("code", "name"), [(f"``{code}``", name) for code, name in _core.timers().items()])
     return "\n".join(lines) + "\n"
 
 
@@ -184,11 +204,15 @@ def module() -> str:
             ("INPUT_KEYS", "The keys that may name a file, a folder, a program or a plug-in, and its kind.", inputs),
             ("SHORT_INPUT_KEYS", "The maps in whose place such a value may be written.", short)):
         text += f"\n# {meaning}\n{literal(kinds, lead=f'{name}: dict[str, str] = ')}\n"
+    causes = {cause.pop("code"): cause for cause in _core.causes()}
     for name, meaning, value in (
+            ("CAUSES", "The kind, text, scenario key and meaning of each cause of a loss or a failure, by code.", causes),
             ("FAULT_TYPES", "What each type of fault does, by the section that it needs.", types),
             ("TABLES", "What a row is, how partitions join the table, and each column's type, unit and meaning.", tables),
             ("EVENTS", "What each event of events.csv means, and the columns after `detail` that it fills.", events())):
         text += f"\n# {meaning}\n{literal(value, lead=f'{name}: dict[str, dict[str, Any]] = ')}\n"
+    text += '\n\nclass Cause:\n    """The codes of CAUSES."""\n\n'
+    text += "".join(f'    {code.upper().replace("-", "_")} = "{code}"\n' for code in causes)
     return text
 
 

@@ -111,8 +111,8 @@ CouchDbServers::Record(const std::string& peer, const CouchDb::Answered& query)
     row.chaincode = name.substr(0, mark);
     row.collection =
         mark == std::string_view::npos ? std::string_view() : name.substr(mark + separator.size());
-    row.function = QuoteText(query.function, LONGEST);
-    row.query = QuoteText(query.request.shape, LONGEST);
+    row.function = GuardCell("function", QuoteText(query.function, LONGEST));
+    row.query = GuardCell("query", QuoteText(query.request.shape, LONGEST));
     row.index = query.index;
     row.examined = query.request.examined;
     row.returned = query.request.documents;

@@ -7,6 +7,7 @@
 #include "failure-tally.h"
 
 #include "ns3/event-log.h"
+#include "ns3/remote-error.h"
 
 #include <algorithm>
 
@@ -54,11 +55,16 @@ FailureTally::Record(const std::string& round, EventLog& events)
     for (const auto& [key, failure] : m_failures)
     {
         const std::string reason = failure.error.empty() ? "" : ": " + failure.error;
+        const auto [cause, message] = ReadRemoteError(failure.error);
         events.Add(
             failure.client,
             "failed",
             round + " " + std::to_string(failure.count) + " " + key.first + reason,
-            EventFields().Round(round).Count(failure.count).Code(key.first).Cause(failure.error));
+            EventFields()
+                .Round(round)
+                .Count(failure.count)
+                .Code(key.first)
+                .Cause(cause, failure.error, message));
     }
     m_failures.clear();
 }

@@ -59,7 +59,17 @@ LedgerAttacks::AssignStreams(int64_t stream)
 void
 LedgerAttacks::Begin(const LedgerFault& fault, const std::string& node)
 {
-    m_latest[{fault.type, node}] = fault.at;
+    if (fault.type == "revoke")
+    {
+        Revoke(node);
+        return;
+    }
+    const std::string variant = fault.forgery + fault.lie;
+    const auto [lasting, isNew] = m_lasting.try_emplace({fault.type, node}, variant);
+    if (!isNew && std::exchange(lasting->second, variant) == variant)
+    {
+        return;
+    }
     if (fault.type == "forge-endorsement")
     {
         Forge(node, fault.forgery);
@@ -68,7 +78,7 @@ LedgerAttacks::Begin(const LedgerFault& fault, const std::string& node)
     {
         Compromise(node, fault.lie);
     }
-    else if (fault.type == "replay")
+    else
     {
         m_events.Add(node, fault.type, "submits every valid transaction once more");
         const auto client = m_network.FindClients(node).front();
@@ -76,19 +86,17 @@ LedgerAttacks::Begin(const LedgerFault& fault, const std::string& node)
             std::make_unique<TransactionReplayer>(client,
                                                   m_network.GetChannels(client->GetIdentity()));
     }
-    else
-    {
-        Revoke(node);
-    }
 }
 
 void
 LedgerAttacks::End(const LedgerFault& fault, const std::string& node)
 {
-    if (m_latest.at({fault.type, node}) != fault.at)
+    const auto lasting = m_lasting.find({fault.type, node});
+    if (lasting == m_lasting.end() || lasting->second != fault.forgery + fault.lie)
     {
         return; // a later fault of this type has replaced this one
     }
+    m_lasting.erase(lasting);
     m_events.Add(node, fault.type + "-ended", "");
     if (fault.type == "forge-endorsement")
     {

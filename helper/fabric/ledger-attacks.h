@@ -43,7 +43,7 @@ class LedgerAttacks
 
     int64_t AssignStreams(int64_t stream); //!< @return how many were taken
 
-    /// Begins the attack @p fault, with @p node as the attacker.
+    /// Begins the attack @p fault, with @p node as the attacker. It replaces one of the same type.
     void Begin(const LedgerFault& fault, const std::string& node);
     void End(const LedgerFault& fault, const std::string& node);
 
@@ -78,8 +78,9 @@ class LedgerAttacks
 
     FabricNetwork& m_network;
     EventLog& m_events;
-    std::map<std::pair<std::string, std::string>, Time> m_latest; //!< begin, by type and node
-    bool m_isWatching{false};                                     //!< for forks
+    /// The forgery or the lie of each attack that lasts, by type and node.
+    std::map<std::pair<std::string, std::string>, std::string> m_lasting;
+    bool m_isWatching{false};      //!< for forks
     int64_t m_connectionStream{0}; //!< the first of the administrators' connections
     Ptr<UniformRandomVariable> m_random;
     std::map<std::string, std::unique_ptr<TransactionReplayer>> m_replayers; //!< by client

@@ -225,6 +225,13 @@ LedgerPart::Finish()
         throw RunError(DiagnosticCode::LEDGER_NOT_STARTED, "the ledger did not start before timeLimit: it was waiting for " +
                        m_course->GetAwaited());
     }
+    for (const auto& peer : m_fabric.GetPeers())
+    {
+        if (m_network.faults.IsFrozen(peer->GetEnvironment().name))
+        {
+            peer->ReportCommits();
+        }
+    }
     EndTransactions();
     for (const auto& fault : m_changing)
     {
@@ -435,7 +442,11 @@ LedgerPart::InstallFaults(int64_t stream)
     auto& faults = m_network.faults;
     m_attacks = std::make_unique<LedgerAttacks>(m_fabric, m_network.events);
     stream += m_attacks->AssignStreams(stream);
-    for (const char* type : {"compromise", "forge-endorsement", "replay", "revoke"})
+    using Course = FaultSchedule::Course;
+    for (const auto& [type, course] : {std::pair("compromise", Course::LATEST),
+                                       std::pair("forge-endorsement", Course::LATEST),
+                                       std::pair("replay", Course::LATEST),
+                                       std::pair("revoke", Course::INSTANT)})
     {
         faults.Handle(type,
                       {[this](const NodeFault& fault) {
@@ -443,7 +454,9 @@ LedgerPart::InstallFaults(int64_t stream)
                        },
                        [this](const NodeFault& fault) {
                            m_attacks->End(MakeLedgerFault(fault), fault.node);
-                       }});
+                       },
+                       nullptr,
+                       course});
     }
     faults.Handle(
         "expire",
@@ -451,9 +464,10 @@ LedgerPart::InstallFaults(int64_t stream)
              m_network.events.Add(fault.node, "expire", "its certificate is not valid any more");
          },
          nullptr,
-         [this](const NodeFault& fault) { return LimitValidity(fault); }});
+         [this](const NodeFault& fault) { return LimitValidity(fault); },
+         Course::INSTANT});
     const auto add = [this, stream](const auto& fault) { ChangeConsenters(fault, true, stream); };
-    faults.Handle("add-consenter", {add});
+    faults.Handle("add-consenter", {add, nullptr, nullptr, Course::INSTANT});
     faults.Handle("remove-consenter",
                   {[this, stream](const auto& fault) { ChangeConsenters(fault, false, stream); },
                    [add](NodeFault fault) {

@@ -197,6 +197,11 @@ LedgerRecorder::AddConflict(ConflictRow& row,
                                                    : NamePrivateKey(channel, conflict.key));
     row.collection = conflict.collection;
     row.rangeEnd = SpellKey(conflict.rangeEnd.value_or(""));
+    if (m_isGuest) // real programs choose keys
+    {
+        row.key = GuardCell("key", row.key);
+        row.rangeEnd = GuardCell("key", row.rangeEnd);
+    }
     row.changedIn = conflict.isWithinBlock ? "same-block" : "earlier-block";
     AddRow(m_conflicts, row);
 }

@@ -72,8 +72,18 @@ KeyFaults::Schedule(const std::vector<Fault>& faults)
 {
     m_scheduled = faults;
     const auto count = static_cast<uint32_t>(m_network.GetDevices().size());
+    uint32_t attackers = 0;
     for (const auto& fault : faults)
     {
+        if (fault.HasAttacker())
+        {
+            const Time end = fault.type == "revoked-certificate" ? Simulator::Now() + fault.at
+                             : fault.until.IsZero()              ? Time::Max()
+                                                                 : Simulator::Now() + fault.until;
+            Simulator::Schedule(fault.at, [this, type = fault.type, number = ++attackers, end] {
+                m_events.BeginFault(GetAttackerName(number), type, end);
+            });
+        }
         if (!fault.topic.empty() || fault.HasAttacker())
         {
             continue; // SscpCourse or KeyAttacks schedules it
@@ -128,6 +138,7 @@ KeyFaults::ScheduleTamper(Time at, uint32_t device, const PublicKey& replacement
 {
     Simulator::Schedule(at, [this, device, replacement] {
         m_network.GetDevices()[device - 1]->TamperKey(replacement);
+        m_events.BeginFault(KeyOwner::Device(device).GetName(), "tamper-key", Simulator::Now());
         m_events.Add(KeyOwner::Device(device).GetName(),
                      "tamper-key",
                      "copy of the key of " + replacement.owner.GetName() + " replaced");
@@ -141,6 +152,7 @@ KeyFaults::ScheduleCompromise(Time at, const std::vector<uint32_t>& devices)
         for (const uint32_t device : devices)
         {
             m_network.GetDevices()[device - 1]->Compromise();
+            m_events.BeginFault(KeyOwner::Device(device).GetName(), "compromise");
             m_events.Add(KeyOwner::Device(device).GetName(),
                          "compromise",
                          "answers Check whatever it holds");
@@ -164,6 +176,7 @@ KeyFaults::CompromiseBroker(const Fault& fault)
     std::string detail = "tells " +
                          std::string(fault.victims.empty() ? "all devices" : "some devices") +
                          " a wrong key of " + deception.target.GetName();
+    m_events.BeginFault(mtptopic::BROKER, "compromise");
     m_events.Add(mtptopic::BROKER,
                  "compromise",
                  detail + (fault.forgesAnswers ? " and answers Check in their names" : ""));

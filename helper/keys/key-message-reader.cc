@@ -38,7 +38,7 @@ class Describer
 
     KeyMessageText operator()(const MtpRegister& message) const
     {
-        return {"register", "", KeyOf(GetName(message.key.owner))};
+        return {"register", "", KeyOf(GetName(message.key.owner)), "register"};
     }
 
     KeyMessageText operator()(const MtpKeys& message) const
@@ -48,44 +48,48 @@ class Describer
         {
             owners.push_back(key.owner);
         }
-        return {"keys", "", DescribeKeys(owners)};
+        return {"keys", "", DescribeKeys(owners), "register"};
     }
 
     KeyMessageText operator()(const MtpVerify& message) const
     {
-        return {"verify", Exchange(message), KeyOf(GetName(message.target.owner))};
+        return {"verify", Exchange(message), KeyOf(GetName(message.target.owner)), "pubcheck"};
     }
 
     KeyMessageText operator()(const MtpAnswer& message) const
     {
         return {"answer",
                 Exchange(message),
-                mtptopic::ClientId(message.responder) + ": " + (message.check ? "Check" : "Error")};
+                mtptopic::ClientId(message.responder) + ": " + (message.check ? "Check" : "Error"),
+                "pubcheck"};
     }
 
     KeyMessageText operator()(const MtpData& message) const
     {
-        return {"data", Exchange(message), "for " + GetName(message.recipient)};
+        return {"data",
+                Exchange(message),
+                "for " + GetName(message.recipient),
+                message.recipient.IsDevice() ? "datasend" : "topic-send"};
     }
 
     KeyMessageText operator()(const MtpProve& message) const
     {
-        return {"prove", Exchange(message), KeyOf(GetName(message.owner))};
+        return {"prove", Exchange(message), KeyOf(GetName(message.owner)), "pubcheck"};
     }
 
     KeyMessageText operator()(const MtpProof& message) const
     {
-        return {"proof", Exchange(message), KeyOf(GetName(message.owner))};
+        return {"proof", Exchange(message), KeyOf(GetName(message.owner)), "pubcheck"};
     }
 
     KeyMessageText operator()(const SscpRegister& message) const
     {
-        return {"topic-register", "", "topic " + message.name};
+        return {"topic-register", "", "topic " + message.name, "topic-register"};
     }
 
     KeyMessageText operator()(const SscpList& /* message */) const
     {
-        return {"topic-list", "", ""};
+        return {"topic-list", "", "", "topic-register"};
     }
 
     KeyMessageText operator()(const SscpKeys& message) const
@@ -96,12 +100,12 @@ class Describer
             m_topics[key.topic] = key.name;
             owners.push_back(KeyOwner::Topic(key.topic));
         }
-        return {"topic-keys", "", DescribeKeys(owners)};
+        return {"topic-keys", "", DescribeKeys(owners), "topic-register"};
     }
 
     KeyMessageText operator()(const SscpSubscribe& message) const
     {
-        return {"topic-subscribe", "", GetName(KeyOwner::Topic(message.topic))};
+        return {"topic-subscribe", "", GetName(KeyOwner::Topic(message.topic)), "topic-subscribe"};
     }
 
     KeyMessageText operator()(const SscpPrivateKey& message) const
@@ -110,7 +114,8 @@ class Describer
         return {"topic-private",
                 "",
                 std::string(isProtected ? "encrypted " : "") + "private key of " +
-                    GetName(KeyOwner::Topic(message.topic))};
+                    GetName(KeyOwner::Topic(message.topic)),
+                "topic-subscribe"};
     }
 
   private:

@@ -25,6 +25,7 @@ struct KeyMessageText
     std::string message;  //!< register, keys, verify …; SSCP's own begin with topic-
     std::string exchange; //!< device1#2: the second send of device1, with its verification
     std::string detail;   //!< whose key, which topic, what answer
+    std::string operation{}; //!< that it is part of, as operations.csv calls it
 };
 
 /**

@@ -116,11 +116,13 @@ KeyMessageRecorder::Add(const MessageHop& hop,
     row.received = hop.came;
     row.from = from;
     row.to = to;
-    row.topic = topic;
+    const auto guarded = GuardCell("topic", topic); // a real program may send it
+    row.topic = guarded;
     row.message = text.message;
     row.exchange = text.exchange;
     row.detail = text.detail;
     row.bytes = packetBytes;
+    row.operation = text.operation;
     AddRow(m_table, row);
 }
 

@@ -323,6 +323,8 @@ MessageRow::Describe()
             "recipient of data, or the responding device and its answer. The answer is Check (the "
             "key matches) or Error (the key differs)."),
         Column("bytes", &Row::bytes, "B", "Size of the MQTT packet."),
+        Column("operation", &Row::operation, "",
+            "The kind of operation that the message is part of, as in operations.csv."),
     });
     // clang-format on
     return table;

@@ -55,6 +55,7 @@ struct MessageRow
     std::string_view exchange;
     std::string_view detail;
     uint64_t bytes{0};
+    std::string_view operation;
 };
 
 } // namespace iotledger

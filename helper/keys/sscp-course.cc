@@ -50,6 +50,7 @@ SscpCourse::ScheduleTamper(Time at, uint32_t device, const std::string& topic)
 {
     Simulator::Schedule(at, [this, device, topic] {
         m_devices[device - 1]->TamperKey(topic);
+        m_events.BeginFault(mtptopic::ClientId(device), "tamper-key", Simulator::Now());
         m_events.Add(mtptopic::ClientId(device),
                      "tamper-key",
                      "copy of the key of topic " + topic + " replaced");

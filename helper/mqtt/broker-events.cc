@@ -6,6 +6,7 @@
 
 #include "broker-events.h"
 
+#include "ns3/cause-code.h"
 #include "ns3/trace-handlers.h"
 
 #include <iterator>
@@ -74,7 +75,7 @@ BrokerEvents::HandleMalformed(const std::string& clientId, const std::string& re
     m_events.Add(m_node,
                  "malformed",
                  BlameClient(clientId, reason),
-                 EventFields().Peer(clientId).Cause(reason));
+                 EventFields().Peer(clientId).Cause(CauseCode::PROTOCOL_VIOLATION, reason));
 }
 
 void
@@ -88,7 +89,7 @@ BrokerEvents::HandleRefused(const std::string& clientId, MqttReasonCode reason)
     m_events.Add(m_node,
                  "refused",
                  BlameClient(clientId, why),
-                 EventFields().Peer(clientId).Cause(why));
+                 EventFields().Peer(clientId).Cause(CauseCode::CONNECT_REFUSED, why));
 }
 
 void
@@ -111,22 +112,23 @@ BrokerEvents::RecordRestricted(const std::string& clientId,
                                uint64_t count)
 {
     using R = MqttRestriction;
-    static constexpr const char* CAUSES[]{"no user name",
-                                          "unknown user",
-                                          "wrong password",
-                                          "keep-alive above mqtt.maxKeepAlive",
-                                          "refused by mqtt.rateLimit.connects",
-                                          "no write access",
-                                          "no read access",
-                                          "dropped by mqtt.rateLimit.publishes",
-                                          "dropped by mqtt.rateLimit.deliveries",
-                                          "delayed by mqtt.rateLimit.publishes",
-                                          "delayed by mqtt.rateLimit.deliveries",
-                                          "delayed by mqtt.rateLimit.bytesIn",
-                                          "delayed by mqtt.rateLimit.bytesOut"};
+    using C = CauseCode;
+    static constexpr CauseCode CAUSES[]{C::NO_USER_NAME,
+                                      C::UNKNOWN_USER,
+                                      C::WRONG_PASSWORD,
+                                      C::KEEP_ALIVE_TOO_LONG,
+                                      C::CONNECT_RATE,
+                                      C::WRITE_DENIED,
+                                      C::READ_DENIED,
+                                      C::PUBLISH_DROPPED,
+                                      C::DELIVERY_DROPPED,
+                                      C::PUBLISH_DELAYED,
+                                      C::DELIVERY_DELAYED,
+                                      C::BYTES_IN_DELAYED,
+                                      C::BYTES_OUT_DELAYED};
     static_assert(std::size(CAUSES) == static_cast<std::size_t>(R::BYTES_OUT_DELAYED) + 1);
-    const std::string cause = CAUSES[static_cast<std::size_t>(restriction)];
-    const auto detail = BlameClient(clientId, cause + more);
+    const CauseCode cause = CAUSES[static_cast<std::size_t>(restriction)];
+    const auto detail = BlameClient(clientId, DescribeCause(cause) + more);
     const EventFields fields = EventFields().Peer(clientId).Count(count).Cause(cause);
     if (restriction == R::CONNECT_RATE || restriction >= R::PUBLISH_DROPPED)
     {

@@ -8,8 +8,6 @@
 
 #include "ns3/mqtt-rows.h"
 
-#include <iterator>
-
 namespace ns3
 {
 namespace iotledger
@@ -25,32 +23,7 @@ MessageFate::GetOutcomeName() const
 std::string_view
 MessageFate::GetCauseName() const
 {
-    static constexpr std::string_view NAMES[]{"",
-                                              "publisher down",
-                                              "broker down",
-                                              "subscriber down",
-                                              "link down",
-                                              "publisher not connected",
-                                              "bridge not connected",
-                                              "subscriber not subscribed",
-                                              "in the crashed publisher",
-                                              "in the crashed broker",
-                                              "in the crashed subscriber",
-                                              "in the stopped publisher",
-                                              "in the stopped broker",
-                                              "in the stopped subscriber",
-                                              "not received by the broker",
-                                              "refused by the broker",
-                                              "denied by access control",
-                                              "dropped by the broker",
-                                              "expired",
-                                              "NAT timeout",
-                                              "connection lost",
-                                              "connection refused",
-                                              "over the rate limit",
-                                              "timeout"};
-    static_assert(std::size(NAMES) == static_cast<std::size_t>(LossCause::TIMEOUT) + 1);
-    return NAMES[static_cast<std::size_t>(cause)];
+    return GetCauseType(cause).text;
 }
 
 void

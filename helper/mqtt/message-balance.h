@@ -7,6 +7,7 @@
 #ifndef MESSAGE_BALANCE_H
 #define MESSAGE_BALANCE_H
 
+#include "ns3/cause-code.h"
 #include "ns3/csv-table.h"
 
 #include <cstdint>
@@ -18,35 +19,6 @@ namespace ns3
 {
 namespace iotledger
 {
-
-/// Why a message did not reach a subscriber. doc/balance.rst explains each. @ingroup iot-ledger
-enum class LossCause : uint8_t
-{
-    NONE,
-    PUBLISHER_DOWN,
-    BROKER_DOWN,
-    SUBSCRIBER_DOWN,
-    LINK_DOWN,
-    PUBLISHER_NOT_CONNECTED,
-    BRIDGE_NOT_CONNECTED,
-    SUBSCRIBER_NOT_SUBSCRIBED,
-    IN_CRASHED_PUBLISHER,
-    IN_CRASHED_BROKER,
-    IN_CRASHED_SUBSCRIBER,
-    IN_STOPPED_PUBLISHER,
-    IN_STOPPED_BROKER,
-    IN_STOPPED_SUBSCRIBER,
-    NOT_RECEIVED,
-    REFUSED,
-    DENIED,
-    DROPPED,
-    EXPIRED,
-    NAT_TIMEOUT,
-    CONNECTION_LOST,
-    CONNECTION_REFUSED,
-    RATE_LIMITED,
-    TIMEOUT,
-};
 
 /// What became of a message for one subscriber. @ingroup iot-ledger
 struct MessageFate
@@ -61,7 +33,7 @@ struct MessageFate
     };
 
     Outcome outcome{IN_FLIGHT};
-    LossCause cause{LossCause::NONE}; //!< of a message in flight: what blocks its way, if anything
+    CauseCode cause{CauseCode::NONE}; //!< of a message in flight: what blocks its way, if anything
 
     std::string_view GetOutcomeName() const; //!< as the tables have it
     std::string_view GetCauseName() const;   //!< likewise; empty for NONE

@@ -13,6 +13,7 @@
 #include "ns3/trace-handlers.h"
 
 #include <algorithm>
+#include <array>
 #include <functional>
 #include <utility>
 
@@ -120,12 +121,12 @@ class MessageTracker::Client final : public MqttClientObserver
     }
 
     /// @return @p cause, or why the client was refused if @p cause is only its absence.
-    LossCause Explain(LossCause cause) const
+    CauseCode Explain(CauseCode cause) const
     {
-        const bool isAbsence = cause == LossCause::PUBLISHER_NOT_CONNECTED ||
-                               cause == LossCause::BRIDGE_NOT_CONNECTED ||
-                               cause == LossCause::SUBSCRIBER_NOT_SUBSCRIBED;
-        return isAbsence && refusal != LossCause::NONE ? refusal : cause;
+        const bool isAbsence = cause == CauseCode::PUBLISHER_NOT_CONNECTED ||
+                               cause == CauseCode::BRIDGE_NOT_CONNECTED ||
+                               cause == CauseCode::SUBSCRIBER_NOT_SUBSCRIBED;
+        return isAbsence && refusal != CauseCode::NONE ? refusal : cause;
     }
 
     Ptr<MqttCopy> HandlePublished(const MqttPublish& publish, bool isConnected) override
@@ -158,6 +159,21 @@ class MessageTracker::Client final : public MqttClientObserver
                  : tracker.m_wanted.Remove(number, filter);
     }
 
+    /// @return @p text, which this client has chosen, as a table has it
+    /// @param word for GuardCell @param guarded keeps the text of a real program
+    std::string_view ToCell(std::string_view word,
+                            std::string_view text,
+                            std::string& guarded) const
+    {
+        return isSimulated ? text : std::string_view(guarded = GuardCell(word, text));
+    }
+
+    std::string GetName() const //!< @return its identifier, as a table has it
+    {
+        std::string guarded;
+        return std::string(ToCell("client", id, guarded));
+    }
+
     // What a delivery needs comes first, in one line of the processor's cache.
     Line down; //!< from the broker
     uint32_t number{0};
@@ -170,7 +186,7 @@ class MessageTracker::Client final : public MqttClientObserver
     bool isTelemetry{false};
     bool hasLeft{false};   //!< by DISCONNECT
     bool isStalled{false}; //!< at the end, its window has messages that a rate limit has dropped
-    LossCause refusal{LossCause::NONE}; //!< of its last CONNECT
+    CauseCode refusal{CauseCode::NONE}; //!< of its last CONNECT
     Line up;
     MessageTracker& tracker;
     uint64_t round{0}; //!< the last in which it was taken
@@ -194,7 +210,7 @@ class MessageTracker::Broker final : public MqttBrokerObserver
             {{"Connected", MakeSink<Id>([this](Id id) {
                   Client& client = Get(id, "guest");
                   client.hasLeft = false;
-                  client.refusal = LossCause::NONE;
+                  client.refusal = CauseCode::NONE;
                   client.up.Reset(true);
                   client.down.Reset(true);
               })},
@@ -203,8 +219,8 @@ class MessageTracker::Broker final : public MqttBrokerObserver
                   if (IsOfConnect(how))
                   {
                       Get(id, "guest").refusal = how == MqttRestriction::CONNECT_RATE
-                                                     ? LossCause::RATE_LIMITED
-                                                     : LossCause::CONNECTION_REFUSED;
+                                                     ? CauseCode::RATE_LIMITED
+                                                     : CauseCode::CLIENT_REFUSED;
                   }
               })},
              {"Disconnected", MakeSink<Id, MqttSessionEnd>([this](Id id, MqttSessionEnd end) {
@@ -469,7 +485,7 @@ MessageTracker::Finish(MessageBalance& balance)
         for (const Copy* copy = message->newest; copy; copy = copy->older)
         {
             m_clients[copy->client]->isStalled |=
-                copy->isToBroker && copy->qos > 0 && copy->fate.cause == LossCause::RATE_LIMITED;
+                copy->isToBroker && copy->qos > 0 && copy->fate.cause == CauseCode::RATE_LIMITED;
         }
     }
     for (Message* message : open)
@@ -480,11 +496,11 @@ MessageTracker::Finish(MessageBalance& balance)
             {
                 const Client& client = *m_clients[copy->client];
                 const bool isAbsent = !client.up.isOpen || !client.down.isOpen;
-                const LossCause obstacle = client.Explain(
+                const CauseCode obstacle = client.Explain(
                     m_outages.FindObstacle(GetHop(client, copy->isToBroker), GetNow(), isAbsent));
                 const bool isStalled = client.isStalled && copy->isToBroker;
                 copy->fate.cause =
-                    isStalled && obstacle == LossCause::NONE ? LossCause::RATE_LIMITED : obstacle;
+                    isStalled && obstacle == CauseCode::NONE ? CauseCode::RATE_LIMITED : obstacle;
             }
             AddStranded(*copy);
         }
@@ -496,7 +512,7 @@ MessageTracker::Finish(MessageBalance& balance)
         for (std::size_t client = 0; client < m_delivered[group].size(); ++client)
         {
             balance.Add(m_groups[group],
-                        m_clients[client]->id,
+                        m_clients[client]->GetName(),
                         {client == 0 ? MessageFate::NO_SUBSCRIBER : MessageFate::DELIVERED},
                         "",
                         m_delivered[group][client]);
@@ -506,9 +522,9 @@ MessageTracker::Finish(MessageBalance& balance)
     {
         const auto [group, subscriber, node, outcome, cause] = account;
         balance.Add(m_groups[group],
-                    m_clients[subscriber]->id,
+                    m_clients[subscriber]->GetName(),
                     {outcome, cause},
-                    m_clients[node]->id,
+                    m_clients[node]->GetName(),
                     count);
     }
 }
@@ -662,15 +678,15 @@ MessageTracker::Take(Copy& copy, MqttCopy::Step step)
     case Step::RECEIVED:
         return copy.isInTransit ? void() : end({MessageFate::DELIVERED}); // a broker routes it next
     case Step::REFUSED:
-        return end({MessageFate::LOST, LossCause::REFUSED});
+        return end({MessageFate::LOST, CauseCode::MESSAGE_REFUSED});
     case Step::DENIED:
-        return end({MessageFate::LOST, LossCause::DENIED});
+        return end({MessageFate::LOST, CauseCode::MESSAGE_DENIED});
     case Step::DROPPED:
-        return end({MessageFate::LOST, LossCause::DROPPED});
+        return end({MessageFate::LOST, CauseCode::MESSAGE_DROPPED});
     case Step::EXPIRED:
-        return end({MessageFate::LOST, LossCause::EXPIRED});
+        return end({MessageFate::LOST, CauseCode::MESSAGE_EXPIRED});
     case Step::LIMITED:
-        return end({MessageFate::LOST, LossCause::RATE_LIMITED});
+        return end({MessageFate::LOST, CauseCode::RATE_LIMITED});
     case Step::RELEASED:
         return Release(copy);
     }
@@ -690,7 +706,7 @@ MessageTracker::Release(Copy& copy)
     }
     if (copy.fate.outcome == MessageFate::IN_FLIGHT)
     {
-        copy.fate = {MessageFate::LOST, FindCause(copy, LossCause::CONNECTION_LOST)};
+        copy.fate = {MessageFate::LOST, FindCause(copy, CauseCode::CONNECTION_LOST)};
     }
     AddStranded(copy); // now: a retained message is settled long after, with other subscribers
     if (--message.held > 0)
@@ -712,12 +728,12 @@ MessageTracker::GetHop(const Client& client, bool isToBroker) const
             client.isBridge};
 }
 
-LossCause
-MessageTracker::FindCause(const Copy& copy, LossCause otherwise) const
+CauseCode
+MessageTracker::FindCause(const Copy& copy, CauseCode otherwise) const
 {
     const auto hop = GetHop(*m_clients[copy.client], copy.isToBroker);
-    const LossCause cause = m_outages.FindCause(hop, copy.time, copy.wasAbsent, copy.qos > 0);
-    return cause == LossCause::NONE ? otherwise : m_clients[copy.client]->Explain(cause);
+    const CauseCode cause = m_outages.FindCause(hop, copy.time, copy.wasAbsent, copy.qos > 0);
+    return cause == CauseCode::NONE ? otherwise : m_clients[copy.client]->Explain(cause);
 }
 
 void
@@ -746,7 +762,7 @@ MessageTracker::AddMissed(const Copy& routed,
         // A first SUBSCRIBE that nothing holds up is just later than the message.
         const auto hop = GetHop(client, false);
         if (subscription->state == State::REQUESTED &&
-            m_outages.FindObstacle(hop, GetNow(), !client.down.isOpen) == LossCause::NONE)
+            m_outages.FindObstacle(hop, GetNow(), !client.down.isOpen) == CauseCode::NONE)
         {
             continue;
         }
@@ -860,15 +876,15 @@ MessageTracker::Count(const Message& message, const Copy& copy)
     const Client& publisher = *message.publisher;
     const Client& subscriber = *m_clients[copy.subscriber];
     const bool isDelivered = copy.fate.outcome == MessageFate::DELIVERED;
-    const uint32_t node = copy.fate.cause == LossCause::NONE ? 0 : copy.client;
+    const uint32_t node = copy.fate.cause == CauseCode::NONE ? 0 : copy.client;
     if (publisher.isTelemetry && subscriber.isTelemetry)
     {
         if (copy.fate.outcome == MessageFate::IN_FLIGHT && m_hasGivenUp)
         {
-            const bool isLimited = copy.fate.cause == LossCause::RATE_LIMITED;
+            const bool isLimited = copy.fate.cause == CauseCode::RATE_LIMITED;
             const MessageFate fate{MessageFate::LOST,
                                    isLimited ? copy.fate.cause
-                                             : FindCause(copy, LossCause::TIMEOUT)};
+                                             : FindCause(copy, CauseCode::MESSAGE_TIMEOUT)};
             m_listener(message.label, subscriber.id, fate, m_clients[copy.client]->id);
         }
         else if (!isDelivered)
@@ -893,12 +909,13 @@ MessageTracker::Count(const Message& message, const Copy& copy)
     }
     if (copy.subscriber != 0 && (publisher.isTimed || copy.isTimed))
     {
+        std::array<std::string, 3> guarded;
         DeliveryRow row;
         row.run = m_run;
-        row.publisher = publisher.id;
+        row.publisher = publisher.ToCell("client", publisher.id, guarded[0]);
         row.group = m_groups[publisher.group];
-        row.subscriber = subscriber.id;
-        row.topic = message.topic;
+        row.subscriber = subscriber.ToCell("client", subscriber.id, guarded[1]);
+        row.topic = publisher.ToCell("topic", message.topic, guarded[2]);
         row.sent = message.sent;
         if (isDelivered)
         {

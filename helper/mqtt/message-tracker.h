@@ -81,7 +81,7 @@ class MessageTracker : public SimpleRefCount<MessageTracker>
     struct Message;
 
     /// Group, subscriber, node, outcome and cause.
-    using Account = std::tuple<uint32_t, uint32_t, uint32_t, MessageFate::Outcome, LossCause>;
+    using Account = std::tuple<uint32_t, uint32_t, uint32_t, MessageFate::Outcome, CauseCode>;
 
     Client& AddClient(const std::string& id, std::string_view group, uint32_t broker);
     Client& GetClient(const MqttClient& client);
@@ -94,7 +94,7 @@ class MessageTracker : public SimpleRefCount<MessageTracker>
     void Release(Copy& copy);
 
     NodeOutages::Hop GetHop(const Client& client, bool isToBroker) const;
-    LossCause FindCause(const Copy& copy, LossCause otherwise) const;
+    CauseCode FindCause(const Copy& copy, CauseCode otherwise) const;
 
     /// Adds lost copies for the subscribers at @p broker that it has made none for.
     /// @param older the newest copy from before the routing

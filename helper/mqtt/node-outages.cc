@@ -31,11 +31,11 @@ constexpr int64_t LONGEST_BACKOFF = 120;
 struct HopEnd
 {
     const std::string& node;
-    LossCause down;    //!< messages came while it was down
-    LossCause crashed; //!< it had them, or they were under way to it, when it crashed
-    LossCause stopped; //!< the same, when it was stopped
+    CauseCode down;    //!< messages came while it was down
+    CauseCode crashed; //!< it had them, or they were under way to it, when it crashed
+    CauseCode stopped; //!< the same, when it was stopped
 
-    LossCause GetCause(const NodeOutages::Outage& outage) const
+    CauseCode GetCause(const NodeOutages::Outage& outage) const
     {
         return outage.isStop ? stopped : crashed;
     }
@@ -45,7 +45,7 @@ struct HopEnd
 std::array<HopEnd, 2>
 GetEnds(const NodeOutages::Hop& hop)
 {
-    using C = LossCause;
+    using C = CauseCode;
     const HopEnd broker{hop.broker, C::BROKER_DOWN, C::IN_CRASHED_BROKER, C::IN_STOPPED_BROKER};
     const HopEnd bridge{hop.client, C::BROKER_DOWN, C::IN_CRASHED_BROKER, C::IN_STOPPED_BROKER};
     const HopEnd publisher{hop.client,
@@ -61,15 +61,15 @@ GetEnds(const NodeOutages::Hop& hop)
 }
 
 /// @return the cause of losses while the client of @p hop runs, but is absent from its broker.
-LossCause
+CauseCode
 GetAbsence(const NodeOutages::Hop& hop)
 {
     if (hop.isBridge)
     {
-        return LossCause::BRIDGE_NOT_CONNECTED;
+        return CauseCode::BRIDGE_NOT_CONNECTED;
     }
-    return hop.isToBroker ? LossCause::PUBLISHER_NOT_CONNECTED
-                          : LossCause::SUBSCRIBER_NOT_SUBSCRIBED;
+    return hop.isToBroker ? CauseCode::PUBLISHER_NOT_CONNECTED
+                          : CauseCode::SUBSCRIBER_NOT_SUBSCRIBED;
 }
 
 /// @return the partitions between the ends of @p hop, as outages of a link.
@@ -77,19 +77,12 @@ std::vector<NodeOutages::Outage>
 FindPartitions(const NodeOutages::Hop& hop)
 {
     std::vector<NodeOutages::Outage> outages;
-    if (NetworkCuts::GetAll().empty())
+    const auto client = NetworkCuts::HasBeenCut() ? Names::Find<Node>(hop.client) : nullptr;
+    if (const auto broker = client ? Names::Find<Node>(hop.broker) : nullptr)
     {
-        return outages;
-    }
-    const auto client = Names::Find<Node>(hop.client);
-    const auto broker = Names::Find<Node>(hop.broker);
-    for (const auto& cut : NetworkCuts::GetAll())
-    {
-        if (client && broker &&
-            (cut.Drops(client->GetId(), broker->GetId()) ||
-             cut.Drops(broker->GetId(), client->GetId())))
+        for (const auto* cut : NetworkCuts::FindBetween(client->GetId(), broker->GetId()))
         {
-            outages.push_back({false, cut.begin, cut.end});
+            outages.push_back({false, cut->begin, cut->end});
         }
     }
     return outages;
@@ -156,11 +149,11 @@ NodeOutages::Get(const std::string& node) const
     return found == m_outages.end() ? none : found->second;
 }
 
-LossCause
+CauseCode
 NodeOutages::FindObstacle(const Hop& hop, Time time, bool isAbsent) const
 {
-    LossCause obstacle = isAbsent ? GetAbsence(hop) : LossCause::NONE;
-    obstacle = FindNatOutage(hop, time) <= time ? LossCause::NAT_TIMEOUT : obstacle;
+    CauseCode obstacle = isAbsent ? GetAbsence(hop) : CauseCode::NONE;
+    obstacle = FindNatOutage(hop, time) <= time ? CauseCode::NAT_TIMEOUT : obstacle;
     for (const HopEnd& end : GetEnds(hop))
     {
         for (const Outage& outage : Get(end.node))
@@ -171,22 +164,22 @@ NodeOutages::FindObstacle(const Hop& hop, Time time, bool isAbsent) const
                 {
                     return end.down;
                 }
-                obstacle = LossCause::LINK_DOWN;
+                obstacle = CauseCode::LINK_DOWN;
             }
         }
     }
     for (const Outage& outage : FindPartitions(hop))
     {
-        obstacle = outage.begin <= time && time < outage.end ? LossCause::LINK_DOWN : obstacle;
+        obstacle = outage.begin <= time && time < outage.end ? CauseCode::LINK_DOWN : obstacle;
     }
     return obstacle;
 }
 
-LossCause
+CauseCode
 NodeOutages::FindCause(const Hop& hop, Time entered, bool wasAbsent, bool waits) const
 {
     const auto ends = GetEnds(hop);
-    if (const LossCause cause = FindObstacle(hop, entered, wasAbsent); cause != LossCause::NONE)
+    if (const CauseCode cause = FindObstacle(hop, entered, wasAbsent); cause != CauseCode::NONE)
     {
         const auto& own = Get(ends[0].node);
         const auto crash = std::find_if(own.begin(), own.end(), [&](const Outage& outage) {
@@ -195,11 +188,11 @@ NodeOutages::FindCause(const Hop& hop, Time entered, bool wasAbsent, bool waits)
         return waits && crash != own.end() ? ends[0].GetCause(*crash) : cause;
     }
     // The first outage since, or else the last one before: the connection may not have recovered.
-    LossCause cause = LossCause::NONE;
+    CauseCode cause = CauseCode::NONE;
     std::pair nearest{true, Time::Max()}; // whether it was before, and how far away
     if (const Time expiry = FindNatOutage(hop, entered); expiry < Time::Max())
     {
-        cause = LossCause::NAT_TIMEOUT;
+        cause = CauseCode::NAT_TIMEOUT;
         nearest = {false, expiry - entered};
     }
     for (const HopEnd& end : ends)
@@ -214,8 +207,8 @@ NodeOutages::FindCause(const Hop& hop, Time entered, bool wasAbsent, bool waits)
                 (isLater || distance < Seconds(LONGEST_BACKOFF)))
             {
                 nearest = {!isLater, distance};
-                const LossCause ofCrash = isLater ? end.GetCause(outage) : GetAbsence(hop);
-                cause = outage.isCrash ? ofCrash : LossCause::LINK_DOWN;
+                const CauseCode ofCrash = isLater ? end.GetCause(outage) : GetAbsence(hop);
+                cause = outage.isCrash ? ofCrash : CauseCode::LINK_DOWN;
             }
         }
     }

@@ -58,12 +58,12 @@ class NodeOutages
 
     /// @return what blocked @p hop at @p time; NONE if nothing did.
     /// @param isAbsent whether the client was not connected, or not subscribed, at that time
-    LossCause FindObstacle(const Hop& hop, Time time, bool isAbsent) const;
+    CauseCode FindObstacle(const Hop& hop, Time time, bool isAbsent) const;
 
     /// @return why a message that entered @p hop at @p entered is lost right now; NONE if neither
     /// an outage nor the client's absence explains it.
     /// @param wasAbsent see FindObstacle @param waits whether it has QoS 1 or 2
-    LossCause FindCause(const Hop& hop, Time entered, bool wasAbsent, bool waits) const;
+    CauseCode FindCause(const Hop& hop, Time entered, bool wasAbsent, bool waits) const;
 
   private:
     std::map<std::string, std::vector<Outage>> m_outages; //!< by node

@@ -311,11 +311,14 @@ DescribeNetwork()
             "connections."},
     };
     section.events = {
-        {"link-down", "The node's link went down."},
+        {"link-down", "The node's link went down. A fault of a link that is down adds no event."},
         {"link-down-ended", "The node's link is up again."},
         {"partition",
             "A network partition began that cuts the node off from the nodes on the other side."},
-        {"partition-ended", "The network partition that had cut the node off ended."},
+        {"partition-ended",
+            "The node is no longer cut off from the other side. Overlapping partitions with the "
+            "same other side share one pair of events. The column detail says if another partition "
+            "of the node continues."},
         {"degrade", "The node's link, or its site's links, became slower or lossier."},
         {"degrade-ended", "A degradation of the node's link, or of its site's links, ended."},
         {"nat-timeout", "The node's NAT dropped an idle TCP connection.",

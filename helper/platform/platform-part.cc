@@ -132,7 +132,9 @@ PlatformPart::Install(int64_t stream)
     }
     m_network.faults.Handle("alter-data",
                             {[this](const NodeFault& fault) { m_data.Alter(fault.node, true); },
-                             [this](const NodeFault& fault) { m_data.Alter(fault.node, false); }});
+                             [this](const NodeFault& fault) { m_data.Alter(fault.node, false); },
+                             nullptr,
+                             FaultSchedule::Course::MERGED});
     m_ledger.GetCourse().AddLoad({[this] { Enroll(); }, [this] { return GetAwaitedWork(); }});
 }
 

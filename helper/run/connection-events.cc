@@ -11,6 +11,8 @@
 #include "ns3/mqtt-bridge.h"
 #include "ns3/mqtt-broker.h"
 #include "ns3/mqtt-client.h"
+#include "ns3/remote-error.h"
+#include "ns3/result-row.h"
 #include "ns3/trace-handlers.h"
 
 namespace ns3
@@ -23,27 +25,20 @@ namespace
 
 using Text = const std::string&;
 
-/// @return how events name a client. A real program's id may look like a spreadsheet's formula.
-std::string
-NameClient(Text clientId)
-{
-    return clientId.find_first_of("=+-@ \t\r\n") == 0 ? "client " + clientId : clientId;
-}
-
-/// @return why a broker has lost a client; empty if it has not, or `malformed` tells.
-std::string
-Describe(MqttSessionEnd end)
+/// @return why a broker has lost a client; NONE if it has not, or `malformed` tells.
+CauseCode
+FindCause(MqttSessionEnd end)
 {
     switch (end)
     {
     case MqttSessionEnd::LOST:
-        return "ended without DISCONNECT";
+        return CauseCode::NO_DISCONNECT;
     case MqttSessionEnd::TIMED_OUT:
-        return "silent beyond the keep-alive";
+        return CauseCode::CLIENT_SILENT;
     case MqttSessionEnd::TAKEN_OVER:
-        return "connected anew";
+        return CauseCode::TAKEN_OVER;
     default:
-        return "";
+        return CauseCode::NONE;
     }
 }
 
@@ -70,8 +65,8 @@ ConnectionEvents::Watch(Ptr<MqttClient> client, const std::string& node, const s
 TraceHandlers
 ConnectionEvents::MakeHandlers(Text name, Text server)
 {
-    return {{{"Lost", MakeSink<Text, Text>([this, name, server](Text clientId, Text why) {
-                  HandleLost(m_accounts, name.empty() ? clientId : name, server, why);
+    return {{{"Failed", MakeSink<Text, CauseCode, Text>([this, name, server](Text clientId, auto cause, Text why) {
+                  HandleLost(m_accounts, name.empty() ? clientId : name, server, cause, why);
               })},
              {"Connected", MakeSink<Text>([this, name, server](Text clientId) {
                   HandleMade(m_accounts, name.empty() ? clientId : name, server);
@@ -86,8 +81,8 @@ void
 ConnectionEvents::Watch(Ptr<MqttBridge> bridge, const std::string& node, const std::string& server)
 {
     const TraceHandlers handlers({
-        {"Lost", MakeSink<Text, Text>([this, node, server](Text, Text why) {
-             HandleLost(m_bridges, node, server, why);
+        {"Failed", MakeSink<Text, CauseCode, Text>([this, node, server](Text, auto cause, Text why) {
+             HandleLost(m_bridges, node, server, cause, why);
          })},
         {"Connected",
          MakeSink<Text>([this, node, server](Text) { HandleMade(m_bridges, node, server); })},
@@ -106,14 +101,13 @@ ConnectionEvents::Watch(Ptr<MqttBroker> broker, const std::string& node)
     broker->TraceConnectWithoutContext(
         "Disconnected",
         MakeSink<Text, MqttSessionEnd>([this, node](Text clientId, MqttSessionEnd end) {
-            const auto why = Describe(end);
-            if (!why.empty())
+            if (const auto cause = FindCause(end); cause != CauseCode::NONE)
             {
-                HandleLost(m_accounts, node, NameClient(clientId), why);
+                HandleLost(m_accounts, node, GuardCell("client", clientId), cause, DescribeCause(cause));
             }
         }));
     broker->TraceConnectWithoutContext("Connected", MakeSink<Text>([this, node](Text clientId) {
-                                           HandleMade(m_accounts, node, NameClient(clientId));
+                                           HandleMade(m_accounts, node, GuardCell("client", clientId));
                                        }));
 }
 
@@ -123,7 +117,7 @@ ConnectionEvents::Watch(Ptr<Node> node, const std::string& name)
     auto traces = CreateObject<ConnectionTraces>();
     traces->TraceConnectWithoutContext("Lost",
                                        MakeSink<Text, Text>([this, name](Text remote, Text why) {
-                                           HandleLost(m_accounts, name, remote, why);
+                                           HandleLost(m_accounts, name, remote, ReadRemoteError(why).cause, why);
                                        }));
     traces->TraceConnectWithoutContext("Made", MakeSink<Text>([this, name](Text remote) {
                                            HandleMade(m_accounts, name, remote);
@@ -156,7 +150,7 @@ ConnectionEvents::Finish(Accounts& accounts)
 }
 
 void
-ConnectionEvents::HandleLost(Accounts& accounts, Text node, Text remote, Text why)
+ConnectionEvents::HandleLost(Accounts& accounts, Text node, Text remote, CauseCode cause, Text why)
 {
     auto& account = accounts[node];
     const bool isTold = account.losses < MOST_TOLD;
@@ -168,7 +162,7 @@ ConnectionEvents::HandleLost(Accounts& accounts, Text node, Text remote, Text wh
     account.last = remote + ": " + why;
     if (isTold)
     {
-        m_events.Add(node, "connection-lost", account.last, EventFields().Peer(remote).Cause(why));
+        m_events.Add(node, "connection-lost", account.last, EventFields().Peer(remote).Cause(cause, why));
     }
 }
 

@@ -65,6 +65,7 @@ class ConnectionEvents
     void HandleLost(Accounts& accounts,
                     const std::string& node,
                     const std::string& remote,
+                    CauseCode cause,
                     const std::string& why);
     void HandleMade(Accounts& accounts, const std::string& node, const std::string& remote);
     void Finish(Accounts& accounts);

@@ -39,6 +39,12 @@ FaultSchedule::IsDown(const std::string& node) const
     return m_down.count(node) > 0;
 }
 
+bool
+FaultSchedule::IsFrozen(const std::string& node) const
+{
+    return m_frozen.count(node) > 0;
+}
+
 Ptr<Node>
 FaultSchedule::GetNode(const std::string& name)
 {
@@ -140,11 +146,11 @@ FaultSchedule::RecordMissed(MissedEvents& missed) const
             missed.RecordMissed(fault.node, fault.type, fault.at);
         }
     }
-    for (const auto& [node, fault] : m_down)
+    for (const auto& [node, down] : m_down)
     {
-        if (!fault.until.IsZero())
+        if (!down.fault.until.IsZero())
         {
-            missed.RecordMissed(node, "restart", fault.until);
+            missed.RecordMissed(node, "restart", down.fault.until);
         }
     }
 }
@@ -184,40 +190,75 @@ FaultSchedule::Begin(NodeFault fault)
     }
     if (!endsPrograms)
     {
-        Notify(fault, true);
-        m_handlers.at(fault.type).begin(fault);
+        BeginHandled(fault);
     }
-    if (fault.until.IsZero())
+    else if (!fault.until.IsZero())
     {
-        return;
+        Simulator::Schedule(fault.until - fault.at, [this, fault] {
+            // The node may have been restarted since.
+            if (IsDown(fault.node) && m_down.at(fault.node).fault.at == fault.at)
+            {
+                Restart(fault.node);
+            }
+        });
     }
-    Simulator::Schedule(fault.until - fault.at, [this, fault] {
-        if (!fault.EndsPrograms())
-        {
-            m_handlers.at(fault.type).end(fault);
-            Notify(fault, false);
-        }
-        else if (IsDown(fault.node) && m_down.at(fault.node).at == fault.at) // not restarted since
-        {
-            Restart(fault.node);
-        }
-    });
+}
+
+void
+FaultSchedule::BeginHandled(const NodeFault& fault)
+{
+    const Handler& handler = m_handlers.at(fault.type);
+    auto& overlapping = m_handled[{fault.type, fault.node}];
+    const Time end = handler.course == Course::INSTANT ? Simulator::Now() : Time::Max();
+    const auto lasting =
+        overlapping.insert(overlapping.end(),
+                           {fault, m_events.BeginFault(fault.node, fault.type, end)});
+    Notify(fault, true);
+    if (handler.course != Course::MERGED || overlapping.size() == 1)
+    {
+        handler.begin(fault);
+    }
+    if (!fault.until.IsZero())
+    {
+        Simulator::Schedule(fault.until - fault.at,
+                            [this, &overlapping, lasting] { EndHandled(overlapping, lasting); });
+    }
+}
+
+void
+FaultSchedule::EndHandled(Overlapping& overlapping, Overlapping::iterator ending)
+{
+    const Lasting ended = std::move(*ending);
+    const bool wasLatest = std::next(ending) == overlapping.end();
+    overlapping.erase(ending);
+    m_events.EndFault(ended.row);
+    const Handler& handler = m_handlers.at(ended.fault.type);
+    if (overlapping.empty() || handler.course == Course::SEPARATE)
+    {
+        handler.end(ended.fault);
+    }
+    else if (handler.course == Course::LATEST && wasLatest)
+    {
+        handler.begin(overlapping.back().fault);
+    }
+    Notify(ended.fault, false);
 }
 
 bool
 FaultSchedule::TakeDown(const NodeFault& fault, const std::string& detail)
 {
-    if (!m_down.emplace(fault.node, fault).second)
+    if (IsDown(fault.node))
     {
         return false;
     }
+    m_down.emplace(fault.node, Lasting{fault, m_events.BeginFault(fault.node, fault.type)});
     const bool isStop = fault.type == "stop";
     m_events.Add(fault.node, isStop ? "stop" : "crash", detail);
     Notify(fault, true);
     const auto signal = [this, &fault, isStop] {
         isStop ? Shutdown(fault.node) : Kill(fault.node);
     };
-    m_frozen.count(fault.node) > 0 ? Thaw(fault.node, "by a " + fault.type, signal) : signal();
+    IsFrozen(fault.node) ? Thaw(fault.node, "by a " + fault.type, signal) : signal();
     return true;
 }
 
@@ -281,15 +322,17 @@ FaultSchedule::Freeze(const NodeFault& fault, const std::string& detail)
                      IsDown(fault.node) ? "nobody to stop" : "it needs the default scheduler");
         return;
     }
-    const auto [frozen, isNew] = m_frozen.emplace(fault.node, fault);
-    if (isNew)
+    const Time end = fault.until.IsZero() ? Time::Max() : Simulator::Now() + fault.until - fault.at;
+    auto& frozen = m_frozen[fault.node];
+    frozen.push_back({fault, m_events.BeginFault(fault.node, fault.type, end)});
+    if (frozen.size() == 1)
     {
         m_events.Add(fault.node, "freeze", detail);
         Notify(fault, true);
         Freezer::Freeze(Freezer::GetPrograms(GetNode(fault.node)));
         m_handlers.at(fault.type).begin(fault);
     }
-    if (Time& until = frozen->second.until; !until.IsZero())
+    if (Time& until = frozen.front().fault.until; !until.IsZero())
     {
         until = fault.until.IsZero() ? Time() : std::max(until, fault.until);
     }
@@ -297,7 +340,7 @@ FaultSchedule::Freeze(const NodeFault& fault, const std::string& detail)
     {
         Simulator::Schedule(fault.until - fault.at, [this, fault] {
             const auto lasting = m_frozen.find(fault.node);
-            if (lasting != m_frozen.end() && lasting->second.until == fault.until)
+            if (lasting != m_frozen.end() && lasting->second.front().fault.until == fault.until)
             {
                 Thaw(fault.node, "", nullptr);
             }
@@ -313,7 +356,11 @@ FaultSchedule::Thaw(const std::string& node,
 {
     const auto frozen = m_frozen.extract(node);
     m_events.Add(node, "freeze-ended", detail);
-    Notify(frozen.mapped(), false);
+    for (const auto& freeze : frozen.mapped())
+    {
+        m_events.EndFault(freeze.row);
+    }
+    Notify(frozen.mapped().front().fault, false);
     Freezer::Thaw(Freezer::GetPrograms(GetNode(node)), first);
 }
 
@@ -325,7 +372,8 @@ FaultSchedule::Restart(const std::string& node)
         stopping->second->isRestartDue = true;
         return;
     }
-    const NodeFault fault = m_down.extract(node).mapped();
+    const auto [fault, row] = m_down.extract(node).mapped();
+    m_events.EndFault(row);
     m_events.Add(node, "restart", "");
     const auto programs = FindPrograms(node);
     {

@@ -12,10 +12,13 @@
 #include "ns3/node.h"
 
 #include <cstddef>
+#include <cstdint>
 #include <functional>
+#include <list>
 #include <map>
 #include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace ns3
@@ -36,11 +39,22 @@ struct NetworkNode;
  * `freeze`. A part carries out the faults that its section describes:
  *
  *     network.faults.Handle("alter-data", {[this](const NodeFault& fault) { Alter(fault.node); }});
+ *
+ * Each fault that begins gets a row of faults.csv.
  */
 class FaultSchedule
 {
   public:
     using Act = std::function<void(const NodeFault& fault)>; //!< gets a node's real name
+
+    /// How the faults of a type last, and what holds while several overlap on a node.
+    enum class Course : uint8_t
+    {
+        SEPARATE, //!< each begins and ends by itself
+        MERGED,   //!< the handler hears only of the first that begins, and of the last that ends
+        LATEST,   //!< the latest holds; when it ends, the one before it begins again
+        INSTANT,  //!< it is over as soon as it has begun
+    };
 
     /// What carries out a type of fault, and writes its events.
     struct Handler
@@ -50,6 +64,8 @@ class FaultSchedule
 
         /// Called when the fault is scheduled. @return when it begins, in place of NodeFault::at
         std::function<Time(const NodeFault& fault)> prepare{};
+
+        Course course{Course::SEPARATE};
     };
 
     /// Hears that a fault of any type is about to begin, or has ended. A restart ends a `crash` or
@@ -65,6 +81,7 @@ class FaultSchedule
 
     /// @return whether it has crashed or was told to stop, and has not restarted
     bool IsDown(const std::string& node) const;
+    bool IsFrozen(const std::string& node) const;
 
     Ptr<Node> GetNode(const std::string& name); //!< once all nodes are added
 
@@ -106,7 +123,18 @@ class FaultSchedule
         bool isRestartDue{false}; //!< as soon as they have exited
     };
 
+    /// A fault that has begun and not ended.
+    struct Lasting
+    {
+        NodeFault fault;
+        std::size_t row; //!< for EventLog::EndFault
+    };
+
+    using Overlapping = std::list<Lasting>; //!< of one type on one node, in order of their begin
+
     void Begin(NodeFault fault);
+    void BeginHandled(const NodeFault& fault);
+    void EndHandled(Overlapping& overlapping, Overlapping::iterator ending);
     bool TakeDown(const NodeFault& fault, const std::string& detail); //!< @return whether it ran
     void Kill(const std::string& node);
     void Shutdown(const std::string& node);
@@ -127,12 +155,13 @@ class FaultSchedule
     std::vector<Observer> m_observers;
     std::multimap<std::string, Crashable*> m_programs; //!< by node
     std::map<std::string, std::function<std::string()>> m_aliases;
-    std::map<std::string, NodeFault> m_down;                     //!< by node, its crash or stop
+    std::map<std::string, Lasting> m_down;                       //!< by node, its crash or stop
     std::map<std::string, std::shared_ptr<Stopping>> m_stopping; //!< by node
     std::vector<std::function<void()>> m_started;                //!< one for each call of Open
     bool m_isHeld{false};
-    Time m_start;                              //!< from which the faults' times count
-    std::map<std::string, NodeFault> m_frozen; //!< by node, the freeze that ends last
+    Time m_start;                                //!< from which the faults' times count
+    std::map<std::string, Overlapping> m_frozen; //!< by node; the first has the last `until`
+    std::map<std::pair<std::string, std::string>, Overlapping> m_handled; //!< by type and node
 };
 
 } // namespace iotledger

@@ -161,42 +161,91 @@ MakeTransport(const ScenarioPoint& scenario, Ptr<FlowNetwork> flows)
     return mixed;
 }
 
-/// @return what carries out `partition`. Faults with the same field `group` share one cut.
-FaultSchedule::Handler
-MakePartitionHandler(SharedNetwork& network)
+/// Carries out `partition`. Faults with the same field `group` share one cut. A node's events tell
+/// when it is first cut off from a certain side, and when it reaches that side again.
+class PartitionFaults
 {
-    const auto cuts = std::make_shared<std::map<std::string, NetworkCuts::Cut*>>(); // by group
-    const auto begin = [&network, cuts](const NodeFault& fault) {
-        auto*& cut = (*cuts)[fault.fields.at("group")];
+  public:
+    explicit PartitionFaults(SharedNetwork& network)
+        : m_network(network)
+    {
+    }
+
+    void Begin(const NodeFault& fault)
+    {
+        const Side side = FindSide(fault);
+        auto& [cut, joined] = m_groups[fault.fields.at("group")];
         if (!cut)
         {
-            cut = &NetworkCuts::Begin();
-            cut->isOneWay = fault.fields.at("oneWay") == "true";
-            std::vector<std::string> names;
-            for (const auto& node : network.nodes)
-            {
-                names.push_back(node.name);
-            }
-            for (const auto& name : FindOtherSide(fault, network.scenario, names))
-            {
-                cut->others.insert(network.faults.GetNode(name)->GetId());
-            }
+            cut = &NetworkCuts::Begin(GetNumbers(*side.first), side.second);
         }
-        const uint32_t id = network.faults.GetNode(fault.node)->GetId();
-        cut->group.insert(id);
-        network.events.Add(fault.node, "partition", cut->isOneWay ? "one way" : "");
-        // Who leads, and what a script cuts off, was not known when the scenario was checked.
-        if (cut->others.erase(id) > 0 && cut->others.empty() && fault.fields.count("idle") == 0)
+        const uint32_t id = m_network.faults.GetNode(fault.node)->GetId();
+        const bool changesSide = cut->others->count(id) > 0 && cut->group.count(id) == 0;
+        NetworkCuts::Join(*cut, id);
+        if (++m_lasting[fault.node][side] == 1)
         {
-            network.missed.RecordIdle(fault.node, fault.type, DescribeIdleFault(fault));
+            m_network.events.Add(fault.node, "partition", cut->isOneWay ? "one way" : "");
         }
+        // Who leads, and what a script cuts off, was not known when the scenario was checked.
+        if (changesSide && ++joined == cut->others->size() && fault.fields.count("idle") == 0)
+        {
+            m_network.missed.RecordIdle(fault.node, fault.type, DescribeIdleFault(fault));
+        }
+    }
+
+    void End(const NodeFault& fault)
+    {
+        NetworkCuts::End(*m_groups.at(fault.fields.at("group")).cut);
+        auto& lasting = m_lasting.at(fault.node);
+        if (const auto side = lasting.find(FindSide(fault)); --side->second == 0)
+        {
+            lasting.erase(side);
+            m_network.events.Add(fault.node,
+                                 "partition-ended",
+                                 lasting.empty() ? "" : "another partition continues");
+        }
+    }
+
+  private:
+    using Side = std::pair<const FaultTargets::Names*, bool>; //!< the others, and `oneWay`
+
+    struct Group
+    {
+        NetworkCuts::Cut* cut{nullptr};
+        std::size_t joined{0}; //!< nodes of the other side that are in the group too
     };
-    const auto end = [&network, cuts](const NodeFault& fault) {
-        NetworkCuts::End(*cuts->at(fault.fields.at("group")));
-        network.events.Add(fault.node, "partition-ended", "");
-    };
-    return {begin, end};
-}
+
+    Side FindSide(const NodeFault& fault)
+    {
+        while (m_names.size() < m_network.nodes.size()) // the parts have added all by now
+        {
+            m_names.push_back(m_network.nodes[m_names.size()].name);
+        }
+        return {&m_targets.FindOtherSide(fault), fault.fields.at("oneWay") == "true"};
+    }
+
+    std::shared_ptr<const NetworkCuts::Nodes> GetNumbers(const FaultTargets::Names& names)
+    {
+        auto& numbers = m_numbers[&names];
+        if (!numbers)
+        {
+            numbers = std::make_shared<NetworkCuts::Nodes>();
+            for (const auto& name : names)
+            {
+                numbers->insert(m_network.faults.GetNode(name)->GetId());
+            }
+        }
+        return numbers;
+    }
+
+    SharedNetwork& m_network;
+    FaultTargets::Names m_names;
+    FaultTargets m_targets{m_names, &m_network.scenario};
+    std::map<std::string, Group> m_groups;
+    // The maps by address are never iterated.
+    std::map<const FaultTargets::Names*, std::shared_ptr<NetworkCuts::Nodes>> m_numbers;
+    std::map<std::string, std::map<Side, uint32_t>> m_lasting; //!< faults, by node and side
+};
 
 } // namespace
 
@@ -217,7 +266,8 @@ SharedNetwork::SharedNetwork(const ScenarioPoint& said,
       events(number),
       faults(said.GetNodeFaults(), nodes, events),
       waits(std::make_shared<TimeoutWaits>(*resources, partition ? &partition->GetExchange() : nullptr)),
-      description(std::make_shared<NetworkDescription>(said))
+      description(std::make_shared<NetworkDescription>(said)),
+      m_targets(std::make_shared<FaultTargets>(said.GetNodeNames(), &said))
 {
     topology->SetLinkAdjuster(MakeLinkAdjuster(*this));
     const auto all = [](const Ptr<Node>& /* node */) { return true; }; // may talk to a station
@@ -231,12 +281,15 @@ SharedNetwork::SharedNetwork(const ScenarioPoint& said,
     const auto setLink = [this](bool isUp) {
         return [this, isUp](const NodeFault& fault) {
             events.Add(fault.node, isUp ? "link-down-ended" : "link-down", "");
-            const int outages = m_outages[fault.node] += isUp ? -1 : 1;
-            topology->SetLinkUp(faults.GetNode(fault.node), outages == 0);
+            topology->SetLinkUp(faults.GetNode(fault.node), isUp);
         };
     };
-    faults.Handle("link-down", {setLink(false), setLink(true)});
-    faults.Handle("partition", MakePartitionHandler(*this));
+    faults.Handle("link-down",
+                  {setLink(false), setLink(true), nullptr, FaultSchedule::Course::MERGED});
+    const auto cuts = std::make_shared<PartitionFaults>(*this);
+    faults.Handle("partition",
+                  {[cuts](const NodeFault& fault) { cuts->Begin(fault); },
+                   [cuts](const NodeFault& fault) { cuts->End(fault); }});
     LinkDegradations::Install(*this, DEGRADATION_STREAM);
     scenario.Configure(*resources, "results");
     resources->SetRun(run);
@@ -282,9 +335,8 @@ SharedNetwork::AddFault(const std::string& type,
     fields["group"] = "added " + std::to_string(m_added++);
     fields.emplace("oneWay", "false");
     const NodeFault fault{type, node, {type, 0}, Time(), duration, std::move(fields)};
-    const auto& names = scenario.GetNodeNames();
     for (const auto& placed :
-         PlaceNodeFaults(ResolveFaultGroups({fault}, scenario, names), scenario.GetParts(), names))
+         PlaceNodeFaults(ResolveFaultGroups({fault}, *m_targets), scenario.GetParts(), *m_targets))
     {
         faults.Add(placed);
     }

@@ -36,6 +36,7 @@ class AccessLinks;
 class BatteryRecorder;
 class BoardSleep;
 class EnergyMeters;
+class FaultTargets;
 class NetworkDescription;
 class Partition;
 class ScenarioPoint;
@@ -119,8 +120,8 @@ struct SharedNetwork
     std::shared_ptr<const NetworkDescription> description; //!< of the scenario's nodes
 
   private:
-    std::map<std::string, int> m_outages; //!< faults that keep the link of a node down now
-    uint64_t m_added{0};                  //!< calls of AddFault
+    std::shared_ptr<FaultTargets> m_targets;
+    uint64_t m_added{0}; //!< calls of AddFault
     std::shared_ptr<EnergyMeters> m_meters;
 };
 

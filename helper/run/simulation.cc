@@ -339,7 +339,7 @@ Simulation::Finish()
     {
         table.Write(m_folder + "/" + name + ".csv");
     }
-    m_network.events.GetTable().Write(m_folder + "/events.csv");
+    m_network.events.Write(m_folder);
     m_network.resources->GetTable().Write(m_folder + "/resources.csv");
     load.Write(m_folder + "/load.csv");
     MakeChargeTable(m_network.hosts, *m_network.description, m_network.run)

@@ -47,11 +47,9 @@ struct FaultType
 {
     enum class Target
     {
-        NO_NODE, //!< its own fields say whom it happens to
-        /// Its field `node` names any nodes. If a glob matches some whose NodeRole lists the fault,
-        /// it stands for these alone.
-        EVERY_NODE,
-        ROLES, //!< its field `node` names nodes whose NodeRole lists the fault
+        NO_NODE,    //!< its own fields say whom it happens to
+        EVERY_NODE, //!< its field `node` names any nodes
+        ROLES,      //!< its field `node` names nodes whose NodeRole lists the fault
     };
 
     std::string name; //!< types may share it if only one has nodes, or they differ by variant

@@ -9,6 +9,7 @@
 #include "ns3/counted.h"
 #include "ns3/freezer.h"
 #include "ns3/node-group.h"
+#include "ns3/result-row.h"
 #include "ns3/simulation.h"
 #include "ns3/trace-handlers.h"
 #include "ns3/uinteger.h"
@@ -168,7 +169,7 @@ StreamPart::BeginReplay(const LedgerFault& fault)
                                         sdk,
                                         fault.after,
                                         [this, node = fault.node](const std::string& stream) {
-                                            m_network.events.Add(node, "token-stolen", stream);
+                                            m_network.events.Add(node, "token-stolen", GuardCell("stream", stream));
                                         }));
     m_network.faults.AddProgram(fault.node, *m_replayers.back());
     if (m_network.faults.IsDown(fault.node))

@@ -82,19 +82,15 @@ TelemetryOutages::Record(const NodeOutages& outages, EventLog& events) const
             together[{outage.begin, outage.end, !outage.isCrash}].push_back(place);
         }
     }
-    if (!together.empty() || !NetworkCuts::GetAll().empty())
+    if (!together.empty() || NetworkCuts::HasBeenCut())
     {
         RecordLosses(events);
     }
+    const Routes routes = together.empty() ? Routes() : FindRoutes();
     for (const auto& [when, places] : together)
     {
         const auto& [begin, end, isOfLink] = when;
-        std::vector<bool> hit(m_places.size());
-        for (const uint32_t place : places)
-        {
-            hit[place] = true;
-        }
-        if (const auto heard = FindHeard({!isOfLink, begin, end}, hit))
+        if (const auto heard = FindHeard({!isOfLink, begin, end}, places, routes))
         {
             std::string detail = *heard == Time::Max() ? "never" : InSeconds(*heard - end);
             detail += " after the outage from " + InSeconds(begin);
@@ -114,7 +110,8 @@ void
 TelemetryOutages::RecordLosses(EventLog& events) const
 {
     const auto& receivers = m_recorder.GetReceivers();
-    std::map<std::pair<std::size_t, std::string_view>, uint64_t> lost; // by receiver and cause
+    // By receiver, and the text and code of the cause.
+    std::map<std::tuple<std::size_t, std::string_view, CauseCode>, uint64_t> lost;
     for (uint32_t number = 0; number < m_publishers.size(); ++number)
     {
         const auto& sender = m_recorder.GetSenders()[number];
@@ -123,32 +120,93 @@ TelemetryOutages::RecordLosses(EventLog& events) const
             if (const auto fate = m_recorder.GetFate(number, row);
                 fate.outcome == MessageFate::LOST)
             {
-                ++lost[{sender.receivers[row % sender.receivers.size()], fate.GetCauseName()}];
+                ++lost[{sender.receivers[row % sender.receivers.size()],
+                        fate.GetCauseName(),
+                        fate.cause}];
             }
         }
     }
     for (const auto& [what, count] : lost)
     {
-        events.Add(receivers[what.first].name,
+        const auto& [receiver, text, cause] = what;
+        events.Add(receivers[receiver].name,
                    "telemetry-lost",
-                   std::to_string(count) + " " + std::string(what.second),
-                   EventFields().Count(count).Cause(std::string(what.second)));
+                   std::to_string(count) + " " + std::string(text),
+                   EventFields().Count(count).Cause(cause));
     }
 }
 
-std::optional<Time>
-TelemetryOutages::FindHeard(const NodeOutages::Outage& outage, const std::vector<bool>& hit) const
+TelemetryOutages::Routes
+TelemetryOutages::FindRoutes() const
 {
+    Routes routes;
+    routes.publishers.resize(m_places.size());
+    routes.receivers.resize(m_places.size());
+    routes.senders.resize(m_members.size());
+    for (uint32_t number = 0; number < m_publishers.size(); ++number)
+    {
+        const uint32_t place = m_publishers[number];
+        routes.publishers[place].push_back(number);
+        routes.publishers[m_places[place].broker].push_back(number);
+        for (const auto receiver : m_recorder.GetSenders()[number].receivers)
+        {
+            routes.senders[receiver].push_back(number);
+        }
+    }
+    for (std::size_t receiver = 0; receiver < m_members.size(); ++receiver)
+    {
+        for (const uint32_t place : m_members[receiver])
+        {
+            routes.receivers[place].push_back(receiver);
+            routes.receivers[m_places[place].broker].push_back(receiver);
+        }
+    }
+    return routes;
+}
+
+std::set<uint32_t>
+TelemetryOutages::FindPublishers(const Routes& routes, const std::vector<uint32_t>& places) const
+{
+    std::set<uint32_t> publishers;
+    if (places.front() == 0) // the first broker joins all others
+    {
+        for (uint32_t number = 0; number < m_publishers.size(); ++number)
+        {
+            publishers.insert(publishers.end(), number);
+        }
+        return publishers;
+    }
+    std::set<std::size_t> receivers;
+    for (const uint32_t place : places)
+    {
+        publishers.insert(routes.publishers[place].begin(), routes.publishers[place].end());
+        receivers.insert(routes.receivers[place].begin(), routes.receivers[place].end());
+    }
+    for (const std::size_t receiver : receivers)
+    {
+        publishers.insert(routes.senders[receiver].begin(), routes.senders[receiver].end());
+    }
+    return publishers;
+}
+
+std::optional<Time>
+TelemetryOutages::FindHeard(const NodeOutages::Outage& outage,
+                            const std::vector<uint32_t>& places,
+                            const Routes& routes) const
+{
+    const auto isHit = [&places](uint32_t place) {
+        return std::binary_search(places.begin(), places.end(), place);
+    };
     std::optional<Time> last;
-    for (std::size_t number = 0; number < m_publishers.size(); ++number)
+    for (const uint32_t number : FindPublishers(routes, places))
     {
         const auto& sender = m_recorder.GetSenders()[number];
         const uint32_t publisher = m_publishers[number];
         const uint32_t first = m_places[publisher].broker;
         const auto passes = [&](uint32_t member) {
             const uint32_t broker = m_places[member].broker;
-            return hit[publisher] || hit[first] || hit[broker] || hit[member] ||
-                   (hit[0] && broker != first);
+            return isHit(publisher) || isHit(first) || isHit(broker) || isHit(member) ||
+                   (isHit(0) && broker != first);
         };
         const auto& sent = sender.sent;
         const std::size_t begin =

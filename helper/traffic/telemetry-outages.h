@@ -14,6 +14,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -53,13 +54,27 @@ class TelemetryOutages
         uint32_t broker; //!< index of m_places
     };
 
-    void RecordLosses(EventLog& events) const;
+    /// Which messages pass which places.
+    struct Routes
+    {
+        std::vector<std::vector<uint32_t>> publishers;   //!< by place: on it, or its clients
+        std::vector<std::vector<std::size_t>> receivers; //!< likewise
+        std::vector<std::vector<uint32_t>> senders;      //!< publishers, by receiver
+    };
 
-    /// @param hit which places have @p outage
+    void RecordLosses(EventLog& events) const;
+    Routes FindRoutes() const;
+
+    /// @return the numbers of the publishers whose messages may pass some of @p places
+    std::set<uint32_t> FindPublishers(const Routes& routes,
+                                      const std::vector<uint32_t>& places) const;
+
+    /// @param places that have @p outage, in ascending order
     /// @return when the last publisher was heard again; Time::Max(): never; nothing: none whose
     /// messages pass these places published after the outage
     std::optional<Time> FindHeard(const NodeOutages::Outage& outage,
-                                  const std::vector<bool>& hit) const;
+                                  const std::vector<uint32_t>& places,
+                                  const Routes& routes) const;
 
     const TelemetryRecorder& m_recorder;
     std::vector<Place> m_places;                  //!< the brokers first

@@ -165,7 +165,7 @@ TelemetryRecorder::HandleMissed(TelemetryId id)
     HandlePublished(id);
     const auto& sender = m_senders[id.publisher];
     m_awaited -= sender.awaited;
-    const Loss loss{{MessageFate::LOST, LossCause::PUBLISHER_DOWN}, GetName(sender.name)};
+    const Loss loss{{MessageFate::LOST, CauseCode::PUBLISHER_DOWN}, GetName(sender.name)};
     for (const std::size_t receiver : sender.receivers)
     {
         GetLoss(id.publisher, sender.FindRow(id.message, receiver).value()) = loss;
@@ -254,7 +254,7 @@ TelemetryRecorder::Take(const Sighting& sighting, std::size_t receiver)
     }
     else if (sighting.place == Sighting::DROPPED)
     {
-        GetLoss(sighting.id.publisher, *row) = {{MessageFate::LOST, LossCause::DROPPED},
+        GetLoss(sighting.id.publisher, *row) = {{MessageFate::LOST, CauseCode::MESSAGE_DROPPED},
                                                 GetName(m_receivers[sighting.receiver].name)};
     }
     else
@@ -302,7 +302,7 @@ TelemetryRecorder::Finish(MessageBalance& balance, bool isOver, bool isTracked)
 {
     const std::string_view group = "publisher";
     std::vector<uint64_t> delivered(m_receivers.size());
-    std::map<std::tuple<std::size_t, MessageFate::Outcome, LossCause, uint32_t>, uint64_t> others;
+    std::map<std::tuple<std::size_t, MessageFate::Outcome, CauseCode, uint32_t>, uint64_t> others;
     uint64_t unwanted = 0;
     for (uint32_t number = 0; number < m_senders.size(); ++number)
     {
@@ -381,10 +381,10 @@ TelemetryRecorder::GuessLoss(const Sender& sender, std::size_t row)
     const Receiver& receiver = m_receivers[sender.receivers[row % sender.receivers.size()]];
     if (arrived.IsStrictlyNegative())
     {
-        return {{MessageFate::LOST, LossCause::NOT_RECEIVED}, GetName(sender.name)};
+        return {{MessageFate::LOST, CauseCode::NOT_RECEIVED}, GetName(sender.name)};
     }
-    LossCause cause = left.IsStrictlyNegative() ? LossCause::DROPPED : LossCause::CONNECTION_LOST;
-    cause = receiver.members == 0 ? LossCause::SUBSCRIBER_NOT_SUBSCRIBED : cause;
+    CauseCode cause = left.IsStrictlyNegative() ? CauseCode::MESSAGE_DROPPED : CauseCode::CONNECTION_LOST;
+    cause = receiver.members == 0 ? CauseCode::SUBSCRIBER_NOT_SUBSCRIBED : cause;
     return {{MessageFate::LOST, cause}, GetName(receiver.name)};
 }
 

@@ -8,6 +8,7 @@
 
 #include "ns3/abort.h"
 #include "ns3/boolean.h"
+#include "ns3/cause-code.h"
 #include "ns3/cause-observer.h"
 #include "ns3/mqtt-codec.h"
 #include "ns3/mqtt-framing.h"
@@ -286,10 +287,8 @@ MqttClient::Suspend(Time limit, std::function<void()> done)
     extras.suspension.Set(limit, [this] {
         if (m_state != State::CUT_OFF && m_state != State::SUSPENDING)
         {
-            m_lostTrace(m_clientId,
-                        m_state == State::CONNECTED
-                            ? "the device's time online ran out with messages left to deliver"
-                            : "the device's time online ran out while it was connecting");
+            ReportLoss(m_state == State::CONNECTED ? CauseCode::OFFLINE_UNDELIVERED
+                                                   : CauseCode::OFFLINE_UNCONNECTED);
         }
         const bool hasLeft = std::exchange(m_state, State::SUSPENDING) == State::SUSPENDING;
         m_link.Abort();
@@ -669,6 +668,10 @@ MqttClient::AddTraces(TypeId tid)
                         "A connection has ended against this client's will, or none came about.",
                         MakeTraceSourceAccessor(&MqttClient::m_lostTrace),
                         "ns3::iotledger::MqttClient::LostTracedCallback")
+        .AddTraceSource("Failed",
+                        "The same as Lost, with the code of the reason.",
+                        MakeTraceSourceAccessor(&MqttClient::m_failedTrace),
+                        "ns3::iotledger::MqttClient::FailedTracedCallback")
         .AddTraceSource("Received",
                         "A PUBLISH, and at QoS 2 its PUBREL, has been read, its cost paid.",
                         MakeTraceSourceAccessor(&MqttClient::m_receivedTrace),
@@ -748,9 +751,7 @@ MqttClient::Connect()
     m_link.Open(
         channel,
         [this](const SharedBytes& packet, Time arrived) { HandlePacket(packet, arrived); },
-        [this](MessageChannel::CloseReason reason) {
-            Lose(reason, MessageChannel::Describe(reason));
-        });
+        [this](MessageChannel::CloseReason reason) { LoseTransport(reason); });
     if (m_connectTimeout.IsStrictlyPositive())
     {
         m_keepAliveTimer.Start(
@@ -767,8 +768,7 @@ MqttClient::EndUnlessReached(Time begun)
     if (m_link.GetLastReceived() <= begun)
     {
         m_link.Abort();
-        Lose(MessageChannel::CloseReason::TIMED_OUT,
-             MessageChannel::Describe(MessageChannel::CloseReason::TIMED_OUT));
+        LoseTransport(MessageChannel::CloseReason::TIMED_OUT);
     }
     else if (m_keepAlive.IsStrictlyPositive())
     {
@@ -788,8 +788,8 @@ MqttClient::AwaitHandshake()
     m_link.Abort();
     // WebSocket's opening handshake includes that of TLS (RFC 6455, section 4.1).
     Lose(MessageChannel::CloseReason::TIMED_OUT,
-         DynamicCast<WebSocketTransport>(m_transport) ? "no answer in the WebSocket handshake"
-                                                      : "no answer in the handshake of TLS");
+         DynamicCast<WebSocketTransport>(m_transport) ? CauseCode::WEBSOCKET_TIMEOUT
+                                                      : CauseCode::TLS_TIMEOUT);
 }
 
 MqttClient::Extras&
@@ -929,7 +929,9 @@ MqttClient::HandleFault(const MqttFault& fault)
     {
         m_link.Abort();
     }
-    Lose(MessageChannel::CloseReason::MALFORMED, std::string(fault.rule));
+    Lose(MessageChannel::CloseReason::MALFORMED,
+         CauseCode::PROTOCOL_VIOLATION,
+         std::string(fault.rule));
 }
 
 void
@@ -949,7 +951,8 @@ MqttClient::HandleConnack(const MqttConnack& connack)
             why = "not authorized (" + (m_version == 5 ? why : "return code 5") + ")";
         }
         Lose(MessageChannel::CloseReason::REFUSED,
-             "refused by the server: " + why,
+             CauseCode::CONNECT_REFUSED,
+             why,
              IsPassing(connack.reasonCode));
         return;
     }
@@ -1035,7 +1038,8 @@ MqttClient::HandleDisconnect(const MqttDisconnect& disconnect)
                         disconnect.properties.GetText(MqttPropertyId::REASON_STRING));
     m_link.Close();
     Lose(MessageChannel::CloseReason::CLOSED,
-         "ended by the server: " + Describe(disconnect.reasonCode),
+         CauseCode::ENDED_BY_SERVER,
+         Describe(disconnect.reasonCode),
          disconnect.reasonCode != MqttReasonCode::SESSION_TAKEN_OVER);
 }
 
@@ -1082,8 +1086,7 @@ MqttClient::Ping()
     {
         m_link.Abort();
         Lose(MessageChannel::CloseReason::TIMED_OUT,
-             m_isPinging ? "no answer to PINGREQ within the keep-alive"
-                         : "the server is silent beyond the keep-alive");
+             m_isPinging ? CauseCode::PING_TIMEOUT : CauseCode::SERVER_SILENT);
     }
     else if (!m_link.IsSending())
     {
@@ -1095,7 +1098,29 @@ MqttClient::Ping()
 }
 
 void
-MqttClient::Lose(MessageChannel::CloseReason reason, const std::string& why, bool mayReturn)
+MqttClient::LoseTransport(MessageChannel::CloseReason reason)
+{
+    using Reason = MessageChannel::CloseReason;
+    Lose(reason,
+         reason == Reason::TIMED_OUT ? CauseCode::TRANSPORT_TIMEOUT
+         : reason == Reason::REFUSED ? CauseCode::TRANSPORT_REFUSED
+                                     : CauseCode::TRANSPORT_CLOSED,
+         MessageChannel::Describe(reason));
+}
+
+void
+MqttClient::ReportLoss(CauseCode cause, const std::string& detail)
+{
+    const std::string why = DescribeCause(cause, detail);
+    m_failedTrace(m_clientId, cause, why);
+    m_lostTrace(m_clientId, why);
+}
+
+void
+MqttClient::Lose(MessageChannel::CloseReason reason,
+                 CauseCode cause,
+                 const std::string& detail,
+                 bool mayReturn)
 {
     if (m_state == State::LEAVING)
     {
@@ -1103,7 +1128,7 @@ MqttClient::Lose(MessageChannel::CloseReason reason, const std::string& why, boo
     }
     else if (m_state != State::SUSPENDING)
     {
-        m_lostTrace(m_clientId, why);
+        ReportLoss(cause, detail);
     }
     const bool givesUp = !mayReturn || m_reconnectDelay.IsZero();
     if (givesUp && m_state < State::SUSPENDING && m_extras && !m_extras->connectsAtStart)
@@ -1158,7 +1183,7 @@ MqttClient::End(MessageChannel::CloseReason reason, bool mayReturn)
                                 : Seconds(GetJitter().GetValue(0, m_reconnectJitter.GetSeconds()));
         if (auto* causes = CauseObserver::Get())
         {
-            causes->NameDelay(CauseObserver::Kind::TIMER, "reconnect delay");
+            causes->NameDelay(CauseObserver::Kind::TIMER, "mqtt-reconnect");
         }
         m_reconnection.Set(m_nextDelay + jitter, [this] { Connect(); });
         m_nextDelay = std::min(drawsDelays ? m_extras->nextDelay(m_nextDelay) : 2 * m_nextDelay,

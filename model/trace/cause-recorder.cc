@@ -573,7 +573,7 @@ class NetworkRecorder final : public WorkRecorder
             // The first messages of a long train arrive before its end.
             const int64_t saved = std::clamp<int64_t>(-late, 0, hop.transmission);
             late += saved;
-            add(Kind::TIMER, "radio wake-up", hop.wakeUp);
+            add(Kind::TIMER, "radio-wake-up", hop.wakeUp);
             add(Kind::QUEUE, "link queue", hop.queue);
             add(Kind::TRANSMISSION, "", hop.transmission - saved);
             add(Kind::PROPAGATION, "", hop.propagation);

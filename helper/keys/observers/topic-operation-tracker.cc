@@ -6,6 +6,7 @@
 
 #include "topic-operation-tracker.h"
 
+#include "ns3/result-row.h"
 #include "ns3/mtp-topic.h"
 #include "ns3/simulator.h"
 
@@ -114,11 +115,9 @@ TopicOperationTracker::Watch(Ptr<SscpRegistry> registry)
                 m_subscriptions.Send({device, topic});
             }));
     connect("Refused", MakeSink<Text, Text>([this](Text client, Text reason) {
-                // A real program may have any identifier, also one that looks like a formula.
-                const bool isPlain = client.find_first_of("=+-@ \t\r\n") != 0;
-                m_events.Add(isPlain ? client : "client " + client,
+                m_events.Add(GuardCell("client", client),
                              "request-refused",
-                             reason,
+                             GuardCell("reason", reason),
                              EventFields().Cause(reason));
             }));
 }

@@ -355,7 +355,7 @@ BftChain::Assemble(const fabric::BftViewMetadata& metadata, BftBatch batch, Time
             keys.push_back(GetPoolKey(this, id));
         }
         cut.reason == BlockCutReason::TIMEOUT&& waited <= config.bft.options.requestBatchMaxInterval
-            ? causes->Gather(keys, CauseObserver::Kind::TIMER, "RequestBatchMaxInterval")
+            ? causes->Gather(keys, CauseObserver::Kind::TIMER, "bft-batch-interval")
             : causes->Gather(keys, CauseObserver::Kind::QUEUE, "wait in the request pool");
         causes->NameSubject("block " + std::to_string(number));
         causes->Hold(CauseObserver::Key::Of(config.channel, number, CauseObserver::BLOCK_CUT));

@@ -169,8 +169,7 @@ PrivateDataCoordinator::Finish()
     {
         causes->Resume({this},
                        missing > 0 ? CauseObserver::Kind::TIMER : CauseObserver::Kind::QUEUE,
-                       missing > 0 ? "pullRetryThreshold of private data"
-                                   : "wait for private data");
+                       missing > 0 ? "private-data-pull" : "wait for private data");
     }
     if (missing > 0 || isLate)
     {

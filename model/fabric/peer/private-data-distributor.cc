@@ -134,7 +134,7 @@ PrivateDataDistributor::Send(const Push& push,
     push.distribution->waiting++;
     if (auto* causes = CauseObserver::Get())
     {
-        causes->NameDelay(CauseObserver::Kind::TIMER, "pushAckTimeout of private data");
+        causes->NameDelay(CauseObserver::Kind::TIMER, "private-data-push");
     }
     m_runtime.After(m_runtime.settings.pushAckTimeout, [this, nonce] { EndPush(nonce, false); });
 }

@@ -381,7 +381,7 @@ GrpcClient::CheckDeadlines()
             const std::string call = stream->m_method.substr(stream->m_method.rfind('/') + 1);
             causes->Resume({PeekPointer(stream)},
                            CauseObserver::Kind::TIMER,
-                           ("deadline of " + call).c_str());
+                           ("grpc-deadline " + call).c_str());
         }
         if (stream->m_connection != nullptr)
         {

@@ -46,14 +46,14 @@ BoardSleep::Wake(std::function<void()> done)
         m_changed = Simulator::Now();
         m_bootedAt = m_changed + m_wakeTime;
     }
-    CallAt(m_bootedAt, "board wake-up", std::move(done));
+    CallAt(m_bootedAt, "board-wake-up", std::move(done));
 }
 
 void
 BoardSleep::Join(std::function<void()> done)
 {
     m_joinedAt = std::max(m_joinedAt, Simulator::Now() + (m_radio ? m_radio->SwitchOn() : Time()));
-    CallAt(m_joinedAt, "joining the network", std::move(done));
+    CallAt(m_joinedAt, "network-join", std::move(done));
 }
 
 bool
