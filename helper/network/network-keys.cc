@@ -329,7 +329,7 @@ DescribeNetwork()
             "The node's suspended programs resumed, or crashed while they were suspended."},
     };
     // clang-format on
-    section.tables = {NodeGroupRow::Describe(), HandshakeRow::Describe()};
+    section.tables = {NodeGroupRow::Describe(), NetworkRow::Describe(), HandshakeRow::Describe()};
     section.isAskedFor = [](const ScenarioValue&) { return true; };
     section.related = {"hosts",
                        "crypto",
@@ -447,6 +447,36 @@ NodeGroupRow::Describe()
         Column("start_spread_s", &Row::startSpread, "s",
             "Time within which the programs of a device group start. Empty for other nodes, and if "
             "all start at once."),
+    });
+    // clang-format on
+    return table;
+}
+
+const ResultTable&
+NetworkRow::Describe()
+{
+    using Row = NetworkRow;
+    // clang-format off
+    static const auto table = DescribeTable("network", ResultTable::Join::APPEND,
+        "What connects the nodes of nodes.csv: one row per site, or a single row if the topology "
+        "has no sites. Like nodes.csv, the table follows from the scenario alone.", {
+        Column("run", &Row::run, "", "Number of the run."),
+        Column("topology", &Row::topology, "", "Type of the topology: star, tree or sites."),
+        Column("site", &Row::site, "", "Name of the site. Empty if the topology has no sites."),
+        Column("nearest_s", &Row::nearest, "s",
+            "One-way delay to the nearest other site, without trunk_delay_s. Empty if there is no "
+            "other site."),
+        Column("farthest_s", &Row::farthest, "s",
+            "One-way delay to the farthest other site, without trunk_delay_s. Empty if there is no "
+            "other site."),
+        Column("trunk_rate_bps", &Row::trunkRate, "bit/s",
+            "Data rate of the links between switches."),
+        Column("trunk_delay_s", &Row::trunkDelay, "s", "One-way delay of these links."),
+        Column("trunk_loss", &Row::trunkLoss, "",
+            "Fraction of packets that these links lose in each direction."),
+        Column("transport", &Row::transport, "", "Protocol of the connections: tcp or tls."),
+        Column("fidelity", &Row::fidelity, "",
+            "Level of detail of the links that do not set their own: packet or message."),
     });
     // clang-format on
     return table;
