@@ -23,7 +23,9 @@ DescribeNetwork()
     const KeyCondition tls{"network.transport", "tls"};
     const KeyCondition sites{"network.topology.type", "sites"};
     const auto globs = "names or globs of nodes such as broker, device1*, peer1.org1 or orderer*";
-    const FactorRule ifLimited = [](const FactorContext& link) { return UseIf(link.isChanged); };
+    const FactorRule ifLimited = [](const FactorContext& link) {
+        return UseIf(link.GetText("duty") != "1");
+    };
     const FactorRule withPsm = [](const FactorContext& link) {
         return UseIf(link.GetText("psm") == "true");
     };
