@@ -247,6 +247,26 @@ TEST(CryptoProfile, BrokenFilesAreRefusedWithLineAndKey)
     }
 }
 
+TEST(CryptoProfile, RecordingCopyNotesOnlyItsOwnOperationsAndCostsTheSame)
+{
+    using Operation = CryptoOperation;
+    const auto plain = CryptoProfile::Load("x86-server");
+    const auto charged = std::make_shared<ChargedOperations>();
+    const auto recording = plain.Recording(charged);
+
+    plain.GetCost(Operation::X509_VERIFY, 0, 0.5);
+    recording.GetCost(Operation::RSA_KEYGEN, 1024, 0.5);
+    recording.GetCost(Operation::RSA_KEYGEN, 1536, 0.5);
+    recording.GetCost(Operation::SHA_256, 64, 0.5);
+
+    EXPECT_EQ(recording.GetCost(Operation::SHA_256, 999, 0.9),
+              plain.GetCost(Operation::SHA_256, 999, 0.9));
+    EXPECT_EQ(charged->GetAll(),
+              (std::set<ChargedOperations::Entry>{{Operation::RSA_KEYGEN, 1024},
+                                                  {Operation::RSA_KEYGEN, 1536},
+                                                  {Operation::SHA_256, 0}}));
+}
+
 } // namespace
 } // namespace iotledger
 } // namespace ns3
