@@ -391,6 +391,9 @@ NodeGroupRow::Describe()
         Column("link", &Row::link, "",
             "Kind of link: access (network.link) or trunk (network.trunk), both as changed by "
             "network.links, or cell (the nodes are stations of a Wi-Fi cell)."),
+        Column("link_entries", &Row::linkEntries, "",
+            "Indexes of the entries of network.links that select the nodes, from 0 and separated "
+            "by spaces. Empty if there are none."),
         Column("link_profile", &Row::linkProfile, "",
             "Profile of the link. Empty if the link has no profile."),
         Column("cell", &Row::cell, "", "Name of the Wi-Fi cell. Empty for other links."),

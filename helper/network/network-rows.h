@@ -38,6 +38,7 @@ struct NodeGroupRow
     std::optional<double> battery;
     std::optional<double> sleepPower;
     std::string_view link;
+    std::string linkEntries;
     std::string_view linkProfile;
     std::string_view cell;
     std::string_view standard;

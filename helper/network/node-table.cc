@@ -72,6 +72,10 @@ SetLinkCells(NodeGroupRow& row, const NodeDescription& group)
 {
     const auto& link = group.link;
     row.link = !link.cell.empty() ? "cell" : group.set->hasTrunk ? "trunk" : "access";
+    for (const std::size_t entry : group.linkEntries)
+    {
+        AddWord(row.linkEntries, std::to_string(entry));
+    }
     row.linkProfile = link.profile;
     row.cell = link.cell;
     row.standard = link.standard;
