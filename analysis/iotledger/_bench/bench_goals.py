@@ -121,7 +121,7 @@ def _print(head: Sequence[str], cells: Sequence[Sequence[str]], goals: Sequence[
     for column in table.columns:
         column.justify = "right"
     for row in cells:
-        table.add_row(*row)
+        table.add_row(*map(escape, row))
     console.print(table)
     for goal in goals:
         verdict = "[green]met   [/green]" if goal.holds else "[red]missed[/red]"

@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import os
-import resource
 import subprocess
 import time
 from pathlib import Path
@@ -18,27 +17,32 @@ BLOCK = 512  # [B] in which stat(2) counts a file's space
 
 
 def time_command(
-    command: Sequence[str | Path], variables: Mapping[str, str] | None = None
+    command: Sequence[str | Path], variables: Mapping[str, str] | None = None, exit_code: int = 0
 ) -> dict[str, float]:
     """Runs a command, with Python's bytecode cache enabled.
 
     @param variables added to the environment
-    @return `cpu_s`, with that of all processes that it has waited for, and `wall_s`
-    @throws BenchError if it fails
+    @param exit_code with which the command should end
+    @return `cpu_s`, with that of all processes that it has waited for; `rss_bytes`, the peak memory
+        of the largest of them; and `wall_s`
+    @throws BenchError if it ends with another exit code
     """
     environment = {**os.environ, **(variables or {})}
     environment.pop("PYTHONDONTWRITEBYTECODE", None)
-    before = resource.getrusage(resource.RUSAGE_CHILDREN)
     began = time.monotonic()
-    ended = subprocess.run(command, env=environment, capture_output=True, text=True)
+    with subprocess.Popen(
+        command, env=environment, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True
+    ) as process:
+        errors = process.stderr.read() if process.stderr else ""
+        _, status, usage = os.wait4(process.pid, 0)
+        process.returncode = os.waitstatus_to_exitcode(status)
     wall = time.monotonic() - began
-    after = resource.getrusage(resource.RUSAGE_CHILDREN)
-    if ended.returncode:
-        lines = ended.stderr.strip().splitlines()
-        reason = lines[-1] if lines else ""
+    if process.returncode != exit_code:
+        reason = errors.strip().rpartition("\n")[2]
         raise BenchError(f"{' '.join(map(str, command[:3]))} failed: {reason}")
     return {
-        "cpu_s": after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime,
+        "cpu_s": usage.ru_utime + usage.ru_stime,
+        "rss_bytes": usage.ru_maxrss * 1024,
         "wall_s": wall,
     }
 

@@ -32,6 +32,7 @@ def add_parser(commands: Commands) -> None:
             "commands",
             "build",
             "peers",
+            "growth",
             "all",
         ),
         help="which benchmark to run. answer: the overhead that 'iot-ledger run' adds to a "
@@ -41,7 +42,8 @@ def add_parser(commands: Commands) -> None:
         "ordering, compared with Raft; commands: whole commands, compared with a model in SimPy, "
         "which this benchmark installs; build: the compile time of a first run; peers: the "
         "benchmark 'commands', and a comparison with the simulator SimGrid, which this benchmark "
-        "installs; all (the default): every benchmark except 'commands', 'build' and 'peers'",
+        "installs; growth: 'check' and 'run' with ten times as many nodes, links, faults and so on; "
+        "all (the default): every benchmark except 'commands', 'build', 'peers' and 'growth'",
     )
     bench.add_argument(
         "--repetitions",
@@ -64,6 +66,14 @@ def add_parser(commands: Commands) -> None:
         help="Git clone of another iot-ledger release, for the benchmarks 'commands', 'build' and "
         "'peers' to measure too",
     )
+    bench.add_argument(
+        "--only",
+        metavar="NAME",
+        action="append",
+        default=[],
+        help="for the benchmark 'growth': multiply only this, such as faults or network.links; can "
+        "be repeated",
+    )
     bench.set_defaults(command=execute)
 
 
@@ -76,6 +86,7 @@ def execute(options: argparse.Namespace) -> int:
         bench_build,
         bench_chaincode,
         bench_commands,
+        bench_growth,
         bench_ledger,
         bench_peers,
         bench_python,
@@ -95,6 +106,8 @@ def execute(options: argparse.Namespace) -> int:
             f"--baseline: expected a folder with the script {places.DRIVER.name}, got "
             f"'{options.baseline}'"
         )
+    if options.only and options.what != "growth":
+        raise BadInput(f"--only: expected with the benchmark growth, got {options.what}")
     try:
         for name, part in (
             ("answer", bench_answer),
@@ -113,6 +126,8 @@ def execute(options: argparse.Namespace) -> int:
             bench_build.run(options.out, baseline)
         elif options.what == "peers":
             bench_peers.run(options.out, options.repetitions, baseline=baseline)
+        elif options.what == "growth":
+            bench_growth.run(options.out, options.repetitions, options.only)
     except BenchError as error:
         print(f"bench: {one_line(error)}", file=sys.stderr)
         return FAILED

@@ -1,0 +1,142 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+
+# What `bench growth` multiplies. Each scenario key that holds a list is multiplied, also if this file does not name it:
+# its entries are then copies of the first entry of the key's example.
+#
+# In the texts below, <N> stands for the number of entries, <n> for the number of one entry, and <t> for a time at which
+# something can happen to that entry.
+
+# The scenario that the entries are added to, by the first word of their key. The others use `traffic`.
+bases:
+  traffic: "traffic: { duration: 20s, publishers: { count: <N>, interval: 10s } }"
+  keyVerification: "keyVerification: { devices: <N>, rounds: 1, payload: 1B, registration: provisioned }"
+  devices: "devices: { duration: 20s }"
+  fabric: &ledger >-
+    fabric: { organizations: 2, orderers: 1, BatchTimeout: 200ms },
+    workload: { rounds: [{ label: create, operation: CreateAsset, txNumber: 2, rateControl: { type: fixed-rate } }] }
+  workload: *ledger
+  platform: &platform >-
+    fabric: { organizations: 2, orderers: 1, BatchTimeout: 200ms },
+    platform: { duration: 5s, enroll: false, providers: { services: s1 }, applications: { service: s1 } }
+  storage: >-
+    fabric: { organizations: 2, orderers: 1, BatchTimeout: 200ms },
+    platform: { duration: 5s, providers: { services: video, storage: streaming }, applications: { service: video } }
+  serve: "fabric: { organizations: 2, orderers: 1 }, serve: { duration: 1s }"
+
+# entry      one entry; in a map, its name is e<n>
+# value      instead of entries, the value of the key
+# key        if it is not the name of the row
+# base       the name of a base, if it is not the first word of the key
+# with       further keys of the scenario
+# size       the smaller number of entries; the default is 200
+# quadratic  why the protocol's work grows with the square of the entries
+# bounded    why the list cannot be long; it is not measured
+# refused    the scenario has errors, so `check` and `run` end with the exit code 2
+# checkOnly  `run` needs a recording of real programs, so only `check` is measured
+multiplied:
+  nodes: { key: traffic.publishers.count, value: <N>, size: 2000 }
+  nodes at packet level: { key: traffic.publishers.count, value: <N>, with: { network.fidelity: packet } }
+  devices that verify keys: { key: keyVerification.devices, value: <N>, size: 2000 }
+  bridged brokers: { key: mqtt.bridgedBrokers, value: <N>, size: 20 }
+  clients of a ledger: { key: workload.clients, value: <N>, size: 20 }
+  sweep points: { key: sweep.seed, entry: <n>, size: 20, with: { traffic.publishers.count: 2 } }
+  errors: { key: mqtt.acl, entry: "{ topic: t<n>, access: wrong<n> }", refused: true }
+  warnings: { key: network.links, entry: "{ nodes: publisher<n>000000, delay: 1ms }" }
+
+  answer: { bounded: an answer has a few quantities }
+  faults: { entry: "{ type: crash, node: publisher<n>, at: <t>, until: 15s }" }
+  faults of type partition: { key: faults, entry: "{ type: partition, node: publisher<n>, at: <t>, until: 15s }" }
+  faults of type freeze: { key: faults, entry: "{ type: freeze, node: publisher<n>, at: <t>, until: 15s }" }
+  faults of type degrade:
+    { key: faults, entry: "{ type: degrade, node: publisher<n>, delay: 1ms, at: <t>, until: 15s }" }
+  faults[].node: { entry: publisher<n> }
+  faults[].from:
+    { entry: publisher<n>, with: { faults: "[{ type: partition, node: broker, at: 1s, until: 2s }]" } }
+  faults[].victims:
+    entry: <n>
+    base: keyVerification
+    with: { faults: "[{ type: tamper-key, device: 1 }]" }
+
+  network.links: { entry: "{ nodes: publisher<n>, delay: <n>us }" }
+  network.links[].nodes: { entry: publisher<n> }
+  network.topology.sites:
+    entry: "{ name: site<n>, nodes: [publisher<n>, broker, subscriber1] }"
+    with: { network.topology.type: sites, network.topology.delays: 5ms }
+    size: 20
+    quadratic: each pair of sites has a link
+  network.topology.sites[].nodes:
+    entry: publisher<n>
+    with:
+      network.topology:
+        "{ type: sites, delays: 5ms, sites: [{ name: field }, { name: cloud, nodes: [broker, subscriber1] }] }"
+  network.topology.delays: { bounded: it has a row for each site }
+  hosts: { entry: "{ nodes: publisher<n>, profile: esp32, battery: <n>mAh }" }
+  hosts.*.nodes: { entry: publisher<n> }
+  wifi: { entry: "{ nodes: publisher<n> }", size: 10 }
+  wifi.*.nodes: { entry: publisher<n>, size: 5, quadratic: each frame reaches each station }
+  wifi.*.positions:
+    entry: "{ nodes: publisher<n>, x: 1, y: 0.<n> }"
+    with: { wifi.hall.nodes: "publisher*" }
+    size: 5
+    quadratic: each frame reaches each station
+  wifi.*.positions[].nodes:
+    entry: publisher<n>
+    with: { wifi.hall.nodes: "publisher*" }
+    size: 5
+    quadratic: each frame reaches each station
+
+  mqtt.users: { entry: "{ name: u<n>, password: p<n>, nodes: publisher<n> }" }
+  mqtt.users[].nodes: { entry: publisher<n> }
+  mqtt.credentials:
+    entry: "{ nodes: publisher<n>, user: all, password: p }"
+    with: { mqtt.users: "[{ name: all, password: p, nodes: '*' }]" }
+  mqtt.credentials[].nodes: { entry: publisher<n>, with: { mqtt.users: "[{ name: all, password: p, nodes: '*' }]" } }
+  mqtt.acl:
+    entry: "{ topic: m/publisher<n>, user: all }"
+    with: { mqtt.users: "[{ name: all, password: p, nodes: '*' }]", traffic.publishers.topic: "m/{node}" }
+  traffic.publishers: { entry: "{ count: 1, interval: 10s, payload: <n>B }" }
+  traffic.subscribers: { entry: "{ topics: [m/publisher<n>] }", with: { traffic.publishers.topic: "m/{node}" } }
+  traffic.subscribers[].topics: { entry: m/publisher<n>, with: { traffic.publishers.topic: "m/{node}" } }
+  devices: { entry: "{ program: 'meters:meter' }", size: 50 }
+
+  keyVerification.pairs: { entry: "[1, 2]", with: { keyVerification.devices: 3, keyVerification.rounds: <N> } }
+  keyVerification.topics:
+    entry: "{ name: T<n>, subscribers: [1, 2] }"
+    with: { keyVerification.protocol: sscp, keyVerification.devices: 3 }
+  keyVerification.topics[].subscribers: { entry: <n>, with: { keyVerification.protocol: sscp } }
+
+  fabric.organizations:
+    entry: "{ name: Org<n> }"
+    size: 3
+    quadratic: each peer gossips with each other, and checks the signatures of a majority
+  fabric.organizations[].roles: { bounded: there are three roles }
+  fabric.organizations[].channels: { entry: mychannel<n>, with: { fabric.channels: <N> }, size: 3 }
+  fabric.chaincodes: { entry: "{ chaincode: key-value }", size: 5 }
+  fabric.collections: &collections { entry: "{ name: c<n>, policy: \"OR('Org1MSP.member')\" }", size: 20 }
+  fabric.chaincodes.*.collections: *collections
+  fabric.indexes: &indexes { entry: field<n>, with: { fabric.stateDatabase: CouchDB }, size: 10 }
+  fabric.chaincodes.*.indexes: *indexes
+  workload.rounds:
+    entry: "{ label: r<n>, operation: CreateAsset, txNumber: 2, rateControl: { type: fixed-rate } }"
+    size: 20
+  workload.gateways: { entry: peer1.org1 }
+  workload.collectionNames: { entry: _implicit_org_Org1MSP }
+  workload.operations: { entry: "{ function: ReadAsset, arguments: [a<n>] }" }
+  workload.operations.*.arguments: { entry: a<n> }
+  workload.operations.*.endorsers: { bounded: it names some of the organizations }
+
+  platform.providers: &listeners
+    entry: "{ services: s<n> }"
+    size: 5
+    quadratic: each node of the platform receives each chaincode event
+  platform.applications: { <<: *listeners, entry: "{ service: s1 }" }
+  platform.providers[].services: { entry: s<n>, size: 20 }
+  platform.providers[].organizations: { bounded: it names some of the organizations }
+  platform.gateways.topics: { entry: "{ topic: t<n>, service: s1 }", with: { platform.gateways.count: 1 } }
+  storage.streaming.cameras: { entry: "{ count: 1, bitRate: 100kbps }", size: 5 }
+
+  serve.mqtt: { entry: "{ node: guest<n> }", size: 5, checkOnly: true }
+  serve.fabric: { entry: "{ node: guest<n>, peer: peer1.org1 }", size: 5, checkOnly: true }
+  serve.origins: { entry: "'https://host<n>.example.com'", with: { serve.mqtt: "[{}]" }, checkOnly: true }
