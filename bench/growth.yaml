@@ -57,7 +57,7 @@ multiplied:
   faults[].victims:
     entry: <n>
     base: keyVerification
-    with: { faults: "[{ type: tamper-key, device: 1 }]" }
+    with: { faults: "[{ type: compromise, broker: true, target: 1 }]" }
 
   network.links: { entry: "{ nodes: publisher<n>, delay: <n>us }" }
   network.links[].nodes: { entry: publisher<n> }
@@ -96,7 +96,7 @@ multiplied:
   mqtt.acl:
     entry: "{ topic: m/publisher<n>, user: all }"
     with: { mqtt.users: "[{ name: all, password: p, nodes: '*' }]", traffic.publishers.topic: "m/{node}" }
-  traffic.publishers: { entry: "{ count: 1, interval: 10s, payload: <n>B }" }
+  traffic.publishers: { entry: "{ count: 1, interval: 10s, payload: 1<n>B }" }
   traffic.subscribers: { entry: "{ topics: [m/publisher<n>] }", with: { traffic.publishers.topic: "m/{node}" } }
   traffic.subscribers[].topics: { entry: m/publisher<n>, with: { traffic.publishers.topic: "m/{node}" } }
   devices: { entry: "{ program: 'meters:meter' }", size: 50 }
@@ -112,7 +112,8 @@ multiplied:
     size: 3
     quadratic: each peer gossips with each other, and checks the signatures of a majority
   fabric.organizations[].roles: { bounded: there are three roles }
-  fabric.organizations[].channels: { entry: mychannel<n>, with: { fabric.channels: <N> }, size: 3 }
+  fabric.organizations[].channels:
+    { entry: mychannel<n>, with: { fabric.channels: <N>, fabric.organizations: "[{ name: Org1 }]" }, size: 3 }
   fabric.chaincodes: { entry: "{ chaincode: key-value }", size: 5 }
   fabric.collections: &collections { entry: "{ name: c<n>, policy: \"OR('Org1MSP.member')\" }", size: 20 }
   fabric.chaincodes.*.collections: *collections
@@ -122,7 +123,7 @@ multiplied:
     entry: "{ label: r<n>, operation: CreateAsset, txNumber: 2, rateControl: { type: fixed-rate } }"
     size: 20
   workload.gateways: { entry: peer1.org1 }
-  workload.collectionNames: { entry: _implicit_org_Org1MSP }
+  workload.collectionNames: { entry: _implicit_org_Org1MSP, with: { workload.sdk: fabric-network } }
   workload.operations: { entry: "{ function: ReadAsset, arguments: [a<n>] }" }
   workload.operations.*.arguments: { entry: a<n> }
   workload.operations.*.endorsers: { bounded: it names some of the organizations }

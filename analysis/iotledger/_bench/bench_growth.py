@@ -92,7 +92,7 @@ def summarize(multiplied: Multiplied, raw: Sequence[Mapping[str, Any]]) -> dict[
 
 
 def goals(measured: Sequence[Multiplied], rows: Sequence[Mapping[str, Any]]) -> list[Goal]:
-    """Return a goal for the largest ratio of each cost, and one for each other that is too large."""
+    """Return a goal for the largest ratio of each cost, and for each that is too large."""
     found = []
     for cost, words in COSTS.items():
         ratios = [

@@ -42,8 +42,8 @@ def add_parser(commands: Commands) -> None:
         "ordering, compared with Raft; commands: whole commands, compared with a model in SimPy, "
         "which this benchmark installs; build: the compile time of a first run; peers: the "
         "benchmark 'commands', and a comparison with the simulator SimGrid, which this benchmark "
-        "installs; growth: 'check' and 'run' with ten times as many nodes, links, faults and so on; "
-        "all (the default): every benchmark except 'commands', 'build', 'peers' and 'growth'",
+        "installs; growth: 'check' and 'run' with ten times as many nodes, links, faults and so "
+        "on; all (the default): every benchmark except 'commands', 'build', 'peers' and 'growth'",
     )
     bench.add_argument(
         "--repetitions",
