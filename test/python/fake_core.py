@@ -75,6 +75,16 @@ def seconds(text):
     return float(text[:-2]) / 1000 if text.endswith("ms") else float(text.rstrip("s"))
 
 
+class Work:
+    """The size of a run's work: messages, and nothing else."""
+
+    def __init__(self, messages):
+        self.messages = messages
+
+    def __getattr__(self, name):
+        return 0
+
+
 class Scenario:
     """A tree of settings, the last word of which may be anything."""
 
@@ -163,8 +173,7 @@ class Scenario:
     has = lambda self, part: part in self.data
     warnings = property(lambda self: self.data["test"]["warnings"])
     diagnostics = property(lambda self: diagnostics_of(self.warnings))
-    messages = property(lambda self: 4 * self.data.get("keyVerification", {"devices": 0})["devices"])
-    transactions = property(lambda self: 0)
+    work = property(lambda self: Work(4 * self.data.get("keyVerification", {"devices": 0})["devices"]))
     outline = property(lambda self: SimpleNamespace(transport=SimpleNamespace(
         fidelity=self.data["network"]["fidelity"],
         has_packet_level=self.data["network"]["fidelity"] == "packet",

@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """The points of a sweep: every combination of the swept values, numbered from 1.
 
-A scenario here is anything with `name`, `seed`, `axes`, `repetitions`, `get`, `set`, `at_point`, `to_yaml`, `messages`,
-`transactions`, `own_parts` and `components`, as `iotledger._core.Scenario` has them.
+A scenario here is anything with `name`, `seed`, `axes`, `repetitions`, `get`, `set`, `at_point`, `to_yaml`, `work`,
+`own_parts` and `components`, as `iotledger._core.Scenario` has them.
 """
 
 from __future__ import annotations
@@ -19,16 +19,13 @@ from typing import TYPE_CHECKING, Any, Collection, Iterable, Iterator, Mapping, 
 import yaml
 
 from . import fault_labels
+from .effort import expected_seconds
 
 if TYPE_CHECKING:
     from .. import _core
 
 MAX_SHOWN = 24  # characters of a swept list or map that is shown as it was written
 MAX_LABEL = 120  # bytes of a folder name; file systems allow 255
-# CPU time [s] of a run's start, and of each message and transaction by `network.fidelity`. These are our guesses for a
-# slow machine, above the measured figures of doc/scale.rst.
-START_SECONDS = 0.2
-SECONDS = {"packet": (70e-6, 3e-3), "message": (10e-6, 0.9e-3)}
 
 DAY, YEAR = 86400.0, 365.25 * 86400  # [s]
 
@@ -49,28 +46,13 @@ class Point:
     cost: float = 1.0  # CPU time that a run is expected to take [s]
     own_parts: Sequence[Any] = field(default=(), repr=False, compare=False)  # as `_core.Scenario` lists them
     components: tuple[str, ...] = field(default=(), repr=False, compare=False)  # of the program, that its runs need
+    is_open_ended: bool = False  # whether its load is not known before a run, so that `cost` is a guess
 
     @classmethod
     def of(cls, number: int, values: Mapping[str, str], folder: str, scenario: Any) -> Point:
         """The point that a scenario without a sweep is."""
         return cls(number, values, folder, ASKING_LINES.sub("", scenario.to_yaml()), expected_seconds(scenario),
-                   scenario.own_parts, tuple(sorted(scenario.components)))
-
-
-def expected_seconds(scenario: Any) -> float:
-    """About how much CPU time a run of a scenario without a sweep takes [s].
-
-    It is a guess by how many messages and transactions there are, and may be wrong by a factor of three. Measured times
-    replace it as soon as there are some.
-    """
-    of_message, of_transaction = SECONDS[scenario.get("network.fidelity")]
-    return START_SECONDS + scenario.messages * of_message + scenario.transactions * of_transaction
-
-
-def expected_gain(scenario: Any) -> float:
-    """About how many times faster a long run of a scenario is by whole messages than by packets."""
-    kind = 1 if scenario.has("fabric") else 0  # transactions cost most where there are any
-    return SECONDS["packet"][kind] / SECONDS["message"][kind]
+                   scenario.own_parts, tuple(sorted(scenario.components)), bool(scenario.work.open_ended))
 
 
 def split_quantity(text: str) -> _core.Quantity | None:

@@ -17,7 +17,8 @@ from typing import Any, Mapping, NamedTuple, Sequence
 import numpy as np
 import pandas as pd
 
-from .._base.points import expand, expected_seconds
+from .._base.effort import load_seconds
+from .._base.points import expand
 from .._results.result import Result
 from .._runs import sweeps
 from .._runs.scenario import Scenario
@@ -33,7 +34,7 @@ FEWEST_REPETITIONS = 2
 MOST_REPETITIONS = 12
 VALIDATION_REPETITIONS = 3  # of loads that cannot be shortened; as `reproduce validation` has
 MOST_DESCRIBED = 6  # repetitions whose load is averaged for the range
-USUAL_PEERS = 4  # for which expected_seconds holds
+START_SECONDS = 0.2  # what a run counts toward a budget, in addition to its load
 # What a shortened round keeps at least.
 FEWEST_TRANSACTIONS = 200
 FEWEST_TURNS = 3  # times the transactions in flight
@@ -154,7 +155,7 @@ class Trials:
         for point, (_, place, scenario) in zip(points, trials):
             load = self._loads[place]
             folders = sorted((out / point.folder).glob("run*"))
-            is_shortened = scenario.core.transactions < load.scenario.core.transactions
+            is_shortened = scenario.core.work.transactions < load.scenario.core.work.transactions
             runs = [load.measure(folder, is_shortened) for folder in folders]
             rows = [[run.get(figure.key, math.nan) for figure in load.figures] for run in runs]
             values = pd.DataFrame(rows, dtype=float).mean().to_numpy()
@@ -181,8 +182,8 @@ class Trials:
             )
         share = get_share()
         scenarios = [_shorten(scenario, share) for scenario in scenarios]
-        whole = sum(scenario.core.transactions for scenario in before)
-        short = sum(scenario.core.transactions for scenario in scenarios)
+        whole = sum(scenario.core.work.transactions for scenario in before)
+        short = sum(scenario.core.work.transactions for scenario in scenarios)
         if short < whole:
             self.notes.append(
                 f"To save time, the fit simulates about {short:,.0f} of the {whole:,.0f} "
@@ -204,8 +205,7 @@ def _describe(runs: Sequence[Path]) -> dict[str, Any]:
 
 def _expect(scenario: Scenario) -> float:
     """CPU time [s] of a run."""
-    peers = sum(name.startswith("peer") for name in scenario.core.nodes)
-    return expected_seconds(scenario.core) * max(1.0, peers / USUAL_PEERS)
+    return START_SECONDS + load_seconds(scenario.core)
 
 
 def _at_message_level(scenario: Scenario) -> Scenario:

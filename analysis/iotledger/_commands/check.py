@@ -67,8 +67,8 @@ def execute(options: argparse.Namespace) -> int:
 
 
 def _describe(scenario: Any, points: Any, jobs: int) -> None:
+    from .._base.progress import LONG_SECONDS
     from .._base.text import clipped, noun, print_table
-    from .._store import mentions
     from .._writing import overview
     from .._writing.shipped import Effort
 
@@ -91,11 +91,25 @@ def _describe(scenario: Any, points: Any, jobs: int) -> None:
         f"{noun(scenario.repetitions, 'repetitions')})"
     )
     print(f"runs:  {effort.runs}{product if effort.runs > 1 else ''}")
-    unknown = "; plug-ins may take much longer" if any(point.own_parts for point in points) else ""
-    if any(mention.kind is mentions.Kind.PROGRAM for mention in mentions.find(points[0].yaml)):
-        unknown += "; a real chaincode adds its build, and some milliseconds for each call"
     jobs = min(jobs, effort.runs)
+    if effort.is_guess:
+        print(
+            "time:  cannot tell, because a plug-in, a real program or a rate controller's "
+            "feedback decides the load"
+        )
+        return
     print(
-        f"time:  about {effort.duration(jobs)} on {jobs} {noun(jobs, 'cores')} "
-        f"(a rough estimate{unknown})"
+        f"time:  about {effort.duration(jobs)} on {jobs} {noun(jobs, 'cores')} (a rough estimate)"
     )
+    if effort.longest >= LONG_SECONDS and _is_mostly_wifi(scenario.at_point(points[-1].values)):
+        print(
+            "       Wi-Fi frames take most of it. The link profile wifi is much faster, but has no "
+            "contention (doc/wifi.rst)."
+        )
+
+
+def _is_mostly_wifi(scenario: Any) -> bool:
+    from .._base.effort import shares
+
+    seconds = shares(scenario)
+    return seconds["reception"] + seconds["sleeping reception"] > sum(seconds.values()) / 2

@@ -37,7 +37,7 @@ def execute(options: argparse.Namespace) -> int:
     for name, question, effort in shipped.scenarios():
         if options.word.lower() in f"{name} {question}".lower():
             runs = str(effort.runs) if effort else ""
-            duration = effort.duration(cores) if effort else ""
+            duration = effort.duration(cores) if effort and not effort.is_guess else "unknown"
             rows.append((name, question, runs, duration))
     if not rows:
         print(f"No shipped scenario has '{options.word}' in its name or question.")

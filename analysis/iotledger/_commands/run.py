@@ -214,7 +214,7 @@ def _faster_way(scenario: Any, needs_packets: bool) -> str:
         or any(axis.key == "network.fidelity" for axis in scenario.axes)
     ):
         return ""
-    from .._base.points import expected_gain
+    from .._base.effort import expected_gain
 
     gain = expected_gain(scenario)
     return f"about {gain:.0f} times faster with --set network.fidelity=message (doc/fidelity.rst)"

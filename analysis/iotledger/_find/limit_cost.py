@@ -16,15 +16,15 @@ import time
 from pathlib import Path
 from typing import NamedTuple, Sequence
 
-from .._base import points
+from .._base import effort
 from .._base.progress import LONG_SECONDS, QUIET_SECONDS, PlainLines, Progress, human_time, outlook
 from .._base.text import human
 from .._runs.scenario import Scenario
 
-# CPU time [s] and memory [B] of a node by `network.fidelity`, of an event, and of a packet on a
-# server's link; memory of a message and of a transaction. Like `points.SECONDS`, these are rounded
-# up from the figures of doc/scale.rst.
-NODE = {"packet": (1e-3, 100e3), "message": (100e-6, 10e3)}
+# CPU time [s] of an event and of a packet on a server's link; memory [B] of a node by
+# `network.fidelity`, of a message and of a transaction. These are rounded up from the figures of
+# doc/scale.rst.
+NODE_BYTES = {"packet": 100e3, "message": 10e3}
 EVENT_SECONDS, PACKET_SECONDS, PACKET_BYTES = 2e-6, 40e-6, 1500
 MESSAGE_BYTES, TRANSACTION_BYTES = 150, 50e3
 CALL_SECONDS = (
@@ -71,12 +71,13 @@ def expect(
         grows as it does
     """
     core = scenario.core
-    fidelity, nodes = core.get("network.fidelity"), len(core.nodes)
-    seconds = points.expected_seconds(core) + nodes * NODE[fidelity][0]
+    fidelity = core.get("network.fidelity")
+    work = core.work
+    seconds = effort.expected_seconds(core)
     memory = (
-        nodes * NODE[fidelity][1]
-        + core.messages * MESSAGE_BYTES
-        + core.transactions * TRANSACTION_BYTES
+        work.nodes * NODE_BYTES[fidelity]
+        + work.messages * MESSAGE_BYTES
+        + work.transactions * TRANSACTION_BYTES
     )
     if earlier:
         last, *others = sorted(earlier, key=lambda trial: abs(math.log(trial.load / load)))
@@ -93,7 +94,7 @@ def expect(
                 traffic, _extrapolate(before.load, before.traffic, last.load, last.traffic, load)
             )
         gain = (
-            points.expected_gain(core)
+            effort.expected_gain(core)
             if fidelity != last.scenario.core.get("network.fidelity")
             else 1.0
         )
@@ -117,13 +118,9 @@ def count_calls(run: Path) -> int:
 
 
 def _work(scenario: Scenario) -> float:
-    of_message, of_transaction = points.SECONDS["message"]
-    return float(
-        max(
-            scenario.core.messages * of_message + scenario.core.transactions * of_transaction,
-            of_message,
-        )
-    )
+    """Return a positive measure of a scenario's load that does not depend on its fidelity."""
+    _, one_message = effort.SECONDS["message"]
+    return max(effort.load_seconds(scenario.core, "message"), one_message)
 
 
 def _extrapolate(

@@ -73,9 +73,9 @@ def estimate(scenario: _core.Scenario) -> Estimate:
         work,
         overhead,
         steps * STEP,
-        scenario.messages * ROW,
+        scenario.work.messages * ROW,
         lookahead,
-        scenario.messages * lookahead / max(duration, lookahead),
+        scenario.work.messages * lookahead / max(duration, lookahead),
     )
 
 

@@ -16,28 +16,23 @@ from .._base.points import Point, expand
 
 ESTIMATES = Path(__file__).with_name("estimates.json")  # doc/scripts/parameters.py writes it
 REPORT_SECONDS = 3.0  # CPU time [s] to start the command, merge the tables and write the report
-# CPU time [s] of setting a run up. These are rounded from `cpuSeconds` in the manifests of
-# fabric-attacks, fabric-connections and mtp-tamper.
-LEDGER_SECONDS = 0.5
-LEDGER_NODE_SECONDS = 0.007  # for its identity and its connections
-RSA_KEY_SECONDS = 0.3  # of each device, with crypto.execution: real
 
 
 class Effort(NamedTuple):
-    """What the runs of a scenario are expected to cost, by `points.expected_seconds` and their
-    set-up.
-    """
+    """What the runs of a scenario are expected to cost."""
 
     runs: int
     total: float  # CPU time of all runs [s]
     longest: float  # of one run [s]
+    is_guess: bool  # whether the load is not known before the run
 
     @classmethod
     def of(cls, scenario: Any, points: Sequence[Point]) -> Effort:
         """That of a `_core.Scenario` with the points of its sweep."""
-        costs = [point.cost + _set_up_seconds(scenario, point) for point in points]
+        costs = [point.cost for point in points]
         times = scenario.repetitions
-        return cls(len(costs) * times, round(sum(costs) * times, 1), round(max(costs), 1))
+        is_guess = any(point.is_open_ended for point in points)
+        return cls(len(costs) * times, round(sum(costs) * times, 1), round(max(costs), 1), is_guess)
 
     def duration(self, jobs: int) -> str:
         """How long `run` takes with some runs at a time, to one digit: `20 s`, `3 min`."""
@@ -69,22 +64,6 @@ def estimates_text(load: Callable[[str], Any]) -> str:
         for name, scenario in loaded
     )
     return "{\n" + ",\n".join(lines) + "\n}\n"
-
-
-def _set_up_seconds(scenario: Any, point: Point) -> float:
-    if not scenario.has("fabric") and "execution: real" not in point.yaml:
-        return 0.0
-    at_point = scenario.at_point(point.values)
-    seconds = (
-        LEDGER_SECONDS + len(at_point.nodes) * LEDGER_NODE_SECONDS
-        if at_point.has("fabric")
-        else 0.0
-    )
-    if at_point.has("keyVerification"):
-        crypto = at_point.get("crypto.execution"), at_point.get("crypto.keyType")
-        if crypto == ("real", "rsa"):
-            seconds += int(at_point.get("keyVerification.devices")) * RSA_KEY_SECONDS
-    return seconds
 
 
 def _paths() -> list[Path]:
