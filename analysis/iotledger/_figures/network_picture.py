@@ -58,11 +58,6 @@ def fits(groups: Sequence[Group], row: int = SLIM_ROW) -> bool:
     return height <= MOST_HEIGHT
 
 
-def first_rows(groups: Sequence[Group]) -> list[Group]:
-    """Return as many groups without a site as fit."""
-    return [group for side in _sides(groups) for group in side[:MOST_ROWS]]
-
-
 def draw(groups: Sequence[Group]) -> Markup:
     """Return the picture: a switch for each site, with devices to its left and servers right."""
     if fits(groups, ROW):

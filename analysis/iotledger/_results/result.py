@@ -27,10 +27,13 @@ if TYPE_CHECKING:
     from .answer import Answer
 
 
-def _described(name: str) -> cached_property[pandas.DataFrame]:
-    """The property for a table, whose help is what the table's section says of it."""
+def _described(name: str, is_of_scenario: bool = False) -> cached_property[pandas.DataFrame]:
+    """The property for a table, whose help is what the table's section says of it.
+
+    @param is_of_scenario whether it follows from the scenario alone, so that earlier releases' results get it, too
+    """
     def read(self: Result) -> pandas.DataFrame:
-        return self._table(name)
+        return self._description(name) if is_of_scenario else self._table(name)
 
     columns = (f"{column}{unit and f' [{unit}]'}: {meaning}"
                for column, (_, unit, meaning) in TABLES[name]["columns"].items())
@@ -51,6 +54,8 @@ class Result:
     the scenario does not write raises FileNotFoundError.
     """
 
+    nodes = _described("nodes", is_of_scenario=True)
+    network = _described("network", is_of_scenario=True)
     operations = _described("operations")
     telemetry = _described("telemetry")
     anchors = _described("anchors")
@@ -181,12 +186,17 @@ class Result:
 
     def _tables(self) -> Tables:
         """The tables as a summary reads them. @throws ResultError if one is not as it was written"""
-        from .._subjects.tables import Tables
         from . import merge
 
         for name, written in self.manifest["files"].items():
             if name in (*merge.TABLES, *merge.AS_PARQUET.values()):
                 manifest.check_file(self._files / name, written)
+        return self._unchecked_tables()
+
+    def _unchecked_tables(self) -> Tables:
+        from .._subjects.tables import Tables
+        from . import merge
+
         if "points" not in self.manifest:
             return Tables(self._files)
         scenario = self._files / "scenario.yaml"  # has the keys in their order; an unfinished sweep has none
@@ -212,6 +222,23 @@ class Result:
         from .._store import old_results
 
         return [Diagnostic.from_dict(warning) for warning in old_results.stored_diagnostics(self.manifest)]
+
+    def _description(self, name: str) -> pandas.DataFrame:
+        """Reads a table of the description. Points whose runs are of an earlier release get its rows, too."""
+        import pandas
+
+        from .._store import description
+
+        is_stored = not {f"{name}.csv", f"{name}.parquet"}.isdisjoint(self.manifest["files"])
+        parts = [self._table(name)] if is_stored else []
+        tables = self._unchecked_tables()
+        if supplied := tables.supply(name):
+            rows = description.merge_points(supplied, tables.points)
+            runs = sorted({run["run"] for run in self.manifest.get("runs", [self.manifest])})
+            parts += [rows.assign(run=run) for run in runs]
+            rows = pandas.concat(parts).sort_values(["point", "run"], kind="stable", ignore_index=True)
+            return rows if "points" in self.manifest else rows.drop(columns="point")
+        return parts[0] if parts else self._table(name)
 
     def _table(self, name: str) -> pandas.DataFrame:
         """Reads a CSV file, or the Parquet file in its place.

@@ -9,15 +9,18 @@ import copy
 import os
 import warnings
 from pathlib import Path
-from typing import Any, Mapping
+from typing import TYPE_CHECKING, Any, Mapping
 
 import yaml
 
 from .. import _core
 from .._base.places import explain_misspelled, find_scenario
-from .._base.points import yaml_text
+from .._base.points import expand, yaml_text
 from .._parts.script_objects import Objects
 from .._store import relocation
+
+if TYPE_CHECKING:
+    import pandas
 
 
 class Scenario:
@@ -151,6 +154,19 @@ class Scenario:
     def diagnostics(self) -> list[_core.Diagnostic]:
         """The same warnings with their fields, such as `code`, `file`, `line`, `key`, `value` and `hint`."""
         return self.core.diagnostics
+
+    @property
+    def nodes(self) -> pandas.DataFrame:
+        """The groups of alike nodes, with their sites, hosts, links and servers, worked out without a run.
+
+        The columns are those of `Result.nodes`, except for `run`. With a sweep, each point has its rows, and the table
+        has the further columns `point` and the swept keys.
+        """
+        from .._store import description
+
+        points = expand(self.core)
+        texts = {point.number: _core.describe(self.core.at_point(dict(point.values)))["nodes"] for point in points}
+        return description.merge_points(texts, points).drop(columns=["run"] if self.core.axes else ["point", "run"])
 
     @property
     def repetitions(self) -> int:

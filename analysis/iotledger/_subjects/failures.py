@@ -14,12 +14,11 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from pathlib import Path
 from typing import TYPE_CHECKING, Any, Iterator, Mapping
 
 import pandas as pd
 
-from .._base.points import yaml_value
+from .._base.node_names import NodeNames
 from .._base.text import noun
 from .._figures.report_page import Section, Table, sentence
 from . import balance, guests
@@ -144,22 +143,11 @@ def name_all(names: Any, organizations: Mapping[str, str]) -> str:
 
 
 def organizations_of(tables: Tables, number: int) -> dict[str, str]:
-    """The organisation of each client, application and provider at a point, and of devices whose group names one."""
-    point = next(point for point in tables.points if point.number == number)
-    path = Path(tables.folder, point.folder, "scenario.yaml")
-    scenario = yaml_value(point.yaml or (path.read_text(encoding="utf-8") if path.is_file() else "")) or {}
-    names = [entry["name"] for entry in groups_of(scenario, "fabric", "organizations")]
-    own: dict[str, Any] = {f"client{place}": None
-                           for place in range(1, int((scenario.get("workload") or {}).get("clients") or 0) + 1)}
-    for role, key in (("application", "organization"), ("provider", "organizations")):
-        chosen = [group.get(key) for group in groups_of(scenario, "platform", f"{role}s")
-                  for _ in range(int(group.get("count", 1)))]
-        own.update({f"{role}{place}": name for place, name in enumerate(chosen, 1)})
-    for name, group in (scenario.get("devices") or {}).items():
-        if isinstance(group, Mapping) and group.get("organization") and group["ledger"]:
-            own.update({f"{name}{place}": group["organization"] for place in range(1, int(group["count"]) + 1)})
-    return {name: (chosen if isinstance(chosen, str) else " and ".join(chosen)) if chosen
-            else names[(int(NAME.fullmatch(name)[2]) - 1) % len(names)] for name, chosen in own.items()} if names else {}
+    """The organization of each client of the ledger at a point."""
+    nodes = tables.nodes
+    clients = nodes[(nodes["point"] == number) & (nodes["organization"] != "") & (nodes["section"] != "fabric")]
+    return {name: organizations.replace(" ", " and ")
+            for names, organizations in zip(clients["names"], clients["organization"]) for name in NodeNames.parse(names)}
 
 
 def groups_of(scenario: Mapping[str, Any], section: str, key: str) -> list[Mapping[str, Any]]:

@@ -12,7 +12,7 @@ import pandas as pd
 from .._base.quantities import Quantity
 from .._base.text import human, print_table
 from .._figures.report_page import Section, Table, sentence
-from .subject import Subject, Tables, by_quantity, points_in, roles_of
+from .subject import Subject, Tables, by_quantity, once, points_in
 
 TITLE = (
     "TLS handshakes: bytes in both directions, and time from connecting until the broker accepts "
@@ -30,8 +30,6 @@ COLUMNS = {
 # Further columns, if an attempt has failed.
 FAILURES = ("failed attempts", "still failing at the end")
 FAILED = "failed"  # the kind of a client's last row if it tried in vain until the end
-# Roles that are not devices. A broker is the client of another one by its bridge.
-NO_DEVICES = ("subscriber", "broker", "attacker")
 
 
 class Handshakes(Subject):
@@ -41,10 +39,9 @@ class Handshakes(Subject):
 
     def quantities(self, tables: Tables) -> Iterator[Quantity]:
         """Yield the quantities of the handshakes of all devices, and of those of each role."""
-        for point, of_point in tables.handshakes.groupby("point"):
-            roles = roles_of(of_point["client"])
-            yield from _quantities(point, "", of_point[~roles.isin(NO_DEVICES)])
-            for role, rows in of_point[roles != ""].groupby(roles[roles != ""]):
+        for point, of_point in _with_roles(tables).groupby("point"):
+            yield from _quantities(point, "", of_point[of_point["is_device"]])
+            for role, rows in of_point[of_point["role"] != ""].groupby("role"):
                 yield from _quantities(point, str(role), rows)
 
     def print_summary(self, tables: Tables, summary: pd.DataFrame) -> None:
@@ -58,6 +55,19 @@ class Handshakes(Subject):
         title, table = _table(tables, summary)
         if table.rows:
             yield Section("TLS handshakes", sentence(title), tables=[table])
+
+
+@once
+def _with_roles(tables: Tables) -> pd.DataFrame:
+    """Return the handshakes with the `role` of their clients, and with `is_device`.
+
+    A device is neither a server, such as a subscriber or a bridged broker, nor an attacker.
+    """
+    rows = tables.handshakes
+    is_server = tables.of_nodes(rows, "tier", "client").isin(("hub", "server"))
+    is_attacker = tables.of_nodes(rows, "section", "client") == "faults"
+    roles = tables.of_nodes(rows, "role", "client")
+    return rows.assign(role=roles, is_device=~is_server & ~is_attacker)
 
 
 def _name(role: str, quantity: str) -> str:
@@ -93,8 +103,11 @@ def classical_points(tables: Tables) -> dict[int, int]:
 def _table(tables: Tables, summary: pd.DataFrame) -> tuple[str, Table]:
     """The title, and a row for each point and role that had handshakes or tried to."""
     found, classical = by_quantity(summary), classical_points(tables)
-    all_rows = tables.handshakes.assign(role=roles_of(tables.handshakes["client"]))
-    roles = sorted(all_rows["role"].unique(), key=lambda role: (role in NO_DEVICES, role))
+    all_rows = _with_roles(tables)
+    order = all_rows.drop_duplicates("role").sort_values(
+        ["is_device", "role"], ascending=[False, True]
+    )
+    roles = list(order["role"])
     there = set(summary["quantity"])
     columns = {
         head: shown

@@ -5,8 +5,7 @@
 
 from __future__ import annotations
 
-from fnmatch import fnmatchcase
-from typing import Any, Iterator, Mapping
+from typing import Iterator
 
 import pandas as pd
 
@@ -59,7 +58,7 @@ def tell_timeouts(tables: Tables) -> str:
     rows = events[(events["cause"] == UNDELIVERED) | is_unconnected]
     if rows.empty:
         return ""
-    is_publisher = rows["node"].str.match(r"publisher\d")
+    is_publisher = tables.of_nodes(rows, "section") == "traffic"
     if is_publisher.any():
         rows = rows[is_publisher]
         key = "traffic.publishers.awakeTimeout"
@@ -91,25 +90,7 @@ def _unreachable(tables: Tables) -> set[str]:
     """The subscribers in power saving mode at whose end messages failed."""
     rows = tables.balance
     rows = rows[rows["cause"].isin(UNREACHED) & (rows["node"] == rows["subscriber"])]
-    return {
-        node
-        for point, node in zip(rows["point"], rows["node"])
-        if _has_psm(tables.scenario(point).get("network", {}), node)
-    }
-
-
-def _has_psm(network: Mapping[str, Any], node: str) -> bool:
-    """Return whether a node's modem uses power saving mode.
-
-    An entry of `links` with a profile replaces the earlier settings. `link` does not apply to the
-    subscribers of `traffic`.
-    """
-    has_psm = not node.startswith("subscriber") and network.get("link", {}).get("psm")
-    for link in network.get("links", ()):
-        sets_psm = "psm" in link or "profile" in link
-        if sets_psm and any(fnmatchcase(node, pattern) for pattern in link["nodes"]):
-            has_psm = link.get("psm")
-    return bool(has_psm)
+    return set(rows.loc[tables.of_nodes(rows, "psm") == 1, "node"])
 
 
 def _never_connecting(tables: Tables) -> set[str]:
@@ -122,8 +103,5 @@ def _never_connecting(tables: Tables) -> set[str]:
     ]
     lost = events[events["event"] == "connection-lost"]
     hit = set(zip(lost["point"], lost["node"]))
-    return {
-        node
-        for point, group, node in zip(rows["point"], rows["group"], rows["node"])
-        if (point, node) not in hit and group in tables.scenario(point).get("devices", ())
-    }
+    rows = rows[tables.of_nodes(rows, "section") == "devices"]
+    return {node for point, node in zip(rows["point"], rows["node"]) if (point, node) not in hit}

@@ -19,7 +19,7 @@ from .._base.quantities import Quantity
 from .._base.text import human, print_table
 from .._figures import figures, report_figures
 from .._figures.report_page import Section, Table, caption
-from .subject import Tables, by_quantity, once, points_in, roles_of
+from .subject import Tables, by_quantity, once, points_in
 
 BROKER = r"broker\d*"
 FIRST_BROKER = "broker"  # the bridges of the others are its clients, and it is nobody's
@@ -119,7 +119,7 @@ def quantities(tables: Tables) -> Iterator[Quantity]:
         counts = events[events["event"] == OVERFLOW].groupby("run")["count"].sum()
         dropped = counts.reindex(rows["run"].unique(), fill_value=0).rename_axis("run")
         yield Quantity(point, "reconnect.dropped", "1", dropped, dropped.index.to_frame())
-        roles = roles_of(rows["node"])
+        roles = tables.of_nodes(rows.assign(point=point), "role")
         if roles.nunique() > 1:
             for role, of_role in rows.groupby(roles):
                 yield from _of_clients(point, f"reconnect.{role}", of_role)

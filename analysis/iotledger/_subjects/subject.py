@@ -93,6 +93,21 @@ class Tables(Protocol):
     def all_events(self) -> pd.DataFrame:
         ...
 
+    # What the simulator built.
+
+    def described(self, name: str) -> pd.DataFrame:
+        ...
+
+    @property
+    def nodes(self) -> pd.DataFrame:
+        ...
+
+    def find_nodes(self, rows: pd.DataFrame, node: str = "node") -> pd.Series[int]:
+        ...
+
+    def of_nodes(self, rows: pd.DataFrame, column: str, node: str = "node") -> pd.Series[Any]:
+        ...
+
     # Results from all rows, even if a table is sampled.
 
     def pieces(
@@ -229,11 +244,6 @@ def once(
         return found
 
     return remembering
-
-
-def roles_of(nodes: pd.Series[str]) -> pd.Series[str]:
-    """The role of each node, as `publisher` of `publisher7`; empty for a name without a number."""
-    return nodes.astype(str).str.extract(r"^(\D*)\d", expand=False).fillna("")
 
 
 def by_quantity(summary: pd.DataFrame) -> dict[tuple[int, str], dict[str, Any]]:

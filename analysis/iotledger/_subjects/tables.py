@@ -5,10 +5,11 @@
 
 from __future__ import annotations
 
+import io
 import itertools
 from collections import Counter
 from contextlib import contextmanager
-from functools import cached_property
+from functools import cached_property, partial
 from pathlib import Path
 from typing import IO, Any, Iterable, Iterator, Mapping, Sequence
 
@@ -16,11 +17,11 @@ import numpy as np
 import pandas as pd
 
 from .._base import interrupts
-from .._base.described import FAULTS
+from .._base.described import FAULTS, TABLES
 from .._base.frames import condensed, extended, joined, selected
 from .._base.points import Point, parse_quantity, short_labels, short_names, yaml_value
 from .._base.text import listed
-from .._store import manifest, parquet, records
+from .._store import description, manifest, old_results, parquet, records
 from .._store.whole import Moments, Whole, measure
 from . import SUBJECTS
 from .events import LOAD_BEGAN
@@ -58,6 +59,9 @@ class Tables:
         self._rows: dict[str, pd.DataFrame] = {}
         self._wholes: dict[str, Whole] = {}
         self._scenarios: dict[int, Mapping[str, Any]] = {}
+        self._described: dict[str, pd.DataFrame] = {}
+        self._finders: dict[int, description.NodeFinder] = {}  # by point
+        self._old_descriptions: dict[int, Mapping[str, str]] = {}  # of the points that have stored none
         self._counts: dict[str, pd.DataFrame] = {}  # `count` of the rows, by the columns of `Subject.counted_by`
         self._texts: Counter[tuple[int, str, str, str]] = Counter()  # of devices.csv, if not all of it is kept
 
@@ -79,11 +83,87 @@ class Tables:
         """The resolved scenario of a point; empty if the result does not have it."""
         if number not in self._scenarios:
             point = next(point for point in self.points if point.number == number)
-            path = Path(self.folder, point.folder, "scenario.yaml")
+            path = self._folder_of(point) / "scenario.yaml"
             text = point.yaml or (path.read_text(encoding="utf-8") if path.is_file() else "")
             is_run = not text and len(self.points) == 1 and (self.folder / "manifest.json").is_file()
             self._scenarios[number] = (manifest.load(self.folder).get("scenario") if is_run else yaml_value(text)) or {}
         return self._scenarios[number]
+
+    def _folder_of(self, point: Point) -> Path:
+        """The folder of a point, or of the only run. The tables of an unfinished sweep are in a subfolder."""
+        above = self.folder.parent / point.folder
+        return above if point.values and above.is_dir() and not (self.folder / point.folder).is_dir() else (
+            self.folder / point.folder)
+
+    def described(self, name: str) -> pd.DataFrame:
+        """A table of the description of what was built, with the rows of one run of each point.
+
+        It is there for results of earlier releases, too. An empty text is "", and an empty number NaN.
+        """
+        if name not in self._described:
+            parts = []
+            if name in self:
+                with self._open(name) as file:
+                    rows = description.read(name, file)
+                parts.append(rows[rows["run"] == rows.groupby("point")["run"].transform("min")])
+            parts += [description.read(name, io.StringIO(text)).assign(point=point)
+                      for point, text in self.supply(name).items()]
+            rows = pd.concat([part for part in parts if len(part)] or parts)
+            self._described[name] = rows.sort_values("point", kind="stable", ignore_index=True)
+        return self._described[name]
+
+    def supply(self, name: str) -> dict[int, str]:
+        """A table of the description as CSV, for each point whose runs are of an earlier release."""
+        for point in self._undescribed:
+            if point.number not in self._old_descriptions:
+                self._old_descriptions[point.number] = old_results.describe(
+                    self.scenario(point.number), self._folder_of(point), partial(self._resources_at, point.number))
+        return {point.number: self._old_descriptions[point.number].get(name, "run") for point in self._undescribed}
+
+    @cached_property
+    def _undescribed(self) -> list[Point]:
+        """The points that have no rows in nodes.csv."""
+        there = {point for rows in self.pieces("nodes", ()) for point in rows["point"]} if "nodes" in self else set()
+        return [point for point in self.points if point.number not in there]
+
+    def _resources_at(self, point: int) -> pd.DataFrame:
+        return self._resource_nodes[self._resource_nodes["point"] == point]
+
+    @cached_property
+    def _resource_nodes(self) -> pd.DataFrame:
+        """The name, role and host of each node in resources.csv, by point."""
+        words = ["node", "role", "host"]
+        pieces = self.pieces("resources", words) if "resources" in self else ()
+        parts = [rows.drop_duplicates(["point", "node", "role"]) for rows in pieces]
+        return pd.concat(parts) if parts else pd.DataFrame(columns=["point", *words])
+
+    @property
+    def nodes(self) -> pd.DataFrame:
+        """The groups of alike nodes at each point: `described("nodes")`."""
+        return self.described("nodes")
+
+    def find_nodes(self, rows: pd.DataFrame, node: str = "node") -> pd.Series[int]:
+        """The index in `nodes` of the group that each row's node is in; -1 for a name that is not a node's.
+
+        @param rows with `point` @param node their column that has the names
+        """
+        places = np.full(len(rows), description.NOWHERE)
+        for point, positions in rows.groupby("point").indices.items():
+            if point not in self._finders:
+                self._finders[point] = description.NodeFinder(self._names_by_point.get(point, {}).items())
+            codes, names = pd.factorize(rows[node].iloc[positions].astype(str))
+            places[positions] = self._finders[point].find(list(names))[codes]
+        return pd.Series(places, rows.index)
+
+    @cached_property
+    def _names_by_point(self) -> dict[int, pd.Series[str]]:
+        return dict(iter(self.nodes["names"].groupby(self.nodes["point"])))
+
+    def of_nodes(self, rows: pd.DataFrame, column: str, node: str = "node") -> pd.Series[Any]:
+        """A column of `nodes`, such as `role`, for the node of each row; empty for a name that is not a node's."""
+        empty = "" if TABLES["nodes"]["columns"][column][0] == "text" else np.nan
+        cells = self.nodes[column].reindex(self.find_nodes(rows, node), fill_value=empty)
+        return pd.Series(cells.to_numpy(), rows.index)
 
     def tell_place(self, rows: pd.DataFrame) -> str:
         """` with interval 1h`: the point of the first row; nothing without a sweep."""
