@@ -9,6 +9,7 @@ import re
 from collections import Counter
 from typing import Callable, NamedTuple, Sequence
 
+from .. import _core
 from .._base.text import clipped, human, percent
 from .._results.conditions import BATTERY, USED, Clause, used_by
 from .._results.outcome import SENT, Outcome
@@ -18,7 +19,6 @@ from .._subjects.load import FAMILIES, FULL, Use
 from .._subjects.outcomes import other_reasons
 from .._subjects.transactions import error_messages
 from . import limit_battery, limit_rate
-from .limit_length import Tree, batch_timer
 
 REMEDIES = {
     "cpu": "twice the CPU speed of the {role} hosts",
@@ -61,14 +61,14 @@ def find(
     broken: Sequence[Clause],
     probe: Callable[[], Cause | None],
     key: str,
-    tree: Tree,
+    ledger: _core.LedgerOutline | None,
 ) -> Cause:
     """@param over the trial just beyond the limit
     @param under that just within it
     @param broken clauses, in `over`
     @param probe finds by further runs what holds a sender back
     @param key that is searched
-    @param tree the scenario of `over`
+    @param ledger that of the scenario of `over`, if it has one
     """
     for clause in broken:
         if clause.quantity in USED and clause.is_upper:
@@ -105,7 +105,7 @@ def find(
         # the cause.
         if key == QUEUE or not (over.growth or (outbox and lost.kind == "queue")):
             return lost
-    if tree.get("fabric", {}).get("OrdererType") == "BFT" and (ordering := _of_bft(over)):
+    if ledger and ledger.consensus == "BFT" and (ordering := _of_bft(over)):
         return ordering
     if held_back := probe():
         return held_back
@@ -140,7 +140,7 @@ def find(
                 text=f"{use.name}, which is saturated intermittently "
                 f"(mean utilization {percent(use.busy)})"
             )
-    return _of_parts(over, {clause.subject.lower() for clause in broken}, tree)
+    return _of_parts(over, {clause.subject.lower() for clause in broken}, ledger)
 
 
 def of_outbox(use: Use) -> Cause:
@@ -259,7 +259,7 @@ def _of_failures(outcome: Outcome) -> Cause | None:
     )
 
 
-def _of_parts(outcome: Outcome, named: set[str], tree: Tree) -> Cause:
+def _of_parts(outcome: Outcome, named: set[str], ledger: _core.LedgerOutline | None) -> Cause:
     """Nothing is full: the step that takes longest.
 
     @param named flows that broken clauses are of
@@ -288,12 +288,14 @@ def _of_parts(outcome: Outcome, named: set[str], tree: Tree) -> Cause:
         return Cause("queue", f"no host or link is saturated, but a queue grows: {text}")
     blocks = outcome.tables.blocks
     if (
-        re.search(r"\.cut$|commit|order", part)
+        ledger
+        and re.search(r"\.cut$|commit|order", part)
         and len(blocks)
         and (blocks["reason"] == "timeout").mean() > 0.5
     ):
         return Cause(
-            "time-out", f"the batch timeout ({batch_timer(tree)[0]}), for which blocks wait: {text}"
+            "time-out",
+            f"the batch timeout ({ledger.batch_timer_key}), for which blocks wait: {text}",
         )
     return Cause("latency", f"nothing is saturated: {text}")
 

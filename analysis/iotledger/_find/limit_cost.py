@@ -71,7 +71,7 @@ def expect(
         grows as it does
     """
     core = scenario.core
-    fidelity = core.get("network.fidelity")
+    fidelity = core.outline.transport.fidelity
     work = core.work
     seconds = effort.expected_seconds(core)
     memory = (
@@ -95,7 +95,7 @@ def expect(
             )
         gain = (
             effort.expected_gain(core)
-            if fidelity != last.scenario.core.get("network.fidelity")
+            if fidelity != last.scenario.core.outline.transport.fidelity
             else 1.0
         )
         seconds = max(

@@ -13,18 +13,16 @@ from __future__ import annotations
 import math
 from typing import Any, Callable, Iterator, Mapping, NamedTuple, Sequence
 
+from .. import _core
 from .._base.text import human, percent
 from .._results.conditions import Clause
 from .._runs.sweeps import SweepError
-from .._subjects.failures import groups_of
 from . import limit_cause
 from .limit_cause import Cause
-from .limit_length import Tree, number
 from .limit_scenario import Variant
 from .limit_trial import Trial
 
 WIDE = 65535  # messages: the largest window that MQTT's packet identifiers allow
-RECEIVE_MAXIMUM = 20  # messages: MqttBroker's attribute ReceiveMaximum, which has no key
 LARGE = "256MB"  # of a socket buffer
 # A removal helps if it leaves no more than this share of a queue's growth, or of a quantity that
 # was too high. Next to the limit, any small gain would make the condition hold.
@@ -56,9 +54,9 @@ def find(
         except (ValueError, SweepError):  # other keys, or the user's programs, do not allow it
             return False
 
-    tree = over.variant.tree
-    suspects = [*_windows(tree, over), *_transport(tree, over)]
-    for suspect in (*suspects, *_last_resorts(tree, over)):
+    outline = over.variant.outline
+    suspects = [*_windows(outline.mqtt, over), *_transport(outline, over)]
+    for suspect in (*suspects, *_last_resorts(outline, over)):
         if suspect.cause and helps(suspect):
             return suspect.cause
     names = [suspect.name for suspect in suspects]
@@ -84,40 +82,23 @@ def _is_relieved(over: Trial, probe: Trial, clauses: Sequence[Clause]) -> bool:
     )
 
 
-def _acknowledges(tree: Tree) -> bool:
-    """Whether MQTT messages may have QoS 1 or 2."""
-    groups = [
-        tree.get("mqtt", {}),
-        tree.get("platform", {}).get("gateways", {}),
-        *groups_of(tree, "traffic", "publishers"),
-    ]
-    return "mqtt" in tree and (
-        "devices" in tree or any(number(group.get("qos")) for group in groups)
-    )
-
-
-def _windows(tree: Tree, over: Trial) -> Iterator[Suspect]:
-    if not _acknowledges(tree):
+def _windows(mqtt: _core.MqttOutline | None, over: Trial) -> Iterator[Suspect]:
+    if not mqtt or not mqtt.may_acknowledge:
         return
-    mqtt = tree["mqtt"]
     outbox = next((use for use in over.outcome.uses if use.kind == "outbox" and use.wait), None)
     yield Suspect(
         "the broker's in-flight window",
         {"mqtt.maxInflightMessages": WIDE},
         limit_cause.of_outbox(outbox) if outbox else None,
     )
-    lifted, size, source = (
-        {"mqtt.sendMaximum": WIDE},
-        int(number(mqtt["sendMaximum"])),
-        "mqtt.sendMaximum",
-    )
+    lifted, size, source = {"mqtt.sendMaximum": WIDE}, mqtt.send_maximum, "mqtt.sendMaximum"
     remedy = "twice mqtt.sendMaximum"
-    if mqtt["protocolVersion"] == "5":
+    if mqtt.protocol_version == 5:
         lifted["mqtt.protocolVersion"] = 4
-        remedy = remedy if 2 * size <= RECEIVE_MAXIMUM else ""
-        if size >= RECEIVE_MAXIMUM:
+        remedy = remedy if 2 * size <= mqtt.receive_maximum else ""
+        if size >= mqtt.receive_maximum:
             size, source = (
-                RECEIVE_MAXIMUM,
+                mqtt.receive_maximum,
                 "the broker's Receive Maximum, which MQTT 3.1.1 does not have",
             )
     yield Suspect(
@@ -132,13 +113,12 @@ def _windows(tree: Tree, over: Trial) -> Iterator[Suspect]:
     )
 
 
-def _transport(tree: Tree, over: Trial) -> Iterator[Suspect]:
-    network = tree["network"]
+def _transport(outline: _core.Outline, over: Trial) -> Iterator[Suspect]:
     buffers = {
-        f"network.tcp.{name}": number(network["tcp"][name])
-        for name in ("sendBuffer", "receiveBuffer")
+        "network.tcp.sendBuffer": outline.transport.send_buffer_bytes,
+        "network.tcp.receiveBuffer": outline.transport.receive_buffer_bytes,
     }
-    least = min(filter(None, buffers.values()), default=0.0)
+    least = min(filter(None, buffers.values()), default=0)
     if least or over.outcome.growth:
         keys = " and ".join(key for key, size in buffers.items() if size == least)
         yield Suspect(
@@ -152,26 +132,20 @@ def _transport(tree: Tree, over: Trial) -> Iterator[Suspect]:
                 f"twice {keys}" if least else "",
             ),
         )
-    duties = [
-        number(link["duty"]) for link in (network["link"], *network["links"]) if "duty" in link
-    ]
-    if min(duties, default=1.0) < 1:
-        share = f" {percent(min(duties))}" if len(set(duties) - {1.0}) == 1 else " a fraction"
+    if duties := outline.transport.duties:
+        lowest = min(duties.values())
+        share = f" {percent(lowest)}" if lowest == max(duties.values()) else " a fraction"
         yield Suspect(
             "the duty cycle",
-            _of_links(network, ("link",), "duty", "1"),
+            dict.fromkeys(duties, 1),
             Cause(
                 "link",
                 f"the duty cycle of {_slowest(over) or 'a radio'}, which is exhausted: it may "
                 f"send only{share} of the time",
-                "twice the duty cycle" if min(duties) <= 0.5 else "",
+                "twice the duty cycle" if lowest <= 0.5 else "",
             ),
         )
-    if (
-        over.outcome.growth
-        and "gateways" in tree.get("platform", {})
-        and number(tree["platform"]["gateways"]["count"])
-    ):
+    if over.outcome.growth and outline.platform_gateways:
         yield Suspect(
             "the gateways' call limit",
             dict.fromkeys(("platform.gateways.maxCalls", "fabric.limits.gatewayService"), WIDE),
@@ -179,38 +153,25 @@ def _transport(tree: Tree, over: Trial) -> Iterator[Suspect]:
         )
 
 
-def _last_resorts(tree: Tree, over: Trial) -> Iterator[Suspect]:
+def _last_resorts(outline: _core.Outline, over: Trial) -> Iterator[Suspect]:
     """Removals that would also relieve the other suspects."""
-    network = tree["network"]
-    if over.outcome.growth and any(
-        number(link.get("loss")) for link in (network["link"], network["trunk"], *network["links"])
-    ):
+    if over.outcome.growth and outline.transport.losses:
         yield Suspect(
             "the packet loss",
-            _of_links(network, ("link", "trunk"), "loss", "0"),
+            dict.fromkeys(outline.transport.losses, 0),
             Cause("queue", "TCP's congestion window, which is full: packet loss keeps it small"),
         )
-    if "traffic" in tree and _acknowledges(tree) and number(tree["mqtt"]["bridgedBrokers"]):
-        groups = [{**group, "qos": "0"} for group in groups_of(tree, "traffic", "publishers")]
+    mqtt = outline.mqtt
+    if outline.publishers and mqtt and mqtt.may_acknowledge and mqtt.bridged_brokers:
         yield Suspect(
             "the bridges' in-flight window",
-            {"traffic.publishers": groups},
+            {"traffic.publishers[*].qos": 0},
             Cause(
                 "queue",
                 "the in-flight window of a bridge between brokers, which is full: messages of "
                 "QoS 1 and 2 wait for acknowledgements",
             ),
         )
-
-
-def _of_links(network: Tree, names: Sequence[str], field: str, text: str) -> dict[str, Any]:
-    """Settings that give a field of all links one value."""
-    return {
-        **{f"network.{name}.{field}": text for name in names if field in network[name]},
-        "network.links": [
-            {**link, field: text} if field in link else link for link in network["links"]
-        ],
-    }
 
 
 def _slowest(over: Trial) -> str:

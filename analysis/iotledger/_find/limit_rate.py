@@ -7,10 +7,10 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from .. import _core
 from .._results.outcome import Outcome
 from .._subjects import restrictions
 from .._subjects.restrictions import RATE_LIMITED
-from .limit_length import Tree, number
 
 SECTION = "mqtt.rateLimit."
 
@@ -40,11 +40,11 @@ def find(over: Outcome, latency: float, is_loss: bool) -> Exceeded | None:
     return Exceeded(*restrictions.tell_exceeded(rows, wait))
 
 
-def tell_of_burst(tree: Tree) -> list[str]:
+def tell_of_burst(outline: _core.Outline) -> list[str]:
     """The caveat of a limit that a rate limit sets, as its token bucket is full at the start of
     each run.
     """
-    if not number(tree["mqtt"]["rateLimit"].get("burst", "1s")):
+    if not outline.mqtt or not outline.mqtt.rate_burst_s:
         return []
     return [
         f"caveat: the burst allowance ({SECTION}burst) absorbs a small excess in a short run, so "

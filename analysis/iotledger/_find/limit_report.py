@@ -10,8 +10,6 @@ from pathlib import Path
 from typing import NamedTuple, Sequence
 from urllib.parse import quote
 
-import yaml
-
 from .._base.text import noun, percent, scale_for, scale_of
 from .._figures import panels, report_page
 from .._figures.report_figures import AXIS, Figure, layout, literal, title
@@ -54,7 +52,7 @@ def write(
     """
     best, tried = finding.best, [trial for trial, _ in trials]
     shown = best or finding.over or tried[-1]
-    scenario = shown.variant.tree
+    scenario = shown.variant.scenario
     plots = [
         _of_clause(key, clause, [trial.measured[place] for trial in tried], tried, best)
         for place, clause in enumerate(clauses)
@@ -89,7 +87,9 @@ def write(
             )
         )
     picture = network.describe(
-        shown.outcome.tables, scenario, f"Network of the trial with {key.write(shown.value)}"
+        shown.outcome.tables,
+        shown.outcome.tables.scenario(1),
+        f"Network of the trial with {key.write(shown.value)}",
     )
     box = trust.of(shown.outcome.tables).table
     extreme = "minimum" if finding.is_least else "maximum"
@@ -134,11 +134,11 @@ def write(
         )
     report_page.write(
         out,
-        name=scenario.get("name", "search"),
+        name=scenario.name,
         opening=opening,
         chapters=[("", sections)],
         swept=f"search with {len(trials)} {noun(len(trials), 'trials')}",
-        scenario=yaml.safe_dump(scenario, allow_unicode=True).strip(),
+        scenario=scenario.to_yaml().strip(),
     )
 
 

@@ -9,12 +9,12 @@ import contextlib
 import math
 from typing import Any, Callable, Collection, Iterator, Mapping, NamedTuple
 
+from .. import _core
+from .._base.points import yaml_text
 from .._results.conditions import Demand
 from .._runs.scenario import Scenario
-from .._subjects.failures import groups_of
 from . import limit_length
 from .limit_key import Key, at, tree_of
-from .limit_length import Tree, number
 
 SEGMENT = 1400  # [B] of payload that fit into one packet with all headers
 CRYPTO, FIDELITY, DURATION = "crypto.execution", "network.fidelity", "traffic.duration"
@@ -30,7 +30,6 @@ class Variant(NamedTuple):
     value: float
     scenario: Scenario
     changes: Mapping[str, str]  # what else differs from the scenario as written
-    tree: Tree
     written: float  # [s] the length as written, if this is shorter; else 0
     is_prolonged: bool  # a round lasts longer than written
     label: str = ""  # tells the folders of one value apart
@@ -45,10 +44,19 @@ class Variant(NamedTuple):
         """
         return set(self.changes) <= {CRYPTO}
 
+    @property
+    def outline(self) -> _core.Outline:
+        """Its loads, and what limits them."""
+        return self.scenario.core.outline
+
     def with_settings(self, settings: Mapping[str, Any], label: str) -> Variant:
         """The same with further keys set. @throws ScenarioError if they do not fit"""
+        scenario = self.scenario.copy()
+        scenario.core.set_all(
+            [_core.Override(key, yaml_text(value), "find") for key, value in settings.items()]
+        )
         return self._replace(
-            scenario=self.scenario.at_point(settings),
+            scenario=scenario,
             label=label,
             changes={**self.changes, **{key: str(value) for key, value in settings.items()}},
         )
@@ -117,49 +125,49 @@ class Variants:
         the written one
         """
         tree = self._key.put(self._tree, value)
-        needed = limit_length.of_batteries(tree, self._key.name, value) if self._of_battery else {}
+        # The time limit keeps the scenario valid even if, as written, it has too many messages.
+        planned = self._scenario.at_point({**self._key.settings(tree), "timeLimit": "1ms"}).core
+        outline = planned.outline
+        durations = outline.durations_s
+        needed = (
+            limit_length.of_batteries(planned, self._key.name, value) if self._of_battery else {}
+        )
         extended = {}
         for section, seconds in needed.items():
-            if (
-                seconds > number(tree[section]["duration"])
-                and self._key.name != f"{section}.duration"
-            ):
-                extended[f"{section}.duration"] = tree[section]["duration"] = f"{seconds}s"
-        written = limit_length.of_run(tree)
+            if seconds > durations[section] and self._key.name != f"{section}.duration":
+                extended[f"{section}.duration"] = f"{seconds}s"
+                durations[section] = seconds
+        written = max([limit_length.of_run(outline), *durations.values()])
         changes = {}
-        if tree.get("crypto", {}).get("execution") == "real" and self._is_free(CRYPTO):
+        if outline.has_real_crypto and self._is_free(CRYPTO):
             changes[CRYPTO] = "modelled"
         if (
             not keeps_fidelity
             and FIDELITY not in self._scenario.core.written
             and self._is_free(FIDELITY)
-            and not self._needs_packets(tree)
+            and not self._needs_packets(planned)
         ):
             changes[FIDELITY] = "message"
-        if stretch and "traffic" in tree and self._is_free(DURATION):
+        if stretch and planned.has("traffic") and self._is_free(DURATION):
             duration = stretch * max(
-                limit_length.of_traffic(tree, self._demand), needed.get("traffic", 0.0)
+                limit_length.of_traffic(planned, self._demand), needed.get("traffic", 0)
             )
-            if duration + 1 <= number(tree["traffic"]["duration"]):
-                changes[DURATION] = tree["traffic"]["duration"] = f"{math.ceil(duration)}s"
-        settings: dict[str, Any] = {**extended, **changes}
-        before = [
-            limit_length.written_round(workload_round) for workload_round in self._rounds(tree)
-        ]
+            if duration + 1 <= durations["traffic"]:
+                changes[DURATION] = f"{math.ceil(duration)}s"
+        settings = {**extended, **changes}
         if stretch and all(
             self._is_free(f"workload.rounds{field}") for field in ("", ".txNumber", ".txDuration")
         ):
-            changes.update(self._fit_rounds(tree, stretch))
+            changes.update(self._fit_rounds(tree, planned, value, stretch))
+        scenario = self._scenario.at_point({**settings, **self._key.settings(tree)})
         gains = [
-            limit_length.written_round(workload_round) - length
-            for workload_round, length in zip(self._rounds(tree), before)
+            after.duration_s - before.duration_s
+            for after, before in zip(scenario.core.outline.rounds, outline.rounds)
         ]
-        settings.update(self._key.settings(tree))
         return Variant(
             value,
-            self._scenario.at_point(settings),
+            scenario,
             changes,
-            tree,
             written if DURATION in changes or min(gains, default=0.0) < 0 else 0.0,
             max(gains, default=0.0) > 0,
             label,
@@ -169,70 +177,56 @@ class Variants:
     def _is_free(self, key: str) -> bool:
         return self._fixed is not None and key not in (*self._fixed, self._key.name)
 
-    def _needs_packets(self, tree: Tree) -> bool:
+    def _needs_packets(self, scenario: _core.Scenario) -> bool:
         """Whether message level would be wrong: for TCP's own keys, and for large messages on links
         that lose some.
 
         With a Wi-Fi cell, it would save little.
         """
-        network = tree["network"]
-        is_lossy = any(
-            number(link.get("loss")) > 0
-            for link in (network["link"], network["trunk"], *network["links"])
-        )
-        sizes = [number(group["payload"]) for group in groups_of(tree, "traffic", "publishers")]
+        outline = scenario.outline
+        sizes = [load.payload_bytes for load in outline.publishers]
         is_small = (
             bool(sizes)
             and max(sizes) <= SEGMENT
-            and not {"fabric", "keyVerification", "devices"} & set(tree)
+            and not any(map(scenario.has, ("fabric", "keyVerification", "devices")))
         )
         name = self._key.name
         return (
-            "wifi" in tree
+            scenario.has("wifi")
             or name.startswith("network.tcp.")
             or name.endswith((".mtu", ".loss", ".queue"))
-            or (is_lossy and not is_small)
+            or (bool(outline.transport.losses) and not is_small)
         )
 
-    def _round_places(self) -> list[tuple[str | int, ...]]:
-        """Where the key is the rate of a round."""
-        return [
-            steps
-            for steps in self._key.places
-            if steps[:2] == ("workload", "rounds") and "rateControl" in steps
-        ]
-
-    def _rounds(self, tree: Tree) -> list[Tree]:
-        return [at(tree, steps[:3]) for steps in self._round_places()]
-
-    def _fit_rounds(self, tree: Tree, stretch: float) -> Iterator[tuple[str, str]]:
+    def _fit_rounds(
+        self, tree: dict[str, Any], planned: _core.Scenario, value: float, stretch: float
+    ) -> Iterator[tuple[str, str]]:
         """Has rounds whose rate is searched last for some time: a few transactions at a high rate
         are only a burst.
+
+        @param tree gets the new lengths
+        @param planned the scenario with the value, and with the lengths as written
+        @return the keys that it has changed, and their values
         """
-        for steps in self._round_places():
-            rounds, place, value = (
-                tree["workload"]["rounds"],
-                int(steps[2]),
-                number(at(tree, steps)),
-            )
-            if not value:  # of several rounds that are scaled together
+        loads = planned.outline.rounds
+        counts = [load.tx_number for load in loads]
+        for steps, rate in zip(self._key.places, self._key.split(value)):
+            # Of several rounds that are scaled together, one may have no rate.
+            if steps[:2] != ("workload", "rounds") or "rateControl" not in steps or not rate:
                 continue
-            written = limit_length.written_round(rounds[place])
-            needed = limit_length.of_round(tree, value, written, self._demand)
+            rounds, place = at(tree, steps[:2]), int(steps[2])
+            written = loads[place].duration_s
+            needed = limit_length.of_round(planned, rate, written, self._demand)
             if needed <= written <= stretch * needed + 1:
                 continue
             seconds = math.ceil(stretch * needed if written > needed else needed)
-            count = rounds[place].get("txNumber")
-            if count is None or steps[-1] != "tps":
+            if not counts[place] or steps[-1] != "tps":
                 rounds[place].pop("txNumber", None)
-                changed, field, text = [rounds[place]], "txDuration", str(seconds)
+                changed, count, field, text = [place], 0, "txDuration", str(seconds)
             else:  # earlier rounds of the same length may create what this one reads
-                changed = [
-                    workload_round
-                    for workload_round in rounds[: place + 1]
-                    if workload_round.get("txNumber") == count
-                ]
-                field, text = "txNumber", str(math.ceil(seconds * value))
-            for workload_round in changed:
-                workload_round[field] = text
-                yield f"workload.rounds[{workload_round['label']}].{field}", text
+                changed = [index for index in range(place + 1) if counts[index] == counts[place]]
+                count = math.ceil(seconds * rate)
+                field, text = "txNumber", str(count)
+            for index in changed:
+                counts[index], rounds[index][field] = count, text
+                yield f"workload.rounds[{loads[index].label}].{field}", text

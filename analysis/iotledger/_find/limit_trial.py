@@ -20,7 +20,6 @@ from .._results.conditions import Clause
 from .._results.outcome import GROWING, SENT, Outcome
 from .._runs import sweeps
 from .._store import manifest
-from .._subjects.failures import groups_of
 from .._subjects.tables import Tables
 from . import limit_cost, limit_length
 from .limit_key import Key
@@ -147,7 +146,7 @@ class Runner:
                 locks.enter_context(sweeps.locked(plan.out))
             waiting = [task for plan in plans for task in sweeps.begin(plan, replace=True)]
             costs = {task: cost for plan in plans for task, cost in plan.costs.items()}
-            length = max(limit_length.of_run(variant.tree) for variant in variants)
+            length = max(limit_length.of_run(variant.outline) for variant in variants)
             display = self.progress()
             sweeps.make_runs(
                 sweeps.Plan(self.out, [], 1, costs),
@@ -173,14 +172,8 @@ class Runner:
 
     def _judge(self, variant: Variant, plan: sweeps.Plan) -> Trial:
         folder, demand = Path(plan.tasks[0].folder), conditions.demand(self.clauses)
-        publishers = [
-            int(group["count"]) for group in groups_of(variant.tree, "traffic", "publishers")
-        ]
         outcome = Outcome(
-            Tables(folder, plan.points),
-            demand.fatal_growth(variant.written),
-            demand.tail,
-            publishers,
+            Tables(folder, plan.points), demand.fatal_growth(variant.written), demand.tail
         )
         measured = [self._measure(clause, outcome) for clause in self.clauses]
         overload = (

@@ -36,7 +36,7 @@ from . import (
     limit_report,
     limit_search,
 )
-from .limit_key import Key, tree_of
+from .limit_key import Key
 from .limit_scenario import CRYPTO, DURATION, Variant, Variants
 from .limit_trial import Runner, Trial
 
@@ -122,7 +122,7 @@ class Search:
         self._condition = " ".join(condition.split())
         of_battery = [clause for clause in self.clauses if clause.quantity == conditions.BATTERY]
         for clause in of_battery:
-            if missing := conditions.missing_battery(clause, tree_of(scenario)):
+            if missing := conditions.missing_battery(clause, scenario.core):
                 raise ValueError(f"condition: {missing}")
         self.key = limit_battery.adapt(self.key) if of_battery else self.key
         saves = limit_battery.is_asked(self.clauses) and bool(
@@ -378,7 +378,7 @@ class Search:
             raised, effect = self._estimate_remedy(cause, best)
             outlook.append(f"{cause.remedy} {effect}")
         if best and over and cause.remedy.startswith(f"twice {limit_rate.SECTION}"):
-            outlook += limit_rate.tell_of_burst(best.variant.tree)
+            outlook += limit_rate.tell_of_burst(best.variant.outline)
         if best:
             outlook += limit_battery.tell_loss(self.clauses, best)
             sweeps.execute(best.plan, replace=True)  # its run is there: this makes the report
@@ -433,7 +433,7 @@ class Search:
                 lambda variant, name: runner.run([variant], f"trying {{}} without {name}")[0],
             ),
             self.key.name,
-            over.variant.tree,
+            over.variant.outline.ledger,
         )
 
     def _tell_check(self, best: Trial, runner: Runner) -> str:
@@ -450,9 +450,9 @@ class Search:
             " and ".join(f"{key} {text}" for key, text in variant.changes.items() if key != CRYPTO)
             for variant in verdict.checks
         )
-        longest = max(verdict.checks, key=lambda variant: limit_length.of_run(variant.tree))
+        longest = max(verdict.checks, key=lambda variant: limit_length.of_run(variant.outline))
         missed = (
-            ", ".join(limit_length.left_out(longest.tree)) if DURATION in longest.changes else ""
+            ", ".join(limit_length.left_out(longest.outline)) if DURATION in longest.changes else ""
         )
         try:
             cost = runner.expect(self._variants.written(best.value))

@@ -58,7 +58,7 @@ def of(tables: Tables, summary: pd.DataFrame, scenario: Mapping[str, Any]) -> An
 
 def _make(tables: Tables, summary: pd.DataFrame, scenario: Mapping[str, Any]) -> Answer:
     heading = Heading.of(scenario)
-    runs, places = gate.Runs(tables, scenario), Places(tables)
+    runs, places = gate.Runs(tables), Places(tables)
     reader = Reader(runs, summary)
     named = {text: reader.read(conditions.parse_term(text)) for text in heading.terms}
     entries = [entry for entry in named.values() if entry] or _choose(reader, heading, tables)

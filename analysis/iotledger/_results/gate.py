@@ -9,21 +9,18 @@ from __future__ import annotations
 import math
 from dataclasses import replace
 from functools import cached_property
-from typing import Any, Mapping, NamedTuple, Sequence
+from typing import Any, NamedTuple, Sequence
 
 import pandas as pd
 
 from .._base.frames import places
-from .._base.points import Point, yaml_value
-from .._subjects.failures import groups_of
+from .._base.points import Point
 from .._subjects.outcomes import Activity
 from .._subjects.subject import Subject
 from .._subjects.tables import Tables
 from . import conditions, summary
 from .conditions import Clause
 from .outcome import Outcome, count_by_publisher
-
-PUBLISHERS = "traffic.publishers"
 
 
 class Check(NamedTuple):
@@ -44,9 +41,8 @@ class Check(NamedTuple):
 class Runs:
     """The runs in the tables of a result, each as `find` sees a trial."""
 
-    def __init__(self, tables: Tables, scenario: Mapping[str, Any]):
+    def __init__(self, tables: Tables):
         self.tables = tables
-        self._scenario = scenario
         self._places: dict[str, dict[Any, Any]] = {}  # of each run's rows, by table
         self._counts: dict[str, pd.DataFrame] = {}
 
@@ -83,14 +79,7 @@ class Runs:
 
     def outcome(self, point: Point, run: int) -> Outcome:
         """What a run has shown."""
-        swept = point.values.get(PUBLISHERS)
-        tree = {"traffic": {"publishers": yaml_value(swept)}} if swept else self._scenario
-        return _OutcomeOfRun(
-            self,
-            point,
-            run,
-            [int(group.get("count", 1)) for group in groups_of(tree, *PUBLISHERS.split("."))],
-        )
+        return _OutcomeOfRun(self, point, run)
 
 
 class _TablesOfRun(Tables):
@@ -110,8 +99,8 @@ class _OutcomeOfRun(Outcome):
     table.
     """
 
-    def __init__(self, runs: Runs, point: Point, run: int, publishers: Sequence[int]):
-        super().__init__(_TablesOfRun(runs, point, run), publishers=publishers)
+    def __init__(self, runs: Runs, point: Point, run: int):
+        super().__init__(_TablesOfRun(runs, point, run), whole=runs.tables)
         self._runs, self._point, self._run = runs, point.number, run
 
     @cached_property

@@ -8,7 +8,7 @@ from __future__ import annotations
 import math
 from dataclasses import dataclass
 from functools import cached_property
-from typing import Iterator, Sequence
+from typing import Iterator
 
 import numpy as np
 import pandas as pd
@@ -19,10 +19,12 @@ from .._subjects import balance, load
 from .._subjects.outcomes import Activity
 from .._subjects.publishes import ACKS
 from .._subjects.steady import OVERDUE, SETTLING, judged
+from .._subjects.subject import once
 from .._subjects.tables import Tables
 from . import backlog as backlogs
 from . import summary
 
+PUBLISHERS = "traffic.publishers"
 GROWING = 0.01  # [s/s] by which latency rises if a queue gets 1 % more than it serves
 PERCENTILES = (
     0.1,
@@ -126,6 +128,13 @@ def _by_publisher(rows: pd.DataFrame) -> pd.DataFrame:
     )
 
 
+@once
+def _count_entries(tables: Tables) -> dict[int, int]:
+    """Return the number of entries of `traffic.publishers` at each point."""
+    nodes = tables.nodes[tables.nodes["key"].str.startswith(PUBLISHERS)]
+    return dict(nodes.groupby("point")["key"].nunique())
+
+
 class Outcome:
     """The tables of one run, as a condition reads them."""
 
@@ -134,15 +143,15 @@ class Outcome:
         tables: Tables,
         fatal: float = math.inf,
         tail: float = 0.0,
-        publishers: Sequence[int] = (),
+        whole: Tables | None = None,
     ):
         """@param fatal growth of latency [s/s] that counts although it is below GROWING, as this
         run was shortened
         @param tail share of the slowest operations that the condition leaves out
-        @param publishers how many each entry of `traffic.publishers` has
+        @param whole the tables of all runs, if `tables` is one run's part of them
         """
         self.tables = tables
-        self._publishers = publishers
+        self._whole = whole or tables
         self._fatal, self._tail = fatal, tail
         self.flows = list(self._flows())
         meant = [flow for flow in self.flows if flow.name not in flow.activity.preparing]
@@ -248,23 +257,26 @@ class Outcome:
         """What was used in the flow that used it most, the fullest first."""
         return next(iter(load.of_points(self.tables).values()), [])
 
-    def _by_entry(self, rows: pd.DataFrame) -> list[pd.DataFrame]:
-        """Messages by entry of `traffic.publishers`, whose nodes are numbered in that order."""
-        if len(self._publishers) < 2 or rows.empty:
-            return [rows]
-        places = np.repeat(np.arange(len(self._publishers)), self._publishers)
-        entries = {f"publisher{number}": place for number, place in enumerate(places, 1)}
-        named = {
-            name: entries.get(name.partition(".")[0]) for name in rows["publisher"].unique()
-        }  # publisher7.de
-        return [entry_rows for _, entry_rows in rows.groupby(rows["publisher"].map(named))]
+    @property
+    def _has_several_entries(self) -> bool:
+        """Whether `traffic.publishers` has more than one entry."""
+        if "telemetry" not in self.tables:
+            return False
+        return _count_entries(self._whole).get(self.tables.points[0].number, 0) > 1
+
+    def _by_entry(self, rows: pd.DataFrame) -> dict[str, pd.DataFrame]:
+        """Return messages by the entry of `traffic.publishers` that has their publisher."""
+        if rows.empty or not self._has_several_entries:
+            return {"": rows}
+        keys = self._whole.of_nodes(rows, "key", "publisher")
+        return dict(iter(rows.groupby(keys.to_numpy())))
 
     @cached_property
     def entry_losses(self) -> dict[str, float]:
         """The share that failed of each entry of `traffic.publishers`, if there are several: the
         balance pools them.
         """
-        if len(self._publishers) < 2:
+        if not self._has_several_entries:
             return {}
         tables = {"telemetry": self.tables.telemetry, "deliveries": self.tables.deliveries}
         counts = [
@@ -274,15 +286,10 @@ class Outcome:
         ]
         found: dict[str, float] = {}
         for rows in counts:
-            for entry_rows in self._by_entry(rows):
-                if not len(entry_rows):
-                    continue
-                publisher = entry_rows["publisher"].iloc[0]
-                number = int(publisher.removeprefix("publisher").partition(".")[0])
-                place = np.searchsorted(np.cumsum(self._publishers), number)
-                entry = f"traffic.publishers[{place}]"
-                loss = float(entry_rows["bad"].sum() / entry_rows["count"].sum())
-                found[entry] = max(found.get(entry, 0.0), loss)
+            for entry, entry_rows in self._by_entry(rows).items():
+                if entry.startswith(PUBLISHERS):
+                    loss = float(entry_rows["bad"].sum() / entry_rows["count"].sum())
+                    found[entry] = max(found.get(entry, 0.0), loss)
         return found
 
     @cached_property
@@ -320,7 +327,7 @@ class Outcome:
         """The worst of any group of publishers, if one grows or is old."""
         tables = self.tables
         senders = [
-            *(("telemetry", rows) for rows in self._by_entry(tables.telemetry)),
+            *(("telemetry", rows) for rows in self._by_entry(tables.telemetry).values()),
             *(
                 ("deliveries", rows)
                 for (name,), rows in groups(tables.deliveries, "group")

@@ -52,7 +52,7 @@ def choose(plan: Plan, entries: Sequence[str]) -> list[Figure]:
         tables = _merged([_whole(plan)], Path(folder))
         numbers = summary.summarise(tables)
         scenario = yaml_value(plan.scenario_yaml)
-        reader = Reader(gate.Runs(tables, scenario), numbers)
+        reader = Reader(gate.Runs(tables), numbers)
         found: list[Figure] = []
         for text in entries:
             found += reader.read(conditions.parse_term(text))
@@ -138,7 +138,7 @@ def _merged(batch: Sequence[_Runs], folder: Path) -> Tables:
 
 def _read(tables: Tables, figures: Sequence[Figure]) -> Iterator[list[Reading]]:
     """Yield, for each point, a reading of each figure."""
-    reader = Reader(gate.Runs(tables, {}), summary.summarise(tables))
+    reader = Reader(gate.Runs(tables), summary.summarise(tables))
     entries = {figure.entry for figure in figures}
     read = {entry: reader.read(conditions.parse_term(entry)) for entry in entries}
     found = [_counterpart(figure, read[figure.entry]) for figure in figures]

@@ -6,14 +6,12 @@
 from __future__ import annotations
 
 import math
-from pathlib import Path
 from typing import Iterator
 
 import pandas as pd
 
 from .._base.described import FAULTS
-from .._base.places import PROFILES
-from .._base.points import DAY, YEAR, yaml_value
+from .._base.points import DAY, YEAR
 from .._base.quantities import Quantity
 from .._base.text import amount, digits, human, listed, percent, print_table
 from .._figures import panels
@@ -284,7 +282,10 @@ def _doubts(tables: Tables) -> Iterator[str]:
     rows = _valid(tables)
     if loss := tell_loss(tables):
         yield f"The battery life comes with loss: {loss}."
-    if len(sleepers := _without_sleep_power(tables, rows)):
+    nodes = tables.nodes
+    # `check` cannot know that a program will sleep.
+    sleepers = rows[(rows["pattern"] == "program") & (rows["sleep_w"] > 0)]
+    if len(sleepers := _of_hosts(sleepers, nodes[nodes["sleep_w"].isna()])):
         yield (
             f"The host {_name_host(tables, sleepers)} has no power figure for deep sleep, so it "
             "draws its idle power while it sleeps; set "
@@ -296,10 +297,11 @@ def _doubts(tables: Tables) -> Iterator[str]:
             "messages each. Their battery life is reliable only if the run covers many cycles of "
             "their program."
         )
-    if len(without_radio := rows[rows["radio_w"].isna()]):
+    if len(without_radio := _of_hosts(rows, nodes[nodes["radio_energy"] == 0])):
         yield (
             f"The battery life of {_name_host(tables, without_radio)} leaves out communication, "
-            "because no profile gives the radio's energy; choose a link profile such as nb-iot."
+            "because no link profile gives the radio's energy; choose a link profile such as "
+            "nb-iot or wifi."
         )
     if len(drained := rows[rows["life_d"] * DAY < rows["begin_s"] + rows["measured_s"]]):
         yield (
@@ -315,22 +317,10 @@ def _doubts(tables: Tables) -> Iterator[str]:
         )
 
 
-def _without_sleep_power(tables: Tables, rows: pd.DataFrame) -> pd.DataFrame:
-    """Return the batteries of the first host whose programs slept without a figure for sleep power.
-
-    `check` cannot know that they will sleep.
-    """
-    sleepers = rows[(rows["pattern"] == "program") & (rows["sleep_w"] > 0)]
-    for (point, name), of_host in sleepers.groupby(["point", "host"]):
-        host = tables.scenario(point).get("hosts", {}).get(name, {})
-        paths = (PROFILES / f"{host.get('profile')}.yaml", Path(str(host.get("profile"))))
-        path = next((path for path in paths if path.is_file()), None)
-        if path is None:
-            continue
-        profile = yaml_value(path.read_text(encoding="utf-8"))
-        if "sleep" not in {*host.get("power", ()), *profile.get("energy", ())}:
-            return of_host
-    return rows[:0]
+def _of_hosts(rows: pd.DataFrame, nodes: pd.DataFrame) -> pd.DataFrame:
+    """Return the batteries of the hosts that some rows of nodes.csv have."""
+    keys = ["point", "host"]
+    return rows.merge(nodes[keys].drop_duplicates(), on=keys)
 
 
 def _of_quiet_programs(tables: Tables, rows: pd.DataFrame) -> pd.DataFrame:
