@@ -12,6 +12,7 @@ import pytest
 
 import iotledger as il
 from fake_results import published, write_sweep
+from iotledger import _core
 from iotledger._base.points import short_labels
 from iotledger._figures import network_picture
 from iotledger._results import merge
@@ -135,56 +136,42 @@ def test_the_picture_has_the_roles_links_and_faults_also_of_a_moved_result(outag
     assert html == (outage.folder / "report.html").read_text(encoding="utf-8")
 
 
-def test_the_picture_has_sites_and_stays_small_with_many_groups(tmp_path):
-    names = [f"<g{chr(97 + number)}>" for number in range(14)]
-    (tmp_path / "resources.csv").write_text(
-        "run,time_s,node,role\n" + "".join(f"1,1,{name}1,{name}\n" for name in names),
-        encoding="utf-8",
-    )
-    sites = {
-        "topology": {
-            "type": "sites",
-            "sites": [{"name": "north", "nodes": ["<ga>*"]}, {"name": "south", "nodes": "*"}],
-        }
-    }
-    many = network.describe(Tables(tmp_path), {"network": sites})
-    (tmp_path / "resources.csv").write_text(
-        "run,time_s,node,role\n1,1,<ga>1,<ga>\n1,1,b1,b\n", encoding="utf-8"
-    )
-    few = network.describe(Tables(tmp_path), {"network": sites})
+def picture_of(folder, scenario):
+    """The picture of a scenario, which is not run."""
+    for name, table in _core.describe(il.Scenario.of(scenario).core).items():
+        (folder / f"{name}.csv").write_text(table, encoding="utf-8")
+    return network.describe(Tables(folder), scenario)
 
-    assert many.picture.count("<g class='node") == network_picture.MOST_ROWS
+
+def test_the_picture_has_sites_and_stays_small_with_many_groups(tmp_path):
+    groups = {f"g{chr(97 + number)}": {"program": "plant:sensor"} for number in range(14)}
+    sites = [{"name": "<north>", "nodes": ["ga*"]}, {"name": "south", "nodes": "*"}]
+    sites = {"topology": {"type": "sites", "sites": sites, "delays": "8ms"}}
+
+    many = picture_of(tmp_path, {"network": sites, "devices": groups})
+    few = picture_of(tmp_path, {"network": sites, "devices": {"ga": groups["ga"]}})
+
+    assert many.picture.count("<g class='node device") == network_picture.MOST_ROWS
     assert "1 more role" in many.caption
-    assert re.findall("class=site[^>]*>([^<]+)", few.picture) == ["north", "south"]
-    assert "<ga>" not in few.picture and "1 &lt;ga&gt;" in few.picture
+    assert re.findall("class=site[^>]*>([^<]+)", few.picture) == ["&lt;north&gt;", "south"]
+    assert few.caption == "2 sites, 8 ms between sites, TCP, packet level"
 
 
 def test_the_picture_keeps_three_sites_with_their_organizations_and_devices_on_the_left(tmp_path):
     countries = {"de": "Germany", "fr": "France", "pl": "Poland"}
-    nodes = [("broker", "broker"), ("backend1", "backend"), ("client1", "client")]
-    scenario = {
-        "devices": {},
-        "fabric": {"organizations": []},
-        "network": {"topology": {"type": "sites", "sites": []}},
-    }
+    devices = {"backend": {"program": "plant:sensor"}}
+    sites = []
     for number, (group, country) in enumerate(countries.items(), 1):
-        site_nodes = [
-            (f"{group}1", group),
-            (f"orderer{number}", "orderer"),
-            (f"peer1.org{number}", "peer"),
-        ]
-        nodes += site_nodes
-        scenario["devices"][group] = {"organization": f"Org{number}"}
-        scenario["fabric"]["organizations"].append({"name": f"Org{number}"})
-        scenario["network"]["topology"]["sites"].append(
-            {"name": country, "nodes": [node for node, _ in site_nodes]}
-        )
-    (tmp_path / "resources.csv").write_text(
-        "run,time_s,node,role\n" + "".join(f"1,1,{node},{role}\n" for node, role in nodes),
-        encoding="utf-8",
-    )
+        devices[group] = {"program": "plant:sensor", "organization": f"Org{number}"}
+        sites.append({"name": country, "nodes": [group, f"orderer{number}", f"peer1.org{number}"]})
+    sites[0]["nodes"] += ["broker", "backend", "client1"]
+    scenario = {
+        "devices": devices,
+        "fabric": {"organizations": [{"name": f"Org{number}", "peers": 1} for number in (1, 2, 3)]},
+        "network": {"topology": {"type": "sites", "sites": sites, "delays": "8ms"}},
+    }
 
-    picture = str(network.describe(Tables(tmp_path), scenario).picture)
+    picture = str(picture_of(tmp_path, scenario).picture)
 
     assert re.findall("class=site[^>]*>([^<]+)", picture) == list(countries.values())
     assert picture.count("class=hub") == 3

@@ -42,8 +42,8 @@ SENTENCES = {
 }
 OF_CHAINCODE = re.compile(r"chaincode( \S+)?: ")  # how a warning of a real chaincode begins
 
-# What stands in for a file that is gone, by the key that names it. A resolved scenario has the values
-# of its link profiles.
+# What stands in for a file that is gone, by the key that names it. A resolved scenario has the
+# values of its link profiles.
 HOST_STAND_IN = (
     "name: gone\ndescription: gone\nlibrary: gone\ndate: 2026-01-01\noperations: x86-server\n"
 )
@@ -140,7 +140,7 @@ def _read_scenario(
 
 
 def _drop_refused(tree: Tree, key: str) -> None:
-    """Take a key out of a scenario. A workload keeps its clients, and gets a round without files."""
+    """Take a key out of a scenario. A workload keeps its clients, and gets a plain round."""
     steps = re.sub(r"\[\d*\]", "", key).split(".")
     workload = tree.get("workload", {})
     if steps[0] == "workload" and steps[1:2] != ["operations"] and workload.get("rounds"):

@@ -67,7 +67,7 @@ def of_run(tables: Tables, point: int, run: int) -> list[Lie]:
         rows[(rows["point"] == point) & (rows["run"] == run)]
         for rows in (tables.events, tables.transactions, tables.unconfirmed)
     )
-    told = events[(events["event"] == BEGAN) & events["node"].str.startswith("orderer")]
+    told = events[(events["event"] == BEGAN) & (tables.of_nodes(events, "role") == "orderer")]
     changes = events[events["event"].isin((BEGAN, ENDED))]
     forks = events.loc[events["event"].isin(FORKS), "time_s"]
     # A client that gave up on a transaction that was committed has waited at least that long.
