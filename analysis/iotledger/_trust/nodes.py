@@ -9,7 +9,6 @@ import fnmatch
 import re
 from typing import TYPE_CHECKING, Any, Iterable, Iterator, Mapping, Sequence
 
-from .._subjects.network import ON_TRUNK
 from .._subjects.resources import BESIDE_NODES
 
 if TYPE_CHECKING:
@@ -18,6 +17,7 @@ if TYPE_CHECKING:
 Tree = Mapping[str, Any]
 Nodes = Mapping[str, Sequence[str]]  # names by role
 
+ON_TRUNK = ("broker", "subscriber", "gateway")
 LEDGER_ROLES = ("peer", "orderer", "client")
 
 
