@@ -103,22 +103,6 @@ Run(const Scenario& scenario,
     return opened->Finish();
 }
 
-/// @return kind, name, key, place and parameters of each part of the user's that a scenario names.
-std::vector<std::tuple<std::string, std::string, std::string, std::string, py::object>>
-DescribeOwnParts(const Scenario& scenario)
-{
-    std::vector<std::tuple<std::string, std::string, std::string, std::string, py::object>> rows;
-    for (const auto& use : scenario.GetPoint().GetOwnParts())
-    {
-        rows.emplace_back(use.kind,
-                          use.name,
-                          use.key,
-                          use.location.ToString(),
-                          PythonRun::ToPython(use.parameters));
-    }
-    return rows;
-}
-
 void
 BindRun(py::module_& module)
 {
@@ -255,6 +239,7 @@ DescribeKeys()
         row["shape"] = SHAPES[static_cast<int>(key.GetShape())];
         row["required"] = key.IsRequired();
         row["optional"] = key.IsOptional();
+        row["secret"] = key.IsSecret();
         row["sweepable"] = key.IsSweepable();
         const auto& factors = key.GetFactors();
         row["factor"] = factors.empty() ? "" : factors.front().isCost ? "cost" : "setting";
@@ -431,8 +416,7 @@ PYBIND11_MODULE(_core, m)
         const py::gil_scoped_acquire acquire;
         py::module_::import("iotledger._runs.ledger_library").attr("build")(component);
     });
-    py::register_exception<ScenarioError>(m, "ScenarioError", PyExc_ValueError).doc() =
-        "The scenario is invalid. The one-line message says where, and what was expected.";
+    BindDiagnostics(m);
     BindRunErrors(m);
 
     py::class_<SweepAxis>(m, "SweepAxis", "A swept key and its values as YAML texts.")
@@ -475,6 +459,15 @@ PYBIND11_MODULE(_core, m)
             py::arg("key"),
             "Where a key was written, as FILE:LINE; empty if it was not.",
             Locked())
+        .def(
+            "place",
+            [](const Scenario& scenario, const std::string& key) {
+                const auto& location = scenario.GetPoint().GetLocation(key);
+                return std::pair(location.file, location.line);
+            },
+            py::arg("key"),
+            "The file and the line at which a key is written, or could be.",
+            Locked())
         .def("has", &Scenario::Has, py::arg("part"), Locked())
         .def("at_point", &Scenario::AtPoint, py::arg("values"), Locked())
         .def("to_yaml", &Scenario::ToYaml, Locked())
@@ -490,7 +483,7 @@ PYBIND11_MODULE(_core, m)
         .def_property_readonly(
             "transactions",
             [](const Scenario& scenario) { return scenario.GetWork().transactions; })
-        .def_property_readonly("own_parts", &DescribeOwnParts)
+        .def_property_readonly("own_parts", [](const Scenario& scenario) { return PackOwnParts(scenario.GetPoint().GetOwnParts()); })
         .def_property_readonly(
             "components",
             [](const Scenario& scenario) { return ListComponents(scenario.GetPoint()); })
@@ -502,7 +495,7 @@ PYBIND11_MODULE(_core, m)
     BindRun(m);
     BindKeyPlaces(m);
     BindInputs(m);
-    BindCheck(m);
+    BindDescription(m);
     BindProfiles(m);
     BindOutline(m);
     m.def(

@@ -196,14 +196,20 @@ PYBIND11_EXPORT py::object MakePublish(DeviceNode& node,
 /// @param invoke gets a Stub and the arguments, and returns status, message and payload
 std::shared_ptr<Chaincode> MakePythonChaincode(py::object invoke);
 
-void BindState(py::module_& module);     //!< see python-state.cc, also for the one above
-void BindCheck(py::module_& module);     //!< see python-check.cc
-void BindInputs(py::module_& module);    //!< see python-inputs.cc
-void BindOutline(py::module_& module);   //!< see python-outline.cc
-void BindKeyPlaces(py::module_& module); //!< see python-overrides.cc
-void BindOverride(py::module_& module);  //!< likewise
-void BindProfiles(py::module_& module);  //!< see python-profiles.cc
-void BindFuture(py::module_& module);    //!< see python-future.cc, also for the two above
+/// Kind, name, key, place and parameters of a part of the user's that a scenario names.
+using PackedOwnPart = std::tuple<std::string, std::string, std::string, std::string, py::object>;
+
+std::vector<PackedOwnPart> PackOwnParts(const std::vector<OwnPartUse>& uses);
+
+void BindState(py::module_& module);       //!< see python-state.cc, also for the one above
+void BindDescription(py::module_& module); //!< see python-description.cc
+void BindDiagnostics(py::module_& module); //!< see python-diagnostics.cc
+void BindInputs(py::module_& module);      //!< see python-inputs.cc
+void BindOutline(py::module_& module);     //!< see python-outline.cc
+void BindKeyPlaces(py::module_& module);   //!< see python-overrides.cc
+void BindOverride(py::module_& module);    //!< likewise
+void BindProfiles(py::module_& module);    //!< see python-profiles.cc
+void BindFuture(py::module_& module);      //!< see python-future.cc, also for the two above
 void BindOwnParts(py::module_& module, py::class_<PythonRun>& run);   //!< see python-parts.cc
 void BindTraces(py::module_& module, py::class_<PythonRun>& run);     //!< see python-traces.cc
 void BindServe(py::module_& module, py::class_<PythonRun>& run);      //!< see python-serve.cc

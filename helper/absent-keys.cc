@@ -54,6 +54,12 @@ ExplainAbsentKey(const std::string& section, const std::string& word)
          {"websocket", "websockets", "ws", "wss"},
          "for MQTT over WebSocket, set mqtt.webSocket: true, with the transport tcp (ws) or tls "
          "(wss)"},
+        {{"network.link.profile"}, // values of this key
+         {"lora", "lorawan"},
+         "the LoRa radio carries no TCP and is not simulated; lorawan-backhaul is the link from a "
+         "LoRaWAN gateway to its server"},
+        {{"network.link.profile"}, {"zigbee", "thread", "6lowpan"}, "did you mean '802.15.4'?"},
+        {{"network.link.profile"}, {"catm", "catm1", "ltecatm1", "emtc"}, "did you mean 'lte-m'?"},
         {{""}, {"telemetry"}, "did you mean 'traffic'?"},
         {{""}, {"broker"}, "its settings are in 'mqtt', and its machine is 'hosts.broker'"},
         {links, {"latency"}, "did you mean 'delay'?"},

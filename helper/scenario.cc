@@ -6,6 +6,7 @@
 
 #include "scenario.h"
 
+#include "ns3/error-list.h"
 #include "ns3/input-file.h"
 #include "ns3/omissions.h"
 #include "ns3/released-defaults.h"
@@ -13,11 +14,13 @@
 #include "ns3/scenario-overrides.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-yaml.h"
+#include "ns3/secret-keys.h"
 #include "ns3/sweep-defaults.h"
 
 #include <algorithm>
 #include <iterator>
 #include <stdexcept>
+#include <utility>
 
 namespace ns3
 {
@@ -41,33 +44,50 @@ ScenarioOverride::Parse(const std::string& setting, const std::string& source)
 Scenario::Scenario(ScenarioValue written)
     : m_written(std::move(written))
 {
+    ErrorList errors;
+    ScenarioParts::CorrectNames(m_written, errors);
     ExpandShortForms(m_written);
     ScenarioValue scenario = m_written;
     const auto changes = ForgetReleasedDefaults(scenario);
-    m_sweep = ScenarioSweep::Read(scenario);
-    const bool isPoint = m_sweep.GetAxes().empty();
+    m_sweep = ScenarioSweep::Read(scenario, errors);
+    const bool isPoint = m_sweep.IsPoint();
     const auto relations = isPoint ? ScenarioRelations::CHECKED : ScenarioRelations::IGNORED;
     ValuesByType cache;
-    const auto point = std::make_shared<ScenarioPoint>(scenario, relations, cache);
+    const auto point = std::make_shared<ScenarioPoint>(scenario, relations, cache, &errors);
     m_point = point;
     if (!IsFileName(GetName())) // the folder keeps the results
     {
-        m_point->Refuse("name", "a valid folder name (1 to 255 bytes, no /, no leading .)");
+        errors.Add(ScenarioError(point->GetLocation("name"),
+                                 "name",
+                                 "a valid folder name (1 to 255 bytes, no /, no leading .)",
+                                 GetName()));
     }
     Omissions omissions;
-    Time timeLimit;                              // the longest of any point
+    Time timeLimit; // the longest of any point
+    PartialScenario partial;
     const auto check = [&](const ScenarioPoint& checked) {
-        omissions.Check(checked);
-        timeLimit = std::max(timeLimit, checked.GetTime("timeLimit"));
+        partial.AddOwnParts(checked.GetOwnParts());
+        if (errors.IsEmpty())
+        {
+            omissions.Check(checked);
+            timeLimit = std::max(timeLimit, checked.GetTime("timeLimit"));
+        }
     };
     const auto& shared = m_point->Get<SweepDefaults>();
     shared.ApplyTo(scenario);
-    m_diagnostics = isPoint ? m_point->GetDiagnostics() : m_sweep.Diagnose(scenario, check);
+    m_diagnostics = isPoint ? point->GetSureWarnings() : m_sweep.Diagnose(scenario, check, errors);
     if (isPoint)
     {
         check(*m_point);
     }
-    else if (!m_written.Find("sweep")->Find("timeLimit")) // the printed sweep cuts no point off
+    if (!errors.IsEmpty())
+    {
+        partial.keys = point->ScenarioTree::Print();
+        partial.warnings = m_diagnostics;
+        partial.isComplete = errors.IsComplete();
+        throw InvalidScenario(errors.Get(), std::move(partial));
+    }
+    if (!isPoint && !m_written.Find("sweep")->Find("timeLimit")) // so that it cuts no point off
     {
         point->SetDefault("timeLimit", quantity::FormatTime(timeLimit));
     }
@@ -88,7 +108,7 @@ Scenario
 Scenario::LoadWith(const std::string& path, const std::string& yaml, const std::string& source, const ScenarioOverrides& overrides)
 {
     ScenarioValue written = ReadScenarioFile(path);
-    written.Inherit(ReadYaml(yaml, {source, 0}));
+    written.Inherit(ReadScenarioYaml(yaml, {source, 0}));
     return FromWritten(std::move(written), overrides);
 }
 
@@ -102,6 +122,7 @@ Scenario
 Scenario::FromWritten(ScenarioValue written, const ScenarioOverrides& overrides)
 {
     auto [keys, errors] = ApplyOverrides(written, overrides);
+    std::transform(errors.begin(), errors.end(), errors.begin(), HideSecrets);
     try
     {
         Scenario scenario(std::move(written));
@@ -110,12 +131,20 @@ Scenario::FromWritten(ScenarioValue written, const ScenarioOverrides& overrides)
             scenario.m_overridden = std::move(keys);
             return scenario;
         }
+        PartialScenario partial;
+        partial.keys = scenario.m_point->ScenarioTree::Print();
+        partial.warnings = scenario.m_diagnostics;
+        if (scenario.GetAxes().empty())
+        {
+            partial.AddOwnParts(scenario.m_point->GetOwnParts());
+        }
+        throw InvalidScenario(std::exchange(errors, {}), std::move(partial));
     }
-    catch (const ScenarioError& error)
+    catch (const InvalidScenario& error)
     {
         errors.insert(errors.begin(), error.GetDiagnostics().begin(), error.GetDiagnostics().end());
+        throw InvalidScenario(errors, error.GetPartial());
     }
-    throw ScenarioError(errors);
 }
 
 void
@@ -148,7 +177,7 @@ Scenario::AtPoint(const std::map<std::string, std::string>& values) const
     for (const auto& [key, yaml] : values)
     {
         const auto* swept = m_sweep.FindValue(key, yaml); // names files relative to its own
-        written.PutPath(key, swept ? *swept : ReadYaml(yaml, {"sweep", 0}));
+        written.PutPath(key, swept ? *swept : ReadScenarioYaml(yaml, {"sweep", 0}, key));
     }
     return Scenario(std::move(written));
 }

@@ -4,6 +4,7 @@
  * SPDX-License-Identifier: GPL-2.0-only
  */
 
+#include "ns3/diagnostic-code.h"
 #include "ns3/fabric-keys.h"
 #include "ns3/name-list.h"
 #include "ns3/needed-components.h"
@@ -150,11 +151,13 @@ DescribeScenario(const std::vector<SectionDescription>& others)
     section.checkParts = [](const ScenarioValue& scenario, const ScenarioParts& parts) {
         if (parts.GetRoles().empty())
         {
-            throw ScenarioError(
+            throw ScenarioError(Diagnostic::Because(
+                DiagnosticCode::MISSING_SECTION,
                 scenario.location,
-                "keyVerification",
-                "this section, or traffic, or platform, or fabric and workload: what is simulated",
-                "");
+                "",
+                "the scenario has nothing to simulate",
+                "add one of the sections traffic, devices, keyVerification or platform, or fabric "
+                "with workload"));
         }
     };
     section.inputs = {{"include", InputKey::Kind::CONTENTS}};

@@ -72,6 +72,12 @@ CheckChaincodePrograms(const ScenarioPoint& scenario,
         {
             CheckProgram(source);
         }
+        catch (const ScenarioError& refusal) // about a line in one of the program's files
+        {
+            auto error = refusal.GetDiagnostics().front();
+            error.key = key;
+            throw ScenarioError(error);
+        }
         catch (const std::invalid_argument& error)
         {
             const auto* written = scenario.FindWritten(key);

@@ -13,6 +13,7 @@
 #include "ns3/collection-config.h"
 #include "ns3/fabric-message.h"
 #include "ns3/fabric-section.h"
+#include "ns3/json-syntax.h"
 #include "ns3/scenario-file.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-yaml.h"
@@ -22,7 +23,6 @@
 #include <cctype>
 #include <charconv>
 #include <map>
-#include <nlohmann/json.hpp>
 #include <set>
 
 namespace ns3
@@ -397,13 +397,10 @@ ResolveCollectionsOf(ScenarioPoint& point, const ChaincodeSpec& chaincode)
     {
         const auto text = ReadNamedFile(path, point.GetLocation(key), key);
         list = ReadYaml(text, {path, 1}, RepeatedKeys::LAST_HOLDS);
-        if (!nlohmann::json::accept(text))
+        if (auto mistake = FindJsonMistake(text, path, key))
         {
-            warnings.push_back({DiagnosticCode::INVALID_VALUE,
-                                {path, 1},
-                                key,
-                                "JSON, as Fabric does",
-                                "YAML or a stray comma"});
+            mistake->hint = "it is read as YAML here, but Fabric refuses it";
+            warnings.push_back(*mistake);
         }
     }
     const std::string expected =

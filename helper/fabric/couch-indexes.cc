@@ -10,9 +10,11 @@
 #include "ns3/chaincode-spec.h"
 #include "ns3/go-json.h"
 #include "ns3/input-file.h"
+#include "ns3/json-syntax.h"
 #include "ns3/name-list.h"
 #include "ns3/needed-components.h"
 #include "ns3/private-write-set.h"
+#include "ns3/scenario-file.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-yaml.h"
 #include "ns3/text-pattern.h"
@@ -170,14 +172,10 @@ struct IndexFiles
 
     void ReadFile(const std::string& path, const std::string& collection)
     {
-        std::string text;
-        try
+        const auto text = ToUtf8(ReadNamedFile(path, {path, 0}, key));
+        if (const auto mistake = FindJsonMistake(text, path, key))
         {
-            text = ToUtf8(ReadInputFile(path, LARGEST_TEXT_FILE));
-        }
-        catch (const std::invalid_argument& error)
-        {
-            throw ScenarioError({path, 0}, key, "a readable file", error.what());
+            throw ScenarioError(*mistake);
         }
         try
         {

@@ -266,38 +266,50 @@ void
 CheckLedger(ScenarioPoint& point)
 {
     const auto& ledger = point.Get<LedgerSettings>();
-    const auto clients = point.GetCount("workload.clients");
-    const auto servers = ledger.GetNodeNames(point.GetCount("fabric.orderers"), 0).size();
-    CheckGateways(*point.Find("workload.gateways"), point.GetNodeNames());
-    CheckNames(point);
-    CheckServers(point, servers);
-    CheckPolicies(point);
-    CheckChaincodes(point, ledger.organizations);
-    for (const auto& group : point.GetEntries("devices"))
-    {
+    const auto& nodes = point.GetNodeNames();
+    const auto countServers = [&] {
+        return ledger.GetNodeNames(point.GetCount("fabric.orderers"), 0).size();
+    };
+    const std::string organizations = "fabric.organizations";
+    const std::string gateways = "workload.gateways";
+    point.Attempt({organizations}, [&] { CheckGateways(*point.Find(gateways), nodes); });
+    point.Attempt({}, [&] { CheckNames(point); });
+    point.Attempt({organizations}, [&] { CheckServers(point, countServers()); });
+    point.Attempt({organizations}, [&] { CheckPolicies(point); });
+    point.Attempt({organizations}, [&] { CheckChaincodes(point, ledger.organizations); });
+    point.AttemptEach("devices", [](const ScenarioFields& group) {
         ReadClientAttributes(GetField(group.GetValue(), "attributes"), group.GetName("attributes"));
-    }
-    if (clients < ledger.workload.workers)
-    {
-        point.Refuse("workload.clients",
-                     "at least as many clients as workers, " +
-                         std::to_string(ledger.workload.workers));
-    }
-    CheckChannels(
-        ledger,
-        *point.FindWritten("fabric.organizations"),
-        MakeChannelNames(point.GetText("fabric.channel"), point.GetCount("fabric.channels")),
-        clients);
-    CheckIdentities(point);
-    CheckOrdering(point);
-    CheckGossip(point);
-    CheckRounds(ledger, point.GetNodeNames());
-    CheckExpiries(ledger);
-    point.AddWork(CountTransactions(point, static_cast<double>(servers)));
-    RunLength::WarnOfSamples(point,
-                             static_cast<double>(servers),
-                             1 / point.GetTime(GetOrdererTickKey(point)).GetSeconds());
-    CheckCosts(point);
+    });
+    point.Attempt({"workload.workers"}, [&] {
+        if (point.GetCount("workload.clients") < ledger.workload.workers)
+        {
+            point.Refuse("workload.clients",
+                         "at least as many clients as workers, " +
+                             std::to_string(ledger.workload.workers));
+        }
+    });
+    point.Attempt({organizations, gateways}, [&] {
+        CheckChannels(
+            ledger,
+            *point.FindWritten(organizations),
+            MakeChannelNames(point.GetText("fabric.channel"), point.GetCount("fabric.channels")),
+            point.GetCount("workload.clients"));
+    });
+    point.Attempt({organizations, gateways}, [&] { CheckIdentities(point); });
+    point.Attempt({}, [&] { CheckOrdering(point); });
+    point.Attempt({}, [&] { CheckGossip(point); });
+    point.Attempt(
+        {"fabric.chaincode", "fabric.chaincodes", "workload.operations", "workload.clients"},
+        [&] { CheckRounds(ledger, nodes); });
+    point.Attempt({}, [&] { CheckExpiries(ledger); });
+    point.Attempt({"workload.rounds"}, [&] {
+        const auto servers = static_cast<double>(countServers());
+        point.AddWork(CountTransactions(point, servers));
+        RunLength::WarnOfSamples(point,
+                                 servers,
+                                 1 / point.GetTime(GetOrdererTickKey(point)).GetSeconds());
+    });
+    point.Attempt({}, [&] { CheckCosts(point); });
 }
 
 void

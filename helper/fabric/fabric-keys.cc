@@ -6,6 +6,7 @@
 
 #include "fabric-keys.h"
 
+#include "ns3/diagnostic-code.h"
 #include "ns3/fabric-rows.h"
 #include "ns3/factor-rules.h"
 #include "ns3/own-consensus.h"
@@ -552,10 +553,12 @@ DescribeFabric()
         if (!NeedsPlatformChaincode(parts) && !scenario.Find("workload") && !parts.Has("devices") &&
             !parts.Has("serve") && !parts.Has("anchoring"))
         {
-            throw ScenarioError(FindLocation(scenario, "fabric"),
-                                "workload",
-                                "this section, or platform: the load on the ledger",
-                                "fabric without load");
+            throw ScenarioError(
+                Diagnostic::Because(DiagnosticCode::MISSING_SECTION,
+                                    FindLocation(scenario, "fabric"),
+                                    "workload",
+                                    "this section is missing, so the ledger has no load",
+                                    "add it, or the section platform"));
         }
     };
     section.related = {"fabric"};

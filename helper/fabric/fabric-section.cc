@@ -377,6 +377,20 @@ class FabricSection : public Section
   public:
     using Section::Section;
 
+    bool StandsAlone() const override
+    {
+        return true;
+    }
+
+    std::vector<std::string> GetNodeKeys(const std::string& role) const override
+    {
+        if (role == "client")
+        {
+            return {"workload", "fabric.channels", "fabric.organizations"};
+        }
+        return {role == "peer" ? "fabric.organizations" : "fabric.orderers", "fabric.configtx"};
+    }
+
     void Expand(ScenarioValue& written, const ScenarioParts& /* parts */) const override
     {
         ExpandOrganizations(written);
@@ -411,21 +425,28 @@ class FabricSection : public Section
             const bool isOne = point.GetCount("fabric.channels") == 1;
             point.Set("workload.clients", std::to_string(isOne ? 1 : ledger.organizations.size()));
         }
-        ResolveCollections(point);
-        ledger.policies = ReadGroupPolicies(*point.Find("fabric.policies"));
-        ledger.acls = ReadAccessControl(*point.Find("fabric.acls"));
-        point.Edit("fabric.policies") = WriteGroupPolicies(ledger.policies);
-        point.Edit("fabric.acls") = WritePolicies(ledger.acls);
-        if (ReadWorkload(point,
-                         point.GetText("fabric.chaincode"),
-                         point.MayBeIncomplete() || hasPlatform || point.Has("devices") ||
-                             point.Has("serve") || point.Has("anchoring"),
-                         ledger) ||
-            point.Find("workload.network") || ledger.workload.RunsModules())
-        {
-            ConnectAsCaliper(point, ledger);
-        }
-        ReadStateDatabase(point);
+        point.GetRecovery().Attempt([&] { ResolveCollections(point); }, "fabric.collections");
+        point.Attempt({}, [&] {
+            ledger.policies = ReadGroupPolicies(*point.Find("fabric.policies"));
+            point.Edit("fabric.policies") = WriteGroupPolicies(ledger.policies);
+        });
+        point.Attempt({}, [&] {
+            ledger.acls = ReadAccessControl(*point.Find("fabric.acls"));
+            point.Edit("fabric.acls") = WritePolicies(ledger.acls);
+        });
+        const auto readWorkload = [&] {
+            if (ReadWorkload(point,
+                             point.GetText("fabric.chaincode"),
+                             point.MayBeIncomplete() || hasPlatform || point.Has("devices") ||
+                                 point.Has("serve") || point.Has("anchoring"),
+                             ledger) ||
+                point.Find("workload.network") || ledger.workload.RunsModules())
+            {
+                ConnectAsCaliper(point, ledger);
+            }
+        };
+        point.GetRecovery().Attempt(readWorkload, "workload");
+        point.Attempt({}, [&] { ReadStateDatabase(point); });
         TakeFaults(point, ledger);
         point.AddDiagnostics(ledger.workload.diagnostics);
         DeclareLedgerNodes(point, ledger);
@@ -438,13 +459,19 @@ class FabricSection : public Section
     {
         TakeFaults(point, point.GetSettings<LedgerSettings>()); // they have their nodes now
         CheckLedger(point);
-        ReadStartDate(point);
-        if (HasChaincodePrograms(point))
+        point.Attempt({}, [&] { ReadStartDate(point); });
+        point.Attempt({"fabric.organizations"}, [&] {
+            if (HasChaincodePrograms(point))
+            {
+                CHECK_CHAINCODE_PROGRAMS(point, point.Get<LedgerSettings>().organizations);
+            }
+        });
+        point.Attempt({"fabric.organizations", "fabric.collections", "fabric.chaincodes"},
+                      [&] { CheckCollections(point); });
+        if (!point.GetRecovery().HasErrors()) // they may have to be built
         {
-            CHECK_CHAINCODE_PROGRAMS(point, point.Get<LedgerSettings>().organizations);
+            AddChosenComponents(point);
         }
-        CheckCollections(point);
-        AddChosenComponents(point);
     }
 
     void Assign(const ScenarioPoint& point, NodePlan& plan) const override

@@ -280,10 +280,13 @@ CheckOrdering(ScenarioPoint& point)
 {
     using namespace ordering;
     const auto& type = point.GetText(TYPE);
-    if (type != "BFT" && point.GetSize(PREFERRED_BYTES) > point.GetSize(ABSOLUTE_BYTES))
-    {
-        point.Refuse(PREFERRED_BYTES, "at most AbsoluteMaxBytes, " + point.GetText(ABSOLUTE_BYTES));
-    }
+    point.Attempt({TYPE}, [&] {
+        if (type != "BFT" && point.GetSize(PREFERRED_BYTES) > point.GetSize(ABSOLUTE_BYTES))
+        {
+            point.Refuse(PREFERRED_BYTES,
+                         "at most AbsoluteMaxBytes, " + point.GetText(ABSOLUTE_BYTES));
+        }
+    });
     if (type == "etcdraft")
     {
         if (point.GetCount(RAFT + "ElectionTick") <= point.GetCount(RAFT + "HeartbeatTick"))

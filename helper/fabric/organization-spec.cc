@@ -195,7 +195,7 @@ std::vector<OrganizationSpec>
 ReadOrganizations(const ScenarioFields& scenario)
 {
     static const TextPattern unit("[A-Za-z0-9.-]+");
-    auto entries = scenario.GetEntries("fabric.organizations");
+    const auto entries = scenario.GetEntries("fabric.organizations");
     if (entries.empty() || entries.size() > MOST_ORGANIZATIONS)
     {
         scenario.Refuse("fabric.organizations",
@@ -203,8 +203,7 @@ ReadOrganizations(const ScenarioFields& scenario)
                         std::to_string(entries.size()));
     }
     std::vector<OrganizationSpec> organizations;
-    for (auto& entry : entries)
-    {
+    scenario.ReadEach("fabric.organizations", [&](ScenarioFields& entry) {
         CheckName(entry, organizations);
         if (entry.FindText("msp") == entry.GetText("name") + MSP)
         {
@@ -240,7 +239,7 @@ ReadOrganizations(const ScenarioFields& scenario)
             }
         }
         organizations.push_back(std::move(own));
-    }
+    });
     return organizations;
 }
 

@@ -155,13 +155,12 @@ std::vector<Fault>
 ReadFaults(const ScenarioFields& scenario, uint32_t devices, const std::vector<std::string>& topics)
 {
     std::vector<Fault> faults;
-    for (auto& entry : scenario.GetEntries("faults"))
-    {
+    scenario.ReadEach("faults", [&](ScenarioFields& entry) {
         if (!entry.Find("node"))
         {
             faults.push_back(ReadKeyFault(entry, devices, topics));
         }
-    }
+    });
     if (devices == UINT32_MAX || faults.empty())
     {
         return faults;

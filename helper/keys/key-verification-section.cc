@@ -206,6 +206,16 @@ class KeyVerificationSection : public Section
   public:
     using Section::Section;
 
+    bool StandsAlone() const override
+    {
+        return true;
+    }
+
+    std::vector<std::string> GetNodeKeys(const std::string& role) const override
+    {
+        return {role == "attacker" ? "faults" : KEYS + "devices"};
+    }
+
     void Read(ScenarioPoint& point) const override
     {
         const auto get = [&point](const std::string& key) {
@@ -315,8 +325,7 @@ ReadTopics(ScenarioFields& scenario, uint32_t devices)
     }
     TopicSettings topics;
     std::set<std::string> names;
-    for (auto& entry : scenario.GetEntries(KEYS + "topics"))
-    {
+    scenario.ReadEach(KEYS + "topics", [&](ScenarioFields& entry) {
         const auto& [name, subscribers] = topics.listed.emplace_back(
             TopicSpec{entry.GetText("name"), ReadDevices(entry, "subscribers", devices)});
         if (!sscptopic::IsName(name))
@@ -337,7 +346,7 @@ ReadTopics(ScenarioFields& scenario, uint32_t devices)
                 entry.Refuse("subscribers", "each device once", std::to_string(device));
             }
         }
-    }
+    });
     return topics;
 }
 

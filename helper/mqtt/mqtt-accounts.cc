@@ -22,7 +22,6 @@ namespace
 {
 
 constexpr std::string_view NODE_PLACEHOLDER = "{node}";
-constexpr const char* NOT_SHOWN = ""; //!< in an error message, instead of a credential
 
 std::string
 FillInNode(std::string text, const std::string& node)
@@ -43,7 +42,7 @@ ReadCredential(const ScenarioFields& entry, const std::string& field)
     auto text = entry.FindText(field);
     if (entry.FindWritten(field) && (text.empty() || text.size() > LONGEST || !IsMqttString(text)))
     {
-        entry.Refuse(field, "a string of 1 to 4096 bytes without control characters", NOT_SHOWN);
+        entry.Refuse(field, "a string of 1 to 4096 bytes without control characters");
     }
     return text;
 }
@@ -52,7 +51,6 @@ ReadCredential(const ScenarioFields& entry, const std::string& field)
 
 MqttAccounts::MqttAccounts(const ScenarioPoint& point)
 {
-    const auto rules = point.GetEntries("mqtt.acl");
     const bool hasUsers = !point.GetEntries("mqtt.users").empty();
     m_allowsAnonymous =
         point.Find("mqtt.allowAnonymous") ? point.GetFlag("mqtt.allowAnonymous") : !hasUsers;
@@ -60,23 +58,19 @@ MqttAccounts::MqttAccounts(const ScenarioPoint& point)
     {
         point.Refuse("mqtt.allowAnonymous", "true without mqtt.users, or no client can connect");
     }
-    if (hasUsers || !rules.empty())
+    if (hasUsers || !point.GetEntries("mqtt.acl").empty())
     {
         m_access = CreateObject<MqttAccessControl>();
     }
     const auto users = ReadUsers(point);
-    for (const auto& entry : point.GetEntries("mqtt.credentials"))
-    {
+    point.AttemptEach("mqtt.credentials", [&](const ScenarioFields& entry) {
         if (!entry.Find("user") && !entry.Find("password"))
         {
             entry.Refuse("user", "a user, a password or both");
         }
         AddLogin(entry, "user");
-    }
-    for (const auto& rule : rules)
-    {
-        ReadRule(rule, users);
-    }
+    });
+    point.AttemptEach("mqtt.acl", [&](const ScenarioFields& rule) { ReadRule(rule, users); });
 }
 
 Ptr<MqttAccessControl>
@@ -117,8 +111,7 @@ std::vector<std::string>
 MqttAccounts::ReadUsers(const ScenarioPoint& point)
 {
     std::vector<std::string> users;
-    for (const auto& entry : point.GetEntries("mqtt.users"))
-    {
+    point.AttemptEach("mqtt.users", [&](const ScenarioFields& entry) {
         const auto name = ReadCredential(entry, "name");
         const auto password = ReadCredential(entry, "password");
         const auto add = [&](const std::string& node) {
@@ -137,10 +130,10 @@ MqttAccounts::ReadUsers(const ScenarioPoint& point)
         {
             if (password.find(NODE_PLACEHOLDER) != std::string::npos)
             {
-                entry.Refuse("password", "{node} only if the name has it too", NOT_SHOWN);
+                entry.Refuse("password", "{node} only if the name has it too");
             }
             add("");
-            continue;
+            return;
         }
         const auto nodes = entry.GetNodes("nodes");
         const std::size_t before = users.size();
@@ -155,7 +148,7 @@ MqttAccounts::ReadUsers(const ScenarioPoint& point)
         {
             entry.Refuse("nodes", "at least one node of the scenario, as the name has {node}");
         }
-    }
+    });
     return users;
 }
 

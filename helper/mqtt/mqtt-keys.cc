@@ -101,7 +101,7 @@ DescribeMqtt()
         Own("mqtt.users[].password", Form::TEXT, "",
             "The user's password. If the user name contains the placeholder {node}, the password "
             "can contain it too. The results include a copy of the scenario, so do not use a real "
-            "password.").Required(),
+            "password.").Required().Secret(),
         Structure("mqtt.users[].nodes", Shape::NODES, globs,
             "Nodes whose simulated clients log in as this user. To make a bridge log in as this "
             "user, list the bridged broker, such as broker1. If several entries select a node, the "
@@ -119,7 +119,7 @@ DescribeMqtt()
             "in mqtt.users."),
         Own("mqtt.credentials[].password", Form::TEXT, "",
             "Password, in which {node} is replaced by the node's name. A client without a user "
-            "name sends no password. Default: the node's password in mqtt.users."),
+            "name sends no password. Default: the node's password in mqtt.users.").Secret(),
         Own("mqtt.allowAnonymous", Form::FLAG, "",
             "Whether a client may connect without a user name (mosquitto's allow_anonymous). "
             "Default: false if the scenario has mqtt.users, and true otherwise."),

@@ -134,6 +134,16 @@ class MqttSection : public Section
   public:
     using Section::Section;
 
+    bool StandsAlone() const override
+    {
+        return true;
+    }
+
+    std::vector<std::string> GetNodeKeys(const std::string& /* role */) const override
+    {
+        return {"mqtt.bridgedBrokers"};
+    }
+
     void Read(ScenarioPoint& point) const override
     {
         const std::string key = "mqtt.bridgedBrokers";
@@ -145,16 +155,20 @@ class MqttSection : public Section
 
     void Check(ScenarioPoint& point) const override
     {
-        point.GetSettings<BrokerRefusals>().key = CheckRestrictions(point);
-        point.GetSettings<ScenarioOutline>().mqtt = OutlineMqtt(point);
+        point.Attempt({}, [&point] {
+            point.GetSettings<BrokerRefusals>().key = CheckRestrictions(point);
+            point.GetSettings<ScenarioOutline>().mqtt = OutlineMqtt(point);
+        });
         if (const std::string key = "mqtt.maxReconnectDelay";
             point.FindWritten(key) && point.GetTime(key) < point.GetTime("mqtt.reconnectDelay"))
         {
             point.Warn(key, "no effect below mqtt.reconnectDelay, which is then the fixed delay");
         }
         std::string machine;
-        point.CheckProfile("mqtt.profile", "a broker profile", [&machine](const auto& name) {
-            machine = MqttBrokerProfile::Read(name).GetMachine();
+        point.Attempt({}, [&] {
+            point.CheckProfile("mqtt.profile", "a broker profile", [&machine](const auto& name) {
+                machine = MqttBrokerProfile::Read(name).GetMachine();
+            });
         });
         if (point.GetText("mqtt.profile") != "none")
         {

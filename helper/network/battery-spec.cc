@@ -62,13 +62,12 @@ BatterySpecs
 ReadBatteries(ScenarioPoint& point)
 {
     BatterySpecs batteries;
-    for (auto& host : point.GetEntries("hosts"))
-    {
+    point.ReadEach("hosts", [&](ScenarioFields& host) {
         if (host.Find("battery") && (host.Find("battery.capacity") || !point.MayBeIncomplete()))
         {
             batteries[host.GetLabel()] = ReadBattery(host);
         }
-    }
+    });
     return batteries;
 }
 

@@ -7,6 +7,8 @@
 #include "host-placement.h"
 
 #include "ns3/disk.h"
+#include "ns3/error-recovery.h"
+#include "ns3/profile-file.h"
 #include "ns3/scenario-fields.h"
 #include "ns3/scenario-parts.h"
 
@@ -107,7 +109,7 @@ LoadProfile(const HostPlacement& host)
                             host.ownProfile ? "hosts." + host.name + ".profile" : "crypto.profile",
                             "a crypto profile that can be read",
                             host.profile,
-                            error.what());
+                            ExplainProfileError(error));
     }
 }
 
@@ -163,9 +165,12 @@ std::vector<HostPlacement>
 ReadHosts(const ScenarioFields& scenario, const ScenarioParts& parts)
 {
     std::vector<HostPlacement> hosts;
-    for (auto& entry : scenario.GetEntries("hosts"))
-    {
+    scenario.AttemptEach("hosts", [&](ScenarioFields& entry) {
         hosts.push_back(ReadHost(entry, scenario, parts));
+    });
+    if (hosts.empty() && scenario.IsDoubted("hosts"))
+    {
+        scenario.GetRecovery().Abandon();
     }
     std::sort(hosts.begin(), hosts.end(), [](const auto& a, const auto& b) {
         return std::tie(a.isRole, a.name) < std::tie(b.isRole, b.name);

@@ -9,6 +9,7 @@
 #include "ns3/profile-file.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-schema.h"
+#include "ns3/unknown-key.h"
 
 #include <stdexcept>
 
@@ -101,10 +102,11 @@ FillIn(ScenarioPoint& point, ScenarioFields& fields, const std::string& prefix)
         }
         catch (const std::invalid_argument& error)
         {
+            const auto absent = ExplainAbsentKey(LINK + "profile", name);
             fields.Refuse(prefix + "profile",
                           "a link profile that can be read, or none",
                           {},
-                          error.what());
+                          absent.empty() ? ExplainProfileError(error) : absent);
         }
     }
     auto values = profiles[name].values;
@@ -168,16 +170,17 @@ LinkProfile::Load(const std::string& nameOrPath)
 void
 FillInLinkProfiles(ScenarioPoint& point)
 {
-    FillIn(point, point, LINK);
-    WarnOfSleeplessRadio(point, LINK);
-    for (auto& entry : point.GetEntries("network.links"))
-    {
+    point.Attempt({}, [&point] {
+        FillIn(point, point, LINK);
+        WarnOfSleeplessRadio(point, LINK);
+    });
+    point.AttemptEach("network.links", [&](ScenarioFields& entry) {
         FillIn(point, entry, "");
         if (entry.Find("profile"))
         {
             WarnOfSleeplessRadio(entry, "");
         }
-    }
+    });
 }
 
 void

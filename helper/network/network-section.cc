@@ -94,14 +94,13 @@ CheckEnergy(ScenarioPoint& point)
         std::set<std::string> profiles;
     };
 
-    for (const auto& host : point.GetEntries("hosts"))
-    {
+    point.ReadEach("hosts", [&](const ScenarioFields& host) {
         if (point.GetCache<Checked>().profiles.insert(host.GetText("profile")).second ||
             host.Find("power"))
         {
             MachineEnergy::Read(host);
         }
-    }
+    });
 }
 
 /// @return what a node is for, if a scenario can have it without asking for it; otherwise nothing.
@@ -177,10 +176,85 @@ ExpandSweptBatteries(ScenarioValue& written)
     }
 }
 
+/// Checks the hosts, and then what depends on their profiles.
+void
+CheckMachines(ScenarioPoint& point)
+{
+    const auto& hosts = point.Get<NetworkSettings>().hosts;
+    auto& profiles = point.GetCache<CryptoProfiles>();
+    bool areLoaded = true;
+    for (const auto& host : hosts)
+    {
+        if (profiles.count(host.profile) == 0)
+        {
+            const auto load = [&] { CheckHosts({host}, {}, {}, profiles); };
+            areLoaded = point.Attempt({}, load) && areLoaded;
+        }
+    }
+    if (!areLoaded)
+    {
+        point.GetRecovery().NoteUnchecked();
+        return;
+    }
+    if (!hosts.front().isRole) // the hosts of roles claim no node twice
+    {
+        point.Attempt({}, [&] { CheckHosts(hosts, point.GetNodeNames(), {}, profiles); });
+    }
+    point.Attempt({}, [&] { CheckEnergy(point); });
+    point.Attempt({}, [&] { CheckBatteries(point); });
+    point.Attempt({}, [&] { CheckPostQuantumTls(point); });
+}
+
+[[noreturn]] void
+RefuseNodeWithoutSite(const ScenarioLocation& location, const std::string& node)
+{
+    throw ScenarioError(location,
+                        "network.topology.sites",
+                        "a site for every node",
+                        "no site for " + node,
+                        ExplainAddedNode(node));
+}
+
+/// Checks the sites and their delays. Of the nodes without a site, it names the first of each role.
+void
+CheckTopology(const ScenarioPoint& point)
+{
+    const std::string key = "network.topology.sites";
+    const auto& network = point.Get<NetworkSettings>();
+    const auto locate = [&point](const std::string& field) {
+        return point.GetLocation(point.FindWritten(field) ? field : "network.topology.type");
+    };
+    const auto location = locate(key);
+    const bool areSitesKnown = !point.IsDoubted(key) && !network.sites.empty();
+    point.Attempt({key, DELAYS},
+                  [&] { CheckSites(network.sites, network.delays, {}, location, locate(DELAYS)); });
+    if (!areSitesKnown)
+    {
+        return;
+    }
+    const NodeIndex index(network.sites);
+    std::set<std::string> refused; // stems
+    for (const auto& node : point.GetNodeNames())
+    {
+        if (index.Find(node).empty() && refused.insert(GetNodeStem(node)).second)
+        {
+            point.Attempt({}, [&] {
+                point.GetRecovery().DependOnNodes(node);
+                RefuseNodeWithoutSite(location, node);
+            });
+        }
+    }
+}
+
 class NetworkSection : public Section
 {
   public:
     using Section::Section;
+
+    bool StandsAlone() const override
+    {
+        return true;
+    }
 
     void Expand(ScenarioValue& written, const ScenarioParts& parts) const override
     {
@@ -205,37 +279,23 @@ class NetworkSection : public Section
     void Read(ScenarioPoint& point) const override
     {
         FillInLinkProfiles(point);
-        point.GetSettings<NetworkSettings>() = {ReadHosts(point, point.GetParts()),
-                                                ReadLinks(point),
-                                                ReadSites(point),
-                                                ReadDelays(point)};
-        point.GetSettings<BatterySpecs>() = ReadBatteries(point);
+        auto& network = point.GetSettings<NetworkSettings>();
+        network.hosts = ReadHosts(point, point.GetParts());
+        network.links = ReadLinks(point);
+        network.sites = ReadSites(point);
+        point.Attempt({}, [&] { network.delays = ReadDelays(point); });
+        point.Attempt({}, [&] { point.GetSettings<BatterySpecs>() = ReadBatteries(point); });
     }
 
     void Check(ScenarioPoint& point) const override
     {
-        const auto& [hosts, links, sites, delays] = point.Get<NetworkSettings>();
-        const std::vector<std::string> none; // the hosts of roles claim no node twice
-        CheckHosts(hosts,
-                   hosts.front().isRole ? none : point.GetNodeNames(),
-                   {},
-                   point.GetCache<CryptoProfiles>());
-        CheckEnergy(point);
-        CheckBatteries(point);
-        CheckLinks(point);
-        LinkNats::Check(point);
-        WarnOfServersWithRadio(point);
-        CheckPostQuantumTls(point);
+        CheckMachines(point);
+        point.Attempt({}, [&] { CheckLinks(point); });
+        point.Attempt({}, [&] { LinkNats::Check(point); });
+        point.Attempt({}, [&] { WarnOfServersWithRadio(point); });
         if (point.GetText("network.topology.type") == "sites")
         {
-            const auto locate = [&point](const std::string& key) {
-                return point.GetLocation(point.FindWritten(key) ? key : "network.topology.type");
-            };
-            CheckSites(sites,
-                       delays,
-                       point.GetNodeNames(),
-                       locate("network.topology.sites"),
-                       locate(DELAYS));
+            CheckTopology(point);
         }
     }
 
@@ -276,14 +336,13 @@ ReadSites(const ScenarioFields& scenario)
 {
     std::vector<SiteSpec> sites;
     std::set<std::string> names;
-    for (const auto& entry : scenario.GetEntries("network.topology.sites"))
-    {
+    scenario.AttemptEach("network.topology.sites", [&](const ScenarioFields& entry) {
         sites.push_back({entry.GetText("name"), entry.GetNodes("nodes")});
         if (!names.insert(sites.back().name).second)
         {
             entry.Refuse("name", "a different name for each site");
         }
-    }
+    });
     return sites;
 }
 
@@ -400,11 +459,7 @@ CheckSites(const std::vector<SiteSpec>& sites,
     {
         if (index.Find(node).empty())
         {
-            throw ScenarioError(location,
-                                key,
-                                "a site for every node",
-                                "no site for " + node,
-                                ExplainAddedNode(node));
+            RefuseNodeWithoutSite(location, node);
         }
     }
 }

@@ -344,15 +344,13 @@ PlatformSettings
 ReadPlatform(const ScenarioFields& scenario, const std::vector<OrganizationSpec>& organizations)
 {
     PlatformSettings platform;
-    for (auto& entry : scenario.GetEntries("platform.providers"))
-    {
+    scenario.ReadEach("platform.providers", [&](ScenarioFields& entry) {
         platform.providers.push_back(ReadProviders(entry, organizations));
-    }
+    });
     const auto offers = ListOffers(platform.providers);
-    for (auto& entry : scenario.GetEntries("platform.applications"))
-    {
+    scenario.ReadEach("platform.applications", [&](ScenarioFields& entry) {
         platform.applications.push_back(ReadApplications(entry, offers, organizations));
-    }
+    });
     for (const auto& entry : scenario.GetEntries("platform.gateways.topics"))
     {
         platform.topics.push_back(ReadTopicRule(entry));

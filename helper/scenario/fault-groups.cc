@@ -6,6 +6,7 @@
 
 #include "fault-groups.h"
 
+#include "ns3/error-recovery.h"
 #include "ns3/node-selection.h"
 #include "ns3/scenario-fields.h"
 #include "ns3/scenario-quantity.h"
@@ -135,44 +136,62 @@ FaultTargets::FindOtherSide(const NodeFault& fault)
     return m_sides[from->second] = std::move(side);
 }
 
+void
+FaultTargets::Attempt(const NodeFault& fault, const std::function<void()>& step) const
+{
+    if (!m_scenario)
+    {
+        step();
+        return;
+    }
+    auto& recovery = m_scenario->GetRecovery();
+    recovery.Attempt([&] {
+        recovery.DependOn("network.topology.sites[].name");
+        recovery.DependOnNodes(fault.fields.count("from") > 0 ? "*" : fault.node);
+        step();
+    });
+}
+
 std::vector<NodeFault>
 ResolveFaultGroups(const std::vector<NodeFault>& faults, FaultTargets& targets)
 {
     std::vector<NodeFault> resolved;
     for (const auto& fault : faults)
     {
-        const auto& ofSite = targets.FindSite(fault.node);
-        if (fault.type == "degrade")
-        {
-            ReadDegradation(fault);
-            for (const auto& name : ListOtherSide(fault))
+        targets.Attempt(fault, [&] {
+            const auto& ofSite = targets.FindSite(fault.node);
+            if (fault.type == "degrade")
             {
-                if (ofSite.empty())
+                ReadDegradation(fault);
+                for (const auto& name : ListOtherSide(fault))
                 {
-                    throw ScenarioError(fault.location,
-                                        "faults[].node",
-                                        "a site, because the field from is set",
-                                        fault.node,
-                                        "a node has only one link");
-                }
-                if (name == fault.node || targets.FindSite(name).empty())
-                {
-                    throw ScenarioError(fault.location, "faults[].from", "another site", name);
+                    if (ofSite.empty())
+                    {
+                        throw ScenarioError(fault.location,
+                                            "faults[].node",
+                                            "a site, because the field from is set",
+                                            fault.node,
+                                            "a node has only one link");
+                    }
+                    if (name == fault.node || targets.FindSite(name).empty())
+                    {
+                        throw ScenarioError(fault.location, "faults[].from", "another site", name);
+                    }
                 }
             }
-        }
-        else if (fault.fields.count("from") > 0)
-        {
-            targets.FindOtherSide(fault);
-        }
-        for (const auto& node : ofSite.empty() ? std::vector{fault.node} : ofSite)
-        {
-            resolved.emplace_back(fault).node = node;
-            if (fault.type == "degrade" && !ofSite.empty())
+            else if (fault.fields.count("from") > 0)
             {
-                resolved.back().fields["site"] = fault.node;
+                targets.FindOtherSide(fault);
             }
-        }
+            for (const auto& node : ofSite.empty() ? std::vector{fault.node} : ofSite)
+            {
+                resolved.emplace_back(fault).node = node;
+                if (fault.type == "degrade" && !ofSite.empty())
+                {
+                    resolved.back().fields["site"] = fault.node;
+                }
+            }
+        });
     }
     return resolved;
 }

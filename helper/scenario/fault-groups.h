@@ -10,6 +10,7 @@
 #include "ns3/link-degradation.h"
 #include "ns3/node-fault.h"
 
+#include <functional>
 #include <map>
 #include <string>
 #include <vector>
@@ -44,6 +45,10 @@ class FaultTargets
     /// @return the nodes that the field `from` of a partition selects; all if it has none. Equal
     /// fields give the same object. @throws ScenarioError if one of its names selects no node
     const Names& FindOtherSide(const NodeFault& fault);
+
+    /// Runs a step that finds the nodes of @p fault. While the scenario is read, its error does not
+    /// keep other faults from being checked.
+    void Attempt(const NodeFault& fault, const std::function<void()>& step) const;
 
   private:
     /// @return where @p name is in m_sorted, or would be

@@ -38,7 +38,7 @@ IneffectiveKeys::ReportUnknown(const ScenarioEntry& entry,
         Warn(Diagnostic::Because(DiagnosticCode::IGNORED, entry.location, map + "." + entry.key, reason));
         return;
     }
-    throw ScenarioError(entry.location,
+    throw ScenarioError(DiagnosticCode::UNKNOWN_KEY, entry.location,
                         map + "." + entry.key,
                         "a known key",
                         entry.key,

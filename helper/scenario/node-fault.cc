@@ -6,6 +6,7 @@
 
 #include "node-fault.h"
 
+#include "ns3/error-recovery.h"
 #include "ns3/fault-groups.h"
 #include "ns3/scenario-fields.h"
 #include "ns3/scenario-parts.h"
@@ -145,8 +146,7 @@ ReadNodeFaults(ScenarioFields& scenario, const ScenarioParts& parts)
 {
     std::vector<NodeFault> faults;
     const auto roles = parts.GetRoles();
-    for (auto& entry : scenario.GetEntries("faults"))
-    {
+    scenario.AttemptEach("faults", [&](ScenarioFields& entry) {
         const auto& type = FindFaultType(entry, parts);
         std::vector<std::string> known{"type", "at", "node"};
         known.resize(HasNodes(type) ? 3 : 2);
@@ -176,7 +176,11 @@ ReadNodeFaults(ScenarioFields& scenario, const ScenarioParts& parts)
         }
         if (!HasNodes(type))
         {
-            continue;
+            return;
+        }
+        if (entry.IsDoubted(""))
+        {
+            entry.GetRecovery().Abandon(); // a default may stand for the nodes that were meant
         }
         if (type.name == "partition" || type.name == "degrade")
         {
@@ -198,7 +202,7 @@ ReadNodeFaults(ScenarioFields& scenario, const ScenarioParts& parts)
             faults.push_back(
                 {type.name, node.text, node.location, entry.GetTime("at"), until, fields});
         }
-    }
+    });
     return faults;
 }
 
@@ -223,10 +227,13 @@ PlaceNodeFaults(const std::vector<NodeFault>& faults,
     for (const auto& fault : faults)
     {
         const auto& ofType = byType.try_emplace(fault.type, fault.type, parts).first->second;
-        count += victims.emplace_back(ofType.Choose(fault, targets)).size();
+        auto& chosen = victims.emplace_back();
+        targets.Attempt(fault, [&] { chosen = ofType.Choose(fault, targets); });
+        count += chosen.size();
         if (count > MOST)
         {
-            throw ScenarioError(fault.location,
+            throw ScenarioError(DiagnosticCode::TOO_LARGE,
+                                fault.location,
                                 "faults[].node",
                                 "at most " + std::to_string(MOST) + " faults of all nodes",
                                 fault.node);

@@ -6,7 +6,9 @@
 
 #include "scenario-fields.h"
 
+#include "ns3/error-recovery.h"
 #include "ns3/ineffective-keys.h"
+#include "ns3/near-names.h"
 #include "ns3/scenario-key.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-yaml.h"
@@ -36,6 +38,14 @@ ExplainComma(const ScenarioKey& key, const std::string& text)
         }
     }
     return "";
+}
+
+/// @return the choice of which a value is another spelling, as a hint; empty if there is none.
+std::string
+ExplainSpelling(const ScenarioKey& key, const std::string& text)
+{
+    const auto meant = FindOtherSpelling(text, key.GetChoices());
+    return meant.empty() ? "" : "did you mean '" + meant + "'?";
 }
 
 /// @return what a quantity's reader found. @throws std::logic_error if it found none.
@@ -100,7 +110,7 @@ ReadScalar(const ScenarioKey& key, const ScenarioValue& value, const std::string
                             name,
                             key.GetExpected(),
                             QuoteValue(value),
-                            ExplainComma(key, value.text));
+                            key.GetChoices().empty() ? ExplainComma(key, value.text) : ExplainSpelling(key, value.text));
     }
     return *text;
 }
@@ -142,23 +152,27 @@ WriteTexts(const std::map<std::string, std::string>& texts, bool isDotted)
 ScenarioFields::ScenarioFields(const ScenarioValue& written,
                                ScenarioValue& resolved,
                                std::string name,
-                               IneffectiveKeys& ineffective)
+                               IneffectiveKeys& ineffective,
+                               ErrorRecovery& recovery)
     : m_writtenMap(&written),
       m_resolvedMap(&resolved),
       m_name(std::move(name)),
-      m_warnings(&ineffective)
+      m_warnings(&ineffective),
+      m_recovery(&recovery)
 {
 }
 
 const ScenarioValue*
 ScenarioFields::Find(const std::string& field) const
 {
+    NoteReading(field);
     return m_resolvedMap->FindPath(field);
 }
 
 const ScenarioValue*
 ScenarioFields::FindWritten(const std::string& field) const
 {
+    NoteReading(field);
     return m_writtenMap->FindPath(field);
 }
 
@@ -240,12 +254,15 @@ std::vector<ScenarioFields>
 ScenarioFields::GetEntries(const std::string& field) const
 {
     std::vector<ScenarioFields> entries;
-    auto* resolved = const_cast<ScenarioValue*>(Find(field));
-    const auto* written = FindWritten(field);
+    auto* resolved = const_cast<ScenarioValue*>(m_resolvedMap->FindPath(field));
+    const auto* written = m_writtenMap->FindPath(field);
+    const auto path = JoinKey(m_path, field);
+    m_recovery->DependOnEntries(path);
     for (std::size_t i = 0; written && resolved && i < resolved->items.size(); ++i)
     {
         const auto& own = written->items.empty() ? *written : written->items[i];
-        entries.push_back({own, resolved->items[i], GetName(field) + "[]", *m_warnings});
+        entries.push_back({own, resolved->items[i], GetName(field) + "[]", *m_warnings, *m_recovery});
+        entries.back().m_path = path + "[" + std::to_string(i) + "]";
     }
     for (std::size_t i = 0; written && resolved && i < resolved->entries.size(); ++i)
     {
@@ -255,10 +272,67 @@ ScenarioFields::GetEntries(const std::string& field) const
             continue; // a field beside the maps
         }
         entries.push_back(
-            {written->entries[i].value, value, GetName(field) + "." + label, *m_warnings});
+            {written->entries[i].value, value, GetName(field) + "." + label, *m_warnings, *m_recovery});
+        entries.back().m_path = JoinKey(path, label);
         entries.back().m_label = label;
     }
     return entries;
+}
+
+bool
+ScenarioFields::AttemptEach(const std::string& field,
+                            const std::function<void(ScenarioFields& entry)>& read) const
+{
+    bool areRead = true;
+    for (auto& entry : GetEntries(field))
+    {
+        areRead = m_recovery->Attempt([&] { read(entry); }, entry.m_path) && areRead;
+    }
+    return areRead;
+}
+
+void
+ScenarioFields::ReadEach(const std::string& field,
+                         const std::function<void(ScenarioFields& entry)>& read) const
+{
+    if (!AttemptEach(field, read))
+    {
+        m_recovery->Abandon();
+    }
+}
+
+bool
+ScenarioFields::Attempt(const std::vector<std::string>& needs,
+                        const std::function<void()>& step) const
+{
+    return m_recovery->Attempt([&] {
+        if (std::any_of(needs.begin(), needs.end(), [this](auto& key) { return IsDoubted(key); }))
+        {
+            m_recovery->Abandon();
+        }
+        step();
+    });
+}
+
+bool
+ScenarioFields::IsDoubted(const std::string& field) const
+{
+    return m_recovery->HasErrors() && m_recovery->IsDoubted(JoinKey(m_path, field));
+}
+
+ErrorRecovery&
+ScenarioFields::GetRecovery() const
+{
+    return *m_recovery;
+}
+
+void
+ScenarioFields::NoteReading(const std::string& field) const
+{
+    if (IsDoubted(field))
+    {
+        m_recovery->PutInDoubt();
+    }
 }
 
 const std::string&
@@ -276,6 +350,7 @@ ScenarioFields::GetName(const std::string& field) const
 const ScenarioValue&
 ScenarioFields::GetValue() const
 {
+    NoteReading(""); // of an entry; readers of the whole scenario want only some of its keys
     return *m_resolvedMap;
 }
 
@@ -283,7 +358,7 @@ const ScenarioLocation&
 ScenarioFields::GetLocation(const std::string& field) const
 {
     const auto path = field.substr(0, field.find('[')); // of a field of all entries: the list
-    const auto* written = FindWritten(path);
+    const auto* written = m_writtenMap->FindPath(path);
     return written && written->entries.empty() ? written->location
                                                : FindLocation(*m_writtenMap, path);
 }

@@ -14,6 +14,7 @@
 #include "ns3/nstime.h"
 #include "ns3/scenario-value.h"
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <stdexcept>
@@ -25,6 +26,7 @@ namespace ns3
 namespace iotledger
 {
 
+class ErrorRecovery;
 class IneffectiveKeys;
 class ScenarioKey;
 
@@ -103,6 +105,22 @@ class ScenarioFields
     /// @return the maps in a list, or in a map by name; none if the field has no value.
     std::vector<ScenarioFields> GetEntries(const std::string& field) const;
 
+    /// Reads each entry in a step of its own (see ErrorRecovery), so that all report their errors.
+    /// @return whether all were read
+    bool AttemptEach(const std::string& field,
+                     const std::function<void(ScenarioFields& entry)>& read) const;
+
+    /// Does the same. If an entry has an error, the step that calls this ends after the last entry.
+    void ReadEach(const std::string& field,
+                  const std::function<void(ScenarioFields& entry)>& read) const;
+
+    /// Runs a step whose error does not end the reading. @return whether it ran to its end
+    /// @param needs keys behind the typed settings that it uses; if one has an error, it is left out
+    bool Attempt(const std::vector<std::string>& needs, const std::function<void()>& step) const;
+
+    bool IsDoubted(const std::string& field) const; //!< @return whether an error affects its value
+    ErrorRecovery& GetRecovery() const;
+
     const std::string& GetLabel() const; //!< @return the name that the user gave this entry
     std::string GetName(const std::string& field) const; //!< @return the dotted key of a field
     const ScenarioValue& GetValue() const;               //!< @return all fields
@@ -136,14 +154,19 @@ class ScenarioFields
     ScenarioFields(const ScenarioValue& written,
                    ScenarioValue& resolved,
                    std::string name,
-                   IneffectiveKeys& ineffective);
+                   IneffectiveKeys& ineffective,
+                   ErrorRecovery& recovery);
 
   private:
+    void NoteReading(const std::string& field) const; //!< tells the ErrorRecovery
+
     const ScenarioValue* m_writtenMap;
     ScenarioValue* m_resolvedMap;
     std::string m_name; //!< dotted: hosts.device, network.links[]; empty: the whole scenario
+    std::string m_path; //!< the same with the places of entries: network.links[3]
     std::string m_label;
     IneffectiveKeys* m_warnings;
+    ErrorRecovery* m_recovery;
 };
 
 } // namespace iotledger

@@ -8,7 +8,8 @@
 
 #include "ns3/scenario-fields.h"
 #include "ns3/scenario-schema.h"
-#include "ns3/scenario-yaml.h"
+#include "ns3/secret-keys.h"
+#include "ns3/utf8.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -27,6 +28,14 @@ namespace fs = std::filesystem;
 
 constexpr size_t MOST_INCLUDES = 20; //!< levels; more is a mistake, such as a circle
 
+/// Does what RefuseValue does, for a value that may hold any part of a scenario.
+[[noreturn]] void
+RefuseHidden(const ScenarioValue& value, const std::string& name, const std::string& expected)
+{
+    const ScenarioError refusal(value.location, name, expected, QuoteValue(value));
+    throw ScenarioError(HideSecrets(refusal.GetDiagnostics().front()));
+}
+
 /// Adds the keys of the file that a scenario includes, and of the files that this one includes.
 /// @param level how many files were included before
 void
@@ -34,7 +43,7 @@ Include(ScenarioValue& scenario, size_t level)
 {
     if (!scenario.IsMap())
     {
-        RefuseValue(scenario, "file", "a map of keys and values");
+        RefuseHidden(scenario, "file", "a map of keys and values");
     }
     ExpandShortForms(scenario); // in each file, before they are merged
     const ScenarioValue* include = scenario.Find("include");
@@ -45,14 +54,14 @@ Include(ScenarioValue& scenario, size_t level)
     const ScenarioValue name = *include;
     if (!name.IsScalar() || level == MOST_INCLUDES)
     {
-        RefuseValue(name,
+        RefuseHidden(name,
                     "include",
                     name.IsScalar() ? "no cycle of included files" : "the name of one file");
     }
     scenario.Erase("include");
     const fs::path path = fs::path(name.location.file).parent_path() / name.text;
     ScenarioValue base =
-        ReadYaml(ReadNamedFile(path.string(), name.location, "include"), {path.string(), 1});
+        ReadScenarioYaml(ReadNamedFile(path.string(), name.location, "include"), {path.string(), 1});
     Include(base, level + 1);
     base.Erase("question"); // whoever changes a scenario asks something else
     base.Erase("answer");
@@ -66,7 +75,15 @@ ReadScenarioFile(const std::string& path)
 {
     const ScenarioLocation location{path, 1};
     ScenarioValue scenario =
-        ReadYaml(ReadNamedFile(path, location, "file", InputKind::STREAM), location);
+        ReadScenarioYaml(ReadNamedFile(path, {path, 0}, "", InputKind::STREAM), location);
+    if (scenario.kind == ScenarioValue::Kind::NOTHING)
+    {
+        throw ScenarioError(Diagnostic::Because(DiagnosticCode::EMPTY_FILE,
+                                                location,
+                                                "",
+                                                "the file is empty",
+                                                "start with `iot-ledger init`"));
+    }
     Include(scenario, 0);
     if (!scenario.Find("name"))
     {
@@ -80,7 +97,7 @@ ReadScenarioFile(const std::string& path)
 ScenarioValue
 ReadScenarioText(const std::string& yaml, const std::string& source)
 {
-    ScenarioValue scenario = ReadYaml(yaml, {source, 1});
+    ScenarioValue scenario = ReadScenarioYaml(yaml, {source, 1});
     Include(scenario, 0);
     return scenario;
 }
@@ -98,7 +115,10 @@ ReadNamedFile(const std::string& path,
     }
     catch (const std::invalid_argument& error)
     {
-        throw ScenarioError(location, key, "a file that can be read", path, error.what());
+        const auto file = path == location.file ? "the file" : "'" + QuoteText(path, 400) + "'";
+        const auto reason = "cannot read " + file + " (" + error.what() + ")";
+        throw ScenarioError(
+            Diagnostic{DiagnosticCode::UNREADABLE_FILE, location, key, "", path, reason});
     }
 }
 

@@ -133,6 +133,12 @@ ScenarioKey::NotSwept() const
 }
 
 ScenarioKey
+ScenarioKey::Secret() const
+{
+    return With(&ScenarioKey::m_isSecret, true);
+}
+
+ScenarioKey
 ScenarioKey::OrSingle(ScenarioForm form) const
 {
     return With(&ScenarioKey::m_singleForm, std::optional(form));
@@ -269,6 +275,12 @@ bool
 ScenarioKey::IsOptional() const
 {
     return m_isOptional;
+}
+
+bool
+ScenarioKey::IsSecret() const
+{
+    return m_isSecret;
 }
 
 bool

@@ -121,6 +121,7 @@ class ScenarioKey
     ScenarioKey Required() const;              //!< has it refused when it is missing
     ScenarioKey Optional() const;              //!< leaves it out when it is missing or empty
     ScenarioKey NotSwept() const;              //!< has a sweep of it refused
+    ScenarioKey Secret() const; //!< keeps its value out of all messages, as that of a password
 
     /// Lets a structure be written as one value of this form, which its section expands. UpTo
     /// limits a COUNT.
@@ -176,6 +177,7 @@ class ScenarioKey
     bool IsRequired() const;
     bool IsOptional() const;
     bool IsSweepable() const;
+    bool IsSecret() const;
     std::string GetDefault() const;  //!< @return in canonical form
     std::string GetHelp() const;     //!< @return what the value means, with its unit
     std::string GetRange() const;    //!< @return such as "from 1 to 100"; empty: no bounds
@@ -217,6 +219,7 @@ class ScenarioKey
     bool m_isRequired{false};
     bool m_isOptional{false};
     bool m_isSweepable{true};
+    bool m_isSecret{false};
     std::optional<ScenarioForm> m_singleForm;
     bool m_canStandAlone{false};
 };

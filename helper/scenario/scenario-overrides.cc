@@ -16,6 +16,7 @@
 #include "ns3/scenario-schema.h"
 #include "ns3/scenario-yaml.h"
 #include "ns3/scenario.h"
+#include "ns3/secret-keys.h"
 #include "ns3/section.h"
 
 #include <algorithm>
@@ -142,7 +143,7 @@ class OverrideEditor
         {
             throw ScenarioError(m_location, key, "a key that can be set", key);
         }
-        const auto value = ReadYaml(*change.yaml, m_location);
+        const auto value = ReadScenarioYaml(*change.yaml, m_location, key);
         if (key != "sweep" && IsWithin(key, "sweep")) // the rest is one axis, dots included
         {
             auto sweep = GetField(m_written, "sweep");

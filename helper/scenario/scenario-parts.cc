@@ -6,12 +6,16 @@
 
 #include "scenario-parts.h"
 
-#include "ns3/name-list.h"
+#include "ns3/diagnostic-code.h"
+#include "ns3/error-list.h"
+#include "ns3/error-recovery.h"
+#include "ns3/near-names.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/unknown-key.h"
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 namespace ns3
 {
@@ -21,21 +25,60 @@ namespace iotledger
 ScenarioParts::ScenarioParts(const ScenarioValue& scenario)
     : ScenarioParts(Find(scenario))
 {
+    ErrorRecovery recovery;
+    recovery.SetActive(true);
+    ScenarioValue copy = scenario;
+    CheckSections(copy, recovery);
+    if (recovery.HasErrors())
+    {
+        throw ScenarioError(recovery.GetErrors());
+    }
+}
+
+void
+ScenarioParts::CorrectNames(ScenarioValue& scenario, ErrorList& errors)
+{
+    const auto& names = ScenarioSchema::GetFields("");
+    for (auto& [key, location, value] : scenario.entries)
+    {
+        const auto meant = IsAmong(key, names) ? "" : FindMisspeltName(key, names);
+        if (meant.empty() || value.IsScalar() || scenario.Find(meant))
+        {
+            continue;
+        }
+        try
+        {
+            RefuseUnknownKey(location, key, key, nullptr);
+        }
+        catch (const ScenarioError& refusal)
+        {
+            errors.Add(refusal);
+        }
+        key = meant;
+    }
+}
+
+bool
+ScenarioParts::CheckSections(ScenarioValue& scenario, ErrorRecovery& recovery) const
+{
+    bool areKnown = true;
     for (const auto& entry : scenario.entries)
     {
         if (!ScenarioSchema::Find(entry.key) && !ScenarioSchema::IsSection(entry.key))
         {
-            RefuseUnknownKey(entry.location, entry.key, entry.key, this);
+            recovery.Attempt([&] { RefuseUnknownKey(entry.location, entry.key, entry.key, this); });
+            areKnown = areKnown && entry.value.IsScalar() && !GetRoles().empty();
         }
     }
     for (const auto* part : m_parts)
     {
-        if (part->checkParts)
+        if (part->checkParts && areKnown)
         {
-            part->checkParts(scenario, *this);
+            areKnown = recovery.Attempt([&] { part->checkParts(scenario, *this); });
         }
     }
-    CheckSection(scenario, "");
+    RemoveForeignKeys(scenario, "", areKnown ? &recovery : nullptr);
+    return areKnown;
 }
 
 ScenarioParts
@@ -102,7 +145,7 @@ ScenarioParts::Check(const std::string& key, const ScenarioLocation& location) c
             sections += (sections.empty() ? "'" : " or '") + part->name + "'";
         }
     }
-    throw ScenarioError(location,
+    throw ScenarioError(DiagnosticCode::UNKNOWN_KEY, location,
                         key,
                         "a key that goes with " + sections,
                         key.substr(key.rfind('.') + 1));
@@ -122,17 +165,22 @@ ScenarioParts::GetRoles() const
     return roles;
 }
 
-/// Refuses the first key in @p section, or below it, that the parts do not know.
 void
-ScenarioParts::CheckSection(const ScenarioValue& section, const std::string& prefix) const
+ScenarioParts::RemoveForeignKeys(ScenarioValue& section,
+                                 const std::string& prefix,
+                                 ErrorRecovery* recovery) const
 {
-    for (const auto& entry : section.entries)
+    for (auto& entry : std::exchange(section.entries, {}))
     {
         const std::string name = prefix + entry.key;
-        Check(name, entry.location);
-        if (entry.value.IsMap())
+        if (Know(name))
         {
-            CheckSection(entry.value, name + ".");
+            RemoveForeignKeys(entry.value, name + ".", recovery);
+            section.entries.push_back(std::move(entry));
+        }
+        else if (recovery)
+        {
+            recovery->Attempt([&] { Check(name, entry.location); });
         }
     }
 }

@@ -18,6 +18,9 @@ namespace ns3
 namespace iotledger
 {
 
+class ErrorList;
+class ErrorRecovery;
+
 /**
  * @ingroup iot-ledger
  * @brief The sections that a scenario has, and the keys that they allow.
@@ -32,6 +35,17 @@ class ScenarioParts
 
     /// @return those that a scenario has; its other keys are not looked at.
     static ScenarioParts Find(const ScenarioValue& scenario);
+
+    /// Gives a misspelled section its name, so that its keys can be checked too.
+    /// @param errors gets the error for the unknown key
+    static void CorrectNames(ScenarioValue& scenario, ErrorList& errors);
+
+    /**
+     * Checks what the constructor does, and removes the keys of other sections from @p scenario.
+     * @param recovery gets the errors
+     * @return whether these are all sections that the user has meant, and that each other need
+     */
+    bool CheckSections(ScenarioValue& scenario, ErrorRecovery& recovery) const;
 
     bool Has(const std::string& part) const; //!< @param part name of a section
     const std::vector<const SectionDescription*>& GetAll() const;
@@ -51,7 +65,11 @@ class ScenarioParts
     [[deprecated("ask the roles of GetSections")]] static std::vector<std::string> GetNodeStems();
 
   private:
-    void CheckSection(const ScenarioValue& section, const std::string& prefix) const;
+    /// Removes the keys in @p section, or below it, that the parts do not know.
+    /// @param recovery gets an error for each; null: none
+    void RemoveForeignKeys(ScenarioValue& section,
+                           const std::string& prefix,
+                           ErrorRecovery* recovery) const;
 
     std::vector<const SectionDescription*> m_parts;
     std::vector<NodeRole> m_named; //!< roles whose names the scenario chooses

@@ -6,9 +6,11 @@
 
 #include "scenario-point.h"
 
+#include "ns3/error-list.h"
 #include "ns3/fault-groups.h"
 #include "ns3/object-base.h"
 #include "ns3/object-factory.h"
+#include "ns3/profile-file.h"
 #include "ns3/run-length.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
@@ -16,6 +18,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 namespace ns3
 {
@@ -42,7 +45,8 @@ ScenarioWork::operator+=(const ScenarioWork& more)
 
 ScenarioPoint::ScenarioPoint(const ScenarioValue& scenario,
                              ScenarioRelations relations,
-                             ValuesByType& cache)
+                             ValuesByType& cache,
+                             ErrorList* errors)
     : ScenarioTree(scenario),
       m_relations(relations),
       m_cache(cache)
@@ -51,33 +55,177 @@ ScenarioPoint::ScenarioPoint(const ScenarioValue& scenario,
     {
         RefuseValue(scenario, "file", "a map of keys and values");
     }
-    m_parts = ScenarioParts(scenario);
-    for (const auto* part : m_parts.GetAll())
-    {
-        Section::Get(part->name).Expand(written, m_parts);
-    }
-    Resolve(m_parts);
-    m_ownParts = ListOwnParts();
-    m_faults = ReadNodeFaults(*this, m_parts);
-    for (const auto* part : m_parts.GetAll())
-    {
-        Section::Get(part->name).Read(*this);
-    }
-    RunLength::SetDefaultLimit(*this);
-    if (MayBeIncomplete())
+    recovery.SetActive(true);
+    ReadAndCheck();
+    recovery.SetActive(false);
+    if (!recovery.HasErrors())
     {
         return;
     }
-    WarnOfNoEffect(m_assumed, m_nodes);
-    RunLength::WarnOfLimit(*this);
-    RunLength::WarnOfLateFaults(*this);
-    FaultTargets targets(m_nodes, this);
-    m_faults = PlaceNodeFaults(ResolveFaultGroups(m_faults, targets), m_parts, targets);
-    AddDiagnostics(MarkIdleFaults(m_faults, targets));
+    const auto isDoubted = [this](const OwnPartUse& use) {
+        const auto parameters = use.key.substr(0, use.key.rfind('.') + 1) + "parameters";
+        return recovery.IsDoubted(use.key) || recovery.IsDoubted(parameters);
+    };
+    m_ownParts.erase(std::remove_if(m_ownParts.begin(), m_ownParts.end(), isDoubted),
+                     m_ownParts.end());
+    ErrorList alone;
+    (errors ? *errors : alone).Add(recovery);
+    alone.ThrowIfAny();
+}
+
+void
+ScenarioPoint::ReadAndCheck()
+{
+    m_parts = ScenarioParts::Find(written);
+    const bool areSectionsKnown = m_parts.CheckSections(written, recovery);
+    auto readings = ExpandSections();
+    Resolve(m_parts);
+    m_ownParts = ListOwnParts();
+    if (!areSectionsKnown || !ReadSections(readings))
+    {
+        recovery.NoteUnchecked();
+        return;
+    }
+    DoubtNodes(readings);
+    AttemptStep([this] { RunLength::SetDefaultLimit(*this); });
+    if (!MayBeIncomplete())
+    {
+        CheckSections(readings);
+    }
+}
+
+ScenarioPoint::Readings
+ScenarioPoint::ExpandSections()
+{
+    Readings readings;
     for (const auto* part : m_parts.GetAll())
     {
-        Section::Get(part->name).Check(*this);
+        const auto& section = Section::Get(part->name);
+        const bool isExpanded = recovery.Attempt([&] { section.Expand(written, m_parts); });
+        readings[part->name] = isExpanded ? Reading::SURE : Reading::FAILED;
     }
+    return readings;
+}
+
+bool
+ScenarioPoint::ReadSections(Readings& readings)
+{
+    AttemptStep([this] { m_faults = ReadNodeFaults(*this, m_parts); });
+    for (const auto* part : m_parts.GetAll())
+    {
+        const auto& section = Section::Get(part->name);
+        readings[part->name] = AttemptSection(part->name, readings, [&] { section.Read(*this); });
+        if (part->name == "network" && readings[part->name] == Reading::FAILED)
+        {
+            return false; // all sections use its settings
+        }
+    }
+    return true;
+}
+
+void
+ScenarioPoint::DoubtNodes(const Readings& readings)
+{
+    if (!recovery.HasErrors())
+    {
+        return;
+    }
+    for (const auto* part : m_parts.GetAll())
+    {
+        auto roles = part->findRoles ? part->findRoles(written) : std::vector<NodeRole>();
+        roles.insert(roles.end(), part->roles.begin(), part->roles.end());
+        for (const auto& role : roles)
+        {
+            const auto keys = Section::Get(part->name).GetNodeKeys(role.name);
+            const auto isDoubted = [this](const std::string& key) { return IsDoubted(key); };
+            const bool areKnown =
+                readings.at(part->name) != Reading::FAILED &&
+                (keys.empty() ? !IsDoubted(part->name)
+                              : std::none_of(keys.begin(), keys.end(), isDoubted));
+            for (const auto& glob : role.globs)
+            {
+                recovery.SetNodesKnown(GetNodeStem(glob), areKnown);
+            }
+        }
+    }
+}
+
+void
+ScenarioPoint::CheckSections(const Readings& readings)
+{
+    const auto hasFailed = [](const auto& reading) { return reading.second == Reading::FAILED; };
+    if (std::none_of(readings.begin(), readings.end(), hasFailed))
+    {
+        WarnOfNoEffect(m_assumed, m_nodes); // leaves out what depends on an error by itself
+        m_isWarningSure.resize(GetDiagnostics().size(), true);
+    }
+    AttemptStep([&] {
+        if (recovery.HasErrors())
+        {
+            recovery.PutInDoubt(); // any key may decide how long a run is
+        }
+        RunLength::WarnOfLimit(*this);
+        RunLength::WarnOfLateFaults(*this);
+    });
+    AttemptStep([this] {
+        FaultTargets targets(m_nodes, this);
+        m_faults = PlaceNodeFaults(ResolveFaultGroups(std::exchange(m_faults, {}), targets),
+                                   m_parts,
+                                   targets);
+        AddDiagnostics(MarkIdleFaults(m_faults, targets));
+    });
+    for (const auto* part : m_parts.GetAll())
+    {
+        AttemptSection(part->name, readings, [&] { Section::Get(part->name).Check(*this); });
+    }
+}
+
+ScenarioPoint::Reading
+ScenarioPoint::AttemptSection(const std::string& name,
+                              const Readings& readings,
+                              const std::function<void()>& step)
+{
+    Reading worst = readings.at(name);
+    if (!Section::Get(name).StandsAlone())
+    {
+        for (const auto& [other, reading] : readings)
+        {
+            worst = std::max(worst, reading);
+        }
+    }
+    return AttemptStep([&] {
+        if (worst == Reading::FAILED)
+        {
+            recovery.Abandon();
+        }
+        if (worst == Reading::IN_DOUBT)
+        {
+            recovery.PutInDoubt();
+        }
+        step();
+    });
+}
+
+ScenarioPoint::Reading
+ScenarioPoint::AttemptStep(const std::function<void()>& step)
+{
+    const bool hasEnded = recovery.Attempt(step);
+    m_isWarningSure.resize(GetDiagnostics().size(), !recovery.WasInDoubt());
+    return !hasEnded ? Reading::FAILED : recovery.WasInDoubt() ? Reading::IN_DOUBT : Reading::SURE;
+}
+
+std::vector<Diagnostic>
+ScenarioPoint::GetSureWarnings() const
+{
+    std::vector<Diagnostic> sure;
+    for (std::size_t i = 0; i < m_isWarningSure.size(); ++i)
+    {
+        if (m_isWarningSure[i])
+        {
+            sure.push_back(GetDiagnostics()[i]);
+        }
+    }
+    return sure;
 }
 
 bool
@@ -101,6 +249,7 @@ ScenarioPoint::GetSeed() const
 const std::vector<std::string>&
 ScenarioPoint::GetNodeNames() const
 {
+    GetRecovery().DependOnNodes();
     return m_nodes;
 }
 
@@ -213,7 +362,8 @@ ScenarioPoint::CheckAmount(const std::string& key,
 {
     if (amount > most)
     {
-        throw ScenarioError(FindLocation(written, key.substr(0, key.find('['))),
+        throw ScenarioError(DiagnosticCode::TOO_LARGE,
+                            FindLocation(written, key.substr(0, key.find('['))),
                             key,
                             "at most " + quantity::FormatNumber(most) + " " + what,
                             quantity::FormatNumber(std::round(amount)));
@@ -234,7 +384,7 @@ ScenarioPoint::CheckProfile(const std::string& key,
     }
     catch (const std::invalid_argument& error)
     {
-        Refuse(key, kind + " that can be read, or none", {}, error.what());
+        Refuse(key, kind + " that can be read, or none", {}, ExplainProfileError(error));
     }
 }
 

@@ -29,6 +29,8 @@ class ObjectFactory;
 namespace iotledger
 {
 
+class ErrorList;
+
 /// How much a run has to do, as far as numbers of the scenario tell. @ingroup iot-ledger
 struct ScenarioWork
 {
@@ -79,8 +81,15 @@ class ScenarioPoint : public ScenarioTree
 {
   public:
     /// @param cache keeps files that were read, for the other points of a sweep
-    /// @throws ScenarioError
-    ScenarioPoint(const ScenarioValue& scenario, ScenarioRelations relations, ValuesByType& cache);
+    /// @param errors gets all errors; a point that has some is good only for its keys, its own
+    /// parts and its warnings @throws ScenarioError with all errors, if @p errors is null
+    ScenarioPoint(const ScenarioValue& scenario,
+                  ScenarioRelations relations,
+                  ValuesByType& cache,
+                  ErrorList* errors = nullptr);
+
+    /// @return the warnings, without those that an error may have caused.
+    std::vector<Diagnostic> GetSureWarnings() const;
 
     bool Has(const std::string& section) const;
     const ScenarioParts& GetParts() const;
@@ -166,6 +175,30 @@ class ScenarioPoint : public ScenarioTree
         return std::any_cast<T&>(values.try_emplace(typeid(T), T{}).first->second);
     }
 
+    /// How far a section was read.
+    enum class Reading
+    {
+        SURE,
+        IN_DOUBT, //!< with defaults in place of wrong values
+        FAILED,
+    };
+
+    using Readings = std::map<std::string, Reading>; //!< by section
+
+    void ReadAndCheck(); //!< as far as the errors allow
+    Readings ExpandSections();
+    bool ReadSections(Readings& readings); //!< @return whether anything can be checked
+    void DoubtNodes(const Readings& readings);
+    void CheckSections(const Readings& readings);
+
+    /// Reads or checks a section, if the sections that it depends on allow.
+    Reading AttemptSection(const std::string& name,
+                           const Readings& readings,
+                           const std::function<void()>& step);
+
+    /// Runs an outermost step, and notes whether its warnings are sure.
+    Reading AttemptStep(const std::function<void()>& step);
+
     /// Calls @p set for those attributes of a type that keys of a section stand for.
     void ForEachAttribute(TypeId type, const std::string& section, const SetAttribute& set) const;
 
@@ -178,6 +211,7 @@ class ScenarioPoint : public ScenarioTree
     std::vector<OwnPartUse> m_ownParts;
     std::set<std::string> m_assumed;
     ScenarioWork m_work;
+    std::vector<bool> m_isWarningSure; //!< by place in GetDiagnostics
 };
 
 } // namespace iotledger

@@ -6,6 +6,7 @@
 
 #include "scenario-sweep.h"
 
+#include "ns3/error-list.h"
 #include "ns3/node-group.h"
 #include "ns3/scenario-fields.h"
 #include "ns3/scenario-point.h"
@@ -15,6 +16,7 @@
 #include "ns3/sweep-warnings.h"
 
 #include <algorithm>
+#include <optional>
 
 namespace ns3
 {
@@ -49,11 +51,11 @@ CheckCount(const std::vector<SweepAxis>& axes,
     }
     if (runs > MOST_RUNS)
     {
-        throw ScenarioError(location,
-                            "sweep",
-                            "at most " + std::to_string(MOST_RUNS) +
-                                " runs, combinations times repetitions",
-                            "more");
+        throw ScenarioError(Diagnostic::Because(DiagnosticCode::TOO_LARGE,
+                                                location,
+                                                "sweep",
+                                                "it may have at most " + std::to_string(MOST_RUNS) +
+                                                    " runs, combinations times repetitions"));
     }
 }
 
@@ -84,54 +86,107 @@ CheckSweepable(const std::string& key, const ScenarioLocation& location)
 ScenarioSweep
 ScenarioSweep::Read(const ScenarioValue& scenario)
 {
+    ErrorList errors;
+    auto sweep = Read(scenario, errors);
+    errors.ThrowIfAny();
+    return sweep;
+}
+
+ScenarioSweep
+ScenarioSweep::Read(const ScenarioValue& scenario, ErrorList& errors)
+{
     ScenarioSweep sweep;
     const ScenarioValue* written = scenario.Find("sweep");
     if (!written)
     {
         return sweep;
     }
-    if (!written->IsMap())
+    const auto attempt = [&](const std::function<void()>& step) {
+        try
+        {
+            step();
+            return true;
+        }
+        catch (const ScenarioError& refusal)
+        {
+            errors.Add(refusal);
+            return false;
+        }
+    };
+    sweep.m_lacksAxis = !written->IsMap();
+    if (sweep.m_lacksAxis)
     {
-        throw ScenarioError(written->location, "sweep", "a map of keys to lists", written->text);
+        errors.Add(ScenarioError(written->location,
+                                 "sweep",
+                                 "a map of keys to lists",
+                                 QuoteValue(*written)));
     }
-    const ScenarioParts parts(scenario);
+    std::optional<ScenarioParts> parts;
+    attempt([&] { parts.emplace(scenario); });
     for (const auto& entry : written->entries)
     {
-        if (entry.key == "repetitions")
+        if (!attempt([&] { sweep.ReadEntry(entry, scenario, parts ? &*parts : nullptr); }))
         {
-            const std::string name = "sweep.repetitions";
-            const auto text = ReadScalar(ScenarioSchema::Get(name), entry.value, name);
-            sweep.m_repetitions = static_cast<uint32_t>(*quantity::ParseCount(text));
-            continue;
+            sweep.m_lacksAxis = sweep.m_lacksAxis || entry.key != "repetitions";
         }
-        CheckSweepable(entry.key, entry.location);
-        parts.Check(entry.key, entry.location);
-        CheckGroupKey(scenario, entry.key, entry.location);
-        SweepAxis axis{entry.key, {}};
-        std::map<std::string, std::size_t> places;
-        for (const auto& value : entry.value.items)
-        {
-            axis.values.push_back(WriteYamlLine(value));
-            if (!places.emplace(axis.values.back(), places.size()).second)
-            {
-                throw ScenarioError(value.location,
-                                    "sweep." + entry.key,
-                                    "each value once",
-                                    axis.values.back());
-            }
-        }
-        if (axis.values.empty())
-        {
-            RefuseValue(entry.value, "sweep." + entry.key, "a list of values");
-        }
-        sweep.m_axes.push_back(std::move(axis));
-        sweep.m_values.push_back({entry.key, entry.value.items, std::move(places)});
     }
-    if (!written->entries.empty())
+    if (!written->entries.empty() && !attempt([&] {
+            CheckCount(sweep.m_axes, sweep.m_repetitions, written->entries.front().location);
+        }))
     {
-        CheckCount(sweep.m_axes, sweep.m_repetitions, written->entries.front().location);
+        sweep = ScenarioSweep();
+        sweep.m_lacksAxis = true;
+    }
+    if (sweep.m_lacksAxis)
+    {
+        errors.NoteUnchecked();
     }
     return sweep;
+}
+
+void
+ScenarioSweep::ReadEntry(const ScenarioEntry& entry,
+                         const ScenarioValue& scenario,
+                         const ScenarioParts* parts)
+{
+    if (entry.key == "repetitions")
+    {
+        const std::string name = "sweep.repetitions";
+        const auto text = ReadScalar(ScenarioSchema::Get(name), entry.value, name);
+        m_repetitions = static_cast<uint32_t>(*quantity::ParseCount(text));
+        return;
+    }
+    CheckSweepable(entry.key, entry.location);
+    if (parts)
+    {
+        parts->Check(entry.key, entry.location);
+    }
+    CheckGroupKey(scenario, entry.key, entry.location);
+    SweepAxis axis{entry.key, {}};
+    std::map<std::string, std::size_t> places;
+    for (const auto& value : entry.value.items)
+    {
+        axis.values.push_back(WriteYamlLine(value));
+        if (!places.emplace(axis.values.back(), places.size()).second)
+        {
+            throw ScenarioError(value.location,
+                                "sweep." + entry.key,
+                                "each value once",
+                                axis.values.back());
+        }
+    }
+    if (axis.values.empty())
+    {
+        RefuseValue(entry.value, "sweep." + entry.key, "a list of values");
+    }
+    m_axes.push_back(std::move(axis));
+    m_values.push_back({entry.key, entry.value.items, std::move(places)});
+}
+
+bool
+ScenarioSweep::IsPoint() const
+{
+    return m_axes.empty() && !m_lacksAxis;
 }
 
 const std::vector<SweepAxis>&
@@ -170,19 +225,29 @@ std::vector<std::string>
 ScenarioSweep::VisitPoints(const ScenarioValue& scenario,
                            const std::function<void(const ScenarioPoint&)>& visit) const
 {
-    return ToLines(Diagnose(scenario, visit));
+    ErrorList errors;
+    const auto visitValid = [&](const ScenarioPoint& point) {
+        if (errors.IsEmpty())
+        {
+            visit(point);
+        }
+    };
+    const auto warnings = Diagnose(scenario, visitValid, errors);
+    errors.ThrowIfAny();
+    return ToLines(warnings);
 }
 
 std::vector<Diagnostic>
 ScenarioSweep::Diagnose(const ScenarioValue& scenario,
-                        const std::function<void(const ScenarioPoint&)>& visit) const
+                        const std::function<void(const ScenarioPoint&)>& visit, ErrorList& errors) const
 {
+    const auto relations = m_lacksAxis ? ScenarioRelations::IGNORED : ScenarioRelations::CHECKED;
     ValuesByType cache;
     SweepWarnings warnings;
     const auto check = [&](const ScenarioValue& point) {
-        const ScenarioPoint checked(point, ScenarioRelations::CHECKED, cache);
+        const ScenarioPoint checked(point, relations, cache, &errors);
         visit(checked);
-        warnings.AddPoint(checked.GetDiagnostics());
+        warnings.AddPoint(checked.GetSureWarnings());
     };
     ScenarioValue first = scenario;
     for (const auto& axis : m_values)

@@ -20,6 +20,8 @@ namespace ns3
 namespace iotledger
 {
 
+class ErrorList;
+class ScenarioParts;
 class ScenarioPoint;
 
 /// A swept key and its values, as YAML texts on one line. @ingroup iot-ledger
@@ -42,6 +44,12 @@ class ScenarioSweep
     /// @throws ScenarioError for a key that cannot be swept, or values that are no list.
     static ScenarioSweep Read(const ScenarioValue& scenario);
 
+    /// Does the same, but leaves out each axis with a mistake, and adds that to @p errors.
+    static ScenarioSweep Read(const ScenarioValue& scenario, ErrorList& errors);
+
+    /// @return whether the scenario is a point by itself: no axis is written, not even a wrong one.
+    bool IsPoint() const;
+
     const std::vector<SweepAxis>& GetAxes() const; //!< @return in the order they were written
     uint32_t GetRepetitions() const;
 
@@ -63,10 +71,12 @@ class ScenarioSweep
         const ScenarioValue& scenario,
         const std::function<void(const ScenarioPoint&)>& visit) const;
 
-    /// Does the same. @return the warnings that every point has, and then those that make the
-    /// results of some points doubtful
+    /// Does the same, but adds the errors of all points to @p errors, and visits wrong points too.
+    /// @return the warnings that every point has, and then those that make the results of some
+    /// points doubtful
     std::vector<Diagnostic> Diagnose(const ScenarioValue& scenario,
-                                     const std::function<void(const ScenarioPoint&)>& visit) const;
+                                     const std::function<void(const ScenarioPoint&)>& visit,
+                                     ErrorList& errors) const;
 
     template <typename Profiles>
     [[deprecated("it keeps the profiles itself")]] std::vector<std::string> CheckPoints(
@@ -90,6 +100,11 @@ class ScenarioSweep
         std::map<std::string, std::size_t> places; //!< in values, by their YAML texts
     };
 
+    /// @param parts of the scenario; null: they have an error @throws ScenarioError
+    void ReadEntry(const ScenarioEntry& entry,
+                   const ScenarioValue& scenario,
+                   const ScenarioParts* parts);
+
     void CheckCombinations(ScenarioValue& point,
                            size_t firstAxis,
                            const std::function<void(const ScenarioValue&)>& check) const;
@@ -97,6 +112,7 @@ class ScenarioSweep
     std::vector<Axis> m_values;
     std::vector<SweepAxis> m_axes;
     uint32_t m_repetitions{1};
+    bool m_lacksAxis{false}; //!< because of an error, so that keys may be missing at all points
 };
 
 } // namespace iotledger

@@ -6,10 +6,8 @@
 
 #include "scenario-tree.h"
 
-#include "ns3/program-name.h"
-#include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
-#include "ns3/unknown-key.h"
+#include "ns3/shape-check.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -20,278 +18,6 @@ namespace iotledger
 {
 namespace
 {
-
-using Kind = ScenarioValue::Kind;
-
-ScenarioValue ResolveValue(const ScenarioKey& key,
-                           const ScenarioValue& written,
-                           const std::string& name,
-                           const ScenarioParts* parts);
-
-ScenarioValue
-MakeEmpty(Kind kind, const ScenarioLocation& location)
-{
-    ScenarioValue value;
-    value.kind = kind;
-    value.location = location;
-    return value;
-}
-
-/// @return whether @p text names a real program, by a path or an address, in place of a plug-in.
-bool
-NamesProgram(const ScenarioKey& key, const std::string& text)
-{
-    return key.GetOwnKind() == OWN_CHAINCODES.kind && !OwnParts::IsName(key.GetOwnKind(), text) &&
-           (IsProgramPath(text) || IsProgramAddress(text));
-}
-
-/// @return the absolute path of a program, which may stand beside the scenario without ./ in front;
-/// any other value as it is.
-ScenarioValue
-ResolveProgram(const ScenarioKey& key, ScenarioValue value)
-{
-    if (!value.IsScalar() || key.GetOwnKind() != OWN_CHAINCODES.kind || value.text.empty())
-    {
-        return value;
-    }
-    const auto path = ResolvePath(value.text, value.location);
-    std::error_code ignored;
-    if (key.Canonicalize(value.text) ? NamesProgram(key, value.text) && IsProgramPath(value.text)
-                                     : std::filesystem::exists(path, ignored))
-    {
-        value.text = path.substr(0, std::max<std::size_t>(path.find_last_not_of('/') + 1, 1));
-    }
-    return value;
-}
-
-/// Adds a key to a resolved map. @param written its value; null: it is missing, and @p around is
-/// where it could be
-void
-ResolveField(const ScenarioKey& key,
-             const ScenarioValue* written,
-             const ScenarioLocation& around,
-             const std::string& name,
-             const ScenarioParts* parts,
-             ScenarioValue& map)
-{
-    const bool isStructure = key.GetTypeName().empty() && key.GetForm() == ScenarioForm::STRUCTURE;
-    auto value = MakeEmpty(Kind::NOTHING, around);
-    if (!written && key.IsRequired())
-    {
-        RefuseValue(value, name, key.GetExpected());
-    }
-    if (!written && key.IsOptional())
-    {
-        return;
-    }
-    if (written && key.GetForm() == ScenarioForm::CHOICE && !key.Canonicalize(written->text))
-    {
-        if (const auto hint = ExplainAbsentKey(name, written->text); !hint.empty())
-        {
-            throw ScenarioError(written->location,
-                                name,
-                                key.GetExpected(),
-                                QuoteValue(*written),
-                                hint);
-        }
-    }
-    if (written || isStructure)
-    {
-        value = ResolveValue(key, written ? *written : value, name, parts);
-    }
-    else
-    {
-        value.kind = Kind::SCALAR;
-        value.text = key.GetDefault();
-    }
-    const bool isEmpty = value.text.empty() && value.items.empty() && value.entries.empty();
-    if (!isEmpty || (isStructure && !key.IsOptional()))
-    {
-        map.entries.push_back({name.substr(name.rfind('.') + 1), value.location, std::move(value)});
-    }
-}
-
-/// @param pattern dotted name of the map in the schema, such as hosts.*
-/// @param name its dotted name in the scenario, such as hosts.device
-/// @param parts whose keys it has; null: all
-ScenarioValue
-ResolveMap(const ScenarioValue& written,
-           const std::string& pattern,
-           const std::string& name,
-           const ScenarioParts* parts)
-{
-    if (!written.IsMap())
-    {
-        const auto dot = name.rfind('.');
-        if (const auto word = name.substr(dot + 1);
-            pattern.size() > 1 && pattern.back() == '*' &&
-            IsAmong(word, ScenarioSchema::GetFields(pattern)))
-        {
-            const auto section = name.substr(0, dot);
-            throw ScenarioError(written.location,
-                                name,
-                                "a map of keys and values",
-                                QuoteValue(written),
-                                "each entry of " + section + " needs a name, as in " + section +
-                                    ".NAME." + word);
-        }
-        RefuseValue(written, name, "a map of keys and values");
-    }
-    auto map = MakeEmpty(Kind::MAP, written.location);
-    const auto add = [&](const std::string& field, const ScenarioValue* value) {
-        if (const auto* key = ScenarioSchema::Find(JoinKey(pattern, field)))
-        {
-            ResolveField(*key, value, written.location, JoinKey(name, field), parts, map);
-            return;
-        }
-        auto inner = ResolveMap(value ? *value : MakeEmpty(Kind::MAP, written.location),
-                                JoinKey(pattern, field),
-                                JoinKey(name, field),
-                                parts);
-        if (!inner.entries.empty())
-        {
-            map.entries.push_back({field, inner.location, std::move(inner)});
-        }
-    };
-    const auto& fields = ScenarioSchema::GetFields(pattern);
-    for (const auto& entry : written.entries)
-    {
-        if (!IsAmong(entry.key, fields))
-        {
-            RefuseUnknownKey(entry.location,
-                             JoinKey(name, entry.key),
-                             JoinKey(pattern, entry.key),
-                             parts);
-        }
-        add(entry.key, &entry.value);
-    }
-    for (const auto& field : fields)
-    {
-        if (!written.Find(field) && (!parts || parts->Know(JoinKey(pattern, field))))
-        {
-            add(field, nullptr);
-        }
-    }
-    return map;
-}
-
-ScenarioValue
-ResolveList(const ScenarioKey& key,
-            const ScenarioValue& written,
-            const std::string& name,
-            const ScenarioParts* parts)
-{
-    constexpr uint64_t MOST_NODES = 1'000'000; // their names alone take 32 MB
-    const auto shape = key.GetShape();
-    const bool hasMaps = ScenarioSchema::IsSection(key.GetName() + "[]");
-    const bool isSingle = shape != ScenarioShape::LIST && shape != ScenarioShape::TEXTS &&
-                          written.kind == (hasMaps ? Kind::MAP : Kind::SCALAR);
-    const std::vector<ScenarioValue> single(isSingle && (!hasMaps || !written.entries.empty()) ? 1
-                                                                                               : 0,
-                                            isSingle ? written : ScenarioValue());
-    auto list = MakeEmpty(Kind::LIST, written.location);
-    uint64_t nodes = 0;
-    for (const auto& item : isSingle ? single : ReadList(written, name, key.GetExpected()))
-    {
-        if (!hasMaps && !item.IsScalar())
-        {
-            RefuseValue(item, name, key.GetExpected());
-        }
-        list.items.push_back(hasMaps ? ResolveMap(item, key.GetName() + "[]", name + "[]", parts)
-                                     : item);
-        const auto* count =
-            shape == ScenarioShape::GROUPS ? list.items.back().Find("count") : nullptr;
-        nodes += count ? *quantity::ParseCount(count->text) : 0;
-        if (nodes > MOST_NODES)
-        {
-            throw ScenarioError(count->location,
-                                name + "[].count",
-                                "at most " + std::to_string(MOST_NODES) + " nodes in all groups",
-                                std::to_string(nodes));
-        }
-    }
-    return list;
-}
-
-ScenarioValue
-ResolveNamed(const ScenarioKey& key,
-             const ScenarioValue& written,
-             const std::string& name,
-             const ScenarioParts* parts)
-{
-    auto map = MakeEmpty(Kind::MAP, written.location);
-    auto fields = ScenarioSchema::GetFields(key.GetName());
-    fields.erase(std::find(fields.begin(), fields.end(), "*"));
-    for (const auto& [label, location, entry] : written.entries)
-    {
-        const std::string own = JoinKey(name, label);
-        if (IsAmong(label, fields))
-        {
-            ResolveField(ScenarioSchema::Get(own), &entry, location, own, parts, map);
-        }
-        else if (entry.IsScalar() && !fields.empty() && FindNearestName(label, fields).second <= 2)
-        {
-            ScenarioSchema::RefuseUnknown(location, own);
-        }
-        else
-        {
-            map.entries.push_back(
-                {label, location, ResolveMap(entry, key.GetName() + ".*", own, parts)});
-        }
-    }
-    for (const auto& field : fields)
-    {
-        if (const auto own = JoinKey(name, field); !written.Find(field))
-        {
-            ResolveField(ScenarioSchema::Get(own), nullptr, written.location, own, parts, map);
-        }
-    }
-    return map;
-}
-
-ScenarioValue
-ResolveValue(const ScenarioKey& key,
-             const ScenarioValue& written,
-             const std::string& name,
-             const ScenarioParts* parts)
-{
-    ScenarioValue value = MakeEmpty(Kind::MAP, written.location);
-    switch (key.GetShape())
-    {
-    case ScenarioShape::SCALAR:
-    case ScenarioShape::PROFILE:
-    case ScenarioShape::FILE:
-        value.kind = Kind::SCALAR;
-        value.text = ReadScalar(key, ResolveProgram(key, written), name);
-        if (key.GetShape() != ScenarioShape::SCALAR || !key.GetOwnKind().empty())
-        {
-            ResolveFiles(value, key.GetName());
-        }
-        return value;
-    case ScenarioShape::OWN:
-        return written;
-    case ScenarioShape::MAP:
-        return ResolveMap(written, key.GetName(), name, parts);
-    case ScenarioShape::FREE:
-    case ScenarioShape::NAMED:
-        if (!written.IsMap())
-        {
-            RefuseValue(written, name, key.GetExpected());
-        }
-        return key.GetShape() == ScenarioShape::FREE ? written
-                                                     : ResolveNamed(key, written, name, parts);
-    case ScenarioShape::NODES:
-        value =
-            NodeSelection::Read(written, name, parts ? parts->GetRoles() : std::vector<NodeRole>())
-                .Write();
-        value.location = written.location;
-        return value;
-    default:
-        return written.kind == Kind::MAP && ScenarioSchema::IsSection(key.GetName())
-                   ? ResolveMap(written, key.GetName(), name, parts)
-                   : ResolveList(key, written, name, parts);
-    }
-}
 
 /// @return why a key has no effect beside the other fields of @p map; empty if it has one.
 /// @param assumed keys on which every condition holds
@@ -424,17 +150,35 @@ struct EffectCheck
             const auto* key = ScenarioSchema::Find(JoinKey(pattern, inner));
             reasons.push_back(key ? ExplainNoEffect(*key, map.GetValue(), assumed) : "");
         }
-        if (!reasons.empty() && !IsAmong("", reasons))
+        if (!reasons.empty() && !IsAmong("", reasons) && !map.GetRecovery().HasErrors())
         {
             map.Warn(field, reasons.front());
         }
+    }
+
+    /// @return whether an error may be the reason why a key has no effect.
+    static bool DependsOnError(const ScenarioFields& map,
+                               const ScenarioKey& key,
+                               const std::string& field)
+    {
+        const auto dot = field.rfind('.');
+        bool isDoubted = key.GetShape() == ScenarioShape::FREE &&
+                         map.IsDoubted(dot == std::string::npos ? "" : field.substr(0, dot));
+        for (const auto& conditions : key.GetConditions())
+        {
+            for (const auto& condition : conditions)
+            {
+                isDoubted = isDoubted || map.IsDoubted(condition.key);
+            }
+        }
+        return isDoubted;
     }
 
     void CheckKey(const ScenarioFields& map, const ScenarioKey& key, const std::string& field)
     {
         const auto* written = map.FindWritten(field);
         const auto* value = map.Find(field);
-        if (!written || !value)
+        if (!written || !value || DependsOnError(map, key, field))
         {
             return;
         }
@@ -491,7 +235,8 @@ struct EffectCheck
         for (std::size_t i = 0; i < selections.size(); ++i)
         {
             const auto& [selection, name] = selections[i];
-            if (!isThere[i])
+            if (!isThere[i] &&
+                !scenario.GetRecovery().AreNodesDoubted(selection.GetGlobs().front()))
             {
                 const auto& glob = selection.GetGlobs().front();
                 ineffective.Warn({DiagnosticCode::UNKNOWN_NODE,
@@ -541,7 +286,7 @@ FindOwnParts(const ScenarioValue& map,
 } // namespace
 
 ScenarioTree::ScenarioTree(ScenarioValue scenario)
-    : ScenarioFields(written, resolved, "", ineffective)
+    : ScenarioFields(written, resolved, "", ineffective, recovery)
 {
     written = std::move(scenario);
 }
@@ -552,7 +297,7 @@ ScenarioTree::ScenarioTree(const std::map<std::string, ScenarioValue>& values)
     for (const auto& [name, value] : values)
     {
         written.PutPath(name, value);
-        resolved.PutPath(name, ResolveValue(ScenarioSchema::Get(name), value, name, nullptr));
+        resolved.PutPath(name, ResolveKey(name, value));
     }
 }
 
@@ -617,7 +362,7 @@ ScenarioTree::Print() const
 void
 ScenarioTree::Resolve(const ScenarioParts& parts)
 {
-    resolved = ResolveMap(written, "", "", &parts);
+    resolved = ResolveScenario(written, parts, recovery);
     resolved.Erase("include");
     resolved.Erase("sweep");
 }

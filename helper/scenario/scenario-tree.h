@@ -7,6 +7,7 @@
 #ifndef SCENARIO_TREE_H
 #define SCENARIO_TREE_H
 
+#include "ns3/error-recovery.h"
 #include "ns3/ineffective-keys.h"
 #include "ns3/own-parts.h"
 #include "ns3/scenario-fields.h"
@@ -29,6 +30,7 @@ struct ScenarioTreeValues
     ScenarioValue resolved;
     std::vector<std::string> warnings; //!< a line for each key without its apparent effect
     IneffectiveKeys ineffective{warnings, false};
+    ErrorRecovery recovery{};
 };
 
 /**
@@ -65,7 +67,7 @@ class ScenarioTree : protected ScenarioTreeValues, public ScenarioFields
   protected:
     explicit ScenarioTree(ScenarioValue scenario); //!< not yet resolved
 
-    void Resolve(const ScenarioParts& parts); //!< all keys of these @throws ScenarioError
+    void Resolve(const ScenarioParts& parts); //!< all keys of these; recovery gets the errors
 
     std::vector<OwnPartUse> ListOwnParts() const; //!< that keys name, by ScenarioKey::OrOwn
 

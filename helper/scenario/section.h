@@ -9,6 +9,7 @@
 
 #include <stdexcept>
 #include <string>
+#include <vector>
 
 namespace ns3
 {
@@ -26,7 +27,8 @@ struct ScenarioValue;
  * @brief How a section of scenarios is read, beyond its SectionDescription.
  *
  * Each kind has one static object, in the section's folder. The methods are called in their order,
- * each for all sections of a scenario before the next. Those that read throw ScenarioError.
+ * each for all sections of a scenario before the next. Those that read throw ScenarioError;
+ * to report several errors, they divide their work with ScenarioFields::Attempt and ReadEach.
  */
 class Section
 {
@@ -37,6 +39,19 @@ class Section
     /// @return the section of this name, whose component (library-component.h) is loaded if need be
     /// @throws std::runtime_error if it cannot be loaded
     static const Section& Get(const std::string& name);
+
+    /// @return whether Read and Check use no typed settings but the section's and the network's, so
+    /// that they can go on after an error in another section.
+    virtual bool StandsAlone() const
+    {
+        return false;
+    }
+
+    /// @return the keys that decide which nodes of a role there are; none: all keys of the section.
+    virtual std::vector<std::string> GetNodeKeys(const std::string& /* role */) const
+    {
+        return {};
+    }
 
     /// Adds to a scenario as written what stands for keys of it, such as the contents of a file.
     virtual void Expand(ScenarioValue& /* written */, const ScenarioParts& /* parts */) const

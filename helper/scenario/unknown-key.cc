@@ -6,6 +6,7 @@
 
 #include "unknown-key.h"
 
+#include "ns3/diagnostic-code.h"
 #include "ns3/near-names.h"
 #include "ns3/scenario-parts.h"
 #include "ns3/scenario-schema.h"
@@ -108,7 +109,12 @@ RefuseUnknownKey(const ScenarioLocation& location,
     }
     const auto section = pattern.substr(0, begin > 0 ? begin - 1 : 0);
     const auto word = pattern.substr(begin, end - begin);
-    throw ScenarioError(location, name, "a known key", word, SuggestKey(section, word, parts));
+    throw ScenarioError(DiagnosticCode::UNKNOWN_KEY,
+                        location,
+                        name,
+                        "a known key",
+                        word,
+                        SuggestKey(section, word, parts));
 }
 
 } // namespace iotledger

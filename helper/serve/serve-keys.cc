@@ -4,6 +4,7 @@
  * SPDX-License-Identifier: GPL-2.0-only
  */
 
+#include "ns3/diagnostic-code.h"
 #include "ns3/scenario-fields.h"
 #include "ns3/scenario-parts.h"
 #include "ns3/scenario-quantity.h"
@@ -108,10 +109,12 @@ DescribeServe()
     section.checkParts = [](const ScenarioValue& scenario, const ScenarioParts& parts) {
         if (parts.Has("guestLedger") && !parts.Has("fabric"))
         {
-            throw ScenarioError(FindLocation(scenario, "serve.fabric"),
-                                "serve.fabric",
-                                "a scenario with fabric or platform, whose peers the ports lead to",
-                                "");
+            throw ScenarioError(
+                Diagnostic::Because(DiagnosticCode::MISSING_SECTION,
+                                    FindLocation(scenario, "serve.fabric"),
+                                    "serve.fabric",
+                                    "the scenario has no peers that the ports could lead to",
+                                    "add the section fabric or platform"));
         }
     };
     return section;

@@ -4,6 +4,7 @@
  * SPDX-License-Identifier: GPL-2.0-only
  */
 
+#include "ns3/diagnostic-code.h"
 #include "ns3/factor-rules.h"
 #include "ns3/scenario-fields.h"
 #include "ns3/scenario-parts.h"
@@ -26,10 +27,11 @@ DescribeStorage(const std::string& name, const std::string& role)
     section.checkParts = [name](const ScenarioValue& scenario, const ScenarioParts& parts) {
         if (!parts.Has("platform"))
         {
-            throw ScenarioError(FindLocation(scenario, name),
-                                "platform",
-                                "this section, whose applications use " + name,
-                                "");
+            throw ScenarioError(Diagnostic::Because(DiagnosticCode::MISSING_SECTION,
+                                                    FindLocation(scenario, name),
+                                                    "platform",
+                                                    "this section is missing",
+                                                    "its applications are the users of " + name));
         }
     };
     section.related = {name};

@@ -166,10 +166,7 @@ std::vector<NodeGroup>
 ReadCameras(const ScenarioFields& scenario)
 {
     std::vector<NodeGroup> groups;
-    for (auto& entry : scenario.GetEntries(CAMERAS))
-    {
-        groups.emplace_back().Read(entry);
-    }
+    scenario.ReadEach(CAMERAS, [&](ScenarioFields& entry) { groups.emplace_back().Read(entry); });
     return groups;
 }
 

@@ -4,6 +4,7 @@
  * SPDX-License-Identifier: GPL-2.0-only
  */
 
+#include "ns3/diagnostic-code.h"
 #include "ns3/scenario-parts.h"
 #include "ns3/section-description.h"
 #include "ns3/traffic-rows.h"
@@ -42,10 +43,12 @@ DescribeAnchoring()
     section.checkParts = [](const ScenarioValue& scenario, const ScenarioParts& parts) {
         if (!parts.Has("fabric"))
         {
-            throw ScenarioError(FindAnchorEvery(scenario)->location,
-                                "traffic.subscribers[].anchorEvery",
-                                "a ledger for the readings, such as fabric: { organizations: 3 }",
-                                "no section fabric");
+            throw ScenarioError(
+                Diagnostic::Because(DiagnosticCode::MISSING_SECTION,
+                                    FindAnchorEvery(scenario)->location,
+                                    "traffic.subscribers[].anchorEvery",
+                                    "the scenario has no ledger for the readings",
+                                    "add one, such as fabric: { organizations: 3 }"));
         }
     };
     section.related = {"traffic.subscribers", "fabric.organizations", "fabric.chaincode"};

@@ -240,6 +240,17 @@ class TrafficSection : public Section
   public:
     using Section::Section;
 
+    bool StandsAlone() const override
+    {
+        return true;
+    }
+
+    std::vector<std::string> GetNodeKeys(const std::string& role) const override
+    {
+        const auto& groups = role == "publisher" ? PUBLISHERS : SUBSCRIBERS;
+        return {groups + "[].count", groups + "[].name"};
+    }
+
     /// Adds the subscriber that there is by default.
     void Expand(ScenarioValue& written, const ScenarioParts& /* parts */) const override
     {
@@ -357,8 +368,7 @@ TrafficSettings
 ReadTraffic(const ScenarioFields& scenario, const std::string& qos, bool mayBeIncomplete)
 {
     TrafficSettings traffic;
-    for (auto& entry : scenario.GetEntries(PUBLISHERS))
-    {
+    const bool arePublishersRead = scenario.AttemptEach(PUBLISHERS, [&](ScenarioFields& entry) {
         entry.SetDefault("qos", qos);
         auto& group = traffic.publishers.emplace_back();
         group.Read(entry);
@@ -374,10 +384,13 @@ ReadTraffic(const ScenarioFields& scenario, const std::string& qos, bool mayBeIn
         {
             entry.Refuse("topic", "the name of a topic, without wildcards");
         }
-    }
-    for (auto& entry : scenario.GetEntries(SUBSCRIBERS))
-    {
+    });
+    scenario.ReadEach(SUBSCRIBERS, [&](ScenarioFields& entry) {
         traffic.subscribers.push_back(ReadSubscribers(entry, qos));
+    });
+    if (!arePublishersRead)
+    {
+        scenario.GetRecovery().Abandon();
     }
     if (traffic.publishers.empty() && !mayBeIncomplete)
     {

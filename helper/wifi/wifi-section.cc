@@ -273,6 +273,11 @@ class WifiSection : public Section
   public:
     using Section::Section;
 
+    bool StandsAlone() const override
+    {
+        return true;
+    }
+
     void Read(ScenarioPoint& point) const override
     {
         for (const auto& entry : point.GetEntries("wifi"))

@@ -6,6 +6,7 @@
 
 #include "round-reader.h"
 
+#include "ns3/error-recovery.h"
 #include "ns3/input-file.h"
 #include "ns3/module-arguments.h"
 #include "ns3/own-parts.h"
@@ -122,6 +123,10 @@ SeparateLabels(const ScenarioValue& rounds,
     {
         auto& label = specs[i].label;
         const std::string stem = label;
+        if (label.empty())
+        {
+            continue; // it is refused already
+        }
         if (taken.count(label) > 0 && areRefused)
         {
             throw ScenarioError(rounds.items[i].Find("label")->location,
@@ -263,6 +268,23 @@ RoundReader::SetWorkspace(const std::string& workspace)
     m_workspace = workspace;
 }
 
+void
+RoundReader::SetRecovery(ErrorRecovery& recovery)
+{
+    m_recovery = &recovery;
+}
+
+bool
+RoundReader::Attempt(const std::function<void()>& step)
+{
+    if (m_recovery)
+    {
+        return m_recovery->Attempt(step);
+    }
+    step();
+    return true;
+}
+
 std::vector<RoundSpec>
 RoundReader::Read(const ScenarioValue& rounds, const std::string& name)
 {
@@ -272,11 +294,15 @@ RoundReader::Read(const ScenarioValue& rounds, const std::string& name)
     uint32_t number = 0;
     for (const auto& round : ReadList(rounds, name, expected))
     {
-        specs.push_back(ReadRound(round, name + "[]"));
-        recordings.Resolve(specs.back().rateControl,
-                           *round.Find("rateControl"),
-                           name + "[].rateControl",
-                           number++);
+        const ScenarioValue* control = nullptr;
+        auto& spec = specs.emplace_back(ReadRound(round, name + "[]", control));
+        if (control)
+        {
+            Attempt([&] {
+                recordings.Resolve(spec.rateControl, *control, name + "[].rateControl", number);
+            });
+        }
+        ++number;
         if (const ScenarioValue* preparation = m_work.Find("prepare"))
         {
             InsertPreparation(*preparation, m_locations.back().operationKey + ".prepare", specs);
@@ -286,7 +312,7 @@ RoundReader::Read(const ScenarioValue& rounds, const std::string& name)
     {
         throw ScenarioError(rounds.location, name, expected, "");
     }
-    SeparateLabels(rounds, name, m_ineffective.AreRefused(), specs);
+    Attempt([&] { SeparateLabels(rounds, name, m_ineffective.AreRefused(), specs); });
     return specs;
 }
 
@@ -297,35 +323,52 @@ RoundReader::GetLocations() const
 }
 
 RoundSpec
-RoundReader::ReadRound(const ScenarioValue& round, const std::string& name)
+RoundReader::ReadRound(const ScenarioValue& round,
+                       const std::string& name,
+                       const ScenarioValue*& control)
 {
-    if (round.kind != ScenarioValue::Kind::MAP)
-    {
-        RefuseValue(round, name, "a round");
-    }
-    CheckKeys(round, name);
+    m_locations.emplace_back();
+    m_work = {};
     RoundSpec spec;
-    spec.label = FindText(round, name, "label", "the name of the round").text;
-    ReadLength(round, name, spec);
-    ReadWork(round, name, spec);
-    spec.isReported = m_modules || ReadRoundField(round, name, "report") == "true";
-
-    RateControlReader reader(m_workers, spec.txDuration, m_ineffective);
-    spec.rateControl = reader.Read(GetField(round, "rateControl"), name + ".rateControl");
-    // A slot stays free until it has a request, so a module that waits would be called endlessly.
-    if (!spec.module.empty() && HasClosedLoop(spec.rateControl))
+    spec.rateControl.type = "fixed-load"; // in place of one with an error
+    if (!Attempt([&] { CheckKeys(round, name); }))
     {
-        throw ScenarioError(GetField(round, "rateControl").location,
-                            name + ".rateControl",
-                            "another controller in a round with a module, such as fixed-load",
-                            "closed-loop");
+        m_recovery->NoteUnchecked(); // an unknown key may stand for any that is missing
+        return spec;
     }
+    Attempt([&] { spec.label = FindText(round, name, "label", "the name of the round").text; });
+    const bool hasLength = Attempt([&] { ReadLength(round, name, spec); });
+    if (!Attempt([&] { ReadWork(round, name, spec); }))
+    {
+        spec.operations.clear();
+        spec.arguments.clear();
+    }
+    Attempt([&] { spec.isReported = m_modules || ReadRoundField(round, name, "report") == "true"; });
+    Attempt([&] {
+        const Time duration = hasLength ? spec.txDuration : Days(1); // fits any controller
+        RateControlReader reader(m_workers, duration, m_ineffective);
+        spec.rateControl = reader.Read(GetField(round, "rateControl"), name + ".rateControl");
+        control = round.Find("rateControl");
+        // A slot stays free until it has a request, so a module that waits would be called
+        // endlessly.
+        if (!spec.module.empty() && HasClosedLoop(spec.rateControl))
+        {
+            throw ScenarioError(control->location,
+                                name + ".rateControl",
+                                "another controller in a round with a module, such as fixed-load",
+                                "closed-loop");
+        }
+    });
     return spec;
 }
 
 void
 RoundReader::CheckKeys(const ScenarioValue& round, const std::string& name)
 {
+    if (round.kind != ScenarioValue::Kind::MAP)
+    {
+        RefuseValue(round, name, "a round");
+    }
     const std::vector<std::string> calipers = {"label",
                                                "description",
                                                "workload",
@@ -370,8 +413,6 @@ RoundReader::ReadLength(const ScenarioValue& round, const std::string& name, Rou
 void
 RoundReader::ReadWork(const ScenarioValue& round, const std::string& name, RoundSpec& spec)
 {
-    m_locations.emplace_back();
-    m_work = {};
     if (!m_modules && !m_workspace.empty() && round.Find("module"))
     {
         ReadOwnModule(round, name, spec);

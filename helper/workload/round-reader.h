@@ -14,6 +14,7 @@
 #include "ns3/workload-spec.h"
 
 #include <cstdint>
+#include <functional>
 #include <set>
 #include <string>
 #include <vector>
@@ -22,6 +23,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+class ErrorRecovery;
 
 /**
  * @ingroup iot-ledger
@@ -101,6 +104,9 @@ class RoundReader
     /// Lets rounds run the modules in a folder. @param workspace its absolute path
     void SetWorkspace(const std::string& workspace);
 
+    /// Lets Read go on after an error. A round then lacks the parts that have one.
+    void SetRecovery(ErrorRecovery& recovery);
+
     /**
      * @param rounds a list, not empty
      * @param name its dotted key
@@ -114,7 +120,10 @@ class RoundReader
     const std::vector<Diagnostic>& GetDiagnostics() const; //!< @return the warnings, with fields
 
   private:
-    RoundSpec ReadRound(const ScenarioValue& round, const std::string& name);
+    bool Attempt(const std::function<void()>& step); //!< @return whether it had no error
+
+    /// @param control gets the round's rate controller; stays null if that has an error
+    RoundSpec ReadRound(const ScenarioValue& round, const std::string& name, const ScenarioValue*& control);
     void CheckKeys(const ScenarioValue& round, const std::string& name);
     void ReadLength(const ScenarioValue& round, const std::string& name, RoundSpec& spec) const;
     void ReadWork(const ScenarioValue& round, const std::string& name, RoundSpec& spec);
@@ -137,6 +146,7 @@ class RoundReader
     ScenarioValue m_work; //!< what the module of the round does
     std::vector<RoundLocations> m_locations;
     std::string m_workspace; //!< empty: no module is run
+    ErrorRecovery* m_recovery{nullptr};
 };
 
 } // namespace iotledger

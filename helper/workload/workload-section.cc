@@ -97,6 +97,31 @@ CheckClients(const OperationSpec& operation,
     }
 }
 
+/// Checks the operations of a round, and their arguments. @throws ScenarioError
+void
+CheckRound(const RoundSpec& round,
+           const WorkloadSettings& settings,
+           const RoundLocations& locations,
+           const std::vector<std::string>& nodes)
+{
+    for (const auto& [name, weight] : round.operations)
+    {
+        const auto operation = settings.operations.find(name);
+        if (operation == settings.operations.end())
+        {
+            throw ScenarioError(locations.operation,
+                                locations.operationKey,
+                                "one of " + ListNames(ListKeys(settings.operations)),
+                                name);
+        }
+        CheckClients(operation->second, locations, nodes);
+    }
+    if (round.module.empty())
+    {
+        CheckArguments(round, settings.operations, locations);
+    }
+}
+
 /// Adds the controllers of the user's among @p spec and those within it.
 void
 AddOwnControllers(const RateControlSpec& spec, ScenarioPoint& point)
@@ -195,6 +220,7 @@ ReadWorkload(ScenarioPoint& point,
         workload.workers = static_cast<uint32_t>(point.GetCount("workload.workers"));
         RoundReader reader(workload.workers, nullptr, limits, workload.warnings);
         reader.SetWorkspace(workspace);
+        reader.SetRecovery(point.GetRecovery());
         if (!mayBeIdle || !rounds.IsList() || !rounds.items.empty())
         {
             workload.rounds = reader.Read(rounds, "workload.rounds");
@@ -265,26 +291,21 @@ PrintWorkload(const WorkloadSettings& settings, ScenarioValue& printed)
 void
 CheckRounds(const WorkloadSettings& settings, const std::vector<std::string>& nodes)
 {
+    std::vector<Diagnostic> errors;
     for (std::size_t i = 0; i < settings.workload.rounds.size(); ++i)
     {
-        const auto& round = settings.workload.rounds[i];
-        const auto& locations = settings.locations[i];
-        for (const auto& [name, weight] : round.operations)
+        try
         {
-            const auto operation = settings.operations.find(name);
-            if (operation == settings.operations.end())
-            {
-                throw ScenarioError(locations.operation,
-                                    locations.operationKey,
-                                    "one of " + ListNames(ListKeys(settings.operations)),
-                                    name);
-            }
-            CheckClients(operation->second, locations, nodes);
+            CheckRound(settings.workload.rounds[i], settings, settings.locations[i], nodes);
         }
-        if (round.module.empty())
+        catch (const ScenarioError& error)
         {
-            CheckArguments(round, settings.operations, locations);
+            errors.push_back(error.GetDiagnostics().front());
         }
+    }
+    if (!errors.empty())
+    {
+        throw ScenarioError(errors);
     }
 }
 

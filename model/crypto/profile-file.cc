@@ -8,7 +8,9 @@
 
 #include "openssl-operations.h"
 
+#include "ns3/diagnostic-code.h"
 #include "ns3/input-file.h"
+#include "ns3/near-names.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-yaml.h"
 #include "ns3/written-text.h"
@@ -33,8 +35,20 @@ namespace
 constexpr double LONGEST = 1e12;         //!< [ns]
 constexpr double LONGEST_PER_BYTE = 1e6; //!< [ns]
 
-/// @return the names of the profiles in @p folder, in alphabetical order, as a list to read.
-std::string
+/// The error for a name that no profile has.
+struct UnknownProfile : std::invalid_argument
+{
+    UnknownProfile(const std::string& message, const std::string& suggestion)
+        : std::invalid_argument(message),
+          hint(suggestion)
+    {
+    }
+
+    std::invalid_argument hint; //!< copying must not throw
+};
+
+/// @return the names of the profiles in @p folder, in alphabetical order.
+std::vector<std::string>
 ListProfiles(const std::filesystem::path& folder)
 {
     std::vector<std::string> names;
@@ -47,12 +61,7 @@ ListProfiles(const std::filesystem::path& folder)
         }
     }
     std::sort(names.begin(), names.end());
-    std::string list;
-    for (const auto& name : names)
-    {
-        list += name + ", ";
-    }
-    return list;
+    return names;
 }
 
 /// @return the folder of shipped profiles: that installed with this library, below lib/ or a folder
@@ -102,9 +111,13 @@ FindFile(const ProfileKind& kind, const std::string& nameOrPath)
             return {path.string(), folder == shipped};
         }
     }
-    throw std::invalid_argument(std::string(kind.title) + ": expected one of " +
-                                ListProfiles(shipped) + "or a .yaml file, got '" + nameOrPath +
-                                "'");
+    const auto names = ListProfiles(shipped);
+    const auto choices = "one of " + ListNames(names) + ", or a .yaml file";
+    const auto spelt = FindOtherSpelling(nameOrPath, names);
+    const auto meant = spelt.empty() ? FindMisspeltName(nameOrPath, names) : spelt;
+    throw UnknownProfile(std::string(kind.title) + ": expected " + choices + ", got '" +
+                             nameOrPath + "'",
+                         meant.empty() ? choices : "did you mean '" + meant + "'?");
 }
 
 /// @return the text of a profile in UTF-8. @throws std::invalid_argument
@@ -117,8 +130,9 @@ ReadProfileText(const ProfileKind& kind, const std::string& path)
     }
     catch (const std::invalid_argument& error)
     {
-        throw std::invalid_argument(path + ": " + std::string(kind.title) +
-                                    ": expected a file of text, got none: " + error.what());
+        const auto reason = "cannot read the " + std::string(kind.title) + " (" + error.what() + ")";
+        throw ScenarioError(
+            Diagnostic::Because(DiagnosticCode::UNREADABLE_FILE, {path, 0}, "", reason));
     }
 }
 
@@ -129,6 +143,13 @@ DigestProfileText(const std::string& text)
 }
 
 } // namespace
+
+std::string
+ExplainProfileError(const std::invalid_argument& cause)
+{
+    const auto* unknown = dynamic_cast<const UnknownProfile*>(&cause);
+    return unknown ? unknown->hint.what() : cause.what();
+}
 
 std::string
 ProfilePlace::NameOf(const std::string& nameOrPath)

@@ -36,6 +36,9 @@ inline constexpr ProfileKind BROKER_PROFILES{"broker", "broker profile", "broker
 inline constexpr ProfileKind RATE_LIMIT_PROFILES{"rate limit", "rate limit profile", "rate-limits"};
 inline constexpr ProfileKind FABRIC_PROFILES{"Fabric", "Fabric cost profile", "fabric"};
 
+/// @return the hint of an error for a key whose profile cannot be read, because of @p cause.
+std::string ExplainProfileError(const std::invalid_argument& cause);
+
 /// Where the file of a profile is. Internal.
 struct ProfilePlace
 {

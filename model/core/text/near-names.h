@@ -35,6 +35,22 @@ SimplifyName(const std::string& name)
     return simple;
 }
 
+/// @return the one of @p names that has the letters and digits of @p name, in any case and with any
+/// signs between them: nb-iot for NB_IoT. Empty if there is none.
+inline std::string
+FindOtherSpelling(const std::string& name, const std::vector<std::string>& names)
+{
+    const auto strip = [](std::string text) {
+        const auto isSign = [](unsigned char letter) { return std::isalnum(letter) == 0; };
+        text.erase(std::remove_if(text.begin(), text.end(), isSign), text.end());
+        return SimplifyName(text);
+    };
+    const auto found = std::find_if(names.begin(), names.end(), [&](const std::string& known) {
+        return strip(known) == strip(name);
+    });
+    return found == names.end() ? "" : *found;
+}
+
 /// @return the one of @p names of which @p name is a misspelling; empty if there is none. Two
 /// letters may be swapped, or one of every four may be wrong.
 inline std::string

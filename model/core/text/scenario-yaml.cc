@@ -6,6 +6,7 @@
 
 #include "scenario-yaml.h"
 
+#include "ns3/diagnostic-code.h"
 #include "ns3/text-pattern.h"
 #include "ns3/utf8.h"
 #include "ns3/written-text.h"
@@ -36,17 +37,33 @@ constexpr uint32_t MAX_DEPTH = 64;
 constexpr uint32_t MAX_VALUES = 200'000;
 constexpr std::size_t MAX_TEXT = 4096; //!< [B] as long as a path may be
 
-constexpr char TOO_DEEP[] = "at most 64 levels of lists and maps";
+constexpr char TOO_DEEP[] = "64 levels of lists and maps";
 constexpr char ONE_DOCUMENT[] = "one YAML document";
 
-/// @throws ScenarioError unless @p holds
+/// @throws ScenarioError unless a text keeps to a @p limit
 void
-Require(bool holds, const ScenarioLocation& location, const std::string& expected)
+Require(bool holds, const ScenarioLocation& location, const char* limit)
 {
     if (!holds)
     {
-        throw ScenarioError(location, "file", expected, "more");
+        const auto reason = std::string("the text may have only ") + limit;
+        throw ScenarioError(Diagnostic::Because(DiagnosticCode::TOO_LARGE, location, "", reason));
     }
+}
+
+/// @param location of the text; if it has no line, the error has none either
+[[noreturn]] void
+RefuseSyntax(const ScenarioLocation& location, const YamlMistake& mistake)
+{
+    auto error = Diagnostic::Because(DiagnosticCode::INVALID_SYNTAX,
+                                     {location.file, location.line > 0 ? mistake.line : 0},
+                                     "",
+                                     "invalid YAML, " + mistake.what);
+    if (!mistake.text.empty())
+    {
+        error.value = mistake.text;
+    }
+    throw ScenarioError(error);
 }
 
 const std::string MERGE_KEY = "<<";
@@ -101,7 +118,7 @@ class TreeBuilder : public YAML::EventHandler
     {
         auto value = ScenarioValue::MakeScalar(text);
         value.location = GetLocation(mark);
-        Require(text.size() <= MAX_TEXT, value.location, "strings of at most 4096 bytes");
+        Require(text.size() <= MAX_TEXT, value.location, "strings of up to 4096 bytes");
         WatchCommas(value, static_cast<std::size_t>(mark.pos));
         Add(std::move(value), anchor);
     }
@@ -256,10 +273,7 @@ class TreeBuilder : public YAML::EventHandler
     {
         if (!key.IsScalar())
         {
-            throw ScenarioError(key.location,
-                                "file",
-                                "keys that are text",
-                                "a key of another kind");
+            RefuseSyntax(m_location, {key.location.line, "a key that is not text", ""});
         }
         const bool isNew = map.keys.insert(key.text).second;
         if (!isNew && m_repeated == RepeatedKeys::LAST_HOLDS && key.text != MERGE_KEY)
@@ -272,11 +286,11 @@ class TreeBuilder : public YAML::EventHandler
             const auto first = std::find_if(entries.begin(), entries.end(), [&](const auto& entry) {
                 return entry.key == key.text;
             });
-            throw ScenarioError(key.location,
-                                key.text,
-                                "each key once",
-                                key.text,
-                                "already given at " + first->location.ToString());
+            throw ScenarioError(
+                Diagnostic::Because(DiagnosticCode::INVALID_SYNTAX,
+                                    key.location,
+                                    key.text,
+                                    "the key is already given at " + first->location.ToString()));
         }
         map.key = std::move(key);
     }
@@ -307,7 +321,7 @@ class TreeBuilder : public YAML::EventHandler
 
     void Count(const ScenarioLocation& location)
     {
-        Require(++m_values <= MAX_VALUES, location, "at most 200000 keys and values");
+        Require(++m_values <= MAX_VALUES, location, "200000 keys and values");
     }
 
     ScenarioLocation m_location;
@@ -327,14 +341,13 @@ CheckCharacters(const std::string& text, const ScenarioLocation& location)
     const std::size_t sound = GetTextPrefix(text);
     if (sound < text.size())
     {
-        ScenarioLocation at = location;
-        if (location.line > 0)
-        {
-            at.line += std::count(text.begin(), text.begin() + sound, '\n');
-        }
+        const auto lines = std::count(text.begin(), text.begin() + sound, '\n');
         char byte[16];
         std::snprintf(byte, sizeof byte, "byte 0x%02x", static_cast<unsigned char>(text[sound]));
-        throw ScenarioError(at, "file", "UTF-8 text", byte);
+        RefuseSyntax(location,
+                     {location.line + static_cast<int>(lines),
+                      std::string("the ") + byte + " is not UTF-8 text",
+                      ""});
     }
 }
 
@@ -422,10 +435,7 @@ ReadYaml(const std::string& written, const ScenarioLocation& location, RepeatedK
     CheckCharacters(text, location);
     if (const auto mistake = FindOddSpace(text))
     {
-        throw ScenarioError({location.file, location.line > 0 ? mistake->line : 0},
-                            "file",
-                            "plain spaces",
-                            mistake->what);
+        RefuseSyntax(location, *mistake);
     }
     try
     {
@@ -441,15 +451,8 @@ ReadYaml(const std::string& written, const ScenarioLocation& location, RepeatedK
     }
     catch (const YAML::Exception& error)
     {
-        ScenarioLocation at = location;
-        if (location.line > 0 && !error.mark.is_null())
-        {
-            at.line = error.mark.line + 1;
-        }
-        throw ScenarioError(at,
-                            "file",
-                            "valid YAML",
-                            ExplainYamlError(text, error.mark.line + 1, error.msg));
+        const int line = error.mark.is_null() ? location.line : error.mark.line + 1;
+        RefuseSyntax(location, ExplainYamlError(text, line, error.msg));
     }
 }
 

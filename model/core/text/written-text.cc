@@ -6,8 +6,6 @@
 
 #include "written-text.h"
 
-#include "ns3/utf8.h"
-
 #include <algorithm>
 #include <cstdint>
 #include <string_view>
@@ -111,16 +109,17 @@ FindOddSpace(const std::string& yaml)
                 found = at;
                 mistake.line =
                     1 + static_cast<int>(std::count(text.begin(), text.begin() + at, '\n'));
-                mistake.what =
-                    std::string(name) + (before.empty() ? " before the text"
-                                                        : " after '" + QuoteText(before, 40) + "'");
+                const auto line = text.substr(start, text.find('\n', at) - start);
+                mistake.what = std::string(name) + " in column " +
+                               std::to_string(before.size() + 1) + " instead of a plain space";
+                mistake.text = line.substr(std::min(line.find_first_not_of(' '), line.size()));
             }
         }
     }
     return found == text.npos ? std::nullopt : std::make_optional(mistake);
 }
 
-std::string
+YamlMistake
 ExplainYamlError(const std::string& yaml, int line, const std::string& message)
 {
     std::size_t start = 0;
@@ -130,12 +129,8 @@ ExplainYamlError(const std::string& yaml, int line, const std::string& message)
     }
     const std::string text = yaml.substr(start, yaml.find_first_of("\r\n", start) - start);
     const auto first = std::min(text.find_first_not_of(" \t"), text.size());
-    if (text.find('\t') < first)
-    {
-        return "a tab before '" + QuoteText(text.substr(first), 40) + "', where spaces indent";
-    }
-    return message +
-           (first == text.size() ? "" : " at '" + QuoteText(text.substr(first), 40) + "'");
+    const bool hasTab = text.find('\t') < first;
+    return {line, hasTab ? "a tab where spaces indent" : message, text.substr(first)};
 }
 
 } // namespace iotledger

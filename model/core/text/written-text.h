@@ -32,16 +32,16 @@ struct YamlMistake
 {
     int line{1}; //!< from 1
     std::string what;
+    std::string text; //!< of the line, or of its start
 };
 
 /// @return the first no-break space, or another of Unicode's, where YAML wants a plain one: before
 /// and after a key or value. Within a text it is a character like others.
 std::optional<YamlMistake> FindOddSpace(const std::string& yaml);
 
-/// @return why a parser refused a text: the tab that indents the line, or else its message and what
-/// stands there.
+/// @return why a parser refused a text: the tab that indents the line, or else its message.
 /// @param line where it stopped, from 1
-std::string ExplainYamlError(const std::string& yaml, int line, const std::string& message);
+YamlMistake ExplainYamlError(const std::string& yaml, int line, const std::string& message);
 
 } // namespace iotledger
 } // namespace ns3

@@ -7,6 +7,7 @@
 #include "chaincode-folder.h"
 
 #include "ns3/block-hash.h"
+#include "ns3/json-syntax.h"
 
 #include <algorithm>
 #include <fstream>
@@ -62,9 +63,17 @@ ChaincodeFolder::ChaincodeFolder(fs::path path)
             : hasGo ? "the folder has no go.mod; run `go build` in it, and name the executable"
                     : "the folder has neither package.json nor go.mod");
     }
-    if (!IsGo() && !nlohmann::json::parse(Read("package.json"), nullptr, false).is_object())
+    if (!IsGo())
     {
-        throw std::invalid_argument("its package.json is not a JSON object in UTF-8");
+        const auto package = Read("package.json");
+        if (const auto mistake = FindJsonMistake(package, (m_path / "package.json").string(), ""))
+        {
+            throw ScenarioError(*mistake);
+        }
+        if (!nlohmann::json::parse(package).is_object())
+        {
+            throw std::invalid_argument("its package.json is not a JSON object");
+        }
     }
     try
     {
