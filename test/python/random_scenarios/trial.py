@@ -49,6 +49,15 @@ class Ending:
         return ""
 
 
+def _find_new_warning(scenario: il.Scenario) -> str:
+    """A key that only the resolved scenario calls ineffective, though nobody wrote it; empty: there is none."""
+    known = {warning.key for warning in scenario.diagnostics}
+    for warning in il.Scenario.parse(scenario.to_yaml()).diagnostics:
+        if warning.code.label == "no-effect" and warning.key not in known:
+            return f"a warning of the resolved scenario only: {warning}"
+    return ""
+
+
 def find_fault(text: str, thorough: bool, quick: bool = False) -> str:
     """Runs the scenario of a text once, or twice to be @p thorough, as the second run must come to the same.
 
@@ -59,6 +68,8 @@ def find_fault(text: str, thorough: bool, quick: bool = False) -> str:
         scenario = il.Scenario.parse(text)
     except il.ScenarioError:
         return ""  # one that has been made smaller, and says too little now
+    if fault := _find_new_warning(scenario):
+        return fault
     seconds = CPU_SECONDS / 4 if quick else CPU_SECONDS
     with tempfile.TemporaryDirectory(prefix="iot-ledger-") as name:
         folder = Path(name)
