@@ -140,7 +140,8 @@ def test_a_later_override_of_a_default_reaches_the_entries():
 LEDGER = """
 network: {fidelity: message}
 fabric: {organizations: 3}
-workload: {rounds: [{label: a, operation: CreateAsset, txNumber: 5, rateControl: {type: fixed-rate}}]}
+workload:
+  rounds: [{label: a, operation: CreateAsset, txNumber: 5, rateControl: {type: fixed-rate}}]
 """
 FAULTS = """
 keyVerification: {devices: 3}

@@ -18,7 +18,8 @@ from test_doc import ROOT
 
 LEDGER = """
 fabric: {version: "2.5"}
-workload: {rounds: [{label: a, operation: CreateAsset, txNumber: 3, rateControl: {type: fixed-rate}}]}
+workload:
+  rounds: [{label: a, operation: CreateAsset, txNumber: 3, rateControl: {type: fixed-rate}}]
 """
 CHANNEL = ["fabric.configtx=configtx.yaml", "fabric.profile=Farm"]
 CHANNEL_MAP = "fabric={configtx: configtx.yaml, profile: Farm%s}"
