@@ -22,7 +22,7 @@
  * - What computing takes: ns3::iotledger::HostHelper gives nodes a processor and a
  *   ns3::iotledger::CryptoProfile.
  * - A scenario file, by `./ns3 run "iot-ledger-run scenario.yaml"` or
- * ns3::iotledger::RunScenario().
+ *   ns3::iotledger::RunScenario(). `iot-ledger report FOLDER` then writes the report.
  *
  * The manual is in the module's folder doc/, from README.rst on.
  */

@@ -126,8 +126,8 @@ def draw(messages: pd.DataFrame, title: str) -> str:
 def show(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
     """The chart of the first run that wrote its messages and has few enough devices, if one did."""
     for point in tables.points:
-        path = tables.folder / point.folder / "run1" / "messages.csv"
-        if path.is_file():
+        paths = (tables.folder / point.folder).glob("run*/messages.csv")  # a C++ program chooses its runs' numbers
+        if path := min(paths, key=lambda found: (len(found.parent.name), found), default=None):
             beginning = columns.read(path, most=1000)  # some have millions
             if 0 < len(devices_in(beginning)) <= MAX_DEVICES:
                 messages = columns.read(path)

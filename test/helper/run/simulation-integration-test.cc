@@ -12,6 +12,7 @@
 #include <filesystem>
 #include <fstream>
 #include <gtest/gtest.h>
+#include <sstream>
 
 using namespace ns3;
 using namespace ns3::iotledger;
@@ -112,4 +113,23 @@ TEST(Simulation, AnotherCanFollowOneThatCouldNotBeBuilt)
     EXPECT_THROW(RunScenario(scenario, 1, "/tmp"), std::invalid_argument);
 
     EXPECT_FALSE(ScenarioRunFiles(NETWORK + DEVICES).GetRows("operations.csv").empty());
+}
+
+TEST(RunScenario, RecordListsOnlyTheTablesOfThisRun)
+{
+    char folder[] = "/tmp/iot-ledger-XXXXXX";
+    ASSERT_TRUE(mkdtemp(folder));
+    const std::filesystem::path path(folder);
+    std::ofstream(path / "blocks.csv") << "of an earlier run\n";
+
+    RunScenario(Scenario::Parse(NETWORK + DEVICES), 7, folder);
+
+    std::ostringstream record;
+    record << std::ifstream(path / "iot-ledger-run.json").rdbuf();
+    const auto size = std::to_string(std::filesystem::file_size(path / "operations.csv"));
+    std::filesystem::remove_all(path);
+    EXPECT_NE(record.str().find("\"run\": 7,"), std::string::npos);
+    EXPECT_NE(record.str().find("\"operations.csv\": {\"bytes\": " + size + "}"),
+              std::string::npos);
+    EXPECT_EQ(record.str().find("blocks.csv"), std::string::npos);
 }
