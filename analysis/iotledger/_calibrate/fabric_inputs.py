@@ -9,13 +9,13 @@ from pathlib import Path
 from typing import Collection, Sequence
 
 from .. import _core
-from .._base.points import yaml_value
 from .._measured.caliper_report import CaliperReport, Round
 from .._measured.files import read_measurement
 from .._measured.peer_log import PeerLog
 from .._measured.rounds import pair_rounds
 from .._runs.scenario import Scenario
-from .._trust import nodes
+from .._store import description
+from .._subjects import peer_hosts
 from .fabric_loads import Figure, Load, Simulated, Use
 from .fabric_log_figures import FEWEST, LogFigures
 from .fabric_round_figures import RoundFigures
@@ -89,7 +89,8 @@ def read_load(
 def _select_peers(logs: Sequence[PeerLog], scenario: Scenario, notes: list[str]) -> list[str]:
     """The simulated peers that stand for those of the logs: all, unless their hosts differ."""
     peers = [name for name in scenario.core.nodes if name.startswith("peer")]
-    if not nodes.have_unequal_hosts(yaml_value(scenario.to_yaml()), peers):
+    nodes = description.of_scenario(scenario.core, "nodes")
+    if not peer_hosts.are_unequal(nodes, description.of_scenario(scenario.core, "parameters")):
         return peers
     found = [
         next((name for name in peers if log.path.name.lower().startswith(f"{name}.")), "")

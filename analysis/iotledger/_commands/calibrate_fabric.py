@@ -107,8 +107,8 @@ def _read_loads(options: argparse.Namespace, inputs: Path) -> list[Load]:
 
 
 def _find_start(loads: Sequence[Load]) -> Profile:
+    from .. import _core
     from .._calibrate.fabric_profile import Profile
-    from .._store import profile_facts
 
     ledgers = [ledger for load in loads if (ledger := load.scenario.core.outline.ledger)]
     names = list(dict.fromkeys(ledger.cost_profile for ledger in ledgers))
@@ -126,7 +126,8 @@ def _find_start(loads: Sequence[Load]) -> Profile:
                 "which was measured on that major version"
             )
             warn([advice])
-    path = None if name == "none" else profile_facts.find_file("fabric.costs", name, Path())
+    place = None if name == "none" else _core.find_profile("fabric.costs", name)
+    path = Path(place.path) if place else None
     has_couchdb = any(ledger.state_database == "CouchDB" for ledger in ledgers)
     return Profile(path, has_couchdb)
 

@@ -24,8 +24,8 @@ from .._measured.files import read_measurement
 from .._measured.peer_log import PeerLog
 from .._results import terminal
 from .._results.result import Result
-from .._subjects import blocks, network
-from .._trust import nodes
+from .._subjects import blocks, network, peer_hosts
+from .._subjects.tables import Tables
 from .._trust import trust as trusts
 from .._trust.trust import Trust
 from . import comparison_report, measured_figures, measured_rows, measured_text
@@ -74,10 +74,7 @@ class MeasuredComparison(Comparison):
                     "after the first call of an application chaincode"
                 )
             self.notes.append(_scope(log, len(found.blocks)))
-            if any(
-                nodes.have_unequal_hosts(tables.scenario(point), roles.get("peer", ()))
-                for point, roles in nodes.by_point(tables).items()
-            ):
+            if _has_unequal_peers(tables):
                 unequal = [
                     "the simulated peers have different hosts, but the simulated times are means "
                     "over all peers, so they can differ from the log of any one peer"
@@ -349,4 +346,12 @@ def _scope(log: PeerLog, logged: int) -> str:
         text += f" (without {logged - count:,} before the benchmark)"
     return (
         f"{text}. A peer rounds its times down to milliseconds, so 0.5 ms is added to their means."
+    )
+
+
+def _has_unequal_peers(tables: Tables) -> bool:
+    parameters = dict(list(tables.described("parameters").groupby("point")))
+    return any(
+        peer_hosts.are_unequal(nodes, parameters[point])
+        for point, nodes in tables.described("nodes").groupby("point")
     )

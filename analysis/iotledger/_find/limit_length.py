@@ -7,10 +7,9 @@ from __future__ import annotations
 
 import math
 import re
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from .. import _core
-from .._base.points import parse_quantity
 from .._results.conditions import Demand
 from .._store import description
 from .._subjects import battery
@@ -33,12 +32,6 @@ OTHER_LOADS = (
 )  # sections with a timing of their own
 # Keys that set the time between a node's messages.
 INTERVAL = re.compile(r"(traffic|platform|devices)\..*\.(interval|period)")
-
-
-def number(text: Any) -> float:
-    """A value of a scenario in its base unit; 0 if it is no quantity."""
-    quantity = parse_quantity(text)
-    return quantity[0] if quantity else 0.0
 
 
 class _Group(NamedTuple):

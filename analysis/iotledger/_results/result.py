@@ -56,6 +56,10 @@ class Result:
 
     nodes = _described("nodes", is_of_scenario=True)
     network = _described("network", is_of_scenario=True)
+    parameters = _described("parameters", is_of_scenario=True)
+    profiles = _described("profiles", is_of_scenario=True)
+    properties = _described("properties", is_of_scenario=True)
+    charges = _described("charges")
     operations = _described("operations")
     telemetry = _described("telemetry")
     anchors = _described("anchors")

@@ -10,20 +10,14 @@ import json
 import math
 import re
 from dataclasses import dataclass, replace
+from functools import cache, partial
 from typing import Any, Callable, Mapping, NamedTuple
 
+from .. import _core
 from .._base.points import split_quantity
 from .._find.limit_key import Key, Steps, at
 
-# The keys that describe the machines and the network, which an architect measures. All others are
-# chosen.
-COSTS = re.compile(
-    r"hosts\..+\.(speed|wakeTime|(disk|power)\.\w+|battery\.(usable|selfDischarge|voltage))"
-    r"|fabric\.cost(s|Factors\.\w+)|(?!mqtt\.rateLimit).*\.profile|.*(Cost|\.(compute|act|pin)Time)"
-    r"|network\.(link|links\[.*\]|trunk|topology)\.(delays?|rate|downRate|loss|jitter|wakeTime"
-    r"|joinTime|sleepAfter|natTimeout)|keyVerification\.scheduling\.\w+"
-    r"|wifi\..+\.(delay|joinTime|beaconTime|pathLossExponent|(power|background)\.\w+)"
-)
+OPPOSITES = {"true": "false", "false": "true"}
 LONG_TIME = 120.0  # [s] from which a time is written in minutes or hours
 
 
@@ -32,6 +26,27 @@ class Kind(enum.Enum):
 
     COST = "cost"
     SETTING = "setting"
+
+
+class Parameter(NamedTuple):
+    """A row of parameters.csv."""
+
+    key: str
+    figure: str
+    kind: str
+    meaning: str
+    host: str
+    text: str
+    value: float
+    unit: str
+    source: str
+    factor: str
+    varied: str
+
+    @property
+    def is_flag(self) -> bool:
+        """Whether its value is true or false."""
+        return self.text in OPPOSITES
 
 
 class Change(NamedTuple):
@@ -58,10 +73,22 @@ class Factor:
 
 def kind_of(key: str) -> Kind:
     """Return whether a key is a cost or a setting."""
-    return Kind.COST if COSTS.fullmatch(key) else Kind.SETTING
+    is_cost = _cost_keys().fullmatch(re.sub(r"\[.*?\]", "", key))
+    return Kind.COST if is_cost else Kind.SETTING
 
 
-def of_key(key: Key, tree: Mapping[str, Any], meaning: str = "") -> Factor:
+@cache
+def _cost_keys() -> re.Pattern[str]:
+    """Match the keys that are declared as costs, and those that select a profile of costs."""
+    keys = [
+        row["key"].replace("[]", "")
+        for row in _core.schema()
+        if row["factor"] == "cost" or (row["shape"] == "profile" and not row["factor"])
+    ]
+    return re.compile("|".join(re.escape(key).replace(r"\*", ".+") for key in keys))
+
+
+def of_key(key: Key, tree: Mapping[str, Any]) -> Factor:
     """A key that holds a number. Several entries keep their proportions, as in `find`.
 
     @param tree the baseline
@@ -99,7 +126,7 @@ def of_key(key: Key, tree: Mapping[str, Any], meaning: str = "") -> Factor:
             settings[_spell(steps)] = share_text
         return Change(_joined(settings, key, tree))
 
-    return Factor(key.name, kind_of(key.name), write(key.value), change, scaled, meaning)
+    return Factor(key.name, kind_of(key.name), write(key.value), change, scaled)
 
 
 def _write_bytes(size: float) -> str:
@@ -124,10 +151,10 @@ def _joined(settings: dict[str, str], key: Key, tree: Mapping[str, Any]) -> dict
     return dict(starred) if is_all else settings
 
 
-def number_in(text: str) -> float:
-    """The number in front of a unit; 0 if the text is no quantity."""
+def amount_in(text: str) -> float:
+    """A quantity in its base unit; 0 if the text is none."""
     quantity = split_quantity(text)
-    return quantity.number if quantity else 0.0
+    return quantity.number * quantity.unit.factor if quantity and quantity.unit else 0.0
 
 
 def multiple(text: str, times: float) -> str:
@@ -136,24 +163,18 @@ def multiple(text: str, times: float) -> str:
     return f"{quantity.number * times:.9g}{quantity.symbol}" if quantity else text
 
 
-def of_quantity(keys: list[str], name: str, value: str, meaning: str = "") -> Factor:
-    """Some keys that have one value with any unit, such as a power."""
-    return Factor(
-        name,
-        kind_of(keys[0]),
-        value,
-        lambda text: Change(dict.fromkeys(keys, text)),
-        lambda times: multiple(value, times),
-        meaning,
-    )
+def of_text(key: str, value: str) -> Factor:
+    """A key that is true or false, or that has a value with any unit, such as a rate per second."""
+    scaled = None if value in OPPOSITES else partial(multiple, value)
+    return Factor(key, kind_of(key), value, lambda text: Change({key: text}), scaled)
 
 
-def of_delays(matrix: list[list[str]]) -> Factor:
+def of_delays(name: str, matrix: list[list[str]]) -> Factor:
     """Return the delays between sites as one factor, whose value is the longest of them.
 
     The delays keep their proportions.
     """
-    key = Key("network.topology.delays", (), "s", False, 0.0, math.inf, 0.01)
+    key = Key(name, (), "s", False, 0.0, math.inf, 0.01)
     longest = max(key.read(cell) for row in matrix for cell in row)
 
     def write(delay: float) -> str:
@@ -170,5 +191,4 @@ def of_delays(matrix: list[list[str]]) -> Factor:
         key.write(longest),
         change,
         lambda times: key.write(longest * times),
-        "delays between the sites",
     )

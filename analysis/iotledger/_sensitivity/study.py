@@ -21,7 +21,6 @@ from .._base.points import yaml_text
 from .._base.progress import Progress, for_caller
 from .._base.refusals import without_place
 from .._base.text import listed, noun, percent
-from .._find.limit_key import tree_of
 from .._find.limit_scenario import CRYPTO
 from .._results import conditions, terminal
 from .._results.answer_figures import Figure
@@ -334,10 +333,9 @@ class Study:
 
 def _depends_on_energy(scenario: Scenario, entries: Sequence[str]) -> bool:
     """Return whether a figure depends on energy. @param entries none: the scenario's answer"""
-    tree = tree_of(scenario)
     if any(map(OF_ENERGY.search, entries or read_heading(scenario.to_yaml()).terms)):
         return True
-    return not entries and any("battery" in host for host in tree["hosts"].values())
+    return not entries and bool(scenario.core.outline.battery_hosts)
 
 
 def _spread(reading: readings.Reading) -> float:
@@ -411,9 +409,9 @@ def sensitivity(
         print(study.measure, study.need_not_measure)
         study.plot().savefig("tornado.pdf")
 
-    Each factor is halved and doubled while all others keep their values, so interactions between
-    factors are missed. A variant that is refused, fails or lacks the figure is reported as such,
-    and does not end the study.
+    Each factor is halved and doubled, or switched on or off, while all others keep their values, so
+    interactions between factors are missed. A variant that is refused, fails or lacks the figure is
+    reported as such, and does not end the study.
 
     Args:
         scenario: A `Scenario`, a file, or a dict with the structure of a scenario file. Of a sweep,

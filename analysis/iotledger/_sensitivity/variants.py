@@ -15,11 +15,10 @@ from typing import Iterable, Mapping, NamedTuple, Sequence
 from .. import _core
 from .._base.points import file_name
 from .._base.refusals import without_place
-from .._find.limit_length import number
 from .._results import merge
 from .._runs.scenario import Scenario
 from .catalog import Catalog
-from .factors import Factor, Kind
+from .factors import OPPOSITES, Factor, Kind, amount_in
 
 
 class Side(enum.Enum):
@@ -35,6 +34,7 @@ TIMES = {Side.LOW: 0.5, Side.HIGH: 2.0}
 GIVEN = "given"
 OF_COSTS = "half and double, the default for an uncertain cost"
 OF_SETTINGS = "half and double, the default for a setting"
+OF_FLAGS = "the opposite, the default for a setting that is true or false"
 LIMITED = ", within the values that the key allows"
 
 # The values of each factor that a user names. A factor without values gets the default range.
@@ -103,6 +103,9 @@ def choose(catalog: Catalog, wishes: Wishes, with_defaults: bool, with_energy: b
 
 
 def _default_range(factor: Factor) -> Range:
+    if factor.value in OPPOSITES:
+        side = Side.LOW if factor.value == "true" else Side.HIGH
+        return Range(factor, {side: OPPOSITES[factor.value]}, OF_FLAGS)
     scaled = factor.scaled or (lambda _: factor.value)
     values = {}
     for side, times in TIMES.items():
@@ -111,7 +114,7 @@ def _default_range(factor: Factor) -> Range:
             values[side] = text
     why = OF_COSTS if factor.kind is Kind.COST else OF_SETTINGS
     is_exact = all(
-        math.isclose(number(scaled(times)), times * number(factor.value))
+        math.isclose(amount_in(scaled(times)), times * amount_in(factor.value))
         for times in TIMES.values()
     )
     if not is_exact:
@@ -124,10 +127,10 @@ def _given_range(factor: Factor, values: Sequence[str]) -> Range:
         raise ValueError(f"{factor.name}: expected one or two values, got {len(values)}")
     for text in values:
         factor.change(text)  # refuses another unit
-    if all(number(text) or not text.strip("0s") for text in values):
-        values = sorted(values, key=number)
+    if all(amount_in(text) or not text.strip("0s") for text in values):
+        values = sorted(values, key=amount_in)
     if len(values) == 1:
-        side = Side.LOW if number(values[0]) < number(factor.value) else Side.HIGH
+        side = Side.LOW if amount_in(values[0]) < amount_in(factor.value) else Side.HIGH
         return Range(factor, {side: values[0]}, GIVEN)
     return Range(factor, dict(zip(TIMES, values)), GIVEN)
 

@@ -14,7 +14,7 @@ from .._figures.report_page import Fact, Table
 from .._results import terminal
 from .effects import Effect, Finding, Tornado, Verdict
 from .factors import Kind
-from .variants import GIVEN, LIMITED, Range
+from .variants import GIVEN, LIMITED, OF_FLAGS, Range
 
 KINDS = {Kind.COST: "uncertain costs", Kind.SETTING: "settings"}
 MOST_LETTERS = 24  # of a value
@@ -217,6 +217,7 @@ def tell_ranges(ranges: Sequence[Range]) -> str:
     limited = [
         factor_range.factor.name for factor_range in ranges if factor_range.why.endswith(LIMITED)
     ]
+    flags = [factor_range.factor.name for factor_range in ranges if factor_range.why == OF_FLAGS]
     if len(given) == len(ranges):
         return "The values are those that you gave."
     sentences = []
@@ -226,6 +227,8 @@ def tell_ranges(ranges: Sequence[Range]) -> str:
     else:
         sentences.append("Each factor is halved and doubled.")
     sentences.append("That is a default, not a measured uncertainty.")
+    if flags:
+        sentences.append(f"For {listed(flags)}, the opposite value is used.")
     if limited:
         sentences.append(f"For {listed(limited)}, the nearest allowed values are used.")
     sentences.append("--vary KEY=LOW,HIGH sets a range that you know.")

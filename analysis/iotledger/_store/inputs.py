@@ -36,7 +36,7 @@ from typing import Callable, Iterable, Iterator, Mapping, NamedTuple, Sequence
 
 from .._base.files import replacing
 from .._base.places import OWN_PROFILES
-from . import manifest, mentions, modules, profile_facts, programs, workspaces
+from . import manifest, mentions, modules, programs, workspaces
 from .mentions import MARK, Kind, Mention, Place
 
 FOLDER = "inputs"
@@ -328,11 +328,14 @@ class Inputs:
         if mention.key == workspaces.KEY and source.is_absolute():
             return self._read_workspace(mention)
         if not source.is_absolute():
-            user_profiles = os.environ.get(OWN_PROFILES)
-            if mention.kind is not Kind.PROFILE or not user_profiles:
+            if mention.kind is not Kind.PROFILE or mention.value == "none":
                 return None
-            subfolder = profile_facts.folder_of(mention.key)
-            source = Path(user_profiles, subfolder, f"{source}.yaml").absolute()
+            from .. import _core
+
+            place = _core.find_profile(mention.key, mention.value)
+            if not place or place.is_shipped:
+                return None
+            source = Path(place.path)
         if not (digest := digest_of(mention.kind, source)):
             return None
         if mention.key == RECORDING_KEY and not self._has_recording:

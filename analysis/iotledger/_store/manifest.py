@@ -26,7 +26,7 @@ from pathlib import Path, PurePath
 from typing import TYPE_CHECKING, Any, Callable, Iterable, Mapping, Sequence
 
 from .._base.files import replacing
-from .._base.places import PROFILES, VERSION
+from .._base.places import VERSION
 
 if TYPE_CHECKING:
     from .._base.traces import Traces
@@ -148,8 +148,10 @@ def of_scenario(scenario_yaml: str, folder: Path) -> dict[str, Any]:
     from . import profile_facts
 
     scenario = yaml_value(scenario_yaml) or {}
+    profiles = list(profile_facts.named_in(scenario_yaml, folder))
     return {"seed": scenario.get("seed", 1), "scenario": scenario,
-            profile_facts.FIELD: profile_facts.of_run(scenario, folder)}
+            profile_facts.FIELD: profile_facts.of_run(profiles),
+            "shippedProfiles": [[profile.key, profile.value] for profile in profiles if profile.place.is_shipped]}
 
 
 def of_run(scenario_yaml: str, run: int, statistics: Mapping[str, Any], began: tuple[float, float],
@@ -174,7 +176,8 @@ def of_run(scenario_yaml: str, run: int, statistics: Mapping[str, Any], began: t
     # A link profile of the user's is called by its path; two may have the same file name.
     profiles = {f"links/{digest[:12]}/{os.path.basename(name)}" if origins and os.path.isabs(name) else name: digest
                 for name, digest in statistics.get("profile_digests", {}).items()}
-    own = [name for name, digest in profiles.items() if origins and _profile_digest(name) != digest]
+    shipped = _shipped_digests(known) if origins else set()
+    copied = [name for name, digest in profiles.items() if digest not in shipped]
     wall_seconds, cpu_seconds = (now - then for now, then in zip(clocks(), began))
     partitions = statistics.get("partitions", [])
     return {
@@ -183,7 +186,7 @@ def of_run(scenario_yaml: str, run: int, statistics: Mapping[str, Any], began: t
         **known,
         "versions": versions(components),
         "profileDigests": {**profiles, **({recording: file_digest(folder / recording)} if recording else {})},
-        **({"origins": dict(origins), "copiedProfiles": own} if origins else {}),
+        **({"origins": dict(origins), "copiedProfiles": copied} if origins else {}),
         **({"codeDigests": statistics["code_digests"], "objectsDigest": statistics.get("objects_digest", "")}
            if "code_digests" in statistics else {}),
         "wallSeconds": wall_seconds,
@@ -438,11 +441,18 @@ def has_code(digests: Mapping[str, str], folders: Sequence[str]) -> bool:
 def _has_profiles(facts: Mapping[str, Any], point: Path) -> bool:
     """Whether the shipped profiles and the recording are as a run had them. Its digest covers copies of profiles."""
     recording = _recording_in(facts["scenario"])
-    return all(_profile_digest(str(point.absolute() / name) if name == recording else name) == digest
-               for name, digest in facts["profileDigests"].items() if name not in facts.get("copiedProfiles", ()))
+    today = _shipped_digests(facts)
+    if recording and (point / recording).is_file():
+        today.add(file_digest(point / recording))
+    return all(digest in today for name, digest in facts["profileDigests"].items()
+               if name not in facts.get("copiedProfiles", ()))
 
 
-def _profile_digest(name: str) -> str | None:
-    """SHA-256 of the shipped profile or the file that a name or path stands for, None if there is none."""
-    path = shipped if (shipped := PROFILES / f"{name}.yaml").is_file() else Path(name)
-    return file_digest(path) if path.is_file() else None
+def _shipped_digests(facts: Mapping[str, Any]) -> set[str]:
+    """Today's digests of the shipped profiles that a run's scenario names. @param facts as `of_scenario` has them"""
+    if not facts.get("shippedProfiles"):
+        return set()
+    from .. import _core
+
+    places = (_core.find_profile(key, name) for key, name in facts["shippedProfiles"])
+    return {place.digest for place in places if place}

@@ -9,6 +9,7 @@ No other module takes anything out of the sentences of these releases, or works 
 from __future__ import annotations
 
 import copy
+import io
 import re
 import tempfile
 from pathlib import Path
@@ -89,9 +90,25 @@ def describe(
         from .. import _core
 
         tables = _core.describe(point)
+    tables["profiles"] = _with_stored_profiles(tables["profiles"], scenario, stand_ins)
     for path, value in stand_ins.items():
         tables = {name: text.replace(path, value) for name, text in tables.items()}
     return tables
+
+
+def _with_stored_profiles(
+    table: str, scenario: Mapping[str, Any], stand_ins: Mapping[str, str]
+) -> str:
+    """Return profiles.csv with the names of the profiles that are gone, without digests."""
+    rows = pd.read_csv(io.StringIO(table), dtype=str, keep_default_na=False)
+    for path, value in stand_ins.items():
+        rows.loc[rows["profile"] == Path(path).stem, ["profile", "digest"]] = [Path(value).stem, ""]
+    for kind, section, field in (("broker", "mqtt", "profile"), ("Fabric", "fabric", "costs")):
+        value = str(scenario.get(section, {}).get(field, "none"))
+        if value != "none":
+            is_gone = (rows["kind"] == kind) & (rows["profile"] == "")
+            rows.loc[is_gone, ["key", "profile"]] = [f"{section}.{field}", Path(value).stem]
+    return rows.to_csv(index=False)
 
 
 def _read_scenario(
@@ -116,7 +133,7 @@ def _read_scenario(
         key = re.sub(r"^hosts\..*\.", "hosts.*.", mention.key)
         if key not in STAND_INS:
             return "none" if mention.kind is mentions.Kind.PROFILE else None
-        path = temporary / f"{len(stand_ins)}.yaml"
+        path = temporary / f"stand-in-{len(stand_ins)}.yaml"
         path.write_text(STAND_INS[key], encoding="utf-8")
         stand_ins[str(path)] = mention.value
         return str(path)

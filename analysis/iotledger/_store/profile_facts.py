@@ -9,61 +9,115 @@ only digests: their facts come from a file that still has the digest.
 
 from __future__ import annotations
 
+import contextlib
 import hashlib
-import os
 import re
 from functools import cache, lru_cache
 from pathlib import Path
-from typing import Any, Collection, Iterator, Mapping
+from typing import TYPE_CHECKING, Any, Collection, Iterator, Mapping, NamedTuple
 
-from .._base.places import OWN_PROFILES, PROFILES
+from .._base.places import PROFILES
 from . import accuracy, mentions
 from .accuracy import entries, text_of
 
-FIELD = "profileFacts"  # of a run's manifest
-BUILT_IN = PROFILES / "built-in" / "accuracy.yaml"  # of the costs that no profile has
-# ProfileFile's subfolders, by the beginning of the key; the first that fits counts. Host profiles
-# have none.
-FOLDERS = {
-    "mqtt.rateLimit": "rate-limits",
-    "mqtt": "brokers",
-    "fabric": "fabric",
-    "network": "links",
+if TYPE_CHECKING:
+    from .._core import ProfilePlace
+
+FIELD = "profileFacts"  # of a run's manifest, by PREFIX:VALUE
+PREFIXES = {
+    "host": "hosts",
+    "link": "links",
+    "broker": "brokers",
+    "rate limit": "rate-limits",
+    "Fabric": "fabric",
 }
+BUILT_IN = PROFILES / "built-in" / "accuracy.yaml"  # of the costs that no profile has
 # The path of a copy in a stored scenario, with the start of its digest.
 COPY = re.compile(r"(?:\.\./)?inputs/([0-9a-f]{12})/[^/]+")
 
 Facts = Mapping[str, Any]  # see `_parse`
 
 
-def folder_of(key: str) -> str:
-    """The subfolder with the profiles that a scenario key can name."""
-    return next((name for start, name in FOLDERS.items() if key.startswith(start)), "")
+class NamedProfile(NamedTuple):
+    """A profile that a scenario names."""
+
+    key: str
+    value: str
+    place: ProfilePlace
 
 
-def name_in_manifest(key: str, value: str) -> str:
-    """Under which name `of_run` has the profile that a scenario key names."""
-    return f"{folder_of(key) or 'hosts'}:{value}"
+class RunFacts:
+    """The facts of one run's profiles, by the cells of a row of profiles.csv."""
+
+    def __init__(self, stored: Mapping[str, Facts]):
+        """@param stored as `of_run` returns them"""
+        self._by_name: dict[tuple[str, str, str], tuple[str, Facts]] = {}
+        for name, facts in stored.items():
+            prefix, _, value = name.partition(":")
+            stem = re.sub(r"(?s).*/|\.ya?ml$", "", value)
+            copy = COPY.fullmatch(value)
+            if copy:
+                self._by_name[prefix, stem, copy[1]] = (value, facts)
+                self._by_name.setdefault((prefix, stem, ""), (value, facts))
+            else:
+                self._by_name[prefix, stem, ""] = (value, facts)
+
+    def find(self, kind: str, profile: str, digest: str) -> tuple[str, Facts | None]:
+        """Return a profile as the stored scenario names it, and its facts if they are known."""
+        name = (PREFIXES[kind], profile)
+        copied = self._by_name.get((*name, digest[:12]))
+        return copied or self._by_name.get((*name, ""), (profile, None))
+
+
+def named_in(scenario_yaml: str, folder: Path = Path()) -> Iterator[NamedProfile]:
+    """Yield each profile of a scenario and of its sweep once, if the simulator finds it.
+
+    @param folder from which the scenario names its files
+    """
+    named = {
+        (mention.key, mention.value): None
+        for mention in mentions.find(scenario_yaml)
+        if mention.kind is mentions.Kind.PROFILE and mention.value != "none"
+    }
+    if not named:
+        return
+    from .. import _core
+
+    found = set()
+    for key, value in named:
+        place = _core.find_profile(key, value, str(folder))
+        if place and (place.kind, value) not in found:
+            found.add((place.kind, value))
+            yield NamedProfile(key, value, place)
 
 
 def of_run(
-    scenario: Mapping[str, Any], folder: Path, digests: Collection[str] | None = None
+    profiles: Collection[NamedProfile], digests: Collection[str] | None = None
 ) -> dict[str, Facts]:
-    """Return the facts of each profile in a stored scenario, unless it is gone or has changed.
+    """Return the facts of each profile of a stored scenario, unless it has changed.
 
-    @param folder from which the scenario names its files
-    @param digests of the profiles that a run of an earlier release used; None right after a run
+    @param digests of the profiles that a finished run used; None right after a run
     """
     found = {}
-    for key, value in dict.fromkeys(_named(scenario)):
-        path = find_file(key, value, folder)
-        try:
-            content = path.read_bytes() if path.is_file() else b""
-        except OSError:
-            continue
-        if content and (digests is None or _is_same(content, value, digests)):
-            found[name_in_manifest(key, value)] = _parse(content, path.name)
+    for _, value, place in profiles:
+        with contextlib.suppress(OSError):
+            path = Path(place.path)
+            content = path.read_bytes()
+            if digests is None or place.digest in digests or _is_same(content, value, digests):
+                found[f"{PREFIXES[place.kind]}:{value}"] = _parse(content, path.name)
     return found
+
+
+def of_manifest(facts: Mapping[str, Any], scenario: Mapping[str, Any], folder: Path) -> RunFacts:
+    """Return the facts that a manifest keeps, or else those of the profiles that are unchanged.
+
+    @param scenario of the run
+    @param folder from which it names its files
+    """
+    if FIELD in facts:
+        return RunFacts(facts[FIELD])
+    profiles = list(named_in(mentions.json_text(scenario), folder))
+    return RunFacts(of_run(profiles, set(facts.get("profileDigests", {}).values())))
 
 
 def check(scenario_yaml: str) -> list[str]:
@@ -71,17 +125,11 @@ def check(scenario_yaml: str) -> list[str]:
 
     @param scenario_yaml resolved
     """
-    profiles = [
-        (mention.key, mention.value)
-        for mention in mentions.find(scenario_yaml)
-        if mention.kind is mentions.Kind.PROFILE
-    ]
     errors = []
-    for key, value in dict.fromkeys(profiles):
-        path = find_file(key, value, Path())
-        if (os.path.isabs(value) or not path.is_relative_to(PROFILES)) and path.is_file():
+    for profile in named_in(scenario_yaml):
+        if not profile.place.is_shipped:
             try:
-                accuracy.check_file(path)
+                accuracy.check_file(profile.place.path)
             except ValueError as error:
                 errors.append(str(error))
     return list(dict.fromkeys(errors))
@@ -107,34 +155,6 @@ def built_in() -> dict[str, Facts]:
     }
 
 
-def _named(scenario: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
-    """The keys of a point's scenario that name a profile, and their values."""
-    network = scenario.get("network") or {}
-    mqtt = scenario.get("mqtt") or {}
-    hosts = (scenario.get("hosts") or {}).values()
-    links = (network.get("link") or {}, *(network.get("links") or ()))
-    profiles = {
-        "hosts": [host.get("profile") for host in hosts],
-        "network": [link.get("profile") for link in links],
-        "mqtt": [mqtt.get("profile")],
-        "mqtt.rateLimit": [(mqtt.get("rateLimit") or {}).get("profile")],
-        "fabric": [(scenario.get("fabric") or {}).get("costs")],
-    }
-    for key, values in profiles.items():
-        for value in values:
-            if value not in (None, "none"):
-                yield key, str(value)
-
-
-def find_file(key: str, value: str, folder: Path) -> Path:
-    """The file that the simulator reads for a name or a path (ProfileFile)."""
-    if "/" in value or value.endswith(".yaml"):
-        return Path(os.path.normpath(folder / value))
-    name = Path(folder_of(key), f"{value}.yaml")
-    preferred = Path(os.environ.get(OWN_PROFILES) or PROFILES, name)
-    return preferred if preferred.is_file() else Path(PROFILES, name)
-
-
 def _is_same(content: bytes, value: str, digests: Collection[str]) -> bool:
     """Whether a run used these costs: the file may since have got the key `measured` at its end."""
     whole = hashlib.sha256(content).hexdigest()
@@ -147,8 +167,8 @@ def _is_same(content: bytes, value: str, digests: Collection[str]) -> bool:
 def _parse(content: bytes, file: str) -> Facts:
     """The facts in a profile. Each key is there only if it has something to say.
 
-    `measured`; `problem`, if that is malformed; `machine`, if `calibrate` measured the costs;
-    `hasCouchDb`. Of a host also `isBoard`, `estimated` (operations and power figures),
+    `measured`; `problem`, if that is malformed; `machine`, if `calibrate` measured the costs.
+    Of a host also `isBoard`, `estimated` (operations and power figures),
     `partlyEstimated`, `rsaBits` and `lender`.
     """
     facts: dict[str, Any] = {}
@@ -169,7 +189,6 @@ def _parse(content: bytes, file: str) -> Facts:
     marks = {name: text_of(row.get("estimated")).lower() for name, row in rows.items()}
     facts.update(
         machine=text_of(top.get("description") if is_calibrated else top.get("machine")),
-        hasCouchDb="couchdb" in top,
         isBoard="energy" in top and "operations" in top,
         estimated=[name for name, mark in marks.items() if mark == "true"],
         partlyEstimated=[name for name, mark in marks.items() if mark == "intercept"],

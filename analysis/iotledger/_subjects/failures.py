@@ -150,12 +150,6 @@ def organizations_of(tables: Tables, number: int) -> dict[str, str]:
             for names, organizations in zip(clients["names"], clients["organization"]) for name in NodeNames.parse(names)}
 
 
-def groups_of(scenario: Mapping[str, Any], section: str, key: str) -> list[Mapping[str, Any]]:
-    """The groups that a section has, of which there may be one."""
-    found = (scenario.get(section) or {}).get(key) or []
-    return [found] if isinstance(found, Mapping) else found
-
-
 def print_failures(tables: Tables) -> None:
     """Prints a line for each kind of failure, as `109 UNAVAILABLE: application3, 6, 9 … of Org3 (requests)`."""
     rows = rows_of(tables, MOST_ROWS["terminal"])

@@ -9,31 +9,23 @@ from __future__ import annotations
 
 import contextlib
 import math
-from dataclasses import dataclass, replace
-from pathlib import Path
-from typing import TYPE_CHECKING, Any, Iterator, Mapping, NamedTuple, Sequence
+from collections import defaultdict
+from dataclasses import dataclass, field, replace
+from typing import TYPE_CHECKING, Any, Iterator, Mapping, Sequence
 
 from .._base.points import Point
+from .._base.text import shortened
 from .._store import manifest, profile_facts
-from .._store.profile_facts import Facts
-from . import nodes as placement
-from . import operations, ranges
-from .nodes import LEDGER_ROLES, Nodes, Tree
-from .ranges import Departure, Properties
+from .._store.profile_facts import Facts, RunFacts
+from . import ranges
+from .ranges import BROKER, LEDGER, Conditions, Departure
 
 if TYPE_CHECKING:
     from .._subjects.tables import Tables
 
-UNFINISHED = (
-    "unfinished"  # `merge.UNFINISHED`: the folder of such tables is next to those of the points
-)
-KINDS = {
-    "hosts": "host",
-    "network": "link",
-    "mqtt": "broker",
-    "mqtt.rateLimit": "rate limit",
-    "fabric": "Fabric",
-}
+# `merge.UNFINISHED`: the folder of such tables is next to those of the points.
+UNFINISHED = "unfinished"
+HOST = "host"  # a kind of costs in profiles.csv
 # How much a caveat counts, on the scale of `Departure.weight`. These weights only decide what is
 # said first.
 WEIGHTS = {
@@ -57,7 +49,7 @@ BUSY, IDLE_BROKER, BUSY_BROKER = 0.1, 1.9, 2.3
 class Use:
     """A profile or a built-in model, as one sweep point uses it."""
 
-    kind: str  # a value of KINDS, or the name of a built-in model
+    kind: str  # as in profiles.csv
     title: str  # such as `the host profile esp32`
     profile: str  # as the scenario names it; empty for a built-in model
     facts: Facts | None  # None if the profile is gone or has changed
@@ -81,253 +73,164 @@ class Use:
         )
 
 
-class _Run(NamedTuple):
-    scenario: Tree
-    profiles: Mapping[str, Facts]
+Row = Mapping[Any, Any]  # of profiles.csv
 
 
 @dataclass
 class _Point:
-    """What is known of one run of a sweep point."""
+    """What the description says of one sweep point."""
 
-    scenario: Tree
-    profiles: Mapping[str, Facts]
-    nodes: Nodes
-    load: Tree  # properties of its ledger
-    published: Tree  # as `ranges.of_broker` takes it
-    is_broker_idle: bool
-
-    def use(self, key: str, value: Any, roles: Sequence[str] = ()) -> Use:
-        """The profile that a scenario key names."""
-        return Use(
-            KINDS[key],
-            f"the {KINDS[key]} profile {ranges.name_of(value)}",
-            str(value),
-            self.profiles.get(profile_facts.name_in_manifest(key, str(value))),
-            roles,
-        )
+    rows: list[Row] = field(default_factory=list)
+    # By role and host, the rows of its profile that were charged, such as `rsa-keygen 2048`. None
+    # for a result of an earlier release.
+    charged: defaultdict[tuple[str, str], set[str]] | None = None
+    # By host, the power figures that it takes from its profile, such as `idle power`.
+    powers: defaultdict[str, set[str]] = field(default_factory=lambda: defaultdict(set))
+    is_broker_idle: bool = True
 
 
 def by_point(tables: Tables) -> Iterator[tuple[int, Use]]:
     """Each point's number with each cost that it uses."""
-    nodes = placement.by_point(tables)
-    loads = ranges.loads(tables) if "transactions" in tables else {}
-    published = _published(tables)
-    rows = tables.load
-    busy = rows[(rows["role"] == "broker") & rows["kind"].isin(("cpu", "thread"))].groupby(
-        ["point", "kind"]
-    )["busy"]
-    busiest = busy.mean().groupby("point").max() if busy.ngroups else {}
+    described = _describe_points(tables)
+    conditions = ranges.conditions_of(tables)
     for point in tables.points:
-        for run in _runs(tables, point):
-            known = _Point(
-                run.scenario,
-                run.profiles,
-                nodes.get(point.number, {}),
-                loads.get(point.number, {}),
-                published.get(point.number, {}),
-                busiest.get(point.number, 0.0) < BUSY,
-            )
-            for find in (_of_ledger, _of_links, _of_broker, _of_hosts, _of_services):
-                yield from ((point.number, use) for use in find(known))
+        if point.number not in described:
+            continue
+        for facts in _facts_of_runs(tables, point):
+            for use in _uses(point.number, described[point.number], conditions, facts):
+                yield point.number, use
 
 
-def _published(tables: Tables) -> dict[int, Tree]:
-    """The sizes and QoS levels of what programmed devices published."""
-    rows = tables.publishes[["point", "bytes", "qos"]].dropna()
-    return {
-        int(of_point["point"].iloc[0]): {
-            "bytes": [float(of_point["bytes"].max())],
-            "qos": of_point["qos"].unique().tolist(),
-        }
-        for _, of_point in rows.groupby("point")
-    }
+def _describe_points(tables: Tables) -> dict[int, _Point]:
+    points: defaultdict[int, _Point] = defaultdict(_Point)
+    for row in tables.described("profiles").to_dict("records"):
+        points[row["point"]].rows.append(row)
+
+    parameters = tables.described("parameters")
+    for row in parameters[parameters["figure"] != ""].to_dict("records"):
+        state = row["figure"].rpartition(".")[2]
+        points[row["point"]].powers[row["host"]].add(f"{state} power")
+
+    if "charges" in tables:
+        for rows in tables.pieces("charges", ["role", "host", "operation", "key_bits"]):
+            for row in rows.drop(columns="run").drop_duplicates().to_dict("records"):
+                point = points[row["point"]]
+                if point.charged is None:
+                    point.charged = defaultdict(set)
+                operation = f"{row['operation']} {row['key_bits']}".strip()
+                point.charged[row["role"], row["host"]].add(operation)
+
+    rows = tables.load
+    rows = rows[(rows["role"] == "broker") & rows["kind"].isin(("cpu", "thread"))]
+    if len(rows):
+        busy = rows.groupby(["point", "kind"])["busy"].mean().groupby("point").max()
+        for number in busy.index[busy >= BUSY]:
+            points[number].is_broker_idle = False
+    return dict(points)
 
 
-def _runs(tables: Tables, point: Point) -> list[_Run]:
-    """The runs of a point that differ in their profiles: those kept from an earlier release may
-    have had others.
+def _facts_of_runs(tables: Tables, point: Point) -> list[RunFacts]:
+    """Return the facts of a point's runs, once for each set of profiles.
+
+    Runs that were kept from an earlier release may have had other profiles.
     """
     top = tables.folder
-    places = (
-        [top / point.folder]
-        if (top / point.folder).is_dir()
-        else top.parent.glob(f"{point.number:04d}*")
-        if top.name == UNFINISHED
-        else []
-    )
-    found: dict[str, _Run] = {}
+    places = []
+    if (top / point.folder).is_dir():
+        places = [top / point.folder]
+    elif top.name == UNFINISHED:
+        places = list(top.parent.glob(f"{point.number:04d}*"))
+    found: dict[str, RunFacts] = {}
     for path in sorted(path for place in places for path in place.glob(f"run*/{manifest.NAME}")):
         with contextlib.suppress(manifest.ResultError):
             facts = manifest.load(path.parent)
-            if (key := repr(facts.get("profileDigests"))) not in found:
-                found[key] = _run(facts, facts["scenario"], path.parents[1])
-    if (
-        not found and (top / manifest.NAME).is_file()
-    ):  # a single run, or a sweep whose runs were deleted
-        facts = manifest.load(top)
-        return [
-            _run(
-                facts,
-                tables.scenario(point.number),
-                top / point.folder if "points" in facts else top,
-            )
-        ]
-    return list(found.values())
+            digests = repr(facts.get("profileDigests"))
+            if digests not in found:
+                scenario = facts["scenario"]
+                found[digests] = profile_facts.of_manifest(facts, scenario, path.parents[1])
+    if found or not (top / manifest.NAME).is_file():
+        return list(found.values())
+    # A single run, or a sweep whose runs were deleted.
+    facts = manifest.load(top)
+    folder = top / point.folder if "points" in facts else top
+    return [profile_facts.of_manifest(facts, tables.scenario(point.number), folder)]
 
 
-def _run(facts: Mapping[str, Any], scenario: Tree, folder: Path) -> _Run:
-    if profile_facts.FIELD in facts:
-        return _Run(scenario, facts[profile_facts.FIELD])
-    return _Run(
-        scenario,
-        profile_facts.of_run(scenario, folder, set(facts.get("profileDigests", {}).values())),
-    )
+def _uses(
+    number: int, point: _Point, conditions: ranges.AllConditions, facts: RunFacts
+) -> Iterator[Use]:
+    uses = [(row, _use_of(row, facts)) for row in point.rows]
+    boards = {
+        row["profile"] for row, use in uses if use.kind == HOST and (use.facts or {}).get("isBoard")
+    }
+    of_ledger = conditions[number, LEDGER, ""]
+    of_broker = conditions[number, BROKER, ""]
+    of_programs = {*of_ledger.scales, *of_broker.scales}
+    for row, use in uses:
+        if use.kind == LEDGER:
+            yield _bounded(use, of_ledger, boards)
+        elif use.kind == BROKER and point.is_broker_idle:
+            yield _bounded(use, of_broker, boards, IDLE_BROKER)
+        elif use.kind == BROKER:
+            yield _bounded(replace(use, least_weight=BUSY_BROKER), of_broker, boards)
+        elif use.kind == HOST:
+            scaled = [
+                departure._replace(weight=REPEATED) if departure.key in of_programs else departure
+                for departure in _scaled(conditions[number, HOST, row["host"]])
+            ]
+            yield from _of_host(replace(use, departures=scaled), row, point)
+        else:
+            yield use
 
 
-def _built_in(name: str, roles: Sequence[str] = ()) -> Use:
-    facts = profile_facts.built_in()[name]
-    return Use(name, facts["title"], "", facts, roles)
+def _use_of(row: Row, run_facts: RunFacts) -> Use:
+    kind = row["kind"]
+    roles = [row["role"]] if row["role"] else []
+    if not row["profile"]:
+        built_in = profile_facts.built_in()[kind]
+        return Use(kind, built_in["title"], "", built_in, roles)
+    value, facts = run_facts.find(kind, row["profile"], row["digest"])
+    name = shortened(row["profile"], ranges.MOST_LETTERS)
+    return Use(kind, f"the {kind} profile {name}", value, facts, roles)
 
 
-def _bounded(
-    point: _Point, use: Use, properties: Properties, roles: Sequence[str], most: float = math.inf
-) -> Use:
-    """Adds where the costs of some programs leave their range.
+def _bounded(use: Use, conditions: Conditions, boards: set[str], most: float = math.inf) -> Use:
+    """Add where the costs of some programs leave their range.
 
-    @param roles of their nodes, first that of the property hostProfile
+    @param boards the host profiles that describe a board
     @param most weight of a property
     """
-    hosts = list(
-        placement.hosts(point.scenario, {role: point.nodes.get(role, ()) for role in roles})
-    )
-    is_on_board = any(
-        (point.use("hosts", host.get("profile")).facts or {}).get("isBoard")
-        for role, _, host in hosts
-        if role == roles[0]
-    )
-    found = [
-        departure._replace(
-            weight=ON_BOARD
-            if departure.key == "hostProfile" and is_on_board
-            else min(departure.weight, most)
-        )
-        for departure in ranges.departures(
-            properties, (use.facts or {}).get("measured", {}).get("range", {})
-        )
-    ]
-    return replace(
-        use,
-        departures=[
-            *use.departures,
-            *(departure for _, name, host in hosts for departure in _speed(name, host)),
-            *found,
-        ],
-    )
+    is_on_board = not boards.isdisjoint(conditions.properties.get("hostProfile", ()))
+    measured = (use.facts or {}).get("measured", {}).get("range", {})
+    departures = _scaled(conditions)
+    for departure in ranges.departures(conditions.properties, measured):
+        if departure.key == "hostProfile" and is_on_board:
+            weight = ON_BOARD
+        else:
+            weight = min(departure.weight, most)
+        departures.append(departure._replace(weight=weight))
+    return replace(use, departures=departures)
 
 
-def _speed(name: str, host: Tree) -> list[Departure]:
-    return _scaled(f"hosts.{name}.speed", float(host.get("speed", 1)))
+def _scaled(conditions: Conditions) -> list[Departure]:
+    departures = []
+    for key, scale in conditions.scales.items():
+        weight = max(SCALED, scale, 1 / scale if scale else math.inf)
+        departures.append(Departure(key, f"{key} {scale:g} (measured: 1)", weight))
+    return departures
 
 
-def _scaled(key: str, factor: float) -> list[Departure]:
-    if factor == 1:
-        return []
-    return [Departure(key, f"{key} {factor:g} (measured: 1)", max(SCALED, factor, 1 / factor))]
-
-
-def _of_ledger(point: _Point) -> Iterator[Use]:
-    if not (fabric := point.scenario.get("fabric")) or "peer" not in point.nodes:
-        return
-    use = (
-        _built_in("Fabric")
-        if fabric.get("costs", "none") == "none"
-        else point.use("fabric", fabric["costs"])
-    )
-    scaled = [
-        departure
-        for name, factor in (fabric.get("costFactors") or {}).items()
-        for departure in _scaled(f"fabric.costFactors.{name}", float(factor))
-    ]
-    yield _bounded(
-        point,
-        replace(use, departures=scaled),
-        {**ranges.of_scenario(point.scenario, point.nodes), **point.load},
-        LEDGER_ROLES,
-    )
-    if (
-        fabric.get("stateDatabase") == "CouchDB"
-        and use.facts is not None
-        and not use.facts.get("hasCouchDb")
-    ):
-        yield _built_in("CouchDB")
-    if set(":/") & set(str(fabric.get("chaincode"))):  # a plug-in, a path or an address
-        yield _built_in("chaincode")
-
-
-def _of_links(point: _Point) -> Iterator[Use]:
-    for role, link in placement.links(point.scenario, point.nodes, "profile"):
-        if "cell" in link:
-            yield _built_in("Wi-Fi", [role])
-        elif link.get("profile", "none") != "none":
-            yield point.use("network", link["profile"], [role])
-
-
-def _of_broker(point: _Point) -> Iterator[Use]:
-    if not (mqtt := point.scenario.get("mqtt")) or "broker" not in point.nodes:
-        return
-    use = (
-        _built_in("broker")
-        if mqtt.get("profile", "none") == "none"
-        else point.use("mqtt", mqtt["profile"])
-    )
-    yield _bounded(
-        point,
-        use if point.is_broker_idle else replace(use, least_weight=BUSY_BROKER),
-        ranges.of_broker(point.scenario, point.nodes, point.published),
-        ["broker"],
-        IDLE_BROKER if point.is_broker_idle else math.inf,
-    )
-    if (limit := (mqtt.get("rateLimit") or {}).get("profile", "none")) != "none":
-        yield point.use("mqtt.rateLimit", limit)
-
-
-def _of_hosts(point: _Point) -> Iterator[Use]:
-    for role, name, host in placement.hosts(point.scenario, point.nodes):
-        use, used = point.use("hosts", host.get("profile"), [role]), operations.used(
-            point.scenario, role
-        )
-        facts, scaled = use.facts or {}, _speed(name, host)
-        if role in (*LEDGER_ROLES, "broker"):
-            scaled = [departure._replace(weight=REPEATED) for departure in scaled]
-        # The simulator interpolates between the key sizes that a profile has.
-        guessed = {
-            operation
-            for operation in used
-            if facts.get("lender")
-            or (
-                " " in operation
-                and "rsaBits" in facts
-                and operation.partition(" ")[2] not in facts["rsaBits"]
-            )
-        }
-        if facts.get("isBoard"):
-            used |= {
-                f"{state} power"
-                for state in ("idle", "busy")
-                if state not in (host.get("power") or ())
-            }
-        if used or scaled:
-            yield replace(
-                use,
-                departures=scaled,
-                estimated=sorted(guessed | used & set(facts.get("estimated", ()))),
-                partly_estimated=sorted(used & set(facts.get("partlyEstimated", ()))),
-            )
-
-
-def _of_services(point: _Point) -> Iterator[Use]:
-    storage = point.scenario.get("storage") or {}
-    yield from (_built_in(name) for name in ("objects", "queue", "streaming") if name in storage)
-    if "platform" in point.scenario:
-        yield _built_in("platform")
+def _of_host(use: Use, row: Row, point: _Point) -> Iterator[Use]:
+    """Yield a host profile with its estimates, unless the run took nothing from it."""
+    facts = use.facts or {}
+    charged = set() if point.charged is None else point.charged[row["role"], row["host"]]
+    used = charged | point.powers[row["host"]]
+    estimated = used.intersection(facts.get("estimated", ()))
+    for operation in charged:
+        bits = operation.partition(" ")[2]
+        is_interpolated = bits and bits not in facts.get("rsaBits", [bits])
+        if facts.get("lender") or is_interpolated:
+            estimated.add(operation)
+    if used or use.departures or point.charged is None:
+        partly_estimated = used.intersection(facts.get("partlyEstimated", ()))
+        yield replace(use, estimated=sorted(estimated), partly_estimated=sorted(partly_estimated))

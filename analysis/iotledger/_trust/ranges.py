@@ -10,15 +10,13 @@ measured.
 from __future__ import annotations
 
 import re
+from collections import defaultdict
+from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Iterable, Iterator, Mapping, NamedTuple
 
-from .._base.points import parse_quantity
 from .._base.text import human, listed, shortened
 from .._store.accuracy import PROPERTIES
 from .._subjects import blocks
-from .._subjects.resources import DEVICE
-from . import nodes as placement
-from .nodes import LEDGER_ROLES, Nodes, Tree, entries_of
 
 if TYPE_CHECKING:
     from .._subjects.tables import Tables
@@ -36,7 +34,9 @@ SPOKEN = {
     ("privateData", "false"): "no private data",
     ("ordering", "etcdraft"): "Raft",
 }
-WITHOUT_MQTT = (*LEDGER_ROLES, "ca", "store", "queue", "reader", "camera")  # roles
+FLAGS = {"true": True, "false": False}
+LEDGER = "Fabric"  # kinds of costs in profiles.csv and properties.csv
+BROKER = "broker"
 
 Properties = dict[str, Any]
 
@@ -49,62 +49,56 @@ class Departure(NamedTuple):
     weight: float  # about how many times too large it is
 
 
+@dataclass
+class Conditions:
+    """What the accuracy of one kind of costs depends on at one sweep point."""
+
+    properties: Properties = field(default_factory=dict)  # a list for each that is a word
+    scales: dict[str, float] = field(default_factory=dict)  # by scenario key
+    excluded_rounds: set[str] = field(default_factory=set)
+
+
+# By point, kind of costs, and the host if the costs are those of a host profile.
+AllConditions = defaultdict[tuple[int, str, str], Conditions]
+
+
+def conditions_of(tables: Tables) -> AllConditions:
+    """Return what properties.csv says, together with the load that the runs had."""
+    found: AllConditions = defaultdict(Conditions)
+    for row in tables.described("properties").to_dict("records"):
+        conditions = found[row["point"], row["kind"], row["host"]]
+        name = row["property"]
+        text = row["value"]
+        if row["use"] == "scale":
+            conditions.scales[name] = float(text)
+        elif row["use"] == "excluded":
+            conditions.excluded_rounds.add(text)
+        elif PROPERTIES[name].unit is None:
+            conditions.properties.setdefault(name, []).append(FLAGS.get(text, text))
+        else:
+            conditions.properties[name] = int(text) if text.isdecimal() else float(text)
+    if "transactions" in tables:
+        _add_ledger_loads(tables, found)
+    _add_publishes(tables, found)
+    return found
+
+
 def of_ledger(tables: Tables, point: int = 1) -> Properties:
     """The properties of a point's ledger, with its load."""
-    return {
-        **of_scenario(tables.scenario(point), placement.by_point(tables).get(point)),
-        **loads(tables).get(point, {}),
-    }
+    return conditions_of(tables)[point, LEDGER, ""].properties
 
 
-def of_scenario(scenario: Tree, nodes: Nodes | None = None) -> Properties:
-    """The properties of a ledger, without its load.
-
-    @param scenario resolved
-    @param nodes of a run, if there is one
-    """
-    fabric = scenario.get("fabric") or {}
-    nodes = nodes or _ledger_nodes(scenario)
-    hosts = [host for role, _, host in placement.hosts(scenario, {"peer": nodes.get("peer", ())})]
-    found = {
-        "organizations": len({name.partition(".")[2] for name in nodes.get("peer", ())}) or None,
-        "peers": len(nodes.get("peer", ())) or None,
-        "orderers": len(nodes.get("orderer", ())) or None,
-        "channels": fabric.get("channels"),
-        "ordering": fabric.get("OrdererType"),
-        "version": str(fabric["version"]) if "version" in fabric else None,
-        "stateDatabase": fabric.get("stateDatabase"),
-        "privateData": fabric.get("collections") not in (None, [], "none"),
-        "sdk": (scenario.get("workload") or {}).get("sdk"),
-        "peerCores": max((host.get("cores", 1) for host in hosts), default=None),
-        "sharedHost": any(host.get("shared") for host in hosts),
-        "hostProfile": _profiles(hosts),
-        "delay": _delay(scenario, {role: nodes.get(role, ()) for role in LEDGER_ROLES}),
-    }
-    return {name: value for name, value in found.items() if value not in (None, [])}
-
-
-def loads(tables: Tables) -> dict[int, Properties]:
-    """The load of each point's ledger: the means of the reported round with the most, and of all
-    blocks.
-    """
-    found: dict[int, Properties] = {}
+def _add_ledger_loads(tables: Tables, found: AllConditions) -> None:
+    """Add the means of the reported round with the most load, and those of all blocks."""
     rows = tables.transactions
     rows = rows.loc[
         (rows["kind"] == "write") & rows["committed_s"].notna(),
         ["point", "run", "round", "submit_s", "committed_s", "envelope_bytes"],
     ]
-    preparing = {
-        workload_round["label"]
-        for point in tables.points
-        for workload_round in entries_of(
-            (tables.scenario(point.number).get("workload") or {}).get("rounds")
-        )
-        if workload_round.get("report") is False
-    }
-    rows = rows[~rows["round"].isin(list(map(str, preparing)))]
+    excluded = {label for conditions in found.values() for label in conditions.excluded_rounds}
+    rows = rows[~rows["round"].isin(excluded)]
     if rows.empty:
-        return found
+        return
     rounds = rows.groupby(["point", "run", rows["round"].astype(str)])
     seconds = rounds["committed_s"].max() - rounds["submit_s"].min()
     rates = rounds.size() / tables.shares.get("transactions", 1.0) / seconds[seconds > 0]
@@ -118,40 +112,18 @@ def loads(tables: Tables) -> dict[int, Properties]:
     ):
         most: Mapping[Any, float] = values.dropna().groupby("point").max().to_dict()
         for point, value in most.items():
-            found.setdefault(int(point), {})[name] = float(f"{value:.3g}")
-    return found
+            found[int(point), LEDGER, ""].properties[name] = float(f"{value:.3g}")
 
 
-def of_broker(scenario: Tree, nodes: Nodes, published: Tree) -> Properties:
-    """The properties of a point's brokers.
-
-    @param published `bytes` and `qos` of what programmed devices published
-    """
-    mqtt, verification = scenario.get("mqtt") or {}, scenario.get("keyVerification") or {}
-    senders = list(entries_of((scenario.get("traffic") or {}).get("publishers")))
-    if verification:
-        senders.append(verification)
-    counts = {
-        role: len(names) for role, names in nodes.items() if role not in (*WITHOUT_MQTT, "broker")
-    }
-    counts[DEVICE] = max(
-        counts.get(DEVICE, 0), verification.get("devices", 0)
-    )  # resources.csv may be sampled
-    sizes = [*(_number(sender.get("payload")) for sender in senders), *published.get("bytes", ())]
-    levels = {
-        *(sender.get("qos", mqtt.get("qos", 0)) for sender in senders),
-        *published.get("qos", ()),
-    }
-    return {
-        "clients": sum(counts.values()),
-        "payloadBytes": max(sizes, default=0),
-        "threads": mqtt.get("threads", 1),
-        "qos": sorted(map(int, levels)),
-        "hostProfile": _profiles(
-            host for *_, host in placement.hosts(scenario, {"broker": nodes["broker"]})
-        ),
-        **{key: _number(mqtt[key]) for key in ("packetCost", "deliveryCost") if key in mqtt},
-    }
+def _add_publishes(tables: Tables, found: AllConditions) -> None:
+    """Add the sizes and QoS levels of what programmed devices published."""
+    rows = tables.publishes[["point", "bytes", "qos"]].dropna()
+    for _, of_point in rows.groupby("point"):
+        properties = found[int(of_point["point"].iloc[0]), BROKER, ""].properties
+        largest = float(of_point["bytes"].max())
+        properties["payloadBytes"] = max(properties.get("payloadBytes", 0), largest)
+        levels = {str(int(level)) for level in of_point["qos"].unique()}
+        properties["qos"] = sorted(levels.union(properties.get("qos", ())))
 
 
 def join(runs: Iterable[Mapping[str, Any]]) -> dict[str, Any]:
@@ -162,7 +134,7 @@ def join(runs: Iterable[Mapping[str, Any]]) -> dict[str, Any]:
     values: dict[str, list[Any]] = {}
     for properties in runs:
         for name, value in properties.items():
-            values.setdefault(name, []).extend(entries_of(value))
+            values.setdefault(name, []).extend(_entries_of(value))
     found: dict[str, Any] = {}
     for name in filter(values.__contains__, PROPERTIES):
         if PROPERTIES[name].unit is None:
@@ -171,7 +143,7 @@ def join(runs: Iterable[Mapping[str, Any]]) -> dict[str, Any]:
         else:
             ends = [
                 int(number) if number.is_integer() else number
-                for number in sorted(map(_number, values[name]))
+                for number in sorted(map(float, values[name]))
             ]
             found[name] = ends[0] if ends[0] == ends[-1] else [ends[0], ends[-1]]
     return found
@@ -186,7 +158,7 @@ def departures(properties: Properties, measured: Mapping[str, Any]) -> Iterator[
         if definition.unit is None:
             allowed = {word.lower() for word in known}
             if others := [
-                word for word in map(str, entries_of(value)) if word.lower() not in allowed
+                word for word in map(str, _entries_of(value)) if word.lower() not in allowed
             ]:
                 yield Departure(
                     name,
@@ -208,54 +180,8 @@ def departures(properties: Properties, measured: Mapping[str, Any]) -> Iterator[
             )
 
 
-def name_of(profile: Any) -> str:
-    """What a profile is called: a file of the user's by its name alone."""
-    return shortened(re.sub(r"(?s).*/|\.ya?ml$", "", str(profile)), MOST_LETTERS)
-
-
-def _ledger_nodes(scenario: Tree) -> Nodes:
-    fabric = scenario.get("fabric") or {}
-    orderers = 1 if fabric.get("OrdererType") == "solo" else fabric.get("orderers", 0)
-    return {
-        "peer": [
-            f"peer{number + 1}.{str(organization['name']).lower()}"
-            for organization in fabric.get("organizations", ())
-            for number in range(organization.get("peers", 1))
-        ],
-        "orderer": [f"orderer{number + 1}" for number in range(orderers)],
-        "client": [
-            f"client{number + 1}"
-            for number in range((scenario.get("workload") or {}).get("clients", 0))
-        ],
-    }
-
-
-def _profiles(hosts: Iterable[Tree]) -> list[str]:
-    return sorted({name_of(host["profile"]) for host in hosts if "profile" in host})
-
-
-def _delay(scenario: Tree, nodes: Nodes) -> float:
-    """About the longest one-way delay between two of the nodes [s]: two links, and the way between
-    sites.
-    """
-    network = scenario.get("network") or {}
-    topology = network.get("topology") or {}
-    delays = [_number(link.get("delay")) for _, link in placement.links(scenario, nodes, "delay")]
-    between = 0.0
-    if topology.get("type") == "sites" and len(topology.get("sites") or ()) > 1:
-        between = _number((network.get("trunk") or {}).get("delay")) + max(
-            (
-                _number(delay)
-                for row in entries_of(topology.get("delays"))
-                for delay in entries_of(row)
-            ),
-            default=0.0,
-        )
-    return float(f"{2 * max(delays, default=0.0) + between:.3g}")
-
-
-def _number(value: Any) -> float:
-    return (parse_quantity(str(value)) or (0.0, ""))[0]
+def _entries_of(value: Any) -> list[Any]:
+    return value if isinstance(value, list) else [value]
 
 
 def _amount(value: float, unit: str) -> str:
