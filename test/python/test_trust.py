@@ -105,7 +105,8 @@ def test_the_load_is_that_of_the_raw_tables(study):
     )
     assert found["envelopeBytes"] == pytest.approx(rows["envelope_bytes"].mean(), rel=0.01)
     assert found["transactionsPerBlock"] == pytest.approx(20 / rows["block"].nunique(), rel=0.01)
-    assert ranges.of_scenario(study._tables().scenario(1)).items() <= found.items()
+    assert (found["organizations"], found["peers"], found["orderers"]) == (2, 2, 3)
+    assert (found["ordering"], found["privateData"]) == (["etcdraft"], [False])
 
 
 def test_a_joined_range_can_be_read_and_covers_its_runs(study, tmp_path):
