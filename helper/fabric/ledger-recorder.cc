@@ -13,6 +13,7 @@
 #include "ns3/event-log.h"
 #include "ns3/fabric-ledger.h"
 #include "ns3/fabric-rows.h"
+#include "ns3/remote-error.h"
 #include "ns3/simulator.h"
 #include "ns3/trace-handlers.h"
 
@@ -500,7 +501,7 @@ LedgerRecorder::RecordConsensusEvent(const std::string& orderer,
         m_events.Add(orderer,
                      "complaint",
                      channel + " asks for view " + text + ": " + cause,
-                     fields.Cause(cause));
+                     fields.Cause(ReadRemoteError(cause).cause, cause));
     }
     else if (event == "stepped-down")
     {

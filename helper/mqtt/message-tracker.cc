@@ -27,11 +27,12 @@ struct MessageTracker::Message
 {
     MessageTracker* tracker;
     const Client* publisher{nullptr};
-    Copy* newest{nullptr};  //!< of its copies
-    Copy* oldest{nullptr};  //!< from the publisher; of a retained message, to the subscriber
-    uint32_t held{0};       //!< copies that have handles
-    bool isRepeated{false}; //!< a subscriber may have several copies
-    uint64_t label{0};      //!< see Listener
+    Copy* newest{nullptr};   //!< of its copies
+    Copy* oldest{nullptr};   //!< from the publisher; of a retained message, to the subscriber
+    uint32_t held{0};        //!< copies that have handles
+    bool isRepeated{false};  //!< a subscriber may have several copies
+    bool isSimulated{false}; //!< a simulated client published it, not a guest with its id
+    uint64_t label{0};       //!< see Listener
     Time sent{};
     std::string topic{};
 };
@@ -133,6 +134,7 @@ class MessageTracker::Client final : public MqttClientObserver
     {
         Message& message = isBridge && publish.copy ? *Copy::Of(publish).message
                                                     : tracker.AddMessage(*this, publish);
+        message.isSimulated |= !isBridge;
         Copy& copy = tracker.AddCopy(message, *this, true, publish.qos);
         copy.wasAbsent = !isConnected;
         return copy.Hold();
@@ -159,19 +161,9 @@ class MessageTracker::Client final : public MqttClientObserver
                  : tracker.m_wanted.Remove(number, filter);
     }
 
-    /// @return @p text, which this client has chosen, as a table has it
-    /// @param word for GuardCell @param guarded keeps the text of a real program
-    std::string_view ToCell(std::string_view word,
-                            std::string_view text,
-                            std::string& guarded) const
-    {
-        return isSimulated ? text : std::string_view(guarded = GuardCell(word, text));
-    }
-
     std::string GetName() const //!< @return its identifier, as a table has it
     {
-        std::string guarded;
-        return std::string(ToCell("client", id, guarded));
+        return isSimulated ? id : GuardCell("client", id);
     }
 
     // What a delivery needs comes first, in one line of the processor's cache.
@@ -310,7 +302,9 @@ class MessageTracker::Broker final : public MqttBrokerObserver
                                  const MqttSession& to,
                                  uint8_t qos) override
     {
-        Message& message = m_tracker.AddMessage(*Copy::Of(publish).message->publisher, publish);
+        const Message& retained = *Copy::Of(publish).message;
+        Message& message = m_tracker.AddMessage(*retained.publisher, publish);
+        message.isSimulated = retained.isSimulated;
         return m_tracker.AddCopy(message, *GetSlot(to).client, false, qos).Hold();
     }
 
@@ -595,6 +589,7 @@ MessageTracker::AddMessage(const Client& publisher, const MqttPublish& publish)
     m_freeMessages.pop_back();
     message.publisher = &publisher;
     message.isRepeated = false;
+    message.isSimulated = false;
     message.label = publisher.isTelemetry ? publish.payload.GetInteger<uint64_t>(0) : 0;
     message.sent = GetNow();
     message.topic = publish.topic;
@@ -909,13 +904,17 @@ MessageTracker::Count(const Message& message, const Copy& copy)
     }
     if (copy.subscriber != 0 && (publisher.isTimed || copy.isTimed))
     {
-        std::array<std::string, 3> guarded;
+        std::array<std::string, 3> guarded; // only the texts of real programs are copied
+        const auto name = [](const Client& client, std::string& kept) -> const std::string& {
+            return client.isSimulated ? client.id : kept = client.GetName();
+        };
         DeliveryRow row;
         row.run = m_run;
-        row.publisher = publisher.ToCell("client", publisher.id, guarded[0]);
+        row.publisher = name(publisher, guarded[0]);
         row.group = m_groups[publisher.group];
-        row.subscriber = subscriber.ToCell("client", subscriber.id, guarded[1]);
-        row.topic = publisher.ToCell("topic", message.topic, guarded[2]);
+        row.subscriber = name(subscriber, guarded[1]);
+        row.topic =
+            message.isSimulated ? message.topic : guarded[2] = GuardCell("topic", message.topic);
         row.sent = message.sent;
         if (isDelivered)
         {
