@@ -9,7 +9,7 @@ import shutil
 import signal
 
 from iotledger._serve.serving import Serving
-from served import Client, Served, packet, text
+from served import Client, Served, packet, publish, rows_of, text
 
 SCENARIO = (
     "network: { fidelity: message }\n"
@@ -30,6 +30,60 @@ def test_no_cell_begins_with_the_identifier_of_a_guest(tmp_path):
         assert any(cell.startswith("client =1+1: a packet larger") for cell in cells)
         assert "client =1+1: connected anew" in cells
         assert not any(cell.startswith("=") for cell in cells)
+
+
+def formulas_in(served):
+    """Return the cells of all tables that begin with a sign that the guests use."""
+    return [
+        (path.name, cell)
+        for path in served.out.rglob("*.csv")
+        for row in rows_of(path)
+        for cell in row.values()
+        if cell.startswith(("=", "+1+", "-1+", "@"))
+    ]
+
+
+def test_no_table_has_a_formula_of_an_mqtt_guest(tmp_path):
+    (tmp_path / "own.py").write_text(
+        "async def listen(node):\n    await node.subscribe('#')\n    await node.sleep('9min')\n"
+    )
+    scenario = SCENARIO + (
+        "devices: { duration: 10min, ear: { program: 'own:listen' } }\n"
+        "mqtt: { acl: [{ topic: '#' }, { topic: closed, access: deny }] }\n"
+    )
+    with Served(tmp_path, scenario, "--mqtt", 0, "--set", "serve.warmUp=1s") as served:
+        for name in ("=1+1", "+1+1", "-1+1", "@1", "publisher1"):  # the last one is simulated too
+            client = Client(served.port, name)
+            for number, topic in enumerate(("=2", "@2", "closed"), 1):
+                client.send(publish(topic, b"x", number))
+                assert client.read()[0] == 0x40
+            client.subscribe("=2").send(publish("=2", b"x"))
+            assert client.read()[0] == 0x30
+        served.stop()
+
+    assert formulas_in(served) == []
+    for column in ("subscriber", "node"):
+        assert "client =1+1" in {row[column] for row in served.table("balance")}
+    assert ("client @1", "topic =2") in {
+        (row["publisher"], row["topic"]) for row in served.table("deliveries")
+    }
+
+
+def test_no_key_is_a_formula_if_guests_can_write_to_the_ledger(tmp_path):
+    scenario = """
+network: { fidelity: message }
+fabric: { orderers: 1, BatchTimeout: 100ms }
+workload:
+  operations: { make: { function: CreateAsset, arguments: ["=1", red, "1", ann, "1"] } }
+  rounds:
+    - { label: r, operation: make, txNumber: 3,
+        rateControl: { type: fixed-rate, opts: { tps: 1000 } } }
+"""
+    with Served(tmp_path, scenario, "--fabric", 0, "--duration", "20s", "--speed", 100) as served:
+        served.wait()
+
+    assert formulas_in(served) == []
+    assert {row["key"] for row in served.table("conflicts")} == {"key =1"}
 
 
 def test_files_that_cannot_grow_are_told_at_once_and_end_the_run_in_one_line(tmp_path):

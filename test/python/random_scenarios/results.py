@@ -59,6 +59,7 @@ def find_faults(folder: Path, scenario: il.Scenario, end: float, seen: dict[str,
     yield from descriptions.find_faults(folder)
     latest = Decimal(repr(end)) + Decimal("1e-6")  # a double, of times to the nanosecond
     yield from _check_times(folder, latest)
+    yield from _check_fault_events(folder)
     if scenario.has("fabric"):
         transactions, blocks = _read(folder, "transactions"), _read(folder, "blocks")
         yield from _check_transactions(transactions, scenario)
@@ -217,12 +218,27 @@ def _check_conflicts(rows: list[Row], transactions: list[Row]) -> Iterator[str]:
             yield f"conflicts.csv: does not agree with the last attempt of {row}"
 
 
+def _check_fault_events(folder: Path) -> Iterator[str]:
+    """No event says that a node's link is up, or that it runs, while faults.csv has a fault that says otherwise."""
+    faults = _read(folder, "faults") if (folder / "faults.csv").is_file() else []
+    ends = {"link-down-ended": ("link-down",), "freeze-ended": ("freeze",), "restart": ("crash", "stop")}
+    for event in (row for row in _read(folder, "events") if row["event"] in ends):
+        time = Decimal(event["time_s"])
+        periods = [(Decimal(row["begin_s"]), Decimal(row["end_s"] or "Infinity")) for row in faults
+                   if row["node"] == event["node"] and row["type"] in ends[event["event"]]]
+        if any(begin < time < end for begin, end in periods) or time not in (end for _, end in periods):
+            yield f"events.csv: the end of a fault disagrees with faults.csv: {event}"
+
+
 def _check_blocks(rows: list[Row], transactions: list[Row], scenario: il.Scenario) -> Iterator[str]:
     most = scenario.get("fabric.BatchSize.MaxMessageCount")
     for channel in {row["channel"] for row in rows}:
         numbers = [int(row["number"]) for row in rows if row["channel"] == channel]
         if numbers != list(range(1, len(numbers) + 1)):
             yield f"blocks.csv: a block is missing: {channel}, {_gaps(numbers)}"
+        committed = [int(row["number"]) for row in rows if row["channel"] == channel and row["first_commit_s"]]
+        if committed != list(range(1, len(committed) + 1)):
+            yield f"blocks.csv: a block was committed after one that was not: {channel}, {_gaps(committed)}"
     for row in rows:
         if not _is_sorted(row, BLOCK_STAGES):
             yield f"blocks.csv: stages are not in order: {row}"
