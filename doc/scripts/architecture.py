@@ -13,6 +13,8 @@ import re
 import subprocess
 from pathlib import Path
 
+import python_signs
+
 ROOT = Path(__file__).resolve().parents[2]
 PICTURE = ROOT / "doc" / "images" / "architecture.svg"
 
@@ -133,7 +135,8 @@ def figures() -> dict[str, int]:
                 ".Cell(" in text for name, text in texts.items() if name.startswith("helper/")),
             "files directly in model/transport": len(list((ROOT / "model" / "transport").glob("*.*"))),
             "files directly in model/core": len(list((ROOT / "model" / "core").glob("*.*"))),
-            "lines in helper/": count_lines("helper/")}
+            "lines in helper/": count_lines("helper/"),
+            **{sign: len(places) for sign, places in python_signs.signs().items()}}
 
 
 def arrows() -> set[tuple[str, str]]:

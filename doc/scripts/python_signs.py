@@ -17,6 +17,12 @@ from typing import Any, Callable, Iterator, NamedTuple
 ROOT = Path(__file__).resolve().parents[2]
 PACKAGE = ROOT / "analysis" / "iotledger"
 EXEMPT = ("old_results.py", "described.py")  # the second is generated from C++
+# These read what other programs have written, although C++ reads or imitates the same text.
+OTHERS_TEXT = (
+    "_measured/",  # the logs of real peers
+    "_bench/bench_peers.py",  # /proc/cpuinfo
+    "_calibrate/broker_calibration.py",  # likewise
+)
 
 # Keys whose entries C++ assigns to nodes, by globs or in turn.
 PLACEMENT_KEYS = {"links", "trunk", "hosts", "sites", "organizations", "gateways", "wifi"}
@@ -25,11 +31,13 @@ ROLES = set(
     "queue reader store subscriber".split()
 )
 # Names of variables and functions that hold or return a scenario as nested dictionaries.
-TREE_NAME = re.compile(r"(^|_)(scenario|tree|tree_of|groups_of|yaml_value|yaml_texts)$")
+TREE_NAME = re.compile(r"(^|_)(scenario|tree|tree_of|groups_of|safe_load|yaml_(value|texts))$")
 SEARCH_METHODS = set(
     "compile contains endswith extract find findall finditer fullmatch match partition "
     "removeprefix removesuffix rpartition search split startswith sub".split()
 )
+CONTAINERS = ("dict", "entries_of", "enumerate", "list", "next", "reversed", "sorted", "zip")
+UNITS = ("ms", "us", "KB", "kbps", "mW", "mAh", "mah")
 SHORTEST_PHRASE = 9  # characters; shorter ones occur in C++ by chance
 
 
@@ -84,7 +92,8 @@ def scenario_keys() -> frozenset[str]:
             yield from steps(child)
 
     text = (ROOT / "schema" / "scenario.schema.json").read_text("utf-8")
-    return frozenset(steps(json.loads(text)))
+    # A dotted key is a question to C++: Scenario.get.
+    return frozenset(step for step in steps(json.loads(text)) if "." not in step)
 
 
 def text_of(node: ast.AST) -> str:
@@ -106,11 +115,25 @@ def as_lookup(node: ast.AST) -> tuple[ast.AST, str] | None:
 
 def is_from_tree(expression: ast.AST, variables: set[str]) -> bool:
     """Return whether an expression names a scenario tree, or a variable with a part of one."""
-    for node in ast.walk(expression):
-        name = getattr(node, "id", "") or getattr(node, "attr", "") or text_of(node)
-        if TREE_NAME.search(name) or (isinstance(node, ast.Name) and name in variables):
+    match expression:
+        case ast.Name(id=name):
+            return name in variables or bool(TREE_NAME.search(name))
+        case ast.Attribute(attr=name) if TREE_NAME.search(name):
             return True
-    return False
+        case ast.Subscript(slice=ast.Constant(value="scenario")):
+            return True
+        case ast.Call(func=function, args=arguments):
+            called = getattr(function, "id", "") or getattr(function, "attr", "")
+            if called in ("get", "items", "values") and isinstance(function, ast.Attribute):
+                return "scenario" in map(text_of, arguments) or is_from_tree(
+                    function.value, variables
+                )
+            return bool(TREE_NAME.search(called)) or (
+                called in CONTAINERS and any(is_from_tree(given, variables) for given in arguments)
+            )
+        case ast.Attribute() | ast.Compare() | ast.JoinedStr():
+            return False
+    return any(is_from_tree(child, variables) for child in ast.iter_child_nodes(expression))
 
 
 def tree_variables(function: ast.AST) -> set[str]:
@@ -200,12 +223,55 @@ def find_role_lists(module: ast.Module) -> Iterator[ast.AST]:
             yield node
 
 
-def in_python(finder: Finder) -> list[Place]:
-    """Return the lines of the package at which a finder yields something."""
+def find_unit_parsers(module: ast.Module) -> Iterator[ast.AST]:
+    """Yield the tables of the factors of units, and the patterns of a number with its unit."""
+    for node in ast.walk(module):
+        match node:
+            case ast.Dict(keys=keys, values=values):
+                pairs = [(key, value) for key, value in zip(keys, values) if key]
+            case ast.Tuple(elts=[key, value]):
+                pairs = [(key, value)]
+            case _:
+                pairs = []
+        if any(text_of(key) in UNITS and not text_of(value) for key, value in pairs):
+            yield node
+        if re.search(r"\\d.*\((\?P<\w+>)?\[(A-Za-z|a-zA-Z|\^\\d)", text_of(node)):
+            yield node
+
+
+def first_lines(pattern: str, texts: dict[Path, str]) -> list[Place]:
+    """Return the first line that has a pattern, of each file that has one."""
+    places = []
+    for path, text in texts.items():
+        if found := re.search(pattern, text):
+            line = text.count("\n", 0, found.start()) + 1
+            places.append(Place(path.relative_to(ROOT).as_posix(), line))
+    return places
+
+
+def list_quantity_parsers() -> list[Place]:
+    """Return a place in each file that reads a number with its unit, in C++ or in Python."""
+    units = "|".join(UNITS)
+    in_cpp = first_lines(rf'\{{"({units})", *("[^"]*", *)?[0-9]', cpp_sources())
+    return in_cpp + list({place.file: place for place in in_python(find_unit_parsers)}.values())
+
+
+def list_decoders() -> list[Place]:
+    """Return a place in each file that recognizes an encoding by its byte order mark."""
+    texts = cpp_sources() | {path: path.read_text("utf-8") for path in modules()}
+    return first_lines(r"(?i)BOM_UTF16|utf-8-sig|\\xff\\xfe", texts)
+
+
+def in_python(finder: Finder, exempt: tuple[str, ...] = ()) -> list[Place]:
+    """Return the lines of the package at which a finder yields something.
+
+    @param exempt beginnings of paths within the package
+    """
     return sorted(
         {
             Place(path.relative_to(ROOT).as_posix(), getattr(node, "lineno"))
             for path, module in modules().items()
+            if not path.relative_to(PACKAGE).as_posix().startswith(exempt)
             for node in finder(module)
         }
     )
@@ -215,9 +281,11 @@ def signs() -> dict[str, list[Place]]:
     """Return the places of each sign."""
     return {
         "places where Python derives what C++ knows": in_python(find_derivations),
-        "places where Python matches the text of C++": in_python(find_text_matches),
+        "places where Python matches the text of C++": in_python(find_text_matches, OTHERS_TEXT),
         "Python lines that index the raw scenario tree": in_python(find_tree_lookups),
         "lists of roles in Python": in_python(find_role_lists),
+        "parsers of quantities": list_quantity_parsers(),
+        "parsers of encodings": list_decoders(),
     }
 
 
