@@ -187,6 +187,12 @@ BindPartialScenario(py::module_& module)
         .def_readonly("is_complete", &PartialScenario::isComplete)
         .def_property_readonly("diagnostics",
                                [](const PartialScenario& partial) { return partial.warnings; })
+        .def(
+            "has",
+            [](const PartialScenario& partial, const std::string& section) {
+                return partial.keys.FindPath(section) != nullptr;
+            },
+            py::arg("section"))
         .def("to_yaml", [](const PartialScenario& partial) { return WriteYamlBlock(partial.keys); })
         .def(
             "place",
@@ -217,7 +223,7 @@ PackOwnParts(const std::vector<OwnPartUse>& uses)
         rows.emplace_back(use.kind,
                           use.name,
                           use.key,
-                          use.location.ToString(),
+                          std::pair(use.location.file, use.location.line),
                           PythonRun::ToPython(use.parameters));
     }
     return rows;

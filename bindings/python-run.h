@@ -197,7 +197,8 @@ PYBIND11_EXPORT py::object MakePublish(DeviceNode& node,
 std::shared_ptr<Chaincode> MakePythonChaincode(py::object invoke);
 
 /// Kind, name, key, place and parameters of a part of the user's that a scenario names.
-using PackedOwnPart = std::tuple<std::string, std::string, std::string, std::string, py::object>;
+using PackedOwnPart =
+    std::tuple<std::string, std::string, std::string, std::pair<std::string, int>, py::object>;
 
 std::vector<PackedOwnPart> PackOwnParts(const std::vector<OwnPartUse>& uses);
 

@@ -18,6 +18,8 @@ from iotledger import _core
 STUBS = Path(__file__).resolve().parents[1] / "analysis" / "iotledger" / "_core.pyi"
 HEAD = """# The types of the compiled part. tools/stubs.py writes this file.
 from typing import Any, Callable, Dict, List, Optional, Set, Tuple
+
+from ._base.scenario_error import ScenarioError as ScenarioError
 """
 # What stubgen takes from pybind11's signatures, and a type checker cannot use.
 VAGUE = {
@@ -42,7 +44,8 @@ def make() -> str:
         options = ["--quiet", "--include-private", "--module", _core.__name__, "--output", folder]
         subprocess.run([sys.executable, "-c", program, *options], check=True)
         text = Path(folder, "iotledger", "_core.pyi").read_text(encoding="utf-8").partition("\n")[2]
-    for name, member in vars(_core.Scenario).items():
+    text = re.sub(r"(?m)^class ScenarioError\b.*\n(    .*\n)*\n?", "", text)  # it is in Python
+    for name, member in [*vars(_core.Scenario).items(), *vars(_core.Diagnostic).items()]:
         if isinstance(member, staticmethod):  # stubgen takes it for a method without types
             signature = str(member.__func__.__doc__).strip().replace(f"{_core.__name__}.", "")
             signature = re.sub(r" = '.*?'", " = ...", signature)

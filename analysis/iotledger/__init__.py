@@ -31,7 +31,8 @@ if _BUILT.is_dir():
 sys.meta_path.insert(0, _moved.Finder())  # first: an installation may still have the files of an earlier release
 
 __all__ = [
-    "Ack", "ChaincodeResponse", "ClientIdentity", "Collection", "Comparison", "Crashed", "CriticalPath", "Future",
+    "Ack", "ChaincodeResponse", "ClientIdentity", "Code", "Collection", "Comparison", "Crashed", "CriticalPath",
+    "Diagnostic", "Future",
     "KeyModification", "Limit", "Load", "Message", "Node", "Page", "Participant", "Queue", "Refused", "Reply",
     "Request", "Result", "RunError", "Scenario", "ScenarioError", "Sensitivity", "Simulation", "State", "SweepError",
     "Task", "Trace", "Transaction", "Verdict", "Verifier", "World", "compare", "find", "run", "schema", "sensitivity",
@@ -40,7 +41,7 @@ __all__ = [
 
 if TYPE_CHECKING:
     from ._compare.comparison import Comparison, compare
-    from ._core import RunError, ScenarioError, schema
+    from ._core import Code, Diagnostic, RunError, ScenarioError, schema
     from ._find.limits import Limit, find
     from ._parts.answers import Ack, Message, Refused, Reply, Transaction, Verdict
     from ._parts.chaincode import ChaincodeResponse, ClientIdentity, Collection, KeyModification, Page, State
@@ -60,7 +61,7 @@ if TYPE_CHECKING:
 else:
     # Loaded when first used: a worker process needs none of the frames, a report no simulator.
     _PUBLIC = {name: module for module, names in {
-        "_core": "RunError ScenarioError schema",
+        "_core": "Code Diagnostic RunError ScenarioError schema",
         "_parts.answers": "Ack Message Refused Reply Transaction Verdict",
         "_parts.chaincode": "ChaincodeResponse ClientIdentity Collection KeyModification Page State",
         "_compare.comparison": "Comparison compare",

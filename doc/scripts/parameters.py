@@ -182,6 +182,7 @@ def module() -> str:
              "TEXTS": ("columns that are text in every table that has them", texts()),
              "PROFILE_KEYS": ("keys that name a profile", {row["key"] for row in il.schema() if row["file"] == "profile"}),
              "FILE_KEYS": ("keys that name another file", {row["key"] for row in il.schema() if row["file"] == "file"}),
+             "SECRET_KEYS": ("keys whose values are never shown", {row["key"] for row in il.schema() if row["secret"]}),
              "CODE_KEYS": ("keys that may name a plug-in", {row["key"] for row in il.schema() if row["own"]})}
     text = HEAD
     for name, (meaning, values) in names.items():

@@ -24,7 +24,7 @@ import fake_ledger
 import yaml
 
 import iotledger
-from iotledger._core import Code, Diagnostic, find_unit, quantity  # noqa: F401; these are real
+from iotledger._core import Code, Diagnostic, PartialScenario, ScenarioError, find_unit, quantity  # noqa: F401; these are real
 
 __version__ = "fake 1"
 DEFAULTS = {
@@ -36,10 +36,6 @@ DEFAULTS = {
 }
 COLUMNS = ("run,protocol,operation,id,source,target,devices,start_s,end_s,latency_s,outcome,"
            "keygen_s,crypto_s,network_s,broker_s,device_s,replies,mismatches,bytes")
-
-
-class ScenarioError(ValueError):
-    """Wrong input, in one line."""
 
 
 class RunError(RuntimeError):

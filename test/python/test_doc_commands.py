@@ -63,14 +63,19 @@ def mistakes_in(arguments):
         if flag in ("--require", "--while")
     ]
     settings += [f"require={condition}" for condition in conditions]
+    overrides = [_core.Override.parse(setting) for setting in settings]
     if arguments[0] == "serve":  # real programs may be the only load
         section = Wishes(
             options.mqtt, options.fabric, is_test_network=options.test_network
         ).section()
         return findings.check(
-            name, settings, lambda: _core.Scenario.load_with(name, section, "serve")
+            name, lambda: _core.Scenario.load_with(name, section, "serve", overrides)
         ).errors
-    return findings.check(name, settings, lambda: caliper_options.load(_core, options)).errors
+    return findings.check(
+        name,
+        lambda: caliper_options.load(_core, options, overrides)
+        or _core.Scenario.load(name, overrides),
+    ).errors
 
 
 def test_commands_are_found_in_blocks_and_sentences():

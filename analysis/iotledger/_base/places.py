@@ -41,7 +41,7 @@ def find_scenario(given: Path) -> Path:
 
 
 def explain_misspelled(given: Path) -> str:
-    """Return the error for a missing scenario that resembles an existing one; otherwise empty."""
+    """Return the hint for a missing scenario that resembles an existing one; otherwise empty."""
     if os.path.exists(given) or not os.path.isdir(given.parent):
         return ""
     import difflib
@@ -54,4 +54,4 @@ def explain_misspelled(given: Path) -> str:
     near = difflib.get_close_matches(stem, names, n=1, cutoff=0.8)
     if not near:
         return ""
-    return f"expected a file that can be read, got '{given}' (did you mean '{names[near[0]]}'?)"
+    return f"did you mean '{names[near[0]]}'?"

@@ -83,8 +83,8 @@ def to_path(text: str) -> Path:
 def to_scenario(text: str) -> Path:
     """The type of a scenario: a file, or the name of a shipped one."""
     path = places.find_scenario(to_path(text))
-    if error := places.explain_misspelled(path):
-        raise argparse.ArgumentTypeError(error)
+    if hint := places.explain_misspelled(path):
+        raise argparse.ArgumentTypeError(f"there is no file '{path}' ({hint})")
     return path
 
 

@@ -12,7 +12,7 @@ from typing import Any
 
 from . import caliper_options
 from .arguments import Commands, add_scenario
-from .common import simulator
+from .common import read_scenario, simulator
 from .errors import BAD_INPUT, DONE, FAILED, one_line, warn
 
 MOST_ROWS = 40  # of the table of nodes
@@ -34,17 +34,12 @@ def add_parser(commands: Commands) -> None:
 
 def execute(options: argparse.Namespace) -> int:
     """Executes the command. @return the exit code"""
-    core = simulator()
+    simulator()
     from .._base.text import noun
     from .._writing import findings
 
-    seed = [] if options.seed is None else [f"seed={options.seed}"]
     try:
-        found = findings.check(
-            str(options.scenario),
-            [*options.settings, *seed],
-            lambda: caliper_options.load(core, options),
-        )
+        found = findings.check(str(options.scenario), lambda: read_scenario(options))
     except ImportError as error:
         print(f"iot-ledger: {one_line(error)}", file=sys.stderr)
         return FAILED
@@ -52,8 +47,8 @@ def execute(options: argparse.Namespace) -> int:
         print(line, file=sys.stderr)
     warn(found.warnings)
     counts = ", ".join(
-        f"{len(lines) or 'no'} {noun(len(lines), name)}"
-        for name, lines in (("errors", found.errors), ("warnings", found.warnings))
+        f"{count or 'no'} {noun(count, name)}"
+        for name, count in (("errors", found.error_count), ("warnings", len(found.warnings)))
     )
     if found.scenario is None:
         summary = f"{counts}."
@@ -67,6 +62,7 @@ def execute(options: argparse.Namespace) -> int:
 
 
 def _describe(scenario: Any, points: Any, jobs: int) -> None:
+    from .._base import passwords
     from .._base.progress import LONG_SECONDS
     from .._base.text import clipped, noun, print_table
     from .._writing import overview
@@ -84,7 +80,8 @@ def _describe(scenario: Any, points: Any, jobs: int) -> None:
     if len(rows) > MOST_ROWS:
         print(f"and {len(rows) - MOST_ROWS} more groups of nodes")
     for axis in scenario.axes:
-        print(f"sweep: {axis.key}: {clipped(', '.join(axis.values))}")
+        values = ", ".join(passwords.hide(value, axis.key) for value in axis.values)
+        print(f"sweep: {axis.key}: {clipped(values)}")
     effort = Effort.of(scenario, points)
     product = (
         f" ({len(points)} {noun(len(points), 'points')} × {scenario.repetitions} "

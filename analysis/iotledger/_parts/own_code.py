@@ -38,8 +38,13 @@ class Use(NamedTuple):
     kind: str
     name: str
     key: str
-    place: str  # file and line
+    place: tuple[str, int]  # file and line
     parameters: Any
+
+    def diagnose(self, expected: str, value: str | None, hint: str) -> _core.Diagnostic:
+        """Return the error for a plug-in that does not fit this place."""
+        code = _core.Code.INVALID_PLUG_IN
+        return _core.Diagnostic(code, *self.place, self.key, expected, value, hint=hint)
 
 
 def uses_of(scenario: _core.Scenario) -> list[Use]:
@@ -150,7 +155,7 @@ class OwnCode:
         @throws ScenarioError if there is none that fits; whatever its module raises
         """
         if not use.name:
-            raise _refusal(use, "MODULE:NAME of a program, or a script that gives one", "nothing")
+            raise _refusal(use, "MODULE:NAME of a program, or a script that gives one")
         if use.name in self._objects:
             part = self._objects[use.name]
             self._used.append(part)
@@ -235,11 +240,9 @@ class OwnCode:
         return {name: hashlib.sha256(source).hexdigest() for name, source in modules.items()}
 
 
-def _refusal(use: Use, expected: str, got: str = "", hint: str = "") -> _core.ScenarioError:
-    got = got or repr(use.name.rpartition("/")[2].replace(".py:", ":"))
-    if hint:
-        got += f" ({hint})"
-    return _core.ScenarioError(f"{use.place}: {use.key}: expected {expected}, got {got}")
+def _refusal(use: Use, expected: str, hint: str = "") -> _core.ScenarioError:
+    name = use.name.rpartition("/")[2].replace(".py:", ":")
+    return _core.ScenarioError(use.diagnose(expected, name or None, hint))
 
 
 def with_script(uses: Sequence[Use], objects: Objects) -> Objects:

@@ -13,12 +13,14 @@ import difflib
 import math
 import operator
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any, NamedTuple, Protocol, Sequence, TypeVar
 
 from .._base.described import EVENTS, TABLES
 from .._base.heading import read_heading
 from .._base.points import DAY, parse_quantity, split_quantity
+from .._base.refusals import Mismatch
+from .._base.scenario_error import ScenarioError
 from .._base.text import human, listed, percent
 
 if TYPE_CHECKING:
@@ -280,16 +282,18 @@ def _tail(clause: Clause) -> float:
 def parse(condition: str) -> list[Clause]:
     """Reads clauses that `and` joins. @throws ValueError that says what was expected"""
     if re.search(r"\bor\b|\|\|", condition, re.IGNORECASE):
-        raise ValueError(f"condition: expected clauses joined by 'and', got '{condition}'")
+        raise _mismatch("clauses joined by 'and'", condition)
     return [_parse_clause(text.strip()) for text in re.split(r"(?i)\band\b|&&?", condition)]
+
+
+def _mismatch(expected: str, value: str | None, about: str = "", hint: str = "") -> Mismatch:
+    return Mismatch(expected, value, about, hint, key="condition")
 
 
 def _parse_clause(text: str) -> Clause:
     match = CLAUSE.fullmatch(text)
     if not match or not match[1].strip():
-        raise ValueError(
-            f"condition: expected a quantity, < or >, and a value, {EXAMPLE}; got '{text}'"
-        )
+        raise _mismatch(f"a quantity, < or >, and a value, {EXAMPLE}", text)
     term = _parse_term(match[1])
     quantity = term.quantity if term else ""
     unit = QUANTITIES.get(quantity)
@@ -310,16 +314,11 @@ def _parse_clause(text: str) -> Clause:
             "B": "500MB",
             "d": "5 years or 90 days",
         }.get(unit or "", "3 or 250ms")
-        raise ValueError(
-            f"condition: {match[1].strip()}: expected a value such as {example}, "
-            f"got '{match[3].strip()}'"
-        )
+        raise _mismatch(f"a value such as {example}", match[3].strip(), match[1].strip())
     if match[2] in ("=", "==") and bound[0] != 0:
-        raise ValueError(
-            f"condition: {match[1].strip()}: expected < or >; only 0 can be met exactly"
-        )
+        raise _mismatch("< or >", match[2], match[1].strip(), "only 0 can be met exactly")
     if not term:
-        raise ValueError(f"condition: expected a clause {EXAMPLE}; got '{text}'")
+        raise _mismatch(f"a clause {EXAMPLE}", text)
     clause = Clause(
         *term, match[2], bound[0], unit or bound[1] or "1", "%" in match[3] and bound[0] != 0
     )
@@ -348,9 +347,10 @@ def _parse_bound(text: str, base: str | None) -> tuple[float, str] | None:
 def _check_share(clause: Clause) -> None:
     """Refuses a percentage of one of the simulator's quantities that is not a share."""
     if clause.is_percentage and clause.quantity.lower() not in (*QUANTITIES, *HIGH_SHARES):
-        raise ValueError(
-            f"condition: {clause.text}: expected a value without %, as this is not a share "
-            "like 'loss' or 'success'"
+        raise _mismatch(
+            "a value without %, as this is not a share like 'loss' or 'success'",
+            f"{100 * clause.bound:g}%",
+            clause.text,
         )
 
 
@@ -416,18 +416,17 @@ def parse_term(text: str) -> Term:
         else None
     )
     if not term:
-        raise ValueError(
-            f"expected one quantity, such as 'p95 latency', 'loss' or 'broker cpu'; got '{text}'"
-        )
+        raise Mismatch("one quantity, such as 'p95 latency', 'loss' or 'broker cpu'", text)
     return term
 
 
-def check(scenario: Any) -> list[str]:
-    """What is wrong with the keys `answer` and `require`, as far as that is known before a run: a
-    line for each error.
+def check(scenario: Any) -> list[_core.Diagnostic]:
+    """Return what is wrong with the keys `answer` and `require`, as far as a scenario tells.
 
-    @param scenario a `Scenario`, or the compiled one
+    @param scenario a `Scenario`, or the compiled one, or what is known of an invalid one
     """
+    from .._core import PartialScenario
+
     core = getattr(scenario, "core", scenario)
     heading = read_heading(core.to_yaml())
     entries = [("answer", text) for text in heading.terms]
@@ -440,36 +439,39 @@ def check(scenario: Any) -> list[str]:
                 _check_name(parse_term(text), core)
             for clause in parse(text) if key == "require" else ():
                 _check_name(clause, core)
-                if unknown := _unknown_flow(clause, core):
-                    raise ValueError(unknown)
+                if not isinstance(core, PartialScenario):  # which may lack rounds and batteries
+                    if unknown := _unknown_flow(clause, core):
+                        raise unknown
                 if not core.has("devices"):  # programs may record shares of any name
                     _check_share(clause)
-        except ValueError as error:
-            place = core.locate(key)
-            errors.append(f"{place}: {key}: {str(error).removeprefix('condition: ')}")
+        except Mismatch as error:
+            errors.append(_locate(error, core, key))
     return errors
 
 
-def warnings_of(scenario: Any) -> list[str]:
-    """A line for each entry of a valid `answer` that the scenario cannot have, as when --set has
-    replaced its rounds.
+def warnings_of(scenario: Any) -> list[_core.Diagnostic]:
+    """Return a warning for each entry of a valid `answer` that the scenario cannot have, as when
+    --set has replaced its rounds.
 
     Such a scenario runs, and its answer leaves the entry out.
     """
     core = getattr(scenario, "core", scenario)
     return [
-        f"{core.locate('answer')}: answer: {unknown}"
+        _locate(unknown, core, "answer")
         for text in read_heading(core.to_yaml()).terms
         if (unknown := _unknown_flow(parse_term(text), core))
     ]
 
 
-def refuse_errors(scenario: Any) -> None:
-    """Raises the first error that `check` finds, as a ScenarioError."""
-    for error in check(scenario):
-        from .._core import ScenarioError
+def _locate(error: Mismatch, scenario: _core.Scenario, key: str) -> _core.Diagnostic:
+    file, line = scenario.place(key)
+    return replace(error, file=file, line=line, key=key).to_diagnostic()
 
-        raise ScenarioError(error)
+
+def refuse_errors(scenario: Any) -> None:
+    """Raises the errors that `check` finds, as a ScenarioError."""
+    if errors := check(scenario):
+        raise ScenarioError(*errors)
 
 
 def _check_name(term: Term | Clause, scenario: _core.Scenario) -> None:
@@ -481,24 +483,22 @@ def _check_name(term: Term | Clause, scenario: _core.Scenario) -> None:
     ):
         return
     if term.quantity == OF_EVENTS and term.subject not in EVENTS:
-        near = "".join(
-            f"; did you mean '{event}'?"
+        hint = "".join(
+            f"did you mean '{event}'?"
             for event in difflib.get_close_matches(term.subject, list(EVENTS), 1)
         )
-        raise ValueError(
-            f"expected the name of an event before 'events', got '{term.subject}'{near}"
-        )
+        raise Mismatch("the name of an event before 'events'", term.subject, hint=hint)
     for near in difflib.get_close_matches(term.quantity.lower(), list(QUANTITIES), 1, 0.8):
-        raise ValueError(f"expected a quantity, got '{term.quantity}'; did you mean '{near}'?")
+        raise Mismatch("a quantity", term.quantity, hint=f"did you mean '{near}'?")
 
 
-def _unknown_flow(term: Term | Clause, scenario: _core.Scenario) -> str:
-    """Return what is wrong if a scenario cannot have the flow or battery of a term; else empty."""
+def _unknown_flow(term: Term | Clause, scenario: _core.Scenario) -> Mismatch | None:
+    """Return what is wrong if a scenario cannot have the flow or battery of a term."""
     if term.quantity == BATTERY:
         return missing_battery(term, scenario)
     renaming = r"^(devices(\.[^.]+)?|workload(\.(rounds|caliper))?)$|\.(label|operation)$"
     if term.quantity not in OF_FLOWS or not term.subject or _sweeps(scenario, renaming):
-        return ""
+        return None
     outline = scenario.outline
     flow_names = [
         *(load.label for load in outline.rounds),
@@ -514,30 +514,26 @@ def _unknown_flow(term: Term | Clause, scenario: _core.Scenario) -> str:
         )
     }
     if known & {term.subject.lower(), term.subject.lower().partition(".")[0]}:
-        return ""
+        return None
     expected = listed(flow_names, "or") if flow_names else "a flow"
-    return f"{term.text}: expected the {term.quantity} of {expected}, got '{term.subject}'"
+    return Mismatch(f"the {term.quantity} of {expected}", term.subject, term.text)
 
 
 def _sweeps(scenario: _core.Scenario, pattern: str) -> bool:
     return any(re.search(pattern, axis.key) for axis in scenario.axes)
 
 
-def missing_battery(term: Term | Clause, scenario: _core.Scenario) -> str:
-    """Return what is wrong if a scenario has no battery that a term can be about; else empty."""
+def missing_battery(term: Term | Clause, scenario: _core.Scenario) -> Mismatch | None:
+    """Return what is wrong if a scenario has no battery that a term can be about."""
     if _sweeps(scenario, r"^hosts(\.[^.]+)?(\.battery|$)"):
-        return ""
+        return None
     hosts = scenario.outline.battery_hosts
     if not hosts:
-        return (
-            f"{term.text}: expected a scenario with a battery, "
-            "such as hosts.publisher.battery: 2400mAh"
-        )
+        expected = "a scenario with a battery, such as hosts.publisher.battery: 2400mAh"
+        return Mismatch(expected, None, term.text)
     if term.subject and not any(is_host(name, term) for name in hosts):
-        return (
-            f"{term.text}: expected the battery life of {listed(hosts, 'or')}, got '{term.subject}'"
-        )
-    return ""
+        return Mismatch(f"the battery life of {listed(hosts, 'or')}", term.subject, term.text)
+    return None
 
 
 def is_host(name: str, term: Term | Clause) -> bool:

@@ -66,8 +66,9 @@ class Scenario:
         """
         given = os.fsdecode(path)
         found = find_scenario(Path(given))
-        if error := explain_misspelled(found):
-            raise _core.ScenarioError(f"{given}:1: file: {error}")
+        if hint := explain_misspelled(found):
+            code = _core.Code.UNREADABLE_FILE
+            raise _core.ScenarioError(_core.Diagnostic(code, given, reason="there is no such file", hint=hint))
         objects = Objects({})
         changes = _to_overrides(overrides or {}, objects)
         return cls(relocation.load(_core, given if found == Path(given) else str(found), changes), objects)

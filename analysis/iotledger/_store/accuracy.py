@@ -18,6 +18,7 @@ from typing import Any, Callable, Iterable, Mapping, NamedTuple
 import yaml
 
 from .._base.points import parse_quantity
+from .._base.refusals import Mismatch
 from .._base.text import shortened
 from .._base.text_encoding import decode
 
@@ -109,8 +110,8 @@ def compose(content: bytes, file: str) -> dict[str, yaml.Node]:
             return {}
         mark = getattr(error, "problem_mark", None)
         problem = getattr(error, "problem", None) or "a control character"
-        location = f"{file}:{mark.line + 1}" if mark else file
-        raise ValueError(f"{location}: expected valid YAML ({problem})") from None
+        line = mark.line + 1 if mark else 0
+        raise Mismatch("valid YAML", problem, file=file, line=line, is_quoted=False) from None
 
 
 def entries(node: yaml.Node | None) -> dict[str, yaml.Node]:
@@ -146,17 +147,19 @@ class _Value(NamedTuple):
     file: str
     key: str
 
-    def location(self) -> str:
-        return f"{self.file}:{self.node.start_mark.line + 1}: {self.key}"
-
-    def refuse(self, expected: str) -> ValueError:
+    def refuse(self, expected: str) -> Mismatch:
         if isinstance(self.node, yaml.MappingNode):
             got = "a map"
         elif isinstance(self.node, yaml.SequenceNode):
             got = f"a list of {len(self.node.value)}"
         else:
-            got = repr(shortened(text_of(self.node), MOST_QUOTED))
-        return ValueError(f"{self.location()}: expected {expected}, got {got}")
+            got = shortened(text_of(self.node), MOST_QUOTED)
+        return self._mismatch(expected, got)
+
+    def _mismatch(self, expected: str, got: str | None) -> Mismatch:
+        line = self.node.start_mark.line + 1
+        is_quoted = isinstance(self.node, yaml.ScalarNode)
+        return Mismatch(expected, got, key=self.key, file=self.file, line=line, is_quoted=is_quoted)
 
     def map(self, readers: Mapping[str, Callable[[_Value], Any]], *needed: str) -> dict[str, Any]:
         if not isinstance(self.node, yaml.MappingNode):
@@ -170,7 +173,7 @@ class _Value(NamedTuple):
             found[name] = readers[name](_Value(value, self.file, f"{self.key}.{name}"))
         for name in needed:
             if name not in found:
-                raise ValueError(f"{self.location()}: expected the key {name}")
+                raise self._mismatch(f"the key {name}", None)
         return found
 
     def items(self) -> list[_Value]:

@@ -17,11 +17,13 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, Collection, Iterator, Mapping, NamedTuple
 
 from .._base.places import PROFILES
+from .._base.refusals import Mismatch
+from .._base.scenario_error import ScenarioError
 from . import accuracy, mentions
 from .accuracy import entries, text_of
 
 if TYPE_CHECKING:
-    from .._core import ProfilePlace
+    from .._core import Diagnostic, ProfilePlace
 
 FIELD = "profileFacts"  # of a run's manifest, by PREFIX:VALUE
 PREFIXES = {
@@ -120,8 +122,8 @@ def of_manifest(facts: Mapping[str, Any], scenario: Mapping[str, Any], folder: P
     return RunFacts(of_run(profiles, set(facts.get("profileDigests", {}).values())))
 
 
-def check(scenario_yaml: str) -> list[str]:
-    """One line for each profile of the user's whose key `measured` is malformed.
+def check(scenario_yaml: str) -> list[Diagnostic]:
+    """Return an error for each profile of the user's whose key `measured` is malformed.
 
     @param scenario_yaml resolved
     """
@@ -130,17 +132,15 @@ def check(scenario_yaml: str) -> list[str]:
         if not profile.place.is_shipped:
             try:
                 accuracy.check_file(profile.place.path)
-            except ValueError as error:
-                errors.append(str(error))
+            except Mismatch as error:
+                errors.append(error.to_diagnostic())
     return list(dict.fromkeys(errors))
 
 
 def refuse_errors(scenario_yaml: str) -> None:
-    """Raises the first error that `check` finds, as a ScenarioError."""
-    for error in check(scenario_yaml):
-        from .._core import ScenarioError
-
-        raise ScenarioError(error)
+    """Raises the errors that `check` finds, as a ScenarioError."""
+    if errors := check(scenario_yaml):
+        raise ScenarioError(*errors)
 
 
 @cache

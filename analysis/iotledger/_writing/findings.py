@@ -1,143 +1,102 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""All errors and warnings of a scenario file.
+"""All errors and warnings of a scenario.
 
-The simulator stops at the first error. To find the others, that one is repaired in a draft, and the
-simulator reads the draft again. So the errors are exactly those that `run` reports, and no rule is
-stated twice.
+The simulator finds most of them while it reads the scenario. This module adds those that need
+Python: of plug-ins, of conditions, and of what a profile says about its accuracy.
 """
 
 from __future__ import annotations
 
-import re
 import traceback
 from dataclasses import dataclass, field
-from typing import Callable, Iterable, Iterator, Sequence
+from typing import Any, Callable, Iterable, Sequence
 
 from .. import _core
 from .._base.blame import OURS, is_blamed
 from .._base.points import Point, expand
+from .._core import Code, Diagnostic
 from .._parts import own_code
 from .._parts.script_objects import Objects
 from .._results import conditions, merge
-from .._runs import key_places
 from .._store import profile_facts, relocation
-from .draft import Draft, untagged
-from .repairs import Repairs
-
-MOST_REPAIRS = 300  # each takes another reading of the scenario
 
 
 @dataclass
 class Findings:
-    """What a check has found. Each error and warning is one line."""
+    """What a check has found: first in the file itself by line, then in other files."""
 
-    errors: list[str] = field(default_factory=list)
-    warnings: list[str] = field(default_factory=list)
+    error_diagnostics: list[Diagnostic]
+    warning_diagnostics: list[Diagnostic]
     is_complete: bool = True  # otherwise, some keys can be checked only after the errors are fixed
     scenario: _core.Scenario | None = None  # if there is no error
     points: list[Point] = field(default_factory=list)
 
+    @property
+    def errors(self) -> list[str]:
+        """A line for each error, or for many that are alike."""
+        return [str(error) for error in self.error_diagnostics]
 
-def check(
-    path: str,
-    settings: Sequence[str] = (),
-    compose: Callable[[], _core.Scenario | None] = lambda: None,
-) -> Findings:
-    """Checks a file as `run` does, and simulates nothing.
+    @property
+    def warnings(self) -> list[str]:
+        """A line for each warning."""
+        return [str(warning) for warning in self.warning_diagnostics]
 
-    @param settings KEY=VALUE, as --set has them
-    @param compose makes the scenario, unless it is the file alone. Such a one has no draft to find
-        further errors in
+    @property
+    def error_count(self) -> int:
+        """The number of errors, with those that are not listed."""
+        return sum(
+            int(error.value or 0) if error.code is Code.MORE_ERRORS else 1
+            for error in self.error_diagnostics
+        )
+
+
+def check(path: str, read: Callable[[], _core.Scenario] | None = None) -> Findings:
+    """Checks a scenario as `run` does, and simulates nothing.
+
+    @param read returns the scenario with its overrides; by default, it is the file alone
     """
-    is_file = False
     try:
-        composed = compose()
-        is_file = composed is None
-        scenario = relocation.load(_core, path) if composed is None else composed
-        refusals = _apply(scenario, settings)
+        scenario = read() if read else relocation.load(_core, path)
         points = expand(scenario)
-    except ValueError as error:
-        first = _one_line(error)
-        found = (
-            _check_draft(path, settings, first) if is_file else Findings([first], is_complete=False)
+    except _core.ScenarioError as error:
+        partial = error.partial
+        if partial is None:
+            return Findings(error.diagnostics, [], is_complete=False)
+        errors = [*error.diagnostics, *_check_in_python(partial, partial.own_parts)]
+        return Findings(
+            _in_order(errors, path), _in_order(partial.diagnostics, path), partial.is_complete
         )
-    else:
-        errors = [*refusals, *_check_in_python(scenario, points)]
-        found = Findings(
-            errors, list(scenario.warnings), True, None if errors else scenario, points
-        )
-        found.warnings += [] if errors else conditions.warnings_of(scenario)
-    found.errors, found.warnings = _in_order(found.errors, path), _in_order(found.warnings, path)
-    return found
+    except ValueError as error:  # the options name no scenario
+        return Findings(_core.ScenarioError(_one_line(error)).diagnostics, [], is_complete=False)
+    errors = _check_in_python(scenario, [row for point in points for row in point.own_parts])
+    if errors:
+        return Findings(_in_order(errors, path), _in_order(scenario.diagnostics, path))
+    warnings = [*scenario.diagnostics, *conditions.warnings_of(scenario)]
+    return Findings([], _in_order(warnings, path), True, scenario, points)
 
 
-def _check_draft(path: str, settings: Sequence[str], first: str) -> Findings:
-    """@param first the error at which `run` stops"""
-    found = Findings([first], is_complete=False)
-    try:
-        draft = Draft(path)
-    except ValueError:
-        return found
-    repairs = Repairs(draft)
-    withheld = []
-
-    def users_mistakes(messages: Iterable[str]) -> Iterator[str]:
-        for message in messages:
-            if not repairs.follows(problem := repairs.read(message)):
-                yield untagged(message)
-            elif problem.value and not problem.value.is_stand_in and not problem.missing:
-                withheld.append(problem)
-
-    for _ in range(MOST_REPAIRS):
-        try:
-            scenario = draft.scenario()
-            refusals = _apply(scenario, settings)
-            points = expand(scenario)
-        except ValueError as error:
-            found.errors += users_mistakes([_one_line(error)])
-            if not repairs.repair(repairs.read(_one_line(error))):
-                break
-        else:
-            found.errors += users_mistakes([*refusals, *_check_in_python(scenario, points)])
-            found.is_complete = not withheld and not repairs.hide_keys
-            found.warnings += users_mistakes(scenario.warnings)
-            break
-    return found
-
-
-def _apply(scenario: _core.Scenario, settings: Sequence[str]) -> list[str]:
-    """Sets the keys that can be set. @return the errors of the others"""
-    errors = []
-    for setting in settings:
-        key, equals, value = setting.partition("=")
-        try:
-            if not equals or not key:
-                raise ValueError(f"--set: expected KEY=VALUE, got '{setting}'")
-            key_places.set_key(scenario, key.strip(), value, "--set")
-        except ValueError as error:
-            errors.append(_one_line(error))
-    return errors
-
-
-def _check_in_python(scenario: _core.Scenario, points: Sequence[Point]) -> list[str]:
-    """The errors that the simulator cannot know of."""
-    errors = list(
-        _check_plug_ins([own_code.Use(*row) for point in points for row in point.own_parts])
-    )
+def _check_in_python(
+    scenario: _core.Scenario | _core.PartialScenario, own_parts: Sequence[Any]
+) -> list[Diagnostic]:
+    """Return the errors that the simulator cannot know of."""
+    resolved = scenario.to_yaml()
+    errors = _check_plug_ins([own_code.Use(*row) for row in own_parts])
     errors += conditions.check(scenario)
-    errors += profile_facts.check(scenario.to_yaml())
+    errors += profile_facts.check(resolved)
     try:
-        merge.wants_parquet(scenario.to_yaml())
+        merge.wants_parquet(resolved)
     except ValueError as error:
-        errors.append(_one_line(error))
+        file, line = scenario.place("results.format")
+        errors.append(Diagnostic(Code.INVALID_VALUE, file, line, reason=_one_line(error)))
     return errors
 
 
-def _check_plug_ins(uses: Sequence[own_code.Use]) -> Iterator[str]:
+def _check_plug_ins(uses: Sequence[own_code.Use]) -> list[Diagnostic]:
     """Imports them, and calls none. A module that raises an exception is reported once."""
     left = list({(use.key, use.name, *(use.parameters or ())): use for use in uses}.values())
+    left.sort(key=lambda use: use.place)
     code = own_code.OwnCode(left, Objects({}))
     broken = set()
     errors = []
@@ -150,15 +109,14 @@ def _check_plug_ins(uses: Sequence[own_code.Use]) -> Iterator[str]:
             except (Exception, SystemExit) as error:
                 if is_blamed(error):
                     broken.add(module)
-                    errors.append(
-                        f"{use.place}: {use.key}: expected a module that can be imported, got "
-                        f"'{module.rpartition('/')[2]}' ({_describe(error)})"
-                    )
-                elif isinstance(error, ValueError):
-                    errors.append(_one_line(error))
+                    name = module.rpartition("/")[2]
+                    hint = _describe(error)
+                    errors.append(use.diagnose("a module that can be imported", name, hint))
+                elif isinstance(error, _core.ScenarioError):
+                    errors += error.diagnostics
                 else:
                     raise
-    yield from errors
+    return errors
 
 
 def _describe(error: BaseException) -> str:
@@ -178,11 +136,8 @@ def _one_line(error: BaseException) -> str:
     return " ".join(str(error).split())
 
 
-def _in_order(messages: Iterable[str], path: str) -> list[str]:
-    """Each once: first those of the file itself by their lines, then those of other files."""
-
-    def place(message: str) -> tuple[bool, str, int]:
-        found = re.match(r"(.*?)(?::(\d+))?: ", message)
-        return (found[1] != path, found[1], int(found[2] or 0)) if found else (True, "", 0)
-
-    return sorted(dict.fromkeys(messages), key=place)
+def _in_order(diagnostics: Iterable[Diagnostic], path: str) -> list[Diagnostic]:
+    """Return each once: first those of the file itself by their lines, then those of other files."""
+    return sorted(
+        dict.fromkeys(diagnostics), key=lambda found: (found.file != path, found.file, found.line)
+    )

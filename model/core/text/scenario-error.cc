@@ -88,7 +88,7 @@ Diagnostic::GetMessage() const
     }
     else
     {
-        message = "expected " + QuoteText(expected, LONGEST_PART);
+        message = (reason.empty() ? "" : reason + ": ") + "expected " + QuoteText(expected, LONGEST_PART);
         message += ", got " + (shown.empty() ? "nothing" : shown);
         message += hint.empty() ? "" : " (" + QuoteText(hint, LONGEST_PART) + ")";
     }
