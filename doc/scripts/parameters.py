@@ -84,7 +84,7 @@ def table() -> str:
         default = f"``{row['default']}``" if row["default"] else ""
         lines.append(f"   * - ``{row['key']}``")
         lines += [f"     - {value}".rstrip() for value in (default, cell(kind), cell(row["help"]))]
-    return "\n".join(lines + faults()) + "\n"
+    return "\n".join(lines + faults() + codes()) + "\n"
 
 
 def faults() -> list[str]:
@@ -100,6 +100,15 @@ def faults() -> list[str]:
         lines.append(f"   * - ``{row['type']}``")
         lines += [f"     - {value}".rstrip() for value in (needs, row["node"], ", ".join(row["fields"]), cell(row["help"]))]
     return lines
+
+
+def codes() -> list[str]:
+    """Returns the lines of the table of the codes of errors and warnings."""
+    lines = ["", "Codes of errors and warnings", "----------------------------", "",
+             "Every `error or warning <writing.rst#errors-and-warnings-in-programs>`__ has one of these codes. In Python,",
+             "the code ``unknown-key`` is ``il.Code.UNKNOWN_KEY``."]
+    return lines + list_table(("code", "meaning"),
+                              [(f"``{name}``", cell(meaning)) for name, meaning in _core.diagnostic_codes()])
 
 
 def list_table(head: Sequence[str], rows: Iterable[Sequence[str]]) -> list[str]:

@@ -137,7 +137,7 @@ def _one_line(error: BaseException) -> str:
 
 
 def _in_order(diagnostics: Iterable[Diagnostic], path: str) -> list[Diagnostic]:
-    """Return each once: first those of the file itself by their lines, then those of other files."""
+    """Return each once: first those of the file itself by line, then those of other files."""
     return sorted(
         dict.fromkeys(diagnostics), key=lambda found: (found.file != path, found.file, found.line)
     )

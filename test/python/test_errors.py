@@ -1,0 +1,341 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The errors of a scenario: their fields, all of them in one pass, and none with a secret."""
+
+import pickle
+import time
+from pathlib import Path
+
+import pytest
+
+import iotledger as il
+from iotledger import cli
+from iotledger._writing import findings
+
+TRAFFIC = "traffic: { duration: 5s, publishers: { count: 2 } }\n"
+ROUND = (
+    "workload: { rounds: [{ label: a, operation: CreateAsset, txNumber: 2, "
+    "rateControl: { type: fixed-load } }] }\n"
+)
+SECRET = "s3same"
+
+
+@pytest.fixture(autouse=True)
+def folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+
+def refusal(text):
+    Path("s.yaml").write_text(text, encoding="utf-8")
+    with pytest.raises(il.ScenarioError) as caught:
+        il.Scenario.load("s.yaml")
+    return caught.value
+
+
+def places(text):
+    return sorted((error.line, error.key) for error in refusal(text).diagnostics)
+
+
+def test_an_error_has_its_fields_and_its_sentence_is_made_of_them():
+    error = refusal(TRAFFIC + "network: { link: { latency: 5ms } }")
+
+    assert error.code is il.Code.UNKNOWN_KEY
+    assert (error.file, error.line, error.key) == ("s.yaml", 2, "network.link.latency")
+    assert (error.expected, error.value) == ("a known key", "latency")
+    assert str(error) == (
+        f"s.yaml:2: {error.key}: expected {error.expected}, got '{error.value}' ({error.hint})"
+    )
+
+
+def test_an_error_survives_pickling():
+    error = refusal(TRAFFIC + "seed: x\nmqtt: { qos: 7 }")
+
+    copy = pickle.loads(pickle.dumps(error))
+
+    assert type(copy) is il.ScenarioError and str(copy) == str(error)
+    assert copy.diagnostics == error.diagnostics and len(copy.diagnostics) == 2
+    assert copy.code is il.Code.INVALID_VALUE
+
+
+def test_an_error_can_be_made_of_a_text():
+    error = pickle.loads(pickle.dumps(il.ScenarioError("no good")))
+
+    assert isinstance(error, ValueError) and error.args == ("no good",)
+    assert (str(error.diagnostics[0]), error.file, error.value) == ("no good", "", None)
+
+
+@pytest.mark.parametrize(
+    "text, code, line, key",
+    [
+        ("", "empty-file", 1, ""),
+        ("# nothing yet\n", "empty-file", 1, ""),
+        ("seed: 2", "missing-section", 1, ""),
+        ("seed: 2\nfabric: {}", "missing-section", 2, "workload"),
+        ("seed: 2\n\tname: a", "invalid-syntax", 2, ""),
+        ("seed: 2\nseed: 3", "invalid-syntax", 2, "seed"),
+        (TRAFFIC + "include: absent.yaml", "unreadable-file", 2, "include"),
+        (TRAFFIC + "mqtt: { acl: [{ access: read }] }", "missing-value", 2, "mqtt.acl[].topic"),
+        (
+            TRAFFIC + "faults: [{ type: crash, node: publisher3 }]",
+            "unknown-node",
+            2,
+            "faults[].node",
+        ),
+        ("traffic: { publishers: [{ count: 600000 }, { count: 600000 }] }", "too-large", 1, None),
+    ],
+)
+def test_each_kind_of_error_has_its_code_and_quotes_no_empty_value(text, code, line, key):
+    (error,) = refusal(text).diagnostics
+
+    assert (error.code.label, error.line) == (code, line)
+    assert key in (None, error.key)
+    assert "got ''" not in str(error)
+
+
+def test_the_errors_that_python_finds_have_fields_too():
+    Path("s.yaml").write_text(
+        "require: p95 latency < soon\ndevices: { meter: { program: 'absent:f' } }\nseed: x"
+    )
+
+    found = findings.check("s.yaml").error_diagnostics
+
+    assert [(error.code.label, error.line, error.key, error.value) for error in found] == [
+        ("invalid-value", 1, "require", "soon"),
+        ("invalid-plug-in", 2, "devices.meter.program", "absent:f"),
+        ("invalid-value", 3, "seed", "x"),
+    ]
+
+
+def test_one_pass_finds_the_errors_of_keys_entries_faults_and_sweep_values():
+    text = """\
+traffic: { duration: 5, publishers: { count: 2 } }
+mqtt:
+  acl:
+    - { topic: "a/#/b" }
+    - { topic: a, access: publish }
+    - { access: read }
+    - { topic: "c/#/d" }
+network:
+  links:
+    - { nodes: publisher1, profile: pigeon }
+    - { nodes: publisher2, profile: snail }
+hosts:
+  broker: { profile: abacus }
+  publisher: { profile: slide-rule }
+faults:
+  - { type: crash, node: publisher7 }
+  - { type: crash, node: broker, at: 2s, until: 1s }
+  - { type: crash, node: publisher8 }
+sweep:
+  mqtt.qos:
+    - 3
+    - 1
+    - 4
+"""
+    assert [line for line, _ in places(text)] == [1, 4, 5, 6, 7, 10, 11, 13, 14, 16, 17, 18, 21, 23]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "traffic: { publishers: { count: many } }\nfaults: [{ type: crash, node: publisher9 }]",
+        "traffic: { publishers: { cuont: 9 } }\nfaults: [{ type: crash, node: publisher9 }]",
+        "traffic: { publishers: { interval: 60, jitter: 30s } }",
+        "traffic: { publishers: 3 }",
+        "traffic: 3",
+        "trafic: { publishers: { count: 9 } }\nfaults: [{ type: crash, node: publisher9 }]",
+        TRAFFIC + "hosts: 3",
+        TRAFFIC + "hosts: { publisher: { battery: { capacity: much } } }",
+        TRAFFIC + "mqtt: { allowAnonymous: false, users: [{ name: a }] }",
+        TRAFFIC + "mqtt: { users: [{ nme: a, password: b }] }",
+        TRAFFIC + "faults: [{ type: crash, nod: broker }]",
+        TRAFFIC + "faults: [{ type: degrade, node: broker, delay: 5 }]",
+        TRAFFIC + "faults: [{ type: crash, node: publisher9 }]\nsweep: { traffic.cuont: [9] }",
+        "fabric: { organizations: 0 }\n" + ROUND,
+        "fabric: { organisations: [A], policy: \"AND('AMSP.peer')\" }\n" + ROUND,
+        "fabric: { chaincode: nothing }\n" + ROUND.replace("CreateAsset", "Make"),
+        "fabric: {}\n" + ROUND.replace("txNumber", "txNumbr"),
+        "fabric: {}\nworkload: { rounds: [3] }",
+    ],
+)
+def test_one_mistake_causes_no_further_error(text):
+    assert len(places(text)) == 1, refusal(text).diagnostics
+
+
+def many_errors(count):
+    rules = (f"    - {{ topic: t{number}, access: publish }}\n" for number in range(count))
+    return TRAFFIC + "mqtt:\n  acl:\n" + "".join(rules) + "seed: x\n"
+
+
+def test_equal_errors_are_counted_and_hide_no_other(capsys):
+    Path("s.yaml").write_text(many_errors(300))
+
+    assert cli.main(["check", "s.yaml"]) == 2
+
+    out, err = capsys.readouterr()
+    lines = err.splitlines()
+    assert len(lines) == 12 and out.startswith("301 errors")
+    assert lines[10].startswith("s.yaml:14: mqtt.acl[].access: 290 more errors")
+    assert lines[11].startswith("s.yaml:304: seed")
+
+
+def test_different_errors_are_counted_after_the_hundredth():
+    keys = "".join(f"  key{number}: 1\n" for number in range(130))
+
+    *listed, rest = refusal(TRAFFIC + "mqtt:\n" + keys).diagnostics
+
+    assert (len(listed), rest.code, rest.value) == (100, il.Code.MORE_ERRORS, "30")
+
+
+def test_the_time_grows_with_the_file_and_not_with_its_square():
+    def seconds(count):
+        start = time.process_time()
+        refusal(many_errors(count))
+        return time.process_time() - start
+
+    seconds(1)
+    assert seconds(4000) < 30 * seconds(400)
+
+
+USERS = "mqtt:\n  users:\n    - name: ann\n"
+LEAKS = [
+    USERS + f"      password: @{SECRET}",
+    USERS + f"      password: *{SECRET}",
+    USERS + f"      password: `{SECRET}",
+    USERS + f"      pasword: @{SECRET}",
+    USERS + f"       password: {SECRET}",
+    USERS + f"\tpassword: {SECRET}",
+    USERS + f"      password:\u00a0{SECRET}",
+    USERS + f"      password: {SECRET}\u00a0",
+    USERS + f"      password: [{SECRET}]",
+    USERS + f"      password: {{{SECRET}}}",
+    USERS + f"      password: a: {SECRET}",
+    USERS + f"      password:\n        @{SECRET}",
+    USERS + f'      password: "\\q{SECRET}"',
+    USERS + f"      password: '{SECRET}'x",
+    USERS + f"  password:{SECRET}: 1",
+    f"mqtt: {{ users: [{{ name: ann, password:{SECRET} }}] }}",
+    f"mqtt: {{ users: [{{ name: ann, password {SECRET} }}] }}",
+    f"mqtt: {{ users: [{{ name: ann, password: a,{SECRET} }}] }}",
+    f"mqtt: {{ users: [{{ name: ann, password: a,{SECRET},{SECRET} }}] }}",
+    f"mqtt: {{ users: [{{ ann: {SECRET} }}] }}",
+    f"mqtt: {{ users: ['ann:{SECRET}'] }}",
+    f"mqtt: {{ users: [[ann, {SECRET}]] }}",
+    f"mqtt: {{ users: {{ ann: {SECRET} }} }}",
+    f"mqtt: {{ users: 'ann:{SECRET}' }}",
+    f"mqtt: {{ credentials: [{SECRET}] }}",
+    f"mqtt: {{ users: [{{ name: ann, password: '{SECRET}{{node}}' }}] }}",
+    f"mqtt: [{{ users: ['ann:{SECRET}'] }}]",
+    f"mqtt: {{ qos: {{ password: {SECRET} }} }}",
+    f"mqtt.users: [{SECRET}]",
+    f"include: {{ mqtt: {{ users: [{{ password: {SECRET} }}] }} }}",
+    f"sweep: {{ mqtt.users: [[{SECRET}]] }}",
+    f"sweep: {{ mqtt.users: {SECRET} }}",
+    f"sweep: [{{ mqtt.users: [{SECRET}] }}]",
+    f"sweep: {{ mqtt.users: [&a [{{ name: a, password: {SECRET} }}], *a] }}",
+]
+
+
+@pytest.mark.parametrize("is_included", [False, True])
+@pytest.mark.parametrize("text", LEAKS)
+def test_no_error_shows_a_password(text, is_included):
+    Path("base.yaml").write_text(text, encoding="utf-8")
+
+    error = refusal(TRAFFIC + ("include: base.yaml" if is_included else text))
+
+    assert SECRET not in str([found.to_dict() for found in error.diagnostics])
+    assert "(hidden)" in " ".join(map(str, error.diagnostics)) and error.line > 0
+
+
+@pytest.mark.parametrize(
+    "setting",
+    [
+        f"mqtt.users[0].password=@{SECRET}",
+        f"mqtt.users[0].password=[{SECRET}]",
+        f"mqtt.users[0].password:{SECRET}",
+        f"mqtt.users[0].pasword=*{SECRET}",
+        f"mqtt.users.password=[{SECRET}]",
+        f"mqtt.users=[{{name: a, password: @{SECRET}}}]",
+        f"mqtt.users=[ann:{SECRET}]",
+        f"mqtt.users:[{SECRET}]",
+        f"mqtt={{users: [@{SECRET}]}}",
+        f"sweep.mqtt.users=[[{SECRET}]]",
+    ],
+)
+def test_no_error_shows_a_password_of_the_command_line(setting, capsys):
+    Path("s.yaml").write_text(TRAFFIC + "mqtt: { users: [{ name: ann, password: a }] }")
+
+    assert cli.main(["check", "s.yaml", "--set", setting]) == 2
+
+    assert SECRET not in "".join(capsys.readouterr())
+
+
+def test_check_hides_the_passwords_of_a_sweep(capsys):
+    users = f"[{{ name: ann, password: {SECRET}, nodes: '*' }}]"
+    Path("s.yaml").write_text(TRAFFIC + f"sweep: {{ mqtt.users: [{users}] }}")
+
+    assert cli.main(["check", "s.yaml"]) == 0
+
+    assert SECRET not in "".join(capsys.readouterr())
+
+
+@pytest.mark.parametrize("sign", "@*")
+def test_a_password_that_begins_with_a_sign_needs_quotes(sign):
+    error = refusal(TRAFFIC + USERS + f"      password: {sign}{SECRET}")
+
+    assert error.line == 5 and "quotes" in error.hint
+
+
+def test_what_is_no_secret_is_shown():
+    users = TRAFFIC + USERS + f"      password: {SECRET}\n"
+
+    assert refusal(users + "seed: @7").value == "seed: @7"
+    assert refusal(users + "  passwordCost: 70").value == "70"
+    assert refusal(users + "      node: publisher1").value == "node"
+
+
+@pytest.mark.parametrize(
+    "network, hint",
+    [
+        ("tls: true", "network.transport: tls"),
+        ("link: { profile: NB-IoT }", "did you mean 'nb-iot'?"),
+        ("link: nbiot", "did you mean 'nb-iot'?"),
+        ("link: LTE_M", "did you mean 'lte-m'?"),
+        ("link: Wi-Fi", "did you mean 'wifi'?"),
+        ("link: lorawan", "not simulated; lorawan-backhaul"),
+        ("link: pigeon", "lte-m, nb-iot"),
+        ("tls: { cipherSuite: AES_128_GCM }", "did you mean 'aes-128-gcm'?"),
+    ],
+)
+def test_a_common_mistake_gets_its_remedy(network, hint):
+    error = refusal(TRAFFIC + f"network: {{ {network} }}")
+
+    assert hint in error.hint and str(error).count("expected") == 1
+
+
+@pytest.mark.parametrize(
+    "text, line, cause",
+    [
+        ('{\n "index": { "fields": ["a"] },\n "name": "a",\n}', 3, "a comma after the last item"),
+        ('{\n "index": { "fields": ["a"] }\n "name": "a"\n}', 3, "expected '}'"),
+        ("{\n 'name': 1\n}", 2, "invalid literal"),
+        ("\n", 1, "empty"),
+    ],
+)
+@pytest.mark.parametrize(
+    "file, fabric",
+    [
+        ("META-INF/statedb/couchdb/indexes/a.json", "stateDatabase: CouchDB, indexes: ./META-INF"),
+        ("contract/package.json", "chaincode: ./contract"),
+    ],
+)
+def test_a_json_file_is_refused_with_line_and_cause(file, fabric, text, line, cause):
+    Path(file).parent.mkdir(parents=True)
+    Path(file).write_text(text)
+    operations = "workload: { operations: { CreateAsset: { function: f } }, "
+
+    error = refusal(f"fabric: {{ {fabric} }}\n" + ROUND.replace("workload: {", operations))
+
+    assert (Path(error.file), error.line) == (Path(file).absolute(), line)
+    assert cause in error.reason
