@@ -95,7 +95,7 @@ CheckRealBroker(const ScenarioPoint& point)
     }
     if (!point.GetEntries("serve.mqtt").empty())
     {
-        point.Refuse("serve.mqtt", "no MQTT ports with a real broker, which has its own", "");
+        point.Refuse("serve.mqtt", "no MQTT ports with a real broker, which has its own");
     }
     if (!point.GetTime("serve.warmUp").IsZero())
     {

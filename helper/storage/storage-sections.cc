@@ -131,7 +131,7 @@ class StreamingSection : public Section
         {
             point.Refuse("platform.gateways",
                          "none with storage.streaming, whose viewers call the ledger themselves",
-                         "");
+                         "gateways");
         }
         double pictures = 0;
         double bits = 0;

@@ -245,7 +245,7 @@ ReadWorkload(ScenarioPoint& point,
     {
         point.Refuse("workload.rounds",
                      "no rounds, because the file in workload.caliper defines them",
-                     "");
+                     "rounds");
     }
     const auto& location = point.GetLocation("workload.caliper");
     auto file =

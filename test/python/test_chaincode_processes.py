@@ -285,7 +285,7 @@ def test_no_process_outlives_a_run_that_is_interrupted_or_killed(tmp_path, numbe
     [
         ("./absent", "no such file"),
         ("./empty", "neither package.json nor go.mod"),
-        ("broken", "not a JSON object"),
+        ("broken", "package.json:1: fabric.chaincode: invalid JSON"),
         ("./below", "run `go build` in it"),
         ("./broken/package.json", "not executable"),
         ("./large", "at most 5,000 files and 100 MB"),

@@ -430,7 +430,7 @@ def test_an_rsa_key_takes_the_published_time():
             ["--openssl", "absent"],
             "absent: expected the folder or libcrypto of OpenSSL 3.5 or later, got no such library",
         ),
-        (["--extend", "absent.yaml"], "absent.yaml: crypto profile: expected a file"),
+        (["--extend", "absent.yaml"], "absent.yaml: cannot read the crypto profile"),
         (
             ["--extend", str(ROOT / "profiles" / "esp32.yaml"), "--broker", "mosquitto"],
             "--extend: expected no --broker",

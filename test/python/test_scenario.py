@@ -81,7 +81,7 @@ def test_a_wrong_file_raises_with_its_line(tmp_path):
     with pytest.raises(il.ScenarioError) as caught:
         il.Scenario.load(path)
     assert str(caught.value).startswith(f"{path}:2: keyVerification.devices: expected a whole")
-    with pytest.raises(il.ScenarioError, match="expected a file that can be read"):
+    with pytest.raises(il.ScenarioError, match="none.yaml: cannot read the file"):
         il.Scenario.load(tmp_path / "none.yaml")
 
 

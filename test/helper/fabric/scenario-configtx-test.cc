@@ -231,15 +231,15 @@ TEST(ScenarioLedger, FaultsOfAConfigtxFileAreSaidWithItsLines)
               "configtx.yaml:3: Profiles: expected a profile of Four, got 'For' "
               "(did you mean 'Four'?)");
     EXPECT_EQ(folder.ErrorOf("configtx: configtx.yaml"),
-              "s.yaml:1: fabric.profile: expected a profile of the file, got ''");
+              "s.yaml:1: fabric.profile: expected a profile of the file, got nothing");
     EXPECT_EQ(folder.ErrorOf("profile: Four"),
-              "s.yaml:1: fabric.configtx: expected the file that defines the profile, got ''");
+              "s.yaml:1: fabric.configtx: expected the file that defines the profile, got nothing");
     EXPECT_EQ(folder.ErrorOf(FOUR + ", organizations: [{ name: Miller }]"),
               "s.yaml:1: fabric.organizations[].name: expected an organization of the profile: "
               "Farm, Mill, got 'Miller'");
     EXPECT_EQ(
         folder.ErrorOf("configtx: absent.yaml, profile: Four"),
-        "s.yaml:1: fabric.configtx: expected a file that can be read, got 'absent.yaml' (No such "
+        "s.yaml:1: fabric.configtx: cannot read 'absent.yaml' (No such "
         "file or directory)");
 
     const auto complain = [](const std::string& from, const std::string& to) {

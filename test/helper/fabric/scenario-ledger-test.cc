@@ -137,8 +137,7 @@ TEST(ScenarioLedger, KeysOfAnotherKindAreRefused)
               "f.yaml:2: workload: expected a key that goes with 'keyVerification', got "
               "'workload'");
     EXPECT_EQ(ErrorOf("fabric: { orderers: 3 }\n"),
-              "f.yaml:1: workload: expected this section, or platform: the load on the ledger, got "
-              "'fabric without load'");
+              "f.yaml:1: workload: this section is missing, so the ledger has no load; add it, or the section platform");
 }
 
 TEST(ScenarioLedger, StrayKeysBesideAnExperimentNameWhatTheyGoWith)
@@ -148,8 +147,7 @@ TEST(ScenarioLedger, StrayKeysBesideAnExperimentNameWhatTheyGoWith)
               "f.yaml:3: fabric.orderers: expected a key that goes with 'keyVerification', got "
               "'orderers'");
     EXPECT_EQ(ErrorOf(experiment + "fabric: { orderers: 3 }\n"),
-              "f.yaml:2: workload: expected this section, or platform: the load on the ledger, got "
-              "'fabric without load'");
+              "f.yaml:2: workload: this section is missing, so the ledger has no load; add it, or the section platform");
     EXPECT_EQ(ErrorOf(MINIMAL_LEDGER + "sweep: { mqtt.qos: [0, 1] }\n"),
               "f.yaml:3: mqtt.qos: expected a key that goes with 'fabric', got 'qos'");
 }

@@ -105,10 +105,10 @@ TEST(ScenarioTopics, MistakesAreRefusedWithTheirPlace)
               topics + "[].name: expected a topic name of MQTT without wildcards, at most 255 "
                        "bytes, got 'a/#'");
     EXPECT_EQ(RefusalOf(WithTopics("[{ subscribers: [1] }]")),
-              topics + "[].name: expected a string, got ''");
+              topics + "[].name: expected a string, got nothing");
     EXPECT_EQ(RefusalOf(WithTopics("{ count: 3 }")),
               topics +
-                  ".subscribersPerTopic: expected a number of devices, at least 1, or all, got ''");
+                  ".subscribersPerTopic: expected a number of devices, at least 1, or all, got nothing");
     EXPECT_EQ(
         RefusalOf(WithTopics("{ count: 3, subscribersPerTopic: some }")),
         topics +
@@ -121,7 +121,7 @@ TEST(ScenarioTopics, MistakesAreRefusedWithTheirPlace)
               topics + ": expected a list of topics such as [{ name: A, subscribers: [1, 2] }], "
                        "or count and subscribersPerTopic, got 'A'");
     EXPECT_EQ(RefusalOf("keyVerification:\n  protocol: sscp\n"),
-              "f.yaml:1: keyVerification.topics: expected at least one topic, got ''");
+              "f.yaml:1: keyVerification.topics: expected at least one topic, got nothing");
 }
 
 TEST(ScenarioTopics, PairsAndFaultsNameTopicsThatAreThere)

@@ -62,7 +62,7 @@ TEST(ScenarioPlatform, KeysThatALedgerVerifiesBringIt)
 TEST(ScenarioPlatform, MistakesAreNamed)
 {
     EXPECT_EQ(ErrorOf("platform: {}\n"),
-              "f.yaml:1: platform.providers: expected at least one group of providers, got ''");
+              "f.yaml:1: platform.providers: expected at least one group of providers, got nothing");
     EXPECT_EQ(
         ErrorOf("platform:\n  providers: { services: a/b }\n"),
         "f.yaml:2: platform.providers[].services: expected names of services, without slashes, "
@@ -99,7 +99,7 @@ TEST(ScenarioPlatform, TopicsLeadToServicesOrOperationsThatThereAre)
         "f.yaml:4: platform.gateways.topics[].operation: expected one of workload.operations, "
         "with no argument but ${argument:payload}, got 'ReadAsset'");
     EXPECT_EQ(ErrorOf(topics + "{ topic: a } }\n"),
-              "f.yaml:4: platform.gateways.topics[]: expected a service or an operation, got ''");
+              "f.yaml:4: platform.gateways.topics[]: expected a service or an operation, got nothing");
 }
 
 TEST(ScenarioPlatform, GatewaysSpeakProtocolsThatThereAre)

@@ -70,7 +70,7 @@ TEST_F(ScenarioFiles, WhateverIsNoFileIsRefusedWhereItIsNamed)
         for (const auto& [place, yaml] : GetNamings())
         {
             const auto error = ErrorOfFile(Write("s.yaml", yaml));
-            EXPECT_TRUE(StartsWith(error, "s.yaml:" + place + ": expected ")) << error;
+            EXPECT_TRUE(StartsWith(error, "s.yaml:" + place + ": ")) << error;
             EXPECT_NE(error.find(reason), std::string::npos) << error;
         }
     }
@@ -85,7 +85,7 @@ TEST_F(ScenarioFiles, WhatIsNoTextIsRefused)
         {
             const auto error = ErrorOfFile(Write("s.yaml", yaml));
             EXPECT_TRUE(StartsWith(error, "s.yaml:" + place) ||
-                        error.find("it:2: file: expected UTF-8 text") < 3)
+                        error.find("it:2: invalid YAML, the byte") < 3)
                 << error;
         }
     }

@@ -42,6 +42,28 @@ ExpectRefusals(const std::vector<Mistake>& mistakes)
 
 } // namespace
 
+TEST(Scenario, AnErrorHasAllMistakesButNoneThatFollowsFromAnother)
+{
+    try
+    {
+        Scenario::Parse("traffic: { publishers: { count: many } }\n"
+                        "faults: [{ type: crash, node: publisher9 }]\n"
+                        "mqtt: { users: ['ann:s3same'], qso: 1 }\n");
+        FAIL();
+    }
+    catch (const ScenarioError& error)
+    {
+        const auto& errors = error.GetDiagnostics();
+        ASSERT_EQ(errors.size(), 3U);
+        EXPECT_EQ(error.what(), errors[0].ToString());
+        EXPECT_EQ(errors[0].key, "traffic.publishers[].count");
+        EXPECT_EQ(errors[0].value, "many");
+        EXPECT_TRUE(errors[1].isSecret && !errors[1].value);
+        EXPECT_EQ(errors[2].code, DiagnosticCode::UNKNOWN_KEY);
+        EXPECT_EQ(errors[2].location.line, 3);
+    }
+}
+
 TEST(ScenarioMistakes, TooMuchOrTooOftenIsRefusedWithTheRange)
 {
     ExpectRefusals(
@@ -153,7 +175,7 @@ TEST(ScenarioMistakes, WhatIsMissingIsMissedInItsSection)
           "3: fabric.BatchSize.PreferredMaxBytes",
           "at most AbsoluteMaxBytes, 1MB"}});
     const auto error = SetErrorOf(DEVICES, "fabric.orderers", "3");
-    EXPECT_TRUE(StartsWith(error, "--set: workload: expected this section")) << error;
+    EXPECT_TRUE(StartsWith(error, "--set: workload: this section is missing")) << error;
 }
 
 TEST(ScenarioMistakes, WhatHasNoEffectIsWarnedOfOnce)

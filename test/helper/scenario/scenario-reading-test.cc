@@ -146,11 +146,9 @@ TEST(Scenario, SpacesThatYamlDoesNotTakeAreNamed)
 {
     const std::string start = "keyVerification:\n  devices: 3\n";
     EXPECT_EQ(ErrorOf("keyVerification:\n\tdevices: 3\n\trounds: 2\n"),
-              "f.yaml:2: file: expected valid YAML, got 'a tab before 'devices: 3', where spaces "
-              "indent'");
+              "f.yaml:2: invalid YAML, a tab where spaces indent at 'devices: 3'");
     EXPECT_EQ(ErrorOf("name: hall\nkeyVerification:\u00a0\n  devices: 3\n"),
-              "f.yaml:2: file: expected plain spaces, got 'a no-break space after "
-              "'keyVerification:''");
+              "f.yaml:2: invalid YAML, a no-break space in column 17 instead of a plain space at 'keyVerification:\u00a0'");
     for (const std::string text : {"seed:\u00a03\n",
                                    "seed: 3\u00a0\n",
                                    "seed\u00a0: 3\n",
@@ -158,7 +156,7 @@ TEST(Scenario, SpacesThatYamlDoesNotTakeAreNamed)
                                    "seed:\u202f3\n",
                                    "mqtt: { qos: 1,\u00a0threads: 2 }\n"})
     {
-        EXPECT_ERROR(start + text, "f.yaml:3: file: expected plain spaces, got 'a n") << text;
+        EXPECT_ERROR(start + text, "f.yaml:3: invalid YAML, a n") << text;
     }
     EXPECT_EQ(Scenario::Parse(start + "name: Hall\u00a07\n").GetName(), "Hall\u00a07");
     EXPECT_EQ(ErrorOf(start + "seed: 3 # not\u00a0 4\n"), "");
@@ -230,28 +228,28 @@ TEST(Scenario, WrongValuesNameLineKeyAndWhatWasExpected)
     EXPECT_EQ(ErrorOf(MINIMAL + "seed: 4294944442\n"), ""); // the most that ns-3 takes
     EXPECT_EQ(ErrorOf(MINIMAL + "seed: 4294944443\n"),
               "f.yaml:2: seed: expected a whole number, from 1 to 4294944442, got '4294944443'");
-    EXPECT_ERROR("name: x\n", "f.yaml:1: keyVerification: expected this section");
+    EXPECT_ERROR("name: x\n", "f.yaml:1: the scenario has nothing to simulate");
     EXPECT_ERROR("[1, 2]\n", "f.yaml:1: file: expected a map");
 }
 
 TEST(Scenario, BrokenYamlAndDuplicateKeysNameTheLine)
 {
-    EXPECT_ERROR("name: x\nkeyVerification: {\n", "f.yaml:3: file: expected valid YAML, got '");
-    EXPECT_ERROR("name: x\n\tseed: 1\n", "f.yaml:2: file: expected valid YAML, got '");
+    EXPECT_ERROR("name: x\nkeyVerification: {\n", "f.yaml:3: invalid YAML, ");
+    EXPECT_ERROR("name: x\n\tseed: 1\n", "f.yaml:2: invalid YAML, ");
     EXPECT_EQ(ErrorOf("name: x\nseed: 1\n" + MINIMAL + "seed: 2\n"),
-              "f.yaml:4: seed: expected each key once, got 'seed' (already given at f.yaml:2)");
-    EXPECT_ERROR("? [a]\n: b\n", "f.yaml:1: file: expected keys that are text");
-    EXPECT_ERROR("name: x\n---\nname: y\n", "f.yaml:1: file: expected one YAML document");
+              "f.yaml:4: seed: the key is already given at f.yaml:2");
+    EXPECT_ERROR("? [a]\n: b\n", "f.yaml:1: invalid YAML, a key that is not text");
+    EXPECT_ERROR("name: x\n---\nname: y\n", "f.yaml:1: the text may have only one YAML document");
     EXPECT_EQ(ErrorOf("---\n" + MINIMAL + "...\n---\n# nothing\n"), "");
     EXPECT_ERROR(",a",
-                 "f.yaml:1: file: expected one YAML document"); // yaml-cpp finds more and more
+                 "f.yaml:1: the text may have only one YAML document"); // yaml-cpp finds more and more
 }
 
 TEST(Scenario, AliasesMayStandForMuchButNotForTooMuch)
 {
     EXPECT_EQ(ErrorOf(MINIMAL + "hosts: { device: &same { cores: 2 }, broker: *same }"), "");
     EXPECT_EQ(ErrorOf(MINIMAL + "faults: &itself [*itself]\n"),
-              "f.yaml:2: file: expected at most 64 levels of lists and maps, got 'more'");
+              "f.yaml:2: the text may have only 64 levels of lists and maps");
     std::string billions = "faults:\n  - &a0 [1, 1, 1, 1, 1, 1, 1, 1, 1, 1]\n";
     for (int i = 1; i < 9; ++i)
     {
@@ -264,35 +262,35 @@ TEST(Scenario, AliasesMayStandForMuchButNotForTooMuch)
         billions += "]\n";
     }
     EXPECT_EQ(ErrorOf(billions),
-              "f.yaml:6: file: expected at most 200000 keys and values, got 'more'");
+              "f.yaml:6: the text may have only 200000 keys and values");
 }
 
 TEST(Scenario, LongAndDeepTextsAreRefused)
 {
     const std::string word(200'000, 'x');
     EXPECT_EQ(ErrorOf(MINIMAL + "name: " + word),
-              "f.yaml:2: file: expected strings of at most 4096 bytes, got 'more'");
+              "f.yaml:2: the text may have only strings of up to 4096 bytes");
     EXPECT_EQ(ErrorOf(MINIMAL + "? " + word + "\n: 1\n"),
-              "f.yaml:2: file: expected strings of at most 4096 bytes, got 'more'");
+              "f.yaml:2: the text may have only strings of up to 4096 bytes");
     EXPECT_ERROR(MINIMAL + "name: " + word.substr(0, 4096), "f.yaml:2: name: ");
     EXPECT_ERROR(MINIMAL + "faults: " + std::string(100, '[') + std::string(100, ']'),
-                 "f.yaml:2: file: expected at most 64 levels of lists and maps");
+                 "f.yaml:2: the text may have only 64 levels of lists and maps");
     for (const std::size_t levels : {65, 500, 100'000}) // yaml-cpp takes 499
     {
         EXPECT_ERROR(MINIMAL + "faults: " + std::string(levels, '['),
-                     "f.yaml:2: file: expected at most 64 levels of lists and maps");
+                     "f.yaml:2: the text may have only 64 levels of lists and maps");
     }
 }
 
 TEST(Scenario, TextThatIsNoTextIsRefusedWhereItStands)
 {
     EXPECT_EQ(ErrorOf(MINIMAL + "name: M\xfcnchen\n"), // Latin-1
-              "f.yaml:2: file: expected UTF-8 text, got 'byte 0xfc'");
+              "f.yaml:2: invalid YAML, the byte 0xfc is not UTF-8 text");
     EXPECT_EQ(ErrorOf("name: M\u00fcnchen\n" + MINIMAL), "");
     EXPECT_EQ(ErrorOf(MINIMAL + "\x04seed: 0\n"), // yaml-cpp reads no further
-              "f.yaml:2: file: expected UTF-8 text, got 'byte 0x04'");
+              "f.yaml:2: invalid YAML, the byte 0x04 is not UTF-8 text");
     EXPECT_ERROR(std::string("a\0:\0", 4),
-                 "f.yaml:1: file: expected UTF-8 text"); // UTF-16, no mark
+                 "f.yaml:1: invalid YAML, the byte 0x00 is not UTF-8 text"); // UTF-16, no mark
 }
 
 TEST(Scenario, ErrorsAreOneLineWhateverTheTextHolds)
@@ -404,10 +402,10 @@ TEST_F(ScenarioFiles, MistakesNameTheFileTheyAreIn)
     EXPECT_TRUE(StartsWith(ErrorOfFile(Write("s.yaml", "include: base.yaml\n" + MINIMAL)),
                            "base.yaml:2: network.mtu: expected a size"));
     EXPECT_EQ(ErrorOfFile(Write("t.yaml", "name: x\ninclude: none.yaml\n")),
-              "t.yaml:2: include: expected a file that can be read, got 'none.yaml' (No such "
+              "t.yaml:2: include: cannot read 'none.yaml' (No such "
               "file or directory)");
     EXPECT_EQ(ErrorOfFile((m_folder / "none.yaml").string()),
-              "none.yaml:1: file: expected a file that can be read, got 'none.yaml' (No such "
+              "none.yaml: cannot read the file (No such "
               "file or directory)");
     EXPECT_EQ(ErrorOfFile(Write("u.yaml", "include: u.yaml\n")),
               "u.yaml:1: include: expected no cycle of included files, got 'u.yaml'");

@@ -97,8 +97,7 @@ TEST(Scenario, SweepIsCheckedWhenItIsRead)
 
 TEST(Scenario, SweepOfTooManyRunsIsRefused)
 {
-    const std::string refusal = "f.yaml:3: sweep: expected at most 10000 runs, combinations times "
-                                "repetitions, got 'more'";
+    const std::string refusal = "f.yaml:3: sweep: it may have at most 10000 runs, combinations times repetitions";
     std::string axes;
     for (const char* key :
          {"seed", "mqtt.qos", "network.mtu", "keyVerification.rounds", "crypto.aes"})
@@ -145,7 +144,7 @@ TEST(Scenario, SetReplacesAndChecksAtOnce)
         SetErrorOf(MINIMAL, "keyVerification.pairs", "[[1, 5]]"),
         "--set: keyVerification.pairs: expected the number of a device, from 1 to 4, got '5'");
     EXPECT_TRUE(
-        StartsWith(SetErrorOf(MINIMAL, "faults", "[1, "), "--set: file: expected valid YAML"));
+        StartsWith(SetErrorOf(MINIMAL, "faults", "[1, "), "--set: faults: invalid YAML"));
     EXPECT_TRUE(StartsWith(SetErrorOf(MINIMAL, "name.of", "x"), "--set: name: expected"));
     EXPECT_TRUE(StartsWith(SetErrorOf(MINIMAL, "include", "x"), "--set: include: expected"));
     EXPECT_TRUE(StartsWith(SetErrorOf(MINIMAL, "", "x"), "--set: : expected"));

@@ -41,8 +41,7 @@ TEST(ScenarioStorage, DataNeedsAStoreThatItsUsersReach)
               "the applications and their providers, got 'objects' (nodes behind a gateway cannot "
               "reach the storage)");
     EXPECT_EQ(ErrorOf("storage: { objects: {} }\n"),
-              "f.yaml:1: platform: expected this section, whose applications use "
-              "storage.objects, got ''");
+              "f.yaml:1: platform: this section is missing; its applications are the users of storage.objects");
 }
 
 TEST(ScenarioStorage, ServicesDoNotAskEachOtherInACircle)

@@ -43,14 +43,13 @@ TEST(ScenarioStreaming, CamerasCanBeSwept)
 TEST(ScenarioStreaming, WhatLacksItsOtherHalfIsRefused)
 {
     EXPECT_EQ(ErrorOf(CAMERAS),
-              "f.yaml:1: platform: expected this section, whose applications use "
-              "storage.streaming, got ''");
+              "f.yaml:1: platform: this section is missing; its applications are the users of storage.streaming");
     EXPECT_EQ(ErrorOf(SERVER),
               "f.yaml:2: platform.providers[].storage: expected the section storage.streaming as "
               "well, got 'streaming'");
     EXPECT_EQ(
         ErrorOf(SERVER + "storage: { streaming: {} }\n"),
-        "f.yaml:3: storage.streaming.cameras: expected at least one group of cameras, got ''");
+        "f.yaml:3: storage.streaming.cameras: expected at least one group of cameras, got nothing");
     EXPECT_EQ(ErrorOf("platform: { providers: { services: light } }\n" + CAMERAS),
               "f.yaml:1: platform.providers[].storage: expected streaming of one provider, which "
               "runs the server, got '0 providers'");
@@ -65,7 +64,7 @@ TEST(ScenarioStreaming, WhatLacksItsOtherHalfIsRefused)
               "that no other provider has, got 'eye'");
     EXPECT_EQ(ErrorOf(SERVER + "  gateways: { count: 1 }\n" + CAMERAS),
               "f.yaml:3: platform.gateways: expected none with storage.streaming, whose viewers "
-              "call the ledger themselves, got ''");
+              "call the ledger themselves, got 'gateways'");
 }
 
 TEST(ScenarioStreaming, ViewersOfAServiceThatNobodyOffersAreRefused)

@@ -41,7 +41,7 @@ TEST(ScenarioTraffic, WhatIsSaidComesBackAndReadsAgain)
 TEST(ScenarioTraffic, MistakesAreNamed)
 {
     EXPECT_EQ(ErrorOf("traffic: {}\n"),
-              "f.yaml:1: traffic.publishers: expected at least one group of publishers, got ''");
+              "f.yaml:1: traffic.publishers: expected at least one group of publishers, got nothing");
     EXPECT_EQ(ErrorOf("traffic:\n  publishers: { topic: plant/# }\n"),
               "f.yaml:2: traffic.publishers[].topic: expected the name of a topic, without "
               "wildcards, got 'plant/#'");

@@ -485,7 +485,7 @@ TEST(InlineRounds, RefuseAnUnknownKeyAndAMissingOperation)
               "(did you mean 'txNumber'?)");
     EXPECT_EQ(
         InlineRefusalOf("- { label: a, txNumber: 1, rateControl: { type: fixed-rate } }"),
-        "s.yaml:1: workload.rounds[].operation: expected an operation of the chaincode, got ''");
+        "s.yaml:1: workload.rounds[].operation: expected an operation of the chaincode, got nothing");
 }
 
 TEST(InlineRounds, RefuseWhatTheirControllerDoesNotRead)

@@ -27,7 +27,7 @@ TEST(ScenarioLedger, RoundsCallOperationsThereAre)
         "txNumber: 1, rateControl: { type: fixed-rate }, operation: ";
     EXPECT_EQ(ErrorOf(start + "hot }]\n"),
               "f.yaml:4: workload.rounds[].arguments.key: expected this argument of the operation "
-              "hot, got ''");
+              "hot, got nothing");
     EXPECT_EQ(ErrorOf(start + "cold }]\n"),
               "f.yaml:4: workload.rounds[].operation: expected one of AssetExists, CreateAsset, "
               "DeleteAsset, GetAllAssets, InitLedger, ReadAsset, TransferAsset, UpdateAsset, hot, "
@@ -166,13 +166,13 @@ TEST(ScenarioLedger, SaysWhereACaliperFileAndItsModulesDoNotFit)
     EXPECT_EQ(folder.ErrorOf("  modules: { lib/create.js: hot }\n  operations: { hot: { function: "
                              "f, arguments: [\"${argument:key}\"] } }\n"),
               "bench.yaml:8: test.rounds[].workload.arguments.key: expected this argument of the "
-              "operation hot, got ''");
+              "operation hot, got nothing");
     EXPECT_EQ(folder.ErrorOf("  modules: { lib/create.js: CreateAsset }\n  workers: 4\n"),
               "s.yaml:5: workload.workers: expected no number of workers, because the file in "
               "workload.caliper sets it, got '4'");
     EXPECT_EQ(
         ErrorOf("fabric: {}\nworkload:\n  caliper: /absent.yaml\n"),
-        "f.yaml:3: workload.caliper: expected a file that can be read, got '/absent.yaml' (No "
+        "f.yaml:3: workload.caliper: cannot read '/absent.yaml' (No "
         "such file or directory)");
     EXPECT_EQ(ErrorOf("fabric: {}\nworkload:\n  modules: { a.js: CreateAsset }\n  rounds: [" +
                       ROUND + "]\n"),
@@ -232,7 +232,7 @@ TEST(ScenarioLedger, RoundsAreSweptAsAWhole)
     EXPECT_EQ(ErrorOf(start + round("CreateAsset") + ", " + round("Creat") + "]\n").substr(0, 54),
               "f.yaml:4: workload.rounds[].operation: expected one of");
     EXPECT_EQ(ErrorOf(start + round("CreateAsset") + ", []]\n"),
-              "f.yaml:4: workload.rounds: expected a list of rounds, got ''");
+              "f.yaml:4: workload.rounds: expected a list of rounds, got nothing");
     EXPECT_EQ(ErrorOf("fabric: {}\nworkload: {}\n"),
-              "f.yaml:2: workload.rounds: expected a list of rounds, got ''");
+              "f.yaml:2: workload.rounds: expected a list of rounds, got nothing");
 }

@@ -213,10 +213,10 @@ TEST(CryptoProfile, BrokenFilesAreRefusedWithLineAndKey)
     const std::string x509 = "x509-verify: {cost: 100us, factors: [0.5, 1, 2], source: test, ";
     const std::vector<std::vector<std::string>> cases{
         {"name: small", "nam: small", "1: nam: expected one of name, description, library, date, "},
-        {"date: 2026-01-02\n", "", "1: date: expected a value, got ''"},
+        {"date: 2026-01-02\n", "", "1: date: expected a value, got nothing"},
         {"0.5, 0.9]", "0.5, 1.9]", "5: quantiles: expected different numbers between 0 and 1"},
         {"0.5, 0.9]", "0.5, half]", "5: quantiles: expected a number from 0 to 1000, got 'half'"},
-        {"operations:\n", "operations: [\n", "8: file: expected valid YAML, got "},
+        {"operations:\n", "operations: [\n", "8: invalid YAML, "},
         {"    1024: {cost: 10ms",
          "    1024: {cost: 10",
          "8: operations.rsa-keygen.1024.cost: expected a time up to 1000s such as 1.5ms (ns, us, "
@@ -238,7 +238,7 @@ TEST(CryptoProfile, BrokenFilesAreRefusedWithLineAndKey)
          "30: operations.x509-verify.factors: expected a list of ascending numbers, got '[0.5, 3"},
         {x509,
          "x509-verify: {cost: 100us, factors: [0.5, 1, 2], ",
-         "30: operations.x509-verify.source: expected a value, got ''"}};
+         "30: operations.x509-verify.source: expected a value, got nothing"}};
     for (const auto& broken : cases)
     {
         const auto refusal = GetRefusal(broken[0], broken[1]);

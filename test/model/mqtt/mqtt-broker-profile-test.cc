@@ -141,15 +141,15 @@ TEST(MqttBrokerProfile, BrokenFilesAreRefusedWithLineAndKey)
 {
     const std::vector<std::vector<std::string>> cases{
         {"name: small", "nam: small", "1: nam: expected one of name, machine, kernel, broker, "},
-        {"kernel: none\n", "", "1: kernel: expected a value, got ''"},
-        {"cpu:\n", "cpu: [\n", "8: file: expected valid YAML, got "},
+        {"kernel: none\n", "", "1: kernel: expected a value, got nothing"},
+        {"cpu:\n", "cpu: [\n", "8: invalid YAML, "},
         {"[1us, 2us, 4us]",
          "[1us, 2us]",
          "8: cpu.busy.publish: expected a list of three times, for QoS 0, 1 and 2, got '[1us, 2"},
         {"[1us, 2us, 4us]",
          "[1us, 2, 4us]",
          "8: cpu.busy.publish: expected a time up to 1000s such as 1.5ms (ns, us, ms, s), got '2'"},
-        {"    writeByte: 3ns\n", "", "14: cpu.isolated.writeByte: expected a value, got ''"},
+        {"    writeByte: 3ns\n", "", "14: cpu.isolated.writeByte: expected a value, got nothing"},
         {"mean: 0.01",
          "mean: good",
          "12: cpu.busy.residual.mean: expected a number from 0 to 1000000000, got 'good'"},
@@ -161,7 +161,7 @@ TEST(MqttBrokerProfile, BrokenFilesAreRefusedWithLineAndKey)
          "23: memory.connection: expected a number from 0 to 1000000000, got '-1'"},
         {"queued: { message: 330, ",
          "queued: { ",
-         "25: memory.queued.message: expected a value, got ''"},
+         "25: memory.queued.message: expected a value, got nothing"},
         {"queued: {", "waiting: {", "25: memory.waiting: expected one of connection, retained, "}};
     for (const auto& broken : cases)
     {
