@@ -51,27 +51,36 @@ def _labels(values: Sequence[Sequence[Fault]], times: Collection[str]) -> list[s
 
     @param times those of TIMES that a label may mention
     """
-    faults = [fault for value in values for fault in value]
+    shared = _shared([fault for value in values for fault in value])
     labels = []
     for value in values:
-        descriptions = [_describe(fault, _differing(fault, faults, times)) for fault in value]
+        descriptions = [_describe(fault, _differing(fault, shared, times)) for fault in value]
         labels.append(" + ".join(descriptions) or "[]")
     return labels
 
 
-def _differing(fault: Fault, faults: Sequence[Fault], times: Collection[str]) -> list[str]:
+def _shared(faults: Sequence[Fault]) -> dict[str, dict[str, Any]]:
+    """Return the fields in which all faults of a type agree, by type; of all types, under ""."""
+    shared: dict[str, dict[str, Any]] = {}
+    for fault in faults:
+        for kind in ("", fault["type"]):
+            fields = shared.get(kind, fault)
+            shared[kind] = {
+                name: fields[name] for name in fields if fault.get(name) == fields[name]
+            }
+    return shared
+
+
+def _differing(fault: Fault, shared: Mapping[str, Fault], times: Collection[str]) -> list[str]:
     """Return the fields of a fault that another lacks or sets differently.
 
     Times are compared only among faults of the same type.
     """
     names = []
-    for name, value in fault.items():
+    for name in fault:
         if name == "type" or (name in TIMES and name not in times):
             continue
-        others = faults
-        if name in TIMES:
-            others = [other for other in faults if other["type"] == fault["type"]]
-        if any(other.get(name) != value for other in others):
+        if name not in shared[fault["type"] if name in TIMES else ""]:
             names.append(name)
     return names
 

@@ -10,13 +10,16 @@ from collections import Counter
 from typing import Callable, NamedTuple, Sequence
 
 from .. import _core
+from .._base import causes
+from .._base.described import CAUSES
+from .._base.described import Cause as Code
 from .._base.text import clipped, human, percent
 from .._results.conditions import BATTERY, USED, Clause, used_by
 from .._results.outcome import SENT, Outcome
 from .._subjects import offline, wifi
 from .._subjects.blocks import of_workload
 from .._subjects.load import FAMILIES, FULL, Use
-from .._subjects.outcomes import other_reasons
+from .._subjects.outcomes import other_reasons, reasons_of
 from .._subjects.transactions import error_messages
 from . import limit_battery, limit_rate
 
@@ -36,9 +39,16 @@ KEYS = {
     "link": r"network\..*\.rate",
     "disk": r"hosts\..*Bandwidth",
 }  # that these change
-QUEUE, DROPPED = "mqtt.maxQueuedMessages", "dropped by the broker"
-# Of balance.csv; a timeout has a cause in turn.
-PLAIN_CAUSES = re.compile(f"{DROPPED}|refused|denied|down$|crashed|stopped")
+QUEUE = CAUSES[Code.MESSAGE_DROPPED]["key"]
+PLAIN_KINDS = ("outage", "refusal")  # of the causes in balance.csv; a timeout has a cause in turn
+TIMEOUTS = ("timeout", "DEADLINE_EXCEEDED")  # among outcomes and result codes
+# The kind of cause that an event implies, as `causes.kind_of` names it.
+EVENT_KINDS = {
+    **dict.fromkeys(("censorship-suspected", "nat-timeout"), "timeout"),
+    **dict.fromkeys(
+        ("backlog-overflow", "message-dropped", "pool-full", "rate-limited"), "overload"
+    ),
+}
 BLOCK, POOL = "fabric.BatchSize.MaxMessageCount", "fabric.SmartBFT.RequestPoolSize"
 # The share of the time that saturated BFT orderers spend from cuts to decisions; the rest is for
 # writing.
@@ -208,11 +218,12 @@ def _of_balance(over: Outcome, under: Outcome | None, broken: Sequence[Clause]) 
 
     before, after = shares(under) if under else {}, shares(over)
     cause = max(after, key=lambda name: after[name] - before.get(name, 0.0), default="")
+    code = causes.CODES.get(cause, "")
     is_of_telemetry = {clause.subject.lower() for clause in broken} == {
         "telemetry"
     }  # other failures do not matter
     if (
-        not PLAIN_CAUSES.search(cause)
+        (code != Code.MESSAGE_DROPPED and causes.kind_of(code) not in PLAIN_KINDS)
         or after[cause] <= before.get(cause, 0.0)
         or any(
             not (is_of_telemetry or flow.activity.are_messages or flow.rows["good"].all())
@@ -222,11 +233,11 @@ def _of_balance(over: Outcome, under: Outcome | None, broken: Sequence[Clause]) 
         return None
     rows = over.tables.balance[over.tables.balance["cause"] == cause]
     node, count = rows.groupby("node")["count"].sum().idxmax(), f"{rows['count'].sum():,}"
-    if cause == DROPPED:
+    if code == Code.MESSAGE_DROPPED:
         return Cause(
             "queue",
             f"a broker's queue for {node or 'a subscriber'}, which overflows ({QUEUE}); messages "
-            f"{DROPPED}: {count}",
+            f"{cause}: {count}",
         )  # no estimate: a burst need not grow in proportion to the load
     return Cause(
         "failure",
@@ -245,15 +256,16 @@ def _of_failures(outcome: Outcome) -> Cause | None:
     end, count = ends.most_common(1)[0]
     events = outcome.tables.events
     reasons = error_messages(events[events["code"] == end]) + other_reasons(events)
-    reason = clipped(" ".join(reasons.most_common(1)[0][0].split())) if reasons else ""
-    is_late = re.search(r"(?i)time-?out|timed out|deadline|keep-alive", f"{end} {reason}")
+    reason, kind = "", ""
+    if reasons:
+        text = reasons.most_common(1)[0][0]
+        event = events[(events["cause"] == text) | (reasons_of(events) == text)].iloc[0]
+        reason = clipped(" ".join(text.split()))
+        kind = EVENT_KINDS.get(event["event"]) or causes.kind_of(event["cause_code"])
+    is_late = end in TIMEOUTS or kind == "timeout"
     share = count / sum(len(flow.rows) for flow in outcome.main)
     return Cause(
-        "time-out"
-        if is_late
-        else "queue"
-        if re.search(r"(?i)limit|full|dropped", reason)
-        else "failure",
+        "time-out" if is_late else "queue" if kind == "overload" else "failure",
         f"{'timeouts: ' if is_late else ''}{percent(share)} end as {end}"
         f"{reason and f' ({reason})'}",
     )

@@ -8,6 +8,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from .. import _core
+from .._base import causes
 from .._results.outcome import Outcome
 from .._subjects import restrictions
 from .._subjects.restrictions import RATE_LIMITED
@@ -30,7 +31,7 @@ def find(over: Outcome, latency: float, is_loss: bool) -> Exceeded | None:
     """
     rows = over.tables.events[over.tables.events["event"] == RATE_LIMITED]
     wait = max((use.wait for use in over.uses if use.kind == "throttle"), default=0.0)
-    is_delay = rows["cause"].astype(str).str.startswith("delayed")
+    is_delay = rows["cause_code"].map(causes.kind_of) == "delay"
     rows = rows[
         is_delay & (wait > latency / 4 or bool(wait and over.growth))
         | ~is_delay & (is_loss or bool(over.growth))

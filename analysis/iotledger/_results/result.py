@@ -81,6 +81,8 @@ class Result:
     queries = _described("queries")
     caliper = _described("caliper")
     events = _described("events")
+    causes = _described("causes")
+    faults = _described("faults")
     resources = _described("resources")
     battery = _described("battery")
     load = _described("load")

@@ -10,13 +10,16 @@ from __future__ import annotations
 
 import copy
 import io
+import math
 import re
 import tempfile
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Callable, Mapping
+from typing import TYPE_CHECKING, Any, Callable, Mapping, Sequence
 
 import pandas as pd
 
+from .._base import causes
+from .._base.described import ATTACKS, FAULTS, Cause
 from .._base.node_names import split_name
 from .._base.points import yaml_value
 from . import mentions
@@ -38,9 +41,42 @@ SENTENCES = {
     "failed": r"(?P<round>.*?) (?P<count>\d+) (?P<code>[A-Z_]+)(?:: ?(?P<cause>.*))?$",
     "leader-elected": r"(?P<channel>\S+)",
     "messages-lost": r"(?P<channel>\S+) (?P<count>\d+)",
+    "refused": r".*?: (?P<cause>.*)",
+    "rejected": r"(?P<channel>\S+) block \d+: (?P<code>\w+)",
     "telemetry-heard": r"(?P<seconds>\d+(?:\.\d+)?)",
     "telemetry-lost": r"(?P<count>\d+) (?P<cause>.*)",
 }
+# How d7b8fd1f and earlier releases, which have no causes.csv, worded errors of gRPC and Fabric.
+NEXT_NODE = r"; \S+:\d+: "
+CHAINCODE_ERROR = re.compile(
+    rf"(?s)chaincode response \d+, (?:\w+ failed: transaction ID: \w+: )?(.+?)(?:{NEXT_NODE}|$)"
+)
+CHAINCODE_ERRORS = {
+    Cause.UNKNOWN_FUNCTION: "not found in contract|Contract not found|Incorrect number of params",
+    Cause.NO_RICH_QUERIES: "not supported for leveldb",
+    Cause.UNKNOWN_COLLECTION: r"collection \S+ (could not be found|not defined)",
+}
+ERRORS = {
+    Cause.ENDORSEMENT_MISMATCH: "do not match",
+    Cause.CALL_TIMEOUT: "timeout|timed out|deadline exceeded",
+    Cause.CONCURRENCY_LIMIT: "exceeding concurrency limit",
+}
+TCP_REFUSED = "connection refused"  # in balance.csv, these words mean a refused CONNECT
+# Of the types of messages.csv; the others verify a key.
+OPERATIONS = {
+    "data": "datasend",
+    **dict.fromkeys(("register", "keys"), "register"),
+    **dict.fromkeys(("topic-register", "topic-list", "topic-keys"), "topic-register"),
+    **dict.fromkeys(("topic-subscribe", "topic-private"), "topic-subscribe"),
+}
+# The same releases have no faults.csv. These events end their faults.
+ENDED_BY = {
+    **dict.fromkeys(("crash", "stop"), "restart"),
+    **{name: f"{name}-ended" for name in ("compromise", "forge-endorsement", "replay")},
+    **{name: f"{name}-ended" for name in ("degrade", "freeze", "link-down", "partition")},
+}
+UNENDED = ("alter-data", "replay-token")  # they last, but no event tells their end
+OF_ATTACKERS = ("flood", "replay", "revoked-certificate", "sybil")  # no event tells their begin
 OF_CHAINCODE = re.compile(r"chaincode( \S+)?: ")  # how a warning of a real chaincode begins
 
 # What stands in for a file that is gone, by the key that names it. A resolved scenario has the
@@ -215,6 +251,97 @@ def stored_diagnostics(manifest: Mapping[str, Any]) -> list[dict[str, Any]]:
         {**empty, "code": "chaincode" if OF_CHAINCODE.match(line) else "other", "reason": line}
         for line in manifest.get("warnings", ())
     ]
+
+
+def read_cause(event: str, cause: str) -> tuple[str, str]:
+    """Return `cause_code` and `message` of causes.csv for a cause that a run stored without them.
+
+    The code is empty if the analysis does not need it.
+    """
+    if event != "failed":
+        code = causes.CODES.get(cause.partition(": ")[0], "") if cause != TCP_REFUSED else ""
+        return code or _first_match(ERRORS, cause), ""
+    if found := CHAINCODE_ERROR.search(cause):
+        return _first_match(CHAINCODE_ERRORS, found[1]) or Cause.CHAINCODE_ERROR, found[1]
+    return _first_match({**ERRORS, **CHAINCODE_ERRORS}, cause), re.split(NEXT_NODE, cause)[-1]
+
+
+def _first_match(patterns: Mapping[str, str], text: str) -> str:
+    return next((code for code, pattern in patterns.items() if re.search(pattern, text)), "")
+
+
+def with_operations(messages: pd.DataFrame) -> pd.DataFrame:
+    """Return the rows of messages.csv, with the column `operation` filled in where it is not."""
+    if "operation" in messages and messages["operation"].notna().all():
+        return messages
+    operations = messages["message"].map(OPERATIONS).fillna("pubcheck")
+    is_for_topic = messages["detail"].astype(str).str.startswith("for topic")
+    return messages.assign(operation=operations.mask(is_for_topic, "topic-send"))
+
+
+def with_faults(
+    faults: pd.DataFrame, events: pd.DataFrame, scenario: Callable[[int], Mapping[str, Any]]
+) -> pd.DataFrame:
+    """Return the rows of faults.csv, with those of the runs that did not write that table.
+
+    @param scenario returns the resolved scenario of a point
+    """
+    written = set(zip(faults["point"], faults["run"]))
+    rows = [
+        (point, run, *period)
+        for (point, run), of_run in events.groupby(["point", "run"])
+        if (point, run) not in written
+        for period in _periods(of_run, scenario(point).get("faults") or ())
+    ]
+    if not rows:
+        return faults
+    found = pd.DataFrame(rows, columns=["point", "run", "type", "node", "begin_s", "end_s"])
+    return pd.concat([faults, found], ignore_index=True) if len(faults) else found
+
+
+def _periods(events: pd.DataFrame, planned: Sequence[Mapping[str, Any]]) -> list[list[Any]]:
+    """Return the type, node, begin and end of each fault of a run.
+
+    The events do not say which of several overlapping faults ends, so the oldest one does.
+    """
+    missed = set(zip(events["event"], events["node"]))
+    attacks = [
+        fault for fault in planned if fault["type"] in OF_ATTACKERS and not fault.get("node")
+    ]
+    found: list[list[Any]] = []
+    for number, fault in enumerate(attacks, 1):
+        kind, node, begin = fault["type"], f"attacker{number}", _seconds(fault, "at")
+        end = begin if kind == "revoked-certificate" else _seconds(fault, "until") or math.nan
+        if (f"{kind}-missed", node) not in missed:
+            found.append([kind, node, begin, end])
+    origin = 0.0  # from which the times of the faults of nodes count
+    lasting: dict[tuple[str, str], list[list[Any]]] = {}  # by the event that ends them, and node
+    for time, node, event in zip(events["time_s"], events["node"], events["event"]):
+        if periods := lasting.get((event, node)):
+            # One event ends all attacks on a node, as each replaces the one before it.
+            for period in periods[: None if event.removesuffix("-ended") in ATTACKS else 1]:
+                period[-1] = time
+                periods.remove(period)
+        elif event == "load-began":
+            origin = time
+        elif event in ENDED_BY:
+            found.append([event, node, time, math.nan])
+            lasting.setdefault((ENDED_BY[event], node), []).append(found[-1])
+        elif event in UNENDED:
+            ends = [
+                _seconds(fault, "until")
+                for fault in planned
+                if fault["type"] == event and math.isclose(origin + _seconds(fault, "at"), time)
+            ]
+            found.append([event, node, time, origin + max(ends) if any(ends) else math.nan])
+        elif event in FAULTS:
+            found.append([event, node, time, time])
+    return found
+
+
+def _seconds(fault: Mapping[str, Any], field: str) -> float:
+    """Return a time of a fault in a resolved scenario; 0 if it is not set."""
+    return float(str(fault.get(field, "0s")).removesuffix("s"))
 
 
 def with_fields(events: pd.DataFrame) -> pd.DataFrame:

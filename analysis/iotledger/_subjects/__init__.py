@@ -48,6 +48,8 @@ SUBJECTS = (  # in the order of the report and of the terminal
     queries.Queries(),
     guests.Guests(),
     events.Events(),
+    events.Causes(),
+    events.Faults(),
     balance.Balance(),
     failures.Failures(),
     handshakes.Handshakes(),

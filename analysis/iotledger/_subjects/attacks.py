@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Iterator
 
 import pandas as pd
 
+from .._base import causes
 from .._base.described import ATTACKS
 from .._base.text import print_table
 from .._figures.report_page import Section, Table, sentence
@@ -27,7 +28,8 @@ COLUMNS = ("time [s]", "node", "event", "detail", "count", "nodes")
 def rows_of(tables: Tables) -> list[list[str]]:
     """A row of cells for each attack and each kind of outcome, in order of time; none without attacks.
 
-    Outcomes are of one kind if their details differ in numbers only.
+    Outcomes are of one kind if they agree in their round, their code and their cause. Timeouts and limits are one cause
+    each, whichever nodes their errors name.
     """
     told = tables.events[tables.events["event"].isin(ATTACKS + OUTCOMES)]
     is_attack = told["event"].isin(ATTACKS)
@@ -36,10 +38,11 @@ def rows_of(tables: Tables) -> list[list[str]]:
     is_failed = told["code"].ne("") & told["event"].eq("failed")  # of a round, told at its end
     how = told["round"] + ": " + told["code"] + (": " + told["cause"]).where(told["cause"] != "", "")
     told = told.assign(times=told["count"].where(is_failed, 1).astype(int), detail=how.where(is_failed, told["detail"]))
-    kind = told["detail"].str.replace(r"\d+", "#", regex=True)
+    is_plain = told["cause_code"].map(causes.kind_of).isin(("timeout", "overload"))
+    kinds = ["point", "event", "round", "code", told["cause"].mask(is_plain, told["cause_code"]),
+             told["node"].where(is_attack, ""), told["detail"].where(is_attack, "")]
     rows = []
-    for (point, *_), group in told.groupby(["point", "event", kind, told["node"].where(is_attack, "")],
-                                           sort=False):
+    for (point, *_), group in told.groupby(kinds, sort=False):
         first = group.iloc[0]
         rows.append([*tables.values[point], f"{first['time']:.1f}", first["node"],
                      first["event"], shorten(first["detail"], MOST_LETTERS, placeholder=" …"),

@@ -28,15 +28,40 @@ MAX_LINES = 200  # of the log that are listed
 LOAD_BEGAN = "load-began"  # the event from which a ledger's faults count
 
 
+class Causes(Subject):
+    """The codes of the causes of events."""
+
+    name = "causes"
+
+
+class Faults(Subject):
+    """When each fault began and ended."""
+
+    name = "faults"
+
+    def read(self, tables: Tables) -> pd.DataFrame:
+        return old_results.with_faults(super().read(tables), tables.all_events, tables.scenario)
+
+
+def _with_codes(events: pd.DataFrame, causes: pd.DataFrame) -> pd.DataFrame:
+    key = ["point", "run", "event", "cause"]
+    coded = dict(zip(causes[key].itertuples(index=False, name=None), zip(causes["cause_code"], causes["message"])))
+    with_cause = events.loc[events["cause"] != "", key]
+    found = pd.DataFrame([coded.get(row) or old_results.read_cause(*row[2:])
+                          for row in with_cause.itertuples(index=False, name=None)],
+                         with_cause.index, ["cause_code", "message"], dtype=object)
+    return events.assign(**found.reindex(events.index, fill_value=""))
+
+
 class Events(Subject):
     """Faults, attacks and what was detected."""
 
     name = "events"
 
     def read(self, tables: Tables) -> pd.DataFrame:
-        """Adds `time` [s], which counts from when the load began."""
+        """Adds `time` [s], which counts from when the load began, and `cause_code` and `message` of causes.csv."""
         rows = old_results.with_fields(tables.all_events[tables.all_events["event"] != LOAD_BEGAN])
-        return rows.assign(time=tables.of_load(rows, "time_s"))
+        return _with_codes(rows, tables.causes).assign(time=tables.of_load(rows, "time_s"))
 
     def quantities(self, tables: Tables) -> Iterator[Quantity]:
         yield from reconnects.quantities(tables)

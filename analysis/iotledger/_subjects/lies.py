@@ -22,7 +22,7 @@ FORKS = ("fork", "forked")  # the events of orderers and of peers
 # fault.
 NOTICEABLE = 2.0
 STOPPED = "stopped"
-UNDELIVERED = "ordered but not delivered"  # a cause in unconfirmed.csv
+UNDELIVERED = "ordered but not delivered"
 TITLE = "effects of each attack by compromised orderers, in the first run"
 COLUMNS = ("time [s]", "orderers", "lie", "result")
 
@@ -61,6 +61,11 @@ class Lie(NamedTuple):
         return ", ".join(effects) or (STOPPED if self.sent else "no transaction was sent")
 
 
+def are_undelivered(unconfirmed: pd.DataFrame) -> pd.Series[bool]:
+    """Mark the lost transactions that are in a block of an orderer."""
+    return (unconfirmed["outcome"] == "lost") & unconfirmed["ordered_block"].notna()
+
+
 def of_run(tables: Tables, point: int, run: int) -> list[Lie]:
     """The lies of one run, in order of time."""
     events, transactions, unconfirmed = (
@@ -87,7 +92,8 @@ def of_run(tables: Tables, point: int, run: int) -> list[Lie]:
         # A fork may show only later.
         following = min(told.loc[told["time_s"] >= end, "time_s"], default=math.inf)
         during = unconfirmed[unconfirmed["endorsed_s"].between(begin, end)]
-        outcomes = during["outcome"].mask(during["cause"] == UNDELIVERED, UNDELIVERED)
+        undelivered = are_undelivered(during)
+        outcomes = during.loc[~undelivered, "outcome"]
         longest = waits[committed["endorsed_s"].between(begin, end)].max()
         found.append(
             Lie(
@@ -96,7 +102,7 @@ def of_run(tables: Tables, point: int, run: int) -> list[Lie]:
                 detail=detail,
                 has_forked=bool(forks.between(begin, following).any()),
                 lost=int((outcomes == "lost").sum()),
-                undelivered=int((outcomes == UNDELIVERED).sum()),
+                undelivered=int(undelivered.sum()),
                 refused=int((outcomes == "refused").sum()),
                 unconfirmed=int((outcomes == "committed").sum()),
                 delay=float(longest - usual) if longest > NOTICEABLE * usual else 0.0,

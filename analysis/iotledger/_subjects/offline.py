@@ -9,17 +9,19 @@ from typing import Iterator
 
 import pandas as pd
 
-from .._base.described import FAULTS
+from .._base import causes
+from .._base.described import FAULTS, Cause
 from .._base.text import human, noun
 from .._store.measures import IN_FLIGHT
 from .failures import name_all
 from .subject import Tables
 
-# Causes of the event connection-lost, from MqttClient::Suspend.
-UNDELIVERED = "the device's time online ran out with messages left to deliver"
-UNCONNECTED = "the device's time online ran out while it was connecting"
-# Causes in balance.csv.
-UNREACHED = ("connection lost", "dropped by the broker", "subscriber not subscribed", "timeout")
+UNREACHED = (
+    Cause.CONNECTION_LOST,
+    Cause.MESSAGE_DROPPED,
+    Cause.MESSAGE_TIMEOUT,
+    Cause.SUBSCRIBER_NOT_SUBSCRIBED,
+)
 
 
 def notes(tables: Tables) -> Iterator[str]:
@@ -54,8 +56,10 @@ def tell_timeouts(tables: Tables) -> str:
     because a longer timeout is not the remedy.
     """
     events = tables.events
-    is_unconnected = (events["cause"] == UNCONNECTED) & ~_has_faults(tables, events)
-    rows = events[(events["cause"] == UNDELIVERED) | is_unconnected]
+    is_unconnected = (events["cause_code"] == Cause.OFFLINE_UNCONNECTED) & ~_has_faults(
+        tables, events
+    )
+    rows = events[(events["cause_code"] == Cause.OFFLINE_UNDELIVERED) | is_unconnected]
     if rows.empty:
         return ""
     is_publisher = tables.of_nodes(rows, "section") == "traffic"
@@ -64,7 +68,8 @@ def tell_timeouts(tables: Tables) -> str:
         key = "traffic.publishers.awakeTimeout"
     else:
         key = "the timeout of deep_sleep or disconnect"
-    work = "deliver all messages" if (rows["cause"] == UNDELIVERED).any() else "connect"
+    has_connected = (rows["cause_code"] == Cause.OFFLINE_UNDELIVERED).any()
+    work = "deliver all messages" if has_connected else "connect"
     return f"{key} expired before {name_all(rows['node'].unique(), {})} could {work}"
 
 
@@ -89,7 +94,9 @@ def _has_faults(tables: Tables, rows: pd.DataFrame) -> pd.Series[bool]:
 def _unreachable(tables: Tables) -> set[str]:
     """The subscribers in power saving mode at whose end messages failed."""
     rows = tables.balance
-    rows = rows[rows["cause"].isin(UNREACHED) & (rows["node"] == rows["subscriber"])]
+    rows = rows[
+        rows["cause"].isin(causes.texts_of(*UNREACHED)) & (rows["node"] == rows["subscriber"])
+    ]
     return set(rows.loc[tables.of_nodes(rows, "psm") == 1, "node"])
 
 
@@ -98,7 +105,7 @@ def _never_connecting(tables: Tables) -> set[str]:
     rows, events = tables.balance, tables.events
     rows = rows[
         (rows["outcome"] == IN_FLIGHT)
-        & (rows["cause"] == "publisher not connected")
+        & rows["cause"].isin(causes.texts_of(Cause.PUBLISHER_NOT_CONNECTED))
         & ~_has_faults(tables, rows)
     ]
     lost = events[events["event"] == "connection-lost"]

@@ -42,7 +42,16 @@ class Ordering(Subject):
 
     name = "unconfirmed"
     chapter = "Ledger"
-    columns = ("channel", "endorsed_s", "ordered_s", "end_s", "outcome", "block", "cause")
+    columns = (
+        "channel",
+        "endorsed_s",
+        "ordered_s",
+        "end_s",
+        "outcome",
+        "block",
+        "cause",
+        "ordered_block",
+    )
 
     def quantities(self, tables: Tables) -> Iterator[Quantity]:
         """A value for each run."""
@@ -96,7 +105,7 @@ def _measure_runs(tables: Tables) -> pd.DataFrame:
     lost = _count_by_run(rows[rows["outcome"] == "lost"])
     misreported = _count_by_run(rows[rows["block"].notna() & rows["ordered_s"].isna()])
     forks = _count_by_run(events[events["event"].isin(lies.FORKS)])
-    undelivered = _count_by_run(rows[rows["cause"] == lies.UNDELIVERED])
+    undelivered = _count_by_run(rows[lies.are_undelivered(rows)])
     runs = [
         (
             *key,

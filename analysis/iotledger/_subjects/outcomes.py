@@ -30,8 +30,12 @@ NO_REASONS = ("leader-elected", "commits-resumed", "connection-restored", "telem
 
 def other_reasons(events: pd.DataFrame) -> Counter[str]:
     """How often each event occurred that may explain a failure."""
-    told = events[~events["event"].isin(NO_REASONS)]
-    return Counter(told["event"] + ": " + told["detail"])
+    return Counter(reasons_of(events[~events["event"].isin(NO_REASONS)]))
+
+
+def reasons_of(events: pd.DataFrame) -> pd.Series:
+    """Each event in words."""
+    return events["event"] + ": " + events["detail"]
 
 
 class Activity(Subject):

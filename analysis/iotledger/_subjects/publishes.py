@@ -9,6 +9,8 @@ from typing import Iterator, Sequence
 
 import pandas as pd
 
+from .._base import causes
+from .._base.described import Cause
 from .._base.frames import selected
 from .._base.text import human, noun, percent
 from .._figures.report_page import Card, Section
@@ -22,8 +24,7 @@ UNFINISHED = "unfinished"  # the outcome of a message that was still under way a
 # Replaces UNFINISHED if a rate limit has dropped the message, so that no answer will come.
 STUCK = "unacknowledged"
 STUCK_AFTER = 1.0  # [s] without an answer
-DROPPED = "dropped by mqtt.rateLimit.publishes"  # the cause of an event
-DISCARDED = ("refused by the broker", "over the rate limit")  # causes in the message balance
+DISCARDED = causes.texts_of(Cause.MESSAGE_REFUSED, Cause.RATE_LIMITED)  # in the message balance
 ACKS = ".publish"  # after the name of a group whose deliveries are a flow too
 
 
@@ -139,7 +140,7 @@ class Publishes(Activity):
 
 def _mark_stuck(tables: Tables, rows: pd.DataFrame) -> pd.DataFrame:
     """Return the rows, with the outcome STUCK for unfinished messages that a rate limit dropped."""
-    drops = tables.events[tables.events["cause"] == DROPPED]
+    drops = tables.events[tables.events["cause_code"] == Cause.PUBLISH_DROPPED]
     if not len(drops):
         return rows
     ends = tables.resources.groupby(["point", "run"])["time_s"].max().rename("end")

@@ -15,6 +15,7 @@ from typing import Any, Iterator, Mapping
 import numpy as np
 import pandas as pd
 
+from .._base.described import Cause
 from .._base.quantities import Quantity
 from .._base.text import human, print_table
 from .._figures import figures, report_figures
@@ -37,7 +38,6 @@ FAULTS = {
 }
 LOST = "connection-lost"
 RESTORED = "connection-restored"
-REFUSED = "refused by the server"  # how the cause of LOST begins
 OVERFLOW = "backlog-overflow"
 LONGEST_BACKOFF = 120.0  # [s] of TCP: a link that has been up for longer ends no more connections
 CLIENTS = r"reconnect\.(?:(.+)\.)?clients"  # the quantity of all clients, or of those of a role
@@ -49,7 +49,7 @@ COLUMNS = ("clients", "p50", "p95", "last client", "backlog drops")
 def waits(events: pd.DataFrame) -> pd.DataFrame:
     """A row for each outage of a broker and each client that lost its connection by it.
 
-    @param events of one run
+    @param events of one run; with `cause_code`, if a broker may have refused clients
     @return `ended`: when the outage did [s]; `wait`: from then until the client was served [s], no
         number for never; `node`: the client
     """
@@ -94,7 +94,7 @@ def _gaps(events: pd.DataFrame, broker: str) -> pd.DataFrame:
     )
     # A client that the broker never admits, as with a wrong password, has not lost its connection
     # by an outage.
-    is_locked_out = rows["cause"].astype(str).str.startswith(REFUSED) & gaps["restored"].isna()
+    is_locked_out = (rows.get("cause_code") == Cause.CONNECT_REFUSED) & gaps["restored"].isna()
     return gaps[(rows["event"] == LOST) & ~is_locked_out]
 
 

@@ -9,6 +9,7 @@ from typing import Iterator
 
 import pandas as pd
 
+from .._base.described import CAUSES
 from .._base.quantities import Quantity
 from .._base.text import human, print_table
 from .._figures.report_page import Section, Table, caption
@@ -18,6 +19,7 @@ from .subject import Tables
 DENIED = "denied"  # an event
 RATE_LIMITED = "rate-limited"  # an event
 TITLE = "broker restrictions: packets that were denied by access control or exceeded a limit"
+ACTIONS = {"delay": "delayed", "overload": "dropped", "refusal": "refused"}  # by kind of cause
 COLUMNS = ("cause", "clients", "packets")
 
 
@@ -43,9 +45,9 @@ def tell_exceeded(rows: pd.DataFrame, wait: float) -> tuple[str, str]:
     @param rows events `rate-limited`, at least one
     @param wait [s] the longest delay by a rate limit
     """
-    cause = str(rows.groupby("cause")["count"].sum().idxmax())
-    rows = rows[rows["cause"] == cause]
-    action, _, key = cause.partition(" by ")
+    code = str(rows.groupby("cause_code")["count"].sum().idxmax())
+    rows = rows[rows["cause_code"] == code]
+    action, key = ACTIONS[CAUSES[code]["kind"]], CAUSES[code]["key"]
     client = rows.groupby("peer")["count"].sum().idxmax() or "a client"
     delay = f", by up to {human(wait, 's')}" if action == "delayed" and wait > 0 else ""
     return key, (

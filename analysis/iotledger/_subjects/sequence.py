@@ -24,7 +24,7 @@ from markupsafe import Markup
 
 from .._base.text import human
 from .._figures.report_page import Section
-from .._store import columns
+from .._store import columns, old_results
 
 if TYPE_CHECKING:
     from .subject import Tables
@@ -37,8 +37,6 @@ HEAD, LINE, SECTION = 52, 16, 34  # [px]: above the first arrow; between labels;
 SIZE = 11  # of letters [px]
 LEAST = 5.0  # [px] between two instants
 SHORTEST = 1e-5  # [s]: shorter than that counts as no time
-
-VERIFICATION = ("verify", "answer", "prove", "proof")
 
 # Operations as operations.csv calls them, the equations of their latencies, and their colours.
 SECTIONS = {
@@ -111,7 +109,7 @@ def draw(messages: pd.DataFrame, title: str) -> str:
     half = len(devices) // 2
     names = [*devices[:half], BROKER, *devices[half:]]
     places = {name: LEFT + COLUMN * (number + 0.5) for number, name in enumerate(names)}
-    arrows = [_arrow(row) for row in _filled(messages).to_dict("records")]
+    arrows = [_arrow(row) for row in old_results.with_operations(_filled(messages)).to_dict("records")]
     arrows.sort(key=lambda arrow: (arrow.sent, arrow.received, arrow.source, arrow.target))
     heights, headings = _lay_out(arrows)
     bottom = max(heights.values(), default=HEAD) + 22
@@ -151,18 +149,7 @@ def _arrow(row: dict) -> Arrow:
     if kind == "data":
         text += f", {human(float(row['bytes']), 'B')}"
     return Arrow(row["sent_s"], row["received_s"], row["from"], row["to"],
-                 _section(kind, row["detail"]), text, kind in VERIFICATION)
-
-
-def _section(kind: str, detail: str) -> str:
-    """The operation that a message belongs to."""
-    if kind in VERIFICATION:
-        return "pubcheck"
-    if kind == "data":
-        return "topic-send" if detail.startswith("for topic") else "datasend"
-    if kind in ("topic-subscribe", "topic-private"):
-        return "topic-subscribe"
-    return "topic-register" if kind.startswith("topic-") else "register"
+                 row["operation"], text, row["operation"] == "pubcheck")
 
 
 def _lay_out(arrows: Sequence[Arrow]) -> tuple[dict[float, float], list[tuple[str, float]]]:

@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import re
 from collections import Counter
 from typing import TYPE_CHECKING, Any, Iterator, Mapping, Sequence
 
@@ -14,6 +13,8 @@ import pandas as pd
 
 from .._base.frames import groups
 from .._base.points import Point
+from .._base import causes
+from .._base.described import Cause
 from .._base.quantities import Quantity, has_intervals
 from .._base.text import clipped, listed, print_table, shortened
 from .._figures import figures, report_figures
@@ -34,15 +35,11 @@ OF_DEVICES = "devices"  # the round of devices that users programmed
 OF_PLATFORM = "platform"  # that of the platform's devices and applications
 OF_TRAFFIC = "traffic"  # that of the subscribers that anchor readings
 OTHER_ROUNDS = (OF_DEVICES, OF_PLATFORM, OF_TRAFFIC, "keyVerification")  # no workload's, and so not in caliper.csv
-# In a gateway's error: the first endorser's message, without the transaction ID that the peer adds to its own refusals.
-CHAINCODE_ERROR = re.compile(r"chaincode response \d+, (?:\w+ failed: transaction ID: \w+: )?(.+?)(?:; \S+:\d+: |$)",
-                             re.DOTALL)
 MOST_ERRORS, LONGEST = 2, 130  # that notes quote, and the characters of each
 MOST_NAMED = 12  # rounds with further errors
-HINTS = {r"not supported for leveldb": "set fabric.stateDatabase: CouchDB",  # by pattern of an error
-         r"collection \S+ (could not be found|not defined)": "name the file that defines it in fabric.collections"}
+HINTS = {Cause.NO_RICH_QUERIES: "; set fabric.stateDatabase: CouchDB",
+         Cause.UNKNOWN_COLLECTION: "; name the file that defines it in fabric.collections"}
 DEFAULT_CHAINCODE = "asset-transfer-basic"
-UNKNOWN_CALL = re.compile(r"not found in contract|Contract not found|Incorrect number of params")  # among its errors
 # Why endorsers disagreed, by the cause in disagreements.csv.
 DISAGREED = {"chaincode": "not deterministic", "block-height": "endorsers at different block heights",
              "private-data": "an endorser lacked private data", "unknown": "endorsers disagreed"}
@@ -97,15 +94,15 @@ class Transactions(Activity):
         """Quotes the most frequent errors that chaincodes returned, since their codes say only ABORTED or UNKNOWN."""
         yield from super().warnings(tables)
         failed = tables.events[tables.events["event"] == "failed"]
-        errors: Counter[tuple[str, str]] = Counter()
-        for label, cause, count in zip(failed["round"], failed["cause"], failed["count"]):
-            if found := CHAINCODE_ERROR.search(cause):
-                errors[label, found[1]] += int(count)
+        errors: Counter[tuple[str, str, str]] = Counter()
+        for label, code, message, count in zip(failed["round"], failed["cause_code"], failed["message"], failed["count"]):
+            if causes.kind_of(code) == "chaincode":
+                errors[label, code, message] += int(count)
         frequent = list(dict(errors.most_common()))
-        for label, error in frequent[:MOST_ERRORS]:
-            hint = "".join(f"; {own}" for pattern, own in HINTS.items() if re.search(pattern, error))
+        for label, code, error in frequent[:MOST_ERRORS]:
+            hint = HINTS.get(code, "")
             yield f"the chaincode answered calls of {clipped(label)} with the error: {shortened(error, LONGEST)}{hint}"
-        if labels := list(dict.fromkeys(clipped(label) for label, _ in frequent[MOST_ERRORS:])):
+        if labels := list(dict.fromkeys(clipped(label) for label, *_ in frequent[MOST_ERRORS:])):
             named = [*labels[:MOST_NAMED], *[f"{len(labels) - MOST_NAMED} more rounds"] * (len(labels) > MOST_NAMED)]
             yield f"events.csv has further errors of the chaincode, in calls of {listed(named)}"
 
@@ -116,11 +113,12 @@ class Transactions(Activity):
         events, rows = (own[(own["point"] == point) & (own["round"] == flow) & (own["code"] == how)]
                         for own in (tables.events, tables.disagreements))
         reasons: Counter[str] = Counter()
-        for error, count in error_messages(events).items():
-            if "do not match" in error and len(rows):
+        failed = events[(events["event"] == "failed") & (events["cause"] != "")]
+        for code, message, count in zip(failed["cause_code"], failed["message"], failed["count"].astype(int)):
+            if code == Cause.ENDORSEMENT_MISMATCH and len(rows):
                 reason = DISAGREED[rows.drop_duplicates(["run", "transaction"])["cause"].mode().iloc[0]]
-            else:  # the part after the last address is the last endorser's or orderer's
-                reason = "chaincode error" if CHAINCODE_ERROR.search(error) else re.split(r"; \S+:\d+: ", error)[-1]
+            else:
+                reason = "chaincode error" if causes.kind_of(code) == "chaincode" else message
             reasons[shortened(reason, LONGEST // 2)] += count
         return "mostly " * (len(reasons) > 1) + reasons.most_common(1)[0][0] if reasons else ""
 
@@ -208,7 +206,7 @@ def tell_of_default_chaincode(tables: Tables, scenario: Mapping[str, Any]) -> li
     if (scenario.get("fabric") or {}).get("chaincode") != DEFAULT_CHAINCODE or "fabric.chaincode" in tables.keys:
         return []
     return [f"the calls went to the built-in chaincode {DEFAULT_CHAINCODE}; to run your own, add --chaincode or set "
-            "fabric.chaincode"] * any(map(UNKNOWN_CALL.search, error_messages(tables.events)))
+            "fabric.chaincode"] * any(tables.events["cause_code"] == Cause.UNKNOWN_FUNCTION)
 
 
 def error_messages(events: pd.DataFrame) -> Counter[str]:

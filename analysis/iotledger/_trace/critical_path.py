@@ -10,7 +10,6 @@ from pathlib import Path
 
 import pandas as pd
 
-from .._base.points import yaml_value
 from .._results.result import Result
 from .._runs.scenario import ScenarioLike
 from .._store import manifest, trace_files
@@ -29,7 +28,7 @@ class CriticalPath:
             are `start_s` (from the start of the run), `duration_s`, `kind` (computation, disk,
             transmission, propagation, queue, retransmission or timer), `name`, `node` and
             `subject`. Network spans also have `peer` (the receiver), `link` (the link's owner) and
-            `bytes`.
+            `bytes`. `timer` is the code of a timer, such as `batch-timeout`.
         faults: A data frame of the faults and leader elections during the operation, with the
             columns `name`, `node`, `start_s` and `end_s`. `end_s` is missing if the fault did not
             end.
@@ -53,6 +52,7 @@ class CriticalPath:
                     span.peer,
                     span.link,
                     span.size,
+                    span.timer,
                 )
                 for span in story.spans
             ],
@@ -66,6 +66,7 @@ class CriticalPath:
                 "peer",
                 "link",
                 "bytes",
+                "timer",
             ],
         )
         self.faults: pd.DataFrame = pd.DataFrame(
@@ -148,9 +149,8 @@ def trace(
     row = rows.slowest(tables, table, point, run) if id is None else rows.by_id(tables, id)
     folder, repeated = repeat.run_of(result, row, scenario)
     path = spans.of_steps(repeat.steps_of(row, folder, repeated), row.source)
-    planned = yaml_value(repeated.to_yaml()).get("faults") or []
     values = [f"{name} {value}" for name, value in zip(tables.names, tables.values[row.point])]
     setting = ", ".join([repeated.name, *values, f"run {row.run}"])
     nodes = {node for span in path for node in (span.node, span.peer)}
-    story = Story(row, setting, path, faults.met_by(tables, row, nodes, planned))
+    story = Story(row, setting, path, faults.met_by(tables, row, nodes))
     return CriticalPath(story, manifest.identify(manifest.load(folder)))

@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import enum
-import re
 from collections import Counter
 from typing import Any, Iterator, NamedTuple, Sequence
 
@@ -34,9 +33,7 @@ class Mark(enum.Enum):
     JOIN = "join"
 
 
-# By a step's number: the members above are in the order of CauseObserver::Kind.
-KINDS = tuple(Kind)
-KINDS_AND_MARKS: tuple[Kind | Mark, ...] = (*Kind, *Mark)
+KINDS: dict[str, Kind | Mark] = {kind.value: kind for kind in (*Kind, *Mark)}
 ON_NETWORK = (Kind.TRANSMISSION, Kind.PROPAGATION)
 UNNAMED = {
     Kind.COMPUTATION: "computation",
@@ -44,36 +41,10 @@ UNNAMED = {
     Kind.TRANSMISSION: "transmission",
     Kind.PROPAGATION: "propagation",
     Kind.QUEUE: "wait for other work",
-    Kind.TIMER: "timer",
 }
-# What the timers of a class are for.
-TIMERS = {
-    "BftChain": "SmartBFT timer",
-    "BftSynchronizer": "wait for missing blocks",
-    "ChainSupport": "consensus timer",
-    "BlockPuller": "retry delay",
-    "DeviceNode": "sleep",
-    "DirectTransaction": "commit timeout",
-    "FabricClient": "client timer",
-    "FaultSchedule": "duration of a fault",
-    "GrpcClient": "gRPC reconnect delay",
-    "GrpcConnection": "gRPC timer",
-    "LedgerSubmitter": "retry delay",
-    "LinuxTcpSocket": "TCP timer",
-    "MtpRegistry": "announce interval",
-    "PlatformGateway": "gateway batch timeout",
-    "PointToPointNetDevice": "link",
-    "RaftChain": "timeout of forwarding to the leader",
-    "RaftLoop": "Raft tick",
-    "TcpSocketBase": "TCP timer",
-    "TelemetryPublisher": "publish interval",
-    "TimedAction": "duration of the action",
-    "TimedBlockCutter": "BatchTimeout",
-}
-NO_OWNERS = ("Lifeline", "Ptr")  # in the type of an event
 
-# begin, end, kind, label, node, bytes, behind
-Step = tuple[int, int, int, str, str, int, Sequence[Any]]
+# begin, end, kind, label, node, bytes, behind, code of a timer
+Step = tuple[int, int, str, str, str, int, Sequence[Any], str]
 
 
 class Span(NamedTuple):
@@ -90,6 +61,7 @@ class Span(NamedTuple):
     size: int = 0  # on a network, of the packet or train [B]
     # Of a wait: what the work that ended it did meanwhile, and for how long.
     behind: Sequence[tuple[str, int]] = ()
+    timer: str = ""  # its code
 
     @property
     def duration(self) -> int:
@@ -111,8 +83,8 @@ def of_steps(steps: Sequence[Step], source: str) -> list[Span]:
     passage: list[Span] | None = None  # since a departure
     is_leaving = False  # whether the subject is a message that has yet to leave
     is_message = False  # whether it is a message at all
-    for begin, end, number, label, at, carried, behind in steps:
-        kind = KINDS_AND_MARKS[number]
+    for begin, end, name, label, at, carried, behind, timer in steps:
+        kind = KINDS[name]
         if kind is Mark.ARRIVAL:
             spans += _on_links(passage or [], at, size)
             passage = None
@@ -152,10 +124,11 @@ def of_steps(steps: Sequence[Step], source: str) -> list[Span]:
             begin,
             end,
             kind,
-            _name(kind, label),
+            label or UNNAMED[kind],
             node,
             subject="" if kind is Kind.TIMER else subject,
             behind=_add_up(behind),
+            timer=timer,
         )
         if passage is None:
             spans.append(span)
@@ -191,31 +164,11 @@ def _on_links(passage: Sequence[Span], receiver: str, size: int) -> Iterator[Spa
             passed += 1
 
 
-def _name(kind: Kind, label: str) -> str:
-    """Return the name of a span.
-
-    That is its label, unless the label is the mangled type of an event, which names the class whose
-    timer it is.
-    """
-    if kind is not Kind.TIMER or "3ns3" not in label:
-        return label or UNNAMED[kind]
-    positions = [(label.find(f"{len(owner)}{owner}"), name) for owner, name in TIMERS.items()]
-    known = [(position, name) for position, name in positions if position >= 0]
-    if known:
-        _, first_name = min(known)
-        return first_name
-    for match in re.finditer(r"(?:iotledger|S\w?_)(\d+)(?=[A-Z])", label):
-        owner = label[match.end() :][: int(match[1])]
-        if owner not in NO_OWNERS:
-            return f"timer of {owner}"
-    return "timer"
-
-
 def _add_up(behind: Sequence[Step]) -> list[tuple[str, int]]:
     sums: Counter[str] = Counter()
-    for begin, end, number, label, node, _, _ in behind:
-        kind = KINDS[number]
-        name = _name(kind, label)
+    for begin, end, kind_name, label, node, *_ in behind:
+        kind = Kind(kind_name)
+        name = label or UNNAMED[kind]
         if node and kind not in ON_NETWORK:
             name += f" at {node}"
         sums[name] += end - begin
