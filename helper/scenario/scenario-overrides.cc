@@ -195,7 +195,7 @@ class OverrideEditor
         bool changesKeys = !value.IsScalar();
         for (const auto& steps : targets)
         {
-            changesKeys = Put(steps, expanded ? *expanded : value) || changesKeys;
+            changesKeys = Put(steps, expanded ? *expanded : value, isFull) || changesKeys;
         }
         m_isEdited = true;
         if (changesKeys)
@@ -309,7 +309,8 @@ class OverrideEditor
     }
 
     /// Writes a value. @return whether the scenario may now have other keys than m_places knows
-    bool Put(const KeyPath& steps, const ScenarioValue& value)
+    /// @param isFull whether the steps are those of IsFullKey, which need no resolved scenario
+    bool Put(const KeyPath& steps, const ScenarioValue& value, bool isFull)
     {
         ScenarioSweep::Fix(m_written, NameInSweep(steps), m_location);
         auto* written = &m_written;
@@ -326,7 +327,7 @@ class OverrideEditor
                 continue;
             }
             const auto& field = std::get<std::string>(step);
-            auto& map = OpenMap(*written, resolved, key, isInList);
+            auto& map = isFull ? *written : OpenMap(*written, resolved, key, isInList);
             const auto isField = [&field](const auto& entry) { return entry.key == field; };
             const auto entry = std::find_if(map.entries.begin(), map.entries.end(), isField);
             ScenarioValue missing;
@@ -385,6 +386,12 @@ class OverrideEditor
                                                    !ScenarioSchema::IsSection(key + "[]"))))
         {
             CopyResolved(*resolved, written); // a short form, a file or a default
+        }
+        else if (written.entries.empty() && !m_expanded.FindPath(key) &&
+                 ScenarioSchema::IsSection(key.substr(0, key.rfind('.')) + ".*") &&
+                 key.find('.') != std::string::npos)
+        {
+            CopyResolved(*resolved, written); // a built-in entry, which a written one replaces
         }
         return written;
     }

@@ -21,7 +21,7 @@ def scenario_with(host, **more):
 
 
 def energy_of(scenario, folder):
-    rows = il.run(scenario, folder).resources
+    rows = il.run(scenario, out=folder).resources
     return rows[rows["node"] == "publisher1"].filter(like="_j").sum().to_dict()
 
 
@@ -48,7 +48,7 @@ def test_a_host_uses_the_current_times_the_voltage(tmp_path):
 def test_a_battery_lasts_its_charge_divided_by_the_current(tmp_path):
     scenario = scenario_with({"battery": "2400mAh", "power": {"idle": "1mA", "busy": "1mA"}})
 
-    summary = il.run(scenario, tmp_path / "a").summary
+    summary = il.run(scenario, out=tmp_path / "a").summary
 
     life = summary.loc[summary["quantity"] == "battery.publisher.life", "mean"]
     assert life.item() == pytest.approx(2400 / HOURS, rel=1e-3)

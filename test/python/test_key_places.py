@@ -145,7 +145,7 @@ workload:
 """
 FAULTS = """
 keyVerification: {devices: 3}
-faults: [{type: crash, node: device3, at: 1s}, {type: wrong-key, devices: [1], at: 2s}]
+faults: [{type: crash, node: device3, at: 1s}, {type: compromise, devices: 1, at: 2s}]
 """
 
 
@@ -171,6 +171,13 @@ faults: [{type: crash, node: device3, at: 1s}, {type: wrong-key, devices: [1], a
             {"rounds[a].label": "b", "b.txNumber": 9},
             "a, operation: CreateAsset, txNumber: 5",
             "b, operation: CreateAsset, txNumber: 9",
+        ),
+        (
+            LEDGER,
+            {"operations.AssetExists.arguments[0]": "x"},
+            "workload:",
+            "workload:\n  operations:\n"
+            "    AssetExists: {function: AssetExists, readOnly: true, arguments: [x]}",
         ),
         (FAULTS, {"faults[0].at": "5s"}, "1s", "5s"),
         (TEXT, {"links[0].nodes[0]": "subscriber2"}, "subscriber1", "subscriber2"),

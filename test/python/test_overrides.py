@@ -87,8 +87,8 @@ def test_an_organization_of_the_profile_is_an_entry():
 @pytest.mark.parametrize(
     "wrong, arguments, right",
     [
-        ("seed: x\ntraffic: {publishers: {}}", ["--seed", "4"], {"x": "4"}),
-        ("traffic: {publishers: {payload: 3s}}", ["--set", "payload=3B"], {"3s": "3B"}),
+        ("seed: x\ntraffic: {publishers: {count: 1}}", ["--seed", "4"], {"x": "4"}),
+        ("traffic: {publishers: {payload: 3s}}", ["--set", "payload=30B"], {"3s": "30B"}),
         (
             "traffic: {publishers: [{count: 1}, {count: x}]}",
             ["--set", "publishers[1].interval=3s", "--set", "publishers[1].count=2"],
@@ -184,7 +184,7 @@ def test_a_new_section_keeps_the_option_chaincode(scenario, folder, capsys):
     "arguments, setting, warning",
     [
         ([], CHANNEL_MAP % ", chaincode: key-value", ""),
-        ([], "chaincode=key-value", ""),
+        ([], "Fabric.Chaincode=key-value", ""),
         ([], "fabric.chaincodeName=other", "no --chaincode"),
         (["--chaincode", "asset-transfer-basic"], "fabric.chaincode=key-value", "--set overrides"),
     ],
