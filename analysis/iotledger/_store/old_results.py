@@ -61,7 +61,7 @@ ERRORS = {
     Cause.CALL_TIMEOUT: "timeout|timed out|deadline exceeded",
     Cause.CONCURRENCY_LIMIT: "exceeding concurrency limit",
 }
-TCP_REFUSED = "connection refused"  # in balance.csv, these words mean a refused CONNECT
+TCP_REFUSED = ("connection-lost", "connection refused")  # elsewhere, a broker refused a CONNECT
 # Of the types of messages.csv; the others verify a key.
 OPERATIONS = {
     "data": "datasend",
@@ -259,8 +259,9 @@ def read_cause(event: str, cause: str) -> tuple[str, str]:
     The code is empty if the analysis does not need it.
     """
     if event != "failed":
-        code = causes.CODES.get(cause.partition(": ")[0], "") if cause != TCP_REFUSED else ""
-        return code or _first_match(ERRORS, cause), ""
+        if (event, cause) == TCP_REFUSED:
+            return Cause.TRANSPORT_REFUSED, ""
+        return causes.CODES.get(cause.partition(": ")[0]) or _first_match(ERRORS, cause), ""
     if found := CHAINCODE_ERROR.search(cause):
         return _first_match(CHAINCODE_ERRORS, found[1]) or Cause.CHAINCODE_ERROR, found[1]
     return _first_match({**ERRORS, **CHAINCODE_ERRORS}, cause), re.split(NEXT_NODE, cause)[-1]
