@@ -153,14 +153,15 @@ def test_every_declared_cost_is_offered_and_its_variants_are_accepted(tmp_path):
             assert {row["key"], row["key"].replace("[]", "")} & offered_costs, row["key"]
 
 
-def test_sensitivity_and_trust_name_no_declared_key_in_their_code():
-    declared = [row["key"] for row in _core.schema() if row["factor"]]
+def test_sensitivity_and_trust_name_no_declared_cost_in_their_code():
+    declared = [row["key"] for row in _core.schema() if row["factor"] == "cost"]
     package = ROOT / "analysis" / "iotledger"
     for path in [*package.glob("_sensitivity/*.py"), *package.glob("_trust/*.py")]:
         code = re.sub(r'(?s)""".*?"""|#[^\n]*', "", path.read_text(encoding="utf-8"))
-        named = [key for key in declared if re.search(rf'[".]{key.rpartition(".")[2]}"', code)]
-        # A link's downRate follows its rate, and a loss of 0 gets a note.
-        assert {key.rpartition(".")[2] for key in named} <= {"rate", "downRate", "loss"}, path
+        for key in declared:
+            field = key.rpartition(".")[2]
+            is_named = key in code or (not field.islower() and field in code)
+            assert not is_named or field == "downRate", (path, key)  # which follows the rate
 
 
 def test_a_value_says_where_it_comes_from_and_whose_it_is():
@@ -274,6 +275,7 @@ def test_a_ledger_client_over_tcp_only_signs():
 def test_partitions_together_charge_what_one_process_does(tmp_path):
     scenario = {
         "network": {"fidelity": "message", "transport": "tls", "link": {"delay": "5ms"}},
+        "network.topology.type": "star",
         "network.trunk.delay": "5ms",
         "mqtt": {"bridgedBrokers": 2},
         "traffic": {"duration": "2s", "publishers": {"count": 8, "interval": "1s"}},
@@ -298,10 +300,10 @@ def test_the_folder_of_the_user_comes_first_and_tables_have_no_paths(tmp_path, m
     scenario = il.Scenario.of({**NAPPER, "hosts": {"publisher": {"profile": str(board)}}})
 
     places = _core.profiles(scenario.core)
-    result = il.run(scenario, out=tmp_path / "first")
+    result = il.sweep(scenario, out=tmp_path / "first", jobs=1)
     monkeypatch.delenv("IOT_LEDGER_PROFILES")
     moved = shutil.move(result.folder, tmp_path / "moved")
-    again = il.run(moved / "scenario.yaml", out=tmp_path / "again")
+    again = il.sweep(moved / "scenario.yaml", out=tmp_path / "again", jobs=1)
 
     link = places["network.link.profile"]
     assert (link.kind, link.name, link.path, link.is_shipped) == ("link", "wifi", str(mine), False)

@@ -310,7 +310,7 @@ def test_a_malformed_key_is_refused_before_the_run(tmp_path, monkeypatch, capsys
     monkeypatch.chdir(tmp_path)
     path = own_copy(tmp_path / "modem.yaml", "links/lte-m", "measured: { setup: a, error: 7% }\n")
     sweep = {"network.link.profile": ["wifi", "modem.yaml"]}
-    (tmp_path / "a.yaml").write_text(yaml.safe_dump({**TRAFFIC, "sweep": sweep}))
+    (tmp_path / "a.yaml").write_text(yaml.safe_dump({**TRAFFIC, "mqtt.qos": 1, "sweep": sweep}))
     line = len(Path(path).read_text(encoding="utf-8").splitlines())
 
     assert cli.main([command, "a.yaml"]) == 2 and not (tmp_path / "results").exists()
