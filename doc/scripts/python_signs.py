@@ -37,7 +37,7 @@ SEARCH_METHODS = set(
     "removeprefix removesuffix rpartition search split startswith sub".split()
 )
 CONTAINERS = ("dict", "entries_of", "enumerate", "list", "next", "reversed", "sorted", "zip")
-UNITS = ("ms", "us", "KB", "kbps", "mW", "mAh", "mah")
+UNITS = ("ms", "us", "KB", "kbps", "mW", "mah")  # none is a base unit
 SHORTEST_PHRASE = 9  # characters; shorter ones occur in C++ by chance
 
 
@@ -215,12 +215,19 @@ def find_text_matches(module: ast.Module) -> Iterator[ast.AST]:
 
 
 def find_role_lists(module: ast.Module) -> Iterator[ast.AST]:
-    """Yield the collections that consist mostly of roles."""
-    for node in ast.walk(module):
+    """Yield the constants and the membership tests that consist mostly of roles."""
+    constants = [line.value for line in module.body if isinstance(line, ast.Assign)]
+    tests = [node.comparators[0] for node in ast.walk(module) if isinstance(node, ast.Compare)]
+    for node in (*constants, *tests):
         items = getattr(node, "elts", None) or getattr(node, "keys", None) or ()
         roles = [item for item in items if text_of(item) in ROLES]
         if len(roles) >= 2 and 2 * len(roles) > len(items):
             yield node
+
+
+def is_factor(node: ast.AST) -> bool:
+    """Return whether an expression consists of numbers alone."""
+    return not any(text_of(part) or isinstance(part, ast.Name) for part in ast.walk(node))
 
 
 def find_unit_parsers(module: ast.Module) -> Iterator[ast.AST]:
@@ -233,7 +240,7 @@ def find_unit_parsers(module: ast.Module) -> Iterator[ast.AST]:
                 pairs = [(key, value)]
             case _:
                 pairs = []
-        if any(text_of(key) in UNITS and not text_of(value) for key, value in pairs):
+        if any(text_of(key) in UNITS and is_factor(value) for key, value in pairs):
             yield node
         if re.search(r"\\d.*\((\?P<\w+>)?\[(A-Za-z|a-zA-Z|\^\\d)", text_of(node)):
             yield node
@@ -252,7 +259,9 @@ def first_lines(pattern: str, texts: dict[Path, str]) -> list[Place]:
 def list_quantity_parsers() -> list[Place]:
     """Return a place in each file that reads a number with its unit, in C++ or in Python."""
     units = "|".join(UNITS)
-    in_cpp = first_lines(rf'\{{"({units})", *("[^"]*", *)?[0-9]', cpp_sources())
+    # A file that calls the one parser has its table only to print or to restrict the units.
+    sources = {path: text for path, text in cpp_sources().items() if "quantity::Parse(" not in text}
+    in_cpp = first_lines(rf'\{{"({units})", *("[^"]*", *)?[0-9]', sources)
     return in_cpp + list({place.file: place for place in in_python(find_unit_parsers)}.values())
 
 
