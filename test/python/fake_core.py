@@ -58,6 +58,9 @@ class Override(SimpleNamespace):
 def install():
     """Puts this module in the simulator's place, for the rest of the process."""
     sys.modules["iotledger._core"] = iotledger._core = sys.modules[__name__]
+    from iotledger._store import manifest
+
+    manifest._libraries = lambda components: []  # of the real simulator, which is loaded too
 
 
 def text_of(value):
