@@ -7,10 +7,9 @@
 #include "timer-types.h"
 
 #include <algorithm>
-#include <cstdlib>
-#include <cxxabi.h>
+#include <cctype>
+#include <charconv>
 #include <iterator>
-#include <memory>
 
 namespace ns3
 {
@@ -19,29 +18,28 @@ namespace iotledger
 namespace
 {
 
-/// @return the classes and functions of ns-3 and of this module that a mangled @p type mentions,
-/// in their order, except those that only carry an event
-std::vector<std::string>
-ListTimerOwners(const std::string& type)
+/// @return the classes and functions that a mangled @p type mentions, in their order, except those
+/// that only carry an event. Each is its length and its name (Itanium C++ ABI, section 5.1.5),
+/// here after a namespace. The demangler of libstdc++ 12 fails on many types of lambdas.
+std::vector<std::string_view>
+ListTimerOwners(std::string_view type)
 {
-    constexpr std::string_view CARRIERS[]{"", "EventImpl", "Lifeline", "MakeEvent", "Ptr", "Time"};
-    constexpr std::string_view OUTER = "ns3::";
-    const std::unique_ptr<char, void (*)(void*)> demangled(
-        abi::__cxa_demangle(type.c_str(), nullptr, nullptr, nullptr),
-        std::free);
-    const std::string text = demangled ? demangled.get() : "";
-    std::vector<std::string> owners;
-    for (auto at = text.find(OUTER); at != std::string::npos; at = text.find(OUTER, at))
+    constexpr std::string_view CARRIERS[]{"EventImpl", "Lifeline", "MakeEvent", "Ptr", "Time"};
+    std::vector<std::string_view> owners;
+    for (std::size_t at = 0; at < type.size(); ++at)
     {
-        at += OUTER.size();
-        for (const std::string_view inner : {"iotledger::", "(anonymous namespace)::"})
+        const auto follows = [before = type.substr(0, at)](std::string_view scope) {
+            return before.size() >= scope.size() &&
+                   before.substr(before.size() - scope.size()) == scope;
+        };
+        std::size_t length = 0;
+        const char* const end = std::from_chars(&type[at], type.data() + type.size(), length).ptr;
+        const auto name = type.substr(end - type.data(), length);
+        if (!name.empty() && std::isupper(static_cast<unsigned char>(name.front())) != 0 &&
+            (follows("_") || follows("3ns3") || follows("iotledger") || follows("_GLOBAL__N_1")) &&
+            std::find(std::begin(CARRIERS), std::end(CARRIERS), name) == std::end(CARRIERS))
         {
-            at += text.compare(at, inner.size(), inner) == 0 ? inner.size() : 0;
-        }
-        auto name = text.substr(at, text.find_first_of(":<>(),*&[ ", at) - at);
-        if (std::find(std::begin(CARRIERS), std::end(CARRIERS), name) == std::end(CARRIERS))
-        {
-            owners.push_back(std::move(name));
+            owners.push_back(name);
         }
     }
     return owners;
@@ -96,6 +94,10 @@ NameTimer(const std::string& label)
             return {type.code, std::string(type.name) + label.substr(space)};
         }
     }
+    if (label.find("3ns3") == std::string::npos)
+    {
+        return {"", label.empty() ? "timer" : label};
+    }
     const auto owners = ListTimerOwners(label);
     for (const auto& owner : owners)
     {
@@ -107,7 +109,7 @@ NameTimer(const std::string& label)
             }
         }
     }
-    return {"", owners.empty() ? "timer" : "timer of " + owners.front()};
+    return {"", owners.empty() ? "timer" : "timer of " + std::string(owners.front())};
 }
 
 } // namespace iotledger

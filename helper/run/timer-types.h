@@ -35,7 +35,7 @@ struct NamedTimer
 
 /// @param label of a step of the kind CauseObserver::Kind::TIMER: a code, which a space and what
 /// the timer is for may follow; or the mangled type of the event, which names the class that has
-/// scheduled it; or empty @ingroup iot-ledger
+/// scheduled it; or any other text, which is its name @ingroup iot-ledger
 NamedTimer NameTimer(const std::string& label);
 
 } // namespace iotledger

@@ -65,7 +65,7 @@ GatherEnvelopes(const std::vector<BlockCutter::Batch>& batches,
         }
     }
     batches.front().reason == BlockCutReason::TIMEOUT
-        ? causes->Gather(keys, CauseObserver::Kind::TIMER, "BatchTimeout")
+        ? causes->Gather(keys, CauseObserver::Kind::TIMER, "batch-timeout")
         : causes->Gather(keys, CauseObserver::Kind::QUEUE, "wait for the block to fill");
     causes->NameSubject("block " + std::to_string(first));
     for (std::size_t i = 0; i < batches.size(); ++i)

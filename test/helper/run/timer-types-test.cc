@@ -25,6 +25,10 @@ TEST(TimerTypes, ACodeGivesTheName)
 TEST(TimerTypes, AnEventsTypeNamesItsOwner)
 {
     EXPECT_EQ(NameTimer("N3ns33PtrINS_9iotledger8RaftLoopEEE").code, "raft-tick");
+    EXPECT_EQ(NameTimer("ZN3ns39MakeEventIZNKS_9iotledger8Lifeline4BindIZNS1_11BlockPuller12GiveUpS"
+                        "ourceEvEUlvE_EEDaT_EUlDpOT_E_EEPNS_9EventImplES6_E19EventImplFunctional")
+                  .code,
+              "retry-delay");
     EXPECT_EQ(NameTimer("N3ns33PtrINS_13TcpSocketBaseEEE").code, "tcp-timer");
     EXPECT_EQ(NameTimer("N3ns33PtrINS_9iotledger9RaftLoopsEEE").name, "timer of RaftLoops");
     EXPECT_EQ(NameTimer("N3ns33PtrINS_9iotledger9RaftLoopsEEE").code, "");
