@@ -285,7 +285,7 @@ def test_no_process_outlives_a_run_that_is_interrupted_or_killed(tmp_path, numbe
     [
         ("./absent", "no such file"),
         ("./empty", "neither package.json nor go.mod"),
-        ("broken", "package.json:1: fabric.chaincode: invalid JSON"),
+        ("broken", "not a JSON object"),
         ("./below", "run `go build` in it"),
         ("./broken/package.json", "not executable"),
         ("./large", "at most 5,000 files and 100 MB"),
@@ -298,7 +298,7 @@ def test_no_process_outlives_a_run_that_is_interrupted_or_killed(tmp_path, numbe
 def test_what_is_no_chaincode_is_refused_when_the_scenario_is_read(tmp_path, value, hint):
     (tmp_path / "empty").mkdir()
     script(tmp_path / "below" / "main.go", "")
-    (package(tmp_path / "broken") / "package.json").write_text("{")
+    (package(tmp_path / "broken") / "package.json").write_text("[]")
     with open(package(tmp_path / "large") / "data", "wb") as file:
         file.truncate(101 << 20)
     (tmp_path / "s.yaml").write_text(json.dumps(load("any", chaincode=value)))
