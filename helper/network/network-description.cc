@@ -108,7 +108,6 @@ class NodeResolver
                                      {m_point.GetRate(keys + "rate"),
                                       m_point.GetTime(keys + "delay"),
                                       m_point.GetNumber(keys + "loss")});
-        link.delay = AddLinkDelay(link.delay, set.addedDelay);
         link.hasPackets =
             HasPackets(m_network.links, m_fidelities, m_point.GetText("network.fidelity"), name);
         return link;

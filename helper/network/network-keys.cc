@@ -403,8 +403,10 @@ NodeGroupRow::Describe()
         Column("down_rate_bps", &Row::downRate, "bit/s",
             "Data rate from the switch to each node. Empty in a Wi-Fi cell that adapts its rate."),
         Column("delay_s", &Row::delay, "s",
-            "Mean one-way delay of the link, including what a cost profile (fabric.costs) adds. "
-            "For a station, this is the delay between its access point and the switch."),
+            "Mean one-way delay of the link. For a station, this is the delay between its access "
+            "point and the switch."),
+        Column("added_delay_s", &Row::addedDelay, "s",
+            "What the ledger's cost profile (fabric.costs) adds to delay_s. It can be negative."),
         Column("loss", &Row::loss, "",
             "Fraction of packets that the link loses in each direction. It is 0 for a station, "
             "whose losses result from the simulation of its cell."),

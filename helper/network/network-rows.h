@@ -45,6 +45,7 @@ struct NodeGroupRow
     std::optional<uint64_t> rate;
     std::optional<uint64_t> downRate;
     TimeCell delay;
+    TimeCell addedDelay;
     std::optional<double> loss;
     TimeCell jitter;
     std::optional<double> duty;

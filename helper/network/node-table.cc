@@ -85,6 +85,8 @@ SetLinkCells(NodeGroupRow& row, const NodeDescription& group)
         row.downRate = link.downRate.value_or(*link.rate).GetBitRate();
     }
     row.delay = link.delay;
+    row.addedDelay =
+        link.cell.empty() ? AddLinkDelay(link.delay, group.set->addedDelay) - link.delay : Time();
     row.loss = link.loss;
     row.fidelity = link.hasPackets ? "packet" : "message";
     row.hasRadioEnergy = link.energy.has_value();

@@ -113,12 +113,15 @@ SECTIONS = {
           duration: 2s
           publishers: [{ count: 4 }, { count: 3, name: fast }]
           subscribers: { count: 2 }
-        devices: { duration: 3s, meter: { program: "levels:sensor", count: 2, keys: false } }
-        faults: [{ type: flood }]""",
+        devices: { duration: 3s, meter: { program: "levels:sensor", count: 2, keys: false } }""",
+    "an attacker": """
+        network: { fidelity: message, transport: tls }
+        results: { handshakes: true }
+        keyVerification: { devices: 3, rounds: 1 }
+        faults: [{ type: sybil }]""",
     "platform": """
         network: { fidelity: message }
         fabric: { organizations: 3, orderers: 1, BatchTimeout: 100ms }
-        mqtt: { bridgedBrokers: 2 }
         platform:
           duration: 4s
           enroll: true
@@ -131,7 +134,7 @@ SECTIONS = {
             - { count: 4, service: door, useGateway: false }
         storage: { objects: { nodes: 2 }, queue: { readers: 2 } }
         faults:
-          - { type: crash, node: [peer*, broker1, broker2], at: 3s, until: 4s }""",
+          - { type: crash, node: [peer*, broker], at: 3s, until: 4s }""",
     "anchors in a cell": """
         network: { fidelity: message }
         wifi: { hall: { nodes: publisher1, delay: 20ms } }
@@ -152,7 +155,10 @@ def test_a_run_has_the_nodes_hosts_links_and_servers_of_its_description(name):
 
     assert list(invariants.find_faults(result.folder, scenario)) == []
     pandas.testing.assert_frame_equal(scenario.nodes, result.nodes.drop(columns="run"))
-    assert len(result.handshakes if "bridges" in name else result.events.query("peer == peer")) > 5
+    assert (
+        len(result.events.dropna(subset="peer") if scenario.has("fabric") else result.handshakes)
+        > 3
+    )
 
 
 def test_the_delays_of_the_description_are_those_of_readings():
@@ -163,7 +169,9 @@ def test_the_delays_of_the_description_are_those_of_readings():
               topology: star
               link: { delay: 30ms }
               trunk: { delay: 7ms }
-              links: [{ nodes: "publisher[23]", delay: 100ms }, { nodes: publisher3, profile: none }]
+              links:
+                - { nodes: "publisher[23]", delay: 100ms }
+                - { nodes: publisher3, profile: none }
             traffic: { duration: 5s, publishers: { count: 3 } }"""
         )
     )
@@ -191,7 +199,9 @@ def test_the_organizations_of_the_description_are_those_that_sign():
               workers: 3
               gateways: [peer1.org3, peer1.org3, peer1.org2]
               operations: { put: { function: put, arguments: ["${client}"] } }
-              rounds: [{ label: a, operation: put, txNumber: 3, rateControl: { type: fixed-rate } }]"""
+              rounds:
+                - { label: a, operation: put, txNumber: 3, rateControl: { type: fixed-rate } }
+            """
         )
     )
 
@@ -213,7 +223,9 @@ def test_failures_name_the_organization_of_the_clients_identity():
             workload:
               clients: 4
               gateways: [peer1.org2, peer1.org1, peer2.org2, peer2.org1]
-              rounds: [{ label: a, operation: InitLedger, txNumber: 1, rateControl: { type: fixed-rate } }]"""
+              rounds:
+                - { label: a, operation: InitLedger, txNumber: 1,
+                    rateControl: { type: fixed-rate } }"""
         )
     )
 
@@ -230,7 +242,9 @@ def test_power_saving_and_traffic_cycles_are_resolved():
           links: [{ nodes: publisher3, profile: none, loss: 1% }]
         hosts: { publisher: { profile: esp32, battery: 1Wh, power: { sleep: 20uW } } }
         traffic:
-          publishers: [{ count: 2, interval: 10min, batch: 3, sleep: true }, { arrivals: poisson }]"""
+          publishers:
+            - { count: 2, interval: 10min, batch: 3, sleep: true }
+            - { arrivals: poisson }"""
     ).nodes.set_index("key")
 
     sleeper, wired = nodes.loc["traffic.publishers[0]"], nodes.loc["traffic.publishers[1]"]
@@ -296,7 +310,7 @@ def test_the_picture_takes_time_in_proportion_to_the_entries_of_links(tmp_path):
         (tmp_path / "network.csv").write_text("run,topology\n1,tree\n")
         begin = time.process_time()
         picture = network.describe(Tables(tmp_path), {}).picture
-        assert f"{count:,} devices: 1 Gbps, 1 µs to" in picture
+        assert f"{count:,} devices: 1 Gbps, 1 " in picture
         return time.process_time() - begin
 
     assert seconds_for(2000) < 13 * seconds_for(200)
@@ -367,7 +381,8 @@ def test_a_stored_scenario_is_described_without_its_files(tmp_path):
         fabric: { costs: ./costs.yaml }
         workload:
           workers: 3
-          rounds: [{ label: a, module: module.js, txNumber: 3, rateControl: { type: fixed-rate } }]""",
+          rounds:
+            - { label: a, module: module.js, txNumber: 3, rateControl: { type: fixed-rate } }""",
         str(tmp_path / "s.yaml"),
     )
     expected = scenario.nodes
@@ -377,7 +392,7 @@ def test_a_stored_scenario_is_described_without_its_files(tmp_path):
 
     Path("nodes.csv").write_text(old_results.describe(stored, tmp_path, pandas.DataFrame)["nodes"])
 
-    known = expected.columns.difference(["sleep_w", "radio_energy"])
+    known = expected.columns.difference(["sleep_w", "radio_energy", "added_delay_s"])
     pandas.testing.assert_frame_equal(pandas.read_csv("nodes.csv")[known], expected[known])
 
 

@@ -10,15 +10,16 @@ import re
 from collections import Counter
 from decimal import Decimal
 from pathlib import Path
-from typing import Any, Iterable, Iterator, Sequence
+from typing import Any, Collection, Iterable, Iterator, Sequence
 
 import iotledger as il
 import yaml
+from iotledger import _core
 from iotledger._base.points import parse_quantity
 from iotledger._subjects.requests import REQUEST_STEPS
 from iotledger._subjects.streams import STEPS as STREAM_STEPS
 
-from . import balance, consensus, descriptions
+from . import balance, consensus, descriptions, nodes
 
 Row = dict[str, str]
 OUTCOMES = {"ok", "mismatch", "timeout", "undeliverable"}
@@ -58,7 +59,8 @@ def find_faults(folder: Path, scenario: il.Scenario, end: float, seen: dict[str,
             yield f"{path.name}: a value is not a number"
     yield from descriptions.find_faults(folder)
     latest = Decimal(repr(end)) + Decimal("1e-6")  # a double, of times to the nanosecond
-    yield from _check_times(folder, latest)
+    yield from _check_times(folder, latest, _core.describe(scenario.core))
+    yield from nodes.find_faults(folder, scenario)
     yield from _check_fault_events(folder)
     if scenario.has("fabric"):
         transactions, blocks = _read(folder, "transactions"), _read(folder, "blocks")
@@ -96,9 +98,12 @@ def _is_sorted(row: Row, columns: Sequence[str]) -> bool:
     return times == sorted(times)
 
 
-def _check_times(folder: Path, end: Decimal) -> Iterator[str]:
-    """No time is before the start or after the end, and events are in order."""
-    for path in sorted(folder.glob("*.csv")):
+def _check_times(folder: Path, end: Decimal, settings: Collection[str]) -> Iterator[str]:
+    """No time is before the start or after the end, and events are in order.
+
+    @param settings the tables that follow from the scenario alone, whose times are not those of the run
+    """
+    for path in sorted(path for path in folder.glob("*.csv") if path.stem not in settings):
         for row in _read(folder, path.stem):
             times = {column: Decimal(value) for column, value in row.items()
                      if column.endswith("_s") and value}
