@@ -189,10 +189,7 @@ def module() -> str:
     names = {"FAULTS": ("types of faults", {row["type"] for row in _core.faults()}),
              "ATTACKS": ("those that are attacks", {row["type"] for row in _core.faults() if row["attack"]}),
              "TEXTS": ("columns that are text in every table that has them", texts()),
-             "PROFILE_KEYS": ("keys that name a profile", {row["key"] for row in il.schema() if row["file"] == "profile"}),
-             "FILE_KEYS": ("keys that name another file", {row["key"] for row in il.schema() if row["file"] == "file"}),
-             "SECRET_KEYS": ("keys whose values are never shown", {row["key"] for row in il.schema() if row["secret"]}),
-             "CODE_KEYS": ("keys that may name a plug-in", {row["key"] for row in il.schema() if row["own"]})}
+             "SECRET_KEYS": ("keys whose values are never shown", {row["key"] for row in il.schema() if row["secret"]})}
     text = HEAD
     for name, (meaning, values) in names.items():
         items = textwrap.fill(" ".join(f'"{value}",' for value in sorted(values)), 116, break_on_hyphens=False)

@@ -45,11 +45,11 @@ FILES = {
     [
         "fabric: { stateDatabase: CouchDB, indexes: ./META-INF }\n" + WORKLOAD,
         "fabric.indexes: META-INF\nfabric.stateDatabase: CouchDB\n" + WORKLOAD,
-        "fabric: { stateDatabase: CouchDB, indexes: [owner], chaincode: key-value }\n"
-        + WORKLOAD.replace("CreateAsset", "set"),
+        "fabric: { stateDatabase: CouchDB, indexes: [owner], chaincode: key-value }\n" + WORKLOAD,
         "fabric: { chaincodes: { more: { chaincode: contract, collections: c.json } } }\n"
         + WORKLOAD,
-        "fabric: {}\nsweep: { fabric.chaincode: [./contract, 'mine:Contract'] }\n" + WORKLOAD,
+        "fabric: {}\nsweep: { fabric.chaincode: [./contract, 'mine:Contract'] }\n"
+        "workload: { operations: { CreateAsset: { function: f } }, " + ROUNDS + " }",
         f"fabric: {{}}\nworkload: {{ {MODULE_ROUNDS} }}\n",
         f"fabric: {{}}\nworkload: {{ workspace: ., {MODULE_ROUNDS} }}\n",
         "{ fabric: {}, workload: { caliper: bench.yaml } }\n",

@@ -30,7 +30,10 @@ fabric: { organizations: 1, orderers: 1, BatchTimeout: 100ms }
 workload:
   workspace: bench
   rounds:
-    - { label: a, module: idle.js, txNumber: 1, rateControl: { type: fixed-rate, opts: { tps: 5 } } }
+    - label: a
+      module: idle.js
+      txNumber: 1
+      rateControl: { type: fixed-rate, opts: { tps: 5 } }
 """
 MODULE = """\
 module.exports.createWorkloadModule = () => ({

@@ -34,8 +34,9 @@ import warnings
 from pathlib import Path, PurePath
 from typing import Callable, Iterable, Iterator, Mapping, NamedTuple, Sequence
 
+import yaml
+
 from .._base.files import replacing
-from .._base.places import OWN_PROFILES
 from . import manifest, mentions, modules, programs, workspaces
 from .mentions import MARK, Kind, Mention, Place
 
@@ -45,7 +46,6 @@ RECORDING = "recording.bin"
 RECORDING_KEY = "serve.recording"
 UP = "../"  # from the scenario of a point to the result folder
 PART = re.compile(rf"{FOLDER}/(?:[0-9a-f]{{12}}|code[0-9]*)(?=/)")  # a folder of copies
-MAY_NAME_FILES = re.compile(r"""[\s"'\[,]/|\w:[A-Za-z_]""")  # an absolute path, or MODULE:NAME
 
 # Each root of the user's modules, and the folder of their copies.
 Roots = tuple[tuple[str, str], ...]
@@ -274,8 +274,6 @@ class Inputs:
         return [file for file in self._known.values() if file]
 
     def _find(self, text: str) -> dict[Place, Input]:
-        if not MAY_NAME_FILES.search(text) and not os.environ.get(OWN_PROFILES):
-            return {}
         found = {}
         for mention in mentions.find(text):
             key = (mention.key, mention.value)
@@ -325,7 +323,7 @@ class Inputs:
 
     def _read_data(self, mention: Mention) -> Input | None:
         source = Path(mention.value)
-        if mention.key == workspaces.KEY and source.is_absolute():
+        if mention.kind is Kind.WORKSPACE and source.is_absolute():
             return self._read_workspace(mention)
         if not source.is_absolute():
             if mention.kind is not Kind.PROFILE or mention.value == "none":
@@ -362,11 +360,16 @@ def _part_of(file: Input) -> str:
 
 def _parts_in(folder: Path) -> set[str]:
     """The folders of copies that the result in a folder names."""
-    parts: set[str] = set()
+    parts = set()
     for path in (folder / "scenario.yaml", folder / manifest.NAME):
-        if path.is_file():
-            text = path.read_text(encoding="utf-8", errors="replace")
-            parts.update(re.findall(f'"({PART.pattern})', text))
+        with contextlib.suppress(OSError, ValueError, yaml.YAMLError):  # it is missing, or damaged
+            if path.name == manifest.NAME:
+                text = mentions.json_text(manifest.load(folder)["scenario"])
+            else:
+                text = path.read_text(encoding="utf-8")
+            for mention in mentions.find(text):
+                if part := PART.match(mention.value):
+                    parts.add(part[0])
     return parts
 
 

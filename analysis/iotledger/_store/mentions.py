@@ -1,12 +1,17 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Finds the values of a resolved scenario that may name a file, and replaces them in its text."""
+"""Finds the values of a scenario that may name a file, and replaces them in its text.
+
+The simulator says which keys these are. The text need not be a valid scenario: that of a stored
+result may name files that are gone.
+"""
 
 from __future__ import annotations
 
 import json
 import re
+from dataclasses import dataclass, field
 from enum import Enum
 from functools import cache
 from itertools import accumulate
@@ -14,7 +19,7 @@ from typing import Any, Callable, Iterator, NamedTuple
 
 import yaml
 
-from .._base.described import CODE_KEYS, FILE_KEYS, PROFILE_KEYS
+from .._base.described import INPUT_KEYS, SHORT_INPUT_KEYS
 
 Place = tuple[str | int, ...]  # keys and positions in lists, from the top of a scenario
 
@@ -27,18 +32,15 @@ class Kind(Enum):
     CODE = "code"  # a plug-in in Python
     TEMPLATE = "template"  # the pathTemplate of a rate controller
     PROGRAM = "program"  # a real chaincode
+    WORKSPACE = "workspace"  # the folder of Caliper's workload modules
+    MODULE = "module"  # one of these, by its path in the workspace
+    CONTENTS = "contents"  # a file or a folder whose contents a resolved scenario has instead
+    RATE_CONTROL = "rate-control"  # no value has this kind, but a map with CODE and TEMPLATE in it
 
 
-KINDS = {
-    **dict.fromkeys(PROFILE_KEYS, Kind.PROFILE),
-    **dict.fromkeys(FILE_KEYS, Kind.FILE),
-    **dict.fromkeys(CODE_KEYS, Kind.CODE),
-}
-# The options of rate controllers are no keys of the schema, and controllers may stand within each
-# other.
-CONTROLLER = re.compile(r"workload\.rounds\.rateControl(\.opts\.rateControllers?)*")
 # A chaincode that is not the path of a real one.
 PLUG_IN = re.compile(r"[^/]*|.+:[A-Za-z_][\w.-]*|.*\.py:[^/]*")
+ENTRY = re.compile(r"\[[^]]*\]")  # in a key: it selects entries of a list
 MARK = re.compile("<[CR]>", re.IGNORECASE)  # in a pathTemplate: the number of a worker or a round
 LINE = re.compile("[^\n\r\x85\u2028\u2029]*(?:\r\n|.|$)", re.DOTALL)  # ends as in YAML 1.1
 # The characters that must be escaped in YAML, but not in JSON.
@@ -56,10 +58,17 @@ class Mention(NamedTuple):
 
 
 def find(scenario_yaml: str) -> list[Mention]:
-    """Return all mentions in a scenario, in the order of the text."""
+    """Return the mentions in a resolved scenario that its runs read, in the order of the text."""
     compose: Callable[..., yaml.Node | None] = yaml.compose
     top = compose(scenario_yaml, getattr(yaml, "CSafeLoader", yaml.SafeLoader))
-    return list(_walk(top, (), (), {})) if top else []
+    found = _in_scenario(top, _key_tree(is_resolved=True))
+    return sorted(found, key=lambda mention: mention.node.start_mark.index)
+
+
+def find_written(top: yaml.Node) -> list[Mention]:
+    """Return all mentions in a scenario as a user wrote it; once, though aliases may repeat it."""
+    found = _in_scenario(top, _key_tree(is_resolved=False))
+    return list({id(mention.node): mention for mention in found}.values())
 
 
 def replace(scenario_yaml: str, value_for: Callable[[Mention], str | None]) -> str:
@@ -72,10 +81,13 @@ def replace(scenario_yaml: str, value_for: Callable[[Mention], str | None]) -> s
     if not changes:
         return scenario_yaml
     starts = [0, *accumulate(map(len, LINE.findall(scenario_yaml)))]
-    for node, value in reversed(changes):
+    pieces = []
+    copied = 0  # characters of the text
+    for node, value in changes:
         begin, end = (starts[mark.line] + mark.column for mark in (node.start_mark, node.end_mark))
-        scenario_yaml = scenario_yaml[:begin] + json_text(value) + scenario_yaml[end:]
-    return scenario_yaml
+        pieces += [scenario_yaml[copied:begin], json_text(value)]
+        copied = end
+    return "".join(pieces) + scenario_yaml[copied:]
 
 
 def json_text(value: Any) -> str:
@@ -92,60 +104,115 @@ def pattern_of(template: str) -> re.Pattern[str]:
     return re.compile(f"(?:[0-9]+|(?i:{MARK.pattern}))".join(map(re.escape, MARK.split(template))))
 
 
+@dataclass
+class _Key:
+    """A key that names an input, or below which there is such a key."""
+
+    kind: Kind | None = None
+    below: dict[str, _Key] = field(default_factory=dict)  # by name; * is any name
+
+    def find(self, name: str) -> _Key | None:
+        """Return the key below this one that a map calls so. It may be several steps away."""
+        if "*" in self.below:  # a name that the user chooses may have dots
+            return self.below["*"]
+        return self.follow(name)
+
+    def follow(self, dotted: str) -> _Key | None:
+        """Return the key that some steps lead to."""
+        key = self
+        for step in ENTRY.sub("", dotted).split("."):
+            if not (below := key.below.get(step) or key.below.get("*")):
+                return None
+            key = below
+        return key
+
+
 @cache
-def _kind_of(keys: tuple[str, ...]) -> Kind | None:
-    for pattern, kind in KINDS.items():
-        steps = pattern.replace("[]", "").split(".")
-        if len(steps) == len(keys) and all(step in ("*", key) for step, key in zip(steps, keys)):
-            return kind
-    if keys[-1:] == ("type",) and CONTROLLER.fullmatch(".".join(keys[:-1])):
-        return Kind.CODE
-    return None
+def _key_tree(is_resolved: bool) -> _Key:
+    top = _Key()
+    for pattern, name in (INPUT_KEYS if is_resolved else INPUT_KEYS | SHORT_INPUT_KEYS).items():
+        if is_resolved and Kind(name) in (Kind.CONTENTS, Kind.MODULE):
+            continue
+        key = top
+        for step in ENTRY.sub("", pattern).split("."):
+            key = key.below.setdefault(step, _Key())
+        key.kind = Kind(name)
+    return top
 
 
-def _walk(
-    node: yaml.Node, place: Place, keys: tuple[str, ...], recorded: dict[Place, list[str]]
+def _in_scenario(top: yaml.Node | None, keys: _Key) -> Iterator[Mention]:
+    recorded: list[str] = []
+    for name, value in _entries(top):
+        if name == "sweep":
+            for swept, values in _entries(value):
+                yield from _in_axis(values, ("sweep", swept), swept, keys)
+        elif name.startswith("sweep."):
+            yield from _in_axis(value, (name,), name.removeprefix("sweep."), keys)
+        elif key := keys.find(name):
+            yield from _in_value(value, (name,), name, key, recorded)
+
+
+def _in_axis(values: yaml.Node, place: Place, swept: str, keys: _Key) -> Iterator[Mention]:
+    if key := keys.follow(swept):
+        for number, value in enumerate(_items(values)):
+            yield from _in_value(value, (*place, number), ENTRY.sub("", swept), key, [])
+
+
+def _in_value(
+    node: yaml.Node, place: Place, dotted: str, key: _Key, recorded: list[str]
 ) -> Iterator[Mention]:
-    """Yield the mentions in a node.
+    """Yield the mentions in the value of a key.
 
-    @param recorded the templates that earlier rounds have written, by the swept value they are in
+    @param recorded the templates that earlier rounds write, to which those of this value are added
     """
-    if isinstance(node, yaml.ScalarNode):
-        if kind := _kind_of(keys):
-            if keys[-1] == "chaincode" and not PLUG_IN.fullmatch(node.value):
-                kind = Kind.PROGRAM
-            yield Mention(place, ".".join(keys), kind, node.value, node)
-    elif isinstance(node, yaml.SequenceNode):
-        for number, child in enumerate(node.value):
-            yield from _walk(child, (*place, number), keys, recorded)
-    else:
-        for name, value in node.value:
-            if place == ("sweep",):
-                below = tuple(name.value.split("."))
-            else:
-                below = (*keys, str(name.value))
-            yield from _walk(value, (*place, str(name.value)), below, recorded)
-            if name.value == "opts" and CONTROLLER.fullmatch(".".join(keys)):
-                earlier = recorded.setdefault(place[:3] if place[0] == "sweep" else (), [])
-                yield from _replayed(node, place, keys, earlier)
+    if key.kind is Kind.RATE_CONTROL:
+        yield from _in_controller(node, place, dotted, recorded)
+    elif isinstance(node, yaml.ScalarNode):
+        if key.kind is Kind.PROGRAM and PLUG_IN.fullmatch(node.value):
+            yield Mention(place, dotted, Kind.CODE, node.value, node)
+        elif key.kind:
+            yield Mention(place, dotted, key.kind, node.value, node)
+    elif key.below:
+        for number, item in enumerate(_items(node)):
+            yield from _in_value(item, (*place, number), dotted, key, recorded)
+        for name, value in _entries(node):
+            if below := key.find(name):
+                yield from _in_value(value, (*place, name), f"{dotted}.{name}", below, recorded)
 
 
-def _replayed(
-    controller: yaml.Node, place: Place, keys: tuple[str, ...], recorded: list[str]
+def _in_controller(
+    node: yaml.Node, place: Place, dotted: str, recorded: list[str]
 ) -> Iterator[Mention]:
-    """The recording that a rate controller replays, unless the run itself makes it."""
-    kind = _field(controller, "type")
-    path = _field(_field(controller, "opts"), "pathTemplate")
-    if not kind or not isinstance(path, yaml.ScalarNode):
+    """Yield the mentions in a rate controller, which has Caliper's form and may hold others."""
+    for number, item in enumerate(_items(node)):
+        yield from _in_controller(item, (*place, number), dotted, recorded)
+    kind = _field(node, "type")
+    if not isinstance(kind, yaml.ScalarNode):
+        return
+    yield Mention((*place, "type"), f"{dotted}.type", Kind.CODE, kind.value, kind)
+    options = _field(node, "opts")
+    for name in ("rateController", "rateControllers"):
+        if inner := _field(options, name):
+            inner_place = (*place, "opts", name)
+            yield from _in_controller(inner, inner_place, f"{dotted}.opts.{name}", recorded)
+    path = _field(options, "pathTemplate")
+    if not isinstance(path, yaml.ScalarNode):
         return
     if kind.value == "record-rate":
         recorded.append(path.value)
-    elif kind.value == "replay-rate":
+    elif kind.value == "replay-rate":  # unless the run itself makes the recording
         if not any(pattern_of(template).fullmatch(path.value) for template in recorded):
-            path_place = (*place, "opts", "pathTemplate")
-            yield Mention(path_place, ".".join(keys), Kind.TEMPLATE, path.value, path)
+            yield Mention((*place, "opts", "pathTemplate"), dotted, Kind.TEMPLATE, path.value, path)
+
+
+def _items(node: yaml.Node) -> list[yaml.Node]:
+    return node.value if isinstance(node, yaml.SequenceNode) else []
+
+
+def _entries(node: yaml.Node | None) -> list[tuple[str, yaml.Node]]:
+    entries = node.value if isinstance(node, yaml.MappingNode) else ()
+    return [(str(name.value), value) for name, value in entries]
 
 
 def _field(node: yaml.Node | None, name: str) -> yaml.Node | None:
-    fields = node.value if isinstance(node, yaml.MappingNode) else ()
-    return next((value for key, value in fields if key.value == name), None)
+    return next((value for key, value in _entries(node) if key == name), None)

@@ -20,7 +20,6 @@ from typing import Any, Iterable, Iterator
 
 from .._base.points import yaml_texts
 
-KEY = "workload.workspace"
 ORIGIN = ".origin.json"  # in a copied workspace; caliper-worker.js reads it
 SCRIPTS = (".js", ".cjs", ".mjs")
 ENDINGS = ("", ".js", ".json", "/index.js")  # that `require` tries

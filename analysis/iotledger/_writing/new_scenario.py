@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import errno
 import glob
 import os
@@ -17,20 +18,13 @@ import yaml
 from .._base import places
 from .._base.points import yaml_text
 from .._base.text_encoding import decode
-from .._store.mentions import MARK, json_text
+from .._store import mentions
+from .._store.mentions import MARK, Kind, Mention, json_text
+from . import keys
 
 FIRST = Path(__file__).with_name("first.yaml")
 SCHEMA_LINE = "# yaml-language-server: $schema="
-# Any text of these keys is a path.
-FILE_FIELDS = (
-    "include",
-    "caliper",
-    "configtx",
-    "collections",
-    "times",
-    "recording",
-    "pathTemplate",
-)
+WORKSPACE_KEY = "workload.workspace"
 
 
 def create(target: Path, source: Path | None = None) -> list[Path]:
@@ -67,11 +61,26 @@ def create(target: Path, source: Path | None = None) -> list[Path]:
     for path in files:
         if os.path.lexists(path):
             raise FileExistsError(errno.EEXIST, "exists already, and is not overwritten", str(path))
-    for path, data in files.items():
-        path.parent.mkdir(parents=True, exist_ok=True)
-        with open(path, "xb") as file:
-            file.write(data)
+    _write_all(files)
     return list(files)
+
+
+def _write_all(files: dict[Path, bytes]) -> None:
+    """Writes new files, and their folders: all of them, or none. @throws OSError"""
+    with contextlib.ExitStack() as undo:
+        for path, data in files.items():
+            try:
+                for folder in reversed(path.parents):
+                    if not folder.is_dir():
+                        folder.mkdir()
+                        undo.callback(folder.rmdir)
+                with open(path, "xb") as file:
+                    undo.callback(path.unlink)
+                    file.write(data)
+            except OSError as error:
+                error.filename = error.filename or str(path)
+                raise
+        undo.pop_all()
 
 
 def _read(source: Path) -> str:
@@ -102,68 +111,101 @@ def _named(text: str, name: str, source: Path) -> str:
     for key, value in top.value:
         if key.value == "name":
             return text[: key.start_mark.index] + f"name: {written}" + text[value.end_mark.index :]
+    return _with_first(f"name: {written}", text, top)
+
+
+def _with_first(entry: str, text: str, top: yaml.MappingNode) -> str:
+    """The same text with another entry before its first."""
     first = top.value[0][0].start_mark
     separator = ", " if top.flow_style else "\n" + " " * first.column
-    return f"{text[:first.index]}name: {written}{separator}{text[first.index:]}"
+    return f"{text[:first.index]}{entry}{separator}{text[first.index:]}"
 
 
-def _scalars(node: yaml.Node, key: str, seen: set[int]) -> Iterator[tuple[str, yaml.Node]]:
-    """Each scalar value with the last step of its key; once, though aliases may repeat it."""
-    if id(node) in seen:
-        return
-    seen.add(id(node))
-    if isinstance(node, yaml.ScalarNode):
-        yield key, node
-    for child in node.value if isinstance(node, yaml.SequenceNode) else ():
-        yield from _scalars(child, key, seen)
-    for name, child in node.value if isinstance(node, yaml.MappingNode) else ():
-        yield from _scalars(child, str(name.value).rpartition(".")[2], seen)
-
-
-def _named_files(source: Path, text: str) -> Iterator[tuple[yaml.Node, str, str]]:
-    """The values that name a file by a relative path: each with that path, and the :NAME of a
-    plug-in behind it.
-    """
-    for key, node in _scalars(_parsed(text, source), "", set()):
-        value = node.value
-        module, colon, name = value.rpartition(":")
+def _paths_in(mention: Mention) -> list[tuple[str, str]]:
+    """The paths that a value may stand for, each with the :NAME of a plug-in behind it."""
+    value = mention.value
+    if mention.kind is Kind.MODULE:  # it is relative to the workspace
+        return []
+    if mention.kind is Kind.PROFILE:
+        return [(value, "")] if "/" in value or value.endswith(".yaml") else []
+    if mention.kind is Kind.CONTENTS and value == "none":
+        return []
+    if mention.kind is not Kind.CODE:
+        return [(value, "")]
+    module, colon, name = value.rpartition(":")
+    if module.endswith(".py"):
+        return [(module, colon + name)]
+    if module:
         plain = module.replace(".", "/")
-        paths = (
-            [(value, "")] if key in FILE_FIELDS or value.endswith(".yaml") or "/" in value else []
-        )
-        paths += [
-            (candidate, colon + name)
-            for candidate in (module, f"{plain}.py", f"{plain}/__init__.py")
-            if module
-        ]
-        for path, end in paths if key not in ("name", "question", "topic", "topics") else ():
-            matches = glob.glob(
-                "*".join(map(glob.escape, MARK.split(path))), root_dir=source.parent
-            )
-            if not os.path.isabs(path) and any(
-                (source.parent / match).is_file() for match in matches
-            ):
-                yield node, path, end
+        return [(f"{plain}.py", colon + name), (f"{plain}/__init__.py", colon + name)]
+    if mention.key.endswith(".chaincode") and value not in _built_in_chaincodes():
+        return [(value, "")]  # a program beside the scenario needs no ./ in front
+    return []
+
+
+def _built_in_chaincodes() -> list[str]:
+    forms = keys.definitions()["fabric.chaincode"]["anyOf"]
+    return [name for form in forms for name in form.get("enum", ())]
+
+
+def _named_inputs(source: Path, text: str) -> Iterator[tuple[Mention, str, str]]:
+    """The values that name a file or a folder by a relative path, as `_paths_in` has it."""
+    for mention in mentions.find_written(_parsed(text, source)):
+        for path, end in _paths_in(mention):
+            pattern = "*".join(map(glob.escape, MARK.split(path)))
+            if path and not os.path.isabs(path) and glob.glob(pattern, root_dir=source.parent):
+                yield mention, path, end
                 break
 
 
 def _needed(source: Path) -> Iterator[Path]:
     """The files that a shipped scenario names, and those that the scenarios among them name."""
-    for _, path, _ in _named_files(source, _read(source)):
-        file = source.parent / path
-        yield file
-        if file.parent == source.parent and file.suffix == ".yaml":
-            yield from _needed(file)
+    for mention, path, _ in _named_inputs(source, _read(source)):
+        named = source.parent / path
+        yield from filter(Path.is_file, [named, *sorted(named.rglob("*"))])
+        if mention.key == "include":
+            yield from _needed(named)
 
 
 def _with_paths_from(folder: Path, source: Path, text: str) -> str:
+    """The text of a scenario that names the same inputs from another folder."""
     if folder.resolve() == source.parent.resolve():
         return text
-    for node, path, end in sorted(
-        _named_files(source, text), key=lambda mention: -mention[0].start_mark.index
+    way = os.path.relpath(source.parent.resolve(), folder.resolve())
+    has_default_workspace = _has_default_workspace(source, text)
+    for mention, path, end in sorted(
+        _named_inputs(source, text), key=lambda named: -named[0].node.start_mark.index
     ):
-        moved = os.path.join(os.path.relpath(source.parent.resolve(), folder.resolve()), path)
+        node = mention.node
+        moved = os.path.normpath(os.path.join(way, path))
+        if "/" not in moved:  # it would be taken for a name
+            moved = f"./{moved}"
         anchor = re.match(r"(&\S+\s+)?", text[node.start_mark.index :])
         begin = node.start_mark.index + (anchor.end() if anchor else 0)
         text = text[:begin] + json_text(moved + end) + text[node.end_mark.index :]
+    if has_default_workspace:
+        text = _with_first(f"{WORKSPACE_KEY}: {json_text(way)}", text, _parsed(text, source))
     return text
+
+
+def _has_default_workspace(source: Path, text: str) -> bool:
+    """Whether a scenario may look for Caliper's files in its own folder, without naming it."""
+    found = mentions.find_written(_parsed(text, source))
+    uses = {
+        mention.key
+        for mention in found
+        if mention.kind in (Kind.MODULE, Kind.CONTENTS) and mention.value != "none"
+        if mention.key.startswith("workload.")
+    }
+    if not uses or any(mention.kind is Kind.WORKSPACE for mention in found):
+        return False
+    try:
+        from .. import _core
+
+        scenario = _core.Scenario.load(str(source))
+    except (ImportError, ValueError):  # a workspace without effect gets a warning at worst
+        return True
+    if WORKSPACE_KEY in scenario.written:  # by a file that it includes
+        return False
+    resolved = mentions.find(scenario.to_yaml())
+    return "workload.network" in uses or any(mention.kind is Kind.WORKSPACE for mention in resolved)
