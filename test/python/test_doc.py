@@ -3,6 +3,7 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """The documentation says what the program does."""
 
+import ast
 import importlib.util
 import io
 import re
@@ -94,6 +95,26 @@ def test_the_structure_keeps_its_limits():
     assert figures["files directly in model/transport"] <= 10
     assert figures["files directly in model/core"] <= 60
     assert figures["Python modules that name the table publishes"] <= 5
+    # doc/scripts/python_signs.py lists the places.
+    assert figures["places where Python derives what C++ knows"] == 0
+    assert figures["places where Python matches the text of C++"] == 0
+    assert figures["Python lines that index the raw scenario tree"] < 30
+    assert figures["lists of roles in Python"] <= 3
+    assert figures["parsers of quantities"] <= 2 and figures["parsers of encodings"] <= 2
+
+
+def test_the_signs_of_python_are_recognized():
+    signs = load("python_signs")
+    module = ast.parse("def link(scenario, error):\n"
+                       "    network = scenario.get('network')\n"
+                       "    if 'a map of keys and values' in str(error):\n"
+                       "        return network['links'], role in ('peer', 'orderer'), {'ms': 1e-3}\n")
+
+    def lines(finder):
+        return {node.lineno for node in finder(module)}
+
+    assert lines(signs.find_tree_lookups) == {2, 4} and lines(signs.find_text_matches) == {3}
+    assert lines(signs.find_derivations) == lines(signs.find_role_lists) == lines(signs.find_unit_parsers) == {4}
 
 
 def test_the_language_and_the_run_name_no_section():

@@ -12,20 +12,21 @@ from typing import Any
 
 # CPU time [s] of one of each thing that `amounts` counts, at packet level and at message level.
 # tools/fit_effort.py has fitted them to runs on a 2.0 GHz Xeon; doc/writing.rst has the errors.
+# Keys, notifications and receptions were fitted at packet level only.
 SECONDS = {
-    "run": (0.07, 0.07),
-    "node": (2.8e-3, 0.16e-3),
-    "handshake": (0.6e-3, 0.6e-3),
-    "real key": (0.5, 0.5),
-    "message": (90e-6, 5e-6),
-    "packet": (24e-6, 0.0),
-    "ledger": (0.8, 0.8),
-    "second of a server": (2e-3, 0.26e-3),
-    "query": (1e-3, 0.3e-3),
-    "write at a server": (0.6e-3, 0.1e-3),
-    "notification": (20e-6, 20e-6),
-    "reception": (60e-6, 60e-6),
-    "sleeping reception": (5e-6, 5e-6),
+    "run": (0.048, 0.076),
+    "node": (1.6e-3, 0.16e-3),
+    "handshake": (5.7e-3, 0.56e-3),
+    "real key": (0.52, 0.52),
+    "message": (76e-6, 4.7e-6),
+    "packet": (58e-6, 0.0),
+    "ledger": (0.42, 0.79),
+    "second of a server": (1.4e-3, 0.28e-3),
+    "query": (480e-6, 33e-6),
+    "write at a server": (980e-6, 76e-6),
+    "notification": (15e-6, 15e-6),
+    "reception": (43e-6, 43e-6),
+    "sleeping reception": (1.6e-6, 1.6e-6),
 }
 FIDELITIES = ("packet", "message")
 OF_LOAD = ("message", "packet", "query", "write at a server")  # what grows with the offered load
