@@ -140,7 +140,7 @@ def picture_of(folder, scenario):
     """The picture of a scenario, which is not run."""
     for name, table in _core.describe(il.Scenario.of(scenario).core).items():
         (folder / f"{name}.csv").write_text(table, encoding="utf-8")
-    return network.describe(Tables(folder), scenario)
+    return network.describe(Tables(folder))
 
 
 def test_the_picture_has_sites_and_stays_small_with_many_groups(tmp_path):

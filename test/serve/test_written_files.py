@@ -9,7 +9,7 @@ import shutil
 import signal
 
 from iotledger._serve.serving import Serving
-from served import Client, Served, packet, publish, rows_of, text
+from served import Client, Served, connect, packet, publish, rows_of, text
 
 SCENARIO = (
     "network: { fidelity: message }\n"
@@ -49,22 +49,26 @@ def test_no_table_has_a_formula_of_an_mqtt_guest(tmp_path):
     )
     scenario = SCENARIO + (
         "devices: { duration: 10min, ear: { program: 'own:listen' } }\n"
-        "mqtt: { acl: [{ topic: '#' }, { topic: closed, access: deny }] }\n"
+        "mqtt: { acl: [{ topic: '#', anonymous: true },\n"
+        "              { topic: closed, anonymous: true, access: deny }] }\n"
     )
     with Served(tmp_path, scenario, "--mqtt", 0, "--set", "serve.warmUp=1s") as served:
-        for name in ("=1+1", "+1+1", "-1+1", "@1", "publisher1"):  # the last one is simulated too
+        for name in ("=1+1", "+1+1", "-1+1", "@1"):
             client = Client(served.port, name)
             for number, topic in enumerate(("=2", "@2", "closed"), 1):
                 client.send(publish(topic, b"x", number))
                 assert client.read()[0] == 0x40
             client.subscribe("=2").send(publish("=2", b"x"))
             assert client.read()[0] == 0x30
+        impostor = Client(served.port)  # until the simulated client of this name reconnects
+        impostor.send(connect("publisher1") + publish("=3", b"x", 1))
+        assert [impostor.read()[0], impostor.read()[0]] == [0x20, 0x40]
         served.stop()
 
     assert formulas_in(served) == []
     for column in ("subscriber", "node"):
         assert "client =1+1" in {row[column] for row in served.table("balance")}
-    assert ("client @1", "topic =2") in {
+    assert {("client @1", "topic =2"), ("publisher1", "topic =3")} <= {
         (row["publisher"], row["topic"]) for row in served.table("deliveries")
     }
 

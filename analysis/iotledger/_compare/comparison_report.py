@@ -73,9 +73,7 @@ def write(
         if (path := result.folder / "report.html").is_file()
     ]
     pictures = [
-        network.describe(
-            result._tables(), result.manifest["scenario"], f"{letter}: {names[letter]}"
-        )
+        network.describe(result._tables(), f"{letter}: {names[letter]}")
         for letter, result in sides.items()
     ]
     answer = comparison_answer.of(names["A"], names["B"], records, keys)

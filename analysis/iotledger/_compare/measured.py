@@ -248,9 +248,7 @@ class MeasuredComparison(Comparison):
                     quote(Path(os.path.relpath(report, out)).as_posix()),
                 )
             )
-        picture = network.describe(
-            self._tables, self.a.manifest["scenario"], "The simulated network"
-        )
+        picture = network.describe(self._tables, "The simulated network")
         box = self.trust[0].table
         opening = Opening(
             answer.question,

@@ -88,7 +88,6 @@ def write(
         )
     picture = network.describe(
         shown.outcome.tables,
-        shown.outcome.tables.scenario(1),
         f"Network of the trial with {key.write(shown.value)}",
     )
     box = trust.of(shown.outcome.tables).table

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 from pathlib import Path
-from typing import Any, Callable, Collection, Iterator, Mapping, Sequence
+from typing import Any, Callable, Collection, Iterator, Sequence
 
 import pandas as pd
 
@@ -73,7 +73,7 @@ def page(tables: Tables, numbers: pd.DataFrame, repetitions: int, scenario_yaml:
         "name": heading.name,
         "swept": " · ".join(filter(None, [swept, f"{repetitions} {noun(repetitions, 'repetitions')}",
                                           f"seed {heading.seed}"])),
-        "opening": _opening(answer, tables, numbers, scenario),
+        "opening": _opening(answer, tables, numbers),
         "leading": list(_show_answer(answer)),
         # A sum over different designs would describe none of them.
         "cards": [card for subject in tables.subjects if len(tables.points) == 1 for card in subject.cards(tables)],
@@ -81,11 +81,11 @@ def page(tables: Tables, numbers: pd.DataFrame, repetitions: int, scenario_yaml:
         "scenario": scenario_yaml.strip()}
 
 
-def _opening(answer: answers.Answer, tables: Tables, numbers: pd.DataFrame, scenario: Mapping[str, Any]) -> Opening:
+def _opening(answer: answers.Answer, tables: Tables, numbers: pd.DataFrame) -> Opening:
     """The first screen."""
     said = answer.verdict
     verdict = Verdict(f"{said[0].upper()}{said[1:]}: {answer.requirement}", answer.is_met) if said else None
-    picture = network.describe(tables, scenario)
+    picture = network.describe(tables)
     facts = [*[Fact("Bottleneck", sentence(answer.bottleneck))] * bool(answer.bottleneck),
              *(Fact("Failures", line) for line in answer.failures[:MOST_FAILURES]),
              *[Fact("Failures",

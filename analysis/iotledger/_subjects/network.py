@@ -10,18 +10,16 @@ of their values.
 from __future__ import annotations
 
 from textwrap import wrap
-from typing import Any, Iterable, Mapping, Sequence
+from typing import Iterable, Sequence
 
 import pandas as pd
 
-from .._base.described import FAULTS
 from .._base.text import noun, percent, scale_for
 from .._figures import network_picture
 from .._figures.network_picture import LINK_LETTERS, MOST_ROWS, Group
 from .._figures.report_page import Network
+from .failures import name_all
 from .subject import Tables
-
-Tree = Mapping[str, Any]
 
 # What roles are called whose own name says too little.
 NOUNS = {"queue": "queue node", "store": "storage node", "ca": "CA"}
@@ -30,15 +28,12 @@ MOST_FAULTS = 3  # lines below the picture
 DETAILS = (["role", "site", "cell", "link_entries"], ["role", "site"])
 
 
-def describe(tables: Tables, scenario: Tree, heading: str = "Simulated network") -> Network | None:
-    """The picture and its captions; nothing if the result names no node.
-
-    @param scenario resolved
-    """
+def describe(tables: Tables, heading: str = "Simulated network") -> Network | None:
+    """The picture and its captions; nothing if the result names no node."""
     if tables.nodes.empty:
         return None
-    faults = tables.events[tables.events["event"].isin(FAULTS)]
-    nodes = tables.nodes.assign(has_fault=tables.nodes.index.isin(tables.find_nodes(faults)))
+    has_fault = tables.nodes.index.isin(tables.find_nodes(tables.faults))
+    nodes = tables.nodes.assign(has_fault=has_fault)
     settings = _settings(tables.described("network"))
     shown = _by_site(tables, nodes)
     if not shown:
@@ -47,7 +42,7 @@ def describe(tables: Tables, scenario: Tree, heading: str = "Simulated network")
             settings.append(f"{more} more {noun(more, 'roles')}")
     caption = ", ".join(filter(None, settings))
     picture = network_picture.draw(shown)
-    return Network(heading, picture, caption, _faults(_variants(tables, scenario)))
+    return Network(heading, picture, caption, _faults(tables))
 
 
 def _by_site(tables: Tables, nodes: pd.DataFrame) -> list[Group]:
@@ -173,36 +168,30 @@ def _settings(network: pd.DataFrame) -> list[str]:
     return [*settings, transports, _either(f"{level} level" for level in network["fidelity"])]
 
 
-def _variants(tables: Tables, scenario: Tree) -> list[Tree]:
-    """The resolved scenario of one point for each combination of swept faults."""
-    keys = [key for key in tables.keys if key.startswith("faults")]
-    points = {tuple(point.values[key] for key in keys): point for point in reversed(tables.points)}
-    numbers = sorted(point.number for point in points.values())
-    return [tables.scenario(number) or scenario for number in numbers]
+def _seconds(time: float) -> str:
+    return f"{time:.3f}".rstrip("0").removesuffix(".") + "s"
 
 
-def _listed(value: Any) -> list[str]:
-    if isinstance(value, list):
-        return [str(entry) for entry in value]
-    return [] if value is None else [str(value)]
+def _faults(tables: Tables) -> list[str]:
+    """Return a line for each type of fault, as in `crash: broker from 600s to 630s`.
 
-
-def _tell_fault(fault: Tree) -> str:
-    """Say which nodes a fault affects and when, as in `broker from 600s to 630s`."""
-    nodes = _listed(fault.get("node"))
-    if not nodes:
-        nodes = [f"device{number}" for number in _listed(fault.get("device"))]
-    begin = fault.get("at", "0s")
-    when = f"from {begin} to {fault['until']}" if fault.get("until") else f"at {begin}"
-    return f"{', '.join(nodes)} {when}".strip()
-
-
-def _faults(variants: Sequence[Tree]) -> list[str]:
-    """Return a line for each type of fault, as in `crash: broker from 600s to 630s`."""
+    The faults are those of the first repetition. Nodes that have one together share an entry.
+    """
+    rows = tables.faults[tables.faults["run"] == tables.first_run[1]]
+    if rows.empty:
+        return []
+    begins, ends = (tables.of_load(rows, column) for column in ("begin_s", "end_s"))
+    together: dict[tuple[int, str, str], list[str]] = {}
+    for point, kind, node, begin, end in zip(
+        rows["point"], rows["type"], rows["node"], begins, ends
+    ):
+        when = (
+            f"from {_seconds(begin)} to {_seconds(end)}" if end > begin else f"at {_seconds(begin)}"
+        )
+        together.setdefault((point, kind, when), []).append(node)
     by_type: dict[str, dict[str, None]] = {}
-    for scenario in variants:
-        for fault in scenario.get("faults") or ():
-            by_type.setdefault(str(fault.get("type")), {})[_tell_fault(fault)] = None
+    for (_, kind, when), nodes in together.items():
+        by_type.setdefault(kind, {})[f"{name_all(set(nodes), {})} {when}"] = None
     lines = []
     for kind, (first, *others) in by_type.items():
         more = f", and {len(others)} more" if others else ""
