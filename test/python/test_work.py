@@ -67,6 +67,7 @@ def test_frames_are_about_those_that_a_cell_carries(stations, interval):
     (work,) = result.work.to_dict("records")
 
     assert work["beacons"] == round(10 / 0.1024)  # IEEE 802.11's default of 100 time units
+    assert work["frames"] == pytest.approx(2 * result.wifi["packets"].sum(), rel=0.5)  # with ACKs
     assert work["receptions"] == pytest.approx(
         (work["frames"] + work["beacons"]) * (stations + 1), rel=0.01
     )

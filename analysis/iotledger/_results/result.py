@@ -59,6 +59,7 @@ class Result:
     parameters = _described("parameters", is_of_scenario=True)
     profiles = _described("profiles", is_of_scenario=True)
     properties = _described("properties", is_of_scenario=True)
+    work = _described("work", is_of_scenario=True)
     charges = _described("charges")
     operations = _described("operations")
     telemetry = _described("telemetry")
