@@ -19,7 +19,7 @@ from iotledger._base.points import parse_quantity
 from iotledger._subjects.requests import REQUEST_STEPS
 from iotledger._subjects.streams import STEPS as STREAM_STEPS
 
-from . import balance, consensus, descriptions, nodes
+from . import balance, consensus, costs, descriptions, nodes
 
 Row = dict[str, str]
 OUTCOMES = {"ok", "mismatch", "timeout", "undeliverable"}
@@ -61,6 +61,7 @@ def find_faults(folder: Path, scenario: il.Scenario, end: float, seen: dict[str,
     latest = Decimal(repr(end)) + Decimal("1e-6")  # a double, of times to the nanosecond
     yield from _check_times(folder, latest, _core.describe(scenario.core))
     yield from nodes.find_faults(folder, scenario)
+    yield from costs.find_faults(folder, scenario)
     yield from _check_fault_events(folder)
     if scenario.has("fabric"):
         transactions, blocks = _read(folder, "transactions"), _read(folder, "blocks")
