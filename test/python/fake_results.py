@@ -24,6 +24,7 @@ HEADS = {
     "first_commit_s,last_commit_s",
     "telemetry": "run,publisher,receiver,topic,qos,bytes,sent_s,received_s,latency_s,outcome",
     "operations": "run,operation,source,target,outcome,start_s,end_s,latency_s,bytes",
+    "nodes": "run,role,names,count,key",
     "load": "run,begin_s,time_s,kind,role,node,busy,queue,wait_s",
 }
 

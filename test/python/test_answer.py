@@ -348,10 +348,13 @@ def test_the_loss_in_a_sampled_table_is_that_of_all_rows_of_the_run(monkeypatch)
             "telemetry": [
                 f"publisher1,subscriber1,t,0,1,{start},{start + 1},1,ok" for start in range(400)
             ]
-            + ["publisher2,subscriber1,t,0,1,0,1,1,ok", "publisher2,subscriber1,t,0,1,1,,,lost"]
+            + ["publisher2,subscriber1,t,0,1,0,1,1,ok", "publisher2,subscriber1,t,0,1,1,,,lost"],
+            "nodes": [
+                "publisher,publisher1,1,traffic.publishers[0]",
+                "publisher,publisher2,1,traffic.publishers[1]",
+            ],
         },
         require="loss < 1%",
-        traffic={"publishers": [{"count": 1}, {"count": 1}]},
     )
 
     assert [checks[0].value for checks in found.checks.values()] == [0, 1 / 400]
@@ -640,6 +643,22 @@ require: loss < 10%
     assert check.flow == "traffic.publishers[1]"
     assert check.flow in str(found)
     assert len(found.figures) == 2
+
+
+def test_each_point_of_a_sweep_has_its_own_groups_of_publishers(tmp_path):
+    """The last publisher is down, and its number depends on the size of the first group."""
+    far = {"name": "far", "interval": "1s"}
+    groups = [[{"count": count, "interval": "1s"}, far] for count in (3, 8)]
+    scenario = {
+        "network": {"fidelity": "message"},
+        "traffic": {"duration": "10s", "publishers": groups[0]},
+        "faults": [{"type": "link-down", "node": "publisher*.far", "at": "2s"}],
+        "require": "loss < 50%",
+    }
+
+    found = il.sweep(scenario, {"traffic.publishers": groups}, out=tmp_path / "out").answer
+
+    assert [check.flow for (check,) in found.checks.values()] == ["traffic.publishers[1]"] * 2
 
 
 def test_a_trivial_difference_between_single_runs_is_no_trend():

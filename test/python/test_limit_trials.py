@@ -289,6 +289,20 @@ def sender(interval, qos=0, payload="100B", **more):
             20 / 0.1,
             "more than one of these",
         ),
+        (
+            sender(
+                1,
+                **{
+                    "mqtt.keepAlive": "0s",
+                    "network.links": [
+                        {"nodes": ["subscriber1"], "delay": "1ms"},
+                        {"nodes": ["publisher1"], "rate": "1Mbps", "duty": 0.01},
+                    ],
+                },
+            ),
+            0.01 * 1e6 / 8 / 175,
+            "duty cycle of publisher1",
+        ),
     ],
     ids=[
         "window",
@@ -298,6 +312,7 @@ def sender(interval, qos=0, payload="100B", **more):
         "bridge",
         "congestion",
         "two-windows",
+        "duty-cycle-of-an-entry",
     ],
 )
 def test_what_holds_a_sender_back_is_named(scenario, capacity, words):
