@@ -147,7 +147,7 @@ def test_the_copy_of_a_workspace_finds_its_original_in_a_moved_study(tmp_path):
 
     again = il.sweep("moved/sweep/scenario.yaml", out="again", jobs=1)  # it needs node_modules
 
-    assert again.caliper["succ"].sum() == 1
+    assert again.caliper["Succ"].sum() == 1
     notes = list(tmp_path.rglob(".origin.json"))
     assert len(notes) == 3
     for note in notes:
