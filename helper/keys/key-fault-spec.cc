@@ -6,6 +6,7 @@
 
 #include "key-fault-spec.h"
 
+#include "ns3/error-recovery.h"
 #include "ns3/scenario-fields.h"
 #include "ns3/scenario-quantity.h"
 
@@ -158,6 +159,8 @@ ReadFaults(const ScenarioFields& scenario, uint32_t devices, const std::vector<s
     scenario.ReadEach("faults", [&](ScenarioFields& entry) {
         if (!entry.Find("node"))
         {
+            entry.GetRecovery().DependOn("keyVerification.devices");
+            entry.GetRecovery().DependOn("keyVerification.topics");
             faults.push_back(ReadKeyFault(entry, devices, topics));
         }
     });

@@ -6,6 +6,7 @@
 
 #include "key-verification-section.h"
 
+#include "ns3/error-recovery.h"
 #include "ns3/network-section.h"
 #include "ns3/node-group.h"
 #include "ns3/node-plan.h"
@@ -326,6 +327,7 @@ ReadTopics(ScenarioFields& scenario, uint32_t devices)
     TopicSettings topics;
     std::set<std::string> names;
     scenario.ReadEach(KEYS + "topics", [&](ScenarioFields& entry) {
+        entry.GetRecovery().DependOn(KEYS + "devices");
         const auto& [name, subscribers] = topics.listed.emplace_back(
             TopicSpec{entry.GetText("name"), ReadDevices(entry, "subscribers", devices)});
         if (!sscptopic::IsName(name))

@@ -65,9 +65,14 @@ NodeGroup::Read(ScenarioFields& entry)
     {
         entry.Refuse("times", "a string");
     }
-    else if (arrivals == "periodic" && entry.GetTime("jitter") > entry.GetTime("interval"))
+    else if (arrivals == "periodic")
     {
-        entry.Refuse("jitter", "at most the interval, " + entry.GetText("interval"));
+        entry.Attempt({}, [&entry] {
+            if (entry.GetTime("jitter") > entry.GetTime("interval"))
+            {
+                entry.Refuse("jitter", "at most the interval, " + entry.GetText("interval"));
+            }
+        });
     }
     for (const auto& [field, location, value] : entry.GetValue().entries)
     {

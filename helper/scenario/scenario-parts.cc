@@ -10,6 +10,7 @@
 #include "ns3/error-list.h"
 #include "ns3/error-recovery.h"
 #include "ns3/near-names.h"
+#include "ns3/scenario-fields.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/unknown-key.h"
 
@@ -21,6 +22,21 @@ namespace ns3
 {
 namespace iotledger
 {
+namespace
+{
+
+/// @return whether a section with named entries is a map, and each of these entries too.
+bool
+AreEntriesMaps(const ScenarioValue& section, const std::string& name)
+{
+    const auto& fields = ScenarioSchema::GetFields(name);
+    return section.IsMap() &&
+           std::all_of(section.entries.begin(), section.entries.end(), [&](const auto& entry) {
+               return entry.value.IsMap() || IsAmong(entry.key, fields);
+           });
+}
+
+} // namespace
 
 ScenarioParts::ScenarioParts(const ScenarioValue& scenario)
     : ScenarioParts(Find(scenario))
@@ -78,7 +94,9 @@ ScenarioParts::CheckSections(ScenarioValue& scenario, ErrorRecovery& recovery) c
         }
     }
     RemoveForeignKeys(scenario, "", areKnown ? &recovery : nullptr);
-    return areKnown;
+    return areKnown && std::all_of(m_parts.begin(), m_parts.end(), [&scenario](const auto* part) {
+               return !part->findRoles || AreEntriesMaps(GetField(scenario, part->name), part->name);
+           });
 }
 
 ScenarioParts

@@ -78,6 +78,10 @@ ScenarioPoint::ReadAndCheck()
 {
     m_parts = ScenarioParts::Find(written);
     const bool areSectionsKnown = m_parts.CheckSections(written, recovery);
+    if (!areSectionsKnown)
+    {
+        recovery.SetNodesKnown("", false);
+    }
     auto readings = ExpandSections();
     Resolve(m_parts);
     m_ownParts = ListOwnParts();

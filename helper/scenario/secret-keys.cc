@@ -192,8 +192,10 @@ HideSecrets(Diagnostic error)
         if (!word.empty() && !IsLikeField(word))
         {
             error.key.erase(dot);
-            error.hint += (error.hint.empty() ? "a " : "; a ") + around->word +
-                          " needs a space after its colon, and quotes if it has a comma";
+            error.hint =
+                "known here: " + ListNames(ScenarioSchema::GetFields(around->list + "[]")) +
+                "; a " + around->word +
+                " needs a space after its colon, and quotes if it has a comma";
             HideValue(error);
         }
         else if (error.value != word)
@@ -232,7 +234,7 @@ ReadScenarioYaml(const std::string& text, const ScenarioLocation& location, cons
         if (FindSecretAround(key) || std::any_of(lines.begin(), lines.end(), MentionsSecret))
         {
             HideValue(error);
-            error.key = IsLikeField(error.key) ? error.key : "";
+            error.key = error.key.empty() || IsLikeField(error.key) ? error.key : "(hidden)";
             error.reason = error.reason.substr(0, error.reason.find(": ")); // the parser may quote
             if (const auto hint = SuggestQuotes(lines.front() + lines.back()); !hint.empty())
             {

@@ -37,14 +37,25 @@ MakeEmpty(ScenarioValue::Kind kind, const ScenarioLocation& location)
     return value;
 }
 
-/// @return whether the schema has a key of this name that takes one value.
+/// @return whether a key or map of the schema could have a value of this kind.
 bool
-TakesScalar(const std::string& pattern)
+CouldTake(const std::string& pattern, ScenarioValue::Kind kind)
 {
     const auto* key = ScenarioSchema::Find(pattern);
     const auto shape = key ? key->GetShape() : ScenarioShape::MAP;
-    return shape == ScenarioShape::SCALAR || shape == ScenarioShape::PROFILE ||
-           shape == ScenarioShape::FILE;
+    const bool isScalar = shape == ScenarioShape::SCALAR || shape == ScenarioShape::PROFILE ||
+                          shape == ScenarioShape::FILE;
+    const bool takesBoth = shape == ScenarioShape::NAMES || shape == ScenarioShape::NODES ||
+                           (key && key->GetSingleForm());
+    return takesBoth || kind == ScenarioValue::Kind::NOTHING ||
+           isScalar == (kind == ScenarioValue::Kind::SCALAR);
+}
+
+/// @return whether a value may be a list that Section::Expand has supplied: it is in no line.
+bool
+MayBeSupplied(const ScenarioValue& value)
+{
+    return !value.items.empty() && value.items.front().location.line == 0;
 }
 
 /// Removes the items for which @p keep returns false. It may change them, and sees them in order.
@@ -77,6 +88,7 @@ class ShapeCheck
     ShapeCheck(const ScenarioParts* parts, ErrorRecovery& recovery)
         : m_parts(parts),
           m_roles(parts ? parts->GetRoles() : std::vector<NodeRole>()),
+          m_areRolesKnown(!recovery.AreNodesDoubted()),
           m_recovery(recovery)
     {
     }
@@ -101,11 +113,11 @@ class ShapeCheck
         auto map = MakeEmpty(Kind::MAP, written.location);
         const auto& fields = ScenarioSchema::GetFields(pattern);
         std::vector<std::string> excused = isMap ? std::vector<std::string>() : fields;
-        std::vector<std::pair<std::string, bool>> unknown; // and whether it has a single value
+        std::vector<std::pair<std::string, Kind>> unknown; // with the kinds of their values
         KeepItems(written.entries, [&](ScenarioEntry& entry) {
             if (!IsAmong(entry.key, fields))
             {
-                unknown.emplace_back(entry.key, entry.value.IsScalar());
+                unknown.emplace_back(entry.key, entry.value.kind);
                 return Try(JoinKey(name, entry.key), entry.value, [&] {
                     RefuseUnknownKey(entry.location,
                                      JoinKey(name, entry.key),
@@ -123,14 +135,18 @@ class ShapeCheck
         bool isWhole = true;
         for (const auto& field : fields)
         {
-            if (written.Find(field) || (m_parts && !m_parts->Know(JoinKey(pattern, field))))
+            const auto* given = written.Find(field);
+            const bool isOfOtherSection = m_parts && !m_parts->Know(JoinKey(pattern, field));
+            if ((!given || MayBeSupplied(*given)) && MayBeMeant(field, pattern, unknown))
+            {
+                // A section that is not there may have been meant, with nodes of its own.
+                isOfOtherSection ? m_recovery.SetNodesKnown("", false)
+                                 : Doubt(JoinKey(name, field));
+                excused.push_back(field);
+            }
+            if (given || isOfOtherSection)
             {
                 continue;
-            }
-            if (MayBeMeant(field, pattern, unknown))
-            {
-                Doubt(JoinKey(name, field));
-                excused.push_back(field);
             }
             const auto* key = ScenarioSchema::Find(JoinKey(pattern, field));
             const bool isLacking = key && key->IsRequired() && IsAmong(field, excused);
@@ -191,12 +207,11 @@ class ShapeCheck
     /// @return whether one of the @p unknown keys of a map may stand for a field that it lacks.
     static bool MayBeMeant(const std::string& field,
                            const std::string& pattern,
-                           const std::vector<std::pair<std::string, bool>>& unknown)
+                           const std::vector<std::pair<std::string, Kind>>& unknown)
     {
         return std::any_of(unknown.begin(), unknown.end(), [&](const auto& key) {
             const auto meant = FindMisspeltName(key.first, ScenarioSchema::GetFields(pattern));
-            return meant.empty() ? key.second == TakesScalar(JoinKey(pattern, field))
-                                 : meant == field;
+            return meant.empty() ? CouldTake(JoinKey(pattern, field), key.second) : meant == field;
         });
     }
 
@@ -344,6 +359,10 @@ class ShapeCheck
 
     Resolved ResolveNodes(ScenarioValue& written, const std::string& name)
     {
+        if (!m_areRolesKnown)
+        {
+            return written;
+        }
         if (written.items.empty())
         {
             auto value = NodeSelection::Read(written, name, m_roles).Write();
@@ -504,6 +523,7 @@ class ShapeCheck
 
     const ScenarioParts* m_parts;
     std::vector<NodeRole> m_roles;
+    bool m_areRolesKnown; //!< otherwise a section with further roles may have been meant
     ErrorRecovery& m_recovery;
     std::vector<std::size_t> m_places; //!< of the entries that are being resolved, outermost first
     std::vector<std::string> m_doubts; //!< kept back, as the places of later entries may change

@@ -82,14 +82,13 @@ def test_an_error_can_be_made_of_a_text():
             2,
             "faults[].node",
         ),
-        ("traffic: { publishers: [{ count: 600000 }, { count: 600000 }] }", "too-large", 1, None),
+        (TRAFFIC + "sweep: { repetitions: 20000 }", "too-large", 2, "sweep"),
     ],
 )
 def test_each_kind_of_error_has_its_code_and_quotes_no_empty_value(text, code, line, key):
     (error,) = refusal(text).diagnostics
 
-    assert (error.code.label, error.line) == (code, line)
-    assert key in (None, error.key)
+    assert (error.code.label, error.line, error.key) == (code, line, key)
     assert "got ''" not in str(error)
 
 
@@ -144,6 +143,10 @@ sweep:
         "traffic: { publishers: { interval: 60, jitter: 30s } }",
         "traffic: { publishers: 3 }",
         "traffic: 3",
+        "devices: 3\nhosts: { meter: { cores: 1 } }",
+        "devices: { meter: 3 }\nnetwork: { links: [{ nodes: meter1, delay: 1s }] }",
+        "keyVerification: { devices: x }\nfaults: [{ type: tamper-key, device: 9 }]",
+        TRAFFIC + "mqtt: { users: [{ name: a, password:b }] }",
         "trafic: { publishers: { count: 9 } }\nfaults: [{ type: crash, node: publisher9 }]",
         TRAFFIC + "hosts: 3",
         TRAFFIC + "hosts: { publisher: { battery: { capacity: much } } }",

@@ -9,13 +9,15 @@ from typing import Iterator
 
 import yaml
 
-KEY = "password"
+from .described import SECRET_KEYS
+
+WORDS = {key.rpartition(".")[2] for key in SECRET_KEYS}  # such as password
 HIDDEN = "(hidden)"  # shown in place of a password
 
 
 def is_password(key: str) -> bool:
     """Return whether a key, which may be dotted, holds a password."""
-    return key.rpartition(".")[2] == KEY
+    return key.rpartition(".")[2] in WORDS
 
 
 def hide(text: str, key: str = "") -> str:
@@ -25,7 +27,7 @@ def hide(text: str, key: str = "") -> str:
     """
     if is_password(key):
         return HIDDEN
-    if KEY not in text:
+    if not any(word in text for word in WORDS):
         return text
     try:
         root = yaml.BaseLoader(text).get_single_node()
