@@ -24,7 +24,7 @@ import fake_ledger
 import yaml
 
 import iotledger
-from iotledger._core import Code, Diagnostic, PartialScenario, ScenarioError, find_unit, quantity  # noqa: F401; these are real
+from iotledger._core import Code, Diagnostic, PartialScenario, ScenarioError, find_profile, find_unit, quantity  # noqa: F401; these are real
 
 __version__ = "fake 1"
 DEFAULTS = {

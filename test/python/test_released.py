@@ -178,7 +178,7 @@ def test_the_trust_of_a_stored_result_names_the_same_costs(stored):
 
     today = il.Result(stored / "result").answer.trust
 
-    assert {cost.name for cost in today.costs} == {cost["name"] for cost in then["costs"]}
+    assert {cost.title for cost in today.costs} == {cost["title"] for cost in then["costs"]}
 
 
 @pytest.mark.long

@@ -15,6 +15,7 @@ import pytest
 from fake_sweep import RUN_POINT, TWO_AXES, digests, fake, load, swept_once  # noqa: F401
 from fake_sweep import make_older, run_sweep, stamps
 from iotledger._base import points, progress
+from iotledger._base.places import PROFILES
 from iotledger._base.progress import TimeLeft
 from iotledger._results import merge
 from iotledger._results.result import Result
@@ -210,16 +211,13 @@ def test_another_scenario_makes_every_run_anew(quick, tmp_path, change):
 
 
 def test_another_program_or_profile_makes_a_run_anew(tmp_path, monkeypatch):
-    profile = tmp_path / "mine.yaml"
-    profile.write_text("rsa: 1", encoding="utf-8")
-    facts = manifest.of_run("seed: 1", 1, {
-        "events": 1, "simulated_seconds": 1.0,
-        "profile_digests": {str(profile): manifest.file_digest(profile)}}, manifest.clocks(), "abc")
-    manifest.write(tmp_path, facts, [])
-    assert manifest.is_finished(tmp_path, "abc")
-    assert not manifest.is_finished(tmp_path, "abd")
-    profile.write_text("rsa: 2", encoding="utf-8")
-    assert not manifest.is_finished(tmp_path, "abc")
+    today = manifest.file_digest(PROFILES / "links" / "wifi.yaml")
+    for then, is_same in ((today, True), ("0" * 64, False)):
+        statistics = {"events": 1, "simulated_seconds": 1.0, "profile_digests": {"links/wifi": then}}
+        facts = manifest.of_run("network: {link: {profile: wifi}}", 1, statistics, manifest.clocks(), "abc")
+        manifest.write(tmp_path, facts, [])
+        assert manifest.is_finished(tmp_path, "abc") == is_same
+        assert not manifest.is_finished(tmp_path, "abd")
     digest = manifest.run_digest("seed: 1", (), 1)
     monkeypatch.setattr(manifest, "program_digest", lambda *libraries: "another program")
     assert manifest.run_digest("seed: 1", (), 1) != digest
