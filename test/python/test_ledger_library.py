@@ -23,7 +23,7 @@ def is_loaded():
 
 il.Scenario.parse("keyVerification: { devices: 3 }")
 assert not is_loaded()
-others = manifest.run_digest("keyVerification: {}", ["mqtt"], 1)
+others = manifest.run_digest("keyVerification: {}", 1, components=["mqtt"])
 """
 LEDGER = """
 il.Scenario.parse("fabric: {}\\nworkload: { rounds: [{ label: a, operation: CreateAsset, txNumber: 1, "
@@ -44,8 +44,8 @@ def test_a_ledger_is_built_and_loaded_when_a_scenario_has_one(tmp_path):
     done = read(tmp_path, "ledger_library.build = lambda name: shutil.copy(sys.argv[1], sys.argv[2])\n"
                 + LEDGER + "assert is_loaded()\n"
                 "manifest.program_digest.cache_clear()\n"
-                "assert manifest.run_digest('keyVerification: {}', ['mqtt'], 1) == others  # still good\n"
-                "assert manifest.versions(['ledger']) != manifest.versions()",
+                "assert manifest.run_digest('keyVerification: {}', 1, components=['mqtt']) == others  # still good\n"
+                "assert manifest.program_digest(True) != manifest.program_digest(False)",
                 LIBRARIES / "libiot-ledger-ledger.so", tmp_path)
     assert (done.returncode, done.stderr) == (0, "")
 

@@ -218,9 +218,9 @@ def test_another_program_or_profile_makes_a_run_anew(tmp_path, monkeypatch):
         manifest.write(tmp_path, facts, [])
         assert manifest.is_finished(tmp_path, "abc") == is_same
         assert not manifest.is_finished(tmp_path, "abd")
-    digest = manifest.run_digest("seed: 1", (), 1)
+    digest = manifest.run_digest("seed: 1", 1)
     monkeypatch.setattr(manifest, "program_digest", lambda *libraries: "another program")
-    assert manifest.run_digest("seed: 1", (), 1) != digest
+    assert manifest.run_digest("seed: 1", 1) != digest
 
 
 def test_a_longer_axis_keeps_the_runs_that_are_there(quick, tmp_path):

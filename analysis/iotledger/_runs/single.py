@@ -114,7 +114,7 @@ class Simulation(Controls):
         components = tuple(point.core.components)
         began, folder, part = manifest.clocks(), self._folder, self._part
         self._describe = lambda statistics: manifest.of_run(
-            text, run, statistics, began, manifest.run_digest(text, components, run), traces.arguments(),
+            text, run, statistics, began, manifest.run_digest(text, run, components=components), traces.arguments(),
             point.core.diagnostics, scenario.core.written, inputs.origins(resolved, folder), part, components=components)
         self._session = session = Session(point.core, run, self._part, traces.arguments(), scenario.objects)
         super().__init__(session.run, point.core, session.cast.devices)

@@ -169,7 +169,7 @@ def plan_points(points: list[Point], repetitions: int, out: Path, scenario_yaml:
         parcel = parcels.get(point.number)
         origins = tuple(inputs.origins(resolved[point.number], out).items())
         for run in range(1, repetitions + 1):
-            digest = manifest.run_digest(point.yaml, point.components, run, parcel.digest if parcel else "", cores > 0)
+            digest = manifest.run_digest(point.yaml, run, parcel.digest if parcel else "", cores > 0, point.components)
             costs[Task(point.number, run, str(folder / "scenario.yaml"), str(folder / f"run{run}"), digest,
                        traces=traces.of_run(run), parcel=parcel, cores=cores, origins=origins,
                        components=point.components, **options)] = point.cost

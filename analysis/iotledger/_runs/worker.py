@@ -94,7 +94,7 @@ def execute(task: WorkerTask, pipes: Sequence[int] = ()) -> None:
     if programs := _find_programs(text, task, warn):
         run = partial(run, originals=programs)
     cores = task.cores
-    if manifest.run_digest(text, task.components, task.run, parcel["digest"] if parcel else "", cores > 0) != task.digest:
+    if manifest.run_digest(text, task.run, parcel["digest"] if parcel else "", cores > 0, task.components) != task.digest:
         raise RuntimeError(f"{platform.node()}: expected the build of iot-ledger that began the sweep, got another")
     statistics = _run_cut(task, pipes) if cores else run(task.scenario, task.run, task.out, task.traces)
     if statistics is None:

@@ -54,10 +54,11 @@ def file_digest(path: str | Path) -> str:
 
 
 @lru_cache(maxsize=None)
-def program_digest(components: frozenset[str]) -> str:
+def program_digest(has_ledger: bool, has_cells: bool = False, others: frozenset[str] = frozenset()) -> str:
     """SHA-256 over the compiled parts of the program that decide the outcome of a run.
 
-    @param components that the run may call, as its scenario lists them
+    @param has_ledger, has_cells whether the components `ledger` and `wifi` count, even if `others` lacks them
+    @param others the components that the run may call, as its scenario lists them
     """
     try:
         from .. import _core
@@ -67,6 +68,7 @@ def program_digest(components: frozenset[str]) -> str:
     if not binary:
         return str(getattr(_core, "__version__", "none"))
     digest = hashlib.sha256()
+    components = others | {name for name, counts in (("ledger", has_ledger), ("wifi", has_cells)) if counts}
     for path in (Path(binary).resolve(), *_libraries(components)):
         digest.update(file_digest(path).encode())
     return digest.hexdigest()
@@ -95,7 +97,7 @@ def _libraries(components: frozenset[str]) -> list[Path]:
 def versions(components: Iterable[str] = ()) -> dict[str, str]:
     """Versions of the program with some of its components, and of what it stands on."""
     found = {"iot-ledger": VERSION, "python": platform.python_version(),
-             "program": program_digest(frozenset(components))}
+             "program": program_digest(False, False, frozenset(components))}
     try:
         from .. import _core
     except ImportError:
@@ -105,14 +107,15 @@ def versions(components: Iterable[str] = ()) -> dict[str, str]:
     return found
 
 
-def run_digest(scenario_yaml: str, components: Iterable[str], run: int, objects: str = "", is_cut: bool = False) -> str:
+def run_digest(scenario_yaml: str, run: int, objects: str = "", is_cut: bool = False,
+               components: Iterable[str] = ()) -> str:
     """What identifies one run: its resolved scenario (with the seed), its number, the program.
 
-    @param components of the program that the scenario needs
     @param objects digest of the objects of a script that the scenario names, if it names any
     @param is_cut whether it is simulated in partitions, on however many cores
+    @param components of the program that the scenario needs
     """
-    text = json.dumps([scenario_yaml, run, program_digest(frozenset(components)),
+    text = json.dumps([scenario_yaml, run, program_digest(False, False, frozenset(components)),
                        *filter(None, [objects, is_cut])])
     return hashlib.sha256(text.encode()).hexdigest()
 
