@@ -21,7 +21,9 @@ HEADS = {"telemetry": "publisher,sent_s,latency_s,outcome",
 SCENARIO = """
 keyVerification: {rounds: 2}
 fabric: {organizations: [{name: Org1}, {name: Org2}, {name: Org3}]}
-platform: {applications: [{count: 6}, {count: 2, organization: Org1}, {count: 4}]}
+platform:
+  providers: {services: [lamp]}
+  applications: [{count: 6, service: lamp}, {count: 2, service: lamp, organization: Org1}, {count: 4, service: lamp}]
 workload: {clients: 3}
 """
 POINT = Point(1, {}, "0001", SCENARIO)

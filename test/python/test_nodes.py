@@ -118,7 +118,7 @@ SECTIONS = {
         network: { fidelity: message, transport: tls }
         results: { handshakes: true }
         keyVerification: { devices: 3, rounds: 1 }
-        faults: [{ type: sybil }]""",
+        faults: [{ type: sybil, devices: 2 }]""",
     "platform": """
         network: { fidelity: message }
         fabric: { organizations: 3, orderers: 1, BatchTimeout: 100ms }

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Collection, Sequence
 
 from .. import _core
+from .._base.node_names import NodeNames
 from .._measured.caliper_report import CaliperReport, Round
 from .._measured.files import read_measurement
 from .._measured.peer_log import PeerLog
@@ -88,8 +89,9 @@ def read_load(
 
 def _select_peers(logs: Sequence[PeerLog], scenario: Scenario, notes: list[str]) -> list[str]:
     """The simulated peers that stand for those of the logs: all, unless their hosts differ."""
-    peers = [name for name in scenario.core.nodes if name.startswith("peer")]
     nodes = description.of_scenario(scenario.core, "nodes")
+    groups = nodes.loc[nodes["role"] == "peer", "names"]
+    peers = [name for names in groups for name in NodeNames.parse(names)]
     if not peer_hosts.are_unequal(nodes, description.of_scenario(scenario.core, "parameters")):
         return peers
     found = [

@@ -63,7 +63,8 @@ def _check_resources(rows: list[Row], groups: Groups) -> Iterator[str]:
     }
     measured = {(row["node"], row["role"], row["host"]) for row in rows}
     unknown = {machine for machine in measured - described if machine[1] not in PROCESSES}
-    if wrong := unknown | (described - measured):
+    absent = {machine for machine in described - measured if machine[1] != "ca"}  # has no rows
+    if wrong := unknown | absent:
         yield f"nodes.csv: not the nodes, roles and hosts of resources.csv: {min(wrong)}"
 
 
