@@ -379,7 +379,8 @@ NodeGroupRow::Describe()
             "(platform.gateways). A node that acts for several organizations has a peer of each, "
             "separated by spaces. Empty if the nodes do not call the ledger through a gateway."),
         Column("host", &Row::host, "", "Name of the scenario's hosts entry that applies to the nodes."),
-        Column("host_profile", &Row::hostProfile, "", "Crypto profile of the host."),
+        Column("host_profile", &Row::hostProfile, "",
+            "Name of the host's crypto profile, or of that profile's file."),
         Column("cores", &Row::cores, "", "Number of the host's CPU cores."),
         Column("speed", &Row::speed, "", "Speed of the host, relative to its profile."),
         Column("shared", &Row::isShared, "",
@@ -395,7 +396,8 @@ NodeGroupRow::Describe()
             "Indexes of the entries of network.links that select the nodes, from 0 and separated "
             "by spaces. Empty if there are none."),
         Column("link_profile", &Row::linkProfile, "",
-            "Profile of the link. Empty if the link has no profile."),
+            "Name of the link's profile, or of that profile's file. Empty if the link has no "
+            "profile."),
         Column("cell", &Row::cell, "", "Name of the Wi-Fi cell. Empty for other links."),
         Column("standard", &Row::standard, "", "Standard of the Wi-Fi cell. Empty for other links."),
         Column("rate_bps", &Row::rate, "bit/s",

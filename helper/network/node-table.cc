@@ -29,6 +29,14 @@ UnlessZero(const Time& time)
     return time.IsZero() ? TimeCell() : TimeCell(time);
 }
 
+/// @return the name of a profile, or of its file: a result has no paths of the machine that made
+/// it.
+std::string_view
+WithoutFolder(std::string_view profile)
+{
+    return profile.substr(profile.rfind('/') + 1);
+}
+
 void
 AddWord(std::string& words, const std::string& word)
 {
@@ -57,7 +65,7 @@ void
 SetHostCells(NodeGroupRow& row, const NodeDescription& group)
 {
     row.host = group.host->name;
-    row.hostProfile = group.host->profile;
+    row.hostProfile = WithoutFolder(group.host->profile);
     row.cores = group.host->cores;
     row.speed = group.host->speed;
     row.isShared = group.host->shared;
@@ -76,7 +84,7 @@ SetLinkCells(NodeGroupRow& row, const NodeDescription& group)
     {
         AddWord(row.linkEntries, std::to_string(entry));
     }
-    row.linkProfile = link.profile;
+    row.linkProfile = WithoutFolder(link.profile);
     row.cell = link.cell;
     row.standard = link.standard;
     if (link.rate)
