@@ -53,7 +53,7 @@ def by_node(rows):
 
 def boxes_of(result):
     """The kind and the title of each box in the picture of a result."""
-    picture = network.describe(result._tables(), result.manifest["scenario"]).picture
+    picture = network.describe(result._tables()).picture
     return set(re.findall("<g class='node ([^']+)'[^>]*><title>([^<]+)", str(picture)))
 
 
@@ -309,7 +309,7 @@ def test_the_picture_takes_time_in_proportion_to_the_entries_of_links(tmp_path):
         scenario.nodes.assign(run=1).to_csv(tmp_path / "nodes.csv", index=False)
         (tmp_path / "network.csv").write_text("run,topology\n1,tree\n")
         begin = time.process_time()
-        picture = network.describe(Tables(tmp_path), {}).picture
+        picture = network.describe(Tables(tmp_path)).picture
         assert f"{count:,} devices: 1 Gbps, 1 " in picture
         return time.process_time() - begin
 

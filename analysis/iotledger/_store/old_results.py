@@ -128,7 +128,7 @@ def describe(
         tables = _core.describe(point)
     tables["profiles"] = _with_stored_profiles(tables["profiles"], scenario, stand_ins)
     for path, value in stand_ins.items():
-        tables = {name: text.replace(path, value) for name, text in tables.items()}
+        tables["nodes"] = tables["nodes"].replace(Path(path).name, Path(value).name)
     return tables
 
 

@@ -105,7 +105,7 @@ def _organization(nodes: pd.DataFrame, tier: str) -> str:
 
 def _profiles(nodes: pd.DataFrame) -> list[str]:
     """Return the different kinds of link that some rows have. A wire has an empty name."""
-    profiles = nodes["link_profile"].str.replace(r".*/|\.ya?ml$", "", regex=True)
+    profiles = nodes["link_profile"].str.replace(r"\.ya?ml$", "", regex=True)
     cells = nodes["standard"] + " cell " + nodes["cell"]
     return list(profiles.mask(nodes["cell"] != "", cells).unique())
 

@@ -72,13 +72,13 @@ def _link(row: Row) -> str:
     ]
     if loss := float(row["loss"]):
         parts.append(f"{100 * loss:g}% loss")
-    profile = row["link_profile"].rpartition("/")[2]
+    profile = row["link_profile"]
     return f"{profile}: {', '.join(parts)}" if profile else ", ".join(parts)
 
 
 def _machine(row: Row) -> str:
     parts = [
-        row["host_profile"].rpartition("/")[2],
+        row["host_profile"],
         f"{row['cores']} {noun(row['cores'], 'cores')}",
     ]
     if row["speed"] != "1":
