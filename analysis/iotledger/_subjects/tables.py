@@ -108,7 +108,7 @@ class Tables:
                 parts.append(rows[rows["run"] == rows.groupby("point")["run"].transform("min")])
             parts += [description.read(name, io.StringIO(text)).assign(point=point)
                       for point, text in self.supply(name).items()]
-            rows = pd.concat([part for part in parts if len(part)] or parts)
+            rows = pd.concat([part for part in parts if len(part)] or [description.read(name, io.StringIO("run"))])
             self._described[name] = rows.sort_values("point", kind="stable", ignore_index=True)
         return self._described[name]
 
