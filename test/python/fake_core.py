@@ -207,6 +207,12 @@ def schema():
     return [{"key": key, "released": [text_of(value)]} for key, value in flat(DEFAULTS)]
 
 
+def describe(scenario):
+    """The tables of a network that has only a broker, and uses no profile."""
+    return {"nodes": "run,role,names,count,section,tier\n1,broker,broker,1,mqtt,hub\n",
+            "profiles": "run,kind,role,host,key,profile,digest\n"}
+
+
 def check_nodes(globs, source, scenario=None):
     """Knows the nodes broker and device1 to device9."""
     for glob in globs:
