@@ -220,12 +220,30 @@ def test_a_nat_the_limits_of_a_profile_and_resumption_are_factors():
     assert found["network.tls.resumption"] == ["true"]
 
 
-def test_a_limit_of_a_profile_can_be_named_without_values():
-    catalog = Catalog(il.Scenario.of({**NAPPER, "mqtt.rateLimit": "aws-iot-core"}))
+@pytest.mark.parametrize(
+    "name, values",
+    [
+        ("rateLimit.publishes", ["50", "200"]),
+        ("resumption", ["true"]),
+        ("energy.join", ["75mJ", "300mJ"]),
+    ],
+)
+def test_a_preset_a_flag_and_a_figure_can_be_named_without_values(name, values):
+    scenario = {**NAPPER, "network.transport": "tls", "mqtt.rateLimit": "aws-iot-core"}
 
-    [named] = variants.choose(catalog, {"rateLimit.publishes": ()}, False, False)
+    [named] = variants.choose(Catalog(il.Scenario.of(scenario)), {name: ()}, False, False)
 
-    assert list(named.values.values()) == ["50", "200"]
+    assert list(named.values.values()) == values
+
+
+def test_hosts_that_differ_only_in_a_number_are_varied_together():
+    hosts = {f"box{number}": {"nodes": f"publisher{number}"} for number in (1, 2, 10)}
+    scenario = il.Scenario.of({**NAPPER, "hosts": hosts, "traffic.publishers.count": 10})
+
+    [speed] = [factor for factor in Catalog(scenario).defaults(False) if "box" in factor.name]
+
+    assert speed.name == "hosts.box1..box10.speed"
+    assert speed.change("2").settings == {f"hosts.{host}.speed": "2" for host in hosts}
 
 
 @pytest.mark.long

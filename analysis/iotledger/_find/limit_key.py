@@ -62,6 +62,10 @@ FIRST = {
 COUNT_STRIDE = 2.0
 
 
+class NoNumber(ValueError):
+    """A key exists, but has no numeric value in the scenario."""
+
+
 def tree_of(scenario: Scenario) -> dict[str, Any]:
     """A scenario with all defaults, each value as its text. The steps of a key lead through it."""
     tree: dict[str, Any] = yaml_texts(scenario.to_yaml())
@@ -112,7 +116,7 @@ class Key:
         if not found:
             plain = re.sub(r"\[.*?\]", "", written)
             if places.match(written, given, is_single=False):
-                raise ValueError(
+                raise NoNumber(
                     f"{written}: expected a key with a numeric value, got a map or a list"
                 )
             if plain.lower().endswith("battery.capacity"):
@@ -124,7 +128,7 @@ class Key:
                 scenario.copy().core.set(
                     plain, "1", "Scenario.set"
                 )  # it knows which key may have been meant
-            raise ValueError(
+            raise NoNumber(
                 f"{written}: expected a key that has a value in this scenario; set a starting value"
             )
         if _row(found[0].key).get("single") and isinstance(found[0].steps[-1], str):
@@ -168,7 +172,7 @@ class Key:
         kind, text = row.get("single") or row["type"], place.text or ""
         quantity = _parse_amount(text)
         if quantity is None or kind not in (*BASES, "", "text"):
-            raise ValueError(f"{name}: expected a key with a numeric value, got '{text}'")
+            raise NoNumber(f"{name}: expected a key with a numeric value, got '{text}'")
         unit = BASES.get(kind, quantity[1])
         is_whole = (
             unit == "B"

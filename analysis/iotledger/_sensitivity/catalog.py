@@ -13,7 +13,7 @@ from typing import Iterator, Sequence
 
 from .. import _core
 from .._base.refusals import without_place
-from .._find.limit_key import CAPACITIES, UNITS, Key, at, tree_of
+from .._find.limit_key import CAPACITIES, UNITS, Key, NoNumber, at, tree_of
 from .._runs import key_places
 from .._runs.scenario import Scenario
 from .._store import description
@@ -65,14 +65,25 @@ class Catalog:
         if FIXED.match(written):
             raise ValueError(f"{written}: expected a key that describes what is simulated")
         by_name = {factor.name: factor for factor in known}
-        if factor := by_name.get(written) or self._find_described(written):
-            return factor
+        if written in by_name:
+            return by_name[written]
+        matching = [
+            parameter
+            for parameter in self._parameters
+            if f".{parameter.factor}".endswith(f".{written}")
+            if bool(parameter.figure) == ("energy." in written)
+        ]
+        if matching and matching[0].figure:
+            return self._only_factor(written, matching)
         try:
             key = Key.of(self._scenario, written)
         except ValueError as error:
+            # A flag is no number, and the scenario lacks the keys that a profile presets.
+            if len({parameter.factor for parameter in matching}) == 1:
+                return self._only_factor(written, matching)
             if values:
                 return self._of_any_key(written, values)
-            if "numeric value" in str(error) or "starting value" in str(error):
+            if isinstance(error, NoNumber):
                 raise ValueError(
                     f"{written}: expected a key with a numeric value in this scenario, or values "
                     f"to try: {written}=LOW,HIGH"
@@ -80,22 +91,12 @@ class Catalog:
             raise
         return by_name.get(key.name) or factors.of_key(key, self._tree)
 
-    def _find_described(self, written: str) -> Factor | None:
-        """Return the parameter whose name ends in some words, if `Key.of` cannot scale it."""
-        matching = [
-            parameter
-            for parameter in self._parameters
-            if f".{parameter.factor}".endswith(f".{written}")
-        ]
-        if "energy." not in written:  # `wakeTime` names the key of a link, not a profile's figure
-            matching = [parameter for parameter in matching if not parameter.figure]
-        if all(_has_key(parameter) and parameter.source != "profile" for parameter in matching):
-            return None
-        found = list(self._factors_of(matching))
-        if len(found) > 1:
-            names = ", ".join(factor.name for factor in found)
+    def _only_factor(self, written: str, parameters: Sequence[Parameter]) -> Factor:
+        found = list(self._factors_of(parameters))
+        if len(found) != 1:
+            names = ", ".join(factor.name for factor in found) or "none"
             raise ValueError(f"{written}: expected one figure, found {names}")
-        return found[0] if found else None
+        return found[0]
 
     def _of_any_key(self, written: str, values: Sequence[str]) -> Factor:
         errors = []
