@@ -219,7 +219,7 @@ def test_another_program_or_profile_makes_a_run_anew(tmp_path, monkeypatch):
         assert manifest.is_finished(tmp_path, "abc") == is_same
         assert not manifest.is_finished(tmp_path, "abd")
     digest = manifest.run_digest("seed: 1", 1)
-    monkeypatch.setattr(manifest, "program_digest", lambda **components: "another program")
+    monkeypatch.setattr(manifest, "program_digest", lambda *libraries: "another program")
     assert manifest.run_digest("seed: 1", 1) != digest
 
 
