@@ -47,13 +47,14 @@ def describe(tables: Tables, heading: str = "Simulated network") -> Network | No
 
 def _by_site(tables: Tables, nodes: pd.DataFrame) -> list[Group]:
     """Return boxes with as much detail as there is room for; none if the sites do not fit."""
-    sites = pd.Index(pd.concat([tables.described("network")["site"], nodes["site"]]).unique())
+    sites = pd.concat([tables.described("network")["site"], nodes["site"]]).unique()
+    places = {site: place for place, site in enumerate(sites)}
     for columns in DETAILS:
         boxes = nodes.groupby(columns)
         if boxes.ngroups <= 2 * MOST_ROWS:
             groups = [_group(tables, members, members["site"].iloc[0]) for _, members in boxes]
             if network_picture.fits(groups):
-                return sorted(groups, key=lambda group: sites.get_loc(group.site))
+                return sorted(groups, key=lambda group: places[group.site])
     return []
 
 
