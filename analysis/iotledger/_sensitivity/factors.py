@@ -69,6 +69,8 @@ class Factor:
     # Returns the nearest value to a multiple of the baseline's. None: the factor is not a number.
     scaled: Callable[[float], str] | None = None
     meaning: str = ""
+    # Returns a value as a number, in one unit even if a current stands for a power.
+    read: Callable[[str], float] | None = None
 
 
 def kind_of(key: str) -> Kind:
@@ -126,7 +128,7 @@ def of_key(key: Key, tree: Mapping[str, Any]) -> Factor:
             settings[_spell(steps)] = share_text
         return Change(_joined(settings, key, tree))
 
-    return Factor(key.name, kind_of(key.name), write(key.value), change, scaled)
+    return Factor(key.name, kind_of(key.name), write(key.value), change, scaled, read=key.read)
 
 
 def _write_bytes(size: float) -> str:

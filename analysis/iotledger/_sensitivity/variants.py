@@ -127,10 +127,11 @@ def _given_range(factor: Factor, values: Sequence[str]) -> Range:
         raise ValueError(f"{factor.name}: expected one or two values, got {len(values)}")
     for text in values:
         factor.change(text)  # refuses another unit
-    if all(amount_in(text) or not text.strip("0s") for text in values):
-        values = sorted(values, key=amount_in)
+    read = factor.read or amount_in
+    if all(read(text) or not text.strip("0s") for text in values):
+        values = sorted(values, key=read)
     if len(values) == 1:
-        side = Side.LOW if amount_in(values[0]) < amount_in(factor.value) else Side.HIGH
+        side = Side.LOW if read(values[0]) < read(factor.value) else Side.HIGH
         return Range(factor, {side: values[0]}, GIVEN)
     return Range(factor, dict(zip(TIMES, values)), GIVEN)
 
