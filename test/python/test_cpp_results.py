@@ -75,6 +75,7 @@ def test_a_sweep_has_the_tables_summary_answer_and_trust_of_the_command_run(stud
     assert cpp.answer.to_dict() == python.answer.to_dict()
     assert str(cpp.answer) == str(python.answer) and "trust" in str(cpp.answer)
     assert cpp.manifest["warnings"] == python.manifest["warnings"] != []
+    assert cpp.diagnostics == python.diagnostics
     assert cpp.manifest["diagnostics"] == python.manifest["diagnostics"]
     assert cpp.folder == study / "cpp" and contents(study / "cpp") == before
 

@@ -244,12 +244,14 @@ def stored_diagnostics(manifest: Mapping[str, Any]) -> list[dict[str, Any]]:
 
     d7b8fd1f and earlier releases stored only lines, each of which becomes a reason.
     """
-    if "diagnostics" in manifest:
-        return list(manifest["diagnostics"])
-    empty = {"file": "", "line": 0, "key": "", "expected": "", "value": None, "hint": "", "more": 0}
-    return [
-        {**empty, "code": "chaincode" if OF_CHAINCODE.match(line) else "other", "reason": line}
+    stored = manifest.get("diagnostics") or [
+        {"code": "chaincode" if OF_CHAINCODE.match(line) else "other", "reason": line}
         for line in manifest.get("warnings", ())
+    ]
+    empty = dict.fromkeys(("file", "key", "expected", "hint"), "")
+    return [
+        {**empty, "line": 0, "value": None, "more": 0, "is_secret": False, **warning}
+        for warning in stored
     ]
 
 
