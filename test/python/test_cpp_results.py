@@ -19,7 +19,7 @@ PROGRAM = Path(__file__).resolve().parents[2] / "build" / "bin" / "iot-ledger-ru
 SWEEP = """\
 name: plant
 question: 'Is "0.1 s" enough? \\ ü'
-require: p95 latency < 100ms
+require: p95 latency < 50ms
 network: { fidelity: message, link: { jitter: 1ms } }
 crypto: { profile: board.yaml }
 traffic: { duration: 10s, publishers: { count: 2, interval: 1s } }
@@ -159,7 +159,7 @@ def test_only_the_runs_of_the_last_sweep_count_with_any_first_run(study, out):
     simulate(study / "plant.yaml", out, *arguments, "--RngRun=7")
     result = il.Result(out)
     assert runs_in(result) == [(1, 1), (1, 7)]
-    assert result.telemetry["latency_s"].min() > 0.15  # two links of 80 ms
+    assert result.telemetry["latency_s"].min() > 0.07  # the link has 80 ms, with 1 ms of jitter
     assert result.answer.passed == {1: False} and "had finished" not in str(result.answer)
     assert cli.main(["report", str(out)]) == 0
     assert (out / "telemetry.csv").read_text().count("\n") == len(result.telemetry) + 1

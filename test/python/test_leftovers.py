@@ -3,6 +3,7 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """What stays, and what does not, after a full disk, an interrupt or a repeated run."""
 
+import errno
 import json
 import os
 import resource
@@ -12,11 +13,13 @@ import subprocess
 import sys
 import time
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 
 import iotledger as il
 from iotledger._base import files
+from iotledger._commands import calibrate_fabric
 
 ROOT = Path(__file__).resolve().parents[2]
 SMALL = """\
@@ -112,6 +115,20 @@ def test_a_file_that_cannot_be_written_is_named_and_keeps_its_contents():
 
     assert (caught.value.filename, caught.value.strerror) == ("p.yaml", "No space left on device")
     assert sorted(os.listdir()) == ["p.yaml", "small.yaml"] and Path("p.yaml").read_text() == "old"
+
+
+def test_calibrate_names_the_profile_that_it_cannot_write(monkeypatch):
+    def fill(path, _content):
+        path.touch()
+        raise OSError(errno.ENOSPC, "No space left on device")
+
+    monkeypatch.setattr(Path, "write_bytes", fill)
+    calibration = SimpleNamespace(to_profile=lambda *_: "new")
+
+    with pytest.raises(OSError) as caught:
+        calibrate_fabric._write(calibration, Path("p.yaml"), "")
+
+    assert caught.value.filename == "p.yaml" and os.listdir() == ["small.yaml"]
 
 
 def write_workspace():
