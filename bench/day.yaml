@@ -4,4 +4,4 @@ network: { fidelity: message }
 traffic:
   duration: 24h
   publishers: { count: 1000, topic: "plant/{node}", payload: 200B, interval: 60s, qos: 1 }
-  subscribers: { count: 1 }
+  subscribers: { count: 1, qos: 0 }

@@ -63,7 +63,7 @@ def test_a_warning_of_a_sweep_has_no_value_if_the_points_differ():
         ("network: { tls: { version: 1.3 } }", "network.tls.version"),
         ("network: { transport: tcp, tls: { mutual: false } }", "network.tls.mutual"),
         ("network: { tls: {} }", "network.tls"),
-        ("network: { topology: { type: star, fanOut: 8 } }", "network.topology.fanOut"),
+        ("network: { topology: { type: star, fanOut: 48 } }", "network.topology.fanOut"),
         ("mqtt: { autosaveInterval: 30min }", "mqtt.autosaveInterval"),
         ("mqtt: { passwordCost: 70us }", "mqtt.passwordCost"),
     ],
