@@ -5,9 +5,11 @@
 
 import json
 
+import pandas as pd
 import pytest
 
 import iotledger as il
+from iotledger import cli
 from iotledger._find.limit_key import Key
 from test_doc import ROOT
 
@@ -120,3 +122,22 @@ def test_a_searched_power_takes_currents():
     assert key.write(key.read("500uA")) == "1.5mW"
     with pytest.raises(ValueError, match=r"set hosts\.publisher\.power\.voltage"):
         Key.of(scenario_with({"power": power}), "idle").read("1mA")
+
+
+def test_find_and_sensitivity_take_currents(tmp_path, monkeypatch, capsys):
+    scenario = scenario_with({"battery": "2400mAh", "power": {"idle": "5mW", "busy": "1W"}})
+    (tmp_path / "a.yaml").write_text(scenario.to_yaml())
+    monkeypatch.chdir(tmp_path)
+
+    vary = ["--vary", "power.idle=2mA,4mW", "--figure", "battery life"]
+    assert cli.main(["sensitivity", "a.yaml", *vary, "--out", "varied"]) == 0
+    table = pd.read_csv("varied/sensitivity.csv")
+    assert set(table.loc[table["side"] == "high", "settings"]) == {
+        "hosts.publisher.power.idle=7.2mW"
+    }
+
+    capsys.readouterr()
+    search = ["power.idle", "--set", "power.idle=2mA", "--while", "battery life > 200 days"]
+    assert cli.main(["find", "a.yaml", *search, "--json"]) == 0
+    limit = json.loads(capsys.readouterr().out)
+    assert limit["unit"] == "A" and limit["value"] == pytest.approx(2.4 / HOURS / 200, rel=0.1)

@@ -199,7 +199,9 @@ def _peek(path: Path, word: bytes, *keys: str | int) -> Any:
         data = path.read_bytes() if path.is_file() and path.stat().st_size <= LARGEST else b""
     except OSError:
         return None
-    if word not in data.replace(b"\0", b""):  # it may be UTF-16
+    narrow = data.replace(b"\0", b"")  # it may be UTF-16
+    # Reading a large scenario as YAML would take longer than the simulator needs for it.
+    if word not in narrow or not re.search(rf"\b{keys[0]}[\"']?\s*:".encode(), narrow):
         return None
     import yaml
 
