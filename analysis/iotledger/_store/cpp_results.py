@@ -23,6 +23,7 @@ from pathlib import Path
 from typing import Any, Mapping, Sequence
 
 from .._base.described import TABLES
+from .._base.heading import Heading, read_heading
 from .._base.points import Point, yaml_value
 from .._base.text import noun
 from . import manifest
@@ -61,7 +62,7 @@ class Run:
             "format": manifest.FORMAT,
             "digest": hashlib.sha256(identity.encode()).hexdigest(),
             "scenario": scenario,
-            "seed": scenario.get("seed", 1),
+            "seed": Heading.of(scenario).seed,
             "traces": {},
             "versions": {"program": PROGRAM},
         }
@@ -218,7 +219,7 @@ def _of_runs(
 def _read_sweep(folder: Path) -> CppResult:
     """Return the runs of the folder's last sweep, with whatever --RngRun it was started."""
     record = _read_record(folder / SWEEP_RECORD, SWEEP_FIELDS)
-    keys = yaml_value(record["scenario"]).get("sweep", {})  # in the order of the axes
+    keys = read_heading(record["scenario"]).swept
     runs = []
     for number, entry in enumerate(record["points"], 1):
         name = Path(entry["folder"]).name

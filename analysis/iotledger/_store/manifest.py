@@ -147,12 +147,13 @@ def peak_rss_bytes() -> int:
 
 def of_scenario(scenario_yaml: str, folder: Path) -> dict[str, Any]:
     """The part of a run's manifest that is known before the run. @param folder as `of_run` has it"""
+    from .._base.heading import Heading
     from .._base.points import yaml_value
     from . import profile_facts
 
     scenario = yaml_value(scenario_yaml) or {}
     profiles = list(profile_facts.named_in(scenario_yaml, folder))
-    return {"seed": scenario.get("seed", 1), "scenario": scenario,
+    return {"seed": Heading.of(scenario).seed, "scenario": scenario,
             profile_facts.FIELD: profile_facts.of_run(profiles),
             "shippedProfiles": [[profile.key, profile.value] for profile in profiles if profile.place.is_shipped]}
 
@@ -217,6 +218,7 @@ def of_sweep(scenario_yaml: str, points: Sequence[Any], repetitions: int,
 
     @throws ResultError if they were made with different versions of a module of the user's
     """
+    from .._base.heading import Heading
     from .._base.points import yaml_value
 
     scenario = yaml_value(scenario_yaml) or {}
@@ -231,7 +233,7 @@ def of_sweep(scenario_yaml: str, points: Sequence[Any], repetitions: int,
                                   "running the scenario again repeats the older runs")
         profiles.update((name.removeprefix("../"), digest) for name, digest in run["profileDigests"].items())
     return {
-        "seed": scenario.get("seed", 1),
+        "seed": Heading.of(scenario).seed,
         "scenario": scenario,
         "versions": runs[0]["versions"] if runs else versions(),
         "profileDigests": profiles,

@@ -59,10 +59,14 @@ class Mention(NamedTuple):
 
 def find(scenario_yaml: str) -> list[Mention]:
     """Return the mentions in a resolved scenario that its runs read, in the order of the text."""
-    compose: Callable[..., yaml.Node | None] = yaml.compose
-    top = compose(scenario_yaml, getattr(yaml, "CSafeLoader", yaml.SafeLoader))
-    found = _in_scenario(top, _key_tree(is_resolved=True))
+    found = _in_scenario(_compose(scenario_yaml), _key_tree(is_resolved=True))
     return sorted(found, key=lambda mention: mention.node.start_mark.index)
+
+
+def find_modules(scenario_yaml: str) -> list[Mention]:
+    """Return the workload modules of a resolved scenario, including swept ones."""
+    found = _in_scenario(_compose(scenario_yaml), _key_tree(is_resolved=False))
+    return [mention for mention in found if mention.kind is Kind.MODULE]
 
 
 def find_written(top: yaml.Node) -> list[Mention]:
@@ -102,6 +106,11 @@ def json_text(value: Any) -> str:
 def pattern_of(template: str) -> re.Pattern[str]:
     """Matches the paths that a pathTemplate stands for, and the template itself."""
     return re.compile(f"(?:[0-9]+|(?i:{MARK.pattern}))".join(map(re.escape, MARK.split(template))))
+
+
+def _compose(scenario_yaml: str) -> yaml.Node | None:
+    compose: Callable[..., yaml.Node | None] = yaml.compose
+    return compose(scenario_yaml, getattr(yaml, "CSafeLoader", yaml.SafeLoader))
 
 
 @dataclass

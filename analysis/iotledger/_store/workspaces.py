@@ -12,13 +12,16 @@ in a round's arguments names, and the workspace's package.json, package-lock.jso
 from __future__ import annotations
 
 import contextlib
+import functools
 import json
+import operator
 import os
 import re
 from pathlib import Path
 from typing import Any, Iterable, Iterator
 
 from .._base.points import yaml_texts
+from . import mentions
 
 ORIGIN = ".origin.json"  # in a copied workspace; caliper-worker.js reads it
 SCRIPTS = (".js", ".cjs", ".mjs")
@@ -33,7 +36,7 @@ def find_files(workspace: Path, scenario_yamls: Iterable[str]) -> list[Path]:
     """The files that the rounds of these resolved scenarios use, sorted."""
     pending = list(_named(["package.json", "package-lock.json", "caliper.yaml"], [workspace]))
     for text in scenario_yamls:
-        for round_ in _rounds(yaml_texts(text)):
+        for round_ in _rounds(text):
             for module in _named([round_["module"]], [workspace]):
                 pending.append(module)
                 pending += [path for path in module.parent.iterdir() if path.suffix in SCRIPTS]
@@ -64,13 +67,12 @@ def describe_origin(workspace: Path, names: Iterable[str], copy: Path) -> bytes:
     return json.dumps({**note, "origin": origin}).encode()
 
 
-def _rounds(scenario: dict[str, Any]) -> Iterator[dict[str, Any]]:
+def _rounds(scenario_yaml: str) -> Iterator[dict[str, Any]]:
     """The rounds that run a module, including swept ones."""
-    swept = scenario.get("sweep", {}).get("workload.rounds", [])
-    for rounds in (scenario.get("workload", {}).get("rounds", []), *swept):
-        for round_ in rounds:
-            if isinstance(round_, dict) and isinstance(round_.get("module"), str):
-                yield round_
+    scenario = yaml_texts(scenario_yaml)
+    for module in mentions.find_modules(scenario_yaml):
+        around = functools.reduce(operator.getitem, module.place[:-1], scenario)
+        yield around if isinstance(around, dict) else {"module": module.value}  # it is swept alone
 
 
 def _strings(value: Any) -> Iterator[str]:
