@@ -13,6 +13,7 @@
 #include <algorithm>
 #include <cstring>
 #include <fnmatch.h>
+#include <map>
 #include <iterator>
 
 namespace ns3
@@ -44,9 +45,17 @@ MatchesGlob(const std::string& glob, const std::string& name)
            memcmp(name.data() + name.size() - tail, glob.data() + star + 1, tail) == 0;
 }
 
+/// @return the pattern of the numbers of a role's nodes. Compiling one takes far longer than a match.
+const TextPattern&
+GetNumberPattern(const NodeRole& role)
+{
+    static std::map<std::string, TextPattern> patterns;
+    return patterns.try_emplace(role.number, role.number).first->second;
+}
+
 /// @return whether some node could have this name, or a name that begins like this glob does.
 bool
-CouldMatch(const std::string& glob, std::vector<NodeRole> roles)
+CouldMatch(const std::string& glob, const std::vector<NodeRole>& roles)
 {
     const size_t special = glob.find_first_of(WILDCARDS);
     const bool isBeginning = special != std::string::npos;
@@ -56,21 +65,22 @@ CouldMatch(const std::string& glob, std::vector<NodeRole> roles)
         {
             return isBeginning && stem.compare(0, start.size(), start) == 0;
         }
-        const TextPattern number(role.number);
+        const auto& number = GetNumberPattern(role);
         const auto rest = start.substr(stem.size());
         // A beginning may lack a word, and the dot before it.
         return number.Matches(rest) ||
                (isBeginning && (number.Matches(rest + "a") || number.Matches(rest + ".a")));
     };
-    for (const auto& section : GetSections())
-    {
-        roles.insert(roles.end(), section.roles.begin(), section.roles.end());
-    }
-    return std::any_of(roles.begin(), roles.end(), [&fits](const NodeRole& role) {
+    const auto fitsRole = [&fits](const NodeRole& role) {
         return std::any_of(role.globs.begin(), role.globs.end(), [&](const std::string& own) {
             return fits(role, own.substr(0, own.find_first_of(WILDCARDS)));
         });
-    });
+    };
+    const auto fitsSection = [&fitsRole](const SectionDescription& section) {
+        return std::any_of(section.roles.begin(), section.roles.end(), fitsRole);
+    };
+    return std::any_of(GetSections().begin(), GetSections().end(), fitsSection) ||
+           std::any_of(roles.begin(), roles.end(), fitsRole);
 }
 
 } // namespace
