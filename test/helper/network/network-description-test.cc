@@ -110,6 +110,7 @@ TEST(NetworkDescription, AProfileReplacesTheWholeLinkAndLaterEntriesChangeIt)
 TEST(NetworkDescription, AnMqttGatewayHasAPeerForEachOrganizationOfItsDevices)
 {
     const auto scenario = Scenario::Parse("platform:\n"
+                                          "  enroll: false\n"
                                           "  gateways: { count: 1 }\n"
                                           "  providers: { count: 2, services: [lamp] }\n"
                                           "  applications: { service: lamp, useGateway: false }");
