@@ -16,7 +16,7 @@ import iotledger as il
 from iotledger import cli
 from iotledger._base.points import yaml_value
 from iotledger._results import merge
-from iotledger._store import old_results
+from iotledger._store import columns, old_results
 from iotledger._subjects import failures, network
 from iotledger._subjects.tables import Tables
 from iotledger._writing import overview
@@ -393,7 +393,7 @@ def test_a_stored_scenario_is_described_without_its_files(tmp_path):
     Path("nodes.csv").write_text(old_results.describe(stored, tmp_path, pandas.DataFrame)["nodes"])
 
     known = expected.columns.difference(["sleep_w", "radio_energy", "added_delay_s"])
-    pandas.testing.assert_frame_equal(pandas.read_csv("nodes.csv")[known], expected[known])
+    pandas.testing.assert_frame_equal(columns.read("nodes.csv")[known], expected[known])
 
 
 def test_a_result_without_a_scenario_has_the_names_and_roles_of_its_resources(tmp_path):

@@ -233,7 +233,7 @@ def test_check_describes_the_runs_and_simulates_nothing(command):
     code, out, _ = command("check", "s.yaml", "--set", "sweep.repetitions=3")
 
     assert code == 0 and sorted(Path().iterdir()) == before
-    assert "runs:  12 (4 points × 3 repetitions)" in out and "rough estimate" in out
+    assert "runs:  12 (4 points × 3 repetitions)" in out and "time:  cannot tell" in out
     rows = {
         row[0]: row[1:] for row in overview.node_rows(il.Scenario.load("s.yaml").at_point({}).core)
     }
