@@ -25,6 +25,7 @@ from ._base.scenario_error import ScenarioError as ScenarioError
 VAGUE = {
     "def take(self) -> list": "def take(self) -> List[Tuple[int, int, bytes]]",
     "-> dict": "-> Dict[str, Any]",
+    ": dict": ": Dict[str, Any]",
     "-> list": "-> List[Dict[str, Any]]",
     ": function": ": Callable[..., Any]",
     "*args, **kwargs": "*args: Any, **kwargs: Any",

@@ -12,6 +12,7 @@
 #include "ns3/near-names.h"
 #include "ns3/scenario-fields.h"
 #include "ns3/scenario-schema.h"
+#include "ns3/section.h"
 #include "ns3/unknown-key.h"
 
 #include <algorithm>
@@ -90,10 +91,14 @@ ScenarioParts::CheckSections(ScenarioValue& scenario, ErrorRecovery& recovery) c
     {
         if (part->checkParts && areKnown)
         {
-            areKnown = recovery.Attempt([&] { part->checkParts(scenario, *this); });
+            areKnown = recovery.Attempt([&] { part->checkParts(scenario, *this); }) ||
+                       Section::Get(part->name).StandsAlone();
         }
     }
-    RemoveForeignKeys(scenario, "", areKnown ? &recovery : nullptr);
+    if (areKnown)
+    {
+        RemoveForeignKeys(scenario, "", &recovery);
+    }
     return areKnown && std::all_of(m_parts.begin(), m_parts.end(), [&scenario](const auto* part) {
                return !part->findRoles || AreEntriesMaps(GetField(scenario, part->name), part->name);
            });

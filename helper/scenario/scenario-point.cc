@@ -24,6 +24,30 @@ namespace ns3
 {
 namespace iotledger
 {
+namespace
+{
+
+/// Adds the keys of conditions that a section might have made hold, had it been read to its end.
+void
+AssumeConditionsOf(const SectionDescription& section, std::set<std::string>& assumed)
+{
+    for (const auto& key : ScenarioSchema::GetKeys())
+    {
+        for (const auto& conditions : key.GetConditions())
+        {
+            for (const auto& condition : conditions)
+            {
+                const auto top = condition.key.substr(0, condition.key.find('.'));
+                if (top == section.name || IsAmong(top, section.brings))
+                {
+                    assumed.insert(condition.key);
+                }
+            }
+        }
+    }
+}
+
+} // namespace
 
 ScenarioWork&
 ScenarioWork::operator+=(const ScenarioWork& more)
@@ -157,12 +181,15 @@ ScenarioPoint::DoubtNodes(const Readings& readings)
 void
 ScenarioPoint::CheckSections(const Readings& readings)
 {
-    const auto hasFailed = [](const auto& reading) { return reading.second == Reading::FAILED; };
-    if (std::none_of(readings.begin(), readings.end(), hasFailed))
+    for (const auto* part : m_parts.GetAll())
     {
-        WarnOfNoEffect(m_assumed, m_nodes); // leaves out what depends on an error by itself
-        m_isWarningSure.resize(GetDiagnostics().size(), true);
+        if (readings.at(part->name) == Reading::FAILED)
+        {
+            AssumeConditionsOf(*part, m_assumed);
+        }
     }
+    WarnOfNoEffect(m_assumed, m_nodes); // leaves out what depends on an error by itself
+    m_isWarningSure.resize(GetDiagnostics().size(), true);
     AttemptStep([&] {
         if (recovery.HasErrors())
         {

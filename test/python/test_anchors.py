@@ -255,7 +255,7 @@ def test_wrong_keys_are_refused(settings, message):
 
 
 def test_anchoring_needs_a_ledger_and_its_keys_have_no_effect_without_it():
-    with pytest.raises(il.ScenarioError, match="anchorEvery: expected a ledger"):
+    with pytest.raises(il.ScenarioError, match="anchorEvery: the scenario has no ledger"):
         il.run({"traffic": BASE["traffic"]})
 
     idle = il.Scenario.of(

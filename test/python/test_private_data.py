@@ -401,7 +401,7 @@ def test_a_file_means_what_it_means_to_fabric_and_is_part_of_the_resolved_scenar
 def test_a_file_that_fabric_could_not_parse_gets_a_warning(tmp_path):
     (warning,) = il.Scenario.load(write_files(tmp_path, f"[{json.dumps(UNPUSHED)},]")).warnings
 
-    assert "c.json:1: fabric.collections: expected JSON" in warning
+    assert "c.json:1: fabric.collections: invalid JSON, a comma after the last item" in warning
 
 
 @pytest.mark.parametrize(
