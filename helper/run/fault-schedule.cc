@@ -322,9 +322,9 @@ FaultSchedule::Freeze(const NodeFault& fault, const std::string& detail)
                      IsDown(fault.node) ? "nobody to stop" : "it needs the default scheduler");
         return;
     }
-    const Time end = fault.until.IsZero() ? Time::Max() : Simulator::Now() + fault.until - fault.at;
+    const std::size_t row = m_events.BeginFault(fault.node, fault.type);
     auto& frozen = m_frozen[fault.node];
-    frozen.push_back({fault, m_events.BeginFault(fault.node, fault.type, end)});
+    frozen.push_back({fault, row});
     if (frozen.size() == 1)
     {
         m_events.Add(fault.node, "freeze", detail);
@@ -338,7 +338,8 @@ FaultSchedule::Freeze(const NodeFault& fault, const std::string& detail)
     }
     if (!fault.until.IsZero())
     {
-        Simulator::Schedule(fault.until - fault.at, [this, fault] {
+        Simulator::Schedule(fault.until - fault.at, [this, fault, row] {
+            m_events.EndFault(row);
             const auto lasting = m_frozen.find(fault.node);
             if (lasting != m_frozen.end() && lasting->second.front().fault.until == fault.until)
             {

@@ -180,7 +180,7 @@ EventLog::Write(const std::string& folder) const
     auto faults = MakeCsvTable(FaultRow::Describe());
     for (const auto& [node, type, begin, end] : m_faults)
     {
-        const TimeCell ended = end <= Simulator::Now() ? TimeCell(end) : TimeCell();
+        const TimeCell ended = end == Time::Max() ? TimeCell() : TimeCell(end);
         AddRow(faults, FaultRow{m_run, type, node, begin, ended});
     }
     faults.Write(folder + "/faults.csv");

@@ -90,7 +90,8 @@ FaultRow::Describe()
         Column("begin_s", &Row::begin, "s", "When the fault began."),
         Column("end_s", &Row::end, "s",
             "When the fault ended. Equal to begin_s for a single action, such as revoke. Empty if "
-            "the fault outlasted the run."),
+            "the fault outlasted the run, except that an attacker with a node of its own has the "
+            "end that the scenario gives it."),
     });
     // clang-format on
     return table;
