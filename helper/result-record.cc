@@ -123,6 +123,7 @@ ToJsonDiagnostic(const Diagnostic& diagnostic)
         {"reason", ToJsonString(diagnostic.reason)},
         {"hint", ToJsonString(diagnostic.hint)},
         {"more", std::to_string(diagnostic.more)},
+        {"is_secret", diagnostic.isSecret ? "true" : "false"},
     });
 }
 
