@@ -117,7 +117,7 @@ FindFile(const ProfileKind& kind, const std::string& nameOrPath)
     const auto meant = spelt.empty() ? FindMisspeltName(nameOrPath, names) : spelt;
     throw UnknownProfile(std::string(kind.title) + ": expected " + choices + ", got '" +
                              nameOrPath + "'",
-                         meant.empty() ? choices : "did you mean '" + meant + "'?");
+                         meant.empty() ? choices : "did you mean '" + meant + "'? It can be " + choices);
 }
 
 /// @return the text of a profile in UTF-8. @throws std::invalid_argument

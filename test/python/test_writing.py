@@ -487,7 +487,7 @@ def test_the_examples_of_single_values_are_accepted_by_the_simulator():
 
 
 def keys_of(errors):
-    return sorted(error.split(": ")[1] for error in errors)
+    return sorted(error.key for error in errors)
 
 
 @pytest.mark.parametrize(
@@ -509,11 +509,11 @@ def keys_of(errors):
             "keyVerification: {}\nstorage: { objects: { colour: red } }",
             ["platform", "storage.objects.colour"],
         ),
-        ("mqtt: { qos: 3 }", ["keyVerification", "mqtt.qos"]),
+        ("mqtt: { qos: 3 }", ["", "mqtt.qos"]),
     ],
 )
 def test_a_missing_section_hides_no_error_of_the_section_that_needs_it(text, wrong):
-    assert keys_of(check(text=text).errors) == wrong
+    assert keys_of(check(text=text).error_diagnostics) == wrong
 
 
 @pytest.mark.parametrize(
