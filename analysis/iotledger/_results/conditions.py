@@ -420,7 +420,12 @@ def parse_term(text: str) -> Term:
     return term
 
 
-def check(scenario: Any) -> list[_core.Diagnostic]:
+def check(scenario: Any) -> list[str]:
+    """Return a line for each error that `find_errors` finds."""
+    return [str(error) for error in find_errors(scenario)]
+
+
+def find_errors(scenario: Any) -> list[_core.Diagnostic]:
     """Return what is wrong with the keys `answer` and `require`, as far as a scenario tells.
 
     @param scenario a `Scenario`, or the compiled one, or what is known of an invalid one
@@ -469,8 +474,8 @@ def _locate(error: Mismatch, scenario: _core.Scenario, key: str) -> _core.Diagno
 
 
 def refuse_errors(scenario: Any) -> None:
-    """Raises the errors that `check` finds, as a ScenarioError."""
-    if errors := check(scenario):
+    """Raises the errors that `find_errors` finds, as a ScenarioError."""
+    if errors := find_errors(scenario):
         raise ScenarioError(*errors)
 
 

@@ -356,7 +356,7 @@ def _check_entry(text: str, scenario: Scenario) -> str:
             f"figure: expected a figure with a numeric value, got '{text}', which is a name"
         )
     asked = scenario.copy().set("answer", [text])
-    for mistake in conditions.check(asked) or conditions.warnings_of(asked):
+    for mistake in conditions.find_errors(asked) or conditions.warnings_of(asked):
         raise ValueError(f"figure: {mistake.message}")
     return term.text
 

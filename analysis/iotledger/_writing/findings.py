@@ -83,7 +83,7 @@ def _check_in_python(
     """Return the errors that the simulator cannot know of."""
     resolved = scenario.to_yaml()
     errors = _check_plug_ins([own_code.Use(*row) for row in own_parts])
-    errors += conditions.check(scenario)
+    errors += conditions.find_errors(scenario)
     errors += profile_facts.check(resolved)
     try:
         merge.wants_parquet(resolved)
