@@ -4,10 +4,12 @@
 """The errors of a scenario: their fields, all of them in one pass, and none with a secret."""
 
 import pickle
+import random
 import time
 from pathlib import Path
 
 import pytest
+import yaml
 
 import iotledger as il
 from iotledger import cli
@@ -164,6 +166,34 @@ sweep:
 )
 def test_one_mistake_causes_no_further_error(text):
     assert len(places(text)) == 1, refusal(text).diagnostics
+
+
+def slots_of(value):
+    for key in value if isinstance(value, dict) else range(len(value)):
+        yield value, key
+        if isinstance(value[key], (dict, list)):
+            yield from slots_of(value[key])
+
+
+@pytest.mark.parametrize(
+    "name", ["broker-access", "cold-chain", "queue-failover", "sleeping-devices", "sscp-tamper"]
+)
+def test_reading_goes_on_safely_after_any_mistakes(name):
+    path = Path(__file__).resolve().parents[2] / "scenarios" / f"{name}.yaml"
+    chance = random.Random(name)
+    refused = 0
+    for _ in range(20):
+        scenario = yaml.safe_load(path.read_text(encoding="utf-8"))
+        scenario.pop("sweep", None)
+        for around, key in chance.sample(list(slots_of(scenario)), 3):
+            around[key] = chance.choice(["junk", 0, ["x"], {"a": "b"}, None, []])
+        try:
+            il.Scenario.parse(yaml.safe_dump(scenario), str(path))
+        except il.ScenarioError as error:
+            refused += 1
+            assert len(set(error.diagnostics)) == len(error.diagnostics)
+
+    assert refused >= 10
 
 
 def many_errors(count):
