@@ -37,6 +37,22 @@ AreEntriesMaps(const ScenarioValue& section, const std::string& name)
            });
 }
 
+/// @return whether a key only gathers sections, as storage does, and has something else in it.
+bool
+HidesSection(const ScenarioEntry& entry)
+{
+    const auto& sections = GetSections();
+    const auto isIt = [&](const auto& section) { return section.name == entry.key; };
+    const auto isInside = [&](const auto& section) { return IsWithin(section.name, entry.key); };
+    const auto isUnknown = [&](const auto& inner) {
+        return !IsAmong(inner.key, ScenarioSchema::GetFields(entry.key));
+    };
+    return std::none_of(sections.begin(), sections.end(), isIt) &&
+           std::any_of(sections.begin(), sections.end(), isInside) &&
+           (!entry.value.IsMap() ||
+            std::any_of(entry.value.entries.begin(), entry.value.entries.end(), isUnknown));
+}
+
 } // namespace
 
 ScenarioParts::ScenarioParts(const ScenarioValue& scenario)
@@ -78,7 +94,7 @@ ScenarioParts::CorrectNames(ScenarioValue& scenario, ErrorList& errors)
 bool
 ScenarioParts::CheckSections(ScenarioValue& scenario, ErrorRecovery& recovery) const
 {
-    bool areKnown = true;
+    bool areKnown = std::none_of(scenario.entries.begin(), scenario.entries.end(), HidesSection);
     for (const auto& entry : scenario.entries)
     {
         if (!ScenarioSchema::Find(entry.key) && !ScenarioSchema::IsSection(entry.key))

@@ -145,6 +145,8 @@ sweep:
         "traffic: { publishers: { interval: 60, jitter: 30s } }",
         "traffic: { publishers: 3 }",
         "traffic: 3",
+        "platform: { providers: { services: a }, applications: { service: a, data: queue } }\n"
+        "storage: { queu: {} }",
         "devices: 3\nhosts: { meter: { cores: 1 } }",
         "devices: { meter: 3 }\nnetwork: { links: [{ nodes: meter1, delay: 1s }] }",
         "keyVerification: { devices: x }\nfaults: [{ type: tamper-key, device: 9 }]",
