@@ -45,7 +45,10 @@ Scenario::Scenario(ScenarioValue written)
     : m_written(std::move(written))
 {
     ErrorList errors;
-    ScenarioParts::CorrectNames(m_written, errors);
+    for (const auto& error : ScenarioParts::CorrectNames(m_written))
+    {
+        errors.Add(error);
+    }
     ExpandShortForms(m_written);
     ScenarioValue scenario = m_written;
     const auto changes = ForgetReleasedDefaults(scenario);

@@ -7,7 +7,6 @@
 #include "scenario-parts.h"
 
 #include "ns3/diagnostic-code.h"
-#include "ns3/error-list.h"
 #include "ns3/error-recovery.h"
 #include "ns3/near-names.h"
 #include "ns3/scenario-fields.h"
@@ -68,9 +67,10 @@ ScenarioParts::ScenarioParts(const ScenarioValue& scenario)
     }
 }
 
-void
-ScenarioParts::CorrectNames(ScenarioValue& scenario, ErrorList& errors)
+std::vector<Diagnostic>
+ScenarioParts::CorrectNames(ScenarioValue& scenario)
 {
+    std::vector<Diagnostic> errors;
     const auto& names = ScenarioSchema::GetFields("");
     for (auto& [key, location, value] : scenario.entries)
     {
@@ -85,10 +85,11 @@ ScenarioParts::CorrectNames(ScenarioValue& scenario, ErrorList& errors)
         }
         catch (const ScenarioError& refusal)
         {
-            errors.Add(refusal);
+            errors.push_back(refusal.GetDiagnostics().front());
         }
         key = meant;
     }
+    return errors;
 }
 
 bool
@@ -113,7 +114,7 @@ ScenarioParts::CheckSections(ScenarioValue& scenario, ErrorRecovery& recovery) c
     }
     if (areKnown)
     {
-        RemoveForeignKeys(scenario, "", &recovery);
+        RemoveForeignKeys(scenario, "", recovery);
     }
     return areKnown && std::all_of(m_parts.begin(), m_parts.end(), [&scenario](const auto* part) {
                return !part->findRoles || AreEntriesMaps(GetField(scenario, part->name), part->name);
@@ -207,7 +208,7 @@ ScenarioParts::GetRoles() const
 void
 ScenarioParts::RemoveForeignKeys(ScenarioValue& section,
                                  const std::string& prefix,
-                                 ErrorRecovery* recovery) const
+                                 ErrorRecovery& recovery) const
 {
     for (auto& entry : std::exchange(section.entries, {}))
     {
@@ -217,9 +218,9 @@ ScenarioParts::RemoveForeignKeys(ScenarioValue& section,
             RemoveForeignKeys(entry.value, name + ".", recovery);
             section.entries.push_back(std::move(entry));
         }
-        else if (recovery)
+        else
         {
-            recovery->Attempt([&] { Check(name, entry.location); });
+            recovery.Attempt([&] { Check(name, entry.location); });
         }
     }
 }

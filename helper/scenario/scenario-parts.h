@@ -18,7 +18,6 @@ namespace ns3
 namespace iotledger
 {
 
-class ErrorList;
 class ErrorRecovery;
 
 /**
@@ -37,8 +36,8 @@ class ScenarioParts
     static ScenarioParts Find(const ScenarioValue& scenario);
 
     /// Gives a misspelled section its name, so that its keys can be checked too.
-    /// @param errors gets the error for the unknown key
-    static void CorrectNames(ScenarioValue& scenario, ErrorList& errors);
+    /// @return the error for each such name
+    static std::vector<Diagnostic> CorrectNames(ScenarioValue& scenario);
 
     /**
      * Checks what the constructor does, and removes the keys of other sections from @p scenario.
@@ -66,10 +65,10 @@ class ScenarioParts
 
   private:
     /// Removes the keys in @p section, or below it, that the parts do not know.
-    /// @param recovery gets an error for each; null: none
+    /// @param recovery gets an error for each
     void RemoveForeignKeys(ScenarioValue& section,
                            const std::string& prefix,
-                           ErrorRecovery* recovery) const;
+                           ErrorRecovery& recovery) const;
 
     std::vector<const SectionDescription*> m_parts;
     std::vector<NodeRole> m_named; //!< roles whose names the scenario chooses
