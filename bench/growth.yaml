@@ -87,8 +87,8 @@ multiplied:
     size: 5
     quadratic: each frame reaches each station
 
-  mqtt.users: { entry: "{ name: u<n>, password: p<n>, nodes: publisher<n> }" }
-  mqtt.users[].nodes: { entry: publisher<n> }
+  mqtt.users: { entry: "{ name: u<n>, password: p<n>, nodes: publisher<n> }", with: { mqtt.allowAnonymous: true } }
+  mqtt.users[].nodes: { entry: publisher<n>, with: { mqtt.allowAnonymous: true } }
   mqtt.credentials:
     entry: "{ nodes: publisher<n>, user: all, password: p }"
     with: { mqtt.users: "[{ name: all, password: p, nodes: '*' }]" }
@@ -123,7 +123,8 @@ multiplied:
     entry: "{ label: r<n>, operation: CreateAsset, txNumber: 2, rateControl: { type: fixed-rate } }"
     size: 20
   workload.gateways: { entry: peer1.org1 }
-  workload.collectionNames: { entry: _implicit_org_Org1MSP, with: { workload.sdk: fabric-network } }
+  workload.collectionNames:
+    { entry: _implicit_org_Org1MSP, with: { workload.sdk: fabric-network, fabric.policy: ANY } }
   workload.operations: { entry: "{ function: ReadAsset, arguments: [a<n>] }" }
   workload.operations.*.arguments: { entry: a<n> }
   workload.operations.*.endorsers: { bounded: it names some of the organizations }

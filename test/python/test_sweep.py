@@ -36,7 +36,7 @@ def test_every_combination_is_a_point_the_last_axis_fastest(tmp_path):
 
 
 @pytest.mark.parametrize("devices, order", [
-    ("[3, 500, 10]", [3, 3, 4, 4, 5, 5, 6, 6, 1, 1, 2, 2]),         # a long run that came last would leave cores idle
+    ("[3, 100, 10]", [3, 3, 4, 4, 5, 5, 6, 6, 1, 1, 2, 2]),         # a long run that came last would leave cores idle
     ("[3, 500000, 10]", [1, 1, 2, 2, 5, 5, 6, 6, 3, 3, 4, 4])])     # what is over at once comes first
 def test_runs_go_in_an_order_that_shows_something_soon_and_ends_early(tmp_path, devices, order):
     plan = sweeps.make_plan(load(tmp_path, TWO_AXES.replace("[3, 10]", devices)), tmp_path / "out")

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import Iterator
 
 import yaml
@@ -27,7 +28,7 @@ def hide(text: str, key: str = "") -> str:
     """
     if is_password(key):
         return HIDDEN
-    if not any(word in text for word in WORDS):
+    if not any(re.search(rf"{word}\b", text) for word in WORDS):  # not passwordCost
         return text
     try:
         root = yaml.BaseLoader(text).get_single_node()

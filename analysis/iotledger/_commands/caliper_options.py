@@ -206,7 +206,7 @@ def _peek(path: Path, word: bytes, *keys: str | int) -> Any:
     import yaml
 
     try:
-        value = yaml.safe_load(data)
+        value = yaml.load(data, getattr(yaml, "CSafeLoader", yaml.SafeLoader))
         for key in keys:
             value = value[key]
     except (yaml.YAMLError, ValueError, LookupError, TypeError, RecursionError):
