@@ -38,6 +38,8 @@ SEARCH_METHODS = set(
 )
 CONTAINERS = ("dict", "entries_of", "enumerate", "list", "next", "reversed", "sorted", "zip")
 UNITS = ("ms", "us", "KB", "kbps", "mW", "mah")  # none is a base unit
+# Names that Python gives, or takes from Caliper's table or a recording. C++ has the same words.
+NOT_FROM_CPP = ("battery life", "failure rate", "fault schedule", "Max Latency", "Min Latency", "share of Raft", "the value")
 SHORTEST_PHRASE = 9  # characters; shorter ones occur in C++ by chance
 
 
@@ -176,9 +178,11 @@ def find_derivations(module: ast.Module) -> Iterator[ast.AST]:
             yield node
     for node in ast.walk(module):
         match node:
-            case ast.Name(id="OWN_PROFILES", ctx=ast.Load()):
+            case ast.BoolOp(values=[ast.Call(args=[ast.Name(id="OWN_PROFILES")]), *_]):
                 yield node
-            case ast.Attribute(value=ast.Name(id="yaml"), attr="serialize"):
+            case ast.Assign(value=ast.Call(args=[ast.Name(id="OWN_PROFILES")])):
+                yield node
+            case ast.Call(func=ast.Attribute(value=ast.Name(id="yaml"), attr="serialize")):
                 yield node
             case ast.Constant(value=str(text)) if re.match(r"\^\(?(mqtt|fabric|wifi)\b", text):
                 yield node
@@ -210,7 +214,8 @@ def find_text_matches(module: ast.Module) -> Iterator[ast.AST]:
         expression = constants.get(getattr(searched, "id", ""), searched)
         for node in ast.walk(expression):
             for phrase in re.findall(r"[A-Za-z][a-z,:]*(?: [A-Za-z]+[,:]?)+", text_of(node)):
-                if len(phrase) >= SHORTEST_PHRASE and phrase in cpp_strings():
+                is_telling = len(phrase) >= SHORTEST_PHRASE and phrase not in NOT_FROM_CPP
+                if is_telling and phrase in cpp_strings():
                     yield searched
 
 

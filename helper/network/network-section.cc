@@ -11,7 +11,6 @@
 #include "ns3/energy-figures.h"
 #include "ns3/link-nats.h"
 #include "ns3/link-profile.h"
-#include "ns3/node-table.h"
 #include "ns3/post-quantum-checks.h"
 #include "ns3/profile-warnings.h"
 #include "ns3/scenario-point.h"

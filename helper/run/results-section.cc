@@ -8,6 +8,7 @@
 #include "ns3/cost-parameters.h"
 #include "ns3/cost-properties.h"
 #include "ns3/network-description.h"
+#include "ns3/node-table.h"
 #include "ns3/scenario-point.h"
 #include "ns3/section.h"
 #include "ns3/work-size.h"
@@ -19,7 +20,7 @@ namespace iotledger
 namespace
 {
 
-/// Describes the costs and the work of all sections.
+/// Describes the nodes, the costs and the work of all sections.
 class ResultsSection : public Section
 {
   public:
@@ -27,6 +28,7 @@ class ResultsSection : public Section
 
     void Describe(const ScenarioPoint& point, NetworkDescription& network) const override
     {
+        AddNodeTable(point, network);
         std::vector<ProfileRow> profiles;
         for (const auto& [kind, role, host, key, place] : ListCostModels(point, network))
         {

@@ -123,8 +123,8 @@ struct ScenarioOutline
 /// @ingroup iot-ledger
 ScenarioOutline OutlineScenario(const ScenarioPoint& point);
 
-/// @return [s] a time of a scenario as the nearest double; 0 if it has no value. @ingroup
-/// iot-ledger
+/// @return [s] a time of a scenario as the nearest double; 0 if it has no value.
+/// @ingroup iot-ledger
 double GetSecondsOf(const ScenarioFields& fields, const std::string& field);
 
 } // namespace iotledger

@@ -110,6 +110,17 @@ class KeyPlaces
     std::unordered_map<std::string, Indices> m_byWord;
 };
 
+/// The text of a list or map for which IsEditedCopy holds. @ingroup iot-ledger
+inline constexpr const char* EDITED_COPY = "edited copy";
+
+/// @return whether the user did not write a value: an override has copied it from the resolved
+/// scenario, to edit a part of it. It then takes the place of the file that it came from.
+inline bool
+IsEditedCopy(const ScenarioValue& value)
+{
+    return !value.IsScalar() && value.text == EDITED_COPY;
+}
+
 } // namespace iotledger
 } // namespace ns3
 

@@ -8,8 +8,8 @@
 
 #include "ns3/argument-template.h"
 #include "ns3/caliper-file.h"
+#include "ns3/key-places.h"
 #include "ns3/round-writer.h"
-#include "ns3/scenario-overrides.h"
 #include "ns3/scenario-point.h"
 #include "ns3/section.h"
 

@@ -29,8 +29,6 @@ namespace iotledger
 namespace
 {
 
-constexpr const char* EDITED_COPY = "edited copy"; //!< the text of such a list or map
-
 KeyPath
 SplitAtDots(const std::string& key)
 {
@@ -474,12 +472,6 @@ ApplyOverrides(ScenarioValue& written, const std::vector<ScenarioOverride>& over
         }
     }
     return applied;
-}
-
-bool
-IsEditedCopy(const ScenarioValue& value)
-{
-    return !value.IsScalar() && value.text == EDITED_COPY;
 }
 
 void

@@ -38,10 +38,6 @@ struct AppliedOverrides
 AppliedOverrides ApplyOverrides(ScenarioValue& written,
                                 const std::vector<ScenarioOverride>& overrides);
 
-/// @return whether the user did not write a value: ApplyOverrides has copied it from the resolved
-/// scenario, to edit a part of it. It then takes the place of the file that it came from.
-bool IsEditedCopy(const ScenarioValue& value);
-
 /// Adds the dotted keys of the scalars, and of the empty lists, in a value. @param name its key
 void ListWrittenKeys(const ScenarioValue& value,
                      const std::string& name,
