@@ -298,12 +298,6 @@ class NetworkSection : public Section
         }
     }
 
-    void Describe(const ScenarioPoint& point, NetworkDescription& network) const override
-    {
-        AddNodeTable(point, network);
-        AddNetworkTable(point, network);
-    }
-
     void Print(const ScenarioPoint& point, ScenarioValue& printed) const override
     {
         ForgetSweptLinkValues(point, printed);

@@ -29,6 +29,7 @@ class ResultsSection : public Section
     void Describe(const ScenarioPoint& point, NetworkDescription& network) const override
     {
         AddNodeTable(point, network);
+        AddNetworkTable(point, network);
         std::vector<ProfileRow> profiles;
         for (const auto& [kind, role, host, key, place] : ListCostModels(point, network))
         {

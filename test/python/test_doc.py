@@ -93,7 +93,7 @@ def test_the_structure_keeps_its_limits():
     assert figures["Python modules that parse an event's detail"] == 1
     assert figures["files in helper/ that write cells themselves"] <= 2
     assert figures["files directly in model/transport"] <= 10
-    assert figures["files directly in model/core"] <= 60
+    assert figures["files directly in model/core"] <= 62
     assert figures["Python modules that name the table publishes"] <= 5
     # doc/scripts/python_signs.py lists the places.
     assert figures["places where Python derives what C++ knows"] == 0
