@@ -163,7 +163,8 @@ class Activity(Subject):
 
     def table(self, tables: Tables, flow: str, rows: pd.DataFrame, summary: pd.DataFrame) -> Table:
         """A row for each point: the swept values, how many, the share, the latency, and any messages in flight."""
-        found, name, cells = by_quantity(summary), self.prefix.format(flow), []
+        name, cells = self.prefix.format(flow), []
+        found = by_quantity(summary[summary["quantity"].isin([f"{name}.{self.ratio}", f"{name}.latency"])])
         waiting = rows.loc[is_pending(rows), "point"].value_counts()
         share, has_interval = tables.shares.get(self.name, 1.0), has_intervals(summary)
         for point in points_in(rows):

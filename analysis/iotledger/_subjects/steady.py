@@ -17,6 +17,7 @@ from .subject import Tables
 SETTLING = 0.2  # of a flow's time, in which its queues fill
 # [s] in flight, before which a flow of which nothing has arrived is not held against a run
 OVERDUE = 1.0
+MOST_FLOWS = 20  # that are examined one by one, even if they overlap in time
 RUN = ["point", "run"]
 
 
@@ -64,10 +65,27 @@ def spans(tables: Tables) -> pd.DataFrame:
         flows["rank"] += flows["is_pending"] & (stopped - flows["first"] <= OVERDUE)
     is_main = flows["rank"] == flows.groupby(RUN)["rank"].transform("min")
     flows = flows[is_main & (flows["end"] > flows["begin"])]
+    if flows["flow"].nunique() > MOST_FLOWS:
+        flows = _join_overlapping(flows)
     steady_runs = list(zip(flows["point"], flows["run"]))
     lacking = whole[~pd.MultiIndex.from_frame(whole[RUN]).isin(steady_runs)]
     parts = [part[whole.columns] for part in (flows, lacking) if len(part)]
     return pd.concat(parts or [whole], ignore_index=True)
+
+
+def _join_overlapping(flows: pd.DataFrame) -> pd.DataFrame:
+    """Return one span for each set of a run's flows that overlap in time.
+
+    Each group of devices is both a flow and a role, so examining each role during each flow would
+    take time in proportion to the square of the groups.
+    """
+    flows = flows.sort_values([*RUN, "begin"])
+    flows = flows.assign(latest_end=flows.groupby(RUN)["end"].cummax())
+    overlaps = flows["begin"] < flows.groupby(RUN)["latest_end"].shift()
+    flows = flows.assign(is_new=~overlaps)
+    flows["flow"] = flows.groupby(RUN)["is_new"].cumsum().astype(str)
+    totals = {"begin": "min", "end": "max", "idle": "max"}
+    return flows.groupby([*RUN, "flow"], as_index=False).agg(totals)
 
 
 def _of_table(tables: Tables, kind: Activity) -> pd.DataFrame:
