@@ -21,27 +21,415 @@ ATTACKS = (  # those that are attacks
 )
 
 TEXTS = (  # columns that are text in every table that has them
-    "Name", "application", "cause", "cell", "chaincode", "changed_in", "channel", "client", "collection", "detail",
-    "difference", "end", "event", "exchange", "from", "function", "group", "host", "index", "key", "kind", "leader",
-    "message", "namespace", "node", "operation", "orderer", "other_peer", "other_value", "outcome", "pattern", "peer",
-    "protocol", "provider", "publisher", "query", "queue", "range_end", "reason", "receiver", "role", "round", "server",
-    "service", "source", "stream", "subscriber", "target", "to", "topic", "validation", "value", "viewer",
+    "Name", "application", "arrivals", "broker", "cause", "cause_code", "cell", "chaincode", "changed_in", "channel",
+    "client", "collection", "detail", "difference", "digest", "end", "event", "exchange", "factor", "fidelity",
+    "figure", "from", "function", "gateway", "group", "host", "host_profile", "index", "key", "kind", "leader", "link",
+    "link_entries", "link_profile", "meaning", "message", "names", "namespace", "nat_action", "node", "operation",
+    "orderer", "organization", "other_peer", "other_value", "outcome", "pattern", "peer", "profile", "property",
+    "protocol", "provider", "publisher", "query", "queue", "range_end", "reason", "receiver", "role", "roles", "round",
+    "section", "server", "service", "site", "source", "standard", "stream", "subscriber", "target", "text", "tier",
+    "to", "topic", "topology", "transport", "type", "unit", "use", "validation", "varied", "viewer",
 )
 
-PROFILE_KEYS = (  # keys that name a profile
-    "crypto.profile", "fabric.costs", "hosts.*.profile", "mqtt.profile", "mqtt.rateLimit.profile",
-    "network.link.profile", "network.links[].profile",
+SECRET_KEYS = (  # keys whose values are never shown
+    "mqtt.credentials[].password", "mqtt.users[].password",
 )
 
-FILE_KEYS = (  # keys that name another file
-    "platform.applications[].times", "serve.recording", "traffic.publishers[].times", "workload.workspace",
-)
+# The keys that may name a file, a folder, a program or a plug-in, and its kind.
+INPUT_KEYS: dict[str, str] = {
+    "crypto.profile": "profile",
+    "devices.*.program": "code",
+    "fabric.OrdererType": "code",
+    "fabric.chaincode": "program",
+    "fabric.chaincodes.*.chaincode": "program",
+    "fabric.chaincodes.*.collections": "contents",
+    "fabric.chaincodes.*.indexes": "contents",
+    "fabric.collections": "contents",
+    "fabric.configtx": "contents",
+    "fabric.costs": "profile",
+    "fabric.indexes": "contents",
+    "faultSchedule.program": "code",
+    "hosts.*.profile": "profile",
+    "include": "contents",
+    "keyVerification.verification.type": "code",
+    "keyVerification.verification.underlying": "code",
+    "mqtt.profile": "profile",
+    "mqtt.rateLimit.profile": "profile",
+    "network.link.profile": "profile",
+    "network.links[].profile": "profile",
+    "platform.applications[].arrivals": "code",
+    "platform.applications[].times": "file",
+    "platform.providers[].handler": "code",
+    "serve.recording": "file",
+    "traffic.publishers[].arrivals": "code",
+    "traffic.publishers[].times": "file",
+    "workload.caliper": "contents",
+    "workload.network": "contents",
+    "workload.rounds[].module": "module",
+    "workload.rounds[].rateControl": "rate-control",
+    "workload.workspace": "workspace",
+}
 
-CODE_KEYS = (  # keys that may name a plug-in
-    "devices.*.program", "fabric.OrdererType", "fabric.chaincode", "fabric.chaincodes.*.chaincode",
-    "faultSchedule.program", "keyVerification.verification.type", "keyVerification.verification.underlying",
-    "platform.applications[].arrivals", "platform.providers[].handler", "traffic.publishers[].arrivals",
-)
+# The maps in whose place such a value may be written.
+SHORT_INPUT_KEYS: dict[str, str] = {
+    "network.link": "profile",
+    "mqtt.rateLimit": "profile",
+    "keyVerification.verification": "code",
+}
+
+# The kind, text, scenario key and meaning of each cause of a loss or a failure, by code.
+CAUSES: dict[str, dict[str, Any]] = {
+    "publisher-down": {
+        "kind": "outage",
+        "text": "publisher down",
+        "key": "",
+        "meaning": "The message was due while its publisher was down.",
+    },
+    "broker-down": {
+        "kind": "outage",
+        "text": "broker down",
+        "key": "",
+        "meaning": "The message was addressed to a broker that was down.",
+    },
+    "subscriber-down": {
+        "kind": "outage",
+        "text": "subscriber down",
+        "key": "",
+        "meaning": "The message was addressed to a subscriber that was down.",
+    },
+    "link-down": {
+        "kind": "outage",
+        "text": "link down",
+        "key": "",
+        "meaning": (
+            "The message needed a link that was down or partitioned, or a connection that did not recover from "
+            "that outage."),
+    },
+    "publisher-not-connected": {
+        "kind": "other",
+        "text": "publisher not connected",
+        "key": "",
+        "meaning": "The publisher and its broker were running, but not connected.",
+    },
+    "bridge-not-connected": {
+        "kind": "other",
+        "text": "bridge not connected",
+        "key": "",
+        "meaning": "The two brokers of a bridge were running, but not connected.",
+    },
+    "subscriber-not-subscribed": {
+        "kind": "other",
+        "text": "subscriber not subscribed",
+        "key": "",
+        "meaning": "The message reached the broker before the subscriber had subscribed again.",
+    },
+    "in-crashed-publisher": {
+        "kind": "outage",
+        "text": "in the crashed publisher",
+        "key": "",
+        "meaning": "The message was queued in, or in transit to or from, its publisher when that node crashed.",
+    },
+    "in-crashed-broker": {
+        "kind": "outage",
+        "text": "in the crashed broker",
+        "key": "",
+        "meaning": "The message was queued in, or in transit to or from, a broker when that node crashed.",
+    },
+    "in-crashed-subscriber": {
+        "kind": "outage",
+        "text": "in the crashed subscriber",
+        "key": "",
+        "meaning": "The message was queued in, or in transit to or from, its subscriber when that node crashed.",
+    },
+    "in-stopped-publisher": {
+        "kind": "outage",
+        "text": "in the stopped publisher",
+        "key": "",
+        "meaning": "The message was queued in, or in transit to or from, its publisher when that node was stopped.",
+    },
+    "in-stopped-broker": {
+        "kind": "outage",
+        "text": "in the stopped broker",
+        "key": "",
+        "meaning": "The message was queued in, or in transit to or from, a broker when that node was stopped.",
+    },
+    "in-stopped-subscriber": {
+        "kind": "outage",
+        "text": "in the stopped subscriber",
+        "key": "",
+        "meaning": "The message was queued in, or in transit to or from, its subscriber when that node was stopped.",
+    },
+    "not-received": {
+        "kind": "other",
+        "text": "not received by the broker",
+        "key": "",
+        "meaning": "The message reached no broker, for an unknown reason.",
+    },
+    "message-refused": {
+        "kind": "refusal",
+        "text": "refused by the broker",
+        "key": "",
+        "meaning": "The message was too large, or its publisher may not write to the topic.",
+    },
+    "message-denied": {
+        "kind": "refusal",
+        "text": "denied by access control",
+        "key": "",
+        "meaning": "The subscriber may not read the message's topic.",
+    },
+    "message-dropped": {
+        "kind": "overload",
+        "text": "dropped by the broker",
+        "key": "mqtt.maxQueuedMessages",
+        "meaning": "A broker discarded the message, usually because a queue was full.",
+    },
+    "message-expired": {
+        "kind": "timeout",
+        "text": "expired",
+        "key": "",
+        "meaning": "The message waited in a broker for longer than its expiry interval.",
+    },
+    "nat-timeout": {
+        "kind": "timeout",
+        "text": "NAT timeout",
+        "key": "",
+        "meaning": "A NAT had dropped the client's idle connection.",
+    },
+    "connection-lost": {
+        "kind": "other",
+        "text": "connection lost",
+        "key": "",
+        "meaning": "The message was lost with a connection or session, and no outage explains this.",
+    },
+    "client-refused": {
+        "kind": "refusal",
+        "text": "connection refused",
+        "key": "",
+        "meaning": "The message was from or for a client whose CONNECT the broker had refused.",
+    },
+    "rate-limited": {
+        "kind": "overload",
+        "text": "over the rate limit",
+        "key": "",
+        "meaning": "A rate limit dropped the message, or had refused or stalled its client.",
+    },
+    "message-timeout": {
+        "kind": "timeout",
+        "text": "timeout",
+        "key": "traffic.patience",
+        "meaning": "The message was still in flight when the inactivity timeout expired.",
+    },
+    "no-user-name": {
+        "kind": "refusal",
+        "text": "no user name",
+        "key": "mqtt.allowAnonymous",
+        "meaning": "The broker admits no anonymous clients.",
+    },
+    "unknown-user": {
+        "kind": "refusal",
+        "text": "unknown user",
+        "key": "mqtt.users",
+        "meaning": "The broker does not know the client's user name.",
+    },
+    "wrong-password": {
+        "kind": "refusal",
+        "text": "wrong password",
+        "key": "mqtt.users",
+        "meaning": "The client's password is wrong.",
+    },
+    "keep-alive-too-long": {
+        "kind": "refusal",
+        "text": "keep-alive above mqtt.maxKeepAlive",
+        "key": "mqtt.maxKeepAlive",
+        "meaning": "The client asked for a longer keep-alive interval than the broker allows.",
+    },
+    "connect-rate": {
+        "kind": "refusal",
+        "text": "refused by mqtt.rateLimit.connects",
+        "key": "mqtt.rateLimit.connects",
+        "meaning": "A CONNECT exceeded the rate limit.",
+    },
+    "write-denied": {
+        "kind": "refusal",
+        "text": "no write access",
+        "key": "mqtt.acl",
+        "meaning": "The client may not publish to the topic.",
+    },
+    "read-denied": {
+        "kind": "refusal",
+        "text": "no read access",
+        "key": "mqtt.acl",
+        "meaning": "The client may not read the topic.",
+    },
+    "publish-dropped": {
+        "kind": "overload",
+        "text": "dropped by mqtt.rateLimit.publishes",
+        "key": "mqtt.rateLimit.publishes",
+        "meaning": "A message from the client exceeded the rate limit, and was dropped.",
+    },
+    "delivery-dropped": {
+        "kind": "overload",
+        "text": "dropped by mqtt.rateLimit.deliveries",
+        "key": "mqtt.rateLimit.deliveries",
+        "meaning": "A message for the client exceeded the rate limit, and was dropped.",
+    },
+    "publish-delayed": {
+        "kind": "delay",
+        "text": "delayed by mqtt.rateLimit.publishes",
+        "key": "mqtt.rateLimit.publishes",
+        "meaning": "A message from the client exceeded the rate limit, and had to wait.",
+    },
+    "delivery-delayed": {
+        "kind": "delay",
+        "text": "delayed by mqtt.rateLimit.deliveries",
+        "key": "mqtt.rateLimit.deliveries",
+        "meaning": "A message for the client exceeded the rate limit, and had to wait.",
+    },
+    "bytes-in-delayed": {
+        "kind": "delay",
+        "text": "delayed by mqtt.rateLimit.bytesIn",
+        "key": "mqtt.rateLimit.bytesIn",
+        "meaning": "The client's bytes exceeded the rate limit, and had to wait.",
+    },
+    "bytes-out-delayed": {
+        "kind": "delay",
+        "text": "delayed by mqtt.rateLimit.bytesOut",
+        "key": "mqtt.rateLimit.bytesOut",
+        "meaning": "The bytes for the client exceeded the rate limit, and had to wait.",
+    },
+    "transport-closed": {
+        "kind": "other",
+        "text": "",
+        "key": "",
+        "meaning": "The other end closed or reset the connection, or its transport layer failed.",
+    },
+    "transport-refused": {
+        "kind": "refusal",
+        "text": "",
+        "key": "",
+        "meaning": "Nothing accepted the client's TCP connection.",
+    },
+    "transport-timeout": {
+        "kind": "timeout",
+        "text": "",
+        "key": "",
+        "meaning": "TCP, or the client's attempt to connect, timed out.",
+    },
+    "tls-timeout": {
+        "kind": "timeout",
+        "text": "no answer in the handshake of TLS",
+        "key": "",
+        "meaning": "The TLS handshake stalled for a keep-alive interval.",
+    },
+    "websocket-timeout": {
+        "kind": "timeout",
+        "text": "no answer in the WebSocket handshake",
+        "key": "",
+        "meaning": "The WebSocket handshake stalled for a keep-alive interval.",
+    },
+    "protocol-violation": {
+        "kind": "other",
+        "text": "",
+        "key": "",
+        "meaning": "The other end violated the MQTT protocol.",
+    },
+    "connect-refused": {
+        "kind": "refusal",
+        "text": "refused by the server",
+        "key": "",
+        "meaning": "The broker's CONNACK refused the client.",
+    },
+    "ended-by-server": {
+        "kind": "other",
+        "text": "ended by the server",
+        "key": "",
+        "meaning": "The broker sent DISCONNECT.",
+    },
+    "ping-timeout": {
+        "kind": "timeout",
+        "text": "no answer to PINGREQ within the keep-alive",
+        "key": "mqtt.keepAlive",
+        "meaning": "The broker did not answer the client's ping.",
+    },
+    "server-silent": {
+        "kind": "timeout",
+        "text": "the server is silent beyond the keep-alive",
+        "key": "mqtt.keepAlive",
+        "meaning": "The broker did not answer the client's CONNECT.",
+    },
+    "offline-undelivered": {
+        "kind": "timeout",
+        "text": "the device's time online ran out with messages left to deliver",
+        "key": "",
+        "meaning": "A device went offline before all its messages were delivered.",
+    },
+    "offline-unconnected": {
+        "kind": "timeout",
+        "text": "the device's time online ran out while it was connecting",
+        "key": "",
+        "meaning": "A device went offline before it had connected.",
+    },
+    "no-disconnect": {
+        "kind": "other",
+        "text": "ended without DISCONNECT",
+        "key": "",
+        "meaning": "The broker saw a client's connection end without DISCONNECT.",
+    },
+    "client-silent": {
+        "kind": "timeout",
+        "text": "silent beyond the keep-alive",
+        "key": "mqtt.keepAlive",
+        "meaning": "The broker heard nothing from a client for too long.",
+    },
+    "taken-over": {
+        "kind": "other",
+        "text": "connected anew",
+        "key": "",
+        "meaning": "The client opened another connection to the broker.",
+    },
+    "call-timeout": {
+        "kind": "timeout",
+        "text": "",
+        "key": "",
+        "meaning": "A gRPC call or connection, or a step of a transaction, timed out.",
+    },
+    "concurrency-limit": {
+        "kind": "overload",
+        "text": "",
+        "key": "",
+        "meaning": "A service of a peer had too many calls at once.",
+    },
+    "endorsement-mismatch": {
+        "kind": "other",
+        "text": "",
+        "key": "",
+        "meaning": "The endorsers returned different results. disagreements.csv says why.",
+    },
+    "chaincode-error": {
+        "kind": "chaincode",
+        "text": "",
+        "key": "",
+        "meaning": "The chaincode returned an error that has no code of its own.",
+    },
+    "unknown-function": {
+        "kind": "chaincode",
+        "text": "",
+        "key": "fabric.chaincode",
+        "meaning": "The chaincode has no such contract or function, or the function takes other arguments.",
+    },
+    "unknown-collection": {
+        "kind": "chaincode",
+        "text": "",
+        "key": "fabric.collections",
+        "meaning": "The chaincode used a private data collection that is not defined.",
+    },
+    "no-rich-queries": {
+        "kind": "chaincode",
+        "text": "",
+        "key": "fabric.stateDatabase",
+        "meaning": "The chaincode made a rich query, which needs CouchDB.",
+    },
+}
 
 # What each type of fault does, by the section that it needs.
 FAULT_TYPES: dict[str, dict[str, Any]] = {
@@ -422,6 +810,37 @@ TABLES: dict[str, dict[str, Any]] = {
                 "transaction until the last one finished."),
         },
     },
+    "causes": {
+        "row": (
+            "One row per combination of event and cause in events.csv, with the code of that cause. Scripts "
+            "should test the code, because the wording of a cause may change."),
+        "join": "add-counts",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "event": ("text", "", "Name of the event."),
+            "cause": ("text", "", "The cause, as in events.csv."),
+            "cause_code": ("text", "", "Code of the cause, from the list of causes. Empty if the cause has no code."),
+            "message": (
+                "text", "",
+                "For the event failed, the error of the chaincode or of the last node that was asked, without "
+                "what the gateway has added. Empty for other events."),
+            "events": ("integer", "", "Number of rows of events.csv."),
+        },
+    },
+    "charges": {
+        "row": (
+            "One row for each operation of a host profile whose cost the run charged to nodes of a role at least "
+            "once."),
+        "join": "distinct",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "role": ("text", "", "Role of the nodes."),
+            "host": ("text", "", "The nodes' entry of hosts."),
+            "profile": ("text", "", "Name of the host's profile."),
+            "operation": ("text", "", "The operation as the profile names it, such as ecdsa-p256-sign."),
+            "key_bits": ("integer", "", "Size of the RSA key in bits. Empty for other operations."),
+        },
+    },
     "conflicts": {
         "row": (
             "One row per transaction attempt whose client was notified of a read conflict. If a real program sent"
@@ -625,8 +1044,28 @@ TABLES: dict[str, dict[str, Any]] = {
             "code": ("text", "", "Validation code or gRPC status of a transaction."),
             "cause": (
                 "text", "",
-                "Reason or error message. A text that a spreadsheet could mistake for a formula is prefixed with "
-                "the word reason."),
+                "Reason or error message; causes.csv gives its code. A text that a spreadsheet could mistake for "
+                "a formula is prefixed with the word reason."),
+        },
+    },
+    "faults": {
+        "row": (
+            "One row per fault or attack that began, and per node that it affected, in the order of their start. "
+            "Faults that overlap have a row each. The table is written only if a fault began."),
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "type": (
+                "text", "",
+                "Type of the fault. A restart has no row: it ends a crash or a stop. The restart of a running "
+                "node is a crash that ends immediately."),
+            "node": ("text", "", "The affected node, or the attacker's own node."),
+            "begin_s": ("real", "s", "When the fault began."),
+            "end_s": (
+                "real", "s",
+                "When the fault ended. Equal to begin_s for a single action, such as revoke. Empty if the fault "
+                "outlasted the run, except that an attacker with a node of its own has the end that the scenario "
+                "gives it."),
         },
     },
     "guests": {
@@ -751,6 +1190,152 @@ TABLES: dict[str, dict[str, Any]] = {
                 "data, or the responding device and its answer. The answer is Check (the key matches) or Error "
                 "(the key differs)."),
             "bytes": ("integer", "B", "Size of the MQTT packet."),
+            "operation": ("text", "", "The kind of operation that the message is part of, as in operations.csv."),
+        },
+    },
+    "network": {
+        "row": (
+            "What connects the nodes of nodes.csv: one row per site, or a single row if the topology has no "
+            "sites. Like nodes.csv, the table follows from the scenario alone."),
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "topology": ("text", "", "Type of the topology: star, tree or sites."),
+            "site": ("text", "", "Name of the site. Empty if the topology has no sites."),
+            "nearest_s": (
+                "real", "s",
+                "One-way delay to the nearest other site, without trunk_delay_s. Empty if there is no other site."),
+            "farthest_s": (
+                "real", "s",
+                "One-way delay to the farthest other site, without trunk_delay_s. Empty if there is no other "
+                "site."),
+            "trunk_rate_bps": ("integer", "bit/s", "Data rate of the links between switches."),
+            "trunk_delay_s": ("real", "s", "One-way delay of these links."),
+            "trunk_loss": ("real", "", "Fraction of packets that these links lose in each direction."),
+            "transport": ("text", "", "Protocol of the connections: tcp or tls."),
+            "fidelity": ("text", "", "Level of detail of the links that do not set their own: packet or message."),
+        },
+    },
+    "nodes": {
+        "row": (
+            "The network that the run built: one row per group of nodes that have all these columns in common. "
+            "The table follows from the scenario alone, so all runs of a point have the same rows, and "
+            "scenario.nodes has them without a run. Faults do not change it."),
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "role": ("text", "", "Role of the nodes, as in resources.csv."),
+            "names": (
+                "text", "",
+                "Names of the nodes. The numbers of several nodes are listed in brackets, as single numbers, "
+                "ranges, and ranges with a step: device[1-3,10-20/5] stands for the devices 1, 2, 3, 10, 15 and "
+                "20."),
+            "count": ("integer", "", "Number of nodes."),
+            "section": ("text", "", "The section of the scenario that adds the nodes, such as traffic or devices."),
+            "key": ("text", "", "The key that adds the nodes, such as traffic.publishers[0] or devices.meter."),
+            "tier": (
+                "text", "",
+                "Kind of node: hub (an MQTT broker or an orderer), server (such as a peer, a gateway or a "
+                "subscriber) or client."),
+            "site": ("text", "", "Site of the nodes. Empty if the topology has no sites."),
+            "organization": (
+                "text", "",
+                "The organization that issued each node's identity on the ledger. If each node has several "
+                "identities, spaces separate their organizations. Empty if the nodes have no such identity."),
+            "broker": (
+                "text", "",
+                "The MQTT broker that the nodes connect to; for a guest, that of its first port. Empty if they "
+                "are not MQTT clients."),
+            "gateway": (
+                "text", "",
+                "The node through which the nodes call the ledger: a peer, or an MQTT gateway "
+                "(platform.gateways). A node that acts for several organizations has a peer of each, separated by"
+                " spaces. Empty if the nodes do not call the ledger through a gateway."),
+            "host": ("text", "", "Name of the scenario's hosts entry that applies to the nodes."),
+            "host_profile": ("text", "", "Name of the host's crypto profile, or of that profile's file."),
+            "cores": ("integer", "", "Number of the host's CPU cores."),
+            "speed": ("real", "", "Speed of the host, relative to its profile."),
+            "shared": ("integer", "", "1 if all nodes of the host share one machine, and 0 if each has its own."),
+            "battery_j": ("real", "J", "Nominal energy of the host's battery. Empty if the host has no battery."),
+            "sleep_w": ("real", "W", "Power that the host draws in deep sleep. Empty if it is unknown."),
+            "link": (
+                "text", "",
+                "Kind of link: access (network.link) or trunk (network.trunk), both as changed by network.links, "
+                "or cell (the nodes are stations of a Wi-Fi cell)."),
+            "link_entries": (
+                "text", "",
+                "Indexes of the entries of network.links that select the nodes, from 0 and separated by spaces. "
+                "Empty if there are none."),
+            "link_profile": (
+                "text", "",
+                "Name of the link's profile, or of that profile's file. Empty if the link has no profile."),
+            "cell": ("text", "", "Name of the Wi-Fi cell. Empty for other links."),
+            "standard": ("text", "", "Standard of the Wi-Fi cell. Empty for other links."),
+            "rate_bps": (
+                "integer", "bit/s",
+                "Data rate from each node to its switch. Empty in a Wi-Fi cell that adapts its rate."),
+            "down_rate_bps": (
+                "integer", "bit/s",
+                "Data rate from the switch to each node. Empty in a Wi-Fi cell that adapts its rate."),
+            "delay_s": (
+                "real", "s",
+                "Mean one-way delay of the link. For a station, this is the delay between its access point and "
+                "the switch."),
+            "added_delay_s": (
+                "real", "s",
+                "What the ledger's cost profile (fabric.costs) adds to delay_s. It can be negative."),
+            "loss": (
+                "real", "",
+                "Fraction of packets that the link loses in each direction. It is 0 for a station, whose losses "
+                "result from the simulation of its cell."),
+            "jitter_s": ("real", "s", "Standard deviation of the link's delay."),
+            "duty": ("real", "", "Fraction of time in which each node may transmit."),
+            "fidelity": ("text", "", "Level of detail of the link: packet or message."),
+            "radio_energy": (
+                "integer", "",
+                "1 if the link's profile or Wi-Fi cell has energy figures, and 0 otherwise."),
+            "nat_timeout_s": ("real", "s", "Idle timeout of the NAT in front of each node. Empty if there is no NAT."),
+            "nat_action": (
+                "text", "",
+                "What the NAT does with an idle connection: drop, reject or reset. Empty if there is no NAT."),
+            "sleep_after_s": ("real", "s", "Idle time after which the radio sleeps. Empty if it stays awake."),
+            "wake_time_s": ("real", "s", "Time that a sleeping radio needs to wake up."),
+            "listen_interval_s": (
+                "real", "s",
+                "Interval at which a sleeping radio wakes for a beacon. Empty if it does not."),
+            "join_time_s": ("real", "s", "Time that the radio needs to join the network after deep sleep."),
+            "release_assistance": (
+                "integer", "",
+                "1 if the modem uses release assistance indication (RAI), and 0 otherwise."),
+            "psm": ("integer", "", "1 if the modem uses power saving mode, and 0 otherwise."),
+            "active_timer_s": (
+                "real", "s",
+                "How long the modem stays reachable after it has gone to sleep. Empty without power saving mode."),
+            "arrivals": (
+                "text", "",
+                "Arrival process of each node's messages or requests, such as periodic. Empty except for "
+                "publishers and applications."),
+            "interval_s": (
+                "real", "s",
+                "Mean time between two arrivals; with bursts, within a burst. Empty if it is unknown."),
+            "batch": ("integer", "", "Number of arrivals that a node sends together. Empty if the column arrivals is."),
+            "sleep": ("integer", "", "1 for publishers that are in deep sleep between their batches, and 0 otherwise."),
+            "pattern": (
+                "text", "",
+                "Traffic pattern: periodic, irregular (periodic with jitter), random (Poisson arrivals or bursts)"
+                " or program (a device that runs your own program). Empty if it is unknown."),
+            "cycle_s": (
+                "real", "s",
+                "Length of one cycle of the traffic: interval_s times batch, or one burst and one pause. Empty if"
+                " it is unknown."),
+            "keep_alive_s": (
+                "real", "s",
+                "Interval of the MQTT keep-alive pings of a publisher, subscriber or device program. Empty for "
+                "other nodes, and if a node sends no pings or the same ones in each cycle."),
+            "start_spread_s": (
+                "real", "s",
+                "Time within which the programs of a device group start. Empty for other nodes, and if all start "
+                "at once."),
         },
     },
     "operations": {
@@ -815,6 +1400,83 @@ TABLES: dict[str, dict[str, Any]] = {
                 "Bytes of the operation's PUBLISH packets (or their TLS records) to and from the broker. If the "
                 "broker announces several public keys in one message, that message counts toward the operation "
                 "that registered the first key."),
+        },
+    },
+    "parameters": {
+        "row": (
+            "One row for each cost parameter and main setting that applies to the scenario. iot-ledger "
+            "sensitivity varies them."),
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "key": (
+                "text", "",
+                "The scenario key, with its entry, such as network.links[2].delay. For a figure of a profile, the"
+                " key that names the profile."),
+            "figure": (
+                "text", "",
+                "A figure of a profile that no scenario key sets, such as energy.idle. Empty for a scenario key."),
+            "kind": ("text", "", "Kind of parameter: cost (you measure it) or setting (you choose it)."),
+            "meaning": ("text", "", "What the parameter is, in a few words."),
+            "roles": (
+                "text", "",
+                "Roles of the nodes that take the value from this host, link or Wi-Fi cell, separated by spaces. "
+                "Empty for other keys."),
+            "host": ("text", "", "The entry of hosts that has the key. Empty for other keys."),
+            "text": ("text", "", "The value as a scenario writes it, such as 20ms. For a matrix, its greatest value."),
+            "value": ("real", "", "The value in the unit of the column unit. It is 1 for true and 0 for false."),
+            "unit": ("text", "", "Base unit of the value, such as s, B, bit/s, W or J. Empty for a plain number."),
+            "source": (
+                "text", "",
+                "Where the value comes from: profile, built-in or written. A written value that equals the "
+                "profile's or the built-in value counts as that value."),
+            "profile": ("text", "", "Name of the profile that gives the value. Empty for other sources."),
+            "factor": (
+                "text", "",
+                "Name under which iot-ledger sensitivity varies the parameter. Rows with the same name are varied"
+                " together."),
+            "varied": (
+                "text", "",
+                "When iot-ledger sensitivity varies the parameter, unless its value is the number 0: always, "
+                "energy (if an energy, a power or a battery life is analyzed) or on-request."),
+        },
+    },
+    "profiles": {
+        "row": "One row for each use of a profile or of a built-in cost model.",
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "kind": (
+                "text", "",
+                "What the costs are for: host, link, broker, rate limit, Fabric, CouchDB, chaincode, Wi-Fi, "
+                "objects, queue, streaming or platform."),
+            "role": (
+                "text", "",
+                "Role of the nodes that use the host, the link or the Wi-Fi cell. Empty for other kinds."),
+            "host": ("text", "", "The entry of hosts. Empty for other kinds."),
+            "key": ("text", "", "The scenario key that names the profile. Empty for a built-in cost model."),
+            "profile": (
+                "text", "",
+                "Name of the profile's file, without its folder and extension. Empty for a built-in cost model."),
+            "digest": ("text", "", "SHA-256 of the profile's text, in hexadecimal. Empty for a built-in cost model."),
+        },
+    },
+    "properties": {
+        "row": (
+            "One row for each property of the scenario that the accuracy of its costs depends on. A property with"
+            " several values has a row for each."),
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "kind": ("text", "", "The costs, as in profiles.csv: Fabric, broker or host."),
+            "host": ("text", "", "The entry of hosts. Empty for other kinds."),
+            "use": (
+                "text", "",
+                "What the row says. range: a profile's measured.range can bound this property. scale: this key "
+                "multiplies the costs, or divides them, by a value other than 1. excluded: this workload round "
+                "only prepares others, so its load does not count."),
+            "property": ("text", "", "Name of the property, such as organizations, or the scenario key."),
+            "value": ("text", "", "A word, or a number in seconds or bytes."),
         },
     },
     "publishes": {
@@ -1227,6 +1889,40 @@ TABLES: dict[str, dict[str, Any]] = {
                 "including backoff and waiting for a free channel. Only the access point's row has a value."),
         },
     },
+    "work": {
+        "row": (
+            "One row with the size of the work, as the scenario predicts it before the run, without faults. "
+            "iot-ledger check estimates the run time from it."),
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "duration_s": (
+                "integer", "s",
+                "The longest duration of any section, rounded. It is 0 if no section has one."),
+            "nodes": ("integer", "", "Number of nodes."),
+            "servers": ("integer", "", "Number of peers and orderers."),
+            "messages": (
+                "integer", "",
+                "MQTT messages and video frames: one for the sender, and one for each receiver."),
+            "pings": ("integer", "", "MQTT keep-alive pings."),
+            "connections": ("integer", "", "One for each node, and one for each time that a sleeping node wakes up."),
+            "handshakes": ("integer", "", "Those of the connections that use TLS."),
+            "payload_bytes": ("integer", "B", "Payload that senders send, plus payload that receivers receive."),
+            "packets": ("integer", "", "Full packets that this payload fills. It is 0 at message level."),
+            "transactions": ("integer", "", "Transactions and queries of the ledger."),
+            "queries": ("integer", "", "Those of the transactions that only read."),
+            "notifications": ("integer", "", "Chaincode events of the platform, times the nodes that listen to them."),
+            "real_keys": ("integer", "", "RSA keys that OpenSSL generates during the run."),
+            "frames": ("integer", "", "Wi-Fi frames other than beacons, without retransmissions."),
+            "beacons": ("integer", "", "Wi-Fi beacons."),
+            "receptions": ("integer", "", "Frames and beacons, times the stations of their cell that stay awake."),
+            "sleeping_receptions": ("integer", "", "Frames and beacons, times the stations of their cell that sleep."),
+            "open_ended": (
+                "integer", "",
+                "1 if the load is not known before the run, and the other columns are guesses; otherwise 0. The "
+                "load is unknown if a plug-in, a real program or a rate controller's feedback decides it."),
+        },
+    },
 }
 
 # What each event of events.csv means, and the columns after `detail` that it fills.
@@ -1313,8 +2009,9 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "compromise": {
         "meaning": (
-            "This orderer started to behave maliciously. Or: A compromised device started to confirm false keys, "
-            "or a compromised broker started to distribute them."),
+            "This orderer started to behave maliciously, or changed to the lie of another fault. Or: A "
+            "compromised device started to confirm false keys, or a compromised broker started to distribute "
+            "them."),
         "fields": {},
     },
     "compromise-ended": {
@@ -1549,7 +2246,7 @@ EVENTS: dict[str, dict[str, Any]] = {
         },
     },
     "link-down": {
-        "meaning": "The node's link went down.",
+        "meaning": "The node's link went down. A fault of a link that is down adds no event.",
         "fields": {},
     },
     "link-down-ended": {
@@ -1625,7 +2322,9 @@ EVENTS: dict[str, dict[str, Any]] = {
         "fields": {},
     },
     "partition-ended": {
-        "meaning": "The network partition that had cut the node off ended.",
+        "meaning": (
+            "The node is no longer cut off from the other side. Overlapping partitions with the same other side "
+            "share one pair of events. The column detail says if another partition of the node continues."),
         "fields": {},
     },
     "partition-leader": {
@@ -1927,3 +2626,66 @@ EVENTS: dict[str, dict[str, Any]] = {
         "fields": {},
     },
 }
+
+
+class Cause:
+    """The codes of CAUSES."""
+
+    PUBLISHER_DOWN = "publisher-down"
+    BROKER_DOWN = "broker-down"
+    SUBSCRIBER_DOWN = "subscriber-down"
+    LINK_DOWN = "link-down"
+    PUBLISHER_NOT_CONNECTED = "publisher-not-connected"
+    BRIDGE_NOT_CONNECTED = "bridge-not-connected"
+    SUBSCRIBER_NOT_SUBSCRIBED = "subscriber-not-subscribed"
+    IN_CRASHED_PUBLISHER = "in-crashed-publisher"
+    IN_CRASHED_BROKER = "in-crashed-broker"
+    IN_CRASHED_SUBSCRIBER = "in-crashed-subscriber"
+    IN_STOPPED_PUBLISHER = "in-stopped-publisher"
+    IN_STOPPED_BROKER = "in-stopped-broker"
+    IN_STOPPED_SUBSCRIBER = "in-stopped-subscriber"
+    NOT_RECEIVED = "not-received"
+    MESSAGE_REFUSED = "message-refused"
+    MESSAGE_DENIED = "message-denied"
+    MESSAGE_DROPPED = "message-dropped"
+    MESSAGE_EXPIRED = "message-expired"
+    NAT_TIMEOUT = "nat-timeout"
+    CONNECTION_LOST = "connection-lost"
+    CLIENT_REFUSED = "client-refused"
+    RATE_LIMITED = "rate-limited"
+    MESSAGE_TIMEOUT = "message-timeout"
+    NO_USER_NAME = "no-user-name"
+    UNKNOWN_USER = "unknown-user"
+    WRONG_PASSWORD = "wrong-password"
+    KEEP_ALIVE_TOO_LONG = "keep-alive-too-long"
+    CONNECT_RATE = "connect-rate"
+    WRITE_DENIED = "write-denied"
+    READ_DENIED = "read-denied"
+    PUBLISH_DROPPED = "publish-dropped"
+    DELIVERY_DROPPED = "delivery-dropped"
+    PUBLISH_DELAYED = "publish-delayed"
+    DELIVERY_DELAYED = "delivery-delayed"
+    BYTES_IN_DELAYED = "bytes-in-delayed"
+    BYTES_OUT_DELAYED = "bytes-out-delayed"
+    TRANSPORT_CLOSED = "transport-closed"
+    TRANSPORT_REFUSED = "transport-refused"
+    TRANSPORT_TIMEOUT = "transport-timeout"
+    TLS_TIMEOUT = "tls-timeout"
+    WEBSOCKET_TIMEOUT = "websocket-timeout"
+    PROTOCOL_VIOLATION = "protocol-violation"
+    CONNECT_REFUSED = "connect-refused"
+    ENDED_BY_SERVER = "ended-by-server"
+    PING_TIMEOUT = "ping-timeout"
+    SERVER_SILENT = "server-silent"
+    OFFLINE_UNDELIVERED = "offline-undelivered"
+    OFFLINE_UNCONNECTED = "offline-unconnected"
+    NO_DISCONNECT = "no-disconnect"
+    CLIENT_SILENT = "client-silent"
+    TAKEN_OVER = "taken-over"
+    CALL_TIMEOUT = "call-timeout"
+    CONCURRENCY_LIMIT = "concurrency-limit"
+    ENDORSEMENT_MISMATCH = "endorsement-mismatch"
+    CHAINCODE_ERROR = "chaincode-error"
+    UNKNOWN_FUNCTION = "unknown-function"
+    UNKNOWN_COLLECTION = "unknown-collection"
+    NO_RICH_QUERIES = "no-rich-queries"
