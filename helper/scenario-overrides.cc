@@ -448,28 +448,39 @@ ApplyOverrides(ScenarioValue& written, const std::vector<ScenarioOverride>& over
     }
     ExpandShortForms(written);
     OverrideEditor editor(written);
-    auto waiting = overrides;
-    for (const bool mayWait : {true, false})
-    {
-        for (const auto& change : std::exchange(waiting, {}))
+    std::vector<AppliedOverrides> outcomes(overrides.size());
+    const auto apply = [&](std::size_t number, bool mayWait) {
+        try
         {
-            try
+            if (const auto key = editor.Apply(overrides[number], mayWait))
             {
-                if (const auto key = editor.Apply(change, mayWait))
-                {
-                    applied.keys.push_back(*key);
-                }
-                else
-                {
-                    waiting.push_back(change);
-                }
-            }
-            catch (const ScenarioError& error)
-            {
-                const auto& errors = error.GetDiagnostics();
-                applied.errors.insert(applied.errors.end(), errors.begin(), errors.end());
+                outcomes[number] = {{*key}, {}};
             }
         }
+        catch (const ScenarioError& error)
+        {
+            if (outcomes[number].keys.empty()) // else it was set, and has renamed its own entry
+            {
+                outcomes[number].errors = error.GetDiagnostics();
+            }
+        }
+    };
+    for (std::size_t number = 0; number < overrides.size(); ++number)
+    {
+        apply(number, true);
+    }
+    // Those after one that has waited are applied again, so that the later one always holds.
+    const auto waiting = std::find_if(outcomes.begin(), outcomes.end(), [](const auto& outcome) {
+        return outcome.keys.empty() && outcome.errors.empty();
+    });
+    for (std::size_t number = waiting - outcomes.begin(); number < overrides.size(); ++number)
+    {
+        apply(number, false);
+    }
+    for (const auto& [keys, errors] : outcomes)
+    {
+        applied.keys.insert(applied.keys.end(), keys.begin(), keys.end());
+        applied.errors.insert(applied.errors.end(), errors.begin(), errors.end());
     }
     return applied;
 }

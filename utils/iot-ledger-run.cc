@@ -16,6 +16,7 @@
 #include "ns3/iot-ledger-module.h"
 #include "ns3/result-record.h"
 #include "ns3/rng-seed-manager.h"
+#include "ns3/secret-keys.h"
 
 #include <chrono>
 #include <cstdlib>
@@ -111,7 +112,8 @@ SimulateAll(const Scenario& scenario, uint64_t first, const fs::path& out, const
             std::cout << place.string();
             for (const auto& [key, value] : values)
             {
-                std::cout << "  " << key << "=" << value;
+                const auto shown = HideSecrets({{}, {}, key, "", value});
+                std::cout << "  " << key << "=" << shown.value.value_or("(hidden)");
             }
             std::cout << std::flush;
             const auto began = std::chrono::steady_clock::now();

@@ -39,7 +39,14 @@ SEARCH_METHODS = set(
 CONTAINERS = ("dict", "entries_of", "enumerate", "list", "next", "reversed", "sorted", "zip")
 UNITS = ("ms", "us", "KB", "kbps", "mW", "mah")  # none is a base unit
 # Names that Python gives, or takes from Caliper's table or a recording. C++ has the same words.
-NOT_FROM_CPP = ("battery life", "failure rate", "fault schedule", "Max Latency", "Min Latency", "share of Raft", "the value")
+NOT_FROM_CPP = (
+    "battery life",
+    "failure rate",
+    "fault schedule",
+    "Max Latency",
+    "Min Latency",
+    "the value",
+)
 SHORTEST_PHRASE = 9  # characters; shorter ones occur in C++ by chance
 
 
@@ -213,7 +220,7 @@ def find_text_matches(module: ast.Module) -> Iterator[ast.AST]:
     for searched in searched_texts(module):
         expression = constants.get(getattr(searched, "id", ""), searched)
         for node in ast.walk(expression):
-            for phrase in re.findall(r"[A-Za-z][a-z,:]*(?: [A-Za-z]+[,:]?)+", text_of(node)):
+            for phrase in re.findall(r"[A-Za-z][a-z,:]*(?: [A-Za-z']+[,:]?)+", text_of(node)):
                 is_telling = len(phrase) >= SHORTEST_PHRASE and phrase not in NOT_FROM_CPP
                 if is_telling and phrase in cpp_strings():
                     yield searched

@@ -6,6 +6,7 @@
 
 #include "node-selection.h"
 
+#include "ns3/diagnostic-code.h"
 #include "ns3/name-list.h"
 #include "ns3/scenario-yaml.h"
 #include "ns3/text-pattern.h"
@@ -13,8 +14,8 @@
 #include <algorithm>
 #include <cstring>
 #include <fnmatch.h>
-#include <map>
 #include <iterator>
+#include <map>
 
 namespace ns3
 {
@@ -124,7 +125,9 @@ NodeSelection::Read(const ScenarioValue& value,
         const auto globs = ExpandRole(item.text, roles);
         if (!item.IsScalar() || (globs.front() == item.text && !CouldMatch(item.text, roles)))
         {
-            throw ScenarioError(item.location, key, expected, WriteYamlLine(item));
+            const auto code =
+                item.IsScalar() ? DiagnosticCode::UNKNOWN_NODE : DiagnosticCode::INVALID_VALUE;
+            throw ScenarioError(code, item.location, key, expected, WriteYamlLine(item));
         }
         selection.m_globs.insert(selection.m_globs.end(), globs.begin(), globs.end());
     }

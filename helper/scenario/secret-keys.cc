@@ -80,12 +80,44 @@ FindEndOfWord(const std::string& text, const std::string& word, const std::strin
     return std::string::npos;
 }
 
+/// @return whether a text has a misspelling of @p word, with a colon or an equals sign behind it.
+bool
+HasMisspeltKey(const std::string& text, const std::string& word)
+{
+    constexpr std::size_t MOST_EDITS = 2;
+    for (auto end = text.find_first_of(":="); end != std::string::npos;
+         end = text.find_first_of(":=", end + 1))
+    {
+        auto begin = end;
+        while (begin > 0 && end - begin <= word.size() + MOST_EDITS &&
+               IsLetterOrDigit(text[begin - 1]))
+        {
+            --begin;
+        }
+        if (FindNearestName(text.substr(begin, end - begin), {word}).second <= MOST_EDITS)
+        {
+            return true;
+        }
+    }
+    return false;
+}
+
+/// @return whether a text has a URL with a user and a password, as in mqtt://ann:secret@broker.
+bool
+HasUserInfo(const std::string& text)
+{
+    const auto scheme = text.find("://");
+    const auto at = scheme == std::string::npos ? scheme : text.find('@', scheme);
+    return at != std::string::npos && text.find(':', scheme + 1) < at;
+}
+
 /// @return whether a text has the name of a secret key or of its list, with more behind it.
 bool
 MentionsSecret(const std::string& text)
 {
     return std::any_of(GetSecretKeys().begin(), GetSecretKeys().end(), [&text](const auto& secret) {
         return FindEndOfWord(text, secret.word) != std::string::npos ||
+               HasMisspeltKey(text, secret.word) || HasUserInfo(text) ||
                FindEndOfWord(text, secret.listWord, ":=\"'") != std::string::npos;
     });
 }
@@ -234,7 +266,9 @@ ReadScenarioYaml(const std::string& text, const ScenarioLocation& location, cons
         if (FindSecretAround(key) || std::any_of(lines.begin(), lines.end(), MentionsSecret))
         {
             HideValue(error);
-            error.key = error.key.empty() || IsLikeField(error.key) ? error.key : "(hidden)";
+            const bool isPlain = error.key.empty() || IsLikeField(error.key) ||
+                                 IsAmong(error.key, ScenarioSchema::GetFields(""));
+            error.key = isPlain ? error.key : "(hidden)";
             error.reason = error.reason.substr(0, error.reason.find(": ")); // the parser may quote
             if (const auto hint = SuggestQuotes(lines.front() + lines.back()); !hint.empty())
             {

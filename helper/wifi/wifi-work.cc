@@ -48,14 +48,21 @@ CountStationPackets(const ScenarioPoint& point, const WorkRhythm& rhythm, double
     return segments * PACKETS_OF_SEGMENT + CountConnections(rhythm, seconds) * toConnect;
 }
 
-/// @return the packets of the background stations. @param seconds of the run [s]
+/// @return about how much a cell carries when it is saturated [bit/s].
 double
-CountBackgroundPackets(const CellSpec& cell, double seconds)
+EstimateCapacity(const CellSpec& cell)
 {
     constexpr double EFFICIENCY = 0.5; // our estimate of a saturated cell's share of its rate
     const auto fastest =
         cell.settings.rate.value_or(WifiCell::GetRates(cell.settings.standard).back());
-    const double capacity = EFFICIENCY * static_cast<double>(fastest.GetBitRate());
+    return EFFICIENCY * static_cast<double>(fastest.GetBitRate());
+}
+
+/// @return the packets of the background stations. @param seconds of the run [s]
+double
+CountBackgroundPackets(const CellSpec& cell, double seconds)
+{
+    const double capacity = EstimateCapacity(cell);
     const double each =
         cell.background.rate ? static_cast<double>(cell.background.rate->GetBitRate()) : capacity;
     return std::min(each * cell.backgroundStations, capacity) / 8 / cell.background.size * seconds;
@@ -68,14 +75,20 @@ CountCellWork(const ScenarioPoint& point,
               const CellSpec& cell,
               const std::vector<std::string>& stations)
 {
-    const double seconds = RunLength::GetLongestDuration(point);
+    // A load without a duration, such as a number of rounds, lasts until its payload is sent.
+    const double share =
+        static_cast<double>(stations.size()) / static_cast<double>(point.GetNodeNames().size());
+    const double airtime = point.GetWork().bytes * 8 * share / EstimateCapacity(cell); // [s]
+    const double duration = RunLength::GetLongestDuration(point);
+    const double seconds =
+        std::max(duration, std::min(airtime, point.GetTime("timeLimit").GetSeconds()));
     double packets = CountBackgroundPackets(cell, seconds);
     double awake = 1.0 + cell.backgroundStations; // with the access point
     double sleeping = 0;
     for (const auto& station : stations)
     {
         const auto& rhythm = point.Get<NodePlan>().Find(station)->rhythm;
-        packets += CountStationPackets(point, rhythm, seconds);
+        packets += CountStationPackets(point, rhythm, duration);
         ++(rhythm.sleeps ? sleeping : awake);
     }
 

@@ -167,6 +167,23 @@ MakeNamedOrganizations(const ScenarioValue& listed)
     return areDefault ? ScenarioValue() : organizations;
 }
 
+/// Reads a network file, whose lines no error quotes: they may have private keys.
+ScenarioValue
+ReadNetworkYaml(const std::string& text, const std::string& path)
+{
+    try
+    {
+        return ReadYaml(text, {path, 1});
+    }
+    catch (const ScenarioError& refusal)
+    {
+        auto error = refusal.GetDiagnostics().front();
+        error.isSecret = error.value.has_value();
+        error.value.reset();
+        throw ScenarioError(error);
+    }
+}
+
 } // namespace
 
 CaliperNetwork
@@ -222,7 +239,7 @@ ExpandCaliperNetwork(ScenarioValue& written)
     if (given->IsScalar())
     {
         const auto path = ResolvePath(given->text, given->location);
-        network = ReadYaml(ReadNamedFile(path, given->location, CALIPER_NETWORK), {path, 1});
+        network = ReadNetworkYaml(ReadNamedFile(path, given->location, CALIPER_NETWORK), path);
         ApplyMergeKeys(network);
     }
     network = ReduceNetwork(network, workspace);

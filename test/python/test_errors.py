@@ -264,6 +264,10 @@ LEAKS = [
     f"mqtt: [{{ users: ['ann:{SECRET}'] }}]",
     f"mqtt: {{ qos: {{ password: {SECRET} }} }}",
     f"mqtt.users: [{SECRET}]",
+    f"mqtt:\n  user: [{{ name: a, pasword: @{SECRET} }}]",
+    f"mqtt:\n  users:\n    - name: a\n      nodes: publisher1\n        pasword:{SECRET}",
+    f'mqtt:\n  users:\n    - name: a\n      password: "{SECRET}\n  qos: 1\n',
+    f"mqtt: mqtt://ann:{SECRET}@broker",
     f"include: {{ mqtt: {{ users: [{{ password: {SECRET} }}] }} }}",
     f"sweep: {{ mqtt.users: [[{SECRET}]] }}",
     f"sweep: {{ mqtt.users: {SECRET} }}",
@@ -290,6 +294,7 @@ def test_no_error_shows_a_password(text, is_included):
         f"mqtt.users[0].password=[{SECRET}]",
         f"mqtt.users[0].password:{SECRET}",
         f"mqtt.users[0].pasword=*{SECRET}",
+        f"users[0].pasword=@{SECRET}",
         f"mqtt.users.password=[{SECRET}]",
         f"mqtt.users=[{{name: a, password: @{SECRET}}}]",
         f"mqtt.users=[ann:{SECRET}]",
@@ -304,6 +309,36 @@ def test_no_error_shows_a_password_of_the_command_line(setting, capsys):
     assert cli.main(["check", "s.yaml", "--set", setting]) == 2
 
     assert SECRET not in "".join(capsys.readouterr())
+
+
+def test_no_error_quotes_a_line_of_a_network_file_of_caliper():
+    Path("network.yaml").write_text(f'clientPrivateKey: {{ pem: "{SECRET}" }}}}\n')
+
+    error = refusal("fabric: {}\n" + ROUND.replace("{ rounds", "{ network: network.yaml, rounds"))
+
+    assert error.file.endswith("network.yaml") and error.line == 1 and SECRET not in str(error)
+
+
+@pytest.mark.parametrize("ending", ["", "\n", "\r\n", "\n\n  "])
+@pytest.mark.parametrize("quote", "\"'")
+def test_a_quote_that_is_not_closed_does_not_swallow_the_rest_of_the_file(quote, ending):
+    faults = "faults: [{ type: crash, node: broker }]"
+
+    error = refusal(f"{TRAFFIC}question: {quote}What does a crash lose?\n{faults}{ending}")
+
+    assert (error.code, error.line) == (il.Code.INVALID_SYNTAX, 2) and "quote" in error.reason
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "network: { links: [{ nodes: x1, delay: 1ms }] }",
+        "hosts: { board: { nodes: x1 } }",
+        "faults: [{ type: crash, node: x1 }]",
+    ],
+)
+def test_a_name_that_no_node_can_have_has_one_code_under_every_key(text):
+    assert refusal(TRAFFIC + text).code is il.Code.UNKNOWN_NODE
 
 
 def test_check_hides_the_passwords_of_a_sweep(capsys):

@@ -6,9 +6,11 @@
 import subprocess
 import sys
 
+import pandas as pd
 import pytest
 
 import iotledger as il
+from iotledger._store import old_results
 
 TRAFFIC = {"duration": "50s", "publishers": {"count": 2, "interval": "1s"}}
 NESTED = [(10, 40), (15, 17)]
@@ -204,3 +206,23 @@ def test_ten_times_the_nodes_and_faults_cost_about_ten_times_as_much(kind):
 
     assert seconds < 20 * few_seconds
     assert kilobytes - few_kilobytes < 40 * 4000  # a copy of all names for each fault is more
+
+
+def test_an_attack_that_never_began_is_no_fault_of_a_run(monkeypatch):
+    monkeypatch.setattr(old_results, "_periods", None)  # only for earlier releases
+    verification = {"devices": 2, "rounds": 1, "payload": "1B"}
+
+    result = il.run(
+        {"keyVerification": verification, "faults": [{"type": "flood", "at": "100.5s"}]}
+    )
+
+    assert result.faults.empty
+
+
+def test_the_attacks_of_an_earlier_release_may_begin_at_a_fraction_of_a_second():
+    events = pd.DataFrame({"point": [1], "run": 1, "time_s": 0.0, "node": "broker", "event": "log"})
+    scenario = {"faults": [{"type": "flood", "at": "500ms", "until": "1500ms"}]}
+
+    faults = old_results.with_faults(events.iloc[:0], events, lambda point: scenario, ())
+
+    assert faults[["type", "begin_s", "end_s"]].values.tolist() == [["flood", 0.5, 1.5]]

@@ -208,3 +208,22 @@ def test_the_wait_at_a_core_is_the_work_ahead_and_may_end_after_the_run():
         for fault in find_faults(result.folder, scenario, 60.0)
         if fault.startswith("load.csv")
     ]
+
+
+def test_many_groups_that_work_at_once_are_examined_in_one_span(tmp_path):
+    from iotledger._subjects import steady
+
+    async def meter(node):
+        for _ in range(3):
+            await node.sleep(1)
+            await node.publish("readings", 1)
+
+    groups = {f"meter{letter}": meter for letter in "abcdefghijklmnopqrstuvwxyz"}
+    scenario = il.Scenario.of(
+        {"network.fidelity": "message", "devices.duration": "10s"}, devices=groups
+    )
+    result = il.run(scenario, out=tmp_path)
+
+    (span,) = steady.spans(result._tables()).to_dict("records")
+
+    assert span["end"] == result.publishes["start_s"].max()

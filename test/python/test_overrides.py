@@ -194,3 +194,15 @@ def test_the_warning_about_the_chaincode_is_true(arguments, setting, warning, ca
 
     said = capsys.readouterr().err
     assert warning in said and bool(said) == bool(warning)
+
+
+def test_a_later_override_holds_also_if_an_earlier_one_had_to_wait(tmp_path):
+    path = tmp_path / "invalid.yaml"
+    path.write_text("network: { mtu: wrong }\ntraffic: { publishers: { count: 1 } }")
+    links = [{"nodes": "publisher1", "delay": "9ms"}]
+
+    scenario = il.Scenario.load(
+        path, {"links[0].delay": "1ms", "network.links": links, "mtu": 1500}
+    )
+
+    assert scenario.nodes.set_index("names").loc["publisher1", "delay_s"] == 0.009

@@ -114,3 +114,11 @@ def test_check_says_that_it_cannot_tell_the_time_of_an_unknown_load(text, tmp_pa
     code, printed = check(text, tmp_path, capsys)
 
     assert code == 0 and "time:  cannot tell" in printed
+
+
+def test_a_cell_sends_beacons_for_as_long_as_the_payload_of_its_rounds_takes():
+    scenario = {"keyVerification": {"devices": 20, "rounds": 200}, "wifi.hall.nodes": "device*"}
+
+    work = il.Scenario.of(scenario).core.work
+
+    assert work.beacons > work.payload_bytes * 8 / 54e6 / 0.1024  # 802.11g's highest rate

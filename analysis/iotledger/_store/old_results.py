@@ -14,14 +14,14 @@ import math
 import re
 import tempfile
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Callable, Mapping, Sequence
+from typing import TYPE_CHECKING, Any, Callable, Collection, Mapping, Sequence
 
 import pandas as pd
 
 from .._base import causes
 from .._base.described import ATTACKS, FAULTS, Cause
 from .._base.node_names import split_name
-from .._base.points import yaml_value
+from .._base.points import parse_quantity, yaml_value
 from . import mentions
 
 if TYPE_CHECKING:
@@ -283,13 +283,17 @@ def with_operations(messages: pd.DataFrame) -> pd.DataFrame:
 
 
 def with_faults(
-    faults: pd.DataFrame, events: pd.DataFrame, scenario: Callable[[int], Mapping[str, Any]]
+    faults: pd.DataFrame,
+    events: pd.DataFrame,
+    scenario: Callable[[int], Mapping[str, Any]],
+    described: Collection[tuple[int, int]],
 ) -> pd.DataFrame:
-    """Return the rows of faults.csv, with those of the runs that did not write that table.
+    """Return the rows of faults.csv, with those of the runs of earlier releases.
 
     @param scenario returns the resolved scenario of a point
+    @param described the point and run of each run that has stored its description
     """
-    written = set(zip(faults["point"], faults["run"]))
+    written = {*zip(faults["point"], faults["run"]), *described}
     rows = [
         (point, run, *period)
         for (point, run), of_run in events.groupby(["point", "run"])
@@ -344,7 +348,8 @@ def _periods(events: pd.DataFrame, planned: Sequence[Mapping[str, Any]]) -> list
 
 def _seconds(fault: Mapping[str, Any], field: str) -> float:
     """Return a time of a fault in a resolved scenario; 0 if it is not set."""
-    return float(str(fault.get(field, "0s")).removesuffix("s"))
+    seconds, _ = parse_quantity(str(fault.get(field, "0s"))) or (0.0, "s")
+    return seconds
 
 
 def with_fields(events: pd.DataFrame) -> pd.DataFrame:

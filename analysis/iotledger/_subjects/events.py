@@ -40,7 +40,9 @@ class Faults(Subject):
     name = "faults"
 
     def read(self, tables: Tables) -> pd.DataFrame:
-        return old_results.with_faults(super().read(tables), tables.all_events, tables.scenario)
+        pieces = tables.pieces("nodes", ()) if "nodes" in tables else ()
+        described = {run for rows in pieces for run in zip(rows["point"], rows["run"])}
+        return old_results.with_faults(super().read(tables), tables.all_events, tables.scenario, described)
 
 
 def _with_codes(events: pd.DataFrame, causes: pd.DataFrame) -> pd.DataFrame:

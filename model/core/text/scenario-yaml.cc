@@ -66,6 +66,36 @@ RefuseSyntax(const ScenarioLocation& location, const YamlMistake& mistake)
     throw ScenarioError(error);
 }
 
+/// @return @p text with an empty comment as its last line, if that is blank. Otherwise yaml-cpp 0.7
+/// takes a quote that is never closed for a string that has the rest of the file.
+std::string
+EndWithComment(const std::string& text)
+{
+    const auto last = text.find_last_not_of(" \t");
+    return last != std::string::npos && text[last] == '\n' ? text.substr(0, last + 1) + "#" : text;
+}
+
+/// @return the line of a quote that begins a value, and that no other of its kind follows;
+/// @p otherwise if there is none.
+int
+FindOpenQuote(const std::string& text, int otherwise)
+{
+    auto open = std::string::npos;
+    for (const char quote : {'"', '\''})
+    {
+        const auto last = text.rfind(quote);
+        if (last != std::string::npos &&
+            (last == 0 || std::string_view(" \n[{,").find(text[last - 1]) != std::string::npos))
+        {
+            open = std::min(open, last);
+        }
+    }
+    const std::string_view before = std::string_view(text).substr(0, open);
+    return open == std::string::npos
+               ? otherwise
+               : 1 + static_cast<int>(std::count(before.begin(), before.end(), '\n'));
+}
+
 const std::string MERGE_KEY = "<<";
 
 /// Builds our tree from what yaml-cpp's parser meets, refusing at once what ours cannot hold.
@@ -439,7 +469,7 @@ ReadYaml(const std::string& written, const ScenarioLocation& location, RepeatedK
     }
     try
     {
-        std::istringstream stream(text);
+        std::istringstream stream(EndWithComment(text));
         YAML::Parser parser(stream);
         TreeBuilder tree(location, repeated);
         for (uint32_t documents = 1; parser.HandleNextDocument(tree); ++documents)
@@ -452,6 +482,11 @@ ReadYaml(const std::string& written, const ScenarioLocation& location, RepeatedK
     catch (const YAML::Exception& error)
     {
         const int line = error.mark.is_null() ? location.line : error.mark.line + 1;
+        if (error.msg == YAML::ErrorMsg::EOF_IN_SCALAR)
+        {
+            RefuseSyntax(location,
+                         ExplainYamlError(text, FindOpenQuote(text, line), "a quote is not closed"));
+        }
         RefuseSyntax(location, ExplainYamlError(text, line, error.msg));
     }
 }
