@@ -25,7 +25,7 @@ namespace iotledger
 namespace
 {
 
-using NodeNames = std::map<uint32_t, std::string>;
+using NamesByNodeId = std::map<uint32_t, std::string>;
 
 const char*
 GetKindName(CauseObserver::Kind kind)
@@ -50,7 +50,7 @@ GetKindName(CauseObserver::Kind kind)
 /// @return a tuple for each span: begin, end, kind, label, node, bytes, what it waited behind, and
 /// the code of a timer
 py::list
-ListSpans(const std::vector<PathSpan>& spans, const NodeNames& names)
+ListSpans(const std::vector<PathSpan>& spans, const NamesByNodeId& names)
 {
     py::list rows;
     for (const auto& span : spans)
@@ -99,7 +99,7 @@ FollowOperation(PythonRun& run,
                               CauseGraph::NO_NODE,
                               beginName,
                               endName};
-    NodeNames names;
+    NamesByNodeId names;
     for (const auto& own : network.nodes)
     {
         const uint32_t id = own.node->GetId();

@@ -135,30 +135,41 @@ BindDiagnostic(py::module_& module)
              py::arg("reason") = "",
              py::arg("hint") = "",
              py::arg("more") = 0)
-        .def_property_readonly("code",
-                               [](const Diagnostic& diagnostic) -> const DiagnosticCode& {
-                                   return GetMember(GetCodeName(diagnostic.code));
-                               })
+        .def_property_readonly(
+            "code",
+            [](const Diagnostic& diagnostic) -> const DiagnosticCode& {
+                return GetMember(GetCodeName(diagnostic.code));
+            },
+            "Its kind.")
         .def_property_readonly(
             "file",
-            [](const Diagnostic& diagnostic) { return DecodeText(diagnostic.location.file); })
+            [](const Diagnostic& diagnostic) { return DecodeText(diagnostic.location.file); },
+            "The file, or what stands for it, such as --set.")
         .def_property_readonly(
             "line",
-            [](const Diagnostic& diagnostic) { return diagnostic.location.line; })
-        .def_property_readonly("key", text(&Diagnostic::key))
-        .def_property_readonly("expected", text(&Diagnostic::expected))
-        .def_property_readonly("value",
-                               [](const Diagnostic& diagnostic) {
-                                   const auto& value = diagnostic.value;
-                                   return value ? std::optional(DecodeText(*value)) : std::nullopt;
-                               })
-        .def_property_readonly("reason", text(&Diagnostic::reason))
-        .def_property_readonly("hint", text(&Diagnostic::hint))
-        .def_readonly("more", &Diagnostic::more)
-        .def_readonly("is_secret", &Diagnostic::isSecret)
+            [](const Diagnostic& diagnostic) { return diagnostic.location.line; },
+            "The line, from 1; 0 if there is none.")
+        .def_property_readonly("key", text(&Diagnostic::key), "The dotted key; may be empty.")
+        .def_property_readonly("expected",
+                               text(&Diagnostic::expected),
+                               "What should be there; empty if it has a reason.")
+        .def_property_readonly(
+            "value",
+            [](const Diagnostic& diagnostic) {
+                const auto& value = diagnostic.value;
+                return value ? std::optional(DecodeText(*value)) : std::nullopt;
+            },
+            "What is there; None if it is missing or secret.")
+        .def_property_readonly("reason",
+                               text(&Diagnostic::reason),
+                               "What is wrong, if it has no expectation.")
+        .def_property_readonly("hint", text(&Diagnostic::hint), "What to do; may be empty.")
+        .def_readonly("more", &Diagnostic::more, "How many further places have it.")
+        .def_readonly("is_secret", &Diagnostic::isSecret, "Whether its value is withheld.")
         .def_property_readonly(
             "message",
-            [](const Diagnostic& diagnostic) { return DecodeText(diagnostic.GetMessage()); })
+            [](const Diagnostic& diagnostic) { return DecodeText(diagnostic.GetMessage()); },
+            "Its line without file, line number and key.")
         .def("to_dict", &PackDiagnostic, "Its fields, for JSON.")
         .def_static("from_dict", &UnpackDiagnostic, py::arg("fields"))
         .def("__str__",
@@ -238,6 +249,11 @@ BindDiagnostics(py::module_& module)
     static const py::handle type =
         py::object(py::module_::import("iotledger._base.scenario_error").attr("ScenarioError"))
             .release();
+    type.attr("_of_reason") = py::cpp_function([](const py::str& reason) {
+        const auto core = py::module_::import("iotledger._core");
+        return core.attr("Diagnostic")(core.attr("Code").attr("INVALID_VALUE"),
+                                       py::arg("reason") = reason);
+    });
     module.attr("ScenarioError") = type;
     py::register_exception_translator([](std::exception_ptr thrown) {
         try

@@ -158,7 +158,7 @@ FindTableFiles(const std::string& folder)
         for (const auto& table : section.tables)
         {
             const auto name = std::string(table.name) + ".csv";
-            const auto path = folder + "/" + name;
+            const auto path = std::string(folder).append("/").append(name);
             if (struct stat status = {}; stat(path.c_str(), &status) == 0)
             {
                 const auto changed = std::filesystem::last_write_time(path).time_since_epoch();

@@ -317,7 +317,7 @@ class OverrideEditor
         bool isInList = false;
         for (const auto& step : steps)
         {
-            if (const auto* position = std::get_if<std::size_t>(&step))
+            if (const auto* position = std::get_if<std::size_t>(&step); position && resolved)
             {
                 written = &OpenEntry(*written, *resolved, *position, isInList ? "" : key);
                 resolved = &resolved->items[*position];
@@ -380,16 +380,17 @@ class OverrideEditor
         }
         const auto* known = ScenarioSchema::Find(key);
         const bool isSectionsOwn = isInList || (known && known->GetShape() == ScenarioShape::OWN);
-        if (isSectionsOwn && (!written.IsMap() || (isInList && written.entries.empty() &&
-                                                   !ScenarioSchema::IsSection(key + "[]"))))
+        // A short form, a file or a default.
+        const bool standsForMap =
+            isSectionsOwn && (!written.IsMap() || (isInList && written.entries.empty() &&
+                                                   !ScenarioSchema::IsSection(key + "[]")));
+        // A written entry would replace the built-in one.
+        const bool isBuiltIn = written.entries.empty() && !m_expanded.FindPath(key) &&
+                               ScenarioSchema::IsSection(key.substr(0, key.rfind('.')) + ".*") &&
+                               key.find('.') != std::string::npos;
+        if (standsForMap || isBuiltIn)
         {
-            CopyResolved(*resolved, written); // a short form, a file or a default
-        }
-        else if (written.entries.empty() && !m_expanded.FindPath(key) &&
-                 ScenarioSchema::IsSection(key.substr(0, key.rfind('.')) + ".*") &&
-                 key.find('.') != std::string::npos)
-        {
-            CopyResolved(*resolved, written); // a built-in entry, which a written one replaces
+            CopyResolved(*resolved, written);
         }
         return written;
     }

@@ -17,10 +17,13 @@ from pathlib import Path
 from typing import NamedTuple, Sequence
 
 import numpy as np
+from numpy.typing import NDArray
 from scipy.optimize import least_squares
 
 import iotledger as il
 from iotledger._base import effort
+
+Vector = NDArray[np.float64]
 
 NOISE = 0.1  # [s] differences between shorter times do not count
 INERTIA = 0.05  # weight with which a constant keeps its value, if no run has the thing
@@ -50,16 +53,16 @@ def read(result: Path) -> list[MeasuredPoint]:
     return points
 
 
-def fit(results: Sequence[Sequence[MeasuredPoint]], start: np.ndarray) -> np.ndarray:
+def fit(results: Sequence[Sequence[MeasuredPoint]], start: Vector) -> Vector:
     """Return the constants with the least squared logarithmic error. Each result counts once."""
     points = [point for result in results for point in result]
     weights = np.array([len(result) ** -0.5 for result in results for _ in result])
     amounts = np.array([point.amounts for point in points])
     measured = np.array([point.seconds for point in points])
 
-    def errors(changes: np.ndarray) -> np.ndarray:
+    def errors(changes: Vector) -> Vector:
         ratios = (amounts @ (start * np.exp(changes)) + NOISE) / (measured + NOISE)
-        return np.concatenate([weights * np.log(ratios), INERTIA * changes])
+        return np.array([*(weights * np.log(ratios)), *(INERTIA * changes)])
 
     return np.array(start * np.exp(least_squares(errors, np.zeros(len(start))).x))
 

@@ -17,14 +17,26 @@ from iotledger import _core
 
 STUBS = Path(__file__).resolve().parents[1] / "analysis" / "iotledger" / "_core.pyi"
 HEAD = """# The types of the compiled part. tools/stubs.py writes this file.
-from typing import Any, Callable, Dict, List, Optional, Set, Tuple
+from typing import Any, Callable, ClassVar, Dict, List, Optional, Set, Tuple, Union
 
-from ._base.scenario_error import ScenarioError as ScenarioError
+class ScenarioError(ValueError):  # _base/scenario_error.py implements it
+    partial: Optional[PartialScenario]
+    diagnostics: List[Diagnostic]
+    code: Code
+    file: str
+    line: int
+    key: str
+    expected: str
+    value: Optional[str]
+    reason: str
+    hint: str
+    def __init__(self, *errors: Union[Diagnostic, str]) -> None: ...
 """
 # What stubgen takes from pybind11's signatures, and a type checker cannot use.
 VAGUE = {
     "def take(self) -> list": "def take(self) -> List[Tuple[int, int, bytes]]",
     "-> dict": "-> Dict[str, Any]",
+    "[dict]": "[Dict[str, Any]]",
     ": dict": ": Dict[str, Any]",
     "-> list": "-> List[Dict[str, Any]]",
     ": function": ": Callable[..., Any]",

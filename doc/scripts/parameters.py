@@ -139,7 +139,8 @@ def results() -> str:
         lines += ["", title, "~" * len(title), *list_table(("event", "meaning", "fields"), rows)]
     lines += CAUSES_HEAD.splitlines()
     lines += list_table(("code", "kind", "text", "meaning", "key"),
-                        [(f"``{cause['code']}``", cause["kind"], cause["text"], cell(cause["meaning"]),
+                        [(f"``{cause['code']}``", cause["kind"], cause["text"] and f"``{cause['text'].strip()}``",
+                          cell(cause["meaning"]),
                           cause["key"] and f"``{cause['key']}``") for cause in _core.causes()])
     lines += TIMERS_HEAD.splitlines()
     lines += list_table(("code", "name"), [(f"``{code}``", name) for code, name in _core.timers().items()])

@@ -272,7 +272,11 @@ CheckLedger(ScenarioPoint& point)
     };
     const std::string organizations = "fabric.organizations";
     const std::string gateways = "workload.gateways";
-    point.Attempt({organizations}, [&] { CheckGateways(*point.Find(gateways), nodes); });
+    for (const auto& peer : point.Find(gateways)->items)
+    {
+        point.Attempt({organizations},
+                      [&] { CheckGateways(ScenarioValue::MakeList({peer}), nodes); });
+    }
     point.Attempt({}, [&] { CheckNames(point); });
     point.Attempt({organizations}, [&] { CheckServers(point, countServers()); });
     point.Attempt({organizations}, [&] { CheckPolicies(point); });

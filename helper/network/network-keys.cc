@@ -30,7 +30,10 @@ DescribeNetwork()
         return UseIf(link.GetText("psm") == "true");
     };
     const FactorRule ifReconnecting = [](const FactorContext& context) {
-        return context.MayReconnect() ? FactorUse::ALWAYS : FactorUse::ON_REQUEST;
+        const auto& nodes = context.nodes;
+        const bool mayReconnect = context.HasItems("faults") || nodes.maySleep || nodes.hasNat;
+        return context.scenario.Find("mqtt") && mayReconnect ? FactorUse::ALWAYS
+                                                             : FactorUse::ON_REQUEST;
     };
     const FactorRule ifBroker = [](const FactorContext& host) {
         return UseIf(host.nodes.roles == std::set<std::string>{"broker"});

@@ -192,7 +192,7 @@ class ParameterList
         {
             for (const auto& [label, location, map] : value->entries)
             {
-                const auto entry = name + "." + label;
+                const auto entry = JoinKey(name, label);
                 const auto host = name == "hosts" ? label : "";
                 entries.push_back({entry, field == "count" ? section : entry, &map, host});
             }
@@ -256,7 +256,7 @@ class ParameterList
         for (const std::string section : {"link", "rateLimit"})
         {
             if (const auto* preset =
-                    profile ? profile->FindPath(section + "." + field + ".value") : nullptr)
+                    profile ? profile->FindPath(JoinKey(section, field) + ".value") : nullptr)
             {
                 return key.Canonicalize(preset->text).value_or("");
             }
@@ -291,7 +291,7 @@ class ParameterList
             {
                 if (quantity::Parse(parameter.text))
                 {
-                    add(path + "." + name, parameter.text, "written");
+                    add(JoinKey(path, name), parameter.text, "written");
                 }
             }
         }

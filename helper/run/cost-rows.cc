@@ -35,7 +35,7 @@ ParameterRow::Describe()
         Column("host", &Row::host, "",
             "The entry of hosts that has the key. Empty for other keys."),
         Column("text", &Row::text, "",
-            "The value as a scenario writes it, such as 20ms. For a matrix, its greatest value."),
+            "The value as a scenario writes it, such as 20ms. For a matrix, its maximum."),
         Column("value", &Row::value, "",
             "The value in the unit of the column unit. It is 1 for true and 0 for false."),
         Column("unit", &Row::unit, "",

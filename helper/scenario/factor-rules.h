@@ -50,12 +50,6 @@ struct FactorContext
         const auto* value = scenario.FindPath(list);
         return value && !value->items.empty();
     }
-
-    /// @return whether MQTT clients may have to connect more than once.
-    bool MayReconnect() const
-    {
-        return scenario.Find("mqtt") && (HasItems("faults") || nodes.maySleep || nodes.hasNat);
-    }
 };
 
 /// The rules that several keys share, for ScenarioKey::AsCost and ScenarioKey::AsSetting.

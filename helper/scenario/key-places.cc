@@ -311,7 +311,7 @@ KeyPlaces::MatchNodes(const std::string& key, const Keys& preferred, bool isSing
 KeyPlaces::Indices
 KeyPlaces::FindNodes(const std::string& key, const Keys& preferred, bool isSingle) const
 {
-    const auto found = MatchNodes(key, preferred, isSingle);
+    auto found = MatchNodes(key, preferred, isSingle);
     const auto differs = [&](auto node) {
         return m_nodes[node].key != m_nodes[found[0]].key ||
                (isSingle && GetText(node) != GetText(found[0]));

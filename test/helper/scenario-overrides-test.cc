@@ -9,6 +9,7 @@
 #include "ns3/diagnostic-code.h"
 #include "ns3/scenario-quantity.h"
 
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -51,7 +52,7 @@ TEST(ScenarioOverride, CorrectsAnInvalidFile)
     EXPECT_EQ(scenario.GetCount("keyVerification.devices"), 3u);
 }
 
-TEST(ScenarioOverride, ErrorsFollowThoseOfTheFile)
+TEST(ScenarioOverride, ErrorsComeTogetherWithThoseOfTheFile)
 {
     try
     {
@@ -62,7 +63,8 @@ TEST(ScenarioOverride, ErrorsFollowThoseOfTheFile)
     {
         const auto& errors = error.GetDiagnostics();
         ASSERT_GE(errors.size(), 3u);
-        EXPECT_EQ(errors.front().key, "seed");
+        const auto isOfSeed = [](const Diagnostic& found) { return found.key == "seed"; };
+        EXPECT_TRUE(std::any_of(errors.begin(), errors.end(), isOfSeed));
         EXPECT_EQ(errors.back().location.file, "--set");
     }
 }

@@ -103,7 +103,7 @@ def test_the_sentences_of_an_earlier_release_give_the_same_codes_and_faults(resu
         assert (
             code == row.cause_code or not CAUSES[row.cause_code]["text"] and row.event != "failed"
         )
-    periods = old_results.with_faults(tables.faults[:0], tables.all_events, tables.scenario)
+    periods = old_results.with_faults(tables.faults[:0], tables.all_events, tables.scenario, ())
     assert periods.to_dict("records") == tables.faults.to_dict("records")
 
 

@@ -216,7 +216,7 @@ def test_an_attack_that_never_began_is_no_fault_of_a_run(monkeypatch):
         {"keyVerification": verification, "faults": [{"type": "flood", "at": "100.5s"}]}
     )
 
-    assert result.faults.empty
+    assert result._tables().faults.empty
 
 
 def test_the_attacks_of_an_earlier_release_may_begin_at_a_fraction_of_a_second():

@@ -218,8 +218,8 @@ def test_a_new_header_is_private_unless_users_need_it():
     shown = " ".join(path.read_text(encoding="utf-8") for path in (*root.glob("examples/*.cc"), *root.glob("doc/*.rst"))
                      if path.name != "architecture.rst")
     # Released headers cannot do without these.
-    included = {"connection-events.h", "fault-schedule.h", "link-degradation.h", "load-recorder.h", "missed-events.h",
-                "mqtt-observer.h", "result-table.h", "shared-network.h"}
+    included = {"connection-events.h", "error-recovery.h", "fault-schedule.h", "link-degradation.h", "load-recorder.h",
+                "missed-events.h", "mqtt-observer.h", "result-table.h", "shared-network.h"}
 
     new = {header.name for header in public_headers(root)} - released - included
 

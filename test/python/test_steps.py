@@ -63,7 +63,9 @@ def test_a_crash_between_steps_is_that_of_a_fault():
     ]
 
     assert "lost" in set(stepped.telemetry["outcome"])
-    assert tables(stepped) == tables(il.run({**PLANT, "faults": faults}))
+    planned = tables(il.run({**PLANT, "faults": faults}))
+    ignored = {"parameters.csv": b""}  # with faults, `sensitivity` varies the timers too
+    assert tables(stepped) | ignored == planned | ignored
 
 
 def test_a_script_looks_at_a_device_and_changes_what_it_does():

@@ -102,6 +102,9 @@ def test_help_describes_all_that_is_public():
                 and (inspect.isfunction(member) or isinstance(member, property))
             ]
 
+        if name == "Code":  # pybind11 adds this property to an enumeration
+            members.remove(public.value)
+
         assert name in dir(il)
         assert [member for member in (public, *members) if not inspect.getdoc(member)] == []
     for public in (il.run, il.sweep, il.Node, il.Simulation, il.Result, il.State):

@@ -445,7 +445,7 @@ def test_find_names_the_channel(quick):
         ({"queue": 0}, {}, "wifi.hall.queue: expected"),
         ({"joinTime": "2h"}, {}, "wifi.hall.joinTime: expected at most"),
         ({"powerSave": True, "dtim": 0}, {}, "wifi.hall.dtim: expected"),
-        ({"power": {"listen": "100mA"}}, {}, "wifi.hall.power.listen: expected"),
+        ({"power": {"listen": "100mA"}}, {}, "set wifi.hall.power.voltage"),
         (
             {"background": {"stations": 1, "rate": "1Gbps"}},
             {},

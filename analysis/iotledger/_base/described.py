@@ -1423,7 +1423,7 @@ TABLES: dict[str, dict[str, Any]] = {
                 "Roles of the nodes that take the value from this host, link or Wi-Fi cell, separated by spaces. "
                 "Empty for other keys."),
             "host": ("text", "", "The entry of hosts that has the key. Empty for other keys."),
-            "text": ("text", "", "The value as a scenario writes it, such as 20ms. For a matrix, its greatest value."),
+            "text": ("text", "", "The value as a scenario writes it, such as 20ms. For a matrix, its maximum."),
             "value": ("real", "", "The value in the unit of the column unit. It is 1 for true and 0 for false."),
             "unit": ("text", "", "Base unit of the value, such as s, B, bit/s, W or J. Empty for a plain number."),
             "source": (

@@ -14,11 +14,11 @@ from typing import Any, Mapping
 import yaml
 
 from .. import _core
-from .._base.places import DATA
+from .._base.places import DRIVER
 from .._base.points import yaml_text, yaml_value
 from .._writing.key_examples import example_of
 
-FOLDER = DATA / "bench"  # has growth.yaml, and the device program
+FOLDER = DRIVER.parent / "bench"  # has growth.yaml, and the device program
 LIST_SHAPES = ("named", "list", "rules", "groups", "texts", "names", "nodes")
 DEFAULT_BASE = "traffic"
 
@@ -47,7 +47,7 @@ class Multiplied:
         for key, setting in self.settings.items():
             _put(root, key, _read(str(setting), size))
         _put(root, self.key, _read(self.value, size) if self.value else self.entries(size))
-        return yaml.safe_dump(root, default_flow_style=None, sort_keys=False)
+        return str(yaml.safe_dump(root, default_flow_style=None, sort_keys=False))
 
     def entries(self, size: int) -> Any:
         """Return a list of entries, or a map if the key's entries have names."""

@@ -8,6 +8,7 @@ from __future__ import annotations
 import argparse
 import os
 import sys
+from functools import partial
 from typing import Any
 
 from . import caliper_options
@@ -39,7 +40,7 @@ def execute(options: argparse.Namespace) -> int:
     from .._writing import findings
 
     try:
-        found = findings.check(str(options.scenario), lambda: read_scenario(options))
+        found = findings.check(str(options.scenario), partial(read_scenario, options))
     except ImportError as error:
         print(f"iot-ledger: {one_line(error)}", file=sys.stderr)
         return FAILED

@@ -15,7 +15,7 @@ import pandas as pd
 
 from .._base.frames import extended, groups
 from .._store.measures import IN_FLIGHT, OK, is_pending
-from .._subjects import balance, load
+from .._subjects import balance, load, subject
 from .._subjects.outcomes import Activity
 from .._subjects.publishes import ACKS
 from .._subjects.steady import OVERDUE, SETTLING, judged
@@ -129,7 +129,7 @@ def _by_publisher(rows: pd.DataFrame) -> pd.DataFrame:
 
 
 @once
-def _count_entries(tables: Tables) -> dict[int, int]:
+def _count_entries(tables: subject.Tables) -> dict[int, int]:
     """Return the number of entries of `traffic.publishers` at each point."""
     nodes = tables.nodes[tables.nodes["key"].str.startswith(PUBLISHERS)]
     return dict(nodes.groupby("point")["key"].nunique())

@@ -59,7 +59,7 @@ def merge_points(texts: Mapping[int, str], points: Sequence[Point]) -> pd.DataFr
     @param texts the CSV of each of these points, by number @param points all of the sweep
     """
     swept = pd.DataFrame.from_records(
-        [{"point": number, **values} for number, values in cells(points).items()]
+        [{"point": str(number), **values} for number, values in cells(points).items()]
     )
     swept = columns.read(
         io.StringIO(swept.to_csv(index=False)), columns.texts_of(point.values for point in points)

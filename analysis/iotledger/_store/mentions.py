@@ -215,7 +215,7 @@ def _in_controller(
 
 
 def _items(node: yaml.Node) -> list[yaml.Node]:
-    return node.value if isinstance(node, yaml.SequenceNode) else []
+    return list(node.value) if isinstance(node, yaml.SequenceNode) else []
 
 
 def _entries(node: yaml.Node | None) -> list[tuple[str, yaml.Node]]:

@@ -144,7 +144,7 @@ def _with_stored_profiles(
         if value != "none":
             is_gone = (rows["kind"] == kind) & (rows["profile"] == "")
             rows.loc[is_gone, ["key", "profile"]] = [f"{section}.{field}", Path(value).stem]
-    return rows.to_csv(index=False)
+    return str(rows.to_csv(index=False))
 
 
 def _read_scenario(
@@ -236,7 +236,7 @@ def _nodes_in(resources: pd.DataFrame, scenario: Mapping[str, Any]) -> str:
             section, tier = SECTIONS.get(role, ""), TIERS.get(role, "client")
         rows.append((1, role, names, len(numbers), section, tier))
     columns = ["run", "role", "names", "count", "section", "tier"]
-    return pd.DataFrame(rows, columns=columns).to_csv(index=False)
+    return str(pd.DataFrame(rows, columns=columns).to_csv(index=False))
 
 
 def stored_diagnostics(manifest: Mapping[str, Any]) -> list[dict[str, Any]]:

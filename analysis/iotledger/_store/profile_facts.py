@@ -67,8 +67,8 @@ class RunFacts:
     def find(self, kind: str, profile: str, digest: str) -> tuple[str, Facts | None]:
         """Return a profile as the stored scenario names it, and its facts if they are known."""
         name = (PREFIXES[kind], profile)
-        copied = self._by_name.get((*name, digest[:12]))
-        return copied or self._by_name.get((*name, ""), (profile, None))
+        found = self._by_name.get((*name, digest[:12])) or self._by_name.get((*name, ""))
+        return found or (profile, None)
 
 
 def named_in(scenario_yaml: str, folder: Path = Path()) -> Iterator[NamedProfile]:

@@ -51,9 +51,12 @@ TEST(ScenarioOutline, RoundLastsItsNumberOverItsRate)
 fabric: { OrdererType: BFT, orderers: 4, SmartBFT: { RequestBatchMaxInterval: 200ms } }
 workload:
   rounds:
-    - { label: a, operation: create, txNumber: 100, rateControl: { type: poisson, opts: { tps: 8 } } }
+    - label: a
+      operation: CreateAsset
+      txNumber: 100
+      rateControl: { type: poisson, opts: { tps: 8 } }
     - label: b
-      operation: create
+      operation: CreateAsset
       txNumber: 100
       rateControl: { type: fixed-load, opts: { transactionLoad: 7 } }
 )");

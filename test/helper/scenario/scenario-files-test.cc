@@ -152,7 +152,7 @@ TEST_F(ScenarioFiles, RecordedTimesMayBeLargeButNotMissing)
     EXPECT_EQ(
         ErrorOfFile(Write("s.yaml", yaml + "empty.txt } }\n")),
         "empty.txt:1: traffic.publishers[].times: expected a time in seconds in each line, got "
-        "''");
+        "nothing");
     EXPECT_EQ(
         ErrorOfFile(Write("s.yaml",
                           "fabric: {}\n"

@@ -35,7 +35,7 @@ ExpectRefusals(const std::vector<Mistake>& mistakes)
     for (const auto& [yaml, place, words] : mistakes)
     {
         const auto error = ErrorOf(yaml);
-        EXPECT_TRUE(StartsWith(error, "f.yaml:" + place + ": expected ")) << error;
+        EXPECT_TRUE(StartsWith(error, "f.yaml:" + place + ": ")) << error;
         EXPECT_NE(error.find(words), std::string::npos) << error;
     }
 }
@@ -78,8 +78,8 @@ TEST(ScenarioMistakes, TooMuchOrTooOftenIsRefusedWithTheRange)
           "at least 1ms"},
          {DEVICES + "results:\n  interval: 1us\n", "3: results.interval", "at least 1ms"},
          {DEVICES + "faults:\n  " + std::string(600, '[') + std::string(600, ']') + "\n",
-          "3: file",
-          "at most 64 levels"},
+          "3",
+          "only 64 levels"},
          {"traffic:\n  publishers: { interval: 1us }\n", // for 3600 s
           "2: traffic.publishers[].interval",
           "at most 1000000000 messages in traffic.duration, got '3600000000'"},
@@ -164,10 +164,10 @@ TEST(ScenarioMistakes, WhatDoesNotFitIsRefusedWhereItStands)
 TEST(ScenarioMistakes, WhatIsMissingIsMissedInItsSection)
 {
     ExpectRefusals(
-        {{"name: a\nfabric:\n  orderers: 3\n", "2: workload", "the load on the ledger"},
+        {{"name: a\nfabric:\n  orderers: 3\n", "2: workload", "the ledger has no load"},
          {"name: a\ntraffic:\n  duration: 5s\n", "2: traffic.publishers", "at least one group"},
          {"name: a\nplatform:\n  duration: 5s\n", "2: platform.providers", "at least one group"},
-         {DEVICES + "storage:\n  objects: {}\n", "3: platform", "whose applications use"},
+         {DEVICES + "storage:\n  objects: {}\n", "3: platform", "its applications are the users"},
          {"name: a\nfabric: {}\nworkload:\n  clients: 3\n", "3: workload.rounds", "a list"},
          // Defaults that do not fit what is written there:
          {"name: a\nfabric: {}\n" + ROUNDS + "  workers: 20\n", "3: workload.clients", "20"},

@@ -410,7 +410,7 @@ TEST_F(ScenarioFiles, MistakesNameTheFileTheyAreIn)
     EXPECT_EQ(ErrorOfFile(Write("u.yaml", "include: u.yaml\n")),
               "u.yaml:1: include: expected no cycle of included files, got 'u.yaml'");
     EXPECT_TRUE(
-        StartsWith(ErrorOfFile(Write("v.yaml", "")), "v.yaml:1: keyVerification: expected"));
+        StartsWith(ErrorOfFile(Write("v.yaml", "")), "v.yaml:1: the file is empty"));
     EXPECT_NE(ErrorOfFile(m_folder.string()), "") << "a folder";
 }
 

@@ -147,7 +147,7 @@ TEST(Scenario, SetReplacesAndChecksAtOnce)
         StartsWith(SetErrorOf(MINIMAL, "faults", "[1, "), "--set: faults: invalid YAML"));
     EXPECT_TRUE(StartsWith(SetErrorOf(MINIMAL, "name.of", "x"), "--set: name: expected"));
     EXPECT_TRUE(StartsWith(SetErrorOf(MINIMAL, "include", "x"), "--set: include: expected"));
-    EXPECT_TRUE(StartsWith(SetErrorOf(MINIMAL, "", "x"), "--set: : expected"));
+    EXPECT_TRUE(StartsWith(SetErrorOf(MINIMAL, "", "x"), "--set: expected"));
 }
 
 TEST(Scenario, SettingASweptKeyEndsItsSweep)
