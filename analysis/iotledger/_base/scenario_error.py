@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """The exception for an invalid scenario. The compiled part raises it, and offers it by its name.
 
-The compiled part imports this module, so the types that it defines are Any here. _core.pyi has them.
+The compiled part imports this module, so its types are Any here. _core.pyi declares them.
 """
 
 from __future__ import annotations
