@@ -430,9 +430,7 @@ def test_an_unfinished_sweep_has_not_passed(capfd):
     assert "pass" not in printed
     assert printed.startswith(str(found))
     assert not all(found.passed.values()) and found.to_dict()["passed"] is None
-    verdict = report._opening(
-        found, tables, summary.summarise(tables), result.manifest["scenario"]
-    ).verdict
+    verdict = report._opening(found, tables, summary.summarise(tables)).verdict
     assert verdict.is_good is None and "only 1 of 2 runs" in verdict.text
 
 

@@ -5,7 +5,6 @@
 
 import pickle
 import random
-import time
 from pathlib import Path
 
 import pytest
@@ -221,16 +220,6 @@ def test_different_errors_are_counted_after_the_hundredth():
     *listed, rest = refusal(TRAFFIC + "mqtt:\n" + keys).diagnostics
 
     assert (len(listed), rest.code, rest.value) == (100, il.Code.MORE_ERRORS, "30")
-
-
-def test_the_time_grows_with_the_file_and_not_with_its_square():
-    def seconds(count):
-        start = time.process_time()
-        refusal(many_errors(count))
-        return time.process_time() - start
-
-    seconds(1)
-    assert seconds(4000) < 30 * seconds(400)
 
 
 USERS = "mqtt:\n  users:\n    - name: ann\n"

@@ -176,7 +176,7 @@ def test_each_block_of_a_peer_is_reported_once_whenever_its_commit_is_interrupte
 
 
 COST = """
-import resource, sys, time
+import resource, sys
 import iotledger as il
 
 kind, count = sys.argv[1], int(sys.argv[2])
@@ -188,24 +188,21 @@ for i in range(1, count + 1):
         fault.update({"type": "partition", "node": "broker", "from": f"publisher{i}"})
     faults.append({**fault, "delay": "1ms"} if kind == "degrade" else fault)
 traffic = {"duration": "50s", "publishers": {"count": count, "interval": "5s"}}
-scenario = il.Scenario({"network.fidelity": "message", "traffic": traffic, "faults": faults})
-before = time.process_time()
+scenario = il.Scenario.of({"network.fidelity": "message", "traffic": traffic, "faults": faults})
 il.run(scenario)
-print(time.process_time() - before, resource.getrusage(resource.RUSAGE_SELF).ru_maxrss)
+print(resource.getrusage(resource.RUSAGE_SELF).ru_maxrss)
 """
 
 
 @pytest.mark.long
 @pytest.mark.parametrize("kind", ["partition", "from", "crash", "link-down", "freeze", "degrade"])
-def test_ten_times_the_nodes_and_faults_cost_about_ten_times_as_much(kind):
-    def cost(count):
+def test_ten_times_the_nodes_and_faults_take_about_ten_times_the_memory(kind):
+    def kilobytes(count):
         output = subprocess.check_output([sys.executable, "-c", COST, kind, str(count)], text=True)
-        return [float(number) for number in output.split()]
+        return int(output)
 
-    (few_seconds, few_kilobytes), (seconds, kilobytes) = cost(400), cost(4000)
-
-    assert seconds < 20 * few_seconds
-    assert kilobytes - few_kilobytes < 40 * 4000  # a copy of all names for each fault is more
+    # A copy of all names for each fault takes more.
+    assert kilobytes(4000) - kilobytes(400) < 40 * 4000
 
 
 def test_an_attack_that_never_began_is_no_fault_of_a_run(monkeypatch):

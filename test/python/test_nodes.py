@@ -6,7 +6,6 @@
 import re
 import shutil
 import tarfile
-import time
 from pathlib import Path
 
 import pandas
@@ -300,20 +299,13 @@ def test_a_run_on_several_cores_describes_each_node_once():
     pandas.testing.assert_frame_equal(rows, il.Scenario.load("s.yaml").nodes)
 
 
-def test_the_picture_takes_time_in_proportion_to_the_entries_of_links(tmp_path):
-    def seconds_for(count):
-        links = [{"nodes": f"device{n}", "delay": f"{n}us"} for n in range(1, count + 1)]
-        scenario = il.Scenario.of(
-            {"network": {"links": links}, "keyVerification": {"devices": count}}
-        )
-        scenario.nodes.assign(run=1).to_csv(tmp_path / "nodes.csv", index=False)
-        (tmp_path / "network.csv").write_text("run,topology\n1,tree\n")
-        begin = time.process_time()
-        picture = network.describe(Tables(tmp_path)).picture
-        assert f"{count:,} devices: 1 Gbps, 1 " in picture
-        return time.process_time() - begin
+def test_the_picture_has_one_box_for_devices_that_each_have_a_link(tmp_path):
+    links = [{"nodes": f"device{n}", "delay": f"{n}us"} for n in range(1, 2001)]
+    scenario = il.Scenario.of({"network": {"links": links}, "keyVerification": {"devices": 2000}})
+    scenario.nodes.assign(run=1).to_csv(tmp_path / "nodes.csv", index=False)
+    (tmp_path / "network.csv").write_text("run,topology\n1,tree\n")
 
-    assert seconds_for(2000) < 13 * seconds_for(200)
+    assert "2,000 devices: 1 Gbps, 1 " in network.describe(Tables(tmp_path)).picture
 
 
 @pytest.fixture(params=sorted(path.parent.name for path in RELEASED.glob("*/stored.tar.xz")))

@@ -6,7 +6,6 @@
 import itertools
 import json
 import shutil
-import time
 
 import pytest
 import yaml
@@ -150,21 +149,6 @@ def test_a_refused_update_changes_nothing():
 
     assert refusal.value.code is _core.Code.UNKNOWN_ENTRY
     assert scenario.to_yaml() == before
-
-
-def test_many_overrides_cost_about_as_much_as_one():
-    links = [{"nodes": f"publisher{number}", "delay": "1ms"} for number in range(1, 301)]
-    scenario = il.Scenario.of(
-        {"traffic": {"publishers": {"count": 300}}, "network": {"links": links}}
-    )
-
-    def cpu_time(count):
-        overrides = [_core.Override(f"links[{index}].delay", "2ms") for index in range(count)]
-        began = time.process_time()
-        scenario.core.set_all(overrides)
-        return time.process_time() - began
-
-    assert min(cpu_time(300) for _ in range(3)) < 10 * cpu_time(1)
 
 
 @pytest.mark.parametrize("scenario", [[], ["b.yaml", "--caliper-benchconfig"]])

@@ -21,6 +21,7 @@ FILES = [
     path
     for folder in ("scenarios", "examples/serve", "bench")
     for path in sorted((ROOT / folder).glob("*.yaml"))
+    if path.name != "growth.yaml"  # it is no scenario
 ]
 VALIDATOR = jsonschema.Draft7Validator(json.loads(SCHEMA.read_text(encoding="utf-8")))
 ROUND = "{ label: a, operation: CreateAsset, txNumber: 5, rateControl: { type: fixed-rate } }"

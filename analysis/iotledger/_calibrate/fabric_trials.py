@@ -17,7 +17,6 @@ from typing import Any, Mapping, NamedTuple, Sequence
 import numpy as np
 import pandas as pd
 
-from .._base.effort import load_seconds
 from .._base.points import expand
 from .._results.result import Result
 from .._runs import sweeps
@@ -34,7 +33,11 @@ FEWEST_REPETITIONS = 2
 MOST_REPETITIONS = 12
 VALIDATION_REPETITIONS = 3  # of loads that cannot be shortened; as `reproduce validation` has
 MOST_DESCRIBED = 6  # repetitions whose load is averaged for the range
-START_SECONDS = 0.2  # what a run counts toward a budget, in addition to its load
+# What a run and each of its transactions count toward a budget [s], by `network.fidelity`. These
+# decide the repetitions, and so the fitted costs. They do not follow the estimate of `check`.
+START_SECONDS = 0.2
+TRANSACTION_SECONDS = {"packet": 3e-3, "message": 0.9e-3}
+USUAL_PEERS = 4  # for which these hold
 # What a shortened round keeps at least.
 FEWEST_TRANSACTIONS = 200
 FEWEST_TURNS = 3  # times the transactions in flight
@@ -205,7 +208,11 @@ def _describe(runs: Sequence[Path]) -> dict[str, Any]:
 
 def _expect(scenario: Scenario) -> float:
     """CPU time [s] of a run."""
-    return START_SECONDS + load_seconds(scenario.core)
+    nodes = scenario.nodes
+    peers = int(nodes.loc[nodes["role"] == "peer", "count"].sum())
+    of_transaction = TRANSACTION_SECONDS[scenario.core.outline.transport.fidelity]
+    seconds = START_SECONDS + scenario.core.work.transactions * of_transaction
+    return seconds * max(1.0, peers / USUAL_PEERS)
 
 
 def _at_message_level(scenario: Scenario) -> Scenario:
