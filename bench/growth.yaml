@@ -136,7 +136,8 @@ multiplied:
   platform.applications: { <<: *listeners, entry: "{ service: s1 }" }
   platform.providers[].services: { entry: s<n>, size: 20 }
   platform.providers[].organizations: { bounded: it names some of the organizations }
-  platform.gateways.topics: { entry: "{ topic: t<n>, service: s1 }", with: { platform.gateways.count: 1 } }
+  platform.gateways.topics:
+    { entry: "{ topic: t<n>, service: s1 }", with: { platform.gateways.count: 1 }, size: 20 }
   storage.streaming.cameras: { entry: "{ count: 1, bitRate: 100kbps }", size: 5 }
 
   serve.mqtt: { entry: "{ node: guest<n> }", size: 5, checkOnly: true }

@@ -119,10 +119,12 @@ def test_the_signs_of_python_are_recognized():
 
 def test_the_language_and_the_run_name_no_section():
     sections = "mqtt|keyVerification|keyLedger|traffic|fabric|workload|platform|storage"
+    # These describe all sections in one place, instead of each section in its own Section::Describe.
+    describing = {"cost-models.cc", "cost-parameters.cc", "cost-properties.cc", "scenario-outline.cc"}
     for path in [*(ROOT / "helper" / "scenario").iterdir(), *(ROOT / "helper" / "run").iterdir()]:
         code = re.sub(r"(?s)/\*.*?\*/|//[^\n]*|#include[^\n]*", "", path.read_text(encoding="utf-8"))
 
-        assert re.findall(rf'"(?:{sections})[."]', code) == [], path.name
+        assert bool(re.search(rf'"(?:{sections})[."]', code)) == (path.name in describing), path.name
 
 
 def test_the_picture_of_the_architecture_is_that_of_the_includes():
