@@ -25,7 +25,7 @@ bases:
     platform: { duration: 5s, providers: { services: video, storage: streaming }, applications: { service: video } }
   serve: "fabric: { organizations: 2, orderers: 1 }, serve: { duration: 1s }"
 
-# entry      one entry; in a map, its name is e<n>
+# entry      one entry; in a map, the entries are named eaaa, eaab and so on
 # value      instead of entries, the value of the key
 # key        if it is not the name of the row
 # base       the name of a base, if it is not the first word of the key
@@ -111,7 +111,7 @@ multiplied:
     entry: "{ name: Org<n> }"
     size: 3
     quadratic: each peer gossips with each other, and checks the signatures of a majority
-  fabric.organizations[].roles: { bounded: there are three roles }
+  fabric.organizations[].roles: { bounded: an organization has a few roles }
   fabric.organizations[].channels:
     { entry: mychannel<n>, with: { fabric.channels: <N>, fabric.organizations: "[{ name: Org1 }]" }, size: 3 }
   fabric.chaincodes: { entry: "{ chaincode: key-value }", size: 5 }

@@ -26,7 +26,7 @@ from iotledger._base import effort
 Vector = NDArray[np.float64]
 
 NOISE = 0.1  # [s] differences between shorter times do not count
-INERTIA = 0.05  # weight with which a constant keeps its value, if no run has the thing
+INERTIA = 0.05  # weight with which a constant keeps its value, if no run has its kind of work
 
 
 class MeasuredPoint(NamedTuple):
@@ -77,8 +77,8 @@ def main() -> None:
         estimated = sum(float(constants @ point.amounts) for point in points)
         print(f"{name:30} {measured:12.1f}  {estimated:13.1f}  {estimated / measured:5.2f}")
     fitted = fit(list(results.values()), constants).reshape(-1, 2)
-    for thing, (at_packet_level, at_message_level) in zip(effort.SECONDS, fitted):
-        print(f'    "{thing}": ({at_packet_level:.2g}, {at_message_level:.2g}),')
+    for kind, (at_packet_level, at_message_level) in zip(effort.SECONDS, fitted):
+        print(f'    "{kind}": ({at_packet_level:.2g}, {at_message_level:.2g}),')
 
 
 if __name__ == "__main__":

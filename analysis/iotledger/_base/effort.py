@@ -10,7 +10,7 @@ from __future__ import annotations
 
 from typing import Any
 
-# CPU time [s] of one of each thing that `amounts` counts, at packet level and at message level.
+# CPU time [s] per unit of each kind of work in `amounts`, at packet level and at message level.
 # tools/fit_effort.py has fitted them to runs on a 2.0 GHz Xeon; doc/writing.rst has the errors.
 # Keys, notifications and receptions were fitted at packet level only.
 SECONDS = {
@@ -33,7 +33,7 @@ OF_LOAD = ("message", "packet", "query", "write at a server")  # what grows with
 
 
 def amounts(scenario: Any) -> dict[str, float]:
-    """Return how many of each thing in SECONDS a run has."""
+    """Return how much of each kind of work in SECONDS a run has."""
     work = scenario.work
     return {
         "run": 1,
@@ -52,26 +52,25 @@ def amounts(scenario: Any) -> dict[str, float]:
     }
 
 
-def shares(scenario: Any, fidelity: str = "") -> dict[str, float]:
-    """Return the CPU time of each kind of thing [s]. The default fidelity is the scenario's."""
+def seconds_by_kind(scenario: Any, fidelity: str = "") -> dict[str, float]:
+    """Return the CPU time of each kind of work [s]. The default fidelity is the scenario's."""
     level = FIDELITIES.index(fidelity or scenario.get("network.fidelity"))
-    return {thing: amount * SECONDS[thing][level] for thing, amount in amounts(scenario).items()}
+    return {kind: amount * SECONDS[kind][level] for kind, amount in amounts(scenario).items()}
 
 
 def expected_seconds(scenario: Any) -> float:
     """Return the CPU time of a run [s]. It may be wrong by a factor of three."""
-    return sum(shares(scenario).values())
+    return sum(seconds_by_kind(scenario).values())
 
 
-def load_seconds(scenario: Any, fidelity: str = "") -> float:
-    """Return the part of a run's CPU time that its messages and transactions take [s]."""
-    seconds = shares(scenario, fidelity)
-    return sum(seconds[thing] for thing in OF_LOAD)
+def load_seconds(scenario: Any) -> float:
+    """Return the CPU time that a run's messages and transactions take at message level [s]."""
+    seconds = seconds_by_kind(scenario, "message")
+    return sum(seconds[kind] for kind in OF_LOAD)
 
 
 def expected_gain(scenario: Any) -> float:
     """Return how many times faster a long run is at message level than at packet level."""
-    at_packet_level, at_message_level = SECONDS[
-        "write at a server" if scenario.has("fabric") else "message"
-    ]
+    main_kind = "write at a server" if scenario.has("fabric") else "message"
+    at_packet_level, at_message_level = SECONDS[main_kind]
     return at_packet_level / at_message_level

@@ -107,7 +107,7 @@ def _describe(scenario: Any, points: Any, jobs: int) -> None:
 
 
 def _is_mostly_wifi(scenario: Any) -> bool:
-    from .._base.effort import shares
+    from .._base.effort import seconds_by_kind
 
-    seconds = shares(scenario)
+    seconds = seconds_by_kind(scenario)
     return seconds["reception"] + seconds["sleeping reception"] > sum(seconds.values()) / 2

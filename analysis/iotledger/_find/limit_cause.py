@@ -264,8 +264,14 @@ def _of_failures(outcome: Outcome) -> Cause | None:
         kind = EVENT_KINDS.get(event["event"]) or causes.kind_of(event["cause_code"])
     is_late = end in TIMEOUTS or kind == "timeout"
     share = count / sum(len(flow.rows) for flow in outcome.main)
+    if is_late:
+        limit_kind = "time-out"
+    elif kind == "overload":
+        limit_kind = "queue"
+    else:
+        limit_kind = "failure"
     return Cause(
-        "time-out" if is_late else "queue" if kind == "overload" else "failure",
+        limit_kind,
         f"{'timeouts: ' if is_late else ''}{percent(share)} end as {end}"
         f"{reason and f' ({reason})'}",
     )

@@ -120,7 +120,7 @@ def count_calls(run: Path) -> int:
 def _work(scenario: Scenario) -> float:
     """Return a positive measure of a scenario's load that does not depend on its fidelity."""
     _, one_message = effort.SECONDS["message"]
-    return max(effort.load_seconds(scenario.core, "message"), one_message)
+    return max(effort.load_seconds(scenario.core), one_message)
 
 
 def _extrapolate(

@@ -326,7 +326,8 @@ def _periods(events: pd.DataFrame, planned: Sequence[Mapping[str, Any]]) -> list
     for time, node, event in zip(events["time_s"], events["node"], events["event"]):
         if periods := lasting.get((event, node)):
             # One event ends all attacks on a node, as each replaces the one before it.
-            for period in periods[: None if event.removesuffix("-ended") in ATTACKS else 1]:
+            ends_all = event.removesuffix("-ended") in ATTACKS
+            for period in list(periods) if ends_all else periods[:1]:
                 period[-1] = time
                 periods.remove(period)
         elif event == "load-began":

@@ -56,10 +56,9 @@ def tell_timeouts(tables: Tables) -> str:
     because a longer timeout is not the remedy.
     """
     events = tables.events
-    is_unconnected = (events["cause_code"] == Cause.OFFLINE_UNCONNECTED) & ~_has_faults(
-        tables, events
-    )
-    rows = events[(events["cause_code"] == Cause.OFFLINE_UNDELIVERED) | is_unconnected]
+    codes = events["cause_code"]
+    is_unconnected = (codes == Cause.OFFLINE_UNCONNECTED) & ~_has_faults(tables, events)
+    rows = events[(codes == Cause.OFFLINE_UNDELIVERED) | is_unconnected]
     if rows.empty:
         return ""
     is_publisher = tables.of_nodes(rows, "section") == "traffic"

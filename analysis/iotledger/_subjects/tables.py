@@ -91,9 +91,11 @@ class Tables:
 
     def _folder_of(self, point: Point) -> Path:
         """The folder of a point, or of the only run. The tables of an unfinished sweep are in a subfolder."""
+        inside = self.folder / point.folder
         above = self.folder.parent / point.folder
-        return above if point.values and above.is_dir() and not (self.folder / point.folder).is_dir() else (
-            self.folder / point.folder)
+        if point.values and above.is_dir() and not inside.is_dir():
+            return above
+        return inside
 
     def described(self, name: str) -> pd.DataFrame:
         """A table of the description of what was built, with the rows of one run of each point.
