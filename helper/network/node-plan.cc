@@ -103,15 +103,14 @@ NodePlan::FindRole(const std::string& role) const
 std::optional<std::pair<std::size_t, uint64_t>>
 NodePlan::Locate(const std::string& node) const
 {
-    const auto parts = SplitNodeName(node);
-    const auto after = m_places.upper_bound(parts);
+    const auto [stem, suffix, number] = SplitNodeName(node);
+    const auto after = m_places.upper_bound({std::string(stem), std::string(suffix), number});
     if (after == m_places.begin())
     {
         return std::nullopt;
     }
     const std::size_t place = std::prev(after)->second;
     const auto& names = m_sets[place].names;
-    const auto& [stem, suffix, number] = parts;
     if (names.stem != stem || names.suffix != suffix || number - names.first >= names.count)
     {
         return std::nullopt;

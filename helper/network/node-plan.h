@@ -160,7 +160,7 @@ class NodePlan
     std::map<std::string, std::vector<std::size_t>> m_roles; //!< places in m_sets
 
     /// Places in m_sets, by stem, suffix and first number.
-    std::map<std::tuple<std::string, std::string, uint64_t>, std::size_t, std::less<>> m_places;
+    std::map<std::tuple<std::string, std::string, uint64_t>, std::size_t> m_places;
 
     uint64_t m_mqttClients{0}; //!< so far
     std::vector<std::string> m_organizations;
