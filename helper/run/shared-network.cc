@@ -334,7 +334,9 @@ SharedNetwork::AddFault(const std::string& type,
 {
     fields["group"] = "added " + std::to_string(m_added++);
     fields.emplace("oneWay", "false");
-    const NodeFault fault{type, node, {type, 0}, Time(), duration, std::move(fields)};
+    const auto from = fields.extract("from");
+    const auto otherSide = from ? std::make_shared<const std::string>(from.mapped()) : nullptr;
+    const NodeFault fault{type, node, {type, 0}, Time(), duration, std::move(fields), otherSide};
     for (const auto& placed :
          PlaceNodeFaults(ResolveFaultGroups({fault}, *m_targets), scenario.GetParts(), *m_targets))
     {

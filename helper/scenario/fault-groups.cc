@@ -109,14 +109,19 @@ FaultTargets::FindSite(const std::string& name)
 const FaultTargets::Names&
 FaultTargets::FindOtherSide(const NodeFault& fault)
 {
-    const auto from = fault.fields.find("from");
-    if (from == fault.fields.end())
+    if (!fault.otherSide)
     {
         return m_nodes;
     }
-    if (const auto known = m_sides.find(from->second); known != m_sides.end())
+    auto& shared = m_sharedSides[fault.otherSide];
+    if (shared)
     {
-        return known->second;
+        return *shared;
+    }
+    if (const auto known = m_sides.find(*fault.otherSide); known != m_sides.end())
+    {
+        shared = &known->second;
+        return *shared;
     }
     Names side;
     for (const auto& name : ListOtherSide(fault))
@@ -133,7 +138,8 @@ FaultTargets::FindOtherSide(const NodeFault& fault)
         }
         side.insert(side.end(), found.begin(), found.end());
     }
-    return m_sides[from->second] = std::move(side);
+    shared = &m_sides.emplace(*fault.otherSide, std::move(side)).first->second;
+    return *shared;
 }
 
 void
@@ -147,7 +153,7 @@ FaultTargets::Attempt(const NodeFault& fault, const std::function<void()>& step)
     auto& recovery = m_scenario->GetRecovery();
     recovery.Attempt([&] {
         recovery.DependOn("network.topology.sites[].name");
-        recovery.DependOnNodes(fault.fields.count("from") > 0 ? "*" : fault.node);
+        recovery.DependOnNodes(fault.otherSide ? "*" : fault.node);
         step();
     });
 }
@@ -156,8 +162,13 @@ std::vector<NodeFault>
 ResolveFaultGroups(const std::vector<NodeFault>& faults, FaultTargets& targets)
 {
     std::vector<NodeFault> resolved;
+    const std::string* wrongSide = nullptr; // whose error is known; an entry's faults are adjacent
     for (const auto& fault : faults)
     {
+        if (wrongSide && wrongSide == fault.otherSide.get())
+        {
+            continue;
+        }
         targets.Attempt(fault, [&] {
             const auto& ofSite = targets.FindSite(fault.node);
             if (fault.type == "degrade")
@@ -179,9 +190,11 @@ ResolveFaultGroups(const std::vector<NodeFault>& faults, FaultTargets& targets)
                     }
                 }
             }
-            else if (fault.fields.count("from") > 0)
+            else if (fault.otherSide)
             {
+                wrongSide = fault.otherSide.get();
                 targets.FindOtherSide(fault);
+                wrongSide = nullptr;
             }
             for (const auto& node : ofSite.empty() ? std::vector{fault.node} : ofSite)
             {
@@ -241,20 +254,18 @@ MarkIdleFaults(std::vector<NodeFault>& faults, FaultTargets& targets)
 Diagnostic
 DescribeIdleFault(const NodeFault& fault)
 {
-    const char* text = fault.type != "partition"
-                           ? "the degradation has no effect, because there is no other site"
-                       : fault.fields.count("from") > 0
-                           ? "the partition has no effect, because from selects only nodes that "
-                             "node selects too"
-                           : "the partition has no effect, because node selects all nodes";
+    const char* text =
+        fault.type != "partition" ? "the degradation has no effect, because there is no other site"
+        : fault.otherSide ? "the partition has no effect, because from selects only nodes that "
+                            "node selects too"
+                          : "the partition has no effect, because node selects all nodes";
     return Diagnostic::Because(DiagnosticCode::IDLE_FAULT, fault.location, "faults[].node", text);
 }
 
 std::vector<std::string>
 ListOtherSide(const NodeFault& fault)
 {
-    const auto from = fault.fields.find("from");
-    std::istringstream lines(from == fault.fields.end() ? "" : from->second);
+    std::istringstream lines(fault.otherSide ? *fault.otherSide : "");
     std::vector<std::string> names;
     for (std::string name; std::getline(lines, name);)
     {

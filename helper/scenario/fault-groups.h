@@ -59,6 +59,9 @@ class FaultTargets
     std::vector<std::size_t> m_sorted;    //!< places in m_nodes, by name
     std::map<std::string, Names> m_sites; //!< their nodes, by name
     std::map<std::string, Names> m_sides; //!< by the field `from`
+
+    /// The same, without comparing long texts. It is never iterated.
+    std::map<std::shared_ptr<const std::string>, const Names*> m_sharedSides;
 };
 
 /// @return @p faults, with each one that names a site replaced by one for each node of the site.

@@ -182,6 +182,7 @@ ReadNodeFaults(ScenarioFields& scenario, const ScenarioParts& parts)
         {
             entry.GetRecovery().Abandon(); // a default may stand for the nodes that were meant
         }
+        std::string names; // of the other side
         if (type.name == "partition" || type.name == "degrade")
         {
             fields["group"] = std::to_string(faults.size()); // the same for the entry's nodes
@@ -192,15 +193,21 @@ ReadNodeFaults(ScenarioFields& scenario, const ScenarioParts& parts)
             {
                 for (const auto& glob : ExpandRole(name, roles))
                 {
-                    fields["from"] += glob + "\n";
+                    names += glob + "\n";
                 }
             }
         }
+        const auto otherSide = names.empty() ? nullptr : std::make_shared<const std::string>(names);
         for (const auto& node : ReadFaultNodes(entry, roles))
         {
             fields["node"] = node.text;
-            faults.push_back(
-                {type.name, node.text, node.location, entry.GetTime("at"), until, fields});
+            faults.push_back({type.name,
+                              node.text,
+                              node.location,
+                              entry.GetTime("at"),
+                              until,
+                              fields,
+                              otherSide});
         }
     });
     return faults;

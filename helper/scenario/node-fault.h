@@ -11,6 +11,7 @@
 #include "ns3/scenario-error.h"
 
 #include <map>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -31,6 +32,10 @@ struct NodeFault
     Time at;
     Time until;                                //!< zero: for good
     std::map<std::string, std::string> fields; //!< all that its type has, in canonical form
+
+    /// The names in the field `from`, each on a line; null: it has none. The faults of an entry
+    /// share them, so they are not in `fields`.
+    std::shared_ptr<const std::string> otherSide{};
 
     bool EndsPrograms() const //!< @return whether it is a crash or a stop, which a restart ends
     {

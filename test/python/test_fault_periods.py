@@ -196,13 +196,33 @@ print(resource.getrusage(resource.RUSAGE_SELF).ru_maxrss)
 
 @pytest.mark.long
 @pytest.mark.parametrize("kind", ["partition", "from", "crash", "link-down", "freeze", "degrade"])
-def test_ten_times_the_nodes_and_faults_take_about_ten_times_the_memory(kind):
+def test_a_further_node_with_its_fault_takes_less_than_40_kilobytes(kind):
     def kilobytes(count):
         output = subprocess.check_output([sys.executable, "-c", COST, kind, str(count)], text=True)
         return int(output)
 
     # A copy of all names for each fault takes more.
-    assert kilobytes(4000) - kilobytes(400) < 40 * 4000
+    assert (kilobytes(4000) - kilobytes(400)) / (4000 - 400) < 40
+
+
+BOTH_SIDES = """
+import resource, sys
+import iotledger as il
+
+names = [f"publisher{number}" for number in range(1, 2 * int(sys.argv[1]) + 1)]
+fault = {"type": "partition", "node": names[::2], "from": names[1::2]}
+il.Scenario.of({"traffic.publishers.count": len(names), "faults": [fault]})
+print(resource.getrusage(resource.RUSAGE_SELF).ru_maxrss)
+"""
+
+
+@pytest.mark.long
+def test_a_further_name_on_each_side_of_a_partition_takes_less_than_20_kilobytes():
+    def kilobytes(count):
+        return int(subprocess.check_output([sys.executable, "-c", BOTH_SIDES, str(count)]))
+
+    # A copy of the other side for each node takes 60 KB.
+    assert (kilobytes(4000) - kilobytes(400)) / (4000 - 400) < 20
 
 
 def test_an_attack_that_never_began_is_no_fault_of_a_run(monkeypatch):
