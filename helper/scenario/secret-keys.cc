@@ -156,6 +156,39 @@ IsLikeField(const std::string& word)
            });
 }
 
+/// @return whether a word has some of the letters of @p field, from the first on: pwd, passwd.
+bool
+Abbreviates(const std::string& word, const std::string& field)
+{
+    constexpr std::size_t SHORTEST = 3;
+    std::size_t found = 0;
+    for (const char letter : field)
+    {
+        found += found < word.size() && word[found] == letter ? 1 : 0;
+    }
+    return word.size() >= SHORTEST && word.front() == field.front() && found == word.size();
+}
+
+/// @return whether a word abbreviates a field of a list that has a secret key, or joins two of
+/// them, as user_name does.
+bool
+IsMadeOfFields(const std::string& word)
+{
+    std::vector<std::string> fields;
+    for (const auto& secret : GetSecretKeys())
+    {
+        for (const auto& field : ScenarioSchema::GetFields(secret.list + "[]"))
+        {
+            fields.push_back(SimplifyName(field));
+        }
+    }
+    const auto simple = SimplifyName(word);
+    return std::any_of(fields.begin(), fields.end(), [&](const std::string& field) {
+        return Abbreviates(simple, field) ||
+               (simple.rfind(field, 0) == 0 && IsAmong(simple.substr(field.size()), fields));
+    });
+}
+
 void
 HideValue(Diagnostic& error)
 {
@@ -221,7 +254,7 @@ HideSecrets(Diagnostic error)
         const auto end = error.key.find(around->list) + around->list.size();
         const auto dot = error.key.find('.', end);
         const auto word = dot == std::string::npos ? "" : error.key.substr(dot + 1);
-        if (!word.empty() && !IsLikeField(word))
+        if (!word.empty() && !IsLikeField(word) && !IsMadeOfFields(word))
         {
             error.key.erase(dot);
             error.hint =
@@ -249,6 +282,13 @@ HideSecrets(Diagnostic error)
         }
     }
     return error;
+}
+
+std::string
+NameUnknownKey(const std::string& section, const ScenarioEntry& entry)
+{
+    const bool hasValue = entry.value.kind != ScenarioValue::Kind::NOTHING;
+    return hasValue || !FindSecretAround(section) ? entry.key : "(hidden)";
 }
 
 ScenarioValue

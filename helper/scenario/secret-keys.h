@@ -27,6 +27,10 @@ namespace iotledger
 /// @return @p error without a value, or a part of its key, that may be a secret.
 Diagnostic HideSecrets(Diagnostic error);
 
+/// @return the key of an unknown @p entry as an error may have it. Next to a secret, one without a
+/// value is hidden: it is what remains of a secret with a comma. @param section pattern of its map
+std::string NameUnknownKey(const std::string& section, const ScenarioEntry& entry);
+
 /// Does what ReadYaml does, for a text that may have secret keys.
 /// @param key whose value the text is; empty: it is a whole scenario @throws ScenarioError
 ScenarioValue ReadScenarioYaml(const std::string& text,

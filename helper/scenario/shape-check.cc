@@ -13,6 +13,7 @@
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/scenario-tree.h"
+#include "ns3/secret-keys.h"
 #include "ns3/unknown-key.h"
 
 #include <algorithm>
@@ -119,9 +120,10 @@ class ShapeCheck
             {
                 unknown.emplace_back(entry.key, entry.value.kind);
                 return Try(JoinKey(name, entry.key), entry.value, [&] {
+                    const auto word = NameUnknownKey(pattern, entry);
                     RefuseUnknownKey(entry.location,
-                                     JoinKey(name, entry.key),
-                                     JoinKey(pattern, entry.key),
+                                     JoinKey(name, word),
+                                     JoinKey(pattern, word),
                                      m_parts);
                 });
             }
