@@ -57,7 +57,7 @@ ListProfilePlaces(const Scenario& scenario)
 {
     std::map<std::string, ProfilePlace> places;
     const NetworkDescription network(scenario.GetPoint());
-    for (const auto& use : ListCostModels(scenario.GetPoint(), network))
+    for (const auto& use : CollectCosts(scenario.GetPoint(), network).models.Get())
     {
         if (use.place)
         {

@@ -52,8 +52,8 @@ LAYERS = [
     {"model/transport": "message channels", "model/transport/radio": "radio links",
      "model/fabric/wire": "messages as bytes", "model/crypto/calibration": "measures OpenSSL"},
     {"model/crypto": "keys, certificates, their cost"},
-    {"model/core": "hosts, processes", "model/core/text": "YAML, quantities",
-     "model/core/components": "built on first use"},
+    {"model/core": "hosts, processes", "model/core/components": "built on first use"},
+    {"model/core/text": "YAML, quantities, codes"},
 ]
 # The language, and all that describes, reads or checks a section.
 READING = (r"helper/(scenario|sections|workload/)|model/core/text/scenario-|.*/configtx-|.*/released-defaults|"

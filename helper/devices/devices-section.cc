@@ -11,6 +11,7 @@
 #include "ns3/node-group.h"
 #include "ns3/node-plan.h"
 #include "ns3/run-length.h"
+#include "ns3/scenario-outline.h"
 #include "ns3/scenario-point.h"
 #include "ns3/section.h"
 
@@ -77,10 +78,12 @@ class DevicesSection : public Section
         constexpr uint64_t MOST_DEVICES = 1'000'000; // as in a list of groups
         constexpr uint64_t MOST_CLIENTS = 100'000;   // as in workload.clients
         auto& groups = point.GetSettings<DeviceSettings>().groups;
+        auto& outline = point.GetSettings<ScenarioOutline>();
         uint64_t devices = 0;
         uint64_t clients = 0;
         for (const auto& entry : point.GetEntries("devices"))
         {
+            outline.deviceGroups.push_back(entry.GetLabel());
             const auto& group = groups.emplace_back(DeviceGroup{
                 entry.GetLabel(),
                 entry.FindText("program"),
@@ -128,6 +131,7 @@ class DevicesSection : public Section
         RunLength::Add(point, "devices.duration", {});
         const Time load = point.GetTime("devices.startSpread") + point.GetTime("devices.duration");
         point.GetSettings<RunLength>().AddLoad("devices.duration", load.GetSeconds());
+        outline.durations["devices"] = GetSecondsOf(point, "devices.duration");
     }
 
     void Check(ScenarioPoint& point) const override

@@ -9,6 +9,7 @@
 #include "ns3/channel-policies.h"
 #include "ns3/configtx-file.h"
 #include "ns3/configtx-section.h"
+#include "ns3/error-recovery.h"
 #include "ns3/ordering-settings.h"
 #include "ns3/policy-texts.h"
 #include "ns3/scenario-fields.h"
@@ -157,9 +158,9 @@ SetLocation(ScenarioValue& value, const ScenarioLocation& location)
 }
 
 /// Adds the scenario's settings of organisations to those of the profile.
-/// @throws ScenarioError for an organisation that the profile does not have
+/// @param recovery gets an error for each organisation that the profile does not have
 void
-MergeOrganizations(ScenarioValue& profiles, const ScenarioValue& written)
+MergeOrganizations(ScenarioValue& profiles, const ScenarioValue& written, ErrorRecovery& recovery)
 {
     std::vector<std::string> known;
     for (const auto& item : profiles.items)
@@ -172,10 +173,12 @@ MergeOrganizations(ScenarioValue& profiles, const ScenarioValue& written)
         const auto found = name ? std::find(known.begin(), known.end(), name->text) : known.end();
         if (found == known.end())
         {
-            throw ScenarioError(name ? name->location : item.location,
-                                ORGANIZATIONS + "[].name",
-                                "an organization of the profile: " + ListNames(known),
-                                name ? name->text : "");
+            const ScenarioError error(name ? name->location : item.location,
+                                      ORGANIZATIONS + "[].name",
+                                      "an organization of the profile: " + ListNames(known),
+                                      name ? name->text : "");
+            recovery.Add(error.GetDiagnostics().front());
+            continue;
         }
         auto& own = profiles.items[found - known.begin()];
         ScenarioValue merged = item;
@@ -243,13 +246,19 @@ ResolveConfigtx(const ScenarioValue& scenario)
     ScenarioValue root = ReadYaml(text, {path, 1}, RepeatedKeys::LAST_HOLDS);
     ApplyMergeKeys(root);
     SetLocation(base, FindField(root, "Profiles")->Find(profileText)->location);
-    CheckEndorsement(base, scenario, profileText);
+    ErrorRecovery recovery;
+    recovery.SetActive(true);
+    recovery.Attempt([&] { CheckEndorsement(base, scenario, profileText); });
     ScenarioValue resolved = scenario;
     if (const ScenarioValue* written = scenario.FindPath(ORGANIZATIONS))
     {
         ScenarioValue organizations = *base.FindPath(ORGANIZATIONS);
-        MergeOrganizations(organizations, *written);
+        recovery.Attempt([&] { MergeOrganizations(organizations, *written, recovery); });
         resolved.PutPath(ORGANIZATIONS, std::move(organizations));
+    }
+    if (recovery.HasErrors())
+    {
+        throw ScenarioError(recovery.GetErrors());
     }
     resolved.Inherit(base);
     resolved.PutPath(FILE_KEY, ScenarioValue::MakeScalar(NONE)); // its contents are there now

@@ -16,6 +16,7 @@
 #include "ns3/fabric-cost-profile.h"
 #include "ns3/fabric-keys.h"
 #include "ns3/fabric-release.h"
+#include "ns3/ledger-cost-description.h"
 #include "ns3/needed-components.h"
 #include "ns3/network-section.h"
 #include "ns3/node-group.h"
@@ -488,6 +489,13 @@ class FabricSection : public Section
                 }
             }
         }
+    }
+
+    void DescribeCosts(const ScenarioPoint& point,
+                       const NetworkDescription& network,
+                       CostDescription& costs) const override
+    {
+        DescribeLedgerCosts(point, network, costs);
     }
 
     void Print(const ScenarioPoint& point, ScenarioValue& printed) const override

@@ -6,6 +6,7 @@
 
 #include "key-verification-section.h"
 
+#include "ns3/broker-cost-description.h"
 #include "ns3/error-recovery.h"
 #include "ns3/network-section.h"
 #include "ns3/node-group.h"
@@ -285,6 +286,8 @@ class KeyVerificationSection : public Section
                        "there are " + std::to_string(pairs) + ", one for each round, but " + KEYS +
                            "rounds is " + point.GetText(KEYS + "rounds"));
         }
+        point.GetSettings<BrokerMessages>().Add(point.GetSize(KEYS + "payload"),
+                                                point.GetText("mqtt.qos"));
     }
 
     void Assign(const ScenarioPoint& point, NodePlan& plan) const override

@@ -4,6 +4,7 @@
  * SPDX-License-Identifier: GPL-2.0-only
  */
 
+#include "ns3/broker-cost-description.h"
 #include "ns3/mqtt-accounts.h"
 #include "ns3/mqtt-broker-profile.h"
 #include "ns3/mqtt-broker.h"
@@ -192,6 +193,13 @@ class MqttSection : public Section
                 brokers->findBroker = [](uint64_t /* index */) { return 0U; };
             }
         }
+    }
+
+    void DescribeCosts(const ScenarioPoint& point,
+                       const NetworkDescription& network,
+                       CostDescription& costs) const override
+    {
+        DescribeBrokerCosts(point, network, costs);
     }
 };
 

@@ -7,6 +7,7 @@
 #include "platform-checks.h"
 
 #include "ns3/argument-template.h"
+#include "ns3/error-recovery.h"
 #include "ns3/fabric-section.h"
 #include "ns3/key-verification-section.h"
 #include "ns3/mtp-topic.h"
@@ -31,6 +32,8 @@ namespace
 const std::string PROVIDERS = "platform.providers";
 const std::string APPLICATIONS = "platform.applications";
 const std::string TOPICS = "platform.gateways.topics";
+const std::string SERVICES = PROVIDERS + "[].services";
+const std::string GATEWAY_COUNT = "platform.gateways.count";
 
 using Offers = std::map<std::string, ServiceOffer>;
 
@@ -53,6 +56,7 @@ FindCircle(const Offers& offers, const std::string& service, std::map<std::strin
     {
         if (const auto way = FindCircle(offers, next, seen); !way.empty())
         {
+            seen[service] = false; // so that the circle is found only once
             return std::string(service).append(" asks ").append(way);
         }
     }
@@ -62,41 +66,49 @@ FindCircle(const Offers& offers, const std::string& service, std::map<std::strin
 
 /// Checks the services that providers ask in turn, and the storage that they give access to.
 void
-CheckProviders(const ScenarioPoint& point, const Offers& offers, bool hasGateways)
+CheckProviders(const ScenarioPoint& point, const Offers& offers)
 {
     std::map<std::string, bool> seen;
     for (const auto& entry : point.GetEntries(PROVIDERS))
     {
-        if (const auto& storage = entry.GetText("storage");
-            storage != "none" && !point.Has("storage." + storage))
-        {
-            entry.Refuse("storage", "the section storage." + storage + " as well");
-        }
+        const auto& storage = entry.GetText("storage");
+        point.Attempt({"storage." + storage}, [&] {
+            if (storage != "none" && !point.Has("storage." + storage))
+            {
+                entry.Refuse("storage", "the section storage." + storage + " as well");
+            }
+        });
         if (!entry.Find("asks"))
         {
             continue;
         }
-        if (offers.count(entry.GetText("asks")) == 0)
-        {
-            entry.Refuse("asks", "a service that a provider offers");
-        }
-        if (hasGateways && entry.GetFlag("useGateway"))
-        {
-            entry.Refuse("asks",
-                         "useGateway: false as well",
-                         {},
-                         "gateways request services only for applications");
-        }
-        if (const auto way = FindCircle(offers, entry.GetText("asks"), seen); !way.empty())
-        {
-            entry.Refuse("asks", "services that do not request each other in a cycle", way);
-        }
+        point.Attempt({SERVICES}, [&] {
+            if (offers.count(entry.GetText("asks")) == 0)
+            {
+                entry.Refuse("asks", "a service that a provider offers");
+            }
+        });
+        point.Attempt({}, [&] {
+            if (point.GetCount(GATEWAY_COUNT) > 0 && entry.GetFlag("useGateway"))
+            {
+                entry.Refuse("asks",
+                             "useGateway: false as well",
+                             {},
+                             "gateways request services only for applications");
+            }
+        });
+        point.Attempt({SERVICES}, [&] {
+            if (const auto way = FindCircle(offers, entry.GetText("asks"), seen); !way.empty())
+            {
+                entry.Refuse("asks", "services that do not request each other in a cycle", way);
+            }
+        });
     }
 }
 
 /// Checks that the stores for the data of requests are there, with no gateway before them.
 void
-CheckData(const ScenarioPoint& point, const Offers& offers, bool hasGateways)
+CheckData(const ScenarioPoint& point, const Offers& offers)
 {
     std::string known = "ledger";
     for (const auto& store : ScenarioSchema::Get(APPLICATIONS + "[].data").GetChoices())
@@ -106,18 +118,29 @@ CheckData(const ScenarioPoint& point, const Offers& offers, bool hasGateways)
     for (const auto& entry : point.GetEntries(APPLICATIONS))
     {
         const auto& data = entry.GetText("data");
-        if (data != "ledger" && !point.Has("storage." + data))
+        if (data == "ledger")
         {
-            entry.Refuse("data", known, {}, "there is no storage." + data);
+            continue;
         }
-        if (data != "ledger" && hasGateways &&
-            (entry.GetFlag("useGateway") || offers.at(entry.GetText("service")).isBehindGateway))
+        if (!point.Has("storage." + data))
         {
-            entry.Refuse("data",
-                         "ledger, or useGateway: false for the applications and their providers",
-                         {},
-                         "nodes behind a gateway cannot reach the storage");
+            point.Attempt({"storage." + data},
+                          [&] { entry.Refuse("data", known, {}, "there is no storage." + data); });
+            continue;
         }
+        point.Attempt({SERVICES, PROVIDERS + "[].useGateway"}, [&] {
+            const auto offer = offers.find(entry.GetText("service"));
+            const bool isBehindGateway = offer != offers.end() && offer->second.isBehindGateway;
+            if (point.GetCount(GATEWAY_COUNT) > 0 &&
+                (entry.GetFlag("useGateway") || isBehindGateway))
+            {
+                entry.Refuse(
+                    "data",
+                    "ledger, or useGateway: false for the applications and their providers",
+                    {},
+                    "nodes behind a gateway cannot reach the storage");
+            }
+        });
     }
 }
 
@@ -144,11 +167,12 @@ CheckGatewayProtocol(ScenarioPoint& point)
                      "mqtt, because keys are verified by the ledger, which nodes behind gateways "
                      "cannot query");
     }
-    CheckHosts(
-        point.Get<NetworkSettings>().hosts,
-        point.Get<PlatformSettings>().GetNodeNames(point.GetCount("platform.gateways.count")),
-        point.Get<KeySettings>().rsaUses,
-        point.GetCache<CryptoProfiles>());
+    point.Attempt({"hosts", "crypto"}, [&] {
+        CheckHosts(point.Get<NetworkSettings>().hosts,
+                   point.Get<PlatformSettings>().GetNodeNames(point.GetCount(GATEWAY_COUNT)),
+                   point.Get<KeySettings>().rsaUses,
+                   point.GetCache<CryptoProfiles>());
+    });
 }
 
 /// Refuses a rule for data by MTP or SSCP that no gateway would get.
@@ -157,7 +181,8 @@ CheckKeyTopics(const ScenarioPoint& point)
 {
     const auto& keys = point.Get<KeySettings>();
     std::vector<std::string> topics; // by which the devices of keyVerification send to gateways
-    if (point.GetText("platform.gateways.protocol") != "mqtt" && keys.pairs.empty())
+    if (point.GetText("platform.gateways.protocol") != "mqtt" && point.Has("keyVerification") &&
+        keys.pairs.empty())
     {
         topics = keys.topics.GetNames();
         std::transform(topics.begin(), topics.end(), topics.begin(), [](const auto& name) {
@@ -169,14 +194,16 @@ CheckKeyTopics(const ScenarioPoint& point)
     }
     for (const auto& entry : point.GetEntries(TOPICS))
     {
-        if (const auto& topic = entry.GetText("topic");
-            TopicRule{topic, "", ""}.IsSecured() && !IsAmong(topic, topics))
-        {
-            entry.Refuse("topic",
-                         topics.empty() ? "platform.gateways.protocol mtp or sscp, and no "
-                                          "keyVerification.pairs of devices, with such data"
-                                        : "data that devices send, such as " + topics.front());
-        }
+        point.Attempt({"platform.gateways.protocol", "keyVerification"}, [&] {
+            if (const auto& topic = entry.GetText("topic");
+                TopicRule{topic, "", ""}.IsSecured() && !IsAmong(topic, topics))
+            {
+                entry.Refuse("topic",
+                             topics.empty() ? "platform.gateways.protocol mtp or sscp, and no "
+                                              "keyVerification.pairs of devices, with such data"
+                                            : "data that devices send, such as " + topics.front());
+            }
+        });
     }
 }
 
@@ -205,29 +232,12 @@ HaveCommonChannel(const OrganizationSpec& one, const OrganizationSpec& other)
                        [&other](const std::string& channel) { return other.IsMember(channel); });
 }
 
-} // namespace
-
+/// Adds the work of the requests, unless they are too many. @throws ScenarioError
 void
-CheckPlatform(ScenarioPoint& point)
+AddPlatformWork(ScenarioPoint& point)
 {
     const auto& platform = point.Get<PlatformSettings>();
-    const auto& ledger = point.Get<LedgerSettings>();
-    const auto gateways = point.GetCount("platform.gateways.count");
-    const auto offers = ListOffers(platform.providers);
-    CheckServices(point, platform, ledger.operations);
-    CheckProviders(point, offers, gateways > 0);
-    CheckData(point, offers, gateways > 0);
-    CheckConsortia(point,
-                   platform,
-                   ledger.organizations,
-                   gateways,
-                   point.GetCount("platform.gateways.batchSize") > 1);
-    CheckGatewayProtocol(point);
-    CheckKeyTopics(point);
-    if (gateways > 0 && point.GetCount("mqtt.bridgedBrokers") > 0)
-    {
-        point.Refuse("mqtt.bridgedBrokers", "0 with platform.gateways");
-    }
+    const auto gateways = point.GetCount(GATEWAY_COUNT);
     double requests = 0;
     ScenarioWork work;
     for (const auto& group : platform.applications)
@@ -256,6 +266,34 @@ CheckPlatform(ScenarioPoint& point)
     point.AddWork(work);
 }
 
+} // namespace
+
+void
+CheckPlatform(ScenarioPoint& point)
+{
+    const auto& platform = point.Get<PlatformSettings>();
+    const auto& ledger = point.Get<LedgerSettings>();
+    const auto offers = ListOffers(platform.providers);
+    CheckServices(point, platform, ledger.operations);
+    CheckProviders(point, offers);
+    CheckData(point, offers);
+    CheckConsortia(point,
+                   platform,
+                   ledger.organizations,
+                   point.GetCount(GATEWAY_COUNT),
+                   point.GetCount("platform.gateways.batchSize") > 1);
+    point.Attempt({}, [&] { CheckGatewayProtocol(point); });
+    CheckKeyTopics(point);
+    point.Attempt({}, [&] {
+        if (point.GetCount(GATEWAY_COUNT) > 0 && point.GetCount("mqtt.bridgedBrokers") > 0)
+        {
+            point.Refuse("mqtt.bridgedBrokers", "0 with platform.gateways");
+        }
+    });
+    point.Attempt({APPLICATIONS + "[].count", APPLICATIONS + "[].interval"},
+                  [&] { AddPlatformWork(point); });
+}
+
 void
 CheckServices(const ScenarioFields& scenario,
               const PlatformSettings& platform,
@@ -263,7 +301,9 @@ CheckServices(const ScenarioFields& scenario,
 {
     if (platform.providers.empty())
     {
-        scenario.Refuse(PROVIDERS, "at least one group of providers", "");
+        scenario.Attempt({}, [&] {
+            scenario.Refuse(PROVIDERS, "at least one group of providers", "");
+        });
     }
     const auto offers = ListOffers(platform.providers);
     const auto isKnown = [](const std::string& argument) {
@@ -276,21 +316,26 @@ CheckServices(const ScenarioFields& scenario,
     {
         for (const auto& entry : scenario.GetEntries(list))
         {
-            if (entry.Find("service") && offers.count(entry.GetText("service")) == 0)
-            {
-                entry.Refuse("service",
-                             "a service that a provider offers: " + ListNames(ListKeys(offers)));
-            }
-            const auto found = operations.find(entry.FindText("operation"));
-            if (entry.Find("operation") &&
-                (found == operations.end() || !std::all_of(found->second.arguments.begin(),
-                                                           found->second.arguments.end(),
-                                                           isKnown)))
-            {
-                entry.Refuse(
-                    "operation",
-                    "one of workload.operations, with no argument but ${argument:payload}");
-            }
+            scenario.Attempt({SERVICES}, [&] {
+                if (entry.Find("service") && offers.count(entry.GetText("service")) == 0)
+                {
+                    entry.Refuse("service",
+                                 "a service that a provider offers: " +
+                                     ListNames(ListKeys(offers)));
+                }
+            });
+            scenario.Attempt({"fabric.chaincode", "workload.operations"}, [&] {
+                const auto found = operations.find(entry.FindText("operation"));
+                if (entry.Find("operation") &&
+                    (found == operations.end() || !std::all_of(found->second.arguments.begin(),
+                                                               found->second.arguments.end(),
+                                                               isKnown)))
+                {
+                    entry.Refuse(
+                        "operation",
+                        "one of workload.operations, with no argument but ${argument:payload}");
+                }
+            });
         }
     }
 }
@@ -313,23 +358,40 @@ CheckConsortia(const ScenarioFields& scenario,
         }
         first += group.count;
     }
+    const std::vector<std::string> needs{"fabric.organizations",
+                                         "fabric.channels",
+                                         SERVICES,
+                                         PROVIDERS + "[].organizations",
+                                         PROVIDERS + "[].count",
+                                         APPLICATIONS + "[].count",
+                                         APPLICATIONS + "[].useGateway",
+                                         GATEWAY_COUNT,
+                                         "platform.gateways.batchSize"};
     const auto check = [&](const std::set<std::string>& asking,
                            const std::string& service,
                            const ScenarioFields& entry,
                            const std::string& field) {
-        for (const auto& one : organizations)
+        const auto offered = offering.find(service);
+        if (offered == offering.end())
         {
-            const auto reaches = [&](const OrganizationSpec& other) {
-                return offering[service].count(other.name) > 0 && HaveCommonChannel(one, other);
-            };
-            if (asking.count(one.name) > 0 &&
-                std::none_of(organizations.begin(), organizations.end(), reaches))
-            {
-                entry.Refuse(field,
-                             "an organization on a channel with a device that offers " + service,
-                             one.name);
-            }
+            return; // that is an error of its own
         }
+        scenario.Attempt(needs, [&] {
+            for (const auto& one : organizations)
+            {
+                const auto reaches = [&](const OrganizationSpec& other) {
+                    return offered->second.count(other.name) > 0 && HaveCommonChannel(one, other);
+                };
+                if (asking.count(one.name) > 0 &&
+                    std::none_of(organizations.begin(), organizations.end(), reaches))
+                {
+                    entry.Refuse(field,
+                                 "an organization on a channel with a device that offers " +
+                                     service,
+                                 one.name);
+                }
+            }
+        });
     };
     first = 0;
     const auto devices = scenario.GetEntries(PROVIDERS);

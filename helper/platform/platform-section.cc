@@ -6,12 +6,15 @@
 
 #include "platform-section.h"
 
+#include "ns3/cost-models.h"
+#include "ns3/error-recovery.h"
 #include "ns3/fabric-section.h"
 #include "ns3/mqtt-string.h"
 #include "ns3/mtp-topic.h"
 #include "ns3/node-plan.h"
 #include "ns3/platform-checks.h"
 #include "ns3/run-length.h"
+#include "ns3/scenario-outline.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/section.h"
@@ -31,14 +34,16 @@ std::vector<std::string>
 ReadNames(const ScenarioFields& entry, const std::string& field)
 {
     auto names = entry.GetTexts(field);
-    for (const auto& name : names)
-    {
-        if (name.empty() || name.find('/') != std::string::npos ||
-            std::count(names.begin(), names.end(), name) > 1)
+    entry.Attempt({}, [&] {
+        for (const auto& name : names)
         {
-            entry.Refuse(field, ScenarioSchema::Get(entry.GetName(field)).GetExpected(), name);
+            if (name.empty() || name.find('/') != std::string::npos ||
+                std::count(names.begin(), names.end(), name) > 1)
+            {
+                entry.Refuse(field, ScenarioSchema::Get(entry.GetName(field)).GetExpected(), name);
+            }
         }
-    }
+    });
     return names;
 }
 
@@ -52,9 +57,22 @@ CheckOrganization(const ScenarioFields& entry,
     std::transform(organizations.begin(), organizations.end(), known.begin(), [](const auto& own) {
         return own.name;
     });
-    if (!name.empty() && !IsAmong(name, known))
+    entry.Attempt({}, [&] {
+        entry.GetRecovery().DependOn("fabric.organizations");
+        if (!name.empty() && !IsAmong(name, known))
+        {
+            entry.Refuse(field, "organizations of fabric: " + ListNames(known), name);
+        }
+    });
+}
+
+/// Reads what all groups of nodes have. After an error, the step that calls this ends.
+void
+ReadGroupFields(ScenarioFields& entry, NodeGroup& group)
+{
+    if (!entry.Attempt({}, [&] { group.Read(entry); }))
     {
-        entry.Refuse(field, "organizations of fabric: " + ListNames(known), name);
+        entry.GetRecovery().Abandon();
     }
 }
 
@@ -67,15 +85,18 @@ ReadProviders(ScenarioFields& entry, const std::vector<OrganizationSpec>& organi
                         entry.FindText("asks"),
                         entry.GetFlag("useGateway"),
                         entry.GetTime("leavesAfter")};
-    group.Read(entry);
-    if (group.services.empty())
-    {
-        entry.Refuse("services", ScenarioSchema::Get(entry.GetName("services")).GetExpected(), "");
-    }
+    entry.Attempt({}, [&] {
+        if (group.services.empty())
+        {
+            const auto& key = ScenarioSchema::Get(entry.GetName("services"));
+            entry.Refuse("services", key.GetExpected(), "");
+        }
+    });
     for (const auto& name : group.organizations)
     {
         CheckOrganization(entry, "organizations", name, organizations);
     }
+    ReadGroupFields(entry, group);
     return group;
 }
 
@@ -97,12 +118,12 @@ ReadApplications(ScenarioFields& entry,
             entry.Warn("payload", "no effect with a service of an auxiliary storage");
         }
     }
-    group.Read(entry);
+    CheckOrganization(entry, "organization", group.organization, organizations);
+    ReadGroupFields(entry, group);
     if (entry.GetFlag("sealed") && !group.UsesStore())
     {
         entry.Warn("sealed", "no effect with data: ledger");
     }
-    CheckOrganization(entry, "organization", group.organization, organizations);
     return group;
 }
 
@@ -110,15 +131,19 @@ TopicRule
 ReadTopicRule(const ScenarioFields& entry)
 {
     TopicRule rule{entry.GetText("topic"), entry.FindText("service"), entry.FindText("operation")};
-    // The gateways share the filter's messages already.
-    if (!IsMqttTopicFilter(rule.topic) || IsMarkedAsShared(rule.topic))
-    {
-        entry.Refuse("topic", "a topic filter such as plant/#");
-    }
-    if (rule.service.empty() == rule.operation.empty())
-    {
-        entry.Refuse("", "a service or an operation", "");
-    }
+    entry.Attempt({}, [&] {
+        // The gateways share the filter's messages already.
+        if (!IsMqttTopicFilter(rule.topic) || IsMarkedAsShared(rule.topic))
+        {
+            entry.Refuse("topic", "a topic filter such as plant/#");
+        }
+    });
+    entry.Attempt({}, [&] {
+        if (rule.service.empty() == rule.operation.empty())
+        {
+            entry.Refuse("", "a service or an operation", "");
+        }
+    });
     return rule;
 }
 
@@ -235,6 +260,9 @@ class PlatformSection : public Section
             load += point.Find(key) ? point.GetTime(key) : Time();
         }
         point.GetSettings<RunLength>().AddLoad("platform.duration", load.GetSeconds());
+        auto& outline = point.GetSettings<ScenarioOutline>();
+        outline.durations["platform"] = GetSecondsOf(point, "platform.duration");
+        outline.platformGateways = point.GetCount("platform.gateways.count");
     }
 
     void Check(ScenarioPoint& point) const override
@@ -245,6 +273,13 @@ class PlatformSection : public Section
     void Assign(const ScenarioPoint& point, NodePlan& plan) const override
     {
         AssignPlatformNodes(point.Get<PlatformSettings>(), plan);
+    }
+
+    void DescribeCosts(const ScenarioPoint& /* point */,
+                       const NetworkDescription& /* network */,
+                       CostDescription& costs) const override
+    {
+        costs.models.AddBuiltIn(CostModelList::SERVICE, "platform");
     }
 
     void Print(const ScenarioPoint& point, ScenarioValue& printed) const override
@@ -344,16 +379,20 @@ PlatformSettings
 ReadPlatform(const ScenarioFields& scenario, const std::vector<OrganizationSpec>& organizations)
 {
     PlatformSettings platform;
-    scenario.ReadEach("platform.providers", [&](ScenarioFields& entry) {
+    bool areRead = scenario.AttemptEach("platform.providers", [&](ScenarioFields& entry) {
         platform.providers.push_back(ReadProviders(entry, organizations));
     });
     const auto offers = ListOffers(platform.providers);
-    scenario.ReadEach("platform.applications", [&](ScenarioFields& entry) {
+    areRead &= scenario.AttemptEach("platform.applications", [&](ScenarioFields& entry) {
         platform.applications.push_back(ReadApplications(entry, offers, organizations));
     });
     for (const auto& entry : scenario.GetEntries("platform.gateways.topics"))
     {
         platform.topics.push_back(ReadTopicRule(entry));
+    }
+    if (!areRead)
+    {
+        scenario.GetRecovery().Abandon();
     }
     return platform;
 }

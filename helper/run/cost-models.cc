@@ -10,6 +10,7 @@
 #include "ns3/network-description.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-schema.h"
+#include "ns3/section.h"
 
 #include <map>
 #include <set>
@@ -20,95 +21,64 @@ namespace ns3
 {
 namespace iotledger
 {
-namespace
-{
-
-/// Collects each use of a cost model once, and reads each profile once.
-class CostModelList
-{
-  public:
-    void AddBuiltIn(std::string_view kind, const std::string& role = "")
-    {
-        Add({std::string(kind), role, "", "", std::nullopt});
-    }
-
-    /// @param key that has the value @p nameOrPath
-    void AddProfile(const ProfileKind& kind,
-                    const std::string& key,
-                    const std::string& nameOrPath,
-                    const std::string& role = "",
-                    const std::string& host = "")
-    {
-        const auto [place, isNew] = m_places.try_emplace({kind.name, nameOrPath});
-        if (isNew)
-        {
-            place->second = ProfilePlace::Find(kind, nameOrPath);
-        }
-        if (place->second)
-        {
-            Add({std::string(kind.name), role, host, key, place->second});
-        }
-    }
-
-    /// Adds the profile that a key names. @return false if it names none
-    bool AddNamed(const ScenarioPoint& point, const std::string& key)
-    {
-        const auto name = point.FindText(key);
-        if (name.empty() || name == "none")
-        {
-            return false;
-        }
-        AddProfile(*ScenarioSchema::Get(key).GetProfileKind(), key, name);
-        return true;
-    }
-
-    std::vector<CostModelUse> Take()
-    {
-        return std::move(m_uses);
-    }
-
-  private:
-    void Add(CostModelUse use)
-    {
-        if (m_known.emplace(use.kind, use.role, use.key).second)
-        {
-            m_uses.push_back(std::move(use));
-        }
-    }
-
-    std::vector<CostModelUse> m_uses;
-    std::set<std::tuple<std::string, std::string, std::string>> m_known; //!< kind, role and key
-    std::map<std::pair<std::string_view, std::string>, std::optional<ProfilePlace>> m_places;
-};
 
 void
-AddLedgerModels(const ScenarioPoint& point, CostModelList& list)
+CostModelList::AddBuiltIn(Subject subject, std::string_view kind, const std::string& role)
 {
-    const bool hasProfile = list.AddNamed(point, "fabric.costs");
-    if (!hasProfile)
+    Add(subject, {std::string(kind), role, "", "", std::nullopt});
+}
+
+void
+CostModelList::AddProfile(Subject subject,
+                          const ProfileKind& kind,
+                          const std::string& key,
+                          const std::string& nameOrPath,
+                          const std::string& role,
+                          const std::string& host)
+{
+    const auto [place, isNew] = m_places.try_emplace({kind.name, nameOrPath});
+    if (isNew)
     {
-        list.AddBuiltIn(FABRIC_PROFILES.name);
+        place->second = ProfilePlace::Find(kind, nameOrPath);
     }
-    if (point.GetText("fabric.stateDatabase") == "CouchDB" &&
-        !(hasProfile && ProfileFile(FABRIC_PROFILES, point.GetText("fabric.costs"))
-                            .GetCheckedRoot()
-                            .Find("couchdb")))
+    if (place->second)
     {
-        list.AddBuiltIn("CouchDB");
-    }
-    const auto& shipped = ScenarioSchema::Get("fabric.chaincode").GetChoices();
-    bool hasOwnChaincode = !IsAmong(point.GetText("fabric.chaincode"), shipped);
-    for (const auto& entry : point.GetEntries("fabric.chaincodes"))
-    {
-        hasOwnChaincode |= !IsAmong(entry.GetText("chaincode"), shipped);
-    }
-    if (hasOwnChaincode)
-    {
-        list.AddBuiltIn("chaincode");
+        Add(subject, {std::string(kind.name), role, host, key, place->second});
     }
 }
 
-} // namespace
+bool
+CostModelList::AddNamed(Subject subject, const ScenarioPoint& point, const std::string& key)
+{
+    const auto name = point.FindText(key);
+    if (name.empty() || name == "none")
+    {
+        return false;
+    }
+    AddProfile(subject, *ScenarioSchema::Get(key).GetProfileKind(), key, name);
+    return true;
+}
+
+std::vector<CostModelUse>
+CostModelList::Get() const
+{
+    std::vector<CostModelUse> uses;
+    uses.reserve(m_uses.size());
+    for (const auto& [subject, use] : m_uses)
+    {
+        uses.push_back(use);
+    }
+    return uses;
+}
+
+void
+CostModelList::Add(Subject subject, CostModelUse use)
+{
+    if (m_known.emplace(use.kind, use.role, use.key).second)
+    {
+        m_uses.emplace(subject, std::move(use));
+    }
+}
 
 std::string
 FindLinkEntry(const ScenarioValue& network, const NodeDescription& nodes, const std::string& field)
@@ -132,52 +102,34 @@ FindLinkEntry(const ScenarioValue& network, const NodeDescription& nodes, const 
     return !nodes.set->hasTrunk && network.Find("link")->Find(field) ? "network.link" : "";
 }
 
-std::vector<CostModelUse>
-ListCostModels(const ScenarioPoint& point, const NetworkDescription& network)
+CostDescription
+CollectCosts(const ScenarioPoint& point, const NetworkDescription& network)
 {
-    CostModelList list;
-    if (point.Has("fabric"))
+    CostDescription costs;
+    for (const auto* section : point.GetParts().GetAll())
     {
-        AddLedgerModels(point, list);
+        Section::Get(section->name).DescribeCosts(point, network, costs);
     }
+    auto& models = costs.models;
+    CostProperties hosts(HOST_PROFILES, costs.properties);
     for (const auto& nodes : network.GetGroups())
     {
+        const auto& role = nodes.set->role;
         if (!nodes.link.cell.empty())
         {
-            list.AddBuiltIn("Wi-Fi", nodes.set->role);
+            models.AddBuiltIn(CostModelList::LINK, "Wi-Fi", role);
         }
         else if (!nodes.link.profile.empty())
         {
             const auto key = FindLinkEntry(*point.Find("network"), nodes, "profile") + ".profile";
-            list.AddProfile(LINK_PROFILES, key, nodes.link.profile, nodes.set->role);
+            models.AddProfile(CostModelList::LINK, LINK_PROFILES, key, nodes.link.profile, role);
         }
-    }
-    if (point.Has("mqtt"))
-    {
-        if (!list.AddNamed(point, "mqtt.profile"))
-        {
-            list.AddBuiltIn(BROKER_PROFILES.name);
-        }
-        list.AddNamed(point, "mqtt.rateLimit.profile");
-    }
-    for (const auto& nodes : network.GetGroups())
-    {
         const auto& host = *nodes.host;
         const auto key = "hosts." + host.name + ".profile";
-        list.AddProfile(HOST_PROFILES, key, host.profile, nodes.set->role, host.name);
+        models.AddProfile(CostModelList::HOST, HOST_PROFILES, key, host.profile, role, host.name);
+        hosts.AddSpeed(host);
     }
-    for (const std::string service : {"objects", "queue", "streaming"})
-    {
-        if (point.Has("storage." + service))
-        {
-            list.AddBuiltIn(service);
-        }
-    }
-    if (point.Has("platform"))
-    {
-        list.AddBuiltIn("platform");
-    }
-    return list.Take();
+    return costs;
 }
 
 CsvTable

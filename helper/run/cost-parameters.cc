@@ -128,13 +128,14 @@ FindGreatestText(const ScenarioValue& value)
 class ParameterList
 {
   public:
-    ParameterList(const ScenarioValue& printed, const NetworkDescription& network)
+    ParameterList(const ScenarioValue& printed,
+                  const NetworkDescription& network,
+                  const std::set<std::string>& idleRoles)
         : m_scenario(printed)
     {
-        const bool hasRounds = !GetField(printed, "workload.rounds").items.empty();
         for (const auto& group : network.GetGroups())
         {
-            if (hasRounds || group.set->role != "client") // else they only set up the channels
+            if (idleRoles.count(group.set->role) == 0)
             {
                 m_groups.push_back(&group);
                 AddFactorNodes(group, m_allNodes);
@@ -401,9 +402,11 @@ class ParameterList
 } // namespace
 
 std::vector<ParameterRow>
-ListCostParameters(const ScenarioValue& printed, const NetworkDescription& network)
+ListCostParameters(const ScenarioValue& printed,
+                   const NetworkDescription& network,
+                   const std::set<std::string>& idleRoles)
 {
-    ParameterList list(printed, network);
+    ParameterList list(printed, network, idleRoles);
     for (const auto& key : ScenarioSchema::GetKeys())
     {
         if (!key.GetFactors().empty() || key.GetProfileKind())

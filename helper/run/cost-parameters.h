@@ -9,6 +9,8 @@
 
 #include "ns3/cost-rows.h"
 
+#include <set>
+#include <string>
 #include <vector>
 
 namespace ns3
@@ -25,9 +27,11 @@ struct ScenarioValue;
  *
  * @param printed what ScenarioPoint::Print returns. A stored scenario therefore has the same rows
  * as the one that it was printed from.
+ * @param idleRoles see CostDescription
  */
 std::vector<ParameterRow> ListCostParameters(const ScenarioValue& printed,
-                                             const NetworkDescription& network);
+                                             const NetworkDescription& network,
+                                             const std::set<std::string>& idleRoles);
 
 } // namespace iotledger
 } // namespace ns3

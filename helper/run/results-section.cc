@@ -6,7 +6,6 @@
 
 #include "ns3/cost-models.h"
 #include "ns3/cost-parameters.h"
-#include "ns3/cost-properties.h"
 #include "ns3/network-description.h"
 #include "ns3/node-table.h"
 #include "ns3/scenario-point.h"
@@ -30,16 +29,16 @@ class ResultsSection : public Section
     {
         AddNodeTable(point, network);
         AddNetworkTable(point, network);
+        auto costs = CollectCosts(point, network);
         std::vector<ProfileRow> profiles;
-        for (const auto& [kind, role, host, key, place] : ListCostModels(point, network))
+        for (const auto& [kind, role, host, key, place] : costs.models.Get())
         {
             profiles.push_back(
                 {0, kind, role, host, key, place ? place->name : "", place ? place->digest : ""});
         }
         network.AddRows(std::move(profiles));
-        const auto printed = point.Print();
-        network.AddRows(ListCostParameters(printed, network));
-        network.AddRows(ListCostProperties(point, printed, network));
+        network.AddRows(ListCostParameters(point.Print(), network, costs.idleRoles));
+        network.AddRows(std::move(costs.properties));
         network.AddRows(std::vector{MeasureWork(point)});
     }
 };

@@ -74,19 +74,7 @@ ScenarioOutline
 OutlineScenario(const ScenarioPoint& point)
 {
     auto outline = point.Get<ScenarioOutline>();
-    for (const std::string section : {"traffic", "devices", "platform"})
-    {
-        if (point.Has(section))
-        {
-            outline.durations[section] = GetSecondsOf(point, section + ".duration");
-        }
-    }
     outline.timeLimit = GetSecondsOf(point, "timeLimit");
-    outline.publisherStartSpread = GetSecondsOf(point, "traffic.startSpread");
-    for (const auto& group : point.GetEntries("devices"))
-    {
-        outline.deviceGroups.push_back(group.GetLabel());
-    }
     for (const auto& host : point.GetEntries("hosts"))
     {
         if (host.Find("battery"))
@@ -94,7 +82,6 @@ OutlineScenario(const ScenarioPoint& point)
             outline.batteryHosts.push_back(host.GetLabel());
         }
     }
-    point.Take("platform.gateways.count", &ScenarioFields::GetCount, outline.platformGateways);
     outline.hasFaults =
         HasListEntries(point, "faults") || !point.FindText("faultSchedule.program").empty();
     for (const auto& fault : point.GetEntries("faults"))
@@ -103,9 +90,6 @@ OutlineScenario(const ScenarioPoint& point)
     }
     outline.hasRealCrypto = point.FindText("crypto.execution") == "real";
     outline.transport = OutlineTransport(point);
-    outline.serve.hasMqttPorts = HasListEntries(point, "serve.mqtt");
-    outline.serve.hasFabricPorts = HasListEntries(point, "serve.fabric");
-    point.Take("serve.realBroker", &ScenarioFields::GetFlag, outline.serve.hasRealBroker);
     return outline;
 }
 

@@ -97,8 +97,8 @@ struct ServeOutline
  * @brief What a scenario asks of its network: the loads, how long they last, and what limits them.
  *
  * It has what a program needs to plan runs, such as a search for a limit. What differs from node to
- * node is in the NetworkDescription. The sections `traffic`, `mqtt` and `fabric` put their parts
- * into `point.GetSettings<ScenarioOutline>()`, and OutlineScenario adds the rest.
+ * node is in the NetworkDescription. Each section puts its part into
+ * `point.GetSettings<ScenarioOutline>()`, and OutlineScenario adds what all scenarios have.
  */
 struct ScenarioOutline
 {

@@ -393,6 +393,24 @@ ScenarioFields::Refuse(const std::string& field,
 }
 
 void
+ScenarioFields::RefuseEach(const std::string& field,
+                           const std::string& expected,
+                           const std::vector<std::string>& wrong) const
+{
+    NoteReading(field);
+    std::vector<Diagnostic> errors;
+    for (const auto& value : wrong)
+    {
+        const ScenarioError error(GetLocation(field), GetName(field), expected, value);
+        errors.push_back(error.GetDiagnostics().front());
+    }
+    if (!errors.empty())
+    {
+        throw ScenarioError(errors);
+    }
+}
+
+void
 ScenarioFields::Warn(DiagnosticCode code,
                      const std::string& field,
                      const std::string& reason,

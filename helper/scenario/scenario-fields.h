@@ -135,6 +135,12 @@ class ScenarioFields
                              const std::optional<std::string>& got = {},
                              const std::string& hint = "") const;
 
+    /// Refuses a field with one error for each of @p wrong, the values that are to be quoted.
+    /// @throws ScenarioError unless there are none
+    void RefuseEach(const std::string& field,
+                    const std::string& expected,
+                    const std::vector<std::string>& wrong) const;
+
     /// Warns of a field. @param reason what is wrong @param hint what to do
     void Warn(DiagnosticCode code,
               const std::string& field,

@@ -20,6 +20,7 @@ class NetworkDescription;
 class NodePlan;
 class ScenarioParts;
 class ScenarioPoint;
+struct CostDescription;
 struct ScenarioValue;
 
 /**
@@ -68,9 +69,17 @@ class Section
     {
     }
 
-    /// Says which brokers, gateways and organizations the section's nodes have. This and Describe
-    /// are called only when a NetworkDescription is made.
+    /// Says which brokers, gateways and organizations the section's nodes have. This and the next
+    /// two are called only when a NetworkDescription is made.
     virtual void Assign(const ScenarioPoint& /* point */, NodePlan& /* plan */) const
+    {
+    }
+
+    /// Adds the section's profiles and built-in cost models, and the properties that their accuracy
+    /// depends on. The section `results` makes tables of them in its Describe.
+    virtual void DescribeCosts(const ScenarioPoint& /* point */,
+                               const NetworkDescription& /* network */,
+                               CostDescription& /* costs */) const
     {
     }
 

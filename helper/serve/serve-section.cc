@@ -12,6 +12,7 @@
 #include "ns3/node-plan.h"
 #include "ns3/relay-recording.h"
 #include "ns3/run-length.h"
+#include "ns3/scenario-outline.h"
 #include "ns3/scenario-point.h"
 #include "ns3/section.h"
 #include "ns3/text-pattern.h"
@@ -29,9 +30,13 @@ namespace
 
 /// Adds a port for each server that an entry of `serve.PROTOCOL` matches. @param role of the
 /// servers, and their field
+/// @param serverKeys that decide which servers there are
 /// @return the highest number of a guest
 uint32_t
-ReadGuestPorts(ScenarioPoint& point, const std::string& protocol, const std::string& role)
+ReadGuestPorts(ScenarioPoint& point,
+               const std::string& protocol,
+               const std::string& role,
+               const std::vector<std::string>& serverKeys)
 {
     constexpr std::size_t MOST_PORTS = 1000; // each is a file that the program has open
     static const TextPattern guest("guest[1-9][0-9]?[0-9]?");
@@ -40,29 +45,37 @@ ReadGuestPorts(ScenarioPoint& point, const std::string& protocol, const std::str
     for (const auto& entry : point.GetEntries("serve." + protocol))
     {
         const auto& node = entry.GetText("node");
-        if (!guest.Matches(node))
-        {
-            entry.Refuse("node", "one of guest1 to guest999");
-        }
-        guests =
-            std::max<uint32_t>(guests, std::stoul(node.substr(node.find_first_of("123456789"))));
-        const NodeSelection servers({entry.GetText(role)});
-        const auto before = ports.size();
-        for (const auto& server : point.GetNodeNames())
-        {
-            if (server.rfind(role, 0) == 0 && servers.Matches(server))
+        point.Attempt({}, [&] {
+            if (!guest.Matches(node))
             {
-                ports.push_back({protocol, node, server});
+                entry.Refuse("node", "one of guest1 to guest999");
             }
-        }
-        if (ports.size() == before && !point.MayBeIncomplete())
-        {
-            entry.Refuse(role, "a " + role + " of the scenario, or a glob that matches one");
-        }
+            guests = std::max<uint32_t>(guests,
+                                        std::stoul(node.substr(node.find_first_of("123456789"))));
+        });
         if (ports.size() > MOST_PORTS)
         {
-            entry.Refuse(role, "at most 1000 ports in total");
+            continue; // an earlier entry has this error
         }
+        point.Attempt(serverKeys, [&] {
+            const NodeSelection servers({entry.GetText(role)});
+            const auto before = ports.size();
+            for (const auto& server : point.GetNodeNames())
+            {
+                if (server.rfind(role, 0) == 0 && servers.Matches(server))
+                {
+                    ports.push_back({protocol, node, server});
+                }
+            }
+            if (ports.size() == before && !point.MayBeIncomplete())
+            {
+                entry.Refuse(role, "a " + role + " of the scenario, or a glob that matches one");
+            }
+            if (ports.size() > MOST_PORTS)
+            {
+                entry.Refuse(role, "at most 1000 ports in total");
+            }
+        });
     }
     return guests;
 }
@@ -86,26 +99,50 @@ SettleGuests(ScenarioPoint& point, const std::vector<std::string>& guests)
 void
 CheckRealBroker(const ScenarioPoint& point)
 {
-    if (point.Has("keyVerification"))
+    point.Attempt({}, [&] {
+        if (point.Has("keyVerification"))
+        {
+            point.Refuse("serve.realBroker",
+                         "a scenario without keyVerification, whose registry is a part of the "
+                         "simulated broker",
+                         "");
+        }
+    });
+    point.Attempt({}, [&] {
+        if (!point.GetEntries("serve.mqtt").empty())
+        {
+            point.Refuse("serve.mqtt", "no MQTT ports with a real broker, which has its own");
+        }
+    });
+    point.Attempt({}, [&] {
+        if (!point.GetTime("serve.warmUp").IsZero())
+        {
+            point.Refuse("serve.warmUp", "0s with a real broker, which runs in real time only");
+        }
+    });
+    point.Attempt({}, [&] {
+        if (!point.Has("traffic") && !point.Has("devices") && !point.Has("platform.gateways"))
+        {
+            point.Refuse("serve.realBroker",
+                         "a scenario with traffic, devices or gateways, which load the broker",
+                         "");
+        }
+    });
+}
+
+void
+CheckRecording(const ScenarioPoint& point)
+{
+    try
     {
-        point.Refuse(
-            "serve.realBroker",
-            "a scenario without keyVerification, whose registry is a part of the simulated broker",
-            "");
+        if (point.Find("serve.recording"))
+        {
+            RelayReplay(point.GetText("serve.recording")).CheckAll();
+        }
     }
-    if (!point.GetEntries("serve.mqtt").empty())
+    catch (const std::invalid_argument& error)
     {
-        point.Refuse("serve.mqtt", "no MQTT ports with a real broker, which has its own");
-    }
-    if (!point.GetTime("serve.warmUp").IsZero())
-    {
-        point.Refuse("serve.warmUp", "0s with a real broker, which runs in real time only");
-    }
-    if (!point.Has("traffic") && !point.Has("devices") && !point.Has("platform.gateways"))
-    {
-        point.Refuse("serve.realBroker",
-                     "a scenario with traffic, devices or gateways, which load the broker",
-                     "");
+        point.Refuse("serve.recording", "a recording that serve has written", {}, error.what());
     }
 }
 
@@ -116,8 +153,9 @@ class ServeSection : public Section
 
     void Read(ScenarioPoint& point) const override
     {
-        const uint32_t ofMqtt = ReadGuestPorts(point, "mqtt", "broker");
-        const uint32_t ofFabric = ReadGuestPorts(point, "fabric", "peer");
+        const uint32_t ofMqtt = ReadGuestPorts(point, "mqtt", "broker", {"mqtt.bridgedBrokers"});
+        const uint32_t ofFabric =
+            ReadGuestPorts(point, "fabric", "peer", {"fabric.organizations", "fabric.configtx"});
         auto& guests = point.GetSettings<ServeSettings>().guests;
         guests = NameNodes("guest", std::max({1U, ofMqtt, ofFabric}));
         NodePlan::Declare(point,
@@ -129,7 +167,11 @@ class ServeSection : public Section
         point.GetSettings<RunLength>().AddLoad(
             "serve.duration",
             (point.GetTime("serve.warmUp") + served).GetSeconds());
-        if (ofMqtt > 0)
+        auto& outline = point.GetSettings<ScenarioOutline>().serve;
+        outline.hasMqttPorts = !point.GetEntries("serve.mqtt").empty();
+        outline.hasFabricPorts = !point.GetEntries("serve.fabric").empty();
+        outline.hasRealBroker = point.GetFlag("serve.realBroker");
+        if (outline.hasMqttPorts)
         {
             point.AssumeConditions("mqtt.qos");
         }
@@ -152,27 +194,16 @@ class ServeSection : public Section
         {
             CheckRealBroker(point);
         }
-        for (const auto& origin : point.GetTexts("serve.origins"))
-        {
-            if (!GuestOrigins::CanBeListed(origin))
-            {
-                point.Refuse(
-                    "serve.origins",
-                    "origins without a path such as https://example.com:8443, 'null' or '*'",
-                    origin);
-            }
-        }
-        try
-        {
-            if (point.Find("serve.recording"))
-            {
-                RelayReplay(point.GetText("serve.recording")).CheckAll();
-            }
-        }
-        catch (const std::invalid_argument& error)
-        {
-            point.Refuse("serve.recording", "a recording that serve has written", {}, error.what());
-        }
+        point.Attempt({}, [&] {
+            auto wrong = point.GetTexts("serve.origins");
+            wrong.erase(std::remove_if(wrong.begin(), wrong.end(), GuestOrigins::CanBeListed),
+                        wrong.end());
+            point.RefuseEach(
+                "serve.origins",
+                "origins without a path such as https://example.com:8443, 'null' or '*'",
+                wrong);
+        });
+        point.Attempt({}, [&] { CheckRecording(point); });
     }
 
     void Assign(const ScenarioPoint& point, NodePlan& plan) const override

@@ -6,6 +6,7 @@
 
 #include "storage-sections.h"
 
+#include "ns3/cost-models.h"
 #include "ns3/fabric-section.h"
 #include "ns3/node-plan.h"
 #include "ns3/run-length.h"
@@ -36,6 +37,27 @@ WarnIfUnused(const ScenarioPoint& point, const std::string& data)
     }
 }
 
+/// Adds the work of the cameras, unless it is too much. @throws ScenarioError
+void
+AddStreamingWork(ScenarioPoint& point)
+{
+    double pictures = 0;
+    double bits = 0;
+    for (const auto& entry : point.GetEntries(CAMERAS))
+    {
+        pictures += entry.GetNumber("count") * entry.GetNumber("frameRate");
+        bits +=
+            entry.GetNumber("count") * static_cast<double>(entry.GetRate("bitRate").GetBitRate());
+    }
+    const double seconds = point.GetLength("platform.duration").GetSeconds();
+    pictures *= seconds;
+    point.CheckAmount(CAMERAS, pictures, MOST_MESSAGES, "pictures in platform.duration");
+    ScenarioWork work;
+    work.messages = pictures;
+    work.bytes = 2 * bits / 8 * seconds; // to the server, and to about one viewer
+    point.AddWork(work);
+}
+
 class ObjectStoreSection : public Section
 {
   public:
@@ -55,6 +77,13 @@ class ObjectStoreSection : public Section
     void Assign(const ScenarioPoint& /* point */, NodePlan& plan) const override
     {
         plan.AssignLedgerClients("store");
+    }
+
+    void DescribeCosts(const ScenarioPoint& /* point */,
+                       const NetworkDescription& /* network */,
+                       CostDescription& costs) const override
+    {
+        costs.models.AddBuiltIn(CostModelList::SERVICE, "objects");
     }
 };
 
@@ -82,14 +111,19 @@ class QueueSection : public Section
                 point.Refuse(key, "at most " + limit + ", " + point.GetText(limit));
             }
         };
-        checkAtMost("storage.queue.replicas", "storage.queue.brokers");
-        checkAtMost("storage.queue.minInsyncReplicas", "storage.queue.replicas");
-        if (point.GetTime("storage.queue.sessionTimeout") > Minutes(30))
-        {
-            point.Refuse(
-                "storage.queue.sessionTimeout",
-                "at most 30min, the maximum that brokers allow (group.max.session.timeout.ms)");
-        }
+        // This comes first, because it could not be checked after an error in the replicas.
+        point.Attempt({}, [&] {
+            checkAtMost("storage.queue.minInsyncReplicas", "storage.queue.replicas");
+        });
+        point.Attempt({}, [&] { checkAtMost("storage.queue.replicas", "storage.queue.brokers"); });
+        point.Attempt({}, [&] {
+            if (point.GetTime("storage.queue.sessionTimeout") > Minutes(30))
+            {
+                point.Refuse(
+                    "storage.queue.sessionTimeout",
+                    "at most 30min, the maximum that brokers allow (group.max.session.timeout.ms)");
+            }
+        });
         WarnIfUnused(point, "queue");
     }
 
@@ -101,6 +135,13 @@ class QueueSection : public Section
             plan.AssignLedgerClients(*servers, organization, 0);
         }
         plan.AssignLedgerClients("reader");
+    }
+
+    void DescribeCosts(const ScenarioPoint& /* point */,
+                       const NetworkDescription& /* network */,
+                       CostDescription& costs) const override
+    {
+        costs.models.AddBuiltIn(CostModelList::SERVICE, "queue");
     }
 };
 
@@ -127,32 +168,28 @@ class StreamingSection : public Section
         CheckStreaming(point,
                        point.Get<StreamingSettings>().cameras,
                        point.Get<PlatformSettings>());
-        if (point.GetCount("platform.gateways.count") > 0)
-        {
-            point.Refuse("platform.gateways",
-                         "none with storage.streaming, whose viewers call the ledger themselves",
-                         "gateways");
-        }
-        double pictures = 0;
-        double bits = 0;
-        for (const auto& entry : point.GetEntries(CAMERAS))
-        {
-            pictures += entry.GetNumber("count") * entry.GetNumber("frameRate");
-            bits += entry.GetNumber("count") *
-                    static_cast<double>(entry.GetRate("bitRate").GetBitRate());
-        }
-        const double seconds = point.GetLength("platform.duration").GetSeconds();
-        pictures *= seconds;
-        point.CheckAmount(CAMERAS, pictures, MOST_MESSAGES, "pictures in platform.duration");
-        ScenarioWork work;
-        work.messages = pictures;
-        work.bytes = 2 * bits / 8 * seconds; // to the server, and to about one viewer
-        point.AddWork(work);
+        point.Attempt({}, [&] {
+            if (point.GetCount("platform.gateways.count") > 0)
+            {
+                point.Refuse(
+                    "platform.gateways",
+                    "none with storage.streaming, whose viewers call the ledger themselves",
+                    "gateways");
+            }
+        });
+        point.Attempt({}, [&] { AddStreamingWork(point); });
     }
 
     void Assign(const ScenarioPoint& /* point */, NodePlan& plan) const override
     {
         plan.AssignLedgerClients("camera");
+    }
+
+    void DescribeCosts(const ScenarioPoint& /* point */,
+                       const NetworkDescription& /* network */,
+                       CostDescription& costs) const override
+    {
+        costs.models.AddBuiltIn(CostModelList::SERVICE, "streaming");
     }
 };
 
@@ -175,29 +212,39 @@ CheckStreaming(const ScenarioFields& scenario,
                const std::vector<NodeGroup>& cameras,
                const PlatformSettings& platform)
 {
-    if (cameras.empty())
-    {
-        scenario.Refuse(CAMERAS, "at least one group of cameras", "");
-    }
-    if (const auto servers = platform.GetProviders("streaming").size(); servers != 1)
-    {
-        scenario.Refuse("platform.providers[].storage",
-                        "streaming of one provider, which runs the server",
-                        std::to_string(servers) + " providers");
-    }
-    const auto offers = ListOffers(platform.providers);
-    for (const auto& group : platform.providers)
-    {
-        for (const auto& service : group.services)
+    const std::string storage = "platform.providers[].storage";
+    const std::string services = "platform.providers[].services";
+    scenario.Attempt({}, [&] {
+        if (cameras.empty())
         {
-            if (offers.at(service).storage != group.fields.at("storage"))
+            scenario.Refuse(CAMERAS, "at least one group of cameras", "");
+        }
+    });
+    scenario.Attempt({storage, "platform.providers[].count"}, [&] {
+        if (const auto servers = platform.GetProviders("streaming").size(); servers != 1)
+        {
+            scenario.Refuse(storage,
+                            "streaming of one provider, which runs the server",
+                            std::to_string(servers) + " providers");
+        }
+    });
+    scenario.Attempt({storage, services}, [&] {
+        const auto offers = ListOffers(platform.providers);
+        std::vector<std::string> shared;
+        for (const auto& group : platform.providers)
+        {
+            for (const auto& service : group.services)
             {
-                scenario.Refuse("platform.providers[].services",
-                                "services of the streaming server that no other provider has",
-                                service);
+                if (offers.at(service).storage != group.fields.at("storage"))
+                {
+                    shared.push_back(service);
+                }
             }
         }
-    }
+        scenario.RefuseEach(services,
+                            "services of the streaming server that no other provider has",
+                            shared);
+    });
 }
 
 std::vector<std::string>

@@ -6,6 +6,7 @@
 
 #include "traffic-section.h"
 
+#include "ns3/broker-cost-description.h"
 #include "ns3/mqtt-string.h"
 #include "ns3/mqtt-topic-tree.h"
 #include "ns3/node-plan.h"
@@ -273,6 +274,9 @@ class TrafficSection : public Section
         RunLength::Add(point, DURATION, {"traffic.startSpread", "traffic.patience"});
         const Time load = point.GetTime("traffic.startSpread") + point.GetTime(DURATION);
         point.GetSettings<RunLength>().AddLoad(DURATION, load.GetSeconds());
+        auto& outline = point.GetSettings<ScenarioOutline>();
+        outline.durations["traffic"] = GetSecondsOf(point, DURATION);
+        outline.publisherStartSpread = GetSecondsOf(point, "traffic.startSpread");
         if (traffic.HasQos())
         {
             point.AssumeConditions("mqtt.qos");
@@ -306,6 +310,10 @@ class TrafficSection : public Section
         work.messages = messages + deliveries;
         point.AddWork(work);
         OutlinePublishers(point, reach);
+        for (const auto& group : point.GetEntries(PUBLISHERS))
+        {
+            point.GetSettings<BrokerMessages>().Add(group.GetSize("payload"), group.GetText("qos"));
+        }
         WarnOfLateMessages(point);
         WarnOfSleep(point);
         WarnOfExpiredTickets(point);

@@ -6,6 +6,7 @@
 
 #include "wifi-section.h"
 
+#include "ns3/error-recovery.h"
 #include "ns3/name-list.h"
 #include "ns3/network-section.h"
 #include "ns3/node-plan.h"
@@ -36,14 +37,15 @@ constexpr uint64_t WIFI_MTU = 2296; //!< [B] IEEE 802.11's largest MSDU, less th
 double
 ReadBetween(const ScenarioFields& fields, const std::string& field, double least, double most)
 {
-    const double number = fields.GetNumber(field);
-    if (number < least || number > most)
-    {
-        fields.Refuse(field,
-                      "a number from " + quantity::FormatNumber(least) + " to " +
-                          quantity::FormatNumber(most));
-    }
-    return number;
+    fields.Attempt({}, [&] {
+        if (fields.GetNumber(field) < least || fields.GetNumber(field) > most)
+        {
+            fields.Refuse(field,
+                          "a number from " + quantity::FormatNumber(least) + " to " +
+                              quantity::FormatNumber(most));
+        }
+    });
+    return std::clamp(fields.GetNumber(field), least, most);
 }
 
 Vector
@@ -57,11 +59,13 @@ ReadPosition(const ScenarioFields& fields)
 Time
 ReadAtMost(const ScenarioFields& fields, const std::string& field, const Time& most)
 {
-    if (fields.GetTime(field) > most)
-    {
-        fields.Refuse(field, "at most " + quantity::FormatTime(most));
-    }
-    return fields.GetTime(field);
+    fields.Attempt({}, [&] {
+        if (fields.GetTime(field) > most)
+        {
+            fields.Refuse(field, "at most " + quantity::FormatTime(most));
+        }
+    });
+    return std::min(fields.GetTime(field), most);
 }
 
 WifiStation::Sleep
@@ -78,31 +82,37 @@ ReadSleep(const ScenarioFields& entry)
 }
 
 RadioEnergy
-ReadEnergy(const ScenarioFields& entry)
+ReadEnergy(const ScenarioFields& entry, const Time& beaconTime)
 {
     WarnOfUnusedVoltage(entry);
     const auto voltage = FindVoltage(entry, "power.voltage");
     RadioEnergy energy;
     energy.active = FindPower(entry, "power.transmit", voltage).value_or(0);
     energy.awake = FindPower(entry, "power.listen", voltage).value_or(0);
-    energy.listen =
-        energy.awake * ReadAtMost(entry, "beaconTime", MicroSeconds(BEACON_INTERVAL)).GetSeconds();
+    energy.listen = energy.awake * beaconTime.GetSeconds();
     energy.join =
         std::max(FindPower(entry, "power.join", voltage).value_or(0) - energy.awake, 0.0) *
         entry.GetTime("joinTime").GetSeconds();
     return energy;
 }
 
+void
+CheckCellName(const ScenarioFields& entry)
+{
+    static const TextPattern word("[A-Za-z][A-Za-z0-9_-]*");
+    if (!word.Matches(entry.GetLabel())) // whatever errors its fields have, so not by Refuse
+    {
+        throw ScenarioError(
+            entry.GetLocation(),
+            entry.GetName(""),
+            "a cell's name of letters, digits, hyphens and underscores, such as hall",
+            entry.GetLabel());
+    }
+}
+
 CellSpec
 ReadCell(const ScenarioFields& entry)
 {
-    static const TextPattern word("[A-Za-z][A-Za-z0-9_-]*");
-    if (!word.Matches(entry.GetLabel()))
-    {
-        entry.Refuse("",
-                     "a cell's name of letters, digits, hyphens and underscores, such as hall",
-                     entry.GetLabel());
-    }
     CellSpec cell;
     cell.name = entry.GetLabel();
     cell.nodes = entry.GetNodes("nodes");
@@ -132,20 +142,24 @@ void
 CheckRates(const ScenarioFields& entry, const CellSpec& cell)
 {
     const auto rates = WifiCell::GetRates(cell.settings.standard);
-    if (const auto& rate = cell.settings.rate;
-        rate && std::find(rates.begin(), rates.end(), *rate) == rates.end())
-    {
-        std::vector<std::string> names(rates.size());
-        std::transform(rates.begin(), rates.end(), names.begin(), quantity::FormatRate);
-        entry.Refuse("rate", "a rate of " + cell.settings.standard + ": " + ListNames(names));
-    }
-    if (cell.background.rate && *cell.background.rate > rates.back())
-    {
-        entry.Refuse("background.rate",
-                     "at most " + quantity::FormatRate(rates.back()),
-                     {},
-                     "omit the key to saturate the channel");
-    }
+    entry.Attempt({"enabled", "standard"}, [&] {
+        if (const auto& rate = cell.settings.rate;
+            rate && std::find(rates.begin(), rates.end(), *rate) == rates.end())
+        {
+            std::vector<std::string> names(rates.size());
+            std::transform(rates.begin(), rates.end(), names.begin(), quantity::FormatRate);
+            entry.Refuse("rate", "a rate of " + cell.settings.standard + ": " + ListNames(names));
+        }
+    });
+    entry.Attempt({"enabled", "standard"}, [&] {
+        if (cell.background.rate && *cell.background.rate > rates.back())
+        {
+            entry.Refuse("background.rate",
+                         "at most " + quantity::FormatRate(rates.back()),
+                         {},
+                         "omit the key to saturate the channel");
+        }
+    });
 }
 
 /// Checks a cell against one that is @p earlier in the scenario.
@@ -157,14 +171,21 @@ CheckNeighbor(const ScenarioFields& entry, const CellSpec& cell, const CellSpec&
         return;
     }
     const auto expected = "that of the cell " + earlier.name + ", which has the same channel";
-    if (cell.settings.standard != earlier.settings.standard)
-    {
-        entry.Refuse("standard", expected);
-    }
-    if (cell.settings.pathLossExponent != earlier.settings.pathLossExponent)
-    {
-        entry.Refuse("pathLossExponent", expected);
-    }
+    const auto compare = [&](const std::string& field, bool isSame) {
+        entry.Attempt({"enabled", "channel", field}, [&] {
+            for (const auto& ofEarlier : {std::string("enabled"), std::string("channel"), field})
+            {
+                entry.GetRecovery().DependOn("wifi." + earlier.name + "." + ofEarlier);
+            }
+            if (!isSame)
+            {
+                entry.Refuse(field, expected);
+            }
+        });
+    };
+    compare("standard", cell.settings.standard == earlier.settings.standard);
+    compare("pathLossExponent",
+            cell.settings.pathLossExponent == earlier.settings.pathLossExponent);
 }
 
 /// @param stations their names
@@ -174,7 +195,9 @@ CheckStations(const ScenarioPoint& point,
               const CellSpec& cell,
               const std::vector<std::string>& stations)
 {
-    if (const auto count = stations.size() + cell.backgroundStations; count > MOST_STATIONS)
+    point.GetRecovery().DependOnNodes();
+    const auto count = stations.size() + cell.backgroundStations;
+    if (count > MOST_STATIONS)
     {
         entry.Refuse("nodes",
                      "at most " + std::to_string(MOST_STATIONS) + " stations in a cell",
@@ -201,6 +224,7 @@ CheckStations(const ScenarioPoint& point,
     {
         return;
     }
+    point.GetRecovery().DependOn("network.topology.sites");
     const auto& sites = point.Get<NetworkSettings>().sites;
     for (const auto& station : stations)
     {
@@ -285,8 +309,11 @@ class WifiSection : public Section
             auto cell = ReadCell(entry);
             if (!point.MayBeIncomplete()) // a sweep may set the voltage
             {
-                cell.energy = ReadEnergy(entry);
+                const Time beaconTime =
+                    ReadAtMost(entry, "beaconTime", MicroSeconds(BEACON_INTERVAL));
+                entry.Attempt({}, [&] { cell.energy = ReadEnergy(entry, beaconTime); });
             }
+            entry.Attempt({}, [&] { CheckCellName(entry); });
             if (entry.GetFlag("enabled"))
             {
                 point.GetSettings<WifiSettings>().cells.push_back(std::move(cell));
@@ -301,15 +328,19 @@ class WifiSection : public Section
         {
             return;
         }
-        if (point.GetSize("network.mtu") > WIFI_MTU)
-        {
-            point.Refuse("network.mtu",
-                         "at most " + std::to_string(WIFI_MTU) + "B with a Wi-Fi cell");
-        }
+        point.Attempt({}, [&] {
+            if (point.GetSize("network.mtu") > WIFI_MTU)
+            {
+                point.Refuse("network.mtu",
+                             "at most " + std::to_string(WIFI_MTU) + "B with a Wi-Fi cell");
+            }
+        });
         const auto members = wifi.Assign(point.GetNodeNames());
         std::size_t number = 0;
+        bool areMembersKnown = true; // a cell has the nodes that the earlier ones leave
         for (const auto& entry : point.GetEntries("wifi"))
         {
+            areMembersKnown &= !entry.IsDoubted("enabled") && !entry.IsDoubted("nodes");
             if (!entry.GetFlag("enabled"))
             {
                 continue;
@@ -325,8 +356,14 @@ class WifiSection : public Section
             {
                 stations.push_back(point.GetNodeNames()[node]);
             }
-            CheckStations(point, entry, cell, stations);
-            point.AddWork(CountCellWork(point, cell, stations));
+            point.Attempt({}, [&] {
+                if (!areMembersKnown)
+                {
+                    point.GetRecovery().Abandon();
+                }
+                CheckStations(point, entry, cell, stations);
+                point.AddWork(CountCellWork(point, cell, stations));
+            });
         }
         WarnOfReplacedLinks(point);
         WarnOfReplacedDefault(point);

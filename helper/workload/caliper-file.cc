@@ -6,6 +6,7 @@
 
 #include "caliper-file.h"
 
+#include "ns3/error-recovery.h"
 #include "ns3/module-arguments.h"
 #include "ns3/scenario-fields.h"
 #include "ns3/scenario-file.h"
@@ -44,7 +45,7 @@ ReadWorkers(const ScenarioValue& test)
 
 /// Gives the rounds that run modules their arguments with types. @param typed rounds of the file
 void
-TypeArguments(const ScenarioValue& typed, std::vector<RoundSpec>& rounds)
+TypeArguments(const ScenarioValue& typed, std::vector<RoundSpec>& rounds, ErrorRecovery& recovery)
 {
     std::size_t written = 0;
     for (auto& round : rounds)
@@ -52,8 +53,10 @@ TypeArguments(const ScenarioValue& typed, std::vector<RoundSpec>& rounds)
         if (!round.module.empty())
         {
             const auto work = GetField(typed.items.at(written), "workload");
-            round.arguments = ReadModuleArguments(GetField(work, "arguments"),
-                                                  "test.rounds[].workload.arguments");
+            recovery.Attempt([&] {
+                round.arguments = ReadModuleArguments(GetField(work, "arguments"),
+                                                      "test.rounds[].workload.arguments");
+            });
         }
         written += round.isReported ? 1 : 0; // the others are inserted to prepare a round
     }
@@ -84,14 +87,23 @@ ParseCaliper(const std::string& text,
     const ScenarioValue test = GetMap(root, "test", "test");
     CaliperFile read;
     WorkloadSpec& spec = read.workload;
-    spec.workers = ReadWorkers(test);
+    ErrorRecovery recovery; // of the file's own keys
+    recovery.SetActive(true);
+    spec.workers = 1; // asks the least of the rounds, in place of a wrong number
+    recovery.Attempt([&] { spec.workers = ReadWorkers(test); });
 
     RoundReader reader(spec.workers, &modules, limits, spec.warnings);
     reader.SetWorkspace(workspace);
-    spec.rounds = reader.Read(GetField(test, "rounds"), "test.rounds");
+    reader.SetRecovery(recovery);
+    recovery.Attempt([&] { spec.rounds = reader.Read(GetField(test, "rounds"), "test.rounds"); });
     if (spec.RunsModules())
     {
-        TypeArguments(*ReadTypedYaml(text, {source, 1}).FindPath("test.rounds"), spec.rounds);
+        const auto typed = ReadTypedYaml(text, {source, 1});
+        TypeArguments(*typed.FindPath("test.rounds"), spec.rounds, recovery);
+    }
+    if (recovery.HasErrors())
+    {
+        throw ScenarioError(recovery.GetErrors());
     }
     spec.diagnostics = reader.GetDiagnostics();
     read.locations = reader.GetLocations();

@@ -38,7 +38,7 @@ struct CaliperFile
  * @param modules what each workload module does
  * @param limits of its rounds
  * @param workspace absolute path of the folder with the modules that are run; empty: none are
- * @throws ScenarioError
+ * @throws ScenarioError with all errors of the file
  */
 CaliperFile ReadCaliperFile(const std::string& path,
                             const ScenarioLocation& location,

@@ -305,7 +305,8 @@ RoundReader::Read(const ScenarioValue& rounds, const std::string& name)
         ++number;
         if (const ScenarioValue* preparation = m_work.Find("prepare"))
         {
-            InsertPreparation(*preparation, m_locations.back().operationKey + ".prepare", specs);
+            const auto key = m_locations.back().operationKey + ".prepare";
+            Attempt([&] { InsertPreparation(*preparation, key, specs); });
         }
     }
     if (specs.empty())
@@ -340,6 +341,7 @@ RoundReader::ReadRound(const ScenarioValue& round,
     const bool hasLength = Attempt([&] { ReadLength(round, name, spec); });
     if (!Attempt([&] { ReadWork(round, name, spec); }))
     {
+        m_work = {};
         spec.operations.clear();
         spec.arguments.clear();
     }

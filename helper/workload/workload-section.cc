@@ -8,6 +8,7 @@
 
 #include "ns3/argument-template.h"
 #include "ns3/caliper-file.h"
+#include "ns3/error-recovery.h"
 #include "ns3/key-places.h"
 #include "ns3/round-writer.h"
 #include "ns3/scenario-point.h"
@@ -236,20 +237,31 @@ ReadWorkload(ScenarioPoint& point,
         }
         return false;
     }
-    if (point.FindWritten("workload.workers"))
-    {
-        point.Refuse("workload.workers",
-                     "no number of workers, because the file in workload.caliper sets it");
-    }
-    if (rounds.kind != ScenarioValue::Kind::NOTHING && !IsEditedCopy(rounds))
-    {
-        point.Refuse("workload.rounds",
-                     "no rounds, because the file in workload.caliper defines them",
-                     "rounds");
-    }
+    point.Attempt({}, [&] {
+        if (point.FindWritten("workload.workers"))
+        {
+            point.Refuse("workload.workers",
+                         "no number of workers, because the file in workload.caliper sets it");
+        }
+    });
+    point.Attempt({}, [&] {
+        if (rounds.kind != ScenarioValue::Kind::NOTHING && !IsEditedCopy(rounds))
+        {
+            point.Refuse("workload.rounds",
+                         "no rounds, because the file in workload.caliper defines them",
+                         "rounds");
+        }
+    });
     const auto& location = point.GetLocation("workload.caliper");
-    auto file =
-        ReadCaliperFile(ResolvePath(caliper, location), location, modules, limits, workspace);
+    CaliperFile file;
+    const auto readFile = [&] {
+        file =
+            ReadCaliperFile(ResolvePath(caliper, location), location, modules, limits, workspace);
+    };
+    if (!point.Attempt({"workload.modules", "workload.workspace"}, readFile))
+    {
+        point.GetRecovery().Abandon();
+    }
     workload = std::move(file.workload);
     settings.locations = std::move(file.locations);
     DropUnusedArguments(settings);
@@ -257,6 +269,7 @@ ReadWorkload(ScenarioPoint& point,
     {
         RoundReader reader(workload.workers, nullptr, limits, workload.warnings);
         reader.SetWorkspace(workspace);
+        reader.SetRecovery(point.GetRecovery());
         workload.rounds = reader.Read(rounds, "workload.rounds");
         settings.locations = reader.GetLocations();
     }

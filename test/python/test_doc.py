@@ -93,7 +93,7 @@ def test_the_structure_keeps_its_limits():
     assert figures["Python modules that parse an event's detail"] == 1
     assert figures["files in helper/ that write cells themselves"] <= 2
     assert figures["files directly in model/transport"] <= 10
-    assert figures["files directly in model/core"] <= 62
+    assert figures["files directly in model/core"] <= 60
     assert figures["Python modules that name the table publishes"] <= 5
     # doc/scripts/python_signs.py lists the places.
     assert figures["places where Python derives what C++ knows"] == 0
@@ -118,13 +118,11 @@ def test_the_signs_of_python_are_recognized():
 
 
 def test_the_language_and_the_run_name_no_section():
-    sections = "mqtt|keyVerification|keyLedger|traffic|fabric|workload|platform|storage"
-    # These describe all sections in one place, instead of each section in its own Section::Describe.
-    describing = {"cost-models.cc", "cost-parameters.cc", "cost-properties.cc", "scenario-outline.cc"}
+    sections = "mqtt|keyVerification|keyLedger|traffic|fabric|workload|platform|storage|devices|serve"
     for path in [*(ROOT / "helper" / "scenario").iterdir(), *(ROOT / "helper" / "run").iterdir()]:
         code = re.sub(r"(?s)/\*.*?\*/|//[^\n]*|#include[^\n]*", "", path.read_text(encoding="utf-8"))
 
-        assert bool(re.search(rf'"(?:{sections})[."]', code)) == (path.name in describing), path.name
+        assert not re.search(rf'"(?:{sections})[."]', code), path.name
 
 
 def test_the_picture_of_the_architecture_is_that_of_the_includes():

@@ -5,6 +5,7 @@
 
 import pickle
 import random
+import textwrap
 from pathlib import Path
 
 import pytest
@@ -167,6 +168,229 @@ sweep:
 )
 def test_one_mistake_causes_no_further_error(text):
     assert len(places(text)) == 1, refusal(text).diagnostics
+
+
+PLATFORM = "platform: { providers: { services: a }, applications: { service: a } }\n"
+# Scenarios in which each line with a ! has one mistake.
+RELATIONS = {
+    "platform": """
+        platform:
+          providers:
+            - { services: a, storage: queue } #!
+            - { services: b, asks: nothing } #!
+            - { services: c, asks: d } #!
+            - { services: d, asks: c }
+            - { services: e, asks: e } #!
+          applications:
+            - service: absent #!
+              data: objects #!
+            - service: lacking #!
+        """,
+    "platform's entries": """
+        platform:
+          providers:
+            - services: [a/b] #!
+              organizations: [Org8] #!
+          applications:
+            - service: a
+              organization: Org9 #!
+          gateways:
+            count: 1
+            protocol: mtp #!
+            topics:
+              - { topic: "#/a", service: a } #!
+              - { topic: b } #!
+              - { topic: c, operation: Absent } #!
+        mqtt: { bridgedBrokers: 1 } #!
+        """,
+    "queue": """
+        platform: { providers: { services: a }, applications: { service: b } } #!
+        storage:
+          queue:
+            brokers: 2
+            replicas: 3 #!
+            minInsyncReplicas: 4 #!
+            sessionTimeout: 1h #!
+        """,
+    "streaming": """
+        platform:
+          providers: { services: a } #!
+          applications: { service: a }
+          gateways: { count: 1 } #!
+        storage:
+          streaming:
+            cameras: [] #!
+        """,
+    "serve": """
+        traffic: { publishers: { count: 1 } }
+        serve:
+          mqtt:
+            - node: visitor #!
+              broker: broker7 #!
+            - { node: guest0 } #!
+          origins: ["https://example.com/path"] #!
+          recording: absent.bin #!
+        """,
+    "real broker": """
+        traffic: { publishers: { count: 1 } }
+        serve:
+          realBroker: true
+          mqtt: [{}] #!
+          warmUp: 1s #!
+        """,
+    "wifi": """
+        traffic: { publishers: { count: 3 } }
+        network: { mtu: 9000B } #!
+        wifi:
+          hall:
+            nodes: publisher1
+            channel: 1
+            txPower: 99 #!
+            radius: 1e9 #!
+            rate: 7Mbps #!
+            background: { stations: 1, rate: 1Gbps } #!
+          yard:
+            nodes: publisher2
+            channel: 1
+            pathLossExponent: 5 #!
+            joinTime: 2h #!
+          9th: { nodes: publisher3 } #!
+        """,
+}
+
+
+def marked_lines(text):
+    return [number for number, line in enumerate(text.splitlines(), 1) if line.endswith("#!")]
+
+
+@pytest.mark.parametrize("name", RELATIONS)
+def test_one_pass_finds_all_errors_in_the_relations_of_a_section(name):
+    text = textwrap.dedent(RELATIONS[name])
+
+    assert [line for line, _ in places(text)] == marked_lines(text), refusal(text).diagnostics
+
+
+def test_each_wrong_origin_has_its_error():
+    error = refusal(TRAFFIC + "serve: { mqtt: [{}], origins: [one/a, 'https://a.org', two/b] }")
+
+    assert [found.value for found in error.diagnostics] == ["one/a", "two/b"]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        PLATFORM.replace("services: a", "services: [{ a: b }]"),
+        PLATFORM.replace("services: a", "services: a/b"),
+        PLATFORM.replace("services: a", "servces: a"),
+        PLATFORM.replace("service: a", "service: b"),
+        "platform: { providers: [], applications: { service: a } }",
+        PLATFORM.replace("service: a", "service: a, organization: A")
+        + "fabric: { organizations: [{ name: A, peers: many }] }",
+        PLATFORM + "storage: { queue: { brokers: many, replicas: 5 } }",
+        TRAFFIC + "mqtt: { bridgedBrokers: two }\nserve: { mqtt: [{ broker: broker2 }] }",
+        TRAFFIC + "wifi: { a: { nodes: publisher1, standard: 802.11x, rate: 11Mbps } }",
+        TRAFFIC + "wifi: { a: { nodes: publisher1, channel: 1, pathLossExponent: 99 }, "
+        "b: { nodes: publisher2, channel: 1 } }",
+    ],
+)
+def test_one_mistake_causes_no_error_in_a_relation(text):
+    assert len(places(text)) == 1, refusal(text).diagnostics
+
+
+BENCHMARK = """
+test:
+  workers: { number: many } #!
+  rounds:
+    - label: a
+      txNumber: 0 #!
+      rateControl: { type: fixed } #!
+      workload: { module: create.js }
+    - label: b
+      txDuration: soon #!
+      rateControl: { type: fixed-load }
+      workload: { module: absent.js } #!
+    - 3 #!
+"""
+
+
+def test_one_pass_finds_all_errors_of_a_caliper_benchmark():
+    Path("benchmark.yaml").write_text(BENCHMARK)
+
+    found = places(
+        "fabric: {}\n"
+        "workload: { caliper: benchmark.yaml, modules: { create.js: CreateAsset }, workers: 2 }"
+    )
+
+    assert found[0] == (2, "workload.workers")
+    assert [line for line, _ in found[1:]] == marked_lines(BENCHMARK), found
+
+
+CONFIGTX = """
+Organizations:
+  - &Org1
+    Name: Org1
+    ID: Org1MSP
+    MSPDir: msp
+    Policies: &Policies
+      Readers: { Type: Signature, Rule: "OR('Org1MSP.member')" }
+      Writers: { Type: Signature, Rule: "OR('Org1MSP.client')" }
+      Admins: { Type: Signature, Rule: "OR('Org1MSP.admin')" }
+      Endorsement: { Type: Signature, Rule: "OR('Org1MSP.peer')" }
+      BlockValidation: { Type: Signature, Rule: "OR('Org1MSP.orderer')" }
+Profiles:
+  Channel:
+    Policies: *Policies
+    Orderer:
+      OrdererType: etcdraft
+      BatchTimeout: 2s
+      BatchSize:
+        AbsoluteMaxBytes: 99 MB
+        PreferredMaxBytes: 50 MB
+      EtcdRaft:
+        Consenters:
+          - { Host: a, Port: 7050 }
+          - { Host: b, Port: 8050 }
+        Options:
+          ElectionTick: 30
+          HeartbeatTick: 20
+      Organizations: [*Org1]
+      Policies: *Policies
+    Application:
+      Capabilities: { V2_0: true }
+      Organizations: [*Org1]
+      Policies: *Policies
+"""
+CONFIGTX_MISTAKES = {
+    "ID: Org1MSP": "IDD: Org1MSP",
+    "OR('Org1MSP.client')": "OR(",
+    "Admins: { Type: Signature": "Admins: { Type: Other",
+    "BatchTimeout: 2s": "BatchTimeout: soon",
+    "AbsoluteMaxBytes": "AbsoluteMaxByte",
+    "7050": "70500",
+    "Host: b, ": "",
+    "ElectionTick: 30": "ElectionTick: many",
+    "V2_0: true": "V2_0: perhaps",
+}
+WITH_CONFIGTX = ROUND + "fabric: { configtx: configtx.yaml, profile: Channel }"
+
+
+@pytest.mark.parametrize("wrong", [*([text] for text in CONFIGTX_MISTAKES), [*CONFIGTX_MISTAKES]])
+def test_each_mistake_in_a_configtx_file_has_one_error(wrong):
+    text = CONFIGTX
+    for right in wrong:
+        text = text.replace(right, CONFIGTX_MISTAKES[right])
+    Path("configtx.yaml").write_text(text)
+    lines = [CONFIGTX[: CONFIGTX.index(right)].count("\n") + 1 for right in wrong]
+
+    assert [line for line, _ in places(WITH_CONFIGTX)] == lines
+
+
+def test_each_organization_that_a_configtx_file_lacks_has_its_error():
+    Path("configtx.yaml").write_text(CONFIGTX)
+
+    error = refusal(WITH_CONFIGTX.replace("{ configtx", "{ organizations: [A, B], configtx"))
+
+    assert [found.value for found in error.diagnostics] == ["A", "B"]
 
 
 def slots_of(value):
@@ -344,6 +568,21 @@ def test_a_password_that_begins_with_a_sign_needs_quotes(sign):
     error = refusal(TRAFFIC + USERS + f"      password: {sign}{SECRET}")
 
     assert error.line == 5 and "quotes" in error.hint
+
+
+@pytest.mark.parametrize("key", ["nmae", "username", "user_name", "passwd", "pwd", "pass"])
+def test_an_unknown_key_of_a_user_is_shown_if_it_is_close_to_a_known_one(key):
+    error = refusal(TRAFFIC + f"mqtt: {{ users: [{{ name: a, password: b, {key}: {SECRET} }}] }}")
+
+    assert (error.key, error.value) == (f"mqtt.users[].{key}", key)
+    assert SECRET not in str(error)
+
+
+@pytest.mark.parametrize("rest", ["password1", "passw0rd", "node5", "pwd"])
+def test_what_follows_a_comma_in_a_password_is_hidden_even_if_it_is_close_to_a_key(rest):
+    error = refusal(TRAFFIC + f"mqtt: {{ users: [{{ name: a, password: my,{rest} }}] }}")
+
+    assert error.value is None and rest not in str(error) and "comma" in error.hint
 
 
 def test_what_is_no_secret_is_shown():

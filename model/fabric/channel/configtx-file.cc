@@ -8,6 +8,7 @@
 
 #include "configtx-section.h"
 
+#include "ns3/error-recovery.h"
 #include "ns3/name-list.h"
 #include "ns3/near-names.h"
 #include "ns3/scenario-error.h"
@@ -15,6 +16,9 @@
 #include "ns3/scenario-yaml.h"
 
 #include <algorithm>
+#include <optional>
+#include <set>
+#include <tuple>
 #include <utility>
 
 namespace ns3
@@ -30,12 +34,17 @@ const std::string RAFT = "etcdraft";
 HostPort
 ReadAddress(const ConfigtxSection& section)
 {
-    const auto port = section.GetCount("Port", 0);
-    if (port == 0 || port > UINT16_MAX)
-    {
-        section.Refuse("Port", "a port from 1 to 65535");
-    }
-    return {section.GetText("Host"), static_cast<uint16_t>(port)};
+    HostPort address;
+    section.Attempt([&] {
+        const auto port = section.GetCount("Port", 0);
+        if (port == 0 || port > UINT16_MAX)
+        {
+            section.Refuse("Port", "a port from 1 to 65535");
+        }
+        address.port = static_cast<uint16_t>(port);
+    });
+    section.Attempt([&] { address.host = section.GetText("Host"); });
+    return address;
 }
 
 std::vector<std::string>
@@ -54,30 +63,29 @@ ReadTexts(const ConfigtxSection& section, const std::string& key)
 }
 
 ChannelOrganization
-ReadOrganization(const ScenarioValue& value, const std::string& key)
+ReadOrganization(const ConfigtxSection& section)
 {
-    const ConfigtxSection section(value,
-                                  key,
-                                  {"Name",
-                                   "ID",
-                                   "SkipAsForeign",
-                                   "MSPDir",
-                                   "MSPType",
-                                   "Policies",
-                                   "AnchorPeers",
-                                   "OrdererEndpoints",
-                                   "AdminPrincipal"});
     ChannelOrganization organization;
-    organization.name = section.GetText("Name");
-    organization.msp.id = section.GetText("ID");
-    organization.policies = section.GetPolicies({"Readers", "Writers", "Admins"});
-    organization.ordererEndpoints = ReadTexts(section, "OrdererEndpoints");
-    for (const auto& item : section.GetList("AnchorPeers"))
-    {
-        organization.anchorPeers.push_back(
-            ReadAddress(ConfigtxSection(item, section.GetKey("AnchorPeers"), {"Host", "Port"})));
-    }
+    section.Attempt([&] { organization.name = section.GetText("Name"); });
+    section.Attempt([&] { organization.msp.id = section.GetText("ID"); });
+    section.Attempt(
+        [&] { organization.policies = section.GetPolicies({"Readers", "Writers", "Admins"}); });
+    section.Attempt(
+        [&] { organization.ordererEndpoints = ReadTexts(section, "OrdererEndpoints"); });
+    section.ReadEach("AnchorPeers", {"Host", "Port"}, [&](const ConfigtxSection& peer) {
+        organization.anchorPeers.push_back(ReadAddress(peer));
+    });
     return organization;
+}
+
+/// Refuses an empty list, in a step of its own. @param what it lists, in the singular
+void
+CheckHasItems(const ConfigtxSection& section, const std::string& key, const std::string& what)
+{
+    if (section.GetList(key).empty())
+    {
+        section.Attempt([&] { section.Refuse(key, "at least one " + what); });
+    }
 }
 
 /// @return the organisations that a side of the channel lists, by name.
@@ -85,24 +93,32 @@ std::vector<ChannelOrganization>
 ReadOrganizations(const ConfigtxSection& section)
 {
     std::vector<ChannelOrganization> organizations;
-    for (const auto& item : section.GetList("Organizations"))
-    {
-        organizations.push_back(ReadOrganization(item, section.GetKey("Organizations")));
-    }
+    section.ReadEach(
+        "Organizations",
+        {"Name",
+         "ID",
+         "SkipAsForeign",
+         "MSPDir",
+         "MSPType",
+         "Policies",
+         "AnchorPeers",
+         "OrdererEndpoints",
+         "AdminPrincipal"},
+        [&](const ConfigtxSection& item) { organizations.push_back(ReadOrganization(item)); });
     std::sort(organizations.begin(), organizations.end(), [](const auto& a, const auto& b) {
         return a.name < b.name;
     });
-    for (std::size_t i = 1; i < organizations.size(); i++)
-    {
-        if (organizations[i].name == organizations[i - 1].name)
+    section.Attempt([&] {
+        for (std::size_t i = 1; i < organizations.size(); i++)
         {
-            section.Refuse("Organizations", "each organization once");
+            const auto& name = organizations[i].name; // empty after an error
+            if (!name.empty() && name == organizations[i - 1].name)
+            {
+                section.Refuse("Organizations", "each organization once");
+            }
         }
-    }
-    if (organizations.empty())
-    {
-        section.Refuse("Organizations", "at least one organization");
-    }
+    });
+    CheckHasItems(section, "Organizations", "organization");
     return organizations;
 }
 
@@ -111,37 +127,38 @@ ReadRaft(const ConfigtxSection& orderer)
 {
     const auto section = orderer.Enter("EtcdRaft", {"Consenters", "Options"});
     RaftConsenters raft;
-    for (const auto& item : section.GetList("Consenters"))
-    {
-        const ConfigtxSection consenter(item,
-                                        section.GetKey("Consenters"),
-                                        {"Host", "Port", "ClientTLSCert", "ServerTLSCert"});
-        raft.consenters.push_back({ReadAddress(consenter), SharedBytes(), SharedBytes()});
-    }
-    if (raft.consenters.empty())
-    {
-        section.Refuse("Consenters", "at least one consenter");
-    }
+    section.ReadEach(
+        "Consenters",
+        {"Host", "Port", "ClientTLSCert", "ServerTLSCert"},
+        [&](const ConfigtxSection& consenter) {
+            raft.consenters.push_back({ReadAddress(consenter), SharedBytes(), SharedBytes()});
+        });
+    CheckHasItems(section, "Consenters", "consenter");
     if (section.Find("Options") == nullptr)
     {
         return raft;
     }
-    const auto options = section.Enter("Options",
-                                       {"TickInterval",
-                                        "ElectionTick",
-                                        "HeartbeatTick",
-                                        "MaxInflightBlocks",
-                                        "SnapshotIntervalSize"});
-    raft.tickInterval = options.GetTime("TickInterval", raft.tickInterval);
-    raft.electionTick = options.GetCount("ElectionTick", raft.electionTick);
-    raft.heartbeatTick = options.GetCount("HeartbeatTick", raft.heartbeatTick);
-    raft.maxInflightBlocks = options.GetCount("MaxInflightBlocks", raft.maxInflightBlocks);
-    raft.snapshotIntervalSize = options.GetBytes("SnapshotIntervalSize", raft.snapshotIntervalSize);
-    if (raft.electionTick <= raft.heartbeatTick)
-    {
-        options.Refuse("ElectionTick",
-                       "more than HeartbeatTick, " + std::to_string(raft.heartbeatTick));
-    }
+    section.Attempt([&] {
+        const auto options = section.Enter("Options",
+                                           {"TickInterval",
+                                            "ElectionTick",
+                                            "HeartbeatTick",
+                                            "MaxInflightBlocks",
+                                            "SnapshotIntervalSize"});
+        const auto count = &ConfigtxSection::GetCount;
+        options.Take("TickInterval", &ConfigtxSection::GetTime, raft.tickInterval);
+        const bool hasElection = options.Take("ElectionTick", count, raft.electionTick);
+        const bool hasHeartbeat = options.Take("HeartbeatTick", count, raft.heartbeatTick);
+        options.Take("MaxInflightBlocks", count, raft.maxInflightBlocks);
+        options.Take("SnapshotIntervalSize", &ConfigtxSection::GetBytes, raft.snapshotIntervalSize);
+        if (hasElection && hasHeartbeat && raft.electionTick <= raft.heartbeatTick)
+        {
+            options.Attempt([&] {
+                options.Refuse("ElectionTick",
+                               "more than HeartbeatTick, " + std::to_string(raft.heartbeatTick));
+            });
+        }
+    });
     return raft;
 }
 
@@ -176,40 +193,47 @@ ReadSmartBft(const ConfigtxSection& orderer)
                                         "LeaderRotation",
                                         "DecisionsPerLeader"});
     const std::string needed = " above 0 (Fabric has defaults only if all of SmartBFT is missing)";
+    // These two return 0 after an error.
     const auto time = [&](const std::string& key) {
-        const auto value = section.GetTime(key, Time());
-        if (!value.IsStrictlyPositive())
+        Time value;
+        if (section.Take(key, &ConfigtxSection::GetTime, value) && !value.IsStrictlyPositive())
         {
-            section.Refuse(key, "a time" + needed);
+            section.Attempt([&] { section.Refuse(key, "a time" + needed); });
         }
         return value;
     };
     const auto count = [&](const std::string& key) {
-        const auto value = section.GetCount(key, 0);
-        if (value == 0)
+        uint32_t value = 0;
+        if (section.Take(key, &ConfigtxSection::GetCount, value) && value == 0)
         {
-            section.Refuse(key, "a number" + needed);
+            section.Attempt([&] { section.Refuse(key, "a number" + needed); });
         }
         return value;
     };
     const auto flag = [&section](const std::string& key) {
-        const auto value = quantity::ParseFlag(section.Find(key) ? section.GetText(key) : "false");
-        if (!value)
-        {
-            section.Refuse(key, "true or false");
-        }
-        return *value;
+        std::optional<bool> value;
+        section.Attempt([&] {
+            value = quantity::ParseFlag(section.Find(key) ? section.GetText(key) : "false");
+            if (!value)
+            {
+                section.Refuse(key, "true or false");
+            }
+        });
+        return value.value_or(false);
     };
-    // The numbers are those of Options.Rotation: 0 unspecified, 1 off, 2 on.
-    if (section.Find("LeaderRotation") && !IsAmong(section.GetText("LeaderRotation"), {"0", "1"}))
-    {
-        section.Refuse("LeaderRotation",
-                       "1 (off), because leader rotation is not simulated, and Fabric 3.1 does not "
-                       "allow it either");
-    }
-    options.requestBatchMaxCount = section.GetCount("RequestBatchMaxCount", 0);
-    options.requestBatchMaxBytes = section.GetBytes("RequestBatchMaxBytes", 0);
-    options.requestMaxBytes = section.GetBytes("RequestMaxBytes", 0);
+    section.Attempt([&] {
+        // The numbers are those of Options.Rotation: 0 unspecified, 1 off, 2 on.
+        if (section.Find("LeaderRotation") &&
+            !IsAmong(section.GetText("LeaderRotation"), {"0", "1"}))
+        {
+            section.Refuse("LeaderRotation",
+                           "1 (off), because leader rotation is not simulated, and Fabric 3.1 does "
+                           "not allow it either");
+        }
+    });
+    section.Take("RequestBatchMaxCount", &ConfigtxSection::GetCount, options.requestBatchMaxCount);
+    section.Take("RequestBatchMaxBytes", &ConfigtxSection::GetBytes, options.requestBatchMaxBytes);
+    section.Attempt([&] { options.requestMaxBytes = section.GetBytes("RequestMaxBytes", 0); });
     options.requestBatchMaxInterval = time("RequestBatchMaxInterval");
     options.incomingMessageBufferSize = count("IncomingMessageBufferSize");
     options.requestPoolSize = count("RequestPoolSize");
@@ -223,17 +247,17 @@ ReadSmartBft(const ConfigtxSection& orderer)
     options.collectTimeout = time("CollectTimeout");
     options.syncOnStart = flag("SyncOnStart");
     options.speedUpViewChange = flag("SpeedUpViewChange");
-    for (const auto& [shorter, longer] :
-         {std::pair("RequestForwardTimeout", "RequestComplainTimeout"),
-          std::pair("RequestComplainTimeout", "RequestAutoRemoveTimeout"),
-          std::pair("ViewChangeResendInterval", "ViewChangeTimeout")})
-    {
-        if (time(shorter) > time(longer))
+    const auto checkOrder = [&](const std::string& shorter, const std::string& longer) {
+        if (time(longer).IsStrictlyPositive() && time(shorter) > time(longer))
         {
-            section.Refuse(shorter,
-                           std::string("at most ") + longer + ", " + section.GetText(longer));
+            section.Attempt([&] {
+                section.Refuse(shorter, "at most " + longer + ", " + section.GetText(longer));
+            });
         }
-    }
+    };
+    checkOrder("RequestForwardTimeout", "RequestComplainTimeout");
+    checkOrder("RequestComplainTimeout", "RequestAutoRemoveTimeout");
+    checkOrder("ViewChangeResendInterval", "ViewChangeTimeout");
     return options;
 }
 
@@ -241,25 +265,23 @@ BftConsenters
 ReadBft(const ConfigtxSection& orderer)
 {
     BftConsenters bft;
-    for (const auto& item : orderer.GetList("ConsenterMapping"))
-    {
-        const ConfigtxSection consenter(
-            item,
-            orderer.GetKey("ConsenterMapping"),
-            {"ID", "Host", "Port", "MSPID", "Identity", "ClientTLSCert", "ServerTLSCert"});
-        const auto id = consenter.GetCount("ID", 0);
-        if (id == 0 || bft.Find(id))
+    const auto read = [&bft](const ConfigtxSection& consenter) {
+        uint32_t id = 0;
+        if (consenter.Take("ID", &ConfigtxSection::GetCount, id) && (id == 0 || bft.Find(id)))
         {
-            consenter.Refuse("ID", "a number above 0 that no other consenter has");
+            consenter.Attempt(
+                [&] { consenter.Refuse("ID", "a number above 0 that no other consenter has"); });
         }
-        bft.consenters.push_back(
-            {id, ReadAddress(consenter), consenter.GetText("MSPID"), {}, {}, {}});
-    }
-    if (bft.consenters.empty())
-    {
-        orderer.Refuse("ConsenterMapping", "at least one consenter");
-    }
-    bft.options = ReadSmartBft(orderer);
+        const auto address = ReadAddress(consenter);
+        std::string msp;
+        consenter.Attempt([&] { msp = consenter.GetText("MSPID"); });
+        bft.consenters.push_back({id, address, msp, {}, {}, {}});
+    };
+    orderer.ReadEach("ConsenterMapping",
+                     {"ID", "Host", "Port", "MSPID", "Identity", "ClientTLSCert", "ServerTLSCert"},
+                     read);
+    CheckHasItems(orderer, "ConsenterMapping", "consenter");
+    orderer.Attempt([&] { bft.options = ReadSmartBft(orderer); });
     return bft;
 }
 
@@ -273,13 +295,14 @@ ReadBatchSize(const ConfigtxSection& orderer)
     }
     const auto section =
         orderer.Enter("BatchSize", {"MaxMessageCount", "AbsoluteMaxBytes", "PreferredMaxBytes"});
-    size.maxMessageCount = section.GetCount("MaxMessageCount", size.maxMessageCount);
-    size.absoluteMaxBytes = section.GetBytes("AbsoluteMaxBytes", size.absoluteMaxBytes);
-    size.preferredMaxBytes = section.GetBytes("PreferredMaxBytes", size.preferredMaxBytes);
-    if (size.preferredMaxBytes > size.absoluteMaxBytes)
+    const auto bytes = &ConfigtxSection::GetBytes;
+    section.Take("MaxMessageCount", &ConfigtxSection::GetCount, size.maxMessageCount);
+    const bool hasAbsolute = section.Take("AbsoluteMaxBytes", bytes, size.absoluteMaxBytes);
+    const bool hasPreferred = section.Take("PreferredMaxBytes", bytes, size.preferredMaxBytes);
+    if (hasAbsolute && hasPreferred && size.preferredMaxBytes > size.absoluteMaxBytes)
     {
-        section.Refuse("PreferredMaxBytes",
-                       "at most AbsoluteMaxBytes, " + std::to_string(size.absoluteMaxBytes) + " B");
+        const auto most = "at most AbsoluteMaxBytes, " + std::to_string(size.absoluteMaxBytes);
+        section.Attempt([&] { section.Refuse("PreferredMaxBytes", most + " B"); });
     }
     return size;
 }
@@ -300,39 +323,48 @@ ReadOrderer(const ConfigtxSection& profile, ChannelConfig& config)
                                         "Organizations",
                                         "Policies",
                                         "Capabilities"});
-    config.ordererType = section.GetText("OrdererType");
-    if (!IsAmong(config.ordererType, {RAFT, "BFT", "solo"}))
-    {
-        section.Refuse("OrdererType",
-                       config.ordererType == "kafka"
-                           ? RAFT + ", which replaces kafka from Fabric 2 on"
-                           : RAFT + ", BFT or solo");
-    }
-    config.ordererPolicies =
-        section.GetPolicies({"Readers", "Writers", "Admins", "BlockValidation"});
-    config.ordererCapabilities = section.GetCapabilities(config.ordererCapabilities);
-    config.ordererAddresses = ReadTexts(section, "Addresses");
+    section.Attempt([&] {
+        config.ordererType = section.GetText("OrdererType");
+        if (!IsAmong(config.ordererType, {RAFT, "BFT", "solo"}))
+        {
+            section.Refuse("OrdererType",
+                           config.ordererType == "kafka"
+                               ? RAFT + ", which replaces kafka from Fabric 2 on"
+                               : RAFT + ", BFT or solo");
+        }
+    });
+    section.Attempt([&] {
+        config.ordererPolicies =
+            section.GetPolicies({"Readers", "Writers", "Admins", "BlockValidation"});
+    });
+    section.Attempt(
+        [&] { config.ordererCapabilities = section.GetCapabilities(config.ordererCapabilities); });
+    section.Attempt([&] { config.ordererAddresses = ReadTexts(section, "Addresses"); });
     config.ordererOrganizations = ReadOrganizations(section);
-    config.batchTimeout = section.GetTime("BatchTimeout", config.batchTimeout);
-    config.batchSize = ReadBatchSize(section);
-    config.maxChannels = section.GetCount("MaxChannels", 0);
+    section.Take("BatchTimeout", &ConfigtxSection::GetTime, config.batchTimeout);
+    section.Attempt([&] { config.batchSize = ReadBatchSize(section); });
+    section.Attempt([&] { config.maxChannels = section.GetCount("MaxChannels", 0); });
     if (config.ordererType == RAFT)
     {
-        config.raft = ReadRaft(section);
+        section.Attempt([&] { config.raft = ReadRaft(section); });
     }
     if (!config.IsBft())
     {
         return;
     }
     // Hyperledger Fabric v3.1.4, internal/configtxgen/encoder/encoder.go (NewOrdererGroup)
-    if (profile.GetCapabilities({}).count("V3_0") == 0)
-    {
-        profile.Refuse("Capabilities", "V3_0: true, which OrdererType BFT needs");
-    }
-    if (!config.ordererAddresses.empty())
-    {
-        section.Refuse("Addresses", "none with V3_0, which allows only OrdererEndpoints");
-    }
+    section.Attempt([&] {
+        if (profile.GetCapabilities({}).count("V3_0") == 0)
+        {
+            profile.Refuse("Capabilities", "V3_0: true, which OrdererType BFT needs");
+        }
+    });
+    section.Attempt([&] {
+        if (!config.ordererAddresses.empty())
+        {
+            section.Refuse("Addresses", "none with V3_0, which allows only OrdererEndpoints");
+        }
+    });
     config.bft = ReadBft(section);
 }
 
@@ -342,17 +374,24 @@ ReadApplication(const ConfigtxSection& profile, ChannelConfig& config)
     const auto section =
         profile.Enter("Application",
                       {"ACLs", "Organizations", "Policies", "Capabilities", "Resources"});
-    config.applicationPolicies = section.GetPolicies({"Readers", "Writers", "Admins"});
-    config.applicationCapabilities = section.GetCapabilities(config.applicationCapabilities);
+    section.Attempt([&] {
+        config.applicationPolicies = section.GetPolicies({"Readers", "Writers", "Admins"});
+    });
+    section.Attempt([&] {
+        config.applicationCapabilities = section.GetCapabilities(config.applicationCapabilities);
+    });
     config.organizations = ReadOrganizations(section);
-    if (section.Find("ACLs") != nullptr)
+    if (section.Find("ACLs") == nullptr)
     {
+        return;
+    }
+    section.Attempt([&] {
         const auto acls = section.Enter("ACLs", {});
         for (const auto& entry : section.Get("ACLs").entries)
         {
-            config.acls[entry.key] = acls.GetText(entry.key);
+            acls.Attempt([&] { config.acls[entry.key] = acls.GetText(entry.key); });
         }
-    }
+    });
 }
 
 /// The profiles of a file.
@@ -473,6 +512,49 @@ class Profiles
     const ScenarioValue& m_profiles;
 };
 
+/// Reads what ParseConfigtx returns.
+void
+ReadChannel(const ConfigtxSection& file,
+            const std::string& profile,
+            const std::string& ordererProfile,
+            ChannelConfig& config)
+{
+    const Profiles profiles(file);
+    std::optional<std::string> channel;
+    file.Attempt([&] { channel = profiles.FindChannel(profile); });
+    // What a channel has of its own is its Application: the rest is copied from the system channel.
+    file.Attempt([&] {
+        const auto orderer =
+            profiles.Enter(ordererProfile.empty() ? profiles.FindOrderer(profile) : ordererProfile);
+        orderer.Attempt([&] { ReadOrderer(orderer, config); });
+        orderer.Attempt(
+            [&] { config.policies = orderer.GetPolicies({"Readers", "Writers", "Admins"}); });
+        orderer.Attempt(
+            [&] { config.capabilities = orderer.GetCapabilities(config.capabilities); });
+    });
+    if (channel)
+    {
+        file.Attempt([&] { ReadApplication(profiles.Enter(*channel), config); });
+    }
+}
+
+/// @return one of the errors about each place in the file, to which anchors give several keys.
+std::vector<Diagnostic>
+DropRepeatedErrors(const std::vector<Diagnostic>& errors)
+{
+    std::set<std::tuple<int, std::string, std::string, std::optional<std::string>>> seen;
+    std::vector<Diagnostic> distinct;
+    for (const auto& error : errors)
+    {
+        const auto field = error.key.substr(error.key.rfind('.') + 1);
+        if (seen.emplace(error.location.line, field, error.expected, error.value).second)
+        {
+            distinct.push_back(error);
+        }
+    }
+    return distinct;
+}
+
 } // namespace
 
 ChannelConfig
@@ -483,6 +565,8 @@ ParseConfigtx(const std::string& text,
 {
     auto root = ReadYaml(text, {source, 1}, RepeatedKeys::LAST_HOLDS);
     ApplyMergeKeys(root, MergeOrder::OF_THE_FILE);
+    ErrorRecovery recovery;
+    recovery.SetActive(true);
     const ConfigtxSection file(root,
                                "",
                                {"Organizations",
@@ -491,17 +575,14 @@ ParseConfigtx(const std::string& text,
                                 "Orderer",
                                 "Channel",
                                 "Resources",
-                                "Profiles"});
-    const Profiles profiles(file);
-    const auto channel = profiles.Enter(profiles.FindChannel(profile));
-    // What a channel has of its own is its Application: the rest is copied from the system channel.
-    const auto orderer =
-        profiles.Enter(ordererProfile.empty() ? profiles.FindOrderer(profile) : ordererProfile);
+                                "Profiles"},
+                               recovery);
     ChannelConfig config;
-    ReadOrderer(orderer, config);
-    config.policies = orderer.GetPolicies({"Readers", "Writers", "Admins"});
-    config.capabilities = orderer.GetCapabilities(config.capabilities);
-    ReadApplication(channel, config);
+    recovery.Attempt([&] { ReadChannel(file, profile, ordererProfile, config); });
+    if (recovery.HasErrors())
+    {
+        throw ScenarioError(DropRepeatedErrors(recovery.GetErrors()));
+    }
     return config;
 }
 

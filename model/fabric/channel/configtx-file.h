@@ -31,7 +31,7 @@ namespace iotledger
  * @param source the file, for errors
  * @param ordererProfile that of the orderers' system channel, in files for Fabric before 2.3;
  * empty: the profile itself, or the only one with its consortium
- * @throws ScenarioError
+ * @throws ScenarioError with all errors that do not follow from another
  */
 ChannelConfig ParseConfigtx(const std::string& text,
                             const std::string& source,

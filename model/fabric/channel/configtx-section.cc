@@ -6,6 +6,7 @@
 
 #include "configtx-section.h"
 
+#include "ns3/error-recovery.h"
 #include "ns3/go-duration.h"
 #include "ns3/near-names.h"
 #include "ns3/scenario-error.h"
@@ -81,10 +82,12 @@ FindField(const ScenarioValue& structure, const std::string& key)
 
 ConfigtxSection::ConfigtxSection(const ScenarioValue& map,
                                  const std::string& key,
-                                 std::initializer_list<const char*> known)
+                                 std::initializer_list<const char*> known,
+                                 ErrorRecovery& recovery)
     : m_map(map),
       m_key(key),
-      m_isStructure(known.size() > 0)
+      m_isStructure(known.size() > 0),
+      m_recovery(recovery)
 {
     if (!map.IsMap())
     {
@@ -96,13 +99,40 @@ ConfigtxSection::ConfigtxSection(const ScenarioValue& map,
         const auto isMeant = [&entry](const auto& name) { return AreAlike(name, entry.key); };
         if (m_isStructure && std::none_of(names.begin(), names.end(), isMeant))
         {
-            throw ScenarioError(entry.location,
-                                GetKey(entry.key),
-                                "a key of configtx.yaml",
-                                entry.key,
-                                SuggestName(entry.key, names));
+            const ScenarioError error(entry.location,
+                                      GetKey(entry.key),
+                                      "a key of configtx.yaml",
+                                      entry.key,
+                                      SuggestName(entry.key, names));
+            recovery.Add(error.GetDiagnostics().front());
+            const auto nearest = FindMisspeltName(entry.key, names);
+            const auto meant = nearest.empty() ? names : std::vector{nearest};
+            m_meant.insert(m_meant.end(), meant.begin(), meant.end());
         }
     }
+}
+
+bool
+ConfigtxSection::Attempt(const std::function<void()>& step) const
+{
+    return m_recovery.Attempt(step);
+}
+
+void
+ConfigtxSection::ReadEach(const std::string& key,
+                          std::initializer_list<const char*> known,
+                          const std::function<void(const ConfigtxSection& item)>& read) const
+{
+    for (const auto& item : GetList(key))
+    {
+        Attempt([&] { read(ConfigtxSection(item, GetKey(key), known, m_recovery)); });
+    }
+}
+
+bool
+ConfigtxSection::MayBeMisspelt(const std::string& key) const
+{
+    return Find(key) == nullptr && std::count(m_meant.begin(), m_meant.end(), key) > 0;
 }
 
 std::string
@@ -114,6 +144,10 @@ ConfigtxSection::GetKey(const std::string& key) const
 void
 ConfigtxSection::Refuse(const std::string& key, const std::string& expected) const
 {
+    if (MayBeMisspelt(key))
+    {
+        m_recovery.Abandon();
+    }
     const auto* value = Find(key);
     throw ScenarioError(value != nullptr ? value->location : m_map.location,
                         GetKey(key),
@@ -144,7 +178,7 @@ ConfigtxSection::Get(const std::string& key) const
 ConfigtxSection
 ConfigtxSection::Enter(const std::string& key, std::initializer_list<const char*> known) const
 {
-    return ConfigtxSection(Get(key), GetKey(key), known);
+    return ConfigtxSection(Get(key), GetKey(key), known, m_recovery);
 }
 
 std::vector<ScenarioValue>
@@ -229,9 +263,9 @@ ConfigtxSection::GetCapabilities(std::set<std::string> standard) const
             entry.value.IsScalar() ? quantity::ParseFlag(entry.value.text) : std::nullopt;
         if (!isOn)
         {
-            section.Refuse(entry.key, "true or false");
+            Attempt([&] { section.Refuse(entry.key, "true or false"); });
         }
-        if (*isOn)
+        else if (*isOn)
         {
             capabilities.insert(entry.key);
         }
@@ -246,32 +280,34 @@ ConfigtxSection::GetPolicies(std::initializer_list<const char*> required) const
     PolicyDefinitions policies;
     for (const auto& entry : section.m_map.entries)
     {
-        const auto policy = section.Enter(entry.key, {"Type", "Rule"});
-        const auto type = policy.GetText("Type");
-        if (type != "Signature" && type != "ImplicitMeta")
-        {
-            policy.Refuse("Type", "Signature or ImplicitMeta");
-        }
-        const auto rule = policy.GetText("Rule");
-        try
-        {
-            policies.emplace(entry.key, PolicyDefinition::Parse(type, rule));
-        }
-        catch (const PolicyError& error)
-        {
-            throw ScenarioError(policy.Get("Rule").location,
-                                policy.GetKey("Rule"),
-                                type == "Signature" ? "a signature policy"
-                                                    : "an implicit meta policy",
-                                rule,
-                                error.what());
-        }
+        Attempt([&] {
+            const auto policy = section.Enter(entry.key, {"Type", "Rule"});
+            const auto type = policy.GetText("Type");
+            if (type != "Signature" && type != "ImplicitMeta")
+            {
+                policy.Refuse("Type", "Signature or ImplicitMeta");
+            }
+            const auto rule = policy.GetText("Rule");
+            try
+            {
+                policies.emplace(entry.key, PolicyDefinition::Parse(type, rule));
+            }
+            catch (const PolicyError& error)
+            {
+                throw ScenarioError(policy.Get("Rule").location,
+                                    policy.GetKey("Rule"),
+                                    type == "Signature" ? "a signature policy"
+                                                        : "an implicit meta policy",
+                                    rule,
+                                    error.what());
+            }
+        });
     }
     for (const auto* name : required)
     {
-        if (policies.count(name) == 0)
+        if (section.m_map.Find(name) == nullptr)
         {
-            section.Refuse(name, "a policy");
+            Attempt([&] { section.Refuse(name, "a policy"); });
         }
     }
     return policies;

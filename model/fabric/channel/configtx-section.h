@@ -12,6 +12,7 @@
 #include "ns3/scenario-value.h"
 
 #include <cstdint>
+#include <functional>
 #include <initializer_list>
 #include <set>
 #include <string>
@@ -22,6 +23,8 @@ namespace ns3
 namespace iotledger
 {
 
+class ErrorRecovery;
+
 /// @return the value of @p key in one of configtxgen's structures, null if there is none. Letter
 /// case does not matter there, but a key that is the same to the letter comes first
 /// (mapstructure.go, decodeStructFromMap). Internal.
@@ -31,7 +34,8 @@ const ScenarioValue* FindField(const ScenarioValue& structure, const std::string
  * @brief A map of a configtx.yaml, with typed access to its values. Internal.
  *
  * Every function throws a ScenarioError with the dotted key for what does not fit. Where a default
- * is given the key may be missing, or 0: Fabric's configtxgen does not tell these apart.
+ * is given the key may be missing, or 0: Fabric's configtxgen does not tell these apart. Unknown
+ * keys, and the errors of single capabilities and policies, go to the ErrorRecovery instead.
  */
 class ConfigtxSection
 {
@@ -41,7 +45,24 @@ class ConfigtxSection
     /// count to the letter
     ConfigtxSection(const ScenarioValue& map,
                     const std::string& key,
-                    std::initializer_list<const char*> known);
+                    std::initializer_list<const char*> known,
+                    ErrorRecovery& recovery);
+
+    /// Runs a step whose error does not end the reading. @return whether it ran to its end
+    bool Attempt(const std::function<void()>& step) const;
+
+    /// Assigns a key to @p value by one of the methods with a default, in a step of its own.
+    /// @return whether @p value is what the file means
+    template <typename Get, typename Value>
+    bool Take(const std::string& key, Get get, Value& value) const
+    {
+        return Attempt([&] { value = (this->*get)(key, value); }) && !MayBeMisspelt(key);
+    }
+
+    /// Reads each map of a list in a step of its own.
+    void ReadEach(const std::string& key,
+                  std::initializer_list<const char*> known,
+                  const std::function<void(const ConfigtxSection& item)>& read) const;
 
     /// @return the value of @p key; null if there is none.
     const ScenarioValue* Find(const std::string& key) const;
@@ -66,12 +87,17 @@ class ConfigtxSection
 
     std::string GetKey(const std::string& key) const; //!< dotted
 
+    /// Ends the current step, with an error unless an unknown key may stand for @p key.
     [[noreturn]] void Refuse(const std::string& key, const std::string& expected) const;
 
   private:
+    bool MayBeMisspelt(const std::string& key) const;
+
     const ScenarioValue& m_map;
     std::string m_key;
     bool m_isStructure;
+    ErrorRecovery& m_recovery;
+    std::vector<std::string> m_meant; //!< the known keys that unknown ones may stand for
 };
 
 } // namespace iotledger
