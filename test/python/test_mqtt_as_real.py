@@ -30,6 +30,7 @@ network: { fidelity: message }
 mqtt: { bridgedBrokers: 2, persistence: true, autosaveInterval: 1s, qos: 1 }
 traffic: { duration: 40s, patience: 2min, publishers: { interval: 1s }, subscribers: { count: 2 } }
 """
+BROKERS = {"broker": "", "broker1": "broker", "broker2": "broker"}
 MIDDLE_AWAY = {"type": "crash", "node": "broker", "at": "10s", "until": "80s"}
 
 
@@ -189,7 +190,7 @@ def test_bridges_lose_and_restore_their_connections_as_other_clients_do(fault):
         of_node = events[(events["node"] == node) & events["event"].str.startswith("connection")]
         assert list(of_node["event"]) == ["connection-lost", "connection-restored"]
     assert list(events.loc[events["event"] == "message-dropped", "node"]) == ["broker1"]
-    waits = reconnects.waits(events)["wait"]
+    waits = reconnects.waits(events, BROKERS)["wait"]
     # The bound is restart_timeout after a crash, and otherwise follows from the keep-alive.
     assert len(waits) == 2
     assert waits.between(0, 30 if fault == "crash" else 90).all()
@@ -204,4 +205,4 @@ def test_bridge_has_its_rows_after_its_broker_has_lost_many_clients():
             "faults": [restart("publisher*", 5), {**MIDDLE_AWAY, "until": "12s"}],
         },
     ).events
-    assert reconnects.waits(events)["wait"].count() == 2
+    assert reconnects.waits(events, BROKERS)["wait"].count() == 2

@@ -41,7 +41,7 @@ def events_of(clients, *settings):
 
 def waits_of(clients, *settings):
     """In order [s]. All have to be served."""
-    waits = reconnects.waits(events_of(clients, *settings))["wait"]
+    waits = reconnects.waits(events_of(clients, *settings), storm.BROKERS)["wait"]
     assert waits.count() == len(waits) == clients
     return np.sort(waits)
 
@@ -128,7 +128,8 @@ def test_all_are_served_although_the_broker_and_clients_crash_in_the_storm(fidel
                 "mqtt.acceptCost": "20ms",
                 "faults": faults,
             },
-        )
+        ),
+        storm.BROKERS,
     )
     assert list(waits.groupby("ended")["wait"].count()) == [40, 40]
 

@@ -80,7 +80,8 @@ def test_the_stop_of_a_broker_is_an_outage_with_a_recovery():
     """Clients try again 1 and 3 s after they have lost the connection."""
     result = run(TELEMETRY, fault("stop", "broker", 2, 4))
 
-    assert list(reconnects.waits(result.events)["wait"]) == pytest.approx([1.3, 1.3], abs=0.3)
+    waits = reconnects.waits(result.events, {"broker": ""})
+    assert list(waits["wait"]) == pytest.approx([1.3, 1.3], abs=0.3)
     assert 1 < events(result, "telemetry-heard")["seconds"].item() < 2.5
 
 

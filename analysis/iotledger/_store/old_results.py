@@ -234,8 +234,9 @@ def _nodes_in(resources: pd.DataFrame, scenario: Mapping[str, Any]) -> str:
             section, tier = "devices", "client"
         else:
             section, tier = SECTIONS.get(role, ""), TIERS.get(role, "client")
-        rows.append((1, role, names, len(numbers), section, tier))
-    columns = ["run", "role", "names", "count", "section", "tier"]
+        bridged_to = "broker" if role == "broker" and numbers != {0} else ""
+        rows.append((1, role, names, len(numbers), section, tier, bridged_to))
+    columns = ["run", "role", "names", "count", "section", "tier", "broker"]
     return str(pd.DataFrame(rows, columns=columns).to_csv(index=False))
 
 

@@ -22,8 +22,6 @@ from .._figures import figures, report_figures
 from .._figures.report_page import Section, Table, caption
 from .subject import Tables, by_quantity, once, points_in
 
-BROKER = r"broker\d*"
-FIRST_BROKER = "broker"  # the bridges of the others are its clients, and it is nobody's
 # What each adds to those under way.
 FAULTS = {
     "crash": 1,
@@ -46,24 +44,47 @@ TITLE = "reconnects: time from the end of a broker outage until each client rece
 COLUMNS = ("clients", "p50", "p95", "last client", "backlog drops")
 
 
-def waits(events: pd.DataFrame) -> pd.DataFrame:
+def waits(events: pd.DataFrame, brokers: Mapping[str, str]) -> pd.DataFrame:
     """A row for each outage of a broker and each client that lost its connection by it.
 
     @param events of one run; with `cause_code`, if a broker may have refused clients
+    @param brokers by the name of each, the broker that it is bridged to; empty for none
     @return `ended`: when the outage did [s]; `wait`: from then until the client was served [s], no
         number for never; `node`: the client
     """
-    faults = events[events["event"].isin(FAULTS)]
+    events = events[events["event"].isin((*FAULTS, LOST, RESTORED))]
+    events = events.astype({"node": str, "peer": str})
+    is_fault = events["event"].isin(FAULTS)
+    faults = events[is_fault & events["node"].isin(list(brokers))]
+    connections = events[~is_fault]
+    by_peer = connections.groupby("peer").indices
     found = [pd.DataFrame({"ended": [], "wait": [], "node": []})]
-    brokers = faults["node"].astype(str).str.extract(f"^({BROKER})$", expand=False)
-    for broker, of_broker in faults.groupby(brokers):
-        gaps = _gaps(events, str(broker))
-        for ended, horizon in _outages(of_broker):
-            is_affected = (gaps["lost"] < horizon) & ~(gaps["restored"] < ended)
-            affected = gaps[is_affected].drop_duplicates("node")
-            wait = affected["restored"] - ended
-            found.append(pd.DataFrame({"ended": ended, "wait": wait, "node": affected["node"]}))
+    for broker, of_broker in faults.groupby("node"):
+        rows = connections.iloc[by_peer.get(broker, [])]
+        # A bridge is the client of the broker that it leads to, and not the other way round.
+        gaps = _gaps(rows[rows["node"] != brokers[str(broker)]])
+        found.append(_waits_after(_outages(of_broker), gaps))
     return pd.concat(found, ignore_index=True)
+
+
+def _waits_after(outages: list[tuple[float, float]], gaps: pd.DataFrame) -> pd.DataFrame:
+    """Return the rows of `waits` for one broker. Of a client's gaps, an outage has the first that
+    began before its horizon and was not closed before its end.
+    """
+    ends, horizons = np.array(outages, dtype=float).reshape(-1, 2).T
+    restored = gaps["restored"].to_numpy(dtype=float)
+    # Both times ascend, so the outages of a gap are those from `first` to before `stop`.
+    stop = np.searchsorted(ends, np.nan_to_num(restored, nan=math.inf), side="right")
+    taken = pd.Series(stop).groupby(gaps["node"].to_numpy()).shift(fill_value=0).to_numpy()
+    first = np.maximum(np.searchsorted(horizons, gaps["lost"].to_numpy(), side="right"), taken)
+    counts = np.maximum(stop - first, 0)
+    gap = np.repeat(np.arange(len(gaps)), counts)
+    outage = first[gap] + np.arange(len(gap)) - (np.cumsum(counts) - counts)[gap]
+    order = np.argsort(outage, kind="stable")
+    gap, ended = gap[order], ends[outage[order]]
+    return pd.DataFrame(
+        {"ended": ended, "wait": restored[gap] - ended, "node": gaps["node"].to_numpy()[gap]}
+    )
 
 
 def _outages(faults: pd.DataFrame) -> list[tuple[float, float]]:
@@ -81,10 +102,11 @@ def _outages(faults: pd.DataFrame) -> list[tuple[float, float]]:
     return outages
 
 
-def _gaps(events: pd.DataFrame, broker: str) -> pd.DataFrame:
-    """Return when each client `lost` its connection to a broker and had it `restored`, in order."""
-    rows = events[events["event"].isin((LOST, RESTORED))].astype({"node": str, "peer": str})
-    rows = rows[(rows["peer"] == broker) & (rows["node"] != FIRST_BROKER)]
+def _gaps(rows: pd.DataFrame) -> pd.DataFrame:
+    """Return when each client `lost` its connection to a broker and had it `restored`, in order.
+
+    @param rows the events of both kinds with that broker
+    """
     gaps = pd.DataFrame(
         {
             "node": rows["node"],
@@ -102,10 +124,16 @@ def _gaps(events: pd.DataFrame, broker: str) -> pd.DataFrame:
 def _of_points(tables: Tables) -> list[tuple[int, pd.DataFrame, pd.DataFrame]]:
     """Return each point with clients that an outage cut off, its events, and `waits` with `run`."""
     faults = tables.events[tables.events["event"].isin(FAULTS)]
+    faults = faults[tables.of_nodes(faults, "role") == "broker"]
+    faults = faults.assign(bridged_to=tables.of_nodes(faults, "broker"))
+    faults_by_point = faults.groupby("point").indices
+    events_by_point = tables.events.groupby("point").indices
     found = []
-    for point in points_in(faults[faults["node"].astype(str).str.fullmatch(BROKER)]):
-        events = tables.events[tables.events["point"] == point]
-        runs = [waits(of_run).assign(run=run) for run, of_run in events.groupby("run")]
+    for point in points_in(faults):
+        of_point = faults.iloc[faults_by_point[point]]
+        brokers = dict(zip(of_point["node"], of_point["bridged_to"]))
+        events = tables.events.iloc[events_by_point[point]]
+        runs = [waits(of_run, brokers).assign(run=run) for run, of_run in events.groupby("run")]
         rows = pd.concat(runs, ignore_index=True)
         if len(rows):
             found.append((point, events, rows))

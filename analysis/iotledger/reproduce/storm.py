@@ -26,6 +26,7 @@ from .comparison import Comparison, print_table, write_csv
 
 RECORDED = Path(__file__).with_name("storm-mosquitto.csv")
 CLIENTS = 500  # of a storm that was recorded
+BROKERS = {"broker": ""}  # of the scenarios, as `reconnects.waits` takes them
 CROWD = 100  # clients that mosquitto's listen backlog has room for
 # On a shared machine, the slowest sample of a CPU time is about so far above the quickest.
 LIMIT_PERCENT = 50.0
@@ -118,7 +119,7 @@ def try_remedies(
             keep_default_na=False,
             na_values={"count": [""]},
         )
-        wait = reconnects.waits(events)["wait"]
+        wait = reconnects.waits(events, BROKERS)["wait"]
         times = [
             text.human(time, "s") if wait.notna().all() else "never"
             for time in (wait.median(), wait.max())
@@ -205,5 +206,5 @@ def simulate_storm(scenario: Scenario) -> pd.Series:
         "traffic.publishers.count": CLIENTS - 1,
         "hosts.clients": {"nodes": ["publisher*"], "shared": True},
     }
-    waits = reconnects.waits(single.run(changed(scenario, settings)).events)
+    waits = reconnects.waits(single.run(changed(scenario, settings)).events, BROKERS)
     return waits["ended"] + waits["wait"] - RETURN
