@@ -332,3 +332,19 @@ def test_the_folder_of_the_user_comes_first_and_tables_have_no_paths(tmp_path, m
         text = (moved / f"{name}.csv").read_text()
         assert text == (again.folder / f"{name}.csv").read_text() and str(tmp_path) not in text
     assert il.Result(moved).answer.trust == again.answer.trust
+
+
+def test_the_catalog_does_not_search_the_scenario_for_each_link(monkeypatch):
+    def count_searches(links):
+        entries = [{"nodes": f"publisher{n}", "profile": "lte-m"} for n in range(1, links + 1)]
+        scenario = il.Scenario.of({"traffic.publishers.count": links + 1, "network.links": entries})
+        searches.clear()
+        names = {factor.name for factor in Catalog(scenario).defaults(with_energy=True)}
+        assert f"network.links[{links - 1}].delay" in names
+        return len(searches)
+
+    searches = []
+    places = _core.Places
+    monkeypatch.setattr(_core, "Places", lambda core: searches.append(core) or places(core))
+
+    assert count_searches(20) == count_searches(2)

@@ -66,6 +66,16 @@ class NoNumber(ValueError):
     """A key exists, but has no numeric value in the scenario."""
 
 
+@dataclass(frozen=True)
+class KnownPlace:
+    """Has the fields of a `_core.Place`, for a value that need not be searched for."""
+
+    steps: list[str | int]
+    key: str
+    name: str
+    text: str
+
+
 def tree_of(scenario: Scenario) -> dict[str, Any]:
     """A scenario with all defaults, each value as its text. The steps of a key lead through it."""
     tree: dict[str, Any] = yaml_texts(scenario.to_yaml())
@@ -166,7 +176,21 @@ class Key:
         )
 
     @classmethod
-    def _at(cls, place: _core.Place, scenario: Scenario) -> Key:
+    def of_value(cls, scenario: Scenario, name: str, text: str) -> Key:
+        """Return the key of one known value. Unlike `of`, this does not search the scenario.
+
+        @param name in full, with the position of a list's entry: `network.links[2].delay`
+        @throws NoNumber
+        """
+        steps = [
+            int(position) if position else word
+            for position, word in re.findall(r"\[(\d+)\]|([^.\[]+)", name)
+        ]
+        key = ".".join(step for step in steps if isinstance(step, str))
+        return cls._at(KnownPlace(steps, key, name, text), scenario)
+
+    @classmethod
+    def _at(cls, place: _core.Place | KnownPlace, scenario: Scenario) -> Key:
         name = place.name
         row = _row(place.key)
         kind, text = row.get("single") or row["type"], place.text or ""
@@ -316,7 +340,7 @@ def _parse_amount(text: str) -> tuple[float, str] | None:
     return float(f"{quantity[0] / factor:.15g}"), unit
 
 
-def _find_voltage(scenario: Scenario, place: _core.Place) -> float | None:
+def _find_voltage(scenario: Scenario, place: _core.Place | KnownPlace) -> float | None:
     """Return the supply voltage of the host or the Wi-Fi cell that has a power."""
     section, name = place.steps[:2]
     if section not in ("hosts", "wifi"):

@@ -22,6 +22,8 @@ from .factors import Change, Factor, Kind, Parameter
 
 # These keys say what the study is, not what is simulated.
 FIXED = re.compile(r"(sweep|name|question|answer|require)\b")
+# A scenario can have thousands of these entries, so it is not searched for each of their keys.
+OF_ENTRY = re.compile(r"network\.links\[|hosts\.")
 
 
 class Catalog:
@@ -141,14 +143,10 @@ class Catalog:
             return energy.of_figure(alike, self._profiles[first.key])
         if not _has_key(first):
             return factors.of_text(first.factor, first.text)
-        scenario = self._scenario
         with contextlib.suppress(LookupError):  # its key has a list's entry, or no value of its own
             if isinstance(matrix := at(self._tree, first.key.split(".")), list):
                 return factors.of_delays(first.key, matrix)
-        if first.source == "profile":  # `Key.of` needs a value to start from
-            scenario = scenario.copy()
-            key_places.set_key(scenario.core, first.key, first.text, "vary")
-        key = Key.of(scenario, first.factor)
+        key = self._key_of(first)
         if first.host and len(alike) > 1:
             hosts = sorted(
                 (parameter.host for parameter in alike), key=lambda host: (len(host), host)
@@ -160,6 +158,15 @@ class Catalog:
                 places=tuple(("hosts", host, *steps) for host in hosts),
             )
         return factors.of_key(key, self._tree)
+
+    def _key_of(self, parameter: Parameter) -> Key:
+        scenario = self._scenario
+        if parameter.factor == parameter.key and OF_ENTRY.match(parameter.key):
+            return Key.of_value(scenario, parameter.key, parameter.text)
+        if parameter.source == "profile":  # `Key.of` needs a value to start from
+            scenario = scenario.copy()
+            key_places.set_key(scenario.core, parameter.key, parameter.text, "vary")
+        return Key.of(scenario, parameter.factor)
 
 
 def _has_key(parameter: Parameter) -> bool:
