@@ -30,6 +30,7 @@ bases:
 # key        if it is not the name of the row
 # base       the name of a base, if it is not the first word of the key
 # with       further keys of the scenario
+# also       further keys that hold lists, each with its entry; they get as many entries
 # size       the smaller number of entries; the default is 200
 # quadratic  why the protocol's work grows with the square of the entries
 # bounded    why the list cannot be long; it is not measured
@@ -54,12 +55,31 @@ multiplied:
   faults[].node: { entry: publisher<n> }
   faults[].from:
     { entry: publisher<n>, with: { faults: "[{ type: partition, node: broker, at: 1s, until: 2s }]" } }
+  both sides of a partition:
+    key: faults[].node
+    entry: publisher<n>
+    also: { "faults[].from": subscriber<n> }
+    with: { faults: "[{ type: partition, at: 1s, until: 2s }]", traffic.subscribers: "{ count: <N>, topics: [other] }" }
+    size: 500
+  crashes of one node:
+    key: faults
+    entry: "{ type: crash, node: publisher1, at: <n>0s, until: <n>1s }"
+    with: &outages { traffic.duration: <N>0s, traffic.publishers.count: 2 }
+  crashes of the broker:
+    { key: faults, entry: "{ type: crash, node: broker, at: <n>0s, until: <n>1s }", with: *outages }
+  link outages of the broker:
+    { key: faults, entry: "{ type: link-down, node: broker, at: <n>0s, until: <n>1s }", with: *outages }
+  partitions of the broker:
+    { key: faults, entry: "{ type: partition, node: broker, at: <n>0s, until: <n>1s }", with: *outages }
+  freezes of the broker:
+    { key: faults, entry: "{ type: freeze, node: broker, at: <n>0s, until: <n>1s }", with: *outages }
   faults[].victims:
     entry: <n>
     base: keyVerification
     with: { faults: "[{ type: compromise, broker: true, target: 1 }]" }
 
   network.links: { entry: "{ nodes: publisher<n>, delay: <n>us }" }
+  links with a profile: { key: network.links, entry: "{ nodes: publisher<n>, profile: lte-m, delay: <n>us }" }
   network.links[].nodes: { entry: publisher<n> }
   network.topology.sites:
     entry: "{ name: site<n>, nodes: [publisher<n>, broker, subscriber1] }"

@@ -33,6 +33,7 @@ class Multiplied:
     value: str = ""
     base: str = ""
     settings: Mapping[str, Any] = field(default_factory=dict)
+    also: Mapping[str, str] = field(default_factory=dict)
     size: int = 200
     quadratic: str = ""
     bounded: str = ""
@@ -47,6 +48,8 @@ class Multiplied:
         for key, setting in self.settings.items():
             _put(root, key, _read(str(setting), size))
         _put(root, self.key, _read(self.value, size) if self.value else self.entries(size))
+        for key, entry in self.also.items():
+            _put(root, key, [_read(entry, size, number) for number in range(1, size + 1)])
         return str(yaml.safe_dump(root, default_flow_style=None, sort_keys=False))
 
     def entries(self, size: int) -> Any:
@@ -74,6 +77,7 @@ def all_multiplied() -> dict[str, Multiplied]:
             value=fields.get("value", ""),
             base=fields.get("base", ""),
             settings=fields.get("with", {}),
+            also=fields.get("also", {}),
             size=fields.get("size", Multiplied.size),
             quadratic=fields.get("quadratic", ""),
             bounded=fields.get("bounded", ""),
