@@ -5,16 +5,19 @@
 
     PYTHONPATH=analysis /usr/bin/python3 tools/fit_effort.py results/*
 
-It prints the table SECONDS for _base/effort.py, and needs the package python3-scipy.
+It prints the table SECONDS for _base/effort.py, and needs the package python3-scipy. With
+`--record test/effort/measured.csv` it also writes the measurements, to which the tests hold the
+estimate. Each result must then have the name of a file in scenarios/ or test/effort/.
 """
 
 from __future__ import annotations
 
+import argparse
+import csv
 import json
 import statistics
-import sys
 from pathlib import Path
-from typing import NamedTuple, Sequence
+from typing import Mapping, NamedTuple, Sequence
 
 import numpy as np
 from numpy.typing import NDArray
@@ -22,9 +25,11 @@ from scipy.optimize import least_squares
 
 import iotledger as il
 from iotledger._base import effort
+from iotledger._base.points import yaml_text, yaml_value
 
 Vector = NDArray[np.float64]
 
+ROOT = Path(__file__).resolve().parents[1]
 NOISE = 0.1  # [s] differences between shorter times do not count
 INERTIA = 0.05  # weight with which a constant keeps its value, if no run has its kind of work
 
@@ -34,6 +39,7 @@ class MeasuredPoint(NamedTuple):
 
     amounts: list[float]  # of each constant of effort.SECONDS, row by row
     seconds: float  # mean CPU time of its runs
+    folder: Path
 
 
 def read(result: Path) -> list[MeasuredPoint]:
@@ -49,7 +55,7 @@ def read(result: Path) -> list[MeasuredPoint]:
                 for fidelity in effort.FIDELITIES
             ]
             seconds = statistics.mean(run["cpuSeconds"] for run in runs)
-            points.append(MeasuredPoint(amounts, seconds))
+            points.append(MeasuredPoint(amounts, seconds, path.parent))
     return points
 
 
@@ -67,9 +73,48 @@ def fit(results: Sequence[Sequence[MeasuredPoint]], start: Vector) -> Vector:
     return np.array(start * np.exp(least_squares(errors, np.zeros(len(start))).x))
 
 
+def find_values(name: str, folder: Path) -> dict[str, str]:
+    """Return the values that turn the scenario file of this name into a point of its result."""
+    [path] = [*ROOT.glob(f"scenarios/{name}.yaml"), *ROOT.glob(f"test/effort/{name}.yaml")]
+    scenario = il.Scenario.load(path).core
+    measured = il.Scenario.load(folder / "scenario.yaml").core
+    points = json.loads((folder.parent / "manifest.json").read_bytes()).get("points", [])
+    values: dict[str, str] = {}
+    for point in points:
+        if point["folder"] == folder.name:
+            values.update(point["values"])
+    for axis in scenario.axes:
+        if axis.key not in values:  # the sweep was reduced
+            values[axis.key] = measured.get(axis.key)
+    amounts = effort.amounts(measured)
+    if effort.amounts(scenario.at_point(values)) != amounts and measured.has("fabric"):
+        rounds = yaml_value(measured.to_yaml())["workload"]["rounds"]  # they may be shortened
+        values["workload.rounds"] = yaml_text(rounds)
+    if effort.amounts(scenario.at_point(values)) != amounts:
+        raise SystemExit(f"{folder}: expected a point of {path}")
+    return values
+
+
+def record(results: Mapping[str, Sequence[MeasuredPoint]], path: Path) -> None:
+    """Write a row for each point: its scenario, its values as JSON, and its mean CPU time."""
+    rows = [
+        (name, json.dumps(find_values(name, point.folder)), f"{point.seconds:.3f}")
+        for name, points in results.items()
+        for point in points
+    ]
+    with path.open("w", encoding="utf-8", newline="") as file:
+        csv.writer(file, lineterminator="\n").writerows([("scenario", "values", "cpu_s"), *rows])
+
+
 def main() -> None:
     """Print the ratio of each result with today's constants, and then the fitted constants."""
-    results = {path.name: points for path in map(Path, sys.argv[1:]) if (points := read(path))}
+    parser = argparse.ArgumentParser()
+    parser.add_argument("results", nargs="+", type=Path)
+    parser.add_argument("--record", type=Path, metavar="FILE")
+    arguments = parser.parse_args()
+    results = {path.name: points for path in arguments.results if (points := read(path))}
+    if arguments.record:
+        record(results, arguments.record)
     constants = np.array(list(effort.SECONDS.values())).flatten()
     print(f"{'result':30} measured [s]  estimated [s]  ratio")
     for name, points in results.items():

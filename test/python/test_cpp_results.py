@@ -224,3 +224,26 @@ def test_a_point_of_an_earlier_release_opens_and_its_sweep_says_why_not(study, o
     (out / "0001" / "scenario.yaml").unlink()
     with pytest.raises(FileNotFoundError, match="RunScenario.*earlier release"):
         il.Result(out / "0001" / "run1")
+
+
+@pytest.mark.parametrize(
+    "axis",
+    [
+        "mqtt.users: [[{ name: ann, password: s3same, nodes: '*' }]]",
+        "mqtt.credentials: [[{ nodes: publisher1, user: ann, password: s3same }]]",
+    ],
+)
+def test_the_progress_lines_show_no_password_of_a_sweep(axis, tmp_path):
+    scenario = tmp_path / "s.yaml"
+    scenario.write_text(
+        "traffic: { duration: 1s, publishers: { count: 1 } }\n"
+        "mqtt: { users: [{ name: ann, password: s3same, nodes: '*' }] }\n"
+        f"sweep: {{ {axis}, mqtt.qos: [1] }}\n"
+    )
+
+    run = subprocess.run(
+        [PROGRAM, scenario, f"--out={tmp_path / 'out'}"], check=True, capture_output=True, text=True
+    )
+
+    assert f"{axis.partition(':')[0]}=(hidden)" in run.stdout and "mqtt.qos=1" in run.stdout
+    assert "s3same" not in run.stdout + run.stderr

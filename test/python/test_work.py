@@ -3,12 +3,17 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """The size of the work, compared with what runs do, and the time that `check` estimates from it."""
 
+import json
+from pathlib import Path
+
+import pandas as pd
 import pytest
 
 import iotledger as il
 from iotledger import cli
 from iotledger._base import effort
 
+ROOT = Path(__file__).resolve().parents[2]
 CELL = """
 wifi: {{ hall: {{ nodes: "publisher*" }} }}
 traffic: {{ duration: {}, publishers: {{ count: {}, interval: {}, sleep: {} }} }}
@@ -122,3 +127,20 @@ def test_a_cell_sends_beacons_for_as_long_as_the_payload_of_its_rounds_takes():
     work = il.Scenario.of(scenario).core.work
 
     assert work.beacons > work.payload_bytes * 8 / 54e6 / 0.1024  # 802.11g's highest rate
+
+
+@pytest.mark.long
+def test_the_estimate_is_within_a_factor_of_three_of_the_recorded_cpu_times():
+    measured = pd.read_csv(ROOT / "test" / "effort" / "measured.csv")
+    ratios = {}
+    for name, points in measured.groupby("scenario"):
+        [path] = [*ROOT.glob(f"scenarios/{name}.yaml"), *ROOT.glob(f"test/effort/{name}.yaml")]
+        scenario = il.Scenario.load(path).core
+        estimates = [
+            effort.expected_seconds(scenario.at_point(json.loads(values)))
+            for values in points["values"]
+        ]
+        ratios[name] = sum(estimates) / points["cpu_s"].sum()
+
+    assert len(ratios) > 50
+    assert {name: ratio for name, ratio in ratios.items() if not 1 / 3 <= ratio <= 3} == {}
