@@ -127,7 +127,7 @@ class GuestLedgerPart : public SimulationPart
                 continue;
             }
             const bool isFirst = served.insert(participant.organization).second;
-            auto facts = Describe(participant, isFirst && hasPeer0 ? "peer0" : "");
+            auto facts = DescribeServer(participant, isFirst && hasPeer0 ? "peer0" : "");
             for (const auto& channel : peer->GetChannels())
             {
                 facts["channels"].append(facts["channels"].empty() ? "" : " ").append(channel);
@@ -167,7 +167,7 @@ class GuestLedgerPart : public SimulationPart
         for (std::size_t i = 0; i < orderers.size(); ++i)
         {
             const auto& participant = m_fabric.GetParticipants()[i];
-            const auto facts = Describe(participant, i == 0 ? "orderer" : "");
+            const auto facts = DescribeServer(participant, i == 0 ? "orderer" : "");
             auto environment = participant.environment;
             for (const auto& guest : guests)
             {
@@ -360,7 +360,7 @@ class GuestLedgerPart : public SimulationPart
     }
 
     /// @param alias the name that @p server has in the test network, without its domain; or empty
-    ServePart::Facts Describe(const Participant& server, const std::string& alias) const
+    ServePart::Facts DescribeServer(const Participant& server, const std::string& alias) const
     {
         const auto organization = m_fabric.GetOrganization(server.organization);
         const auto& host = server.environment.signer->GetIdentity().GetCommonName();
