@@ -332,7 +332,13 @@ DeclareLedgerNodes(ScenarioPoint& point, const LedgerSettings& ledger)
                            NodeNames::From(organization.GetNodeName(1), organization.peers),
                            NodeTier::SERVER});
     }
-    NodePlan::Declare(point, {"client", clients, {"client", point.GetCount(clients)}});
+    NodeSet nodes{"client", clients, {"client", point.GetCount(clients)}};
+    const auto& rounds = ledger.workload.rounds;
+    nodes.rhythm.isRecorded =
+        !rounds.empty() && std::all_of(rounds.begin(), rounds.end(), [](const auto& round) {
+            return round.rateControl.type == "replay-rate";
+        });
+    NodePlan::Declare(point, std::move(nodes));
 }
 
 /// Gives these nodes their organizations, and the clients their gateways.

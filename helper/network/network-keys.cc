@@ -459,6 +459,13 @@ NodeGroupRow::Describe()
         Column("start_spread_s", &Row::startSpread, "s",
             "Time within which the programs of a device group start. Empty for other nodes, and if "
             "all start at once."),
+        Column("duration_s", &Row::duration, "s",
+            "How long the load of the node's section lasts: traffic.duration, platform.duration or "
+            "devices.duration. Empty for other nodes."),
+        Column("warm_up_s", &Row::warmUp, "s",
+            "Time at the start of the node's load that steady-state figures leave out: "
+            "results.warmUp if that key is set, and otherwise 0 if the load follows a recording. "
+            "Empty if the default applies, a fifth of the load."),
     });
     // clang-format on
     return table;

@@ -68,6 +68,8 @@ struct NodeGroupRow
     TimeCell cycle;
     TimeCell keepAlive;
     TimeCell startSpread;
+    TimeCell duration;
+    TimeCell warmUp;
 };
 
 /// A row of network.csv. @ingroup iot-ledger

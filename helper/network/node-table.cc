@@ -196,6 +196,15 @@ AddNodeTable(const ScenarioPoint& point, NetworkDescription& network)
         SetLinkCells(row, group);
         SetRadioCells(row, group.link.radio ? *group.link.radio : *wire);
         SetRhythmCells(row, set.rhythm);
+        if (const auto key = std::string(set.rhythm.section) + ".duration";
+            !set.rhythm.section.empty() && point.Find(key))
+        {
+            row.duration = point.GetTime(key);
+        }
+        if (const auto warmUp = set.rhythm.FindWarmUp(point))
+        {
+            row.warmUp = *warmUp;
+        }
     }
     network.AddRows(std::move(rows));
 }

@@ -8,10 +8,30 @@
 
 #include "ns3/scenario-fields.h"
 
+#include <algorithm>
+
 namespace ns3
 {
 namespace iotledger
 {
+
+std::optional<Time>
+WorkRhythm::FindWarmUp(const ScenarioFields& scenario) const
+{
+    if (scenario.Find("results.warmUp"))
+    {
+        return scenario.GetTime("results.warmUp");
+    }
+    return isRecorded ? std::optional(Time()) : std::nullopt;
+}
+
+bool
+WorkRhythm::AreRecorded(const std::vector<ScenarioFields>& groups)
+{
+    return !groups.empty() && std::all_of(groups.begin(), groups.end(), [](const auto& group) {
+        return group.GetText("arrivals") == "recorded";
+    });
+}
 
 WorkRhythm
 WorkRhythm::OfArrivals(std::string_view section, const ScenarioFields& group, uint64_t batch)
@@ -19,6 +39,7 @@ WorkRhythm::OfArrivals(std::string_view section, const ScenarioFields& group, ui
     WorkRhythm rhythm{section};
     rhythm.arrivals = group.GetText("arrivals");
     rhythm.batch = batch;
+    rhythm.isRecorded = rhythm.arrivals == "recorded";
     if (rhythm.arrivals == "bursts")
     {
         rhythm.pattern = RANDOM;

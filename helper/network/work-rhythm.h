@@ -10,8 +10,10 @@
 #include "ns3/nstime.h"
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace ns3
 {
@@ -24,6 +26,8 @@ class ScenarioFields;
 /// @ingroup iot-ledger
 struct WorkRhythm
 {
+    static constexpr int64_t WARM_UP_DIVISOR = 5; //!< of a load's duration, by default
+
     // The patterns of battery.csv.
     static constexpr std::string_view PERIODIC = "periodic";
     static constexpr std::string_view IRREGULAR = "irregular";
@@ -40,6 +44,14 @@ struct WorkRhythm
     Time interval{};        //!< mean, between two arrivals; zero: not known
     uint64_t batch{1};      //!< arrivals in a cycle
     bool sleeps{false};     //!< it is in deep sleep between cycles, by its key `sleep`
+    bool isRecorded{false}; //!< its load follows a recording, or all load that it serves does
+
+    /// @return results.warmUp if that is set, and else zero for a recording. Nothing: the warm-up
+    /// is a fifth of the load.
+    std::optional<Time> FindWarmUp(const ScenarioFields& scenario) const;
+
+    /// @return whether there are groups, and all have `arrivals: recorded`.
+    static bool AreRecorded(const std::vector<ScenarioFields>& groups);
 
     /// @return the rhythm of a group that has the keys of arrivals, without pings.
     /// @param section outlives the result @param batch arrivals in a cycle

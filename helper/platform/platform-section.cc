@@ -152,6 +152,8 @@ ReadTopicRule(const ScenarioFields& entry)
 void
 DeclarePlatformNodes(ScenarioPoint& point, uint64_t organizations)
 {
+    WorkRhythm ofProviders{"platform"};
+    ofProviders.isRecorded = WorkRhythm::AreRecorded(point.GetEntries("platform.applications"));
     for (const std::string role : {"provider", "application"})
     {
         const auto list = "platform." + role + "s";
@@ -162,8 +164,8 @@ DeclarePlatformNodes(ScenarioPoint& point, uint64_t organizations)
             NodeSet nodes{role,
                           NameListEntry(list, place++),
                           {role, group.GetCount("count"), first}};
-            nodes.rhythm = role == "provider" ? WorkRhythm{"platform"}
-                                              : WorkRhythm::OfArrivals("platform", group);
+            nodes.rhythm =
+                role == "provider" ? ofProviders : WorkRhythm::OfArrivals("platform", group);
             first += nodes.names.count;
             NodePlan::Declare(point, std::move(nodes));
         }

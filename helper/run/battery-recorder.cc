@@ -140,18 +140,22 @@ BatteryRecorder::Finish(uint64_t run)
 void
 BatteryRecorder::Plan(Battery& battery, Time duration)
 {
-    constexpr int64_t WARM_UP_DIVISOR = 5; // as for utilization, see doc/limits.rst
+    constexpr int64_t DIVISOR = WorkRhythm::WARM_UP_DIVISOR;
     const auto& rhythm = battery.rhythm;
     const Time& spread = rhythm.startSpread;
-    Time warmUp = spread < duration ? spread + (duration - spread) / WARM_UP_DIVISOR : Time();
+    const auto given = rhythm.FindWarmUp(m_scenario);
+    Time warmUp =
+        given.value_or(spread < duration ? spread + (duration - spread) / DIVISOR : Time());
     if (!rhythm.cycle.IsZero() && rhythm.pattern != WorkRhythm::RANDOM)
     {
         // An incomplete last cycle is left out, because it sends its incomplete batch. Without a
-        // whole cycle after the first, less than one is measured, which gives no life.
+        // whole cycle after the warm-up, less than one is measured, which gives no life.
         const int64_t cycles = Div(duration, rhythm.cycle);
-        warmUp = cycles > 1 ? rhythm.cycle * std::max<int64_t>(cycles / WARM_UP_DIVISOR, 1)
-                            : duration / 2;
-        duration = cycles > 1 ? rhythm.cycle * cycles : duration;
+        const int64_t skipped =
+            given ? Div(*given, rhythm.cycle) + (Rem(*given, rhythm.cycle).IsZero() ? 0 : 1)
+                  : std::max<int64_t>(cycles / DIVISOR, 1);
+        warmUp = cycles > skipped ? rhythm.cycle * skipped : given.value_or(duration / 2);
+        duration = cycles > skipped ? rhythm.cycle * cycles : duration;
     }
     battery.end = Simulator::Now() + duration;
     Simulator::Schedule(warmUp, [this, &battery] { Begin(battery); });

@@ -29,11 +29,11 @@ class ScenarioPoint;
  * @ingroup iot-ledger
  * @brief Extrapolates the life of each battery from its host's mean power, for battery.csv.
  *
- * The power is measured while the node's section has its load, such as traffic.duration. The first
- * fifth is a warm-up, because it has what happens once: the first connection and the radio's tail
- * after it. A periodic node is measured over whole cycles, of which the first is never one, so
- * that its phase has no effect. Nodes whose load has no duration are measured from when any load
- * begins, or else from the start, to the end of the run.
+ * The power is measured while the node's section has its load, such as traffic.duration. The
+ * warm-up (results.warmUp) is left out, because it has what happens once: the first connection and
+ * the radio's tail after it. A periodic node is measured over whole cycles, so that its phase has
+ * no effect; by default, the first is never one of them. Nodes whose load has no duration are
+ * measured from when any load begins, or else from the start, to the end of the run.
  *
  * An empty battery does not stop its nodes.
  */

@@ -8,7 +8,9 @@
 #include "ns3/cost-parameters.h"
 #include "ns3/network-description.h"
 #include "ns3/node-table.h"
+#include "ns3/scenario-outline.h"
 #include "ns3/scenario-point.h"
+#include "ns3/scenario-quantity.h"
 #include "ns3/section.h"
 #include "ns3/work-size.h"
 
@@ -24,6 +26,32 @@ class ResultsSection : public Section
 {
   public:
     using Section::Section;
+
+    void Check(ScenarioPoint& point) const override
+    {
+        const std::string key = "results.warmUp";
+        if (!point.Find(key))
+        {
+            return;
+        }
+        const auto checkLoad = [&](const std::string& load, double seconds) {
+            if (seconds > 0 && GetSecondsOf(point, key) >= seconds)
+            {
+                point.Refuse(key,
+                             "a time shorter than " + load + " (" +
+                                 quantity::FormatNumber(seconds) + "s)");
+            }
+        };
+        const auto& outline = point.Get<ScenarioOutline>();
+        for (const auto& [section, seconds] : outline.durations)
+        {
+            checkLoad(section + ".duration", seconds);
+        }
+        for (const auto& round : outline.rounds)
+        {
+            checkLoad("the round " + round.label, round.isReported ? round.duration : 0);
+        }
+    }
 
     void Describe(const ScenarioPoint& point, NetworkDescription& network) const override
     {

@@ -24,6 +24,11 @@ DescribeResults()
     // clang-format off
     section.keys = {
         Attribute("results.interval", "ResourceRecorder", "Interval"),
+        Own("results.warmUp", Form::TIME, "0s",
+            "Time at the start of each load (traffic, platform, devices and each round) that "
+            "steady-state figures leave out, such as utilization and battery life. It must be "
+            "shorter than each load. Default: a fifth of the load, and none for a recording "
+            "(arrivals: recorded, or a round with replay-rate).").Optional(),
         Own("results.format", Form::CHOICE, "csv",
             "File format of the result tables that combine all runs, except summary.csv and "
             "caliper.csv. The format parquet is for large tables, and needs DuckDB, pyarrow or "

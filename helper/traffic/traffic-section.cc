@@ -146,6 +146,8 @@ DeclareTrafficNodes(ScenarioPoint& point)
         NodePlan::Declare(point, std::move(nodes));
         first += group.count;
     }
+    WorkRhythm ofSubscribers{"traffic", "", Time(), keepAlive};
+    ofSubscribers.isRecorded = WorkRhythm::AreRecorded(entries);
     first = 1;
     for (std::size_t place = 0; place < traffic.subscribers.size(); ++place)
     {
@@ -156,7 +158,7 @@ DeclareTrafficNodes(ScenarioPoint& point)
                            {"subscriber", count, first},
                            NodeTier::SERVER,
                            true,
-                           {"traffic", "", Time(), keepAlive}});
+                           ofSubscribers});
         first += count;
     }
 }
