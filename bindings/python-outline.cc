@@ -48,7 +48,8 @@ BindOutline(py::module_& module)
         .def_readonly("interval_s", &PublisherLoad::interval)
         .def_readonly("count", &PublisherLoad::count)
         .def_readonly("payload_bytes", &PublisherLoad::payload)
-        .def_readonly("is_received", &PublisherLoad::isReceived);
+        .def_readonly("is_received", &PublisherLoad::isReceived)
+        .def_readonly("cycle_s", &PublisherLoad::cycle);
     py::class_<RoundLoad>(module, "RoundLoad", "What a round of a workload offers.")
         .def_readonly("label", &RoundLoad::label)
         .def_readonly("controller", &RoundLoad::controller)

@@ -30,6 +30,7 @@ struct PublisherLoad
     uint32_t count{0};      //!< of nodes
     uint64_t payload{0};    //!< [B]
     bool isReceived{false}; //!< whether a subscriber's filter matches its topic
+    std::optional<double> cycle{}; //!< [s] the interval times the messages of a batch
 };
 
 /// What a round of a workload offers. @ingroup iot-ledger

@@ -25,6 +25,7 @@ GetMostDoubts(DiagnosticCode code)
     case DiagnosticCode::LARGE_TABLE:
     case DiagnosticCode::LATE_FAULT:
     case DiagnosticCode::LOWER_QOS:
+    case DiagnosticCode::SHORT_RUN:
         return 1;
     case DiagnosticCode::EXPIRED_TICKETS:
     case DiagnosticCode::IDLE_FAULT:

@@ -83,6 +83,30 @@ WarnOfLateMessages(const ScenarioPoint& point)
     }
 }
 
+/// Warns of publishers that cannot complete a batch, so that their latency seems too short.
+void
+WarnOfIncompleteBatches(const ScenarioPoint& point)
+{
+    double longest = 0; // [s] to fill a batch
+    for (const auto& group : point.GetEntries(PUBLISHERS))
+    {
+        const uint64_t batch = group.GetFlag("sleep") ? group.GetCount("batch") : 1;
+        const Time interval = WorkRhythm::OfArrivals("traffic", group).interval;
+        if (batch > 1)
+        {
+            longest = std::max(longest, interval.GetSeconds() * static_cast<double>(batch));
+        }
+    }
+    if (longest > point.GetTime(DURATION).GetSeconds())
+    {
+        point.Warn(DiagnosticCode::SHORT_RUN,
+                   DURATION,
+                   "the traffic ends before a batch is complete, which takes " +
+                       quantity::FormatNumber(longest) + "s, so the latency will be too short",
+                   "set it to several times that");
+    }
+}
+
 /// Warns of sleeping publishers whose energy would mislead.
 void
 WarnOfSleep(ScenarioPoint& point)
@@ -175,6 +199,8 @@ OutlinePublishers(ScenarioPoint& point, const TrafficReach& reach)
             arrivals == "periodic" || arrivals == "poisson")
         {
             load.interval = GetSecondsOf(group, "interval");
+            const uint64_t batch = group.GetFlag("sleep") ? group.GetCount("batch") : 1;
+            load.cycle = *load.interval * static_cast<double>(batch);
         }
         load.count = static_cast<uint32_t>(group.GetCount("count"));
         load.payload = group.GetSize("payload");
@@ -317,6 +343,7 @@ class TrafficSection : public Section
             point.GetSettings<BrokerMessages>().Add(group.GetSize("payload"), group.GetText("qos"));
         }
         WarnOfLateMessages(point);
+        WarnOfIncompleteBatches(point);
         WarnOfSleep(point);
         WarnOfExpiredTickets(point);
         WarnOfLowerQos(point, reach);

@@ -75,6 +75,7 @@ GetDiagnosticCodes()
             "An error or a warning that was given as text. Its whole line is the reason."},
         {Code::AMBIGUOUS_KEY, "ambiguous-key", "An abbreviated key fits several keys."},
         {Code::UNKNOWN_ENTRY, "unknown-entry", "A key selects an entry that its list does not have."},
+        {Code::SHORT_RUN, "short-run", "A load ends before its first cycle is complete."},
     };
     // clang-format on
     return codes;

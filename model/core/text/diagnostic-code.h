@@ -59,6 +59,7 @@ enum class DiagnosticCode : uint8_t
     OTHER,
     AMBIGUOUS_KEY,
     UNKNOWN_ENTRY,
+    SHORT_RUN,
 };
 
 /// What the manual says of a code. @ingroup iot-ledger
