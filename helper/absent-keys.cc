@@ -67,7 +67,7 @@ ExplainAbsentKey(const std::string& section, const std::string& word)
         {{"traffic.publishers[]", "platform.applications[]"},
          {"period", "every"},
          "did you mean 'interval'?"},
-        {{"faults[]"}, {"duration", "for", "end"}, "a fault lasts from 'at' to 'until'"},
+        {{"faults[]"}, {"for", "end"}, "a fault lasts from 'at' to 'until', or for its 'duration'"},
         {{"", "mqtt", "traffic", "traffic.publishers[]", "traffic.subscribers[]", "devices.*"},
          {"cleansession", "cleanstart", "persistentsession"},
          "clients in traffic use a persistent session at QoS 1 and 2; for device programs, set "

@@ -180,7 +180,9 @@ Scenario::AtPoint(const std::map<std::string, std::string>& values) const
     for (const auto& [key, yaml] : values)
     {
         const auto* swept = m_sweep.FindValue(key, yaml); // names files relative to its own
-        written.PutPath(key, swept ? *swept : ReadScenarioYaml(yaml, {"sweep", 0}, key));
+        ScenarioSweep::Put(written,
+                           key,
+                           swept ? *swept : ReadScenarioYaml(yaml, {"sweep", 0}, key));
     }
     return Scenario(std::move(written));
 }

@@ -111,6 +111,9 @@ DescribeScenario(const std::vector<SectionDescription>& others)
         Own("faults[].until", Form::TIME, "0s",
             "End time of the fault, measured from the same moment as its start time (faults[].at). "
             "Default: the fault does not end by itself.").Optional(),
+        Own("faults[].duration", Form::TIME, "0s",
+            "How long the fault lasts, instead of its end time (faults[].until). A change of the "
+            "start time then moves the whole fault.").Optional(),
         Own("faults[].node", Form::TEXT, "leader",
             "Affected node, or a list of nodes such as [orderer1, peer1.org2]. A wildcard pattern "
             "(peer*.org3), a role (peer) or the name of a device group selects all matching nodes "

@@ -389,17 +389,17 @@ DescribeFabric()
         {"add-consenter", Target::ROLES, "an orderer or leader", {},
             "An administrator adds a previously removed orderer to the consenters of all channels "
             "(Raft only)."},
-        {"compromise", Target::ROLES, "an orderer or leader", {"lie", "until"},
+        {"compromise", Target::ROLES, "an orderer or leader", {"lie", "until", "duration"},
             "An orderer deceives peers, clients or other orderers, in the way that the field 'lie' "
             "selects.", true},
         {"expire", Target::ROLES, "a client", {},
             "The certificate of a ledger client expires.", true},
-        {"forge-endorsement", Target::ROLES, "a client", {"forgery", "until"},
+        {"forge-endorsement", Target::ROLES, "a client", {"forgery", "until", "duration"},
             "A client tampers with its own transactions between endorsement and submission.", true},
-        {"remove-consenter", Target::ROLES, "an orderer or leader", {"until"},
+        {"remove-consenter", Target::ROLES, "an orderer or leader", {"until", "duration"},
             "An administrator removes an orderer from the consenters of all channels (Raft only). "
             "If the field until is set, the orderer is added again then."},
-        {"replay", Target::ROLES, "a client", {"until"},
+        {"replay", Target::ROLES, "a client", {"until", "duration"},
             "A client resubmits the valid transactions that it finds in new blocks.", true},
         {"revoke", Target::ROLES, "a client", {},
             "The certificate of a ledger client is revoked on all its channels.", true},

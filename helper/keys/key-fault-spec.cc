@@ -7,6 +7,7 @@
 #include "key-fault-spec.h"
 
 #include "ns3/error-recovery.h"
+#include "ns3/node-fault.h"
 #include "ns3/scenario-fields.h"
 #include "ns3/scenario-quantity.h"
 
@@ -60,7 +61,7 @@ ReadKeyFault(ScenarioFields& entry, uint32_t devices, const std::vector<std::str
     fault.at = entry.GetTime("at");
     fault.message = entry.FindText("message");
     fault.saysCheck = entry.FindText("answer") != "error";
-    entry.Take("until", &ScenarioFields::GetTime, fault.until);
+    fault.until = ReadFaultEnd(entry);
     entry.Take("after", &ScenarioFields::GetTime, fault.after);
     entry.Take("rate", &ScenarioFields::GetCount, fault.rate);
     entry.Take("payload", &ScenarioFields::GetSize, fault.payload);

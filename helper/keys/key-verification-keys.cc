@@ -169,12 +169,12 @@ DescribeKeyVerification()
             "If the field broker is true, the broker distributes the attacker's public key in "
             "place of a device's public key.", true,
             {"broker", "true"}},
-        {"replay", Target::NO_NODE, "", {"until", "message", "after"},
+        {"replay", Target::NO_NODE, "", {"until", "duration", "message", "after"},
             "An attacker records messages and resends them.", true},
         {"sybil", Target::NO_NODE, "", {"devices", "answer"},
             "An attacker registers fake devices, which then answer key verification "
             "requests.", true},
-        {"flood", Target::NO_NODE, "", {"until", "message", "rate", "payload"},
+        {"flood", Target::NO_NODE, "", {"until", "duration", "message", "rate", "payload"},
             "An attacker sends data or opens connections at a high rate (denial of "
             "service).", true},
         {"revoked-certificate", Target::NO_NODE, "", {},

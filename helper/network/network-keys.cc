@@ -298,19 +298,19 @@ DescribeNetwork()
             "Data rate at which the host writes logs to its disk. Default: 0."),
     };
     section.faults = {
-        {"link-down", Target::EVERY_NODE, "a node of the scenario", {"until"},
+        {"link-down", Target::EVERY_NODE, "a node of the scenario", {"until", "duration"},
             "The node's link drops all traffic in both directions. Neither end is notified, so "
             "connections stall and may time out."},
         {"partition", Target::EVERY_NODE, "a node or a site of the scenario",
-            {"until", "from", "oneWay"},
+            {"until", "duration", "from", "oneWay"},
             "The network drops the traffic between the selected nodes and those in the field from "
             "(default: all other nodes). Nodes on the same side of the partition can still reach "
             "each other, and no node is notified."},
         {"degrade", Target::EVERY_NODE, "a node or a site of the scenario",
-            {"until", "from", "delay", "loss", "maxRate"},
+            {"until", "duration", "from", "delay", "loss", "maxRate"},
             "The node's link becomes slower or lossier. If a site is selected, its links to other "
             "sites do. Packets keep their order."},
-        {"freeze", Target::EVERY_NODE, "a node of the scenario", {"until"},
+        {"freeze", Target::EVERY_NODE, "a node of the scenario", {"until", "duration"},
             "The node's programs are suspended, as with SIGSTOP, and resume at the time in the "
             "field until. The programs' connections stay open, and the kernel still accepts new "
             "connections."},

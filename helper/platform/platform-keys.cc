@@ -186,7 +186,7 @@ DescribePlatform()
         {"provider", {"provider*"}, false, {"expire", "revoke"}},
     };
     section.faults = {
-        {"alter-data", Target::ROLES, "an application", {"until"},
+        {"alter-data", Target::ROLES, "an application", {"until", "duration"},
             "An attacker alters the off-chain data that an application stores."},
     };
     // clang-format on

@@ -35,13 +35,13 @@ DescribeResults()
             "fastparquet.").WithChoices({"csv", "parquet"}).NotSwept(),
     };
     section.faults = {
-        {"crash", Target::EVERY_NODE, "a node of the scenario", {"until"},
+        {"crash", Target::EVERY_NODE, "a node of the scenario", {"until", "duration"},
             "All programs on the node stop immediately, as with SIGKILL, and lose all state that "
             "is not on disk. If the field until is set, the programs restart at that time."},
         {"restart", Target::EVERY_NODE, "a node of the scenario", {},
             "The programs of a crashed or stopped node restart. If the node is still running, its "
             "programs crash and then restart."},
-        {"stop", Target::EVERY_NODE, "a node of the scenario", {"until"},
+        {"stop", Target::EVERY_NODE, "a node of the scenario", {"until", "duration"},
             "All programs on the node are asked to shut down, as with SIGTERM. A program without "
             "an orderly shutdown ends as in a crash. If the field until is set, the programs "
             "restart at that time, but not before all have exited."},

@@ -141,6 +141,16 @@ ReadFaultNodes(ScenarioFields& fault, const std::vector<NodeRole>& roles)
 
 } // namespace
 
+Time
+ReadFaultEnd(const ScenarioFields& fault)
+{
+    if (fault.Find("duration"))
+    {
+        return fault.GetTime("at") + fault.GetTime("duration");
+    }
+    return fault.Find("until") ? fault.GetTime("until") : Time();
+}
+
 std::vector<NodeFault>
 ReadNodeFaults(ScenarioFields& scenario, const ScenarioParts& parts)
 {
@@ -167,7 +177,15 @@ ReadNodeFaults(ScenarioFields& scenario, const ScenarioParts& parts)
                 entry.Erase(field.key);
             }
         }
-        const Time until = entry.Find("until") ? entry.GetTime("until") : Time();
+        if (entry.Find("until") && entry.Find("duration"))
+        {
+            entry.Refuse("duration", "either until or duration", "both");
+        }
+        if (entry.Find("duration") && entry.GetTime("duration").IsZero())
+        {
+            entry.Refuse("duration", "a time above 0s");
+        }
+        const Time until = ReadFaultEnd(entry);
         if (entry.Find("until") && until <= entry.GetTime("at"))
         {
             entry.Refuse("until",

@@ -48,6 +48,9 @@ struct NodeFault
 /// @return those that happen to nodes, one for each name in a list @throws ScenarioError
 std::vector<NodeFault> ReadNodeFaults(ScenarioFields& scenario, const ScenarioParts& parts);
 
+/// @return when an entry of `faults:` ends, by its field until or duration; zero if it has neither.
+Time ReadFaultEnd(const ScenarioFields& fault);
+
 /// @return a fault for each node that a fault's name or glob matches, and that can suffer it.
 /// @param nodes names of all @throws ScenarioError if there is none for a fault
 std::vector<NodeFault> PlaceNodeFaults(const std::vector<NodeFault>& faults,

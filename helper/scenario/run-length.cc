@@ -138,8 +138,8 @@ RunLength::WarnOfLateFaults(const ScenarioPoint& point)
         }
         else
         {
-            const bool ends = fault->Find("until");
-            const double until = ends ? fault->GetTime("until").GetSeconds() : at;
+            const bool ends = !ReadFaultEnd(*fault).IsZero();
+            const double until = ends ? ReadFaultEnd(*fault).GetSeconds() : at;
             delay += until - at;
             waits = !ends || until >= length.m_longestLoad ? length.m_waits : waits;
         }

@@ -327,9 +327,13 @@ ScenarioPoint::Print(const ScenarioValue* sweep) const
 {
     auto printed = ScenarioTree::Print();
     auto faults = *printed.Find("faults");
-    std::stable_partition(faults.items.begin(), faults.items.end(), [](const auto& fault) {
-        return !fault.Find("node");
-    });
+    const auto namesPosition = [](const auto& axis) { return axis.key.rfind("faults[", 0) == 0; };
+    if (!sweep || std::none_of(sweep->entries.begin(), sweep->entries.end(), namesPosition))
+    {
+        std::stable_partition(faults.items.begin(), faults.items.end(), [](const auto& fault) {
+            return !fault.Find("node");
+        });
+    }
     printed.Put("faults", std::move(faults));
     if (sweep)
     {

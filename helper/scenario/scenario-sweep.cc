@@ -14,6 +14,7 @@
 #include "ns3/scenario-schema.h"
 #include "ns3/scenario-yaml.h"
 #include "ns3/sweep-warnings.h"
+#include "ns3/text-pattern.h"
 
 #include <algorithm>
 #include <optional>
@@ -26,15 +27,58 @@ namespace iotledger
 namespace
 {
 
+/// A key such as faults[1].at.
+struct FaultField
+{
+    std::size_t position;
+    std::string field;
+};
+
+/// @return nothing if @p key is no field of one fault.
+std::optional<FaultField>
+ParseFaultField(const std::string& key)
+{
+    static const TextPattern pattern(R"(faults\[(0|[1-9][0-9]{0,8})\]\.[A-Za-z]+)");
+    if (!pattern.Matches(key))
+    {
+        return std::nullopt;
+    }
+    return FaultField{std::stoul(key.substr(key.find('[') + 1)), key.substr(key.find('.') + 1)};
+}
+
+/// @throws ScenarioError unless the scenario has the fault whose field @p axis sweeps.
+void
+CheckFaultField(const FaultField& swept, const ScenarioEntry& axis, const ScenarioValue& scenario)
+{
+    if (!ScenarioSchema::Find("faults[]." + swept.field))
+    {
+        ScenarioSchema::RefuseUnknown(axis.location, "faults[]." + swept.field);
+    }
+    if (scenario.Find("sweep")->Find("faults"))
+    {
+        throw ScenarioError(axis.location, "sweep", "no key below one that is swept", axis.key);
+    }
+    const auto* faults = scenario.Find("faults");
+    if (!faults || swept.position >= faults->items.size())
+    {
+        throw ScenarioError(DiagnosticCode::UNKNOWN_ENTRY,
+                            axis.location,
+                            "sweep",
+                            "one of the scenario's faults, of which the first is faults[0]",
+                            axis.key);
+    }
+}
+
 /// @return whether it depends on other keys which values this key may have.
 bool
 IsRelated(const std::string& key)
 {
-    return std::any_of(GetSections().begin(), GetSections().end(), [&key](const auto& section) {
-        return std::any_of(section.related.begin(), section.related.end(), [&key](const auto& own) {
-            return IsWithin(key, own);
-        });
-    });
+    return ParseFaultField(key) ||
+           std::any_of(GetSections().begin(), GetSections().end(), [&key](const auto& section) {
+               return std::any_of(section.related.begin(),
+                                  section.related.end(),
+                                  [&key](const auto& own) { return IsWithin(key, own); });
+           });
 }
 
 /// @throws ScenarioError if there are too many combinations, or repetitions of them.
@@ -156,12 +200,19 @@ ScenarioSweep::ReadEntry(const ScenarioEntry& entry,
         m_repetitions = static_cast<uint32_t>(*quantity::ParseCount(text));
         return;
     }
-    CheckSweepable(entry.key, entry.location);
-    if (parts)
+    if (const auto swept = ParseFaultField(entry.key))
     {
-        parts->Check(entry.key, entry.location);
+        CheckFaultField(*swept, entry, scenario);
     }
-    CheckGroupKey(scenario, entry.key, entry.location);
+    else
+    {
+        CheckSweepable(entry.key, entry.location);
+        if (parts)
+        {
+            parts->Check(entry.key, entry.location);
+        }
+        CheckGroupKey(scenario, entry.key, entry.location);
+    }
     SweepAxis axis{entry.key, {}};
     std::map<std::string, std::size_t> places;
     for (const auto& value : entry.value.items)
@@ -252,7 +303,7 @@ ScenarioSweep::Diagnose(const ScenarioValue& scenario,
     ScenarioValue first = scenario;
     for (const auto& axis : m_values)
     {
-        first.PutPath(axis.key, axis.values.front());
+        Put(first, axis.key, axis.values.front());
     }
     if (const auto* written = scenario.Find("sweep"))
     {
@@ -271,7 +322,7 @@ ScenarioSweep::Diagnose(const ScenarioValue& scenario,
             for (const auto& value : axis.values)
             {
                 ScenarioValue point = first;
-                point.PutPath(axis.key, value);
+                Put(point, axis.key, value);
                 check(point);
             }
         }
@@ -282,7 +333,7 @@ ScenarioSweep::Diagnose(const ScenarioValue& scenario,
         ScenarioValue last = scenario;
         for (const auto& axis : m_values)
         {
-            last.PutPath(axis.key, axis.values.back());
+            Put(last, axis.key, axis.values.back());
         }
         check(last);
     }
@@ -300,13 +351,27 @@ ScenarioSweep::CheckCombinations(ScenarioValue& point,
         {
             for (const auto& value : m_values[i].values)
             {
-                point.PutPath(m_values[i].key, value);
+                Put(point, m_values[i].key, value);
                 CheckCombinations(point, i + 1, check);
             }
             return;
         }
     }
     check(point);
+}
+
+void
+ScenarioSweep::Put(ScenarioValue& scenario, const std::string& key, const ScenarioValue& value)
+{
+    const auto swept = ParseFaultField(key);
+    auto faults = swept ? GetField(scenario, "faults") : ScenarioValue();
+    if (!swept || swept->position >= faults.items.size())
+    {
+        scenario.PutPath(key, value);
+        return;
+    }
+    faults.items[swept->position].Put(swept->field, value);
+    scenario.Put("faults", std::move(faults));
 }
 
 void
@@ -322,11 +387,14 @@ ScenarioSweep::Fix(ScenarioValue& scenario,
     ScenarioValue rest = *written;
     for (const auto& entry : written->entries)
     {
-        if (key != entry.key && IsWithin(key, entry.key))
+        const auto swept = ParseFaultField(entry.key);
+        const auto dotted =
+            swept ? "faults." + std::to_string(swept->position) + "." + swept->field : entry.key;
+        if (key != dotted && IsWithin(key, dotted))
         {
             throw ScenarioError(location, key, "no key below one that is swept", entry.key);
         }
-        if (IsWithin(entry.key, key))
+        if (IsWithin(dotted, key))
         {
             rest.Erase(entry.key);
         }

@@ -86,6 +86,9 @@ class ScenarioSweep
         return CheckPoints(scenario);
     }
 
+    /// Sets the key of an axis, which is dotted or a field of one fault, such as faults[1].at.
+    static void Put(ScenarioValue& scenario, const std::string& key, const ScenarioValue& value);
+
     /// Removes the sweep of @p key, and of keys below it, from a scenario.
     /// @throws ScenarioError if a key above it is swept: both cannot hold.
     static void Fix(ScenarioValue& scenario,

@@ -27,6 +27,7 @@ WRITTEN = {
     "faults[].node": "broker",
     "faults[].at": "30s",
     "faults[].until": "60s",
+    "faults[].duration": "30s",
     "faults[].from": "[publisher1]",
     "faults[].delay": "500ms",
     "faults[].maxRate": "1Mbps",
