@@ -138,12 +138,18 @@ TrafficPart::Start(std::function<void()> ended)
         {
             m_network.waits->Begin(this);
         }
-        if (m_phase != Phase::OVER)
-        {
-            m_watchdog.Start(m_network.scenario.GetTime("traffic.patience"),
-                             [this] { HandleStalled(); });
-        }
+        StartWatchdog();
     });
+}
+
+void
+TrafficPart::StartWatchdog()
+{
+    if (m_phase != Phase::OVER)
+    {
+        m_watchdog.Start(m_network.scenario.GetTime("traffic.patience"),
+                         [this] { HandleStalled(); });
+    }
 }
 
 std::string
@@ -436,6 +442,16 @@ TrafficPart::HandleStalled()
     }
     else if (m_phase == Phase::DELIVERING)
     {
+        Time retried; // a sleeping publisher gets one more wake-up, however short the timeout is
+        for (const auto& publisher : m_publishers)
+        {
+            retried = std::max(retried, publisher->GetFirstRetryEnd());
+        }
+        if (retried > Simulator::Now())
+        {
+            Simulator::Schedule(retried - Simulator::Now(), &TrafficPart::StartWatchdog, this);
+            return;
+        }
         m_network.waits->ReportTimeout();
         End();
     }

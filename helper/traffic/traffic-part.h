@@ -103,6 +103,7 @@ class TrafficPart : public SimulationPart
     void HandleReady(const std::string& node); //!< stops waiting for it; the last one starts all
     void HandleEnd(const std::string& node, MessageChannel::CloseReason reason);
     void GiveUp(const std::string& node);
+    void StartWatchdog();
     void HandleStalled();
     void EndConnecting();
     void HandleReceived();

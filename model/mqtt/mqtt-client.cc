@@ -458,6 +458,12 @@ MqttClient::GetWaiting() const
     return m_session.GetWaiting();
 }
 
+std::size_t
+MqttClient::GetInFlight() const
+{
+    return m_session.GetInFlight();
+}
+
 void
 MqttClient::DoDispose()
 {

@@ -6,6 +6,8 @@
 
 #include "duty-cycle.h"
 
+#include "ns3/simulator.h"
+
 #include <utility>
 
 namespace ns3
@@ -26,6 +28,11 @@ DutyCycle::DutyCycle(Ptr<MqttClient> client,
     m_board->Sleep();
 }
 
+DutyCycle::~DutyCycle()
+{
+    m_retry.Cancel();
+}
+
 void
 DutyCycle::HandleReading(bool isLast)
 {
@@ -41,8 +48,21 @@ DutyCycle::HandleReading(bool isLast)
 }
 
 void
+DutyCycle::RetryEvery(Time period)
+{
+    m_retryPeriod = std::move(period);
+}
+
+Time
+DutyCycle::GetFirstRetryEnd() const
+{
+    return m_firstRetryEnd;
+}
+
+void
 DutyCycle::Crash()
 {
+    m_retry.Cancel();
     m_readings = 0;
     m_board->Sleep();
 }
@@ -50,11 +70,37 @@ DutyCycle::Crash()
 void
 DutyCycle::Proceed()
 {
-    if (m_readings < m_batch || m_client->GetWaiting() == 0)
+    if (m_readings >= m_batch && m_client->GetWaiting() > 0)
     {
-        m_board->Sleep();
+        Connect();
         return;
     }
+    m_board->Sleep();
+    if (!m_retryPeriod.IsZero() && HasMessages())
+    {
+        m_retry = Simulator::Schedule(m_retryPeriod, &DutyCycle::Retry, this);
+        if (m_firstRetryEnd.IsZero())
+        {
+            m_firstRetryEnd = Simulator::Now() + m_retryPeriod + m_timeout;
+        }
+    }
+}
+
+void
+DutyCycle::Retry()
+{
+    m_board->Wake([this] { Connect(); });
+}
+
+bool
+DutyCycle::HasMessages() const
+{
+    return m_client->GetWaiting() + m_client->GetInFlight() > 0;
+}
+
+void
+DutyCycle::Connect()
+{
     m_board->Join([this] {
         m_readings = 0;
         m_client->Resume();

@@ -8,6 +8,7 @@
 #define DUTY_CYCLE_H
 
 #include "ns3/board-sleep.h"
+#include "ns3/event-id.h"
 #include "ns3/mqtt-client.h"
 #include "ns3/nstime.h"
 
@@ -36,19 +37,33 @@ class DutyCycle
               uint32_t batch,
               Time timeout);
 
+    ~DutyCycle();
+
     /// A reading was given to the client. @param isLast it ends its batch, complete or not
     void HandleReading(bool isLast);
+
+    /// Says that no further reading will wake the board. It then wakes after @p period whenever it
+    /// has gone to sleep with unacknowledged messages.
+    void RetryEvery(Time period);
+
+    Time GetFirstRetryEnd() const; //!< @return when that attempt times out; zero: there is none
 
     void Crash(); //!< forgets the batch; the board sleeps
 
   private:
     void Proceed(); //!< connects if a batch is due, and else sleeps
+    void Connect();
+    void Retry();
+    bool HasMessages() const; //!< that are not sent, or not acknowledged
 
     Ptr<MqttClient> m_client;
     std::shared_ptr<BoardSleep> m_board;
     uint32_t m_batch;
     Time m_timeout;
     uint32_t m_readings{0}; //!< since the last attempt to connect
+    Time m_retryPeriod;     //!< zero: there will be more readings
+    Time m_firstRetryEnd;
+    EventId m_retry;
 };
 
 } // namespace iotledger

@@ -151,6 +151,12 @@ TelemetryPublisher::Restart()
     m_client->Restart();
 }
 
+Time
+TelemetryPublisher::GetFirstRetryEnd() const
+{
+    return m_cycle ? m_cycle->GetFirstRetryEnd() : Time();
+}
+
 const std::string&
 TelemetryPublisher::GetTopic() const
 {
@@ -209,6 +215,10 @@ TelemetryPublisher::Publish()
     }
     ++m_next.message;
     const bool isLast = !Plan();
+    if (m_cycle && isLast)
+    {
+        m_cycle->RetryEvery(m_duration / static_cast<int64_t>(m_next.message));
+    }
     if (m_cycle && !m_hasCrashed)
     {
         m_cycle->HandleReading(isLast);
