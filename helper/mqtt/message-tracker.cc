@@ -68,6 +68,7 @@ class MessageTracker::Copy final : public MqttCopy
     bool isOnConnection{false};
     bool isStranded{false}; //!< it is in transit, and the subscribers behind it have their copies
     bool isTimed{false};    //!< its subscriber is
+    bool isForgotten{false}; //!< it cannot arrive unless it is sent again
 
   private:
     void Take(Step step) override
@@ -486,7 +487,11 @@ MessageTracker::Finish(MessageBalance& balance)
     {
         for (Copy* copy = message->newest; copy; copy = copy->older)
         {
-            if (copy->fate.outcome == MessageFate::IN_FLIGHT)
+            if (copy->fate.outcome == MessageFate::IN_FLIGHT && copy->isForgotten)
+            {
+                copy->fate = {MessageFate::LOST, FindCause(*copy, CauseCode::CONNECTION_LOST)};
+            }
+            else if (copy->fate.outcome == MessageFate::IN_FLIGHT)
             {
                 const Client& client = *m_clients[copy->client];
                 const bool isAbsent = !client.up.isOpen || !client.down.isOpen;
@@ -629,6 +634,7 @@ MessageTracker::AddCopy(Message& message, const Client& client, bool isToBroker,
     copy.isToBroker = isToBroker;
     copy.wasAbsent = false;
     copy.isStranded = false;
+    copy.isForgotten = false;
     return copy;
 }
 
@@ -665,6 +671,7 @@ MessageTracker::Take(Copy& copy, MqttCopy::Step step)
         {
             copy.time = GetNow();
             copy.wasAbsent = false;
+            copy.isForgotten = false;
         }
         client.isSimulated ? (copy.isToBroker ? client.up : client.down).Push(copy)
                            : end({MessageFate::DELIVERED});
@@ -682,6 +689,10 @@ MessageTracker::Take(Copy& copy, MqttCopy::Step step)
         return end({MessageFate::LOST, CauseCode::MESSAGE_EXPIRED});
     case Step::LIMITED:
         return end({MessageFate::LOST, CauseCode::RATE_LIMITED});
+    case Step::FORGOTTEN:
+    case Step::SAVED:
+        copy.isForgotten = step == Step::FORGOTTEN;
+        return;
     case Step::RELEASED:
         return Release(copy);
     }

@@ -198,6 +198,18 @@ MqttPart::Finish()
     }
     if (m_tracker)
     {
+        // A running broker never delivers a message that only its last snapshot still has.
+        for (const auto& broker : m_mqtt->GetBrokers())
+        {
+            const auto& outages = m_outages->Get(broker.environment.name);
+            const auto isDown = [](const auto& outage) {
+                return outage.isCrash && outage.end == Time::Max();
+            };
+            if (broker.program && std::none_of(outages.begin(), outages.end(), isDown))
+            {
+                broker.program->EraseDatabase();
+            }
+        }
         m_tracker->Finish(*m_balance);
     }
     if (m_handshakes)

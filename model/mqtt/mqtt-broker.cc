@@ -520,6 +520,12 @@ MqttBroker::GetInboxWait() const
     return m_dispatcher.GetWait();
 }
 
+void
+MqttBroker::EraseDatabase()
+{
+    m_database = {};
+}
+
 Time
 MqttBroker::GetOutboxWait() const
 {

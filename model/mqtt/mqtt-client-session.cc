@@ -291,6 +291,22 @@ MqttClientSession::Release(uint16_t packetId)
     return held ? std::optional(std::move(held.mapped())) : std::nullopt;
 }
 
+void
+MqttClientSession::ReportUnfinished(MqttCopy::Step step) const
+{
+    for (const auto& [id, sent] : m_open->sent)
+    {
+        if (sent.publish && sent.publish->qos == 2)
+        {
+            MqttCopy::Report(sent.publish->copy, step);
+        }
+    }
+    for (const auto& [id, held] : m_open->received)
+    {
+        MqttCopy::Report(held.publish.copy, step);
+    }
+}
+
 std::vector<MqttClientSession::Unreleased>
 MqttClientSession::TakeUnreleased()
 {

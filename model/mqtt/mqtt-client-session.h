@@ -109,6 +109,9 @@ class MqttClientSession
     /// @return the message that a PUBREL of @p packetId releases, if it is held.
     std::optional<Unreleased> Release(uint16_t packetId);
 
+    /// Reports a step of each message of QoS 2 whose exchange has begun, in either direction.
+    void ReportUnfinished(MqttCopy::Step step) const;
+
     /// Gives up all held messages. @return these
     std::vector<Unreleased> TakeUnreleased();
 

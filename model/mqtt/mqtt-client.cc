@@ -398,6 +398,11 @@ MqttClient::Crash()
     {
         m_transport->ForgetSessions();
     }
+    m_session.ReportUnfinished(MqttCopy::Step::FORGOTTEN);
+    if (m_extras && m_extras->saved)
+    {
+        m_extras->saved->ReportUnfinished(MqttCopy::Step::SAVED);
+    }
     DiscardUnreleased();
     m_session = {};
     m_connack = {};
@@ -1198,6 +1203,7 @@ MqttClient::End(MessageChannel::CloseReason reason, bool mayReturn)
     else
     {
         m_state = State::CLOSED;
+        m_session.ReportUnfinished(MqttCopy::Step::FORGOTTEN);
         DiscardUnreleased();
         m_session = {};
         if (m_extras && m_extras->wantsSuspension)

@@ -44,6 +44,8 @@ class MqttCopy
         EXPIRED,  //!< its Message Expiry Interval has passed
         RELEASED, //!< its last handle is gone
         LIMITED,  //!< the broker has dropped it, as it is above a rate limit
+        FORGOTTEN, //!< of QoS 2: the client has lost its state, so no PUBREL can release it
+        SAVED,     //!< the client has that state on its disk after all
     };
 
     /// Reports a step to the observer of @p copy, if there is one.
