@@ -411,6 +411,9 @@ LedgerPart::InstallWorkload(int64_t stream)
             m_recorder.HandleRoundEnded(rounds[round].label);
             EndConnections();
         }));
+    m_workload->TraceConnectWithoutContext(
+        "RoundStarted",
+        MakeSink<uint32_t>([this](uint32_t /* round */) { m_network.load.BeginPeriod(); }));
     m_course->Install(&m_fabric, m_settings.channels);
     m_course->AddLoad({[this] { m_workload->Start(); },
                        [this] { return m_workload->IsEnded() ? "" : m_workload->GetAwaited(); }});

@@ -6,6 +6,7 @@
 
 #include "load-recorder.h"
 
+#include "ns3/freezer.h"
 #include "ns3/node-list.h"
 #include "ns3/run-rows.h"
 #include "ns3/simulator.h"
@@ -64,13 +65,41 @@ LoadRecorder::Start(const ResourceRecorder& resources, NetworkTopology& topology
     m_threads.resize(m_sources.size());
     WatchMachines();
     WatchLinks(topology);
-    Simulator::Schedule(m_interval, &LoadRecorder::Sample, this, false);
+    Simulator::Schedule(m_interval, &LoadRecorder::Sample, this);
+}
+
+void
+LoadRecorder::BeginPeriod()
+{
+    SampleAll();
+    m_period = Simulator::Now();
+    for (auto& [key, group] : m_groups)
+    {
+        for (auto& gauge : group.gauges)
+        {
+            gauge.before = gauge.busy;
+        }
+    }
+    for (auto& threads : m_threads)
+    {
+        threads.before = threads.busy;
+    }
+}
+
+void
+LoadRecorder::BeginLoad(Time warmUp, Time duration)
+{
+    const Freezer::Scope ofRun;
+    BeginPeriod();
+    m_boundaries.insert({m_period + warmUp, m_period + duration});
+    Simulator::Schedule(warmUp, &LoadRecorder::BeginPeriod, this);
+    Simulator::Schedule(duration, &LoadRecorder::SampleAll, this);
 }
 
 const CsvTable&
 LoadRecorder::Finish()
 {
-    Sample(true);
+    SampleAll();
     return m_table;
 }
 
@@ -186,40 +215,58 @@ LoadRecorder::ReadThreads(std::size_t source)
         node.processes.empty() ? std::vector<Ptr<Executor>>{node.host} : node.processes;
     auto& threads = m_threads[source];
     threads.busy.resize(executors.size());
+    threads.before.resize(executors.size());
+    threads.top = Time();
     ResourceLoad most;
     for (std::size_t number = 0; number < executors.size(); ++number)
     {
         const auto& strands = executors[number]->GetStrandLoads();
-        auto& before = threads.busy[number];
+        auto& sampled = threads.busy[number];
+        auto& before = threads.before[number];
+        sampled.resize(strands.size());
         before.resize(strands.size());
         for (std::size_t strand = 0; strand < strands.size(); ++strand)
         {
-            most.busy = std::max(most.busy, strands[strand].busy - before[strand]);
+            most.busy = std::max(most.busy, strands[strand].busy - sampled[strand]);
+            threads.top = std::max(threads.top, strands[strand].busy - before[strand]);
             most.wait = std::max(most.wait, node.host->GetCoreTime(strands[strand].wait));
-            before[strand] = strands[strand].busy;
+            sampled[strand] = strands[strand].busy;
         }
     }
     return {threads.fullest += most.busy, most.wait};
 }
 
 void
-LoadRecorder::Sample(bool isLast)
+LoadRecorder::Sample()
 {
     const Time now = Simulator::Now();
+    // Next to a boundary, a sample would be so short that any work made it a peak.
+    const Time shortest = m_interval / 2;
+    const auto boundary = m_boundaries.upper_bound(now);
+    const bool isNearBoundary = boundary != m_boundaries.end() && *boundary - now < shortest;
     for (auto& [key, group] : m_groups)
     {
         const auto size = static_cast<int64_t>(group.gauges.size());
         const Time least = size > 64 ? std::max(now / 16, MicroSeconds(100 * size)) : Time();
-        if (now > group.since && (isLast || now - group.since >= least))
+        if (!isNearBoundary && now - group.since >= std::max(least, shortest))
         {
             AddRow(key.first, key.second, group);
         }
     }
-    if (!isLast)
+    const int64_t intervals =
+        std::max<int64_t>(now.GetTimeStep() / 256 / m_interval.GetTimeStep(), 1);
+    Simulator::Schedule(m_interval * intervals, &LoadRecorder::Sample, this);
+}
+
+void
+LoadRecorder::SampleAll()
+{
+    for (auto& [key, group] : m_groups)
     {
-        const int64_t intervals =
-            std::max<int64_t>(now.GetTimeStep() / 256 / m_interval.GetTimeStep(), 1);
-        Simulator::Schedule(m_interval * intervals, &LoadRecorder::Sample, this, false);
+        if (Simulator::Now() > group.since)
+        {
+            AddRow(key.first, key.second, group);
+        }
     }
 }
 
@@ -229,7 +276,10 @@ LoadRecorder::AddRow(const std::string& kind, const std::string& role, Group& gr
     const std::string none;
     const std::string* fullest = &none;
     const std::string* slowest = &none;
-    int64_t most = 0;
+    const std::string* top = &none;
+    const bool isOfThreads = kind == "thread";
+    int64_t most = 0;    // [ns] in this sample
+    int64_t topBusy = 0; // [ns] in this period
     Time longest;
     for (auto& gauge : group.gauges)
     {
@@ -239,6 +289,13 @@ LoadRecorder::AddRow(const std::string& kind, const std::string& role, Group& gr
         {
             most = added;
             fullest = gauge.name;
+        }
+        if (const int64_t own =
+                isOfThreads ? m_threads[gauge.number].top.GetNanoSeconds() : busy - gauge.before;
+            own > topBusy)
+        {
+            topBusy = own;
+            top = gauge.name;
         }
         if (load.wait > longest)
         {
@@ -263,6 +320,9 @@ LoadRecorder::AddRow(const std::string& kind, const std::string& role, Group& gr
         row.busy = std::round(share * 1e9) / 1e9;
         row.queue = *slowest;
         row.wait = longest;
+        row.since = m_period;
+        row.topNode = *top;
+        row.topBusy = NanoSeconds(topBusy);
         iotledger::AddRow(m_table, row);
     }
 }

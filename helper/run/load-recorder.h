@@ -15,6 +15,7 @@
 #include <deque>
 #include <functional>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -30,6 +31,9 @@ namespace iotledger
  * Things of one kind whose nodes have one role are a group, such as the cores of all peers. A row
  * names the member that was busy for the greatest share of the time since the group's last sample,
  * and the member at which work waits longest now. A group that was idle has no row.
+ *
+ * Members may take turns, so the mean of these shares can exceed that of every member. Therefore a
+ * row also names the member that has been busy for longest since the period began, see BeginPeriod.
  *
  * So that sampling costs little, samples become rarer as the run goes on: a sample covers the
  * interval, or a 256th of the time so far if that is longer. Of a group of more than 64 it covers a
@@ -62,6 +66,11 @@ class LoadRecorder
     /// switches. Both must outlive the sampling.
     void Start(const ResourceRecorder& resources, NetworkTopology& topology, Time interval);
 
+    void BeginPeriod(); //!< ends the samples of all groups, and counts their busy times from zero
+
+    /// Has a period begin now and another after @p warmUp, and samples end after @p duration.
+    void BeginLoad(Time warmUp, Time duration);
+
     const CsvTable& Finish(); //!< adds the last rows: the run ends now
 
   private:
@@ -71,6 +80,7 @@ class LoadRecorder
         const std::string* name;
         std::size_t number; //!< what the group's `read` gets
         int64_t busy{0};    //!< [ns] at the last sample
+        int64_t before{0};  //!< [ns] when the period began
     };
 
     struct Group
@@ -88,11 +98,14 @@ class LoadRecorder
     void WatchMachines();
     void WatchLinks(NetworkTopology& topology);
     ResourceLoad ReadThreads(std::size_t source);
-    void Sample(bool isLast);
+    void Sample();
+    void SampleAll(); //!< whether or not a group is due
     void AddRow(const std::string& kind, const std::string& role, Group& group);
 
     uint64_t m_run;
     Time m_interval;
+    Time m_period;               //!< when it began
+    std::set<Time> m_boundaries; //!< the times for which SampleAll is scheduled
     CsvTable m_table;
     std::map<std::pair<std::string, std::string>, Group> m_groups; //!< by kind and role
     std::vector<const ResourceRecorder::Source*> m_sources;
@@ -104,6 +117,8 @@ class LoadRecorder
     {
         std::vector<std::vector<Time>> busy; //!< at the last sample, by executor and strand
         Time fullest; //!< the sum over all samples of what the fullest one was busy
+        std::vector<std::vector<Time>> before; //!< `busy` when the period began
+        Time top;                              //!< the longest that one strand was busy since then
     };
 
     std::vector<Threads> m_threads; //!< by source

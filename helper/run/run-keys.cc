@@ -263,6 +263,16 @@ LoadRow::Describe()
             "past the end of the run. For a broker's message queues (the kinds inbox, throttle and "
             "outbox) and for a Wi-Fi channel, the delay is the age of the oldest message or "
             "packet."),
+        Column("since_s", &Row::since, "s",
+            "Start of the period that the sample belongs to. A period starts with the run, with "
+            "each load and workload round, and at the end of the warm-up of traffic, platform or "
+            "devices. A sample ends wherever a period or one of these loads ends."),
+        Column("top_node", &Row::topNode, "",
+            "The node of this role that was busy for the longest time from since_s to time_s. "
+            "Empty if no node was busy."),
+        Column("top_busy_s", &Row::topBusy, "s",
+            "How long top_node was busy from since_s to time_s. Divided by the length of that "
+            "time, it is the utilization of the role's busiest node."),
     });
     // clang-format on
     return table;

@@ -81,6 +81,9 @@ struct LoadRow
     std::optional<double> busy;
     std::string_view queue;
     TimeCell wait;
+    TimeCell since;
+    std::string_view topNode;
+    TimeCell topBusy;
 };
 
 } // namespace iotledger

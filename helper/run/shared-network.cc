@@ -20,6 +20,7 @@
 #include "ns3/network-description.h"
 #include "ns3/network-section.h"
 #include "ns3/node-list.h"
+#include "ns3/node-plan.h"
 #include "ns3/partition.h"
 #include "ns3/process.h"
 #include "ns3/scenario-point.h"
@@ -345,8 +346,22 @@ SharedNetwork::AddFault(const std::string& type,
 }
 
 void
-SharedNetwork::BeginLoad(const std::string& section) const
+SharedNetwork::BeginLoad(const std::string& section)
 {
+    if (const auto key = section + ".duration"; scenario.Find(key))
+    {
+        const Time duration = scenario.GetTime(key);
+        Time warmUp; // the longest of the section's nodes
+        for (const auto& nodes : scenario.Get<NodePlan>().GetSets())
+        {
+            if (nodes.rhythm.section == section)
+            {
+                const auto own = nodes.rhythm.FindWarmUp(scenario);
+                warmUp = std::max(warmUp, own.value_or(duration / WorkRhythm::WARM_UP_DIVISOR));
+            }
+        }
+        load.BeginLoad(warmUp, duration);
+    }
     if (batteries)
     {
         batteries->BeginLoad(section);

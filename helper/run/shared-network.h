@@ -97,7 +97,7 @@ struct SharedNetwork
     std::shared_ptr<BoardSleep> MakeBoard(Ptr<Node> node, const std::string& name) const;
 
     /// Says that the set-up of a section is over, and that its `duration`, if any, counts from now.
-    void BeginLoad(const std::string& section) const;
+    void BeginLoad(const std::string& section);
 
     const ScenarioPoint& scenario;
     uint64_t run;
