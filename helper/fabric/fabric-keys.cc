@@ -652,7 +652,8 @@ UnconfirmedRow::Describe()
             "waiting when the run ended."),
         Column("outcome", &Row::outcome, "",
             "What happened to the transaction: committed if it is in a peer's ledger. Otherwise "
-            "the outcome is pending (the client was still waiting when the run ended), lost (the "
+            "the outcome is pending (the client was still waiting when the run ended, or the "
+            "transaction is in a block and a peer was still working through its blocks), lost (the "
             "Submit call was acknowledged, but the transaction is in no ledger) or refused (the "
             "Submit call failed)."),
         Column("block", &Row::block, "",

@@ -77,6 +77,18 @@ ScaleDisks(const FabricNetwork& fabric, const FabricCostFactors& factors)
     }
 }
 
+/// @return what @p getLoad does, but with a busy time that a restart does not reset.
+std::function<ResourceLoad()>
+AcrossRestarts(std::function<ResourceLoad()> getLoad)
+{
+    return [get = std::move(getLoad), last = Time(), total = Time()]() mutable {
+        const ResourceLoad load = get();
+        total += load.busy >= last ? load.busy - last : load.busy;
+        last = load.busy;
+        return ResourceLoad{total, load.wait};
+    };
+}
+
 } // namespace
 
 LedgerPart::LedgerPart(SharedNetwork& network)
@@ -581,11 +593,20 @@ LedgerPart::WatchResources()
         {
             auto orderer = m_fabric.GetOrderers()[orderers++];
             source.memory = [orderer] { return orderer->GetMemoryBytes(); };
+            m_network.load.WatchLoad(
+                "consensus",
+                source.name,
+                source.role,
+                AcrossRestarts([orderer] { return orderer->GetConsensusLoad(); }));
         }
         else if (participant.role == "peer")
         {
             auto peer = m_fabric.GetPeers()[peers++];
             source.memory = [peer] { return peer->GetMemoryBytes(); };
+            m_network.load.WatchLoad("private-data",
+                                     source.name,
+                                     source.role,
+                                     AcrossRestarts([peer] { return peer->GetPrivateDataLoad(); }));
         }
         else if (clients++ >= m_fabric.CountWorkers())
         {

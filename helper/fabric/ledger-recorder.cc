@@ -391,6 +391,14 @@ LedgerRecorder::MakeUnconfirmed() const
         {
             row.orderedBlock = ordered.at(result.transactionId);
         }
+        const auto isCommitting = [&result](const auto* peer) {
+            return peer->IsCommitting(result.channel);
+        };
+        if (row.outcome == "lost" && row.orderedBlock &&
+            std::any_of(m_peers.begin(), m_peers.end(), isCommitting))
+        {
+            row.outcome = "pending";
+        }
         if (row.outcome == "lost")
         {
             const auto loss = row.orderedBlock

@@ -20,6 +20,7 @@
 #include "ns3/partitioning.h"
 #include "ns3/pointer.h"
 #include "ns3/rate-limit-settings.h"
+#include "ns3/scenario-outline.h"
 #include "ns3/scenario-point.h"
 #include "ns3/simulation.h"
 #include "ns3/string.h"
@@ -47,6 +48,17 @@ LogIn(MqttClient& client, const MqttAccounts::Credentials& credentials)
         client.SetAttribute("UserName", StringValue(credentials.user));
         client.SetAttribute("Password", StringValue(credentials.password));
     }
+}
+
+void
+WatchWindow(LoadRecorder& load,
+            Ptr<const MqttClient> client,
+            const std::string& node,
+            const std::string& role)
+{
+    load.WatchLoad("window", node, role, [client] {
+        return ResourceLoad{Time(), client->GetWindowWait()};
+    });
 }
 
 } // namespace
@@ -146,7 +158,14 @@ MqttPart::Install(int64_t stream)
     {
         m_tracker = Create<MessageTracker>(m_network.run, *m_mqtt, *m_outages);
     }
-    m_mqtt->SetClientWatcher([this, accounts](auto& client, const auto& environment) {
+    const auto& outline = m_network.scenario.Get<ScenarioOutline>().mqtt;
+    const bool hasWindows = !outline || outline->mayAcknowledge;
+    m_mqtt->SetClientWatcher([this, accounts, hasWindows](auto& client, const auto& environment) {
+        if (const auto* group =
+                hasWindows ? m_network.description->Find(environment.name) : nullptr)
+        {
+            WatchWindow(m_network.load, &client, environment.name, group->set->role);
+        }
         LogIn(client, accounts.GetCredentials(environment.name));
         if (m_tracker)
         {
@@ -347,6 +366,7 @@ MqttPart::Watch(std::size_t number)
         const auto& first = m_mqtt->GetBrokerEnvironment().name;
         m_network.connections.Watch(broker.toFirst, environment.name, first);
         m_events.back()->Watch(broker.toFirst, first);
+        WatchWindow(m_network.load, broker.toFirst->GetClient(), environment.name, "broker");
     }
     auto source = ResourceRecorder::Source::Of(environment.node,
                                                environment.name,

@@ -246,23 +246,26 @@ LoadRow::Describe()
             "share of a host's cores that CouchDB uses) and commit (a peer's pipeline that "
             "validates and commits one block at a time). A Wi-Fi cell adds the kind channel: the "
             "share of time in which the access point or any station has a packet to send. For the "
-            "kind channel, the columns role and node contain the cell's name."),
+            "kind channel, the columns role and node contain the cell's name. MQTT clients and "
+            "bridges have the kind window (QoS 1 and 2 messages that wait for the client's own "
+            "in-flight window). Peers have the kind private-data (commits that wait for private "
+            "data from other peers). A BFT leader has the kind consensus: the share of time in "
+            "which it decides blocks, one at a time, where a half-full block counts half."),
         Column("role", &Row::role, "", "Role of the nodes."),
         Column("node", &Row::node, "",
             "The node of this role with the highest utilization during the sampling interval. For "
             "the CPU or disk of a shared machine, the cell contains the machine's name. Empty if "
             "no node was busy."),
         Column("busy", &Row::busy, "",
-            "Utilization of the resource at the busiest node, from 0 to 1; always 0 for a broker's "
+            "Utilization of the resource at the busiest node, from 0 to 1; always 0 for MQTT "
             "queues."),
         Column("queue", &Row::queue, "",
             "The node with the longest queueing delay at time_s. Empty if nothing waited."),
         Column("wait_s", &Row::wait, "s",
             "Queueing delay at the node named in the column queue. For a core, disk or link, the "
             "delay is how long a new task or packet would have to wait, even if that wait extends "
-            "past the end of the run. For a broker's message queues (the kinds inbox, throttle and "
-            "outbox) and for a Wi-Fi channel, the delay is the age of the oldest message or "
-            "packet."),
+            "past the end of the run. For the other kinds, the delay is how long the oldest "
+            "message, packet, request or block has waited so far."),
         Column("since_s", &Row::since, "s",
             "Start of the period that the sample belongs to. A period starts with the run, with "
             "each load and workload round, and at the end of the warm-up of traffic, platform or "

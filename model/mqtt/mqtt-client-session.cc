@@ -68,12 +68,13 @@ EndWaitsForConnection(const Line& line)
 } // namespace
 
 void
-MqttClientSession::Publish(MqttPublish publish, Done sent, Answered answered)
+MqttClientSession::Publish(MqttPublish publish, Done sent, Answered answered, Time now)
 {
     NS_ASSERT_MSG(IsMqttTopicName(publish.topic), "not a topic name: " << publish.topic);
     NS_ASSERT_MSG(publish.qos <= 2, "QoS " << +publish.qos);
     auto& line = publish.qos > 0 ? m_open.Edit().messages : m_others;
     line.emplace_back(std::move(publish), std::move(sent), std::move(answered), m_places++);
+    line.back().since = std::move(now);
     if (auto* causes = CauseObserver::Get())
     {
         causes->Hold({&line.back()});
@@ -430,6 +431,13 @@ MqttVersion
 MqttClientSession::GetVersion() const
 {
     return m_version;
+}
+
+Time
+MqttClientSession::GetWindowWait(Time now) const
+{
+    const bool waits = m_isOpen && !m_open->messages.empty() && !HasWindow();
+    return waits ? now - m_open->messages.front().since : Time();
 }
 
 bool

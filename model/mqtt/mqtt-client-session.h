@@ -71,7 +71,8 @@ class MqttClientSession
 
     /// @param publish its packet id is set here
     /// @param answered gets what ends the exchange; a PUBACK of packet id 0 if nothing may be sent
-    void Publish(MqttPublish publish, Done sent, Answered answered = nullptr);
+    /// @param now for GetWindowWait
+    void Publish(MqttPublish publish, Done sent, Answered answered = nullptr, Time now = Time());
     void Subscribe(MqttSubscribe subscribe, Answered answered);       //!< sets its packet id
     void Unsubscribe(MqttUnsubscribe unsubscribe, Answered answered); //!< sets its packet id
 
@@ -130,6 +131,9 @@ class MqttClientSession
     std::size_t GetWaiting() const;  //!< packets that have not been sent
     MqttVersion GetVersion() const;
 
+    /// @return the age of the oldest message that waits because the window is full; else zero.
+    Time GetWindowWait(Time now) const;
+
   private:
     struct Waiting
     {
@@ -146,6 +150,7 @@ class MqttClientSession
         Done sent;
         Answered answered;
         uint32_t place; //!< rises in the order of the calls
+        Time since{};   //!< of a message: when it was published
     };
 
     enum class Stage : uint8_t

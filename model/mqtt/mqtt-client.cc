@@ -10,6 +10,7 @@
 #include "ns3/boolean.h"
 #include "ns3/cause-code.h"
 #include "ns3/cause-observer.h"
+#include "ns3/direct-simulator.h"
 #include "ns3/mqtt-codec.h"
 #include "ns3/mqtt-framing.h"
 #include "ns3/mqtt-string.h"
@@ -241,7 +242,7 @@ MqttClient::Publish(MqttPublish publish,
             }
         };
     }
-    m_session.Publish(std::move(publish), std::move(sent), std::move(answered));
+    m_session.Publish(std::move(publish), std::move(sent), std::move(answered), GetNow());
     SendWaiting();
     if (m_isCutOff)
     {
@@ -461,6 +462,13 @@ std::size_t
 MqttClient::GetWaiting() const
 {
     return m_session.GetWaiting();
+}
+
+Time
+MqttClient::GetWindowWait() const
+{
+    const Time now = GetNow();
+    return std::min(m_session.GetWindowWait(now), now - m_connectedAt);
 }
 
 std::size_t

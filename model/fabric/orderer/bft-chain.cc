@@ -15,6 +15,7 @@
 #include "ns3/channel-config.h"
 #include "ns3/fabric-message.h"
 #include "ns3/fabric-signer.h"
+#include "ns3/scale-time.h"
 
 #include <algorithm>
 #include <utility>
@@ -275,6 +276,16 @@ BftChain::GetMemoryBytes() const
     return m_node.GetPool().GetBytes();
 }
 
+ResourceLoad
+BftChain::GetLoad() const
+{
+    const auto& pool = m_node.GetPool();
+    const auto& limits = m_ledger.GetConfig().batchSize;
+    const bool hasBacklog = IsLeader() && (pool.GetSize() > limits.maxMessageCount ||
+                                           pool.GetBytes() > limits.absoluteMaxBytes);
+    return {m_busy, hasBacklog ? Simulator::Now() - pool.GetOldestArrival() : Time()};
+}
+
 void
 BftChain::Send(const std::vector<uint64_t>& to, const fabric::BftMessage& message)
 {
@@ -344,6 +355,10 @@ BftProposalPtr
 BftChain::Assemble(const fabric::BftViewMetadata& metadata, BftBatch batch, Time waited)
 {
     const auto& config = m_ledger.GetConfig();
+    m_assembled = Simulator::Now();
+    m_fill = batch.isFull
+                 ? 1.0
+                 : static_cast<double>(batch.requests.size()) / config.batchSize.maxMessageCount;
     const auto cut = CutBlock(std::move(batch), config.batchSize.maxMessageCount);
     const auto number = m_last.GetNumber() + 1;
     const auto block = OrderedBlock::Make(number, m_last.GetHash(), cut.envelopes);
@@ -437,6 +452,10 @@ BftChain::Deliver(const BftDecision& decision)
         if (proposal->digest == m_ownProposal.digest)
         {
             m_observer.decided(block.GetNumber(), m_ownProposal.sent);
+            done = m_life.Bind([this, written = std::move(done)] {
+                m_busy += ScaleTime(Simulator::Now() - m_assembled, m_fill);
+                written();
+            });
         }
         NoteAgreement(m_ledger.GetConfig().channel,
                       block.GetNumber(),

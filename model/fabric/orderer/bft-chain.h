@@ -58,6 +58,11 @@ class BftChain : public ConsensusChain, private BftApplication
     std::size_t CountVoters() const override;
     uint64_t GetMemoryBytes() const override;
 
+    /// The leader is busy from assembling a block until it has written it. A block that is not full
+    /// counts in proportion, because more requests would have taken no further decision. Requests
+    /// wait if the pool has more than one block's.
+    ResourceLoad GetLoad() const override;
+
   private:
     void Send(const std::vector<uint64_t>& to, const fabric::BftMessage& message) override;
     void Forward(uint64_t leader, const SharedBytes& request) override;
@@ -106,6 +111,9 @@ class BftChain : public ConsensusChain, private BftApplication
     std::string m_openedDigest;
     std::optional<OrderedBlock> m_opened;
     OwnProposal m_ownProposal;
+    Time m_assembled; //!< when its last own block was
+    double m_fill{0}; //!< of that block, from 0 to 1
+    Time m_busy;      //!< see GetLoad
     BftVerifier m_verifier;
     BftEquivocator m_equivocator;
     std::map<uint64_t, Ptr<Strand>> m_ingress; //!< by sender: the goroutine that reads its stream

@@ -7,6 +7,7 @@
 #ifndef CONSENSUS_CHAIN_H
 #define CONSENSUS_CHAIN_H
 
+#include "ns3/resource-load.h"
 #include "ns3/shared-bytes.h"
 
 #include <cstdint>
@@ -86,6 +87,12 @@ class ConsensusChain
     virtual uint64_t GetUnsharedCount() const
     {
         return 0;
+    }
+
+    /// @return the load of a consensus that decides one block at a time; else nothing.
+    virtual ResourceLoad GetLoad() const
+    {
+        return {};
     }
 
     /// @return the size of the envelopes and log entries that it holds [B].

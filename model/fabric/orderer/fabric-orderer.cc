@@ -401,6 +401,18 @@ FabricOrderer::GetMemoryBytes() const
     return bytes;
 }
 
+ResourceLoad
+FabricOrderer::GetConsensusLoad() const
+{
+    ResourceLoad most;
+    for (const auto& [name, channel] : m_channels)
+    {
+        const auto load = channel->GetChain() ? channel->GetChain()->GetLoad() : ResourceLoad();
+        most = {std::max(most.busy, load.busy), std::max(most.wait, load.wait)};
+    }
+    return most;
+}
+
 uint32_t
 FabricOrderer::GetConnections() const
 {

@@ -34,6 +34,12 @@ BlockCommitter::BlockCommitter(const PeerRuntime& runtime,
 {
 }
 
+ResourceLoad
+BlockCommitter::GetPrivateDataLoad() const
+{
+    return m_privateData.GetLoad();
+}
+
 void
 BlockCommitter::Continue()
 {

@@ -53,6 +53,8 @@ class BlockCommitter
     /// happens by itself when its commit ends, but the block also survives a crash before then.
     void Report();
 
+    ResourceLoad GetPrivateDataLoad() const; //!< see PrivateDataCoordinator::GetLoad
+
   private:
     void Validate(SharedBytes bytes);
     /// Refuses a block that does not follow the ledger's last one.

@@ -493,6 +493,18 @@ FabricPeer::FindPrivateKey(const std::string& channel, const std::string& hash) 
     return found == m_ledgers.end() ? nullptr : found->second->privateData.FindKey(hash);
 }
 
+ResourceLoad
+FabricPeer::GetPrivateDataLoad() const
+{
+    return m_running ? m_running->GetPrivateDataLoad() : ResourceLoad();
+}
+
+bool
+FabricPeer::IsCommitting(const std::string& channel) const
+{
+    return m_running && m_running->IsCommitting(channel);
+}
+
 uint64_t
 FabricPeer::GetMemoryBytes() const
 {

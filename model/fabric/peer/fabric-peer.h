@@ -14,6 +14,7 @@
 #include "ns3/fabric-peer-costs.h"
 #include "ns3/fabric-peer-settings.h"
 #include "ns3/random-variable-stream.h"
+#include "ns3/resource-load.h"
 
 #include <map>
 #include <memory>
@@ -111,6 +112,13 @@ class FabricPeer : public Application,
     /// @return [B] of ledgers, states, blocks that wait and connections. A ledger counts whole,
     /// whatever BlocksInMemory says.
     uint64_t GetMemoryBytes() const;
+
+    /// @return how long its commits have waited for private data since it started, and how long the
+    /// present one has; of the channel that has waited longest.
+    ResourceLoad GetPrivateDataLoad() const;
+
+    /// @return whether it is running, and has received the block that its ledger needs next.
+    bool IsCommitting(const std::string& channel) const;
 
   protected:
     void DoDispose() override;

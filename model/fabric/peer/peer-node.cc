@@ -232,6 +232,25 @@ PeerNode::GetConnectionBytes() const
     return m_server->GetMemoryBytes();
 }
 
+ResourceLoad
+PeerNode::GetPrivateDataLoad() const
+{
+    ResourceLoad most;
+    for (const auto& [name, inflow] : m_inflows)
+    {
+        const ResourceLoad load = inflow.committer->GetPrivateDataLoad();
+        most = {std::max(most.busy, load.busy), std::max(most.wait, load.wait)};
+    }
+    return most;
+}
+
+bool
+PeerNode::IsCommitting(const std::string& channel) const
+{
+    const auto found = m_channels.find(channel);
+    return found != m_channels.end() && found->second->buffer.Has(found->second->GetHeight());
+}
+
 uint64_t
 PeerNode::GetQueuedBytes() const
 {

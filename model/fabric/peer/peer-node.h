@@ -56,6 +56,9 @@ class PeerNode
     void Stop();
     void ReportCommits(); //!< see FabricPeer::ReportCommits
 
+    ResourceLoad GetPrivateDataLoad() const;             //!< see FabricPeer::GetPrivateDataLoad
+    bool IsCommitting(const std::string& channel) const; //!< see FabricPeer::IsCommitting
+
     uint64_t GetQueuedBytes() const;     //!< [B] of blocks that wait to be verified or validated
     uint64_t GetConnectionBytes() const; //!< [B] of what connections from others hold
 

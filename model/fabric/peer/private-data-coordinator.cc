@@ -67,6 +67,7 @@ PrivateDataCoordinator::Retrieve(const Transactions& transactions,
                       m_channel.collections.DrawMembershipCost(static_cast<uint32_t>(others)),
                   [this] {
                       m_pullBegun = Simulator::Now();
+                      m_isPulling = true;
                       if (auto* causes = CauseObserver::Get())
                       {
                           causes->Hold({this});
@@ -161,6 +162,8 @@ PrivateDataCoordinator::Finish()
 {
     m_awaited.clear();
     const auto waited = Simulator::Now() - m_pullBegun;
+    m_waited += waited;
+    m_isPulling = false;
     const auto missing = std::count_if(m_writes.begin(), m_writes.end(), [](const auto& writes) {
         return writes.isEligible && !writes.set;
     });
@@ -179,6 +182,13 @@ PrivateDataCoordinator::Finish()
                                             waited);
     }
     std::exchange(m_done, nullptr)();
+}
+
+ResourceLoad
+PrivateDataCoordinator::GetLoad() const
+{
+    const Time wait = m_isPulling ? Simulator::Now() - m_pullBegun : Time();
+    return {m_waited + wait, wait};
 }
 
 uint64_t

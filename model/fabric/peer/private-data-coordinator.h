@@ -13,6 +13,7 @@
 
 #include "ns3/fabric-ledger.h"
 #include "ns3/nstime.h"
+#include "ns3/resource-load.h"
 
 #include <cstdint>
 #include <functional>
@@ -58,6 +59,10 @@ class PrivateDataCoordinator
 
     uint64_t GetBytes() const; //!< [B] of what it has gathered
 
+    /// @return how long blocks have waited for other peers' data in all, and the present one so
+    /// far.
+    ResourceLoad GetLoad() const;
+
     /// Commits that, after the ledger has committed the block, and adds to the block's counts.
     void Commit(FabricLedger::Commit& commit);
 
@@ -84,6 +89,8 @@ class PrivateDataCoordinator
     std::vector<PrivateDataStore::Writes> m_writes; //!< of the block being worked on
     std::map<PrivateDataId, Awaited> m_awaited;
     Time m_pullBegun;
+    Time m_waited; //!< in all pulls that have ended
+    bool m_isPulling{false};
     std::function<void()> m_done;
 };
 
