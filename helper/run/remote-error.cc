@@ -103,7 +103,17 @@ FindNodeCause(std::string_view error)
     }
     if (MentionsAny(error, {"exceeding concurrency limit"}))
     {
-        return CauseCode::CONCURRENCY_LIMIT;
+        return MentionsAny(error, {"/protos.Endorser"})  ? CauseCode::ENDORSER_LIMIT
+               : MentionsAny(error, {"/protos.Deliver"}) ? CauseCode::DELIVER_LIMIT
+                                                         : CauseCode::CONCURRENCY_LIMIT;
+    }
+    if (MentionsAny(error, {"is bigger than request max bytes"}))
+    {
+        return CauseCode::REQUEST_TOO_LARGE;
+    }
+    if (MentionsAny(error, {"bytes and exceeds maximum allowed"}))
+    {
+        return CauseCode::ENVELOPE_TOO_LARGE;
     }
     // A client that asks the endorsers itself gets a chaincode's message without its status.
     const CauseCode cause = FindChaincodeCause(error);

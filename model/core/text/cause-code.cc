@@ -157,7 +157,8 @@ GetCauseTypes()
         {C::CALL_TIMEOUT, "call-timeout", K::TIMEOUT, "",
             "A gRPC call or connection, or a step of a transaction, timed out."},
         {C::CONCURRENCY_LIMIT, "concurrency-limit", K::OVERLOAD, "",
-            "A service of a peer had too many calls at once."},
+            "The gateway service of a peer had too many calls at once.",
+            "fabric.limits.gatewayService"},
         {C::ENDORSEMENT_MISMATCH, "endorsement-mismatch", K::OTHER, "",
             "The endorsers returned different results. disagreements.csv says why."},
         {C::CHAINCODE_ERROR, "chaincode-error", K::CHAINCODE, "",
@@ -170,6 +171,18 @@ GetCauseTypes()
             "fabric.collections"},
         {C::NO_RICH_QUERIES, "no-rich-queries", K::CHAINCODE, "",
             "The chaincode made a rich query, which needs CouchDB.", "fabric.stateDatabase"},
+        {C::ENDORSER_LIMIT, "endorser-limit", K::OVERLOAD, "",
+            "The endorser service of a peer had too many calls at once.",
+            "fabric.limits.endorserService"},
+        {C::DELIVER_LIMIT, "deliver-limit", K::OVERLOAD, "",
+            "The deliver service of a peer had too many calls at once.",
+            "fabric.limits.deliverService"},
+        {C::REQUEST_TOO_LARGE, "request-too-large", K::REFUSAL, "",
+            "The transaction is larger than the BFT orderers' request pools accept.",
+            "fabric.SmartBFT.RequestMaxBytes"},
+        {C::ENVELOPE_TOO_LARGE, "envelope-too-large", K::REFUSAL, "",
+            "The transaction is larger than the orderers accept.",
+            "fabric.BatchSize.AbsoluteMaxBytes"},
     };
     // clang-format on
     return types;

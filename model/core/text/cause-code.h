@@ -88,6 +88,10 @@ enum class CauseCode : uint8_t
     UNKNOWN_FUNCTION,
     UNKNOWN_COLLECTION,
     NO_RICH_QUERIES,
+    ENDORSER_LIMIT,
+    DELIVER_LIMIT,
+    REQUEST_TOO_LARGE,
+    ENVELOPE_TOO_LARGE,
 };
 
 /// What the manual and Python know of a CauseCode. @ingroup iot-ledger

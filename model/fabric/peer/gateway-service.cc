@@ -289,6 +289,7 @@ GatewayService::SubmitToAll(const SharedBytes& envelope,
     {
         std::size_t accepted{0};
         std::size_t failed{0};
+        std::string errors;
     };
 
     const auto tally = std::make_shared<Tally>();
@@ -299,11 +300,12 @@ GatewayService::SubmitToAll(const SharedBytes& envelope,
         const auto* orderer = &m_directory.GetOrderers()[index];
         const auto fail = [call, tally, spare, orderer](const std::string& error) {
             call->AddDetail(*orderer, error);
+            tally->errors += "; " + orderer->name + ": " + error;
             if (++tally->failed == spare + 1)
             {
                 const std::string message = "insufficient number of orderers could successfully "
                                             "process transaction to satisfy quorum requirement";
-                call->FailWithDetails(GrpcCode::UNAVAILABLE, message, message);
+                call->FailWithDetails(GrpcCode::UNAVAILABLE, message, message + tally->errors);
             }
         };
         const auto stream = m_directory.Broadcast(index, m_runtime.settings.broadcastTimeout);
