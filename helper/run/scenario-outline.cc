@@ -75,6 +75,7 @@ OutlineScenario(const ScenarioPoint& point)
 {
     auto outline = point.Get<ScenarioOutline>();
     outline.timeLimit = GetSecondsOf(point, "timeLimit");
+    outline.warmUp = GetSecondsOf(point, "results.warmUp");
     for (const auto& host : point.GetEntries("hosts"))
     {
         if (host.Find("battery"))

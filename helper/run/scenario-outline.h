@@ -118,6 +118,7 @@ struct ScenarioOutline
     std::optional<MqttOutline> mqtt; //!< nothing before a sweep has set its keys
     std::optional<LedgerOutline> ledger;
     ServeOutline serve;
+    double warmUp{0}; //!< [s] of results.warmUp; 0 if that is not set
 };
 
 /// @return the outline of a scenario. A swept key has the value that applies without the sweep.

@@ -28,7 +28,7 @@ TEXTS = (  # columns that are text in every table that has them
     "orderer", "organization", "other_peer", "other_value", "outcome", "pattern", "peer", "profile", "property",
     "protocol", "provider", "publisher", "query", "queue", "range_end", "reason", "receiver", "role", "roles", "round",
     "section", "server", "service", "site", "source", "standard", "stream", "subscriber", "target", "text", "tier",
-    "to", "topic", "topology", "transport", "type", "unit", "use", "validation", "varied", "viewer",
+    "to", "top_node", "topic", "topology", "transport", "type", "unit", "use", "validation", "varied", "viewer",
 )
 
 SECRET_KEYS = (  # keys whose values are never shown
@@ -396,8 +396,8 @@ CAUSES: dict[str, dict[str, Any]] = {
     "concurrency-limit": {
         "kind": "overload",
         "text": "",
-        "key": "",
-        "meaning": "A service of a peer had too many calls at once.",
+        "key": "fabric.limits.gatewayService",
+        "meaning": "The gateway service of a peer had too many calls at once.",
     },
     "endorsement-mismatch": {
         "kind": "other",
@@ -429,6 +429,30 @@ CAUSES: dict[str, dict[str, Any]] = {
         "key": "fabric.stateDatabase",
         "meaning": "The chaincode made a rich query, which needs CouchDB.",
     },
+    "endorser-limit": {
+        "kind": "overload",
+        "text": "",
+        "key": "fabric.limits.endorserService",
+        "meaning": "The endorser service of a peer had too many calls at once.",
+    },
+    "deliver-limit": {
+        "kind": "overload",
+        "text": "",
+        "key": "fabric.limits.deliverService",
+        "meaning": "The deliver service of a peer had too many calls at once.",
+    },
+    "request-too-large": {
+        "kind": "refusal",
+        "text": "",
+        "key": "fabric.SmartBFT.RequestMaxBytes",
+        "meaning": "The transaction is larger than the BFT orderers' request pools accept.",
+    },
+    "envelope-too-large": {
+        "kind": "refusal",
+        "text": "",
+        "key": "fabric.BatchSize.AbsoluteMaxBytes",
+        "meaning": "The transaction is larger than the orderers accept.",
+    },
 }
 
 # What each type of fault does, by the section that it needs.
@@ -436,7 +460,7 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
     "link-down": {
         "": {
             "node": "a node of the scenario",
-            "fields": "until",
+            "fields": "until duration",
             "help": (
                 "The node's link drops all traffic in both directions. Neither end is notified, so connections "
                 "stall and may time out."),
@@ -445,7 +469,7 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
     "partition": {
         "": {
             "node": "a node or a site of the scenario",
-            "fields": "until from oneWay",
+            "fields": "until duration from oneWay",
             "help": (
                 "The network drops the traffic between the selected nodes and those in the field from (default: "
                 "all other nodes). Nodes on the same side of the partition can still reach each other, and no "
@@ -455,7 +479,7 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
     "degrade": {
         "": {
             "node": "a node or a site of the scenario",
-            "fields": "until from delay loss maxRate",
+            "fields": "until duration from delay loss maxRate",
             "help": (
                 "The node's link becomes slower or lossier. If a site is selected, its links to other sites do. "
                 "Packets keep their order."),
@@ -464,7 +488,7 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
     "freeze": {
         "": {
             "node": "a node of the scenario",
-            "fields": "until",
+            "fields": "until duration",
             "help": (
                 "The node's programs are suspended, as with SIGSTOP, and resume at the time in the field until. "
                 "The programs' connections stay open, and the kernel still accepts new connections."),
@@ -473,7 +497,7 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
     "crash": {
         "": {
             "node": "a node of the scenario",
-            "fields": "until",
+            "fields": "until duration",
             "help": (
                 "All programs on the node stop immediately, as with SIGKILL, and lose all state that is not on "
                 "disk. If the field until is set, the programs restart at that time."),
@@ -491,7 +515,7 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
     "stop": {
         "": {
             "node": "a node of the scenario",
-            "fields": "until",
+            "fields": "until duration",
             "help": (
                 "All programs on the node are asked to shut down, as with SIGTERM. A program without an orderly "
                 "shutdown ends as in a crash. If the field until is set, the programs restart at that time, but "
@@ -508,7 +532,7 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
     "compromise": {
         "section fabric": {
             "node": "an orderer or leader",
-            "fields": "lie until",
+            "fields": "lie until duration",
             "help": "An orderer deceives peers, clients or other orderers, in the way that the field 'lie' selects.",
         },
         "section keyVerification": {
@@ -530,14 +554,14 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
     "forge-endorsement": {
         "section fabric": {
             "node": "a client",
-            "fields": "forgery until",
+            "fields": "forgery until duration",
             "help": "A client tampers with its own transactions between endorsement and submission.",
         },
     },
     "remove-consenter": {
         "section fabric": {
             "node": "an orderer or leader",
-            "fields": "until",
+            "fields": "until duration",
             "help": (
                 "An administrator removes an orderer from the consenters of all channels (Raft only). If the "
                 "field until is set, the orderer is added again then."),
@@ -546,12 +570,12 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
     "replay": {
         "section fabric": {
             "node": "a client",
-            "fields": "until",
+            "fields": "until duration",
             "help": "A client resubmits the valid transactions that it finds in new blocks.",
         },
         "section keyVerification": {
             "node": "",
-            "fields": "until message after",
+            "fields": "until duration message after",
             "help": "An attacker records messages and resends them.",
         },
     },
@@ -579,7 +603,7 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
     "flood": {
         "section keyVerification": {
             "node": "",
-            "fields": "until message rate payload",
+            "fields": "until duration message rate payload",
             "help": "An attacker sends data or opens connections at a high rate (denial of service).",
         },
     },
@@ -602,7 +626,7 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
     "alter-data": {
         "section platform": {
             "node": "an application",
-            "fields": "until",
+            "fields": "until duration",
             "help": "An attacker alters the off-chain data that an application stores.",
         },
     },
@@ -1146,7 +1170,11 @@ TABLES: dict[str, dict[str, Any]] = {
                 "adds two kinds: couchdb (the share of a host's cores that CouchDB uses) and commit (a peer's "
                 "pipeline that validates and commits one block at a time). A Wi-Fi cell adds the kind channel: "
                 "the share of time in which the access point or any station has a packet to send. For the kind "
-                "channel, the columns role and node contain the cell's name."),
+                "channel, the columns role and node contain the cell's name. MQTT clients and bridges have the "
+                "kind window (QoS 1 and 2 messages that wait for the client's own in-flight window). Peers have "
+                "the kind private-data (commits that wait for private data from other peers). A BFT leader has "
+                "the kind consensus: the share of time in which it decides blocks, one at a time, where a "
+                "half-full block counts half."),
             "role": ("text", "", "Role of the nodes."),
             "node": (
                 "text", "",
@@ -1154,14 +1182,27 @@ TABLES: dict[str, dict[str, Any]] = {
                 "disk of a shared machine, the cell contains the machine's name. Empty if no node was busy."),
             "busy": (
                 "real", "",
-                "Utilization of the resource at the busiest node, from 0 to 1; always 0 for a broker's queues."),
+                "Utilization of the resource at the busiest node, from 0 to 1; always 0 for MQTT queues."),
             "queue": ("text", "", "The node with the longest queueing delay at time_s. Empty if nothing waited."),
             "wait_s": (
                 "real", "s",
                 "Queueing delay at the node named in the column queue. For a core, disk or link, the delay is how"
                 " long a new task or packet would have to wait, even if that wait extends past the end of the "
-                "run. For a broker's message queues (the kinds inbox, throttle and outbox) and for a Wi-Fi "
-                "channel, the delay is the age of the oldest message or packet."),
+                "run. For the other kinds, the delay is how long the oldest message, packet, request or block has"
+                " waited so far."),
+            "since_s": (
+                "real", "s",
+                "Start of the period that the sample belongs to. A period starts with the run, with each load and"
+                " workload round, and at the end of the warm-up of traffic, platform or devices. A sample ends "
+                "wherever a period or one of these loads ends."),
+            "top_node": (
+                "text", "",
+                "The node of this role that was busy for the longest time from since_s to time_s. Empty if no "
+                "node was busy."),
+            "top_busy_s": (
+                "real", "s",
+                "How long top_node was busy from since_s to time_s. Divided by the length of that time, it is the"
+                " utilization of the role's busiest node."),
         },
     },
     "messages": {
@@ -1336,6 +1377,15 @@ TABLES: dict[str, dict[str, Any]] = {
                 "real", "s",
                 "Time within which the programs of a device group start. Empty for other nodes, and if all start "
                 "at once."),
+            "duration_s": (
+                "real", "s",
+                "How long the load of the node's section lasts: traffic.duration, platform.duration or "
+                "devices.duration. Empty for other nodes."),
+            "warm_up_s": (
+                "real", "s",
+                "Time at the start of the node's load that steady-state figures leave out: results.warmUp if that"
+                " key is set, and otherwise 0 if the load follows a recording. Empty if the default applies, a "
+                "fifth of the load."),
         },
     },
     "operations": {
@@ -1823,8 +1873,9 @@ TABLES: dict[str, dict[str, Any]] = {
             "outcome": (
                 "text", "",
                 "What happened to the transaction: committed if it is in a peer's ledger. Otherwise the outcome "
-                "is pending (the client was still waiting when the run ended), lost (the Submit call was "
-                "acknowledged, but the transaction is in no ledger) or refused (the Submit call failed)."),
+                "is pending (the client was still waiting when the run ended, or the transaction is in a block "
+                "and a peer was still working through its blocks), lost (the Submit call was acknowledged, but "
+                "the transaction is in no ledger) or refused (the Submit call failed)."),
             "block": ("integer", "", "Number of the transaction's block. Empty unless the transaction was committed."),
             "validation": (
                 "text", "",
@@ -2689,3 +2740,7 @@ class Cause:
     UNKNOWN_FUNCTION = "unknown-function"
     UNKNOWN_COLLECTION = "unknown-collection"
     NO_RICH_QUERIES = "no-rich-queries"
+    ENDORSER_LIMIT = "endorser-limit"
+    DELIVER_LIMIT = "deliver-limit"
+    REQUEST_TOO_LARGE = "request-too-large"
+    ENVELOPE_TOO_LARGE = "envelope-too-large"

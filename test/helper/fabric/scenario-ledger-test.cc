@@ -315,7 +315,8 @@ TEST(ScenarioLedger, AnAttackIsReadAndWrittenWithWhatItsTypeHas)
     EXPECT_EQ(ErrorOf(MINIMAL_LEDGER + "faults: [{ type: compromise, node: client1 }]\n"),
               "f.yaml:3: faults[].node: expected an orderer or leader, got 'client1'");
     EXPECT_EQ(ErrorOf(MINIMAL_LEDGER + "faults: [{ type: replay, node: client1, lie: omit }]\n"),
-              "f.yaml:3: faults[].lie: expected type, at, node or until with replay, got 'lie'");
+              "f.yaml:3: faults[].lie: expected type, at, node, until or duration with replay, "
+              "got 'lie'");
 }
 
 TEST(ScenarioLedger, KeysSetTheAttributesOfPeersAndClients)
