@@ -15,7 +15,7 @@ from .._store import description
 from .._subjects import battery
 
 SHORTEST = 12  # [s] of load. A queue that gets 2 % too much has grown by a quarter of a second then
-PERIODS = 6  # messages of a publisher, or blocks at their timeout, in a trial at least
+PERIODS = 6  # cycles of a publisher, or blocks at their timeout, in a trial at least
 # Peers work more cheaply in larger batches, so a ledger's queues settle slowly: within some times
 # the latency that they settle at. A round lasts so many times the latency that is allowed, unless
 # that makes too many transactions.
@@ -37,7 +37,7 @@ INTERVAL = re.compile(r"(traffic|platform|devices)\..*\.(interval|period)")
 class _Group(NamedTuple):
     """Publishers with periodic or Poisson arrivals."""
 
-    period: float  # [s] in which each sends a message
+    period: float  # [s] in which each sends a message, or a batch of them
     messages: float  # [1/s]
     payload: float  # [B/s]
     is_received: bool  # all its messages have a subscriber
@@ -50,10 +50,10 @@ def of_traffic(scenario: _core.Scenario, demand: Demand) -> float:
     outline = scenario.outline
     groups = []
     for load in outline.publishers:
-        if load.interval_s is None:
+        if load.interval_s is None or load.cycle_s is None:
             return math.inf
         rate = load.count / load.interval_s
-        groups.append(_Group(load.interval_s, rate, rate * load.payload_bytes, load.is_received))
+        groups.append(_Group(load.cycle_s, rate, rate * load.payload_bytes, load.is_received))
     received = sum(group.messages for group in groups if group.is_received)
     payload = sum(group.payload for group in groups)
     # A fault happens at a time of its own, which a shorter run would miss or give more weight.
@@ -69,7 +69,7 @@ def of_traffic(scenario: _core.Scenario, demand: Demand) -> float:
     ]
     if outline.mqtt:
         periods.append(outline.mqtt.autosave_interval_s)
-    return max(SHORTEST, PERIODS * max(periods), demand.samples / received)
+    return outline.warm_up_s + max(SHORTEST, PERIODS * max(periods), demand.samples / received)
 
 
 def left_out(outline: _core.Outline) -> list[str]:
@@ -91,14 +91,16 @@ def of_batteries(scenario: _core.Scenario, key: str, value: float) -> dict[str, 
     nodes = description.of_scenario(scenario, "nodes")
     nodes = nodes[nodes["battery_j"].notna()]
     times = nodes[["cycle_s", "keep_alive_s", "start_spread_s", "sleep"]].astype(float).fillna(0.0)
-    rhythms = nodes[["section", "pattern"]].join(times).drop_duplicates()
+    patterns = battery.pattern_on_link(nodes["pattern"], nodes["loss"])
+    rhythms = nodes[["section"]].assign(pattern=patterns).join(times).drop_duplicates()
+    warm_up = scenario.outline.warm_up_s
     found: dict[str, int] = {}
     for section, pattern, cycle, keep_alive, spread, sleeps in rhythms.itertuples(index=False):
         if pattern != "program":
-            needed = battery.needed_duration(cycle, pattern, 0.0 if sleeps else keep_alive)
+            needed = battery.needed_duration(cycle, pattern, 0.0 if sleeps else keep_alive, warm_up)
         elif key.startswith("devices.") and INTERVAL.fullmatch(key):
             # Only the key tells a program's cycle.
-            needed = battery.needed_duration(value, "irregular", 0.0) + spread
+            needed = battery.needed_duration(value, "irregular", 0.0, warm_up) + spread
         else:
             continue
         if needed:
@@ -113,7 +115,7 @@ def of_round(scenario: _core.Scenario, rate: float, written: float, demand: Dema
     @param written its length in the scenario [s]
     """
     outline = scenario.outline
-    settled = max(
+    settled = outline.warm_up_s + max(
         SHORTEST,
         PERIODS * outline.ledger.batch_timeout_s if outline.ledger else 0.0,
         min(SETTLING * demand.latency, MOST_TRANSACTIONS / rate),

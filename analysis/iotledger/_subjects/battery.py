@@ -10,7 +10,6 @@ from typing import Iterator
 
 import pandas as pd
 
-from .._base.described import FAULTS
 from .._base.points import DAY, YEAR
 from .._base.quantities import Quantity
 from .._base.text import amount, digits, human, listed, percent, print_table
@@ -34,9 +33,12 @@ USES = {
 }
 # Cycles that a measurement needs, by pattern. Whole cycles have no error at their ends; otherwise
 # one event more or less is 5 % of FEWEST_EVENTS. A Poisson count of 100 has a standard deviation of
-# 10 %.
+# 10 %. On a link with loss, retransmissions make the energy of a cycle random, too, and the
+# shortest life is that of the node with the most of them.
 FEWEST_EVENTS = 20
-FEWEST_CYCLES = {"periodic": 4, "irregular": FEWEST_EVENTS, "random": 100}
+LOSSY = "lossy"
+LEAST_LOSS = 0.001  # of a lossy link
+FEWEST_CYCLES = {"periodic": 4, "irregular": FEWEST_EVENTS, "random": 100, LOSSY: 100}
 MOST_DOWN = 0.05  # share of the measurement for which a node may be down, and so lengthen its life
 LEAST_USE = 0.005  # share of the power that a sentence names
 MOST_TOLD = 3  # hosts in the notes of an answer
@@ -148,20 +150,39 @@ def _share_series(tables: Tables, rows: pd.DataFrame) -> list[panels.Series]:
     return series
 
 
-def needed_duration(cycle: float, pattern: str, keep_alive: float) -> float:
+def pattern_on_link(patterns: pd.Series[str], losses: pd.Series[float]) -> pd.Series[str]:
+    """Return the key of FEWEST_CYCLES for nodes with some patterns and losses of their links."""
+    return patterns.astype(object).mask(
+        patterns.isin(FEWEST_CYCLES) & (losses >= LEAST_LOSS), LOSSY
+    )
+
+
+def needed_duration(cycle: float, pattern: str, keep_alive: float, warm_up: float = 0.0) -> float:
     """Return the duration of a load [s] that gives a reliable life.
 
     The description of battery.csv explains the arguments.
 
     @param cycle [s]; 0: unknown
     @param keep_alive [s]; 0: no pings, or the same number in every cycle
+    @param warm_up [s]; 0: the default
     """
     measured = FEWEST_CYCLES.get(pattern, 0) * cycle
     if keep_alive:
         measured = max(measured, FEWEST_EVENTS / (1 / keep_alive + (1 / cycle if cycle else 0.0)))
     if cycle:
         measured = math.ceil(measured / cycle - 1e-9) * cycle
+    if measured and warm_up:
+        return measured + (math.ceil(warm_up / cycle) * cycle if cycle else warm_up)
     return measured / (1 - SETTLING)
+
+
+def tell_unreliable(tables: Tables, rows: pd.DataFrame) -> str:
+    """Return why the life of the batteries of one point and host is unreliable, or ""."""
+    if len(brief := rows[_are_brief(tables, rows)]):
+        return f"the measurement covers only {_tell_covered(tables, _worst(brief))}"
+    if Publishes.name in tables and len(_of_quiet_programs(tables, rows)):
+        return f"the devices published fewer than {FEWEST_EVENTS} messages each"
+    return ""
 
 
 def tell_time(seconds: float) -> str:
@@ -236,29 +257,57 @@ def _name_host(tables: Tables, rows: pd.DataFrame) -> str:
     return f"{rows['host'].iloc[0]}{tables.tell_place(rows)}"
 
 
+def _patterns(tables: Tables, rows: pd.DataFrame) -> pd.Series[str]:
+    """Return the key of FEWEST_CYCLES for each battery."""
+    if rows.empty:
+        return rows["pattern"]
+    return pattern_on_link(rows["pattern"], tables.of_nodes(rows, "loss").astype(float))
+
+
+def _are_brief(tables: Tables, rows: pd.DataFrame) -> pd.Series[bool]:
+    """Mark the batteries whose measurement is too short for a reliable life."""
+    has_few_cycles = rows["cycles"] < _patterns(tables, rows).map(FEWEST_CYCLES)
+    has_few_events = rows["keep_alives"] + rows["cycles"].fillna(0.0) < FEWEST_EVENTS
+    return has_few_cycles | has_few_events | rows["is_short"]
+
+
+def _worst(rows: pd.DataFrame) -> pd.DataFrame:
+    """Return the one row of the battery whose measurement tells least."""
+    return rows.sort_values(["is_short", "cycles"], ascending=[False, True], kind="stable").head(1)
+
+
+def _tell_covered(tables: Tables, battery: pd.DataFrame) -> str:
+    """Return what the measurement of one row covers, such as `4 cycles`."""
+    row = battery.iloc[0]
+    counts = {"cycles": row["cycles"], "keep-alive intervals": row["keep_alives"]}
+    parts = [f"{count:.2g} {words}" for words, count in counts.items() if count > 0]
+    covered = listed(parts) if parts else tell_time(row["measured_s"])
+    link = " on a link with loss" if _patterns(tables, battery).iloc[0] == LOSSY else ""
+    return covered + link
+
+
 def _tell_too_short(tables: Tables, rows: pd.DataFrame) -> str:
     """Say how long the run must be for the worst of some batteries measured too briefly."""
-    rows = rows.sort_values(["is_short", "cycles"], ascending=[False, True], kind="stable")
-    row = rows.iloc[0]
-    counts = {"cycles": row["cycles"], "keep-alive intervals": row["keep_alives"]}
+    worst = _worst(rows)
+    row = worst.iloc[0]
     cycle, keep_alive = (
-        row["measured_s"] / count if count > 0 else 0.0 for count in counts.values()
+        row["measured_s"] / count if count > 0 else 0.0 for count in row[["cycles", "keep_alives"]]
     )
-    covered = listed([f"{count:.2g} {words}" for words, count in counts.items() if count > 0])
-    needed, unit = tell_time(1.01 * needed_duration(cycle, row["pattern"], keep_alive)).split()
+    warm_up = tables.of_nodes(worst, "warm_up_s").astype(float).fillna(0.0).iloc[0]
+    duration = needed_duration(cycle, _patterns(tables, worst).iloc[0], keep_alive, warm_up)
+    needed, unit = tell_time(1.01 * duration).split()
     life = "battery life" if row["is_short"] else "reliable battery life"
     return (
-        f"The run is too short for a {life} of {_name_host(tables, rows)}: the measurement covers "
-        f"{covered}. Set the duration to at least {math.ceil(float(needed))}{unit}."
+        f"The run is too short for a {life} of {_name_host(tables, worst)}: "
+        f"the measurement covers {_tell_covered(tables, worst)}. "
+        f"Set the duration to at least {math.ceil(float(needed))}{unit}."
     )
 
 
 def _doubts(tables: Tables) -> Iterator[str]:
     """Yield each reason why a life may mislead, for the first host and point that it applies to."""
     rows = tables.battery
-    has_few_cycles = rows["cycles"] < rows["pattern"].map(FEWEST_CYCLES)
-    has_few_events = rows["keep_alives"] + rows["cycles"].fillna(0.0) < FEWEST_EVENTS
-    is_brief = has_few_cycles | has_few_events | rows["is_short"]
+    is_brief = _are_brief(tables, rows)
     is_measured = rows["measured_s"] > 0
     if len(brief := rows[is_brief & is_measured & ~rows["is_silent"] & ~rows["is_down"]]):
         yield _tell_too_short(tables, brief)
@@ -308,9 +357,7 @@ def _doubts(tables: Tables) -> Iterator[str]:
             f"The battery of {_name_host(tables, drained)} is empty before the run ends, but an "
             "empty battery does not stop its node."
         )
-    events = tables.all_events
-    faulty_points = events.loc[events["event"].isin(FAULTS), "point"]
-    if len(with_faults := rows[rows["point"].isin(faulty_points)]):
+    if len(with_faults := rows[battery_gaps.have_faults(tables, rows)]):
         yield (
             "Faults during the measurement count toward the battery life as if they recurred every "
             f"{tell_time(with_faults['measured_s'].iloc[0])}."

@@ -38,6 +38,21 @@ def downtimes(tables: Tables, batteries: pd.DataFrame) -> pd.Series[float]:
     return times
 
 
+def have_faults(tables: Tables, batteries: pd.DataFrame) -> pd.Series[bool]:
+    """Return for each battery whether any fault of its run overlaps its measurement."""
+    overlaps = pd.Series(False, batteries.index)
+    if batteries.empty:
+        return overlaps
+    faults = tables.faults[["point", "run", "begin_s", "end_s"]].drop_duplicates()
+    periods = batteries[["point", "run"]].assign(
+        begin=batteries["begin_s"], end=batteries["begin_s"] + batteries["measured_s"]
+    )
+    pairs = periods.drop_duplicates().merge(faults, on=["point", "run"])
+    pairs = pairs[(pairs["begin_s"] < pairs["end"]) & ~(pairs["end_s"] < pairs["begin"])]
+    found = pd.MultiIndex.from_frame(pairs[periods.columns])
+    return overlaps | pd.MultiIndex.from_frame(periods).isin(found)
+
+
 def are_silent(tables: Tables, batteries: pd.DataFrame) -> pd.Series[bool]:
     """Return for each battery of a program whether its host was silent during the measurement.
 
