@@ -679,7 +679,9 @@ traffic: { duration: 60s, publishers: { count: 20, interval: 20s, payload: 500B 
         )
     ).answer
 
-    assert "the link from the momentarily busiest publisher node" in found.bottleneck
+    # Each link carries about 570 B every 20 s, which is 2.3 % of its rate.
+    share = re.search(r"the link from publisher\d+\D+([\d.]+)", found.bottleneck)
+    assert share and float(share[1]) < 3.5
 
 
 def test_failures_say_that_they_count_once_for_each_subscriber():

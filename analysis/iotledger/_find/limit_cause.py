@@ -33,6 +33,7 @@ REMEDIES = {
     "channel": "a second channel for half of the stations of {node}",
     "outbox": "twice mqtt.maxInflightMessages",
     "commit": "twice the core speed of the peer hosts",
+    "consensus": "twice fabric.BatchSize.MaxMessageCount",
 }
 KEYS = {
     "core": r"hosts\..*\.speed",
@@ -87,7 +88,7 @@ def find(
         return Cause("battery", limit_battery.tell_cause(broken[0], over))
     failure = _of_failures(over)
     fails_more = over.answered < (under.answered if under else 1.0) - 0.005
-    if over.uses and over.uses[0].busy >= FULL:
+    if over.uses and over.uses[0].busy >= FULL and over.uses[0].kind != "consensus":
         cause = _of_use(over.uses[0])
         is_sudden = under and all(
             use.busy < FULL * 0.8 for use in under.uses

@@ -87,9 +87,16 @@ def _busiest(rows: Sequence[Row]) -> Iterator[Row]:
         stop = bisect_left(times, float(row["time_s"]))
         for span in range(first, stop):
             covering[span].append(row)
+    tops: dict[str, Row] = {}  # by `since_s`: the row with the longest `top_busy_s` so far
     for span, found in enumerate(covering):
         if found:
             end = texts[times[span + 1]]
+            since = found[0]["since_s"]
+            top = tops[since] = max(
+                [tops.get(since, {"top_node": "", "top_busy_s": "0"})]
+                + [row for row in found if row["time_s"] == end],
+                key=lambda row: float(row["top_busy_s"]),
+            )
             longest = max(
                 (row for row in found if row["time_s"] == end),
                 key=lambda row: float(row["wait_s"]),
@@ -101,6 +108,8 @@ def _busiest(rows: Sequence[Row]) -> Iterator[Row]:
                 "time_s": end,
                 "queue": longest["queue"],
                 "wait_s": longest["wait_s"],
+                "top_node": top["top_node"],
+                "top_busy_s": top["top_busy_s"],
             }
 
 

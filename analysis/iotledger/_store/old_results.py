@@ -59,6 +59,8 @@ CHAINCODE_ERRORS = {
 ERRORS = {
     Cause.ENDORSEMENT_MISMATCH: "do not match",
     Cause.CALL_TIMEOUT: "timeout|timed out|deadline exceeded",
+    Cause.ENDORSER_LIMIT: "Endorser, exceeding concurrency limit",
+    Cause.DELIVER_LIMIT: "Deliver, exceeding concurrency limit",
     Cause.CONCURRENCY_LIMIT: "exceeding concurrency limit",
 }
 TCP_REFUSED = ("connection-lost", "connection refused")  # elsewhere, a broker refused a CONNECT
@@ -105,6 +107,7 @@ TIERS = {
     **dict.fromkeys(("ca", "gateway", "peer", "queue", "store", "subscriber"), "server"),
 }
 SECTIONS = {"attacker": "faults", "publisher": "traffic", "subscriber": "traffic"}
+LOADS = {"application": "platform", "provider": "platform"}  # in addition to SECTIONS
 
 
 def describe(
@@ -235,9 +238,46 @@ def _nodes_in(resources: pd.DataFrame, scenario: Mapping[str, Any]) -> str:
         else:
             section, tier = SECTIONS.get(role, ""), TIERS.get(role, "client")
         bridged_to = "broker" if role == "broker" and numbers != {0} else ""
-        rows.append((1, role, names, len(numbers), section, tier, bridged_to))
-    columns = ["run", "role", "names", "count", "section", "tier", "broker"]
+        load = scenario.get(LOADS.get(role, section)) or {}
+        duration = _seconds(load, "duration") if "duration" in load else None
+        warm_up = 0.0 if _is_recorded(load.get(f"{role}s")) else None
+        rows.append((1, role, names, len(numbers), section, tier, bridged_to, duration, warm_up))
+    columns = [
+        "run",
+        "role",
+        "names",
+        "count",
+        "section",
+        "tier",
+        "broker",
+        "duration_s",
+        "warm_up_s",
+    ]
     return str(pd.DataFrame(rows, columns=columns).to_csv(index=False))
+
+
+def _is_recorded(groups: Any) -> bool:
+    """Return whether the one group of nodes, or all of a list, follow a recording."""
+    groups = groups if isinstance(groups, list) else [groups]
+    return all(isinstance(group, dict) and group.get("arrivals") == "recorded" for group in groups)
+
+
+def with_top_nodes(load: pd.DataFrame) -> pd.DataFrame:
+    """Return the rows of load.csv, with `since_s`, `top_node` and `top_busy_s` where they lack.
+
+    Earlier releases recorded only the busiest node of each sample. Its sum is an upper bound.
+    """
+    if "top_busy_s" in load and load["top_busy_s"].notna().all():
+        return load
+    seconds = load["busy"] * (load["time_s"] - load["begin_s"])
+    groups = [load[column] for column in ("point", "run", "kind", "role")]
+    old = load.assign(
+        since_s=0.0, top_node=load["node"], top_busy_s=seconds.groupby(groups).cumsum()
+    )
+    if "top_busy_s" not in load:
+        return old
+    is_new = load["top_busy_s"].notna()
+    return pd.concat([load[is_new], old[~is_new]]).sort_index()
 
 
 def stored_diagnostics(manifest: Mapping[str, Any]) -> list[dict[str, Any]]:
@@ -349,7 +389,7 @@ def _periods(events: pd.DataFrame, planned: Sequence[Mapping[str, Any]]) -> list
 
 
 def _seconds(fault: Mapping[str, Any], field: str) -> float:
-    """Return a time of a fault in a resolved scenario; 0 if it is not set."""
+    """Return a time of a fault or a section in a resolved scenario; 0 if it is not set."""
     seconds, _ = parse_quantity(str(fault.get(field, "0s"))) or (0.0, "s")
     return seconds
 

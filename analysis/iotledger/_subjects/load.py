@@ -14,6 +14,7 @@ from .._base.text import human, percent
 from .._figures import figures
 from .._figures.report_figures import Figure, over_time, shortened, step_edges, title
 from .._figures.report_page import Section, Table
+from .._store import old_results
 from . import events, steady
 from .subject import Subject, Tables, once
 
@@ -30,6 +31,9 @@ NAMES = {
     "commit": "the commit of blocks to CouchDB at {}",
     "throttle": "the rate limit of {}",
     "channel": "the Wi-Fi channel of {}",
+    "window": "the in-flight window of {}",
+    "private-data": "the wait for private data at {}",
+    "consensus": "BFT ordering at {}",
 }
 FAMILIES = {
     "core": ("cpu", "thread"),
@@ -38,7 +42,6 @@ FAMILIES = {
 }
 FULL = 0.9  # of the time busy; a wait grows as 1 / (1 - busy), so it is ten times the work there
 MOST_LINES = 5  # in the terminal
-ONE_NODE = 0.2  # of a role's busy time; a node that has less of it does not stand for the role
 
 
 class Load(Subject):
@@ -110,23 +113,17 @@ class Use(NamedTuple):
 
     kind: str
     role: str
-    node: str  # that was the fullest for longest
-    busy: float  # mean share of the time, of the fullest in each sample
+    node: str  # the busiest
+    busy: float  # its mean share of the time
     peak: float  # the greatest share in a sample
     queue: str  # the node with the longest wait
     wait: float  # [s]
-    # Whether many nodes took turns at being the busiest, so that none was as busy as `busy`.
-    is_spread: bool = False
     couchdb: float = 0.0  # the share of a CPU's busy time that CouchDB takes
 
     @property
     def name(self) -> str:
         """The resource in words, as in `the CPU of peer1.org1`."""
-        if self.is_spread:
-            node = f"the momentarily busiest {self.role} node"
-        else:
-            node = self.node or self.queue
-        name = NAMES[self.kind].format(node)
+        name = NAMES[self.kind].format(self.node or self.queue)
         if self.couchdb:
             name += f" ({percent(self.couchdb)} of its load is CouchDB)"
         return name
@@ -144,11 +141,18 @@ def uses(rows: pd.DataFrame, spans: pd.DataFrame) -> dict[int, list[Use]]:
         int(point): {} for point in rows["point"].unique()
     }
     keys = ["point", "kind", "role"]
-    rows = rows.assign(
-        group=rows.groupby(keys).ngroup(), member=rows.groupby([*keys, "node"]).ngroup()
-    )
-    for _, of_flow in spans.groupby("flow", sort=False):
-        for point, use in _uses_in(rows, of_flow):
+    rows = old_results.with_top_nodes(rows)
+    # The increments of a period add up to the busy time of its busiest node.
+    earlier = rows.groupby([*keys, "run", "since_s"])["top_busy_s"].shift(fill_value=0.0)
+    rows = rows.assign(group=rows.groupby(keys).ngroup(), added=rows["top_busy_s"] - earlier)
+    parts = [(rows, of_flow) for _, of_flow in spans.groupby("flow", sort=False)]
+    # A peer may begin to wait for private data only after the last transaction was sent.
+    if len(stalls := rows[rows["kind"] == "private-data"]):
+        ends = rows.groupby(steady.RUN)["time_s"].max()
+        whole = spans.groupby(steady.RUN)[["begin"]].min().assign(end=ends, idle=ends)
+        parts.append((stalls, whole.reset_index()))
+    for samples, periods in parts:
+        for point, use in _uses_in(samples, periods):
             key = (use.kind, use.role)
             found[point][key] = _combine(found[point].get(key, use), use)
     for of_point in found.values():
@@ -169,9 +173,9 @@ def _rank(found: dict[tuple[str, str], Use]) -> list[Use]:
     kept = []
     for use in found.values():
         cpu = found.get(("cpu", use.role))
-        # A thread that waits for a core counts as busy: where the cores are full, they are the
-        # cause.
-        if use.kind != "thread" or cpu is None or cpu.busy < FULL:
+        # A thread or a decision that waits for a core counts as busy: where the cores are full,
+        # they are the cause.
+        if use.kind not in ("thread", "consensus") or cpu is None or cpu.busy < FULL:
             kept.append(use)
     return sorted(kept, key=lambda use: -use.busy)
 
@@ -199,7 +203,7 @@ def _add_couchdb(found: dict[tuple[str, str], Use]) -> None:
 def _uses_in(rows: pd.DataFrame, spans: pd.DataFrame) -> Iterator[tuple[int, Use]]:
     """Yield the point and the utilization of each kind and role during some spans.
 
-    @param rows with the numbers `group` and `member`
+    @param rows with the number `group`, and what each has `added` to `top_busy_s`
     @param spans one for each run at most
     """
     merged = rows.merge(spans, on=steady.RUN)
@@ -215,28 +219,25 @@ def _uses_in(rows: pd.DataFrame, spans: pd.DataFrame) -> Iterator[tuple[int, Use
         working = np.minimum(samples["time_s"], samples["idle"]) - samples["begin_s"]
         stretch = (samples["time_s"] - samples["begin_s"]) / working
         busy = np.minimum(samples["busy"] * stretch, 1.0)
-    times = pd.Series(busy * samples["weight"])
+        times = pd.Series(samples["added"] * samples["weight"] / working)
     peaks = np.where(samples["time_s"] < samples["idle"], busy, 0.0)
-    of_node = times.groupby(samples["member"]).transform("sum").to_numpy()
+    # The sample at the end of the warm-up may overlap a span, but must not name its node.
+    of_node = np.minimum(samples["top_busy_s"], samples["time_s"] - samples["begin"])
     firsts = np.unique(np.sort(groups), return_index=True)[1]
     # The row of each group with the busiest node, with the highest peak, and with the longest wait.
-    tops = (
-        np.lexsort((*order, groups))[firsts]
-        for order in ((samples["member"], -of_node), (-peaks,), (-samples["wait_s"],))
-    )
+    tops = (np.lexsort((-order, groups))[firsts] for order in (of_node, peaks, samples["wait_s"]))
     lengths = (spans["end"] - spans["begin"]).groupby(spans["point"]).sum().to_dict()
     for time, busiest, highest, longest in zip(times.groupby(groups).sum().tolist(), *tops):
         point = samples["point"][busiest]
-        mean = time / lengths[point]
+        mean = min(time / lengths[point], 1.0)
         yield int(point), Use(
             kind=samples["kind"][busiest],
             role=samples["role"][busiest],
-            node=samples["node"][busiest],
+            node=samples["top_node"][busiest],
             busy=mean,
             peak=max(mean, float(peaks[highest])),
             queue=samples["queue"][longest],
             wait=float(samples["wait_s"][longest]),
-            is_spread=bool(of_node[busiest] < ONE_NODE * time),
         )
 
 

@@ -109,7 +109,7 @@ def _check_times(folder: Path, end: Decimal, settings: Collection[str]) -> Itera
             times = {column: Decimal(value) for column, value in row.items()
                      if column.endswith("_s") and value}
             # At a core, a disk or a link, the wait is that of work which arrives now: it may end after the run.
-            ahead = "wait_s" if path.stem == "load" and row["kind"] not in ("inbox", "outbox") else ""
+            ahead = "wait_s" if path.stem == "load" and row["kind"] not in ("inbox", "outbox", "window") else ""
             wrong = [column for column, time in times.items() if time < 0 or (time > end and column != ahead)]
             if wrong and path.stem != "resources":  # core-time adds up over cores
                 yield f"{path.name}: {wrong[0]} is {times[wrong[0]]} in a run of {end} s: {row}"
