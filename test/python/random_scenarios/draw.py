@@ -184,7 +184,9 @@ class Draw:
             at = self.source.choice((0, 0.1, 1, 3, 10))
             faults.append({"type": kind, "at": f"{at}s", "node": self.victims(nodes)})
             if kind != "restart" and self.chance(0.7):
-                faults[-1]["until"] = f"{at + self.source.choice((0.5, 5, 30))}s"
+                length = self.source.choice((0.5, 5, 30))
+                field, time = ("duration", length) if length == 5 else ("until", at + length)
+                faults[-1][field] = f"{time}s"
             if kind == "partition":
                 faults[-1]["oneWay"] = self.chance(0.3)
                 if self.chance(0.4):
