@@ -485,10 +485,12 @@ def test_find_gives_the_shortest_keep_alive(quick, sensors):
     assert limit.beyond < 50 <= limit.value <= 52.5
 
 
-# A batch of 60 needs three round trips of 20 ms beyond the 140 ms of connecting.
+# A batch of 60 needs three round trips of 20 ms beyond the 140 ms of connecting. The crash after
+# the last reading loses the backlog.
 CUT_SHORT = {
     **sleeping(count=1, interval="10s", batch=60, awakeTimeout="170ms"),
     "traffic.duration": "3000s",
+    "faults": [{"type": "crash", "node": "publisher1", "at": "2999s"}],
 }
 
 
@@ -510,6 +512,13 @@ def reporting(period, connects=True):
                 await node.connect()
 
     return program
+
+
+def test_an_upload_that_is_cut_short_is_completed_after_the_last_reading(sensors):
+    result = il.run(sensors({**CUT_SHORT, "faults": []}))
+
+    assert set(result.balance["outcome"]) == {"ok"}
+    assert "awakeTimeout expired before publisher1 could deliver" in notes(result)
 
 
 def test_an_upload_that_is_cut_short_names_the_timeout_and_the_loss(sensors):

@@ -60,7 +60,7 @@ def test_the_default_warm_up_is_in_neither_the_resolved_scenario_nor_the_nodes()
 def test_a_warm_up_must_be_shorter_than_each_load() -> None:
     with pytest.raises(il.ScenarioError, match="shorter than traffic.duration"):
         sensors("10min", {"results.warmUp": "10min"})
-    round_ = {"label": "a", "operation": "CreateAsset", "txDuration": 5}
+    round_: dict[str, Any] = {"label": "a", "operation": "CreateAsset", "txDuration": 5}
     rounds = [{**round_, "rateControl": {"type": "fixed-rate"}}]
     with pytest.raises(il.ScenarioError, match="shorter than the round a"):
         il.Scenario.of({"fabric": {}, "workload.rounds": rounds, "results.warmUp": "5s"})
@@ -119,7 +119,7 @@ def test_the_utilization_of_a_role_is_that_of_its_busiest_node(count: int, inter
         if (use.kind, use.role) == ("sending", "publisher")
     )
     expected = 8 * 2130 / 8000 / 60  # with the headers of two segments
-    assert use.busy == pytest.approx(expected, rel=0.15)
+    assert use.busy == pytest.approx(expected, rel=0.04)
     rows = result.load.query("kind == 'sending' and role == 'publisher'")
     steady = rows[rows["since_s"] == rows["since_s"].max()]
     steady = steady[steady["time_s"] <= steady["since_s"] + 240.001]

@@ -152,7 +152,7 @@ def put(size: int) -> dict[str, Any]:
 
 
 def test_transactions_behind_missing_private_data_wait_and_are_not_lost() -> None:
-    collection = {"name": "c", "policy": "OR('Org1MSP.member')"}
+    collection: dict[str, Any] = {"name": "c", "policy": "OR('Org1MSP.member')"}
     fabric = {
         "BatchSize": {"MaxMessageCount": 1},
         "gossip": {"pvtData": {"transientstoreMaxBlockRetention": 10}},

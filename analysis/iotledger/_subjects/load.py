@@ -42,6 +42,7 @@ FAMILIES = {
 }
 FULL = 0.9  # of the time busy; a wait grows as 1 / (1 - busy), so it is ten times the work there
 MOST_LINES = 5  # in the terminal
+CLOSE = 0.05  # share of its length by which a span may move to the start of a period
 
 
 class Load(Subject):
@@ -145,6 +146,7 @@ def uses(rows: pd.DataFrame, spans: pd.DataFrame) -> dict[int, list[Use]]:
     # The increments of a period add up to the busy time of its busiest node.
     earlier = rows.groupby([*keys, "run", "since_s"])["top_busy_s"].shift(fill_value=0.0)
     rows = rows.assign(group=rows.groupby(keys).ngroup(), added=rows["top_busy_s"] - earlier)
+    spans = _align_with_periods(spans, rows)
     parts = [(rows, of_flow) for _, of_flow in spans.groupby("flow", sort=False)]
     # A peer may begin to wait for private data only after the last transaction was sent.
     if len(stalls := rows[rows["kind"] == "private-data"]):
@@ -158,6 +160,21 @@ def uses(rows: pd.DataFrame, spans: pd.DataFrame) -> dict[int, list[Use]]:
     for of_point in found.values():
         _add_couchdb(of_point)
     return {point: _rank(of_point) for point, of_point in found.items()}
+
+
+def _align_with_periods(spans: pd.DataFrame, rows: pd.DataFrame) -> pd.DataFrame:
+    """Return the spans, where each that begins close to a period of load.csv begins with it.
+
+    A span counts from a flow's first message, and a period from the start of the load. The busiest
+    node is known exactly only from the start of a period.
+    """
+    periods = rows.loc[rows["since_s"] > 0, [*steady.RUN, "since_s"]].drop_duplicates()
+    spans = spans.reset_index(drop=True)
+    pairs = spans.reset_index().merge(periods, on=steady.RUN)
+    offsets = (pairs["begin"] - pairs["since_s"]).abs() / (pairs["end"] - pairs["begin"])
+    close = pairs.loc[offsets[offsets <= CLOSE].sort_values().index]
+    begins = close.groupby("index")["since_s"].first().reindex(spans.index)
+    return spans.assign(begin=begins.fillna(spans["begin"]))
 
 
 def _combine(first: Use, second: Use) -> Use:
