@@ -268,8 +268,8 @@ LoadRow::Describe()
             "message, packet, request or block has waited so far."),
         Column("since_s", &Row::since, "s",
             "Start of the period that the sample belongs to. A period starts with the run, with "
-            "each load and workload round, and at the end of the warm-up of traffic, platform or "
-            "devices. A sample ends wherever a period or one of these loads ends."),
+            "each load and workload round, and at the end of the warm-up of traffic, platform "
+            "or devices. A sample ends wherever a period or one of these loads ends."),
         Column("top_node", &Row::topNode, "",
             "The node of this role that was busy for the longest time from since_s to time_s. "
             "Empty if no node was busy."),
