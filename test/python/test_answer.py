@@ -121,7 +121,8 @@ def strict(printed):
 def test_the_sentence_of_a_sweep_says_what_its_values_show(values, said):
     found = answer_of({"devices": list(values)}, lambda value, run: [values[value]])
 
-    assert found.sentences == [f"The mean latency {said}."]
+    assert found.sentences[-1] == f"The mean latency {said}."
+    assert len(found.sentences) == 1 + ("lost" in values.values())
 
 
 @pytest.mark.parametrize("entry", ["mean latency", "p95 latency"])
@@ -131,7 +132,10 @@ def test_what_lies_within_the_confidence_intervals_is_no_difference(entry):
 
     close, far = (
         answer_of(
-            {"design": designs}, lambda design, run: [means[design] + run - 2], 3, answer=[entry]
+            {"design": designs},
+            lambda design, run: [means[design] + run - 2] * 50,
+            3,
+            answer=[entry],
         )
         for designs in (["a", "b"], ["a", "b", "c"])
     )
@@ -162,7 +166,8 @@ def test_where_nothing_succeeded_the_answer_says_so():
         {"design": ["a", "b"]}, lambda design, run: ["lost"] * 2, require="p95 latency < 1s"
     )
 
-    assert found.sentences[0].startswith("Nothing succeeded at any point")
+    assert found.sentences[0].startswith("No at all 2 points")
+    assert found.sentences[1].startswith("Nothing succeeded at any point")
     assert found.passed == {1: False, 2: False}
     assert strict(json.dumps(found.to_dict()))["points"][0]["checks"][0]["value"] is None
 
@@ -322,7 +327,8 @@ def test_only_a_limit_on_its_own_loss_excuses_what_a_flow_lost(other, is_excused
         require=f"sensor p95 latency < 1s and {other}",
     )
 
-    assert found.checks[1][0].value == (0.1 if is_excused else math.inf)
+    assert found.checks[1][0].judged == (0.1 if is_excused else math.inf)
+    assert (found.checks[1][0].value, found.checks[1][0].passed) == (0.1, is_excused)
 
 
 def test_the_loss_in_a_sampled_table_is_that_of_all_rows_of_the_run(monkeypatch):
@@ -368,9 +374,9 @@ def test_a_mean_is_infinite_only_if_over_5_percent_are_lost():
         require="mean latency < 1s",
     )
 
-    assert [checks[0].value for checks in found.checks.values()] == [0.5, math.inf]
-    assert found.sentences[0].startswith("The mean latency of delivered messages is 500 ms")
-    assert "count as infinite latency)" in str(found)
+    assert [checks[0].judged for checks in found.checks.values()] == [0.5, math.inf]
+    assert found.sentences[-1].startswith("The mean latency of delivered messages is 500 ms")
+    assert "count as infinite)" in " ".join(str(found).split())
 
 
 @pytest.mark.parametrize(
@@ -438,7 +444,8 @@ def test_an_unfinished_sweep_has_not_passed(capfd):
 @pytest.mark.newest
 def test_the_gate_and_its_json_agree_with_the_rows_and_rerun_nothing(capfd):
     assert run(SWEPT) == 0
-    assert capfd.readouterr().out.startswith(
+    assert capfd.readouterr().out.startswith("The mean latency rises from ")
+    assert il.Result("results/plant").answer.question == (
         "How do the mean latency and throughput depend on delay?"
     )
     runs = {
@@ -640,7 +647,9 @@ require: loss < 10%
     )
     assert check.flow == "traffic.publishers[1]"
     assert check.flow in str(found)
-    assert len(found.figures) == 2
+    assert [figure.values[1] for figure in found.figures if figure.subject == check.flow] == [
+        check.value
+    ]
 
 
 def test_each_point_of_a_sweep_has_its_own_groups_of_publishers(tmp_path):

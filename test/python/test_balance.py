@@ -13,8 +13,7 @@ import pytest
 
 import iotledger as il
 from iotledger import cli
-from iotledger._results import conditions, merge
-from iotledger._results.outcome import Outcome
+from iotledger._results import conditions, evaluator, gate, merge
 from iotledger._subjects import failures
 from iotledger._subjects.balance import Balance
 from iotledger._subjects.tables import Tables
@@ -467,8 +466,8 @@ def test_a_device_that_never_gets_through_is_shown_as_such(tmp_path, capfd):
         tmp_path, capfd, "faults=[{type: link-down, node: publisher1, at: 0s}]"
     )
 
-    assert "handshake.first" not in means and means["handshake.success"] == 0
-    assert rows["publisher"][:2] == ["", ""] and rows["publisher"][-1] == "1 of 1"
+    assert means["handshake.first"] == float("inf") and means["handshake.success"] == 0
+    assert rows["publisher"][:2] == ["", "never"] and rows["publisher"][-1] == "1 of 1"
     assert rows["subscriber"][-1] == "0 of 1"
 
 
@@ -533,9 +532,8 @@ def alarm_at(time, size=0):
 
 
 def holds(result, condition):
-    clauses = conditions.parse(condition)
-    outcome = Outcome(Tables(result.folder))
-    return all(clause.holds(conditions.measure(clause, outcome, clauses)) for clause in clauses)
+    checks = gate.judge(evaluator.of(Tables(result.folder)), conditions.parse(condition))
+    return all(check.passed for check in checks[1])
 
 
 @pytest.mark.parametrize(

@@ -42,7 +42,7 @@ def simulate(folder, faults, seconds=40, fabric=(), **workload):
 
 def means(result):
     found = summary.summarise(Tables(result.folder)).set_index("quantity")["mean"]
-    return {name: found[f"ordering.{name}"] for name in ordering.UNITS}
+    return {name: found[f"ordering.{name}"] for name in ordering.NAMES}
 
 
 def lie_of(result):
@@ -139,7 +139,9 @@ def test_a_ledger_without_a_quorum_is_said_to_have_halted(tmp_path, capsys):
 
     rows = result.unconfirmed
     assert means(result)["halted"] == 1
-    assert means(result)["pause"] == pytest.approx(rows["end_s"].max() - rows["endorsed_s"].min())
+    assert means(result)["pause"] == float("inf")
+    waited = ordering.of_runs(Tables(tmp_path))["pause"].iloc[0]
+    assert waited == pytest.approx(rows["end_s"].max() - rows["endorsed_s"].min())
     assert any("ordering never resumed" in warning for warning in result.answer.warnings)
     ordering.Ordering().print_summary(Tables(tmp_path), None)
     assert "never ended" in capsys.readouterr().out

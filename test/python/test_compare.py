@@ -270,7 +270,9 @@ def test_what_only_one_result_has_is_said(capsys):
     assert cli.main(["compare", "a", "b"]) == 0
 
     rows = il.compare(a, b).select(statistic="mean")
-    assert list(rows["verdict"]) == ["only A", "untested"] and rows["ratio"].iloc[1] == 0
+    assert (
+        list(rows["verdict"]) == ["only A", "untested", "untested"] and rows["ratio"].iloc[1] == 0
+    )
     assert "only A" in capsys.readouterr().out and Path("results/a-vs-b/comparison.png").is_file()
 
 
@@ -303,7 +305,8 @@ def test_parquet_compares_with_csv():
         (
             ["a", "other"],
             "a (A) and other (B): expected a quantity that both have, got sensor.publish.latency, "
-            "sensor.publish.success in A and camera.publish.latency, camera.publish.success in B",
+            "sensor.publish.success, sensor.publish.throughput in A and camera.publish.latency, "
+            "camera.publish.success, camera.publish.throughput in B",
         ),
         (["a", "missing"], "missing: expected a finished result, found no manifest.json"),
         (["a/scenario.yaml", "a"], "a/scenario.yaml: expected a finished result"),

@@ -56,7 +56,13 @@ def test_unfinished_messages_count_neither_for_nor_against_success(tmp_path, cap
         ],
     )
     assert means(result) == pytest.approx(
-        {"sensor.publish.latency": 0.03, "sensor.publish.success": 0.75, "valve.publish.success": 0}
+        {
+            "sensor.publish.latency": 0.03,
+            "sensor.publish.success": 0.75,
+            "sensor.publish.throughput": 3 / 3,
+            "valve.publish.success": 0,
+            "valve.publish.throughput": 0,
+        }
     )
     assert len(result.publishes) == 7
     said = printed(found, capsys)
@@ -135,6 +141,7 @@ def test_a_recorded_name_that_is_taken_gives_way(tmp_path):
     assert means(result) == {
         "telemetry.latency": 0.5,
         "telemetry.delivery": 1,
+        "telemetry.throughput": 1 / 0.5,
         "client.cpu": 0.25,
         "client.record.cpu": 70,
         "client.record.sent": 2,
@@ -211,7 +218,12 @@ def test_of_long_tables_all_rows_count(tmp_path, monkeypatch):
     )
     assert len(found.publishes) < 600 and len(found.devices) < 600
     assert means(result) == pytest.approx(
-        {"sensor.publish.latency": 1.5 * 749.5, "sensor.publish.success": 0.75, "sensor.n": 999.5}
+        {
+            "sensor.publish.latency": 1.5 * 749.5,
+            "sensor.publish.success": 0.75,
+            "sensor.publish.throughput": (1500 / (2 * 1499) + 1500 / (3 * 1499)) / 2,
+            "sensor.n": 999.5,
+        }
     )
     assert "<td class=text>on</td><td>4,000</td>" in page(result)
     runs = summary.of_runs(found).query("quantity == 'sensor.publish.latency'")

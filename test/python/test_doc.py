@@ -60,6 +60,12 @@ def test_the_table_of_parameters_is_that_of_the_program():
     assert parameters.MODULE.read_text(encoding="utf-8") == parameters.module()
 
 
+def test_the_page_of_quantities_is_that_of_the_declarations():
+    quantities = load("quantities")
+
+    assert quantities.PAGE.read_text(encoding="utf-8") == quantities.page()
+
+
 def test_the_message_sequences_are_those_of_runs():
     sequences = load("sequences")
 

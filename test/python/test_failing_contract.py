@@ -78,7 +78,7 @@ def test_the_default_answer_has_the_failure_rate_the_hot_key_and_the_error(tmp_p
         for figure in answer.figures
         if figure.measure == "failure rate"
     }
-    assert answer.figures[0].measure == "failure rate" and conflicts >= 5
+    assert answer.sentences[0].startswith("The failure rate") and conflicts >= 5
     assert rates == pytest.approx({"store": 0, "count": conflicts / 10, "search": 1})
     assert (
         f'{conflicts} of the {conflicts} read conflicts of count are on "fleet"' in answer.warnings
@@ -91,10 +91,15 @@ def test_the_default_answer_has_the_failure_rate_the_hot_key_and_the_error(tmp_p
     )
 
 
-def test_a_throughput_that_counts_failures_says_so(tmp_path):
-    assert any(
-        "counts failed transactions" in warning
-        for warning in run(tmp_path, "count", answer=["throughput"]).answer.warnings
+def test_the_throughput_counts_only_successes_unlike_that_of_caliper(tmp_path):
+    result = run(tmp_path, "count", answer=["throughput"])
+    rows, means = result.transactions, result.summary.set_index("quantity")["mean"]
+    valid = rows[rows["code"] == "VALID"]
+
+    throughput = len(valid) / (valid["end_s"].max() - rows["submit_s"].min())
+    assert result.answer.figures[0].values[1] == pytest.approx(throughput)
+    assert means["count.caliper-throughput"] == pytest.approx(
+        result.caliper["Throughput (TPS)"].iloc[0]
     )
 
 

@@ -88,7 +88,7 @@ def test_throughput_and_latency_are_drawn_against_the_swept_key(made_once):
         line = plots[f"latency-{number}"]["data"][1]
         assert line["x"] == [0.5, 1, 2] and line["y"] == pytest.approx(latency)
     line = plots["throughput-1"]["data"][1]
-    rates = [(10 / (0.9 + t + 0.3) + 10 / (0.9 + t + 0.301)) / 2 for t in (0.5, 1, 2)]
+    rates = [(9 / (0.8 + t + 0.3) + 9 / (0.8 + t + 0.301)) / 2 for t in (0.5, 1, 2)]  # the tenth fails
     assert line["y"] == pytest.approx(rates)
     assert "TPS" in line["text"][0] and "2 repetitions" in line["text"][0]
 

@@ -64,7 +64,8 @@ def test_failovers_count_from_the_crash_of_the_leader(tmp_path):
         [3, 20, "peer1.org1", "crash", ""]])
     columns = ["count", "mean", "unit"]
     assert found.loc["failover.election", columns].tolist() == [2, 5, "s"]
-    assert found.loc["failover.resume", columns].tolist() == [1, 7, "s"]
+    assert found.loc["failover.resume", columns].tolist() == [2, math.inf, "s"]  # never, in run 2
+    assert found.loc["failover.resume", "min"] == 7
     assert found.loc["failover.lost", columns].tolist() == [2, 1.5, "1"]
 
 
@@ -131,7 +132,8 @@ def test_a_round_of_failures_has_a_throughput_and_no_latency(tmp_path):
 def test_rates_are_one_value_for_each_run(tmp_path):
     rows = [transaction(run, 10, 10.5, 11, 12) for run in (1, 1, 1, 2)]
     found = summarise(tmp_path, rows, [caliper_row(1, throughput=10), caliper_row(2, throughput=14)])
-    row = found.loc["create.throughput"]
+    assert found.loc["create.throughput", ["count", "min", "max"]].tolist() == [2, 1 / 2, 3 / 2]
+    row = found.loc["create.caliper-throughput"]
     assert row[["count", "mean", "unit"]].tolist() == [2, 12.0, "1/s"]
     # Standard deviation 4 / sqrt 2, t(1) = 12.706.
     assert row["ci95"] == pytest.approx(12.706 * (4 / math.sqrt(2)) / math.sqrt(2), rel=1e-4)

@@ -55,9 +55,10 @@ def test_summary_has_losses_by_run_and_times_by_outage(folder):
         (1, "outage.lost"): (2, (2405 + 2000) / 2),
         (1, "outage.lost.broker-down"): (2, (2400 + 2000) / 2),
         (1, "outage.lost.in-the-crashed-broker"): (2, 5 / 2),
-        (1, "outage.heard"): (2, 7),
+        (1, "outage.heard"): (3, float("inf")),
         (1, "outage.recovered"): (3, 2 / 3),
-        (2, "outage.lost"): (1, 0),
+        (2, "outage.lost"): (2, 0),
+        (2, "outage.heard"): (1, float("inf")),
         (2, "outage.recovered"): (1, 0),
     }
 
@@ -67,10 +68,10 @@ def test_report_and_terminal_say_how_many_why_and_how_long(folder, capsys):
     for cell in (
         "2,202.5",
         "2,200 broker down, 2.5 in the crashed broker",
-        "7.00 s (max 8.00 s; 1 of 3 not recovered)",
+        "never in 1 of 3 outages",
     ):
         assert f">{cell}</td>" in page
     report.print_summary(Tables(folder, POINTS))
     said = capsys.readouterr().out.partition("outages:")[2]
-    assert re.search(r" 0 .* 2,202.5 .* 2,200 broker down.* 7.00 s", said)
+    assert re.search(r" 0 .* 2,202.5 .* 2,200 broker down.* never in 1", said)
     assert re.search(r" 1 .* 0 .* never", said)

@@ -13,6 +13,7 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 import matplotlib
+import numpy as np
 import pandas
 import pytest
 from matplotlib.backends.backend_pdf import PdfPages
@@ -66,17 +67,21 @@ def texts(figure):
     ]
 
 
-def test_line_and_band_are_of_the_runs_percentiles(study):
+def test_the_line_is_the_percentile_of_the_summary_and_the_band_is_of_the_runs(study):
     (axes,) = study.plot("sensor.publish.latency", "p95", by="qos").axes
+
     assert (axes.get_xlabel(), axes.get_ylabel()) == ("delay [ms]", "p95 latency [ms]")
     assert list(axes.lines[0].get_xdata()) == pytest.approx([0, 10, 20])
+    pooled = [
+        np.percentile([n * (run + qos) for n in range(101) for run in (1, 2, 3)], 95)
+        for qos in (0, 1)
+    ]
     assert [list(line.get_ydata()) for line in axes.lines] == [
-        pytest.approx([190, 200, 210]),
-        pytest.approx([285, 295, 305]),
+        pytest.approx([p95, p95 + 10, p95 + 20]) for p95 in pooled
     ]
     band = sorted({y for x, y in axes.collections[0].get_paths()[0].vertices if x == 0})
     half = T_2 * 95 / math.sqrt(3)  # 95, 190 and 285 deviate by 95
-    assert band == pytest.approx([190 - half, 190 + half], abs=0.05)
+    assert band == pytest.approx([pooled[0] - half, pooled[0] + half], abs=0.05)
     assert len({(line.get_marker(), line.get_linestyle()) for line in axes.lines}) == 2
 
 

@@ -98,7 +98,7 @@ def lines_of(times):
     """
     values = pd.Series(np.arange(len(times)), dtype=float)
     figure = devices._figure(
-        "a.b", Quantity(1, "a.b", "1", values, None), pd.Series(times, dtype=float), [(5, "x")]
+        "a.b", Quantity(1, "a.b", values, None, "1"), pd.Series(times, dtype=float), [(5, "x")]
     )
     found = []
     for trace in figure["data"]:

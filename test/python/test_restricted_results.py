@@ -40,7 +40,8 @@ def test_the_throughput_of_devices_excludes_what_the_acl_discards():
 def test_devices_that_wait_for_a_dropped_publish_are_reported_as_stuck():
     throughput, warnings = meters(rateLimit={"publishes": 5})
 
-    assert throughput == 0 and "never returned" in warnings and "after the warm-up" in warnings
+    # The burst of five, and what the limit allows until both are stuck, over the whole 10 s.
+    assert 0.5 <= throughput < 1.5 and "never returned" in warnings
 
 
 @pytest.mark.parametrize(

@@ -179,7 +179,7 @@ def test_what_timed_out_counts_against_success_but_has_no_latency(tmp_path):
     rows = [(1, 1.0, "ok"), (1, 3.0, "mismatch"), (1, 60.0, "timeout"), (1, "", "undeliverable")]
     found = summarise(tmp_path, rows)
     assert found.loc["pubcheck.latency", "mean"] == 2.0
-    assert found.loc["pubcheck.success", ["count", "mean"]].tolist() == [4, 0.25]
+    assert found.loc["pubcheck.success", ["count", "mean"]].tolist() == [4, 0.5]
     assert found.loc["pubcheck.bytes", "count"] == 4
 
 

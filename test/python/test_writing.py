@@ -18,8 +18,7 @@ import iotledger as il
 from iotledger import cli
 from iotledger._base import described
 from iotledger._base.points import expand
-from iotledger._results import conditions
-from iotledger._writing import explanations, findings, keys, overview, quantities, shipped
+from iotledger._writing import explanations, findings, keys, overview, shipped
 
 SCENARIOS = Path(__file__).resolve().parents[2] / "scenarios"
 PLANT = "async def sensor(node, period=1):\n    await node.sleep(period)\n"
@@ -552,7 +551,7 @@ def test_each_wrong_item_of_a_list_is_an_error(right, wrong, names):
         ("sensor.message.latency", "<group>.message.latency (row", "receipt"),
         ("devices.sensor", "devices (key", "NAME"),
         ("pubcheck.keygen", "<operation>.keygen (row", "unit s"),
-        ("energy.peer.reading.idle", "energy.<role>.idle", "[J]"),
+        ("energy.peer.reading.idle", "energy.<role>.<work> (row", "unit J"),
         ("forked events", "NAME events (quantity", "forked (event"),
         ("slowest stage of a", "slowest stage (", "share"),
         ("answer", "answer (key", "cause of loss"),
@@ -589,24 +588,6 @@ def test_explain_knows_each_row_of_a_summary():
     assert [
         name for name in names if "(row of summary.csv)" not in explanations.explain(name)
     ] == []
-
-
-def test_explain_describes_each_quantity_in_the_words_of_the_manual():
-    manual = " ".join(
-        " ".join(
-            (SCENARIOS.parent / "doc" / page).read_text(encoding="utf-8").replace("`", "").split()
-        )
-        for page in ("results.rst", "limits.rst")
-    )
-
-    assert set(conditions.QUANTITIES) < set(quantities.MEANINGS)
-    parts = [
-        part
-        for name, meaning in quantities.MEANINGS.items()
-        if name != "success"
-        for part in meaning.split("; ")
-    ]
-    assert [part for part in parts if part not in re.sub(r" <\S+>_+", "", manual)] == []
 
 
 def test_a_row_of_nodes_lists_only_the_organizations_that_get_one():

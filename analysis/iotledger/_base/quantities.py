@@ -30,9 +30,12 @@ class Quantity(NamedTuple):
 
     point: int
     name: str
-    unit: str
-    values: pd.Series
+    values: pd.Series  # infinite for a wait that never ended
     rows: pd.DataFrame  # that the values are of, with the `run` of each
+    unit: str = ""  # of a quantity that a program recorded; the others have theirs in `definitions`
+    weights: pd.Series | None = None  # of the values in their mean
+    caveat: str = ""  # why the values are unreliable
+    is_listed: bool = True  # whether summary.csv has it; a condition can name it in any case
 
     def known(self) -> tuple[np.ndarray, np.ndarray]:
         """The values that count, and the run of each."""
@@ -112,7 +115,27 @@ def percentile(ordered: Sequence[float] | np.ndarray, share: float) -> float:
     place = share * (len(ordered) - 1)
     low = math.floor(place)
     high = min(low + 1, len(ordered) - 1)
+    if place == low or ordered[low] == ordered[high]:  # either may be infinite
+        return float(ordered[low])
     return float(ordered[low] + (ordered[high] - ordered[low]) * (place - low))
+
+
+def percentile_of(values: np.ndarray, share: float) -> float:
+    """The same of values in any order."""
+    low = math.floor(share * (len(values) - 1))
+    return percentile(np.partition(values, [low, min(low + 1, len(values) - 1)]), share)
+
+
+def percentile_interval(values: np.ndarray, share: float) -> tuple[float, float]:
+    """The 95 % confidence interval of a percentile of independent values; an end is infinite if there are too few.
+
+    The number of values below the true percentile is binomial. Source: Conover, Practical Nonparametric Statistics, 3.2.
+    """
+    count = len(values)
+    spread = Z_975 * math.sqrt(count * share * (1 - share))
+    low, high = math.floor(count * share - spread) - 1, math.ceil(count * share + spread)
+    ordered = np.partition(values, [max(low, 0), min(high, count - 1)])
+    return float(ordered[low]) if low >= 0 else -math.inf, float(ordered[high]) if high < count else math.inf
 
 
 def percentiles(values: Sequence[float] | np.ndarray) -> dict[str, float]:
@@ -132,13 +155,18 @@ def by_run(values: np.ndarray, runs: np.ndarray) -> dict[int, np.ndarray]:
     return {int(run): values[own] for (run,), own in sorted(places(runs).items())}
 
 
-def describe(values: np.ndarray, runs: np.ndarray) -> dict[str, float]:
-    """The COLUMNS for some values. @param runs the repetition of each value"""
-    count, of_runs = len(values), by_run(values, runs).values()
-    mean = sum_of(values) / count
-    return {
-        "count": count, "mean": mean,
-        "stddev": math.sqrt(sum_of((values - mean) ** 2) / (count - 1)) if count > 1 else math.nan,
-        "min": float(values.min()), **percentiles(values), "max": float(values.max()),
-        "ci95": pooled_half_width([(len(own), sum_of(own)) for own in of_runs]) if len(of_runs) > 1 else math.nan,
-    }
+def describe(values: np.ndarray, runs: np.ndarray, weights: np.ndarray | None = None) -> dict[str, float]:
+    """The COLUMNS for some values. @param runs the repetition of each value @param weights of each in the mean"""
+    count, greatest = len(values), float(values.max())
+    mean, stddev, ci95 = greatest, math.nan, math.nan
+    if math.isfinite(greatest):
+        mean = sum_of(values) / count
+        stddev = math.sqrt(sum_of((values - mean) ** 2) / (count - 1)) if count > 1 else math.nan
+        if weights is not None and count > 1:
+            mean = sum_of(values * weights) / sum_of(weights)
+            ci95 = pooled_half_width(list(zip(map(sum_of, by_run(weights, runs).values()),
+                                              map(sum_of, by_run(values * weights, runs).values()))))
+        elif len(of_runs := by_run(values, runs).values()) > 1:
+            ci95 = pooled_half_width([(len(own), sum_of(own)) for own in of_runs])
+    return {"count": count, "mean": mean, "stddev": stddev, "min": float(values.min()), **percentiles(values),
+            "max": greatest, "ci95": ci95}

@@ -64,6 +64,8 @@ def human(value: float, unit: str) -> str:
     """`1.23 ms`, `4.5 MB`."""
     if math.isnan(value):
         return ""
+    if math.isinf(value):
+        return "infinite"
     if unit == "1" and value == round(value):
         return f"{value:.0f}"  # a count
     factor, name = scale_for(value, unit)

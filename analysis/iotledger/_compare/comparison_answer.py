@@ -49,9 +49,20 @@ class Answer(NamedTuple):
         return [f"{self.verdict.capitalize()}.", *self.sentences]
 
 
-def of(a: str, b: str, rows: Sequence[Row], keys: Sequence[str]) -> Answer:
-    """@param a, b the names of the results @param keys that are swept"""
-    return Answer(f"How does {b} (B) differ from {a} (A)?", _verdict(rows), _sentences(rows, keys))
+def of(
+    a: str, b: str, rows: Sequence[Row], keys: Sequence[str], losses: Sequence[str] = ()
+) -> Answer:
+    """Return the answer for some rows.
+
+    @param a, b the names of the results
+    @param keys that are swept
+    @param losses the sentences about failures, which come first
+    """
+    sentences = list(losses)
+    if losses and any(row["quantity"].endswith(".latency") for row in rows):
+        sentences.append("Latencies cover only what succeeded.")
+    sentences += _sentences(rows, keys)
+    return Answer(f"How does {b} (B) differ from {a} (A)?", _verdict(rows), sentences)
 
 
 def ranked(rows: Sequence[Row]) -> list[Row]:

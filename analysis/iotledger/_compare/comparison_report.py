@@ -46,6 +46,7 @@ def write(
     differences: Mapping[str, tuple[str, str]],
     notes: Sequence[str],
     trusts: Sequence[Trust],
+    answer: comparison_answer.Answer,
 ) -> Path:
     """Writes the page.
 
@@ -73,10 +74,9 @@ def write(
         if (path := result.folder / "report.html").is_file()
     ]
     pictures = [
-        network.describe(result._tables(), f"{letter}: {names[letter]}")
+        network.describe(result._evaluator.tables, f"{letter}: {names[letter]}")
         for letter, result in sides.items()
     ]
-    answer = comparison_answer.of(names["A"], names["B"], records, keys)
     boxes = {letter: trust.table for letter, trust in zip(sides, trusts) if trust.table}
     if "A" in boxes and boxes["A"] == boxes.get("B"):
         boxes = {"A and B": boxes["A"]}

@@ -10,9 +10,10 @@ from typing import Any, Mapping, Sequence
 
 import pandas as pd
 
+from .._base import definitions
 from .._base.points import short_names
 from .._base.text import human, percent, print_table, rounded
-from .._figures.chart import SHARES
+from .._results.value import NEVER_ENDED
 
 MOST_NAMES = 3  # of quantities in an error
 MOST_DIFFERENCES = 12  # of the scenarios, that are printed
@@ -90,8 +91,11 @@ def print_rows(rows: pd.DataFrame, keys: Sequence[str]) -> None:
 
 def tell_value(row: Mapping[str, Any], side: str) -> str:
     """The value of one side, `a` or `b`, with its unit."""
+    if math.isinf(row[side]):
+        return NEVER_ENDED if row["unit"] == "s" else human(row[side], row["unit"])
+    declared = [definition for _, definition in definitions.ending_with(row["quantity"])]
     is_share = (
-        row["unit"] == "1" and row["quantity"].rpartition(".")[2] in SHARES and 0 <= row[side] <= 1
+        row["unit"] == "1" and 0 <= row[side] <= 1 and any(found.is_share for found in declared)
     )
     return percent(row[side]) if is_share else human(row[side], row["unit"])
 

@@ -65,6 +65,30 @@ def of_means(a: Mean, b: Mean) -> Ratio:
     return _fieller(a, b, 0.0, math.floor(freedom + ROUNDING))
 
 
+def at(a: float, b: float, of_runs: Ratio) -> Ratio:
+    """Return the ratio of two statistics of all runs, with the interval that the runs' own give.
+
+    A percentile of all runs together need not change as those of the single runs do. A difference
+    is significant only if both agree.
+    """
+    ratio, _, _, untested = _fieller(Mean(a), Mean(b), 0.0, 1)
+    if math.isnan(of_runs.low):
+        return Ratio(ratio, math.nan, math.nan, untested)
+    verdict = of_runs.verdict
+    if untested == "same":
+        verdict = "same"
+    elif verdict != ("higher" if b > a else "lower"):
+        verdict = "unclear"
+    return Ratio(ratio, min(of_runs.low, ratio), max(of_runs.high, ratio), verdict)
+
+
+def of_unended(a: float, b: float) -> Ratio:
+    """Return the ratio of two statistics if a wait never ended in some run. It has no interval."""
+    if a == b:
+        return Ratio(1.0, math.nan, math.nan, "same")
+    return Ratio(b / a if a else math.inf, math.nan, math.nan, "untested")
+
+
 def _fieller(a: Mean, b: Mean, covariance: float, freedom: int) -> Ratio:
     difference = b.value - a.value
     is_same = abs(difference) <= ROUNDING * abs(a.value)

@@ -20,9 +20,11 @@ from .._base.text import WIDTH
 from .._results import terminal
 from .._results.merge import write_text
 from .._results.result import Result
+from .._results.samples import Samples
+from .._results.value import Value
 from .._trust import trust as trusts
 from .._trust.trust import Trust
-from . import comparison_answer, comparison_text, pairing, ratios
+from . import comparison_answer, comparison_losses, comparison_text, pairing, ratios
 from .ratios import Mean, Ratio
 
 if TYPE_CHECKING:
@@ -32,17 +34,15 @@ STATISTICS = ("mean", "p50", "p95", "p99", "max")
 COLUMNS = ("quantity", "unit", "statistic", "a", "b", "ratio", "low", "high", "verdict", "basis")
 # What is shown unless somebody chooses: ends of the names of quantities. Of the shares, only those
 # that are not all 1.
-MAIN = ("latency", "throughput", "lost", "heard", "resume", "life", "shortest-life")
+MAIN = ("latency", "throughput", "lost", "heard", "resume", "pause", "life", "shortest-life")
 SHARES = ("success", "delivery", "caught", "refused")
-
-Runs = Sequence[dict[str, Any]]  # the statistics of one quantity in each run of a point that has it
 
 
 class Comparison:
     """The comparison of two results, as returned by `il.compare`.
 
-    `table` has one row per pair of points, quantity and statistic. `a` and `b` are the statistic,
-    computed per run and averaged over the repetitions. `ratio` is b / a, or 1 if both are zero.
+    `table` has one row per pair of points, quantity and statistic. `a` and `b` are the statistic
+    of all repetitions together, as in the summary. `ratio` is b / a, or 1 if both are equal.
     `low` and `high` are the bounds of its 95 % confidence interval. `verdict` says how b compares
     with a: same, higher, lower, unclear (the difference is not significant), untested (there is no
     interval), or `only A` or `only B` if the other result lacks the quantity. `basis` names the
@@ -57,11 +57,12 @@ class Comparison:
         """Compares two results. See `il.compare`."""
         self.a, self.b = a, b
         sides = [
-            pairing.Side(letter, result._runs[1], result.manifest)
+            pairing.Side(letter, result._swept, result.manifest)
             for letter, result in (("A", a), ("B", b))
         ]
         try:
             pairs, self.notes = pairing.match(*sides)
+            self._pairs = pairs
             self._keys = list(pairs[0].values)
             self.table: pd.DataFrame = self._make_table(pairs)
         except ValueError as error:
@@ -71,23 +72,17 @@ class Comparison:
         )
 
     def _make_table(self, pairs: Sequence[pairing.Pair]) -> pd.DataFrame:
-        first, second = _by_point(self.a), _by_point(self.b)
+        first, second = self.a._evaluator.samples, self.b._evaluator.samples
+        names_a, names_b = _names_by_point(first), _names_by_point(second)
         is_paired = self.a.manifest.get("seed") == self.b.manifest.get("seed")
         rows = []
         for pair in pairs:
-            of_a, of_b = first.get(pair.a, {}), second.get(pair.b, {})
-            for name in {**of_a, **of_b}:
-                rows += [
-                    (
-                        pair.a,
-                        pair.b,
-                        *pair.values.values(),
-                        *name,
-                        statistic,
-                        *_cells(of_a.get(name, ()), of_b.get(name, ()), statistic, is_paired),
-                    )
-                    for statistic in STATISTICS
-                ]
+            for name in {**names_a.get(pair.a, {}), **names_b.get(pair.b, {})}:
+                for statistic in STATISTICS:
+                    a = _evaluate(first, *name, statistic, pair.a)
+                    b = _evaluate(second, *name, statistic, pair.b)
+                    place = (pair.a, pair.b, *pair.values.values())
+                    rows.append((*place, *name, statistic, *_cells(a, b, is_paired)))
         table = pd.DataFrame(rows, columns=["point_a", "point_b", *self._keys, *COLUMNS])
         if table["ratio"].isna().all():
             found = []
@@ -107,7 +102,7 @@ class Comparison:
     @cached_property
     def trust(self) -> tuple[Trust, Trust]:
         """How far to trust each of the two results, as in `Result.answer.trust`."""
-        return trusts.of(self.a._tables()), trusts.of(self.b._tables())
+        return trusts.of(self.a._evaluator.tables), trusts.of(self.b._evaluator.tables)
 
     def select(
         self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()
@@ -121,10 +116,7 @@ class Comparison:
         lists the valid names.
         """
         table = self.table
-        names, statistics = (
-            [chosen] if isinstance(chosen, str) else list(chosen)
-            for chosen in (quantity, statistic)
-        )
+        names, statistics = _listed(quantity), _listed(statistic)
         for name in names:
             if not _ends_with(table, [name]).any():
                 known = ", ".join(table["quantity"].unique())
@@ -160,7 +152,11 @@ class Comparison:
         """
         rows: list[Any] = self._labelled(self.select(quantity, statistic)).to_dict("records")
         return comparison_answer.of(
-            self.a.folder.resolve().name, self.b.folder.resolve().name, rows, self._keys
+            self.a.folder.resolve().name,
+            self.b.folder.resolve().name,
+            rows,
+            self._keys,
+            comparison_losses.tell(self.a._evaluator, self.b._evaluator, self._pairs),
         )
 
     def print(
@@ -169,10 +165,7 @@ class Comparison:
         """Prints the answer, the differences between the scenarios, and the rows that `select`
         returns.
         """
-        quantity, statistic = (
-            [chosen] if isinstance(chosen, str) else list(chosen)
-            for chosen in (quantity, statistic)
-        )
+        quantity, statistic = _listed(quantity), _listed(statistic)
         rows, answer = self.select(quantity, statistic), self.answer(quantity, statistic)
         for text in (answer.question, " ".join(answer.said)):
             print(textwrap.fill(text, WIDTH, break_long_words=False, break_on_hyphens=False))
@@ -229,10 +222,19 @@ class Comparison:
         """
         from . import comparison_report
 
+        quantity, statistic = _listed(quantity), _listed(statistic)
         rows = self._labelled(self.select(quantity, statistic))
         Path(out).mkdir(parents=True, exist_ok=True)
         return comparison_report.write(
-            Path(out), self.a, self.b, rows, self._keys, self.differences, self.notes, self.trust
+            Path(out),
+            self.a,
+            self.b,
+            rows,
+            self._keys,
+            self.differences,
+            self.notes,
+            self.trust,
+            self.answer(quantity, statistic),
         )
 
     def _saved(self) -> pd.DataFrame:
@@ -249,38 +251,40 @@ class Comparison:
         return f"<iotledger.Comparison of {str(self.a.folder)!r} and {str(self.b.folder)!r}>"
 
 
+def _listed(chosen: str | Iterable[str]) -> list[str]:
+    return [chosen] if isinstance(chosen, str) else list(chosen)
+
+
 def _ends_with(rows: pd.DataFrame, names: Iterable[str]) -> pd.Series:
     return ("." + rows["quantity"]).str.endswith(tuple(f".{name}" for name in names))
 
 
-def _by_point(result: Result) -> dict[int, dict[tuple[str, str], list[dict[str, Any]]]]:
-    """The runs of each point, by the name and the unit of each quantity."""
-    found: dict[int, dict[tuple[str, str], list[dict[str, Any]]]] = {}
-    for run in result._runs[0].to_dict("records"):
-        found.setdefault(run["point"], {}).setdefault((run["quantity"], run["unit"]), []).append(
-            run
-        )
+def _names_by_point(samples: Samples) -> dict[int, dict[tuple[str, str], None]]:
+    """Return the name and the unit of each quantity in the summary, in order, by point."""
+    found: dict[int, dict[tuple[str, str], None]] = {}
+    for point, row in samples.listed:
+        found.setdefault(point, {})[row.name, row.unit] = None
     return found
 
 
-def _cells(a: Runs, b: Runs, statistic: str, is_paired: bool) -> tuple[Any, ...]:
+def _evaluate(samples: Samples, name: str, unit: str, statistic: str, point: int) -> Value:
+    row = samples.find(name)
+    return samples.evaluate(row, statistic, point) if row and row.unit == unit else Value()
+
+
+def _cells(a: Value, b: Value, is_paired: bool) -> tuple[Any, ...]:
     """The COLUMNS from `a` on.
 
     @param is_paired whether runs of one number have the same random numbers
     """
-    first, second = _mean(a, statistic), _mean(b, statistic)
-    if not a or not b:
-        ratio, basis = Ratio(math.nan, math.nan, math.nan, "only A" if a else "only B"), ""
-    elif is_paired and len(a) > 1 and [run["run"] for run in a] == [run["run"] for run in b]:
-        ratio, basis = (
-            ratios.of_pairs([run[statistic] for run in a], [run[statistic] for run in b]),
-            "pairs",
-        )
+    first, second = list(a.runs.values()), list(b.runs.values())
+    if not a.count or not b.count:
+        ratio, basis = Ratio(math.nan, math.nan, math.nan, "only A" if a.count else "only B"), ""
+    elif not all(map(math.isfinite, (*first, *second))):
+        ratio, basis = ratios.of_unended(a.number, b.number), ""
+    elif is_paired and len(first) > 1 and list(a.runs) == list(b.runs):
+        ratio, basis = ratios.at(a.number, b.number, ratios.of_pairs(first, second)), "pairs"
     else:
-        ratio, basis = ratios.of_means(first, second), "runs"
-    return first.value, second.value, *ratio, "" if math.isnan(ratio.low) else basis
-
-
-def _mean(runs: Runs, statistic: str) -> Mean:
-    """Over the runs."""
-    return Mean.of([run[statistic] for run in runs]) if runs else Mean(math.nan)
+        tested = ratios.of_means(Mean.of(first), Mean.of(second))
+        ratio, basis = ratios.at(a.number, b.number, tested), "runs"
+    return a.number, b.number, *ratio, "" if math.isnan(ratio.low) else basis

@@ -11,18 +11,15 @@ import math
 import re
 from collections import Counter
 from dataclasses import dataclass
-from typing import Iterable, Mapping, NamedTuple, Sequence
+from typing import Iterable, Mapping, NamedTuple, Protocol, Sequence
 
 import pandas as pd
 
 from .._base.points import parse_quantity, short_labels, short_names, yaml_value
-from .._base.quantities import COLUMNS, half_width, mean_of
-from .._store import records
+from .._base.quantities import COLUMNS
 from . import figures
 
 STATISTICS = tuple(column for column in COLUMNS if column != "ci95")
-# The last parts of the names of quantities that range from 0 to 1.
-SHARES = ("success", "delivery", "caught", "refused", "recovered", "cpu")
 PERCENT = "%"  # the unit in which shares are shown
 OWN_PART = re.compile(r"[\w./-]+:([^\W\d]\w*)")  # MODULE:NAME
 
@@ -30,10 +27,24 @@ Points = Mapping[int, Mapping[str, str]]  # the swept values of each point, by k
 
 
 class Estimate(NamedTuple):
-    """The mean of a statistic over the runs of a point, or NaN if no run has it."""
+    """A statistic at one point, or NaN if it has none."""
 
     mean: float = math.nan
     half: float = math.nan  # half the width of the 95 % confidence interval; NaN for one run
+
+
+class Quantities(Protocol):
+    """The numbers that a chart can show."""
+
+    @property
+    def names(self) -> list[str]:
+        """The quantities of the summary."""
+
+    def unit(self, name: str) -> str:
+        """Return a quantity's unit, which is PERCENT for a share."""
+
+    def estimates(self, name: str, statistic: str) -> dict[int, Estimate]:
+        """Return a quantity's statistic at each point that has it."""
 
 
 @dataclass(frozen=True)
@@ -67,7 +78,7 @@ class Chart:
 
 
 def make(
-    runs: pd.DataFrame,
+    quantities: Quantities,
     points: Points,
     quantity: str | Iterable[str],
     statistic: str,
@@ -76,18 +87,17 @@ def make(
 ) -> Chart:
     """Return the chart that `Result.plot` describes.
 
-    @param runs as `summary.of_runs` has them
     @throws ValueError
     """
-    available = list(runs["quantity"].unique())
+    available = quantities.names
     matches = []
     for name in _listed(quantity) or [""]:
         matches += _matches("quantity", name, available)
     names = list(dict.fromkeys(matches))
     if statistic not in STATISTICS:
         raise ValueError(f"statistic: expected one of {', '.join(STATISTICS)}, got {statistic!r}")
-    estimates = {name: _estimates(runs, name, statistic) for name in names}
-    units = {name: _unit(runs[runs["quantity"] == name], statistic) for name in names}
+    estimates = {name: quantities.estimates(name, statistic) for name in names}
+    units = {name: "1" if statistic == "count" else quantities.unit(name) for name in names}
     swept = pd.DataFrame(list(points.values()))
     x, lines, is_line = _arrange(swept, _listed(by), x)
     if x is None:
@@ -179,30 +189,6 @@ def _arrange(
     if x is None:
         return lines[0] if lines else None, lines[1:], False
     return x, lines + [key for key in rest if key != x], True
-
-
-def _estimates(runs: pd.DataFrame, name: str, statistic: str) -> dict[int, Estimate]:
-    """Return a quantity's statistic at each point that has it."""
-    values = runs[runs["quantity"] == name].set_index(["point", "run"])[statistic]
-    if statistic == "count":
-        all_runs = pd.MultiIndex.from_frame(runs[["point", "run"]].drop_duplicates())
-        values = values.reindex(all_runs, fill_value=0)
-    return {
-        point: Estimate(mean_of(samples.tolist()), half_width(samples.tolist()))
-        for point, samples in values.dropna().groupby(level="point")
-    }
-
-
-def _unit(rows: pd.DataFrame, statistic: str) -> str:
-    """Return the unit of a statistic, given the rows of one quantity."""
-    name = rows["quantity"].iloc[0]
-    unit = str(rows["unit"].iloc[0])
-    if statistic == "count":
-        return "1"
-    is_share = unit == "1" and name.rpartition(".")[2] in SHARES and records.INFIX not in name
-    if is_share and rows["min"].min() >= 0 and rows["max"].max() <= 1 + 1e-9:
-        return PERCENT
-    return unit
 
 
 def _name(quantities: Iterable[str], statistic: str) -> str:

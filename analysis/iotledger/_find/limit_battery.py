@@ -14,6 +14,7 @@ import re
 from dataclasses import replace
 from typing import Iterable, Sequence
 
+from .._base.definitions import BATTERY
 from .._base.points import DAY
 from .._results import conditions
 from .._results.conditions import Clause
@@ -31,7 +32,7 @@ AT_REST = 3600.0  # [s] an interval that is longer than any radio stays awake
 
 def is_asked(clauses: Iterable[Clause]) -> bool:
     """Whether a condition asks for a minimum battery life."""
-    return any(clause.quantity == conditions.BATTERY and not clause.is_upper for clause in clauses)
+    return any(clause.quantity == BATTERY and not clause.is_upper for clause in clauses)
 
 
 def adapt(key: Key) -> Key:
@@ -91,7 +92,9 @@ def tell_loss(clauses: Sequence[Clause], best: Trial) -> list[str]:
 
 def tell_cause(clause: Clause, outcome: Outcome) -> str:
     """The batteries that fail a clause first, and what uses their energy."""
-    rows = conditions.batteries_of(clause, outcome)
+    rows = outcome.tables.battery
+    hosts = [host for host in rows["host"].unique() if conditions.is_host(host, clause.term)]
+    rows = rows[rows["host"].isin(hosts) & ~rows["is_down"]]
     host = rows.loc[rows["life_d"].fillna(math.inf).idxmin(), "host"]
     failing = rows[rows["host"] == host]
     if not clause.statistic:

@@ -11,10 +11,12 @@ from typing import Callable, NamedTuple, Sequence
 
 from .. import _core
 from .._base import causes
+from .._base.definitions import BATTERY, UTILIZATIONS
 from .._base.described import CAUSES
 from .._base.described import Cause as Code
 from .._base.text import clipped, human, percent
-from .._results.conditions import BATTERY, USED, Clause, used_by
+from .._results.conditions import Clause
+from .._results.evaluator import among
 from .._results.outcome import SENT, Outcome
 from .._subjects import offline, wifi
 from .._subjects.blocks import of_workload
@@ -82,8 +84,9 @@ def find(
     @param ledger that of the scenario of `over`, if it has one
     """
     for clause in broken:
-        if clause.quantity in USED and clause.is_upper:
-            return _of_use(used_by(clause, over)[0])
+        if clause.quantity in UTILIZATIONS and clause.is_upper:
+            for use in among(over.uses, clause.quantity, clause.subject.lower()):
+                return _of_use(use)
     if broken and all(clause.quantity == BATTERY for clause in broken):
         return Cause("battery", limit_battery.tell_cause(broken[0], over))
     failure = _of_failures(over)

@@ -15,9 +15,10 @@ from typing import Callable, Sequence
 from .._base.points import file_name
 from .._base.progress import Progress
 from .._base.text import human, percent
-from .._results import conditions
+from .._results import conditions, evaluator, gate
+from .._results.backlog import GROWING
 from .._results.conditions import Clause
-from .._results.outcome import GROWING, SENT, Outcome
+from .._results.outcome import SENT, Outcome
 from .._runs import sweeps
 from .._store import manifest
 from .._subjects.tables import Tables
@@ -175,7 +176,8 @@ class Runner:
         outcome = Outcome(
             Tables(folder, plan.points), demand.fatal_growth(variant.written), demand.tail
         )
-        measured = [self._measure(clause, outcome) for clause in self.clauses]
+        (checks,) = gate.judge(evaluator.of(outcome.tables), self.clauses).values()
+        measured = [self._measure(check, outcome) for check in checks]
         overload = (
             str(outcome.backlog)
             if outcome.backlog
@@ -206,21 +208,18 @@ class Runner:
             overload,
         )
 
-    def _measure(self, clause: Clause, outcome: Outcome) -> float:
+    def _measure(self, check: gate.Check, outcome: Outcome) -> float:
         """A value with which a flow does not even begin, as when no client can connect, has the
         worst result.
         """
-        try:
-            value = conditions.measure(clause, outcome, self.clauses)
-        except ValueError:
-            is_expected = clause in self._valid or (
-                "telemetry" in outcome.tables and not outcome.flows
-            )
-            if is_expected and clause.quantity in WORST:
-                return WORST[clause.quantity]
-            raise
-        self._valid.add(clause)
-        return value
+        clause = check.clause
+        if not check.error:
+            self._valid.add(clause)
+            return check.judged
+        is_expected = clause in self._valid or ("telemetry" in outcome.tables and not outcome.flows)
+        if is_expected and clause.quantity in WORST:
+            return WORST[clause.quantity]
+        raise ValueError(f"condition: {check.error}")
 
 
 def _identify(variant: Variant) -> tuple[float, str]:

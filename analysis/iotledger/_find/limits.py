@@ -15,11 +15,11 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Callable, Collection, Mapping, NamedTuple, Sequence
 
+from .._base.definitions import BATTERY, UTILIZATIONS
 from .._base.points import ENDINGS
 from .._base.progress import Progress, for_caller
 from .._base.text import percent
 from .._results import conditions, merge
-from .._results.conditions import USED
 from .._results.result import Result
 from .._runs import sweeps
 from .._runs.fork_server import SERVERS
@@ -120,9 +120,9 @@ class Search:
         self.clauses = conditions.parse(condition)
         self.key = Key.of(scenario, key)
         self._condition = " ".join(condition.split())
-        of_battery = [clause for clause in self.clauses if clause.quantity == conditions.BATTERY]
+        of_battery = [clause for clause in self.clauses if clause.quantity == BATTERY]
         for clause in of_battery:
-            if missing := conditions.missing_battery(clause, scenario.core):
+            if missing := conditions.missing_battery(clause.term, scenario.core):
                 raise ValueError(f"condition: {missing}")
         self.key = limit_battery.adapt(self.key) if of_battery else self.key
         saves = limit_battery.is_asked(self.clauses) and bool(
@@ -294,10 +294,14 @@ class Search:
             sum(verdict.trial.holds for verdict in self._verdicts.values()) > 1
         )  # a latency does not begin at 0
         for clause, value in zip(self.clauses, trial.measured):
-            if clause.is_upper and clause.bound > 0 and (clause.quantity in USED or has_slope):
+            if (
+                clause.is_upper
+                and clause.bound > 0
+                and (clause.quantity in UTILIZATIONS or has_slope)
+            ):
                 pressures[clause.text] = value / clause.bound
         if drain := limit_battery.drain(self.clauses, trial):
-            pressures[conditions.BATTERY] = drain
+            pressures[BATTERY] = drain
         served = outcome.answered * outcome.sent / (1 + outcome.growth)
         # Too little throughput of a system that has room asks for more load, not for less.
         is_idle = served > 0.98 and all(

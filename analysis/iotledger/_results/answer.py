@@ -13,13 +13,13 @@ from typing import Any, Mapping, Sequence
 
 import pandas as pd
 
+from .._base.definitions import ATTACKS, BATTERY, CAUSE, LATENCY, LOSS, SUCCESS, THROUGHPUT
 from .._base.heading import Heading
 from .._base.text import listed, noun, percent
-from .._subjects import battery, failures, load, offline, restrictions, transactions, wifi
-from .._subjects.steady import SETTLING
+from .._subjects import failures, load, offline, restrictions, transactions, wifi
 from .._subjects.tables import Tables
 from .._trust import trust as trusts
-from . import answer_sentences, answer_table, conditions, gate
+from . import answer_sentences, answer_table, conditions, evaluator, gate, verdict
 from .answer_figures import Figure, Reader
 from .answer_record import AFFECTED, Answer
 from .answer_sentences import Places
@@ -27,18 +27,12 @@ from .conditions import check
 
 __all__ = ["Answer", "Figure", "check", "of"]
 
-WITH_FAULTS = (
-    conditions.ATTACKS,
-    "loss",
-    "mean latency",
-    "p95 latency",
-)  # what is chosen without `answer`
-WITHOUT_FAULTS = ("mean latency", "throughput", "p95 latency")
-WITHOUT_LATENCY = ("loss", "balance.delivered", "balance.lost", "cpu")
-OF_BATTERIES = (
-    "mean battery life",
-    "shortest battery life",
-)  # added unless `answer` has a battery life
+# What is chosen without `answer`.
+WITH_FAULTS = (ATTACKS, LOSS, "mean latency", "p95 latency")
+WITHOUT_FAULTS = ("mean latency", THROUGHPUT, "p95 latency")
+WITHOUT_LATENCY = (LOSS, "balance.delivered", "balance.lost", "cpu")
+# These are added unless `answer` has a battery life.
+OF_BATTERIES = ("mean battery life", "shortest battery life")
 MOST_RECORDED = 4  # quantities of programmed devices that are added to these
 MOST_FAILURES = 10  # kinds that are listed
 
@@ -48,35 +42,38 @@ _made: weakref.WeakKeyDictionary[Tables, tuple[Heading, Answer]] = weakref.WeakK
 def of(tables: Tables, summary: pd.DataFrame, scenario: Mapping[str, Any]) -> Answer:
     """The answer in some tables. The terminal and the report get the same one.
 
+    @param summary is not read: the answer has the numbers from which the summary is made
     @param scenario resolved
     """
     asked = Heading.of(scenario)
     if tables not in _made or _made[tables][0] != asked:
-        _made[tables] = asked, _make(tables, summary, scenario)
+        _made[tables] = asked, _make(tables, scenario)
     return _made[tables][1]
 
 
-def _make(tables: Tables, summary: pd.DataFrame, scenario: Mapping[str, Any]) -> Answer:
+def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
     heading = Heading.of(scenario)
-    runs, places = gate.Runs(tables), Places(tables)
-    reader = Reader(runs, summary)
+    reader, places = Reader(tables), Places(tables)
     named = {text: reader.read(conditions.parse_term(text)) for text in heading.terms}
     entries = [entry for entry in named.values() if entry] or _choose(reader, heading, tables)
-    if not any(conditions.parse_term(text).quantity == conditions.BATTERY for text in named):
+    if not any(conditions.parse_term(text).quantity == BATTERY for text in named):
         lives = [
             life for text in OF_BATTERIES if (life := reader.read(conditions.parse_term(text)))
         ]
         entries = [*entries, *lives] if named else [*lives, *entries]
-    sentences = answer_sentences.write(entries, places)
-    if len(broken := failures.find(tables)) == len(tables.points):
-        where = f" at any point; with {places.one(min(broken))}" if len(broken) > 1 else ""
-        sentences = [f"Nothing succeeded{where}: {broken[min(broken)]}.", *sentences[:1]]
     figures = [figure for entry in entries for figure in entry]
     if figures and len(tables.points) > 1:
         main = answer_sentences.lead(entries[0])
         figures.sort(key=lambda figure: figure is not main)
+    question = heading.question or _ask(entries, tables)
+    losses = _losses_to_lead(reader, entries)
+    if losses and not any(losses is entry for entry in entries):
+        figures += losses
+    entries = [entry for entry in entries if entry is not losses]
     requirement = heading.requirement
-    checks = gate.judge(runs, requirement) if requirement else {}
+    clauses = conditions.parse(requirement) if requirement else []
+    checks = gate.judge(evaluator.of(tables), clauses) if clauses else {}
+    sentences = _write(losses, entries, checks, places, tables)
     warnings = []
     if tables.unfinished:
         warnings.append(f"Only {tables.unfinished}. The results cover only the finished runs.")
@@ -88,7 +85,8 @@ def _make(tables: Tables, summary: pd.DataFrame, scenario: Mapping[str, Any]) ->
             for clause_check in every
             if clause_check.error
         ),
-        *_worst_flows(checks),
+        *(f"require: {wrong}" for wrong in map(conditions.without_percent, clauses) if wrong),
+        *_advice(figures),
         *transactions.tell_of_default_chaincode(tables, scenario),
         *(line for subject in tables.subjects for line in subject.warnings(tables)),
         *offline.notes(tables),
@@ -97,30 +95,20 @@ def _make(tables: Tables, summary: pd.DataFrame, scenario: Mapping[str, Any]) ->
         *(figure.label for figure in figures),
         *(conditions.parse_term(text).quantity for text in named),
     }
-    if conditions.ATTACKS in asked and reader.unjudged:
+    if ATTACKS in asked and reader.unjudged:
         warnings.append(
-            f"'{conditions.ATTACKS}' does not cover {listed(reader.unjudged)}; "
+            f"'{ATTACKS}' does not cover {listed(reader.unjudged)}; "
             "see the report's events for the outcome."
         )
-    if any(
-        figure.quantity == f"{prefix}.throughput"
-        for figure in figures
-        for prefix in reader.failing_rounds
-    ):
-        warnings.append(
-            "As in Caliper, this throughput counts failed transactions too. In the conditions of "
-            "--require and iot-ledger find, throughput counts only successes."
-        )
-    warnings += _tell_stalled(figures, runs, tables)
     if any(figure.quantity.startswith("energy.") for figure in figures):
         warnings += [
             line for activity in tables.activities for line in activity.energy_notes(tables)
         ]
     return Answer(
-        heading.question or _ask(entries, tables),
+        question,
         figures,
         sentences or ["No latency, loss or utilization was measured."],
-        answer_table.of_figures(entries, tables, sentences),
+        answer_table.of_figures([losses, *entries] if losses else entries, tables, sentences),
         _bottleneck(reader, places, tables),
         _failures(reader, places, tables),
         requirement,
@@ -132,34 +120,87 @@ def _make(tables: Tables, summary: pd.DataFrame, scenario: Mapping[str, Any]) ->
         checks,
         answer_table.of_checks(checks, tables) if checks else None,
         {point.number: dict(point.values) for point in tables.points},
-        max(map(len, runs.numbers.values())),
+        max(map(len, tables.runs.values())),
         tables.unfinished,
         [failure[0] for failure in reader.failures if len(tables.points) == 1],
         trusts.of(tables),
+        bool(heading.question),
     )
 
 
-def _worst_flows(checks: Mapping[int, Sequence[gate.Check]]) -> list[str]:
-    """For each clause that fails in one of several flows, which that is."""
-    return [
-        f"require: {of_clause[0].clause.text} is checked separately for each kind of traffic; "
-        f"the worst is {listed(flows)}"
-        for of_clause in zip(*checks.values())
-        if (
-            flows := list(
-                dict.fromkeys(clause_check.flow for clause_check in of_clause if clause_check.flow)
-            )
-        )
-    ]
+def _losses_to_lead(reader: Reader, entries: Sequence[list[Figure]]) -> list[Figure]:
+    """Return the failure rates that have to come first, because a latency or throughput follows.
+
+    They are one of the entries if that shows the failures, and none if the first entry does.
+    """
+    quantities = [_quantity_of(entry) for entry in entries]
+    speeds = [place for place, name in enumerate(quantities) if name in (LATENCY, THROUGHPUT)]
+    if not speeds:
+        return []
+    losses = reader.read(conditions.parse_term(LOSS))
+    failing = {figure.subject for figure in losses if _has_failed(figure)}
+    if not failing:
+        return []
+    for place, entry in enumerate(entries):
+        shown = {figure.subject for figure in entry}
+        if quantities[place] in (LOSS, SUCCESS) and shown >= failing:
+            return entry if place > speeds[0] else []
+    shown = {figure.subject for entry in entries for figure in entry}
+    return [figure for figure in losses if figure.subject in failing | shown]
+
+
+def _quantity_of(entry: Sequence[Figure]) -> str:
+    return conditions.parse_term(entry[0].entry).quantity
+
+
+def _has_failed(loss: Figure) -> bool:
+    return any(loss.values.values())
+
+
+def _write(
+    losses: list[Figure],
+    entries: Sequence[list[Figure]],
+    checks: Mapping[int, Sequence[gate.Check]],
+    places: Places,
+    tables: Tables,
+) -> list[str]:
+    """Return the verdict, the failures, and then the sentences about the first entries."""
+    repetitions = max(map(len, tables.runs.values()))
+    said = []
+    if checks and not tables.unfinished:
+        said.append(verdict.write(checks, places, repetitions))
+        if len(tables.points) == repetitions == 1:  # the verdict has these numbers
+            told = {check.label for _, check in verdict.told_checks(checks) if check.is_told}
+            losses = [] if {figure.label for figure in losses} <= told else losses
+            entries = [entry for entry in entries if {figure.label for figure in entry} - told]
+    if len(broken := failures.find(tables)) == len(tables.points):
+        where = f" at any point; with {places.one(min(broken))}" if len(broken) > 1 else ""
+        said.append(f"Nothing succeeded{where}: {broken[min(broken)]}.")
+        return said + answer_sentences.write(entries, places)[:1]
+    if any(_quantity_of(entry) in (LOSS, SUCCESS) for entry in entries):  # "Nothing is lost."
+        entries = [
+            entry for entry in entries if _quantity_of(entry) != CAUSE or _has_failed(entry[0])
+        ]
+    for part in ([losses] if losses else [], entries):
+        said += answer_sentences.write(part, places)
+    return said
+
+
+def _advice(figures: Sequence[Figure]) -> list[str]:
+    """Return the advice about the first figure that has any."""
+    caveats = (
+        caveat
+        for figure in figures
+        for value in figure.evaluated.values()
+        for caveat in value.caveats
+    )
+    return [caveat.advice for caveat in caveats if caveat.advice][:1]
 
 
 def _choose(reader: Reader, heading: Heading, tables: Tables) -> list[list[Figure]]:
     """The figures of a scenario that names none that it has."""
-    has_faults = heading.has_faults or "faults" in tables.keys or reader.failing_rounds
-    is_lossy = battery.tell_loss(tables) or offline.tell_timeouts(
-        tables
-    )  # saving energy can cost messages
-    for texts in (WITH_FAULTS if has_faults or is_lossy else WITHOUT_FAULTS, WITHOUT_LATENCY):
+    has_faults = heading.has_faults or "faults" in tables.keys
+    for texts in (WITH_FAULTS if has_faults else WITHOUT_FAULTS, WITHOUT_LATENCY):
         found = [
             entry
             for text in texts
@@ -224,29 +265,6 @@ def _tell_others(count: int) -> str:
     if not count:
         return ""
     return f"; {count} more {noun(count, 'points')} {'has' if count == 1 else 'have'} one"
-
-
-def _tell_stalled(figures: Sequence[Figure], runs: gate.Runs, tables: Tables) -> list[str]:
-    """Explains a throughput of 0 in a run in which something succeeded."""
-    zeros = {
-        point
-        for figure in figures
-        if figure.unit == "1/s"
-        for point, value in figure.values.items()
-        if value == 0
-    }
-    if not any(
-        flow.rows["good"].any() and not flow.throughput
-        for point in tables.points
-        if point.number in zeros
-        for run in runs.numbers[point.number]
-        for flow in runs.outcome(point, run).main
-    ):
-        return []
-    return [
-        "A throughput of 0 means that nothing succeeded after the warm-up "
-        f"(the first {percent(SETTLING)} of the traffic), which the throughput leaves out."
-    ]
 
 
 def _failures(reader: Reader, places: Places, tables: Tables) -> list[str]:

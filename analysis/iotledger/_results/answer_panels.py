@@ -27,7 +27,7 @@ def draw(answer: Answer, tables: Tables, summary: pd.DataFrame) -> list[Section]
     """A plot for each of the first entries of the answer. @param summary with short labels"""
     entries: dict[str, list[Figure]] = {}
     for figure in answer.figures:
-        if figure.values:  # else it is a pause that never ended
+        if figure.values:  # else it is a wait that never ended
             entries.setdefault(figure.entry, []).append(figure)
     frame = figures.layout(summary, tables.keys)
     found = (
@@ -66,7 +66,7 @@ def _of_sweep(entry: Sequence[Figure], tables: Tables, frame: Frame) -> Section:
                 )
     heading = main.measure if len(shown) > 1 else main.label
     if main.unended:
-        heading += " (pauses that ended)"
+        heading += " (where it is finite)"
     if len(series) > len(CURVE_COLOURS):
         heading += f" ({len(CURVE_COLOURS)} of {len(series)} series)"
     series = series[: len(CURVE_COLOURS)]

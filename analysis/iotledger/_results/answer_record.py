@@ -19,6 +19,7 @@ from . import gate
 from .answer_figures import Figure
 from .answer_table import notes_on
 from .terminal import RULE, draw, trust_lines, wrap
+from .verdict import caveat_of
 
 LINES = 22  # without the three of results, report and time
 FEWEST_ROWS = 6  # that a table keeps, however much else there is to say
@@ -45,7 +46,7 @@ class Answer:
     figures: Sequence[Figure] = field(repr=False)
     """What the key `answer` names, the main one first."""
     sentences: Sequence[str]
-    """The answer in one or two sentences."""
+    """The answer in a few sentences: the verdict, the failures, and the main figures."""
     table: Table = field(repr=False)
     """The figures as text: `head` and `rows`."""
     bottleneck: str
@@ -80,6 +81,8 @@ class Answer:
     """What the costs in use were measured on, their error there, and where the scenario leaves that
     range.
     """
+    is_asked: bool = field(default=True, repr=False)
+    """Whether the scenario states the question. Otherwise, the terminal omits it."""
 
     @property
     def failed(self) -> list[int]:
@@ -132,31 +135,8 @@ class Answer:
                     "passed": None
                     if self.unfinished and point not in self.failed
                     else self.passed.get(point),
-                    "figures": [
-                        {
-                            "label": figure.label,
-                            "quantity": figure.quantity or None,
-                            "statistic": figure.statistic,
-                            "unit": figure.unit,
-                            "value": figure.values.get(point),
-                            "ci95": figure.ci95.get(point),
-                            "name": figure.names.get(point, figure.unended.get(point)),
-                        }
-                        for figure in self.figures
-                    ],
-                    "checks": [
-                        {
-                            "label": check.clause.text,
-                            "sign": check.clause.sign,
-                            "bound": check.clause.bound,
-                            "unit": check.clause.unit,
-                            "value": check.value if math.isfinite(check.value) else None,
-                            "run": check.run,
-                            "flow": check.flow or None,
-                            "passed": check.passed,
-                        }
-                        for check in self.checks.get(point, ())
-                    ],
+                    "figures": [_figure_fields(figure, point) for figure in self.figures],
+                    "checks": [_check_fields(check) for check in self.checks.get(point, ())],
                 }
                 for point, values in self.points.items()
             ],
@@ -167,11 +147,44 @@ class Answer:
         return "\n".join(_lines(self))
 
 
+def _figure_fields(figure: Figure, point: int) -> dict[str, Any]:
+    value = figure.evaluated.get(point)
+    return {
+        "label": figure.label,
+        "quantity": figure.quantity or None,
+        "statistic": figure.statistic,
+        "unit": figure.unit,
+        "value": figure.values.get(point),
+        "ci95": figure.ci95.get(point),
+        "name": figure.names.get(point, figure.unended.get(point)),
+        "status": value.status.value if value else None,
+        "count": value.count if value else None,
+        "failed": value.failed if value else None,
+        "unreliable": (value.unreliable or None) if value else None,
+    }
+
+
+def _check_fields(check: gate.Check) -> dict[str, Any]:
+    return {
+        "label": check.clause.text,
+        "sign": check.clause.sign,
+        "bound": check.clause.bound,
+        "unit": check.clause.unit,
+        "value": check.value if math.isfinite(check.value) else None,
+        "run": check.run,
+        "flow": check.flow or None,
+        "passed": check.passed,
+        "left_out": check.left_out.reason if check.left_out and check.fails_by_left_out else None,
+        "unreliable": check.caveat or None,
+    }
+
+
 def _lines(answer: Answer) -> list[str]:
-    """Question, answer, table, bottleneck, failures, trust and warnings; then the requirement, if
+    """Question, answer, table, failures, bottleneck, trust and warnings; then the requirement, if
     there is one.
     """
-    top = [*wrap(answer.question), *wrap(" ".join(answer.sentences))]
+    top = wrap(answer.question) if answer.is_asked else []
+    top += wrap(" ".join(answer.sentences))
     table = _table(answer, answer.table)
     for most, is_brief in ((MOST_FAILURES, False), (MOST_FAILURES, True), (2, True), (1, True)):
         bottom = _bottom(answer, most, is_brief)
@@ -202,8 +215,8 @@ def _bottom(answer: Answer, most: int, is_brief: bool, is_clipped: bool = False)
     @param is_clipped whether each has only one line
     @param is_brief of trust
     """
-    said = wrap(answer.bottleneck, "bottleneck:") if answer.bottleneck else []
-    for place, line in enumerate(answer.failures[:most] or ["nothing"], 1):
+    said = []
+    for place, line in enumerate(answer.failures[:most], 1):
         more = ""
         if place == most < len(answer.failures):
             rest = sum(answer.failure_counts[place:])
@@ -214,6 +227,8 @@ def _bottom(answer: Answer, most: int, is_brief: bool, is_clipped: bool = False)
             shortened(line, room if is_clipped else MOST_LETTERS) + more,
             "failed:" if place == 1 else " ",
         )
+    if answer.bottleneck:
+        said += wrap(answer.bottleneck, "bottleneck:")
     said += trust_lines(answer.trust, is_brief=is_brief)
     return [*said, *(line for warning in answer.warnings for line in wrap(warning, "note:"))]
 
@@ -224,6 +239,8 @@ def _requirement(answer: Answer) -> list[str]:
     table, failed = answer.verdicts, set(answer.failed)
     passed = [point not in failed for point in answer.checks]
     verdict = answer.verdict.replace("failed", "FAILED")
+    if caveat_of(answer.checks):
+        verdict += " (unreliable)"
     # Points that fail come first.
     shown = sorted(sorted(range(len(passed)), key=passed.__getitem__)[:MOST_VERDICTS])
     notes = []

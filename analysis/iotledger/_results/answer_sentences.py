@@ -13,11 +13,12 @@ import itertools
 import math
 from typing import Callable, Collection, Iterable, Sequence
 
+from .._base.definitions import ATTACKS, STAGE
 from .._base.points import parse_quantity
 from .._base.text import amount, listed, noun, shortened
 from .._subjects.tables import Tables
-from .answer_figures import NEVER_ENDED, ONLY_DELIVERED, Figure
-from .conditions import ATTACKS, STAGE
+from .answer_figures import ONLY_DELIVERED, Figure
+from .value import INFINITE, NEVER_ENDED
 
 COUNTED = (
     "devices",
@@ -111,8 +112,9 @@ def lead(figures: Sequence[Figure]) -> Figure:
     sign = -1 if figures[0].better == "higher" else 1
     return max(
         figures,
-        key=lambda figure: max(
-            (sign * value for value in figure.values.values()), default=math.inf
+        key=lambda figure: (
+            bool(figure.unended) and sign > 0,
+            max((sign * value for value in figure.values.values()), default=-math.inf),
         ),
     )
 
@@ -147,7 +149,7 @@ def _of_one_point(figures: Sequence[Figure], point: int) -> str:
     if first.names:
         return _naming(first, point) + _share_of_stage(first, point)
     if len(figures) == 1:
-        verb = " is" if point in first.values else ""
+        verb = "" if first.unended.get(point, "").startswith(NEVER_ENDED) else " is"
         return f"the {first.wording}{verb} {tell(first, point)}"
     measure = figures[0].measure
     if any(figure.is_of_delivered for figure in figures):
@@ -237,10 +239,16 @@ def _of_sweep(figure: Figure, places: Places) -> str:
     if not figure.unended:
         return _of_values(figure, places)
     subject, points = f"the {figure.wording}", sorted(figure.unended)
-    some = " in some runs" if set(figure.unended.values()) != {NEVER_ENDED} else ""
-    everywhere = "of every configuration" if some else "in any configuration"
+    texts = set(figure.unended.values())
+    if texts == {INFINITE}:
+        verb, everywhere = f"is {INFINITE}", "in every configuration"
+    elif texts == {NEVER_ENDED}:
+        verb, everywhere = NEVER_ENDED, "in any configuration"
+    else:
+        nouns = "cases" if any(text.endswith("cases") for text in texts) else "runs"
+        verb, everywhere = f"{NEVER_ENDED} in some {nouns}", "of every configuration"
     where = everywhere if points == places.points else _where(points, places)
-    text = f"{subject} {NEVER_ENDED}{some} {where}"
+    text = f"{subject} {verb} {where}"
     return (
         f"{text}; otherwise it{_of_values(figure, places).removeprefix(subject)}"
         if figure.values

@@ -9,17 +9,18 @@ import math
 import statistics
 from typing import Iterable, Mapping, Sequence
 
+from .._base.definitions import ATTACKS, LATENCY, STAGE
 from .._base.text import digits, scale_of, shortened
 from .._figures.report_page import Table
 from .._subjects.tables import Tables
 from .answer_figures import Figure
 from .answer_sentences import lead
-from .conditions import ATTACKS, STAGE
+from .conditions import distinct_digits
 from .gate import Check
 
 NO_VALUE = "–"
 PASSED, FAILED, UNDECIDED = "pass", "FAIL", "undecided"
-INFINITE = "lost messages and unanswered operations count as infinite latency"
+INFINITE = "in the overall latency, lost messages and unanswered operations count as infinite"
 MOST_LETTERS = 60  # of a swept value
 MOST_COLUMNS = 6  # of figures, that a terminal surely has room for
 SMALL_PART = 0.01  # share of the latency below which stages are shown together
@@ -103,6 +104,8 @@ def of_checks(checks: Mapping[int, Sequence[Check]], tables: Tables) -> Table:
     for of_clause in zip(*checks.values()):
         clause = of_clause[0].clause
         factor, unit = _scale([clause.bound or 1.0], clause.unit, clause.is_share)
+        if clause.unit == "d" and clause.written.symbol:
+            factor, unit = clause.written.factor, clause.written.symbol
         columns.append(
             (
                 f"{clause.text} {clause.sign} {clause.bound / factor:.10g} {unit}".strip(),
@@ -115,7 +118,7 @@ def of_checks(checks: Mapping[int, Sequence[Check]], tables: Tables) -> Table:
 def notes_on(checks: Mapping[int, Sequence[Check]]) -> list[str]:
     """What the table of `of_checks` needs explained."""
     is_infinite = any(
-        check.value == math.inf and check.clause.quantity == "latency"
+        check.fails_by_left_out and check.clause.quantity == LATENCY
         for of_point in checks.values()
         for check in of_point
     )
@@ -124,21 +127,24 @@ def notes_on(checks: Mapping[int, Sequence[Check]]) -> list[str]:
 
 def _measured(check: Check, factor: float, unit: str) -> str:
     """With as many digits as it takes to tell the value from the bound."""
-    clause, value = check.clause, check.value
-    if not math.isfinite(value):
-        text = "not measured" if math.isnan(value) else "infinite"
+
+    def write(number: float) -> str:
+        if math.isinf(number):
+            return "infinite"
+        if not unit and number.is_integer():
+            return f"{number:,.0f}"
+        return f"{distinct_digits(number / factor, check.clause.bound / factor)} {unit}".strip()
+
+    if math.isnan(check.value):
+        text = "not measured" if check.error else NO_VALUE
     else:
-        count = next(
-            (
-                precision
-                for precision in range(3, 12)
-                if digits(value / factor, 0.0, precision)
-                != digits(clause.bound / factor, 0.0, precision)
-            ),
-            3,
-        )
-        text = f"{digits(value / factor, 0.0, count)} {unit}".strip()
-    return text if check.passed else f"{FAILED} {text}"
+        text = check.unended or write(check.value)
+    if check.fails_by_left_out:
+        counted = "overall" if check.clause.quantity == LATENCY else "worst case"
+        text += f" ({counted}: {write(check.judged)})"
+    if not check.passed:
+        text = f"{FAILED} {text}"
+    return f"{text} (unreliable)" if check.caveat else text
 
 
 def _swept(tables: Tables) -> list[tuple[str, list[str]]]:

@@ -1,9 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What the MQTT messages tell that are still in flight when a trial ends. They have no latency, and
-are not lost.
-"""
+"""Signs of a growing queue: a latency that keeps rising, and messages that are still in flight."""
 
 from __future__ import annotations
 
@@ -15,10 +13,15 @@ import pandas as pd
 from numpy.typing import NDArray
 
 from .._store.measures import is_pending
-from .._subjects.tables import Tables
+from .._subjects.subject import Tables
 
 BRIEF = 1.0  # [s] for which any message may be in flight
 CHANCE = 4  # standard deviations of a Poisson count, by which a backlog has to rise
+GROWING = 0.01  # [s/s] by which latency rises if a queue gets 1 % more than it serves
+# The percentiles in which that is looked for: a queue may hold up all operations, or only some.
+PERCENTILES = (0.1, 0.5, 0.9)
+ERRORS = 4  # standard errors of the first quarter's mean, by which a rise has to exceed chance
+FEWEST = 40  # operations that show a trend
 
 
 class Backlog(NamedTuple):
@@ -32,15 +35,51 @@ class Backlog(NamedTuple):
         return f"{self.waiting:,} of {self.sent:,} messages are still in flight at the end"
 
 
+def latency_growth(
+    begins: NDArray[np.float64],
+    latencies: NDArray[np.float64],
+    span: tuple[float, float],
+    fatal: float = math.inf,
+    tail: float = 0.0,
+) -> float:
+    """Return by how much latency rises [s/s] if it does so from quarter to quarter, and else 0.
+
+    @param span the steady time [s]
+    @param fatal a growth [s/s] that counts although it is below GROWING, as the run was shortened
+    @param tail share of the slowest operations that the condition leaves out
+    """
+    begin, end = span
+    is_steady = begins >= begin
+    if is_steady.sum() < FEWEST or end <= begin:
+        return 0.0
+    numbers = np.minimum((4 * (begins - begin) / (end - begin)) // 1, 3)
+    quarters = [latencies[is_steady & (numbers == number)] for number in range(4)]
+    if min(map(len, quarters)) == 0:
+        return 0.0
+    first = quarters[0]
+    chance = ERRORS * first.std() / math.sqrt(max(len(first) - 1, 1))
+    shares = (*PERCENTILES, 1 - tail)
+    slopes = [0.0]
+    for share, steps in zip(shares, np.array([np.quantile(part, shares) for part in quarters]).T):
+        rises = np.diff(steps)  # a queue that only settles rises less and less
+        rise = steps[3] - steps[0]
+        if (rises > 0).all() and rises[2] > rises[0] / 3 and rise > max(0.1 * steps[0], chance):
+            slope = rise / (0.75 * (end - begin))
+            is_straight = rises.min() > rises.max() / 3  # chance seldom draws a line
+            if (share in PERCENTILES and slope >= GROWING) or (is_straight and slope >= fatal):
+                slopes.append(slope)
+    return float(max(slopes))
+
+
 def of_rows(
-    rows: pd.DataFrame, share: float, end: float, settling: float, tail: float
+    rows: pd.DataFrame, share: float, end: float, warm: float, tail: float
 ) -> Backlog | None:
     """The backlog, if it grows or is old.
 
     @param rows of telemetry.csv or deliveries.csv
     @param share of all rows that these are
     @param end of the run [s]
-    @param settling share of the time in which queues fill
+    @param warm when the warm-up ended [s]
     @param tail share of the messages that may be old
     """
     waits = is_pending(rows)
@@ -48,18 +87,18 @@ def of_rows(
         return None
     sent = rows["sent_s"]
     ended = (sent + rows["latency_s"].fillna(0.0))[~waits]
-    growth = _growth(np.sort(sent.to_numpy()), np.sort(ended.to_numpy()), settling)
+    growth = _growth(np.sort(sent.to_numpy()), np.sort(ended.to_numpy()), warm)
     is_old = waits & (end - sent > max((end - sent.min()) / 2, BRIEF))
     if growth or is_old.mean() > tail:
         return Backlog(growth, round(waits.sum() / share), round(len(rows) / share))
     return None
 
 
-def _growth(sent: NDArray[np.float64], ended: NDArray[np.float64], settling: float) -> float:
+def _growth(sent: NDArray[np.float64], ended: NDArray[np.float64], warm: float) -> float:
     """Compares the smallest backlog of each quarter, which a burst or a subscriber's sleep does not
     raise.
     """
-    edges = np.linspace(sent[0] + settling * (sent[-1] - sent[0]), sent[-1], 5)
+    edges = np.linspace(np.clip(warm, sent[0], sent[-1]), sent[-1], 5)
     times = np.union1d(edges, sent)
     counts = np.searchsorted(sent, times) - np.searchsorted(ended, times)  # just before each time
     steps = np.array(

@@ -14,22 +14,36 @@ import math
 import operator
 import re
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Any, NamedTuple, Protocol, Sequence, TypeVar
+from typing import TYPE_CHECKING, Any, Iterable, NamedTuple, Sequence
 
+from .._base import definitions
+from .._base.definition import Definition
+from .._base.definitions import (
+    ATTACKS,
+    BATTERY,
+    CAUSE,
+    GENERAL,
+    LATENCY,
+    LOSS,
+    MEMORY,
+    OF_FLOWS,
+    STAGE,
+    STEADY,
+    SUCCESS,
+    SUCCESSFUL,
+    THROUGHPUT,
+    UTILIZATIONS,
+    VARIANTS,
+)
 from .._base.described import EVENTS, TABLES
 from .._base.heading import read_heading
-from .._base.points import DAY, parse_quantity, split_quantity
+from .._base.points import DAY, split_quantity
 from .._base.refusals import Mismatch
 from .._base.scenario_error import ScenarioError
-from .._base.text import human, listed, percent
+from .._base.text import amount, digits, human, listed, percent, scale_of
 
 if TYPE_CHECKING:
-    import pandas as pd
-
     from .. import _core
-    from .._subjects.load import Use
-    from .._subjects.outcomes import Activity
-    from .outcome import Flow, Outcome
 
 SIGNS = {
     "<=": operator.le,
@@ -49,9 +63,9 @@ STATISTICS = {
     "median": "p50",
     "min": "min",
     "max": "max",
+    "peak": "max",
 }
 PERCENTILE = re.compile(r"p\d\d?(\.\d+)?")
-BATTERY = "battery life"
 # As in `mean publisher battery life`, or as the summary names it. One word alone may be what a
 # program records.
 OF_BATTERY = re.compile(
@@ -59,18 +73,6 @@ OF_BATTERY = re.compile(
 )
 LIFE_STATISTICS = {**STATISTICS, "shortest": "min", "longest": "max"}
 SHORTEST_LIFE_UNIT = 3600  # [s]
-# What can be asked of, by its names: unit, and for the use of things their kinds in load.csv.
-QUANTITIES = {
-    "latency": "s",
-    "loss": "1",
-    "success": "1",
-    "throughput": "1/s",
-    "cpu": "1",
-    "link": "1",
-    "disk": "1",
-    "memory": "B",
-    BATTERY: "d",
-}
 SYNONYMS = {
     "failures": "loss",
     "failure": "loss",
@@ -81,45 +83,34 @@ SYNONYMS = {
     "delivery": "success",
     "delivered": "success",
     "tps": "throughput",
-    "core": "cpu",
     "cores": "cpu",
     "links": "link",
     "use": "cpu",
     "utilisation": "cpu",
     "utilization": "cpu",
 }
-USED = {"cpu": ("cpu",), "link": ("sending", "receiving", "trunk", "channel"), "disk": ("disk",)}
-# Quantities of the summary that are no shares.
-COUNTS = re.compile(
-    r"(?i)(balance|outage|failover|ordering|handshake)\..*(lost|delivered|failed|misreported)"
-)
-HIGH_SHARES = (
-    "success",
-    "delivery",
-    "caught",
-    "refused",
-    "recovered",
-    "resumed",
-)  # ends of names in the summary
-LOW_SHARES = ("loss", "cpu", "halted", "forked")
-OF_FLOWS = ("latency", "loss", "success", "throughput")
-# What these can be of, in addition to the rounds and groups that a scenario names: by section, and
-# less usual ones.
+BUSIEST_NODE = "the busiest node"
+# Phrases that answers print, and the words that mean the same in a term.
+PHRASES = {
+    r" of delivered messages$| \(delivered messages only\)$": f" {SUCCESSFUL}",
+    r"\bafter (the )?warm-?up\b|\bsteady-state\b": STEADY,
+    rf"\b(of )?{BUSIEST_NODE}\b": "",
+    rf"\b({'|'.join(UTILIZATIONS)}) (use|utili[sz]ation)\b": r"\1",
+}
+# What latency, loss and throughput can be of, in addition to the rounds and groups that a scenario
+# names: by section, and less usual ones.
 FLOWS = {
     "traffic": ("telemetry",),
     "platform": ("request", "stream"),
     "fabric": ("transaction",),
-    "keyVerification": (
-        "register",
-        "pubcheck",
-        "datasend",
-        "topic-register",
-        "topic-subscribe",
-        "topic-send",
-    ),
+    "keyVerification": tuple(definitions.OPERATION_LABELS),
 }
 OTHER_FLOWS = (
     *TABLES,
+    *definitions.OPERATION_LABELS.values(),
+    definitions.DEVICES_LABEL.removeprefix("the "),
+    "traffic",
+    "wifi",
     "message",
     "operation",
     "viewing",
@@ -141,19 +132,9 @@ OTHER_FLOWS = (
     "guest",
 )
 OF_EVENTS = "events"  # as in `forked events`: how many a run has
-STAGE, CAUSE, ATTACKS = (
-    "slowest stage",
-    "cause of loss",
-    "successful attacks",
-)  # only in `answer`: they name something
 NAMING = re.compile(rf"(?i)(?:the )?(?:main )?({STAGE}|{CAUSE}|{ATTACKS})(?: of (.+))?")
 FILLERS = ("of", "the", "rate", "ratio", "usage")
 EXAMPLE = "such as 'p95 latency < 1s and loss < 1%'"
-PAUSE, HALTED = (
-    "ordering.pause",
-    "ordering.halted",
-)  # in a run that has halted, the pause is only a lower bound
-UNANSWERED = 0.05  # above this share a mean counts as infinite, as a 95th percentile does
 BEYOND = (
     20  # operations beyond a percentile, or failed ones at the allowed share, that a trial needs
 )
@@ -162,42 +143,68 @@ BEYOND = (
 WIDEST_TAIL, EXTREME_TAIL = 0.01, 0.001
 
 
-class _HasName(Protocol):
-    """A flow, of one run or of a whole result."""
-
-    @property
-    def name(self) -> str:
-        """What a condition calls it."""
-
-    @property
-    def activity(self) -> Activity:
-        """Its table."""
-
-
-AnyFlow = TypeVar("AnyFlow", bound=_HasName)
+THOUSANDS = re.compile(r"^[1-9]\d{0,2}(,\d{3})+(?![\d,])")  # as answers print large numbers
+EXAMPLES = {"s": "250ms", "1": "1%", "1/s": "100", "B": "500MB", "d": "5 years or 90 days"}
 
 
 class Term(NamedTuple):
-    """A quantity as somebody names it. The fields are those of `Clause`."""
+    """A quantity as somebody names it."""
 
     text: str
-    statistic: str
-    subject: str
-    quantity: str
+    statistic: str  # empty: none is named
+    subject: str  # a flow, a role or a node, after any of VARIANTS; empty: all
+    quantity: str  # of GENERAL, or the end of a name in the summary
+    row: str = ""  # the text, if it has the form of a full name in the summary
+
+
+class Bound(NamedTuple):
+    """The right side of a clause."""
+
+    number: float  # in the base unit
+    unit: str  # that base unit, or % for a percentage; empty if it has none
+    factor: float = 1.0  # of the unit in which it was written
+    symbol: str = ""  # of that unit
 
 
 @dataclass(frozen=True)
 class Clause:
     """One comparison."""
 
-    text: str  # its left side
-    statistic: str  # empty: none is named
-    subject: str  # a flow, a role or a node; empty: the worst of all
-    quantity: str  # of QUANTITIES, or the end of a name in the summary
+    term: Term
     sign: str
-    bound: float
-    unit: str  # of the bound, as in the summary
-    is_percentage: bool = False  # whether the bound is written with %, and is not 0
+    written: Bound
+    unit: str  # of its quantity, as in the summary and as far as that is known before a run
+    is_share: bool
+
+    @property
+    def text(self) -> str:
+        """Its left side."""
+        return self.term.text
+
+    @property
+    def statistic(self) -> str:
+        """The statistic of its term."""
+        return self.term.statistic
+
+    @property
+    def subject(self) -> str:
+        """The subject of its term."""
+        return self.term.subject
+
+    @property
+    def quantity(self) -> str:
+        """The quantity of its term."""
+        return self.term.quantity
+
+    @property
+    def bound(self) -> float:
+        """Its right side, in the base unit."""
+        return self.written.number
+
+    @property
+    def is_percentage(self) -> bool:
+        """Whether the bound is written with %, and is not 0."""
+        return self.written.unit == "%" and self.bound != 0
 
     @property
     def is_upper(self) -> bool:
@@ -205,14 +212,16 @@ class Clause:
         return SIGNS[self.sign] in (operator.lt, operator.le)
 
     @property
-    def is_share(self) -> bool:
-        """Whether its quantity is a share of something."""
-        return (self.quantity in QUANTITIES or self.is_percentage) and self.unit == "1"
-
-    @property
     def limits_loss(self) -> bool:
         """Whether it bounds loss from above, or success from below."""
-        return (self.quantity, self.is_upper) in (("loss", True), ("success", False))
+        return (self.quantity, self.is_upper) in ((LOSS, True), (SUCCESS, False))
+
+    def fits(self, unit: str) -> bool:
+        """Whether the bound can be compared with values of a unit in the summary."""
+        written = self.written.unit
+        if self.bound == 0 or written == unit or (written, unit) in (("%", "1"), ("B", "B/s")):
+            return True
+        return not written and unit not in ("s", "B") and (unit != "d" or self.quantity != BATTERY)
 
     def holds(self, value: float) -> bool:
         """Whether a measured value keeps it."""
@@ -222,9 +231,31 @@ class Clause:
         """A measured value with its unit."""
         if not math.isfinite(value):
             return "infinite" if value > 0 else "none"
-        if self.quantity == "throughput":
+        if self.unit == "1/s":
             return f"{human(value, '')}/s"
         return percent(value) if self.is_share else human(value, self.unit)
+
+    def write(self, value: float) -> str:
+        """Return a value for a sentence, with as many digits as tell it from the bound."""
+        if math.isinf(value):
+            return "infinite"
+        factor, name = scale_of(value, self.unit, self.is_share)
+        if self.unit == "d" and self.written.symbol:
+            factor, name = self.written.factor, self.written.symbol
+        name = "per second" if name == "1/s" else name
+        if value == self.bound:
+            return f"{value / factor:,.10g} {name}".strip()
+        if not name and value.is_integer():
+            return amount(value, self.unit)
+        return f"{distinct_digits(value / factor, self.bound / factor)} {name}".strip()
+
+
+def distinct_digits(value: float, other: float) -> str:
+    """Return a number with three digits, or with as many as tell it from another."""
+    for count in range(3, 12):
+        if digits(value, 0.0, count) != digits(other, 0.0, count):
+            return digits(value, 0.0, count)
+    return digits(value)
 
 
 class Demand(NamedTuple):
@@ -259,7 +290,7 @@ def demand(clauses: Sequence[Clause]) -> Demand:
         min(latencies, default=0.0),
         min(filter(None, losses), default=0.0),
         min(map(_tail, clauses)),
-        all(clause.quantity in QUANTITIES and clause.quantity != "memory" for clause in clauses),
+        all(clause.quantity in GENERAL and clause.quantity != MEMORY for clause in clauses),
         max(round(BEYOND / min(_tail(clause) or EXTREME_TAIL, WIDEST_TAIL)) for clause in clauses),
     )
 
@@ -294,64 +325,77 @@ def _parse_clause(text: str) -> Clause:
     match = CLAUSE.fullmatch(text)
     if not match or not match[1].strip():
         raise _mismatch(f"a quantity, < or >, and a value, {EXAMPLE}", text)
-    term = _parse_term(match[1])
-    quantity = term.quantity if term else ""
-    unit = QUANTITIES.get(quantity)
-    bound = _parse_bound(match[3], unit)
-    if bound is None or (
-        unit
-        and bound[0] != 0
-        and (
-            bound[1] != (unit if unit in ("s", "B", "d") else "")
-            or (unit == "1" and bound[0] > 1)
-            or (unit == "1/s" and "%" in match[3])
-        )
-    ):
-        example = {
-            "s": "250ms",
-            "1": "1%",
-            "1/s": "100",
-            "B": "500MB",
-            "d": "5 years or 90 days",
-        }.get(unit or "", "3 or 250ms")
-        raise _mismatch(f"a value such as {example}", match[3].strip(), match[1].strip())
-    if match[2] in ("=", "==") and bound[0] != 0:
-        raise _mismatch("< or >", match[2], match[1].strip(), "only 0 can be met exactly")
+    left, sign, right = (part.strip() for part in match.groups())
+    term = _parse_term(left)
     if not term:
         raise _mismatch(f"a clause {EXAMPLE}", text)
-    clause = Clause(
-        *term, match[2], bound[0], unit or bound[1] or "1", "%" in match[3] and bound[0] != 0
+    declared = _declarations(term)
+    units = list(dict.fromkeys(definition.unit for definition in declared))
+    bound = _parse_bound(right, is_life="d" in units)
+    wrong_value = _mismatch(
+        f"a value such as {EXAMPLES.get(''.join(units[:1]), '3 or 250ms')}", right, left
     )
-    if quantity == OF_EVENTS or COUNTS.match(f"{term.subject}.{quantity}"):
-        _check_share(clause)
+    if bound is None:
+        raise wrong_value
+    unit = "1" if bound.unit == "%" else bound.unit or (units[0] if units else "1")
+    if unit == "B" and units == ["B/s"]:
+        unit = "B/s"
+    is_share = bool(declared) and all(definition.is_share for definition in declared)
+    clause = Clause(term, sign, bound, unit, is_share or (bound.unit == "%" and bound.number != 0))
+    if term.quantity in GENERAL:  # a program may record any other name, in any unit
+        is_too_great = is_share and not 0 <= bound.number <= 1
+        if is_too_great or not any(map(clause.fits, units)):
+            raise wrong_value
+    elif clause.is_percentage and term.quantity == OF_EVENTS:
+        raise not_a_share(clause)
+    if sign in ("=", "==") and bound.number != 0:
+        raise _mismatch("< or >", sign, left, "only 0 can be met exactly")
     return clause
 
 
-def _parse_bound(text: str, base: str | None) -> tuple[float, str] | None:
-    """Return the value of a clause and its base unit; a number per second has none.
+def _declarations(term: Term) -> list[Definition]:
+    """Return the declared quantities that a term may name."""
+    name = f"{term.subject}.{term.quantity}".lstrip(".")
+    if term.quantity == OF_EVENTS:
+        return [definitions.EVENTS]
+    if term.quantity not in GENERAL:
+        return [definition for _, definition in definitions.ending_with(name)]
+    general = GENERAL[term.quantity]
+    others = [
+        definition
+        for _, definition in definitions.declared()
+        if definition.name.endswith(f".{term.quantity}") and definition.matches(name)
+    ]
+    return [definition for definition in others if definition.unit != general.unit] or [general]
 
-    @param base that of the clause's quantity, if it is known
-    """
-    quantity = split_quantity(text.lower().replace("/ ", "/"))
-    unit = quantity.unit if quantity else None
-    if quantity and unit and base == unit.base == "1/s":
-        return quantity.number, ""
-    if base != "d":
-        return parse_quantity(text)
-    if not quantity or not unit or unit.base != "s" or unit.factor < SHORTEST_LIFE_UNIT:
+
+def _parse_bound(text: str, is_life: bool) -> Bound | None:
+    """Read a value in any unit that the program prints. @param is_life whether days are its base"""
+    text = THOUSANDS.sub(lambda number: number[0].replace(",", ""), text.strip("'\""))
+    text = re.sub(r"(?i)\s*(\w+ )?per second$|/ s$", lambda rate: "/s", text)
+    is_byte_rate = text.endswith("B/s")
+    quantity = split_quantity(text.removesuffix("/s") if is_byte_rate else text)
+    if not quantity or not quantity.unit:
+        quantity = split_quantity(text.lower())  # as in 5 Years
+    if not quantity or not quantity.unit:
         return None
-    days = quantity.number * (unit.factor / DAY)
-    return (days, "d") if 0 <= days < math.inf else None
+    base, factor = quantity.unit.base, quantity.unit.factor
+    if is_byte_rate:
+        base = "B/s"
+    elif base == "bit/s":
+        base, factor = "B/s", factor / 8
+    elif base == "s" and is_life and factor >= SHORTEST_LIFE_UNIT:
+        base, factor = "d", factor / DAY
+    elif quantity.symbol == "%":
+        base = "%"
+    number = quantity.number * factor
+    return Bound(number, base, factor, quantity.symbol) if math.isfinite(number) else None
 
 
-def _check_share(clause: Clause) -> None:
-    """Refuses a percentage of one of the simulator's quantities that is not a share."""
-    if clause.is_percentage and clause.quantity.lower() not in (*QUANTITIES, *HIGH_SHARES):
-        raise _mismatch(
-            "a value without %, as this is not a share like 'loss' or 'success'",
-            f"{100 * clause.bound:g}%",
-            clause.text,
-        )
+def not_a_share(clause: Clause) -> Mismatch:
+    """Return the error for a percentage of a quantity that is not a share."""
+    expected = "a value without %, as this is not a share like 'loss' or 'success'"
+    return Mismatch(expected, f"{100 * clause.bound:g}%", clause.text)
 
 
 def _parse_battery(text: str, match: re.Match[str]) -> Term | None:
@@ -364,45 +408,73 @@ def _parse_battery(text: str, match: re.Match[str]) -> Term | None:
     hosts = [word for word in rest if word not in named and word.lower() not in FILLERS]
     if len(named) > 1 or len(hosts) > 1:
         return None
-    return Term(" ".join(text.split()), "".join(named.values()), "".join(hosts), BATTERY)
+    row = match[0] if match[1] else ""
+    return Term(" ".join(text.split()), "".join(named.values()), "".join(hosts), BATTERY, row)
 
 
 def _parse_term(text: str) -> Term | None:
     if match := OF_BATTERY.search(text):
         return _parse_battery(text, match)
+    text = plain = " ".join(text.split())
+    for phrase, meant in PHRASES.items():
+        plain = re.sub(phrase, meant, plain, flags=re.IGNORECASE)
     statistic, words = "", []
-    for word in re.sub(r"[()]", " ", text).split():
+    for word in re.sub(r"[()]", " ", plain).split():
         if word.lower() in STATISTICS or PERCENTILE.fullmatch(word.lower()):
             statistic = STATISTICS.get(word.lower(), word.lower())
-        elif word.lower() not in FILLERS:
+        else:
             words.append(word)
-    if (
-        len(words) > 1
-        and words[-1].lower() in ("use", "utilisation", "utilization")
-        and _known(words[-2])
-    ):
-        words.pop()
-    if (
-        len(words) > 1 and _known(words[0]) and not _known(words[-1]) and words[-1] != OF_EVENTS
-    ):  # latency of create
-        words.append(words.pop(0))
-    if len(words) > 2 and any(
-        _known(word) or word[0].isdigit() for word in words[:-1]
-    ):  # else a label with spaces
-        return None
-    name = (
-        f"{' '.join(words[:-1])}.{words[-1]}".removeprefix(".") if words else "latency"
-    )  # p95 < 1s
+    row = _name_of_label(" ".join(words))
+    if row:
+        subject, _, quantity = row.rpartition(".")
+        return Term(text, statistic, subject, quantity, row)
+    variants = [word for word in words if word.lower() in VARIANTS]
+    words = [word for word in words if word.lower() not in FILLERS and word not in variants]
+    if len(words) > 1 and _known(words[0]) and not _known(words[-1]) and words[-1] != OF_EVENTS:
+        words.append(words.pop(0))  # latency of create
+    if len(words) > 2 and any(_known(word) or word[0].isdigit() for word in words[:-1]):
+        return None  # else it has a label with spaces
+    if len(words) == 1 and "." in words[0] and not variants:
+        row = words[0]
+    # Without a word, as in p95 < 1s, it is the latency.
+    name = f"{' '.join(words[:-1])}.{words[-1]}".removeprefix(".") if words else LATENCY
     subject, _, quantity = name.rpartition(".")
-    quantity = quantity if COUNTS.fullmatch(name) else _known(quantity) or quantity
-    if (
-        statistic not in ("", "mean")
-        and quantity in QUANTITIES
-        and quantity not in ("latency", "memory")
-        and (statistic, quantity in USED) != ("max", True)
-    ):
+    is_count = any(
+        definition.is_named(name.lower()) and not definition.is_share
+        for _, definition in definitions.declared()
+    )
+    if not is_count or quantity.lower() in GENERAL:  # failover.lost is no loss
+        quantity = _known(quantity) or quantity
+    has_statistics = quantity not in GENERAL or quantity in (LATENCY, MEMORY) or row
+    is_peak = statistic == "max" and quantity in UTILIZATIONS
+    if statistic not in ("", "mean") and not has_statistics and not is_peak:
         return None
-    return Term(" ".join(text.split()), statistic, subject, quantity)
+    return Term(text, statistic, " ".join([*variants, subject]).strip(), quantity, row)
+
+
+def _name_of_label(label: str) -> str:
+    """Return the name of the quantity that sentences call by a label; empty if there is none."""
+    if match := re.fullmatch(r"number of '(\S+)' events", label):
+        return f"{match[1]}.{OF_EVENTS}"
+    for event, words in definitions.EVENT_LABELS.items():
+        if label.lower() == f"number of {words}":
+            return f"{event}.{OF_EVENTS}"
+    names = (definition.name_of(label) for _, definition in definitions.declared())
+    return next((name for name in names if name and " " not in name), "")
+
+
+def _known(word: str) -> str:
+    word = SYNONYMS.get(word.lower(), word.lower())
+    return word if word in GENERAL else ""
+
+
+def split_variants(subject: str, quantity: str) -> tuple[str, set[str]]:
+    """Return a subject in lower case without the words of VARIANTS in front, and those words."""
+    words = subject.split()
+    variants = set()
+    while words and words[0] in VARIANTS and (quantity == LATENCY or words[0] == STEADY):
+        variants.add(words.pop(0))
+    return " ".join(words), variants
 
 
 def parse_term(text: str) -> Term:
@@ -443,29 +515,41 @@ def find_errors(scenario: Any) -> list[_core.Diagnostic]:
             if key == "answer":
                 _check_name(parse_term(text), core)
             for clause in parse(text) if key == "require" else ():
-                _check_name(clause, core)
-                if not isinstance(core, PartialScenario):  # which may lack rounds and batteries
-                    if unknown := _unknown_flow(clause, core):
+                _check_clause(clause, core)
+                # A partial scenario may lack rounds and batteries.
+                if not isinstance(core, PartialScenario):
+                    if unknown := _not_applicable(clause.term, core):
                         raise unknown
-                if not core.has("devices"):  # programs may record shares of any name
-                    _check_share(clause)
         except Mismatch as error:
             errors.append(_locate(error, core, key))
     return errors
 
 
 def warnings_of(scenario: Any) -> list[_core.Diagnostic]:
-    """Return a warning for each entry of a valid `answer` that the scenario cannot have, as when
-    --set has replaced its rounds.
+    """Return the warnings about the keys `answer` and `require` of a scenario without errors.
 
-    Such a scenario runs, and its answer leaves the entry out.
+    An entry of `answer` that the scenario cannot have, as when --set has replaced its rounds, is
+    left out of the answer.
     """
     core = getattr(scenario, "core", scenario)
-    return [
+    heading = read_heading(core.to_yaml())
+    found = [
         _locate(unknown, core, "answer")
-        for text in read_heading(core.to_yaml()).terms
-        if (unknown := _unknown_flow(parse_term(text), core))
+        for text in heading.terms
+        if (unknown := _not_applicable(parse_term(text), core))
     ]
+    for clause in parse(heading.requirement) if heading.requirement else ():
+        if lacking := without_percent(clause):
+            found.append(_locate(lacking, core, "require"))
+    return found
+
+
+def without_percent(clause: Clause) -> Mismatch | None:
+    """Return a warning about a clause such as `loss < 1`, which is met unless all is lost."""
+    is_whole = clause.written == Bound(1.0, "") and clause.is_upper
+    if not is_whole or clause.quantity not in GENERAL or not clause.is_share:
+        return None
+    return Mismatch("a share with %", "1", clause.text, "it is read as 100%; write 1% or 100%")
 
 
 def _locate(error: Mismatch, scenario: _core.Scenario, key: str) -> _core.Diagnostic:
@@ -479,30 +563,68 @@ def refuse_errors(scenario: Any) -> None:
         raise ScenarioError(*errors)
 
 
-def _check_name(term: Term | Clause, scenario: _core.Scenario) -> None:
+def _check_name(term: Term, scenario: _core.Scenario) -> None:
     """Refuses a misspelled name. Device programs may record quantities of any name."""
-    if (
-        scenario.has("devices")
-        or term.quantity in (*QUANTITIES, STAGE, CAUSE, ATTACKS)
-        or COUNTS.fullmatch(f"{term.subject}.{term.quantity}")
-    ):
+    if scenario.has("devices") or term.quantity in (*GENERAL, *definitions.NAMING):
         return
     if term.quantity == OF_EVENTS and term.subject not in EVENTS:
-        hint = "".join(
-            f"did you mean '{event}'?"
-            for event in difflib.get_close_matches(term.subject, list(EVENTS), 1)
+        raise Mismatch(
+            "the name of an event before 'events'", term.subject, hint=_hint(term.subject, EVENTS)
         )
-        raise Mismatch("the name of an event before 'events'", term.subject, hint=hint)
-    for near in difflib.get_close_matches(term.quantity.lower(), list(QUANTITIES), 1, 0.8):
-        raise Mismatch("a quantity", term.quantity, hint=f"did you mean '{near}'?")
+    if not _declarations(term) and (hint := _hint(term.quantity, GENERAL, 0.8)):
+        raise Mismatch("a quantity", term.quantity, hint=hint)
 
 
-def _unknown_flow(term: Term | Clause, scenario: _core.Scenario) -> Mismatch | None:
-    """Return what is wrong if a scenario cannot have the flow or battery of a term."""
+def _hint(word: str, known: Iterable[str], likeness: float = 0.6) -> str:
+    near = difflib.get_close_matches(word.lower(), list(known), 1, likeness)
+    return f"did you mean '{near[0]}'?" if near else ""
+
+
+def _check_clause(clause: Clause, scenario: _core.Scenario) -> None:
+    """Refuses a clause whose name is misspelled, or whose bound has the wrong unit."""
+    _check_name(clause.term, scenario)
+    declared = _declarations(clause.term)
+    if not declared or (scenario.has("devices") and not _has_fixed_name(clause.term, declared)):
+        return
+    if clause.is_percentage and not any(definition.is_share for definition in declared):
+        raise not_a_share(clause)
+    if not any(clause.fits(definition.unit) for definition in declared):
+        written = f"{clause.bound / clause.written.factor:g}{clause.written.symbol}"
+        raise Mismatch(f"a value with a unit that fits '{declared[0].unit}'", written, clause.text)
+
+
+def _has_fixed_name(term: Term, declared: Sequence[Definition]) -> bool:
+    """Return whether a term begins with a word of the program's own, such as `balance`."""
+    first = term.subject.lower().partition(".")[0]
+    return any(definition.name.startswith((f"{first}.", f"{first}[")) for definition in declared)
+
+
+def _not_applicable(term: Term, scenario: _core.Scenario) -> Mismatch | None:
+    """Return what is wrong if a scenario cannot have the quantity, flow or battery of a term."""
     if term.quantity == BATTERY:
         return missing_battery(term, scenario)
+    if term.quantity in OF_FLOWS:
+        return _unknown_flow(term, scenario)
+    if term.quantity in (*GENERAL, *definitions.NAMING, OF_EVENTS) or scenario.has("devices"):
+        return None
+    name = f"{term.subject}.{term.quantity}".lstrip(".")
+    families = [family for family, _ in definitions.ending_with(name)]
+    if not families:
+        names = [name for _, definition in definitions.declared() for name in definition.names]
+        hint = _hint(name, names) or "'iot-ledger explain summary.csv' lists them"
+        return Mismatch("a quantity", name, hint=hint)
+    sections = [section for family in families for section in family.sections or ["network"]]
+    if any(map(scenario.has, sections)) or _sweeps(scenario, rf"^({'|'.join(sections)})\b"):
+        return None
+    expected = f"a scenario with the section {listed(list(dict.fromkeys(sections)), 'or')}"
+    return Mismatch(expected, None, term.text)
+
+
+def _unknown_flow(term: Term, scenario: _core.Scenario) -> Mismatch | None:
+    """Return what is wrong if a scenario cannot have the flow of a term."""
     renaming = r"^(devices(\.[^.]+)?|workload(\.(rounds|caliper))?)$|\.(label|operation)$"
-    if term.quantity not in OF_FLOWS or not term.subject or _sweeps(scenario, renaming):
+    subject = split_variants(term.subject.lower(), term.quantity)[0]
+    if not subject or _sweeps(scenario, renaming):
         return None
     outline = scenario.outline
     flow_names = [
@@ -518,7 +640,9 @@ def _unknown_flow(term: Term | Clause, scenario: _core.Scenario) -> Mismatch | N
             *(name for names in FLOWS.values() for name in names),
         )
     }
-    if known & {term.subject.lower(), term.subject.lower().partition(".")[0]}:
+    if known & {term.subject.lower(), subject, subject.partition(".")[0]}:
+        return None
+    if scenario.has("wifi") and term.quantity == THROUGHPUT:  # of a cell
         return None
     expected = listed(flow_names, "or") if flow_names else "a flow"
     return Mismatch(f"the {term.quantity} of {expected}", term.subject, term.text)
@@ -528,7 +652,7 @@ def _sweeps(scenario: _core.Scenario, pattern: str) -> bool:
     return any(re.search(pattern, axis.key) for axis in scenario.axes)
 
 
-def missing_battery(term: Term | Clause, scenario: _core.Scenario) -> Mismatch | None:
+def missing_battery(term: Term, scenario: _core.Scenario) -> Mismatch | None:
     """Return what is wrong if a scenario has no battery that a term can be about."""
     if _sweeps(scenario, r"^hosts(\.[^.]+)?(\.battery|$)"):
         return None
@@ -541,212 +665,6 @@ def missing_battery(term: Term | Clause, scenario: _core.Scenario) -> Mismatch |
     return None
 
 
-def is_host(name: str, term: Term | Clause) -> bool:
+def is_host(name: str, term: Term) -> bool:
     """Whether a term is about the batteries of this entry of `hosts`."""
     return term.subject.lower() in ("", name.lower(), f"{name.lower()}s")
-
-
-def batteries_of(clause: Clause, outcome: Outcome) -> pd.DataFrame:
-    """The rows of battery.csv that a clause is about, without nodes that were down."""
-    rows = outcome.tables.battery
-    return rows[
-        rows["host"].isin([name for name in rows["host"].unique() if is_host(name, clause)])
-        & ~rows["is_down"]
-    ]
-
-
-def _battery_lives(clause: Clause, outcome: Outcome) -> list[float]:
-    """The clause's statistic for each host. A battery that is never drained lasts for ever."""
-    rows = batteries_of(clause, outcome)
-    if rows.empty or rows["is_short"].any():
-        raise ValueError(
-            f"condition: {clause.text}: expected "
-            + (
-                "a node that has such a battery and stays up"
-                if rows.empty
-                else "a run that lasts at least two cycles of each node"
-            )
-        )
-    lives = rows["life_d"].fillna(math.inf)
-    return [
-        _statistic(host_lives, clause.statistic or "min")
-        for _, host_lives in lives.groupby(rows["host"])
-    ]
-
-
-def _known(word: str) -> str:
-    word = SYNONYMS.get(word.lower(), word.lower())
-    return word if word in QUANTITIES else ""
-
-
-def measure(clause: Clause, outcome: Outcome, clauses: Sequence[Clause]) -> float:
-    """The worst value of a clause's quantity in a run. @throws ValueError if the scenario has no
-    such quantity
-    """
-    quantity, subject = clause.quantity, clause.subject.lower()
-    flows = named(outcome.flows, subject) if subject else outcome.main
-    values: list[float] = []
-    if quantity in USED:
-        values = [
-            use.peak if clause.statistic == "max" else use.busy for use in used_by(clause, outcome)
-        ]
-    elif quantity == "latency":
-        values = [
-            _latency(
-                flow,
-                clause.statistic,
-                not any(_limits_loss_of(other, flow, outcome) for other in clauses),
-            )
-            for flow in flows
-        ]
-        if clause.statistic == "max":  # the slowest may not be among the rows that were kept
-            values = [
-                max(value, outcome.slowest(flow)) if flow.share < 1 else value
-                for value, flow in zip(values, flows)
-            ]
-    elif quantity in ("loss", "success"):
-        has_traffic = subject == "publisher" or any(
-            flow.name in ("telemetry", "publisher") for flow in flows
-        )
-        losses = [
-            *outcome.losses(flows, subject),
-            *(outcome.entry_losses.values() if has_traffic else ()),
-        ]
-        values = [loss if quantity == "loss" else 1 - loss for loss in losses]
-    elif quantity == "throughput":
-        values = [flow.throughput for flow in flows]
-    elif quantity == BATTERY:
-        values = _battery_lives(clause, outcome)
-    elif quantity == OF_EVENTS and subject in EVENTS:
-        values = [float(event_counts(outcome.tables.events, subject).sum())]
-    if not values and (
-        subject or quantity not in QUANTITIES or quantity == "memory"
-    ):  # also reconnect.success
-        values = _from_summary(clause, outcome)
-    if not values:
-        names = (
-            [use.role for use in outcome.uses if use.kind in USED[quantity]]
-            if quantity in USED
-            else [flow.name for flow in outcome.flows]
-            if quantity in QUANTITIES and quantity != "memory"
-            else [*QUANTITIES, "a name from summary.csv"]
-        )
-        choices = ", ".join(dict.fromkeys(names))
-        hint = f" ({choices})" if choices else ""
-        given = clause.subject if quantity in QUANTITIES and clause.subject else clause.quantity
-        raise ValueError(
-            f"condition: {clause.text}: expected a quantity that this scenario has{hint}, "
-            f"got '{given}'"
-        )
-    return max(values) if clause.is_upper else min(values)
-
-
-def _limits_loss_of(clause: Clause, flow: Flow, outcome: Outcome) -> bool:
-    """Whether a clause fails if this flow loses too much."""
-    subject = clause.subject.lower()
-    group = flow.activity.balance_group(flow.name).lower().removesuffix(".publish")
-    return clause.limits_loss and (
-        any(
-            covered is flow
-            for covered in (named(outcome.flows, subject) if subject else outcome.main)
-        )
-        or (group == subject if subject else group not in ("", "attacker"))
-    )
-
-
-def named(flows: Sequence[AnyFlow], subject: str) -> list[AnyFlow]:
-    """The flows that a subject in lower case stands for: one by its name, or all of a table or kind
-    of rows.
-    """
-    return [flow for flow in flows if subject == flow.name.lower()] or [
-        flow
-        for flow in flows
-        if re.sub(r"\.(publish|message)$", "", subject)
-        in (flow.name.lower(), flow.activity.name, flow.activity.nouns.removesuffix("s"))
-    ]
-
-
-def event_counts(events: pd.DataFrame, name: str) -> pd.Series[float]:
-    """What each row of an event counts for: its field `count`, or else 1."""
-    return events.loc[events["event"] == name, "count"].astype(float).fillna(1.0)
-
-
-def used_by(clause: Clause, outcome: Outcome) -> list[Use]:
-    """What a clause on the use of cores, links or disks is of, the fullest first."""
-    return among(outcome.uses, clause)
-
-
-def among(uses: Sequence[Use], term: Term | Clause) -> list[Use]:
-    """Those of some uses that a term names."""
-    subject = term.subject.lower()
-    return [
-        use
-        for use in uses
-        if use.kind in USED[term.quantity]
-        and (not subject or subject in (use.role.lower(), f"{use.role.lower()}s", use.node.lower()))
-    ]
-
-
-def is_named(name: str, term: Term | Clause) -> bool:
-    """Whether a term is the end of a name in the summary."""
-    return f".{name}".lower().endswith(
-        f".{term.subject}.{term.quantity}".replace("..", ".").lower()
-    )
-
-
-def _latency(flow: Flow, statistic: str, counts_lost: bool) -> float:
-    """@param counts_lost whether what got no answer is endlessly late; else only what ended well
-    counts
-    """
-    rows = flow.rows if counts_lost else flow.rows[flow.rows["good"]]
-    times = rows["latency_s"].where(rows["answered"], math.inf)
-    if times.empty:
-        return math.inf
-    if statistic in ("", "mean"):
-        if rows["answered"].mean() < 1 - UNANSWERED:
-            return math.inf
-        times = times[rows["answered"]]
-    # A message in flight will take at least as long as it has so far.
-    return max(
-        _statistic(times, statistic), _statistic(flow.ages.combine_first(times.dropna()), statistic)
-    )
-
-
-def _statistic(times: pd.Series[float], statistic: str) -> float:
-    if statistic in ("", "mean"):
-        return float(times.mean())
-    share = {"min": 0.0, "max": 1.0}.get(statistic)
-    return float(
-        times.quantile(
-            float(statistic[1:]) / 100 if share is None else share, interpolation="nearest"
-        )
-    )
-
-
-def _from_summary(clause: Clause, outcome: Outcome) -> list[float]:
-    rows = outcome.summary.loc[[is_named(name, clause) for name in outcome.summary.index]]
-    if rows.empty:
-        return []
-    statistic = clause.statistic or ("max" if clause.quantity == "memory" else "mean")
-    if statistic not in rows:
-        raise ValueError(
-            f"condition: {clause.text}: expected mean, min, p50, p95, p99 or max, got '{statistic}'"
-        )
-    is_fraction = rows["min"].min() >= 0 and rows["max"].max() <= 1
-    if not (
-        is_fraction
-        and clause.quantity.lower() in map(str.lower, outcome.tables.recorded(texts=False))
-    ):
-        _check_share(clause)
-    units = set(rows["unit"]) - {clause.unit}
-    if clause.bound and units and (clause.unit != "1" or units & {"s", "B"}):
-        raise ValueError(
-            f"condition: {clause.text}: expected a value with a unit that fits '{units.pop()}'"
-        )
-    is_halted = (
-        outcome.summary["max"].get(HALTED, 0) > 0
-    )  # a pause that never ended exceeds every bound
-    return [
-        math.inf if name == PAUSE and is_halted else float(value)
-        for name, value in rows[statistic].items()
-    ]

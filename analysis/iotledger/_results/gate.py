@@ -1,171 +1,158 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Whether each point of a result meets the scenario's `require`. It does if each of its runs does.
-"""
+"""Whether each point of a result meets a condition. It does if each of its runs does."""
 
 from __future__ import annotations
 
 import math
-from dataclasses import replace
-from functools import cached_property
-from typing import Any, NamedTuple, Sequence
+from typing import NamedTuple, Sequence
 
-import pandas as pd
-
-from .._base.frames import places
-from .._base.points import Point
-from .._subjects.outcomes import Activity
-from .._subjects.subject import Subject
-from .._subjects.tables import Tables
-from . import conditions, summary
+from .._base.definitions import GENERAL, LATENCY, MEMORY, OVERALL
+from .._base.text import listed
+from . import conditions
 from .conditions import Clause
-from .outcome import Outcome, count_by_publisher
+from .evaluator import Evaluator
+from .value import LeftOut, Metric, Value
 
 
 class Check(NamedTuple):
     """How a point meets one clause."""
 
     clause: Clause
-    value: float  # of the worst run; NaN if a run has no such quantity
+    value: float  # of the worst run, as the answer has it; NaN if a run has no such quantity
     run: int  # that run
     error: str = ""  # why there is no value
     flow: str = ""  # which has the value, if the clause fails and is about several flows
+    label: str = ""  # of the metric that has the value
+    unended: str = ""  # what stands in place of an infinite value
+    left_out: LeftOut | None = None  # what the value leaves out, if the clause counts that too
+    caveat: str = ""  # why a longer run may give the other verdict
+
+    @property
+    def judged(self) -> float:
+        """The number that decides: the value, or what it would be with what it leaves out."""
+        if not self.left_out:
+            return self.value
+        if math.isnan(self.value):
+            return self.left_out.number
+        worse = max if self.clause.is_upper else min
+        return worse(self.value, self.left_out.number)
 
     @property
     def passed(self) -> bool:
         """What was not measured does not pass."""
-        return self.clause.holds(self.value)
+        return not math.isnan(self.value) and self.clause.holds(self.judged)
+
+    @property
+    def is_told(self) -> bool:
+        """Whether the verdict states its value, and not only what that leaves out."""
+        return not self.error and not self.fails_by_left_out
+
+    @property
+    def fails_by_left_out(self) -> bool:
+        """Whether it fails only because of the operations that its value leaves out."""
+        if not self.left_out or self.passed:
+            return False
+        return math.isnan(self.value) or self.clause.holds(self.value)
 
 
-class Runs:
-    """The runs in the tables of a result, each as `find` sees a trial."""
-
-    def __init__(self, tables: Tables):
-        self.tables = tables
-        self._places: dict[str, dict[Any, Any]] = {}  # of each run's rows, by table
-        self._counts: dict[str, pd.DataFrame] = {}
-
-    @cached_property
-    def numbers(self) -> dict[int, list[int]]:
-        """The runs of each point."""
-        found: dict[int, set[int]] = {point.number: set() for point in self.tables.points}
-        for rows in (
-            self.tables.resources,
-            self.tables.all_events,
-            *map(self.tables.rows, self.tables.activities),
-        ):
-            for point, run in places(rows["point"], rows["run"]):
-                found[point].add(int(run))
-        return {point: sorted(runs) or [1] for point, runs in found.items()}
-
-    @cached_property
-    def summaries(self) -> pd.DataFrame:
-        """The summary of each run."""
-        return summary.of_runs(self.tables)
-
-    def rows(self, subject: Subject, point: int, run: int) -> pd.DataFrame:
-        """The rows that one run has of a table."""
-        rows = self.tables.rows(subject)
-        if subject.name not in self._places:
-            self._places[subject.name] = places(rows["point"], rows["run"])
-        return rows.iloc[self._places[subject.name].get((point, run), [])]
-
-    def counts(self, name: str) -> pd.DataFrame:
-        """`count_by_publisher` of a table."""
-        if name not in self._counts:
-            self._counts[name] = count_by_publisher(self.tables, name)
-        return self._counts[name]
-
-    def outcome(self, point: Point, run: int) -> Outcome:
-        """What a run has shown."""
-        return _OutcomeOfRun(self, point, run)
-
-
-class _TablesOfRun(Tables):
-    """One run's part of tables that have been read."""
-
-    def __init__(self, runs: Runs, point: Point, run: int):
-        super().__init__(runs.tables.folder, [point])
-        self.shares = runs.tables.shares
-        self._runs, self._run = runs, run
-
-    def rows(self, subject: Subject) -> pd.DataFrame:
-        return self._runs.rows(subject, self.points[0].number, self._run)
-
-
-class _OutcomeOfRun(Outcome):
-    """Takes its summary and its counts from those of all runs, which count every row of a sampled
-    table.
-    """
-
-    def __init__(self, runs: Runs, point: Point, run: int):
-        super().__init__(_TablesOfRun(runs, point, run), whole=runs.tables)
-        self._runs, self._point, self._run = runs, point.number, run
-
-    @cached_property
-    def summary(self) -> pd.DataFrame:
-        return self._of_this_run(self._runs.summaries).set_index("quantity")
-
-    def _ends(self, kind: Activity) -> pd.DataFrame:
-        return self._of_this_run(self._runs.tables.whole(kind.name).ends)
-
-    def _counts(self, name: str) -> pd.DataFrame:
-        return self._of_this_run(self._runs.counts(name))
-
-    def _of_this_run(self, rows: pd.DataFrame) -> pd.DataFrame:
-        return rows[(rows["point"] == self._point) & (rows["run"] == self._run)]
-
-
-def judge(runs: Runs, condition: str) -> dict[int, list[Check]]:
-    """Each clause of a condition at each point."""
-    clauses = conditions.parse(condition)
-    found = {}
-    for point in runs.tables.points:
-        checks = []
-        for run in runs.numbers[point.number]:
-            outcome = runs.outcome(point, run)
-            checks.append([_check(clause, outcome, clauses, run) for clause in clauses])
-        found[point.number] = [max(of_clause, key=_badness) for of_clause in zip(*checks)]
+def judge(evaluator: Evaluator, clauses: Sequence[Clause]) -> dict[int, list[Check]]:
+    """Return the check of each clause at each point."""
+    metrics = [evaluator.find(clause.term) for clause in clauses]
+    # A latency need not answer for failures that another clause limits.
+    limited = {
+        metric.operations
+        for clause, of_clause in zip(clauses, metrics)
+        if clause.limits_loss
+        for metric in of_clause
+    }
+    found: dict[int, list[Check]] = {point: [] for point in evaluator.tables.runs}
+    for clause, of_clause in zip(clauses, metrics):
+        error = _tell_mismatch(evaluator, clause, of_clause)
+        for point, runs in evaluator.tables.runs.items():
+            if error:
+                found[point].append(Check(clause, math.nan, runs[0], error))
+            else:
+                found[point].append(_check_point(clause, of_clause, limited, point, runs))
     return found
 
 
-def _check(clause: Clause, outcome: Outcome, clauses: Sequence[Clause], run: int) -> Check:
-    try:
-        value = conditions.measure(clause, outcome, clauses)
-    except ValueError as error:
-        return Check(clause, math.nan, run, str(error).removeprefix("condition: "))
-    return Check(
+def _check_point(
+    clause: Clause, metrics: Sequence[Metric], limited: set[str], point: int, runs: Sequence[int]
+) -> Check:
+    """Return the check of the worst metric in the worst run."""
+    checks = []
+    for run in runs:
+        values = [(metric, metric.evaluate(point, run)) for metric in metrics]
+        missing = next((value.missing for _, value in values if value.missing), "")
+        of_run = [
+            _check(clause, metric, value, run, metric.operations in limited)
+            for metric, value in values
+            if value.count or value.left_out
+        ]
+        if missing or not (of_run or all(metric.is_occasional for metric in metrics)):
+            why = missing or f"run {run} has no value of it"
+            return Check(clause, math.nan, run, f"{clause.text}: {why}")
+        checks += of_run
+    if not checks:
+        return Check(clause, math.nan, runs[0], f"{clause.text}: no run has a value of it")
+    worst = max(checks, key=_badness)
+    if worst.passed:  # any flow and any run may be the one that a longer run would fail
+        caveats = (check.caveat for check in sorted(checks, key=_badness, reverse=True))
+        return worst._replace(flow="", caveat=next(filter(None, caveats), ""))
+    if any(not check.passed and not check.caveat for check in checks):
+        worst = worst._replace(caveat="")
+    return worst if len(metrics) > 1 else worst._replace(flow="")
+
+
+def _check(clause: Clause, metric: Metric, value: Value, run: int, is_limited: bool) -> Check:
+    is_excused = is_limited and clause.quantity == LATENCY and OVERALL not in metric.measure
+    check = Check(
         clause,
-        value,
+        value.number,
         run,
-        flow="" if clause.holds(value) else _flow_with(value, clause, outcome, clauses),
+        flow=metric.subject,
+        label=metric.label,
+        unended=value.unended,
+        left_out=value.in_flight if is_excused and value.count else value.left_out,
     )
+    if check.fails_by_left_out:
+        return check
+    for caveat in value.caveats:
+        if clause.holds(caveat.low) != clause.holds(caveat.high):
+            return check._replace(caveat=caveat.reason)
+    return check
 
 
-def _flow_with(value: float, clause: Clause, outcome: Outcome, clauses: Sequence[Clause]) -> str:
-    """The flow, or the entry of `traffic.publishers`, that has a clause's worst value; empty if
-    there is no choice.
-    """
-    if clause.quantity in ("loss", "success"):
-        for entry, loss in outcome.entry_losses.items():
-            if value == (loss if clause.quantity == "loss" else 1 - loss):
-                return entry
-    if clause.subject or clause.quantity not in conditions.OF_FLOWS or len(outcome.main) < 2:
-        return ""
-    return next(
-        (
-            flow.activity.spoken(flow.name)
-            for flow in outcome.main
-            if conditions.measure(replace(clause, subject=flow.name), outcome, clauses) == value
-        ),
-        "",
-    )
+def _badness(check: Check) -> tuple[bool, float, float]:
+    """Order checks by their values, unless only what a value leaves out makes its check fail."""
+    sign = 1 if check.clause.is_upper else -1
+    value = math.inf if math.isnan(check.value) else sign * check.value
+    return not check.passed, value, sign * check.judged
 
 
-def _badness(check: Check) -> tuple[bool, float]:
-    return (
-        (True, 0.0)
-        if math.isnan(check.value)
-        else (False, check.value if check.clause.is_upper else -check.value)
-    )
+def _tell_mismatch(evaluator: Evaluator, clause: Clause, metrics: Sequence[Metric]) -> str:
+    """Say why a clause cannot be judged in this result; empty if it can."""
+    if not metrics:
+        choices = ", ".join(dict.fromkeys(evaluator.choices(clause.term)))
+        is_general = clause.quantity in GENERAL and clause.quantity != MEMORY
+        given = clause.subject if is_general and clause.subject else clause.quantity
+        expected = f"a quantity that this scenario has{choices and f' ({choices})'}"
+        return f"{clause.text}: expected {expected}, got '{given}'"
+    are_shares = all(_may_be_share(evaluator, metric) for metric in metrics)
+    if clause.is_percentage and not are_shares:
+        return str(conditions.not_a_share(clause))
+    units = sorted({metric.unit for metric in metrics if not clause.fits(metric.unit)})
+    if units:
+        named = listed([f"'{unit}'" for unit in units])
+        return f"{clause.text}: expected a value with a unit that fits {named}"
+    return ""
+
+
+def _may_be_share(evaluator: Evaluator, metric: Metric) -> bool:
+    """Return whether a metric is a share. What a program records is one if it is from 0 to 1."""
+    if not metric.is_recorded:
+        return metric.is_share
+    samples = evaluator.samples.rows[metric.row].samples.values()
+    return all(0 <= sample.statistic("min") and sample.statistic("max") <= 1 for sample in samples)

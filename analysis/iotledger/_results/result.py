@@ -25,6 +25,7 @@ if TYPE_CHECKING:
     from .._core import Diagnostic
     from .._subjects.tables import Tables
     from .answer import Answer
+    from .evaluator import Evaluator
 
 
 def _described(name: str, is_of_scenario: bool = False) -> cached_property[pandas.DataFrame]:
@@ -170,26 +171,31 @@ class Result:
         `x` are not numeric, or no swept key is left for `x`, the plot has bars instead of lines. On a logarithmic axis,
         markers replace the bars.
 
-        The statistic is computed per run. The line is its mean over the repetitions, and the band or
-        error bar is that mean's 95 % confidence interval (Student's t). A p95 line is therefore the
-        mean of the runs' p95, whereas `summary` has the p95 of all runs pooled. With one repetition
-        there is no band. A run without a value for the quantity is omitted; for the statistic count, it contributes 0.
+        The line is the statistic of all repetitions together, as in `summary`, and the band or error bar is its 95 %
+        confidence interval. There is no band with one repetition, for min and max, or for a percentile with too few
+        values. A point at which the statistic is missing or infinite is omitted. The statistics count and stddev are
+        means of the runs.
 
         Returns a matplotlib Figure. With up to four panels, it is as wide as one column of a paper. To draw into your
         own figure, pass its axes as `ax`, one per panel. In both cases, `savefig` keeps text selectable in PDF and SVG.
         An unknown name raises a ValueError that lists the valid names.
         """
         from .._figures import chart, chart_drawing
+        from .plotted import Plotted
 
-        return chart_drawing.draw(chart.make(*self._runs, quantity, statistic, by, x), ax)
+        return chart_drawing.draw(chart.make(Plotted(self._evaluator), self._swept, quantity, statistic, by, x), ax)
 
     @cached_property
-    def _runs(self) -> tuple[pandas.DataFrame, dict[int, dict[str, str]]]:
-        """The statistics of each run, and the swept values of each point."""
-        from . import summary
+    def _evaluator(self) -> Evaluator:
+        """What gives the numbers of plots and comparisons. It keeps the tables in memory."""
+        from . import evaluator
 
-        tables = self._tables()
-        return summary.of_runs(tables), {point.number: dict(point.values) for point in tables.points}
+        return evaluator.of(self._tables())
+
+    @property
+    def _swept(self) -> dict[int, dict[str, str]]:
+        """The swept values of each point."""
+        return {point.number: dict(point.values) for point in self._evaluator.tables.points}
 
     def _tables(self) -> Tables:
         """The tables as a summary reads them. @throws ResultError if one is not as it was written"""
@@ -280,6 +286,7 @@ class Result:
         if self._links:  # the copy makes its own
             return {"folder": self.folder, "temporary_folder": None, "_links": True}
         state = dict(vars(self))
+        state.pop("_evaluator", None)
         if self.temporary_folder:
             for paths in ("pcap", "block_files"):
                 state.pop(paths, None)

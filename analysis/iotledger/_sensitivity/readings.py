@@ -12,16 +12,17 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Iterator, NamedTuple, Sequence
 
+from .._base.definitions import ATTACKS, CAUSE, LOSS, STAGE
 from .._base.points import Point, yaml_value
-from .._results import answer, answer_sentences, conditions, gate, merge, summary
+from .._results import answer, answer_sentences, conditions, evaluator, merge, summary
 from .._results.answer_figures import Figure, Reader
+from .._results.value import Metric, Value
 from .._runs.sweeps import Plan
 from .._subjects import failures
 from .._subjects.tables import Tables
 
 # The answer of these is a name, which no factor moves up or down.
-NAMING = (conditions.STAGE, conditions.CAUSE)
-LOSS = "loss"  # is always watched, because a latency covers only what succeeded
+NAMING = (STAGE, CAUSE)
 # The size of the tables that are read together: too few rows for `Tables` to take a sample.
 BATCH_BYTES = 20 << 20
 
@@ -52,7 +53,7 @@ def choose(plan: Plan, entries: Sequence[str]) -> list[Figure]:
         tables = _merged([_whole(plan)], Path(folder))
         numbers = summary.summarise(tables)
         scenario = yaml_value(plan.scenario_yaml)
-        reader = Reader(gate.Runs(tables), numbers)
+        reader = Reader(tables)
         found: list[Figure] = []
         for text in entries:
             found += reader.read(conditions.parse_term(text))
@@ -65,6 +66,7 @@ def choose(plan: Plan, entries: Sequence[str]) -> list[Figure]:
                 message = f"figure: expected a figure that the scenario has, got '{text}'"
                 why = failures.find(tables).get(1, "")
                 raise ValueError(f"{message}; {why}" if why else message)
+        # The loss is always watched, because a latency covers only what succeeded.
         if not any(_quantity_of(figure) in (LOSS, "success") for figure in found):
             found += reader.read(conditions.parse_term(LOSS))
     found = list({figure.label: figure for figure in found if figure.values}.values())
@@ -79,26 +81,13 @@ def choose(plan: Plan, entries: Sequence[str]) -> list[Figure]:
 def of_plans(plans: Sequence[Plan], figures: Sequence[Figure]) -> list[list[Reading]]:
     """Return, for each finished plan, a reading of each figure."""
     wholes = [_whole(plan) for plan in plans]
-    distinct = {whole.folders: whole for whole in wholes}
-    for whole in wholes:
-        for run in whole.folders:
-            distinct[(run,)] = _Runs(whole.point, (run,))
-
     read: dict[tuple[Path, ...], list[Reading]] = {}
-    for batch in _batches(list(distinct.values())):
+    for batch in _batches(list({whole.folders: whole for whole in wholes}.values())):
         with tempfile.TemporaryDirectory(prefix="iot-ledger-") as folder:
             tables = _merged(batch, Path(folder))
             for runs, readings in zip(batch, _read(tables, figures)):
                 read[runs.folders] = readings
-
-    by_plan = []
-    for whole in wholes:
-        readings = []
-        for place, reading in enumerate(read[whole.folders]):
-            values = [read[(run,)][place].value for run in whole.folders]
-            readings.append(reading._replace(runs=values))
-        by_plan.append(readings)
-    return by_plan
+    return [read[whole.folders] for whole in wholes]
 
 
 def _quantity_of(figure: Figure) -> str:
@@ -138,30 +127,34 @@ def _merged(batch: Sequence[_Runs], folder: Path) -> Tables:
 
 def _read(tables: Tables, figures: Sequence[Figure]) -> Iterator[list[Reading]]:
     """Yield, for each point, a reading of each figure."""
-    reader = Reader(gate.Runs(tables), summary.summarise(tables))
-    entries = {figure.entry for figure in figures}
-    read = {entry: reader.read(conditions.parse_term(entry)) for entry in entries}
-    found = [_counterpart(figure, read[figure.entry]) for figure in figures]
-    has_gaps = any(len(figure.values) < len(tables.points) for figure in found)
-    broken = failures.find(tables) if has_gaps else {}
-    for point in tables.points:
+    metrics = [_counterpart(figure, tables) for figure in figures]
+    for point, runs in tables.runs.items():
         readings = []
-        for figure in found:
-            if point.number in figure.values:
-                readings.append(Reading(figure.values[point.number]))
-            else:
-                reasons = {**broken, **figure.unended}
-                why = reasons.get(point.number, "not measured")
-                readings.append(Reading(math.nan, missing=why))
+        for metric in metrics:
+            value, *of_runs = (
+                metric.evaluate(point, run) if metric else Value() for run in (None, *runs)
+            )
+            numbers = [_finite(of_run.number) for of_run in of_runs]
+            why = ""
+            if not math.isfinite(value.number):
+                why = value.unended or failures.find(tables).get(point, "not measured")
+            readings.append(Reading(_finite(value.number), numbers, why))
         yield readings
 
 
-def _counterpart(figure: Figure, candidates: Sequence[Figure]) -> Figure:
-    """Return the candidate that is the same figure of other runs, or else one without values."""
-    for candidate in candidates:
-        if candidate.quantity and figure.quantity:
-            if candidate.quantity == figure.quantity:
-                return candidate
-        elif candidate.subject == figure.subject:
-            return candidate
-    return replace(figure, values={}, unended={})
+def _finite(number: float) -> float:
+    return number if math.isfinite(number) else math.nan
+
+
+def _counterpart(figure: Figure, tables: Tables) -> Metric | None:
+    """Return the metric of other runs that a figure of the baseline stands for."""
+    term = conditions.parse_term(figure.entry)
+    if term.quantity == ATTACKS:
+        return Reader(tables).attacks_metric()
+    for metric in evaluator.of(tables).find(term):
+        if metric.row and figure.quantity:
+            if metric.row == figure.quantity:
+                return metric
+        elif metric.subject == figure.subject:
+            return metric
+    return None

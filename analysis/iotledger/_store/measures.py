@@ -32,8 +32,8 @@ def of_ends(rows: pd.DataFrame, name: str, ratio: str) -> Iterator[Quantity]:
     @param ratio what the share is called"""
     for (point,), own in groups(rows, "point"):
         is_good = own["outcome"] == OK
-        yield Quantity(point, f"{name}.latency", "s", own["latency_s"].where(is_good), own)
-        yield Quantity(point, f"{name}.{ratio}", "1", is_good.astype(float).mask(is_pending(own)), own)
+        yield Quantity(point, f"{name}.latency", own["latency_s"].where(is_good), own)
+        yield Quantity(point, f"{name}.{ratio}", is_good.astype(float).mask(is_pending(own)), own)
 
 
 def message_ended(rows: pd.DataFrame) -> pd.Series:

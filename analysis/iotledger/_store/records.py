@@ -73,8 +73,7 @@ def quantities(rows: pd.DataFrame, numbers: Iterable[str]) -> Iterator[Quantity]
     for (point, group), group_rows in groups(rows, "point", "group"):
         for column in numbers:
             name = f"{group}{INFIX}{column}"
-            unit = split(column)[1]
-            yield Quantity(point, name, unit, finite(group_rows[column]), group_rows)
+            yield Quantity(point, name, finite(group_rows[column]), group_rows, split(column)[1])
 
 
 def count_texts(rows: pd.DataFrame, texts: Iterable[str]) -> dict[tuple[int, str, str, str], int]:

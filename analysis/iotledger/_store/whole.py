@@ -115,6 +115,7 @@ class Kind(Protocol):
     """What `Whole` has to know of a table. `Activity` explains it."""
 
     begin: str
+    group: str
     words: Sequence[str]
     whom: str
 
@@ -129,13 +130,15 @@ class Whole:
     `ends` says how many ended how, in columns `point`, `run`, those of the kind's words, `is_good`, `whom` (it hit, if
     it ended badly) and `count`. `slowest` are the rows that took longest of those that ended well, `spans` when the
     first began and the last ended [s], by point and run, and `courses` how many ended when in one run, by point.
+    `periods` has, for each `point`, `run` and `flow`, the `first` and the `last` start [s], when the last success was
+    `done` [s], and the number of `successes`.
     """
 
     def __init__(self, kind: Kind, shown: Mapping[tuple[int, int], float]):
         """@param shown the points and runs that `courses` are of, each with the time [s] from which it counts"""
         self._kind, self._shown = kind, shown
         self.courses: dict[int, Course] = {}
-        self.ends = self.slowest = self.spans = pd.DataFrame()
+        self.ends = self.slowest = self.spans = self.periods = pd.DataFrame()
 
     def add(self, rows: pd.DataFrame) -> None:
         """Takes further rows."""
@@ -144,7 +147,13 @@ class Whole:
         keys = {name: rows[name] for name in ("point", "run", *kind.words)}
         # Each failure keeps its own row, which says whom it hit.
         ends = condensed({**keys, "is_good": is_good, "place": np.where(is_good, 0, np.arange(len(rows)))},
-                         begin=(np.fmin, rows[kind.begin]), end=(np.fmax, ended))
+                         begin=(np.fmin, rows[kind.begin]), end=(np.fmax, ended), last=(np.fmax, rows[kind.begin]),
+                         done=(np.fmax, rows[kind.begin] + rows["latency_s"]))
+        periods = pd.DataFrame({"point": ends["point"], "run": ends["run"], "flow": ends[kind.group] if kind.group else "",
+                                "first": ends["begin"], "last": ends["last"], "done": ends["done"].where(ends["is_good"]),
+                                "successes": ends["count"].where(ends["is_good"], 0)})
+        self.periods = pd.concat([self.periods, periods]).groupby(["point", "run", "flow"], sort=False).agg(
+            {"first": "min", "last": "max", "done": "max", "successes": "sum"}).reset_index()
         ends["whom"] = np.where(ends["is_good"], "", np.asarray(rows[kind.whom])[ends["place"]])
         self.ends = pd.concat([self.ends, ends]).groupby(
             [*keys, "is_good", "whom"], sort=False)["count"].sum().reset_index()

@@ -71,6 +71,9 @@ class Anchors(Activity):
     def counted(self, rows: pd.DataFrame) -> pd.DataFrame:
         return rows[~is_pending(rows)]
 
+    def sender(self, flow: str) -> str:
+        return "publisher"
+
     def balance_group(self, flow: str) -> str:
         """Return no group, as the balance ends at the subscriber and has all readings."""
         return ""
@@ -93,7 +96,7 @@ class Anchors(Activity):
         yield from super().measure(tables, rows)
         for point, committed in rows[self.is_good(rows)].groupby("point"):
             for stage, times in self.stages(committed).items():
-                yield Quantity(point, f"{self.prefix}.{stage}", "s", times, committed)
+                yield Quantity(point, f"{self.prefix}.{stage}", times, committed)
 
     def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
         yield from super().show(tables, summary)

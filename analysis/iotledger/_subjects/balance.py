@@ -57,11 +57,12 @@ class Balance(Subject):
             totals = pd.DataFrame(counted).groupby(rows["run"].to_numpy()).sum()
             runs = totals.index.to_frame(name="run")
             for name in chosen:
-                yield Quantity(point, f"balance.{name.replace(' ', '-')}", "1", totals[name], runs)
+                yield Quantity(point, f"balance.{name.replace(' ', '-')}", totals[name], runs)
             for group, of_group in rows.groupby("group"):
-                by_run = {run: loss_of(of_run) for run, of_run in of_group.groupby("run")}
-                shares = pd.Series(by_run).rename_axis("run")
-                yield Quantity(point, f"balance.{group}.loss", "1", shares, shares.index.to_frame())
+                by_run = [(run, *_count_ends(of_run)) for run, of_run in of_group.groupby("run")]
+                ends = pd.DataFrame(by_run, columns=["run", "failed", "ended"])
+                shares = ends["failed"] / ends["ended"]
+                yield Quantity(point, f"balance.{group}.loss", shares, ends, weights=ends["ended"])
 
     def cards(self, tables: Tables) -> Iterator[Card]:
         """Yield the number of lost messages, unless telemetry's cards do, and of pending ones."""
@@ -105,7 +106,13 @@ class Balance(Subject):
 
 
 def loss_of(rows: pd.DataFrame) -> float:
-    """The share of one group's messages that failed; NaN if none has arrived or failed.
+    """The share of one group's messages that failed; NaN if none has arrived or failed."""
+    failed, ended = _count_ends(rows)
+    return failed / ended if ended else math.nan
+
+
+def _count_ends(rows: pd.DataFrame) -> tuple[int, int]:
+    """Return how many of one group's messages failed, and how many arrived or failed.
 
     Messages that nobody subscribes to count only if there are no others; the broker is their
     destination then.
@@ -114,12 +121,7 @@ def loss_of(rows: pd.DataFrame) -> float:
     counts = rows["count"].to_numpy() * (is_wanted if is_wanted.any() else 1)
     arrived = counts[(outcomes == OK) | (outcomes == NO_SUBSCRIBER)].sum()
     failed = counts[rows["cause"].to_numpy() != ""].sum()
-    return float(failed / (arrived + failed)) if arrived + failed else math.nan
-
-
-def losses(tables: Tables) -> dict[str, float]:
-    """The loss of each group of publishers in a run, as `loss_of` has it."""
-    return {str(group): loss_of(rows) for group, rows in tables.balance.groupby("group")}
+    return int(failed), int(arrived + failed)
 
 
 def label(group: str) -> str:

@@ -17,8 +17,8 @@ from .._figures import panels
 from .._figures.report_page import Section, Table
 from . import balance, battery_gaps
 from .failures import name_all
+from .periods import WARM_UP
 from .publishes import Publishes
-from .steady import SETTLING
 from .subject import Subject, Tables
 
 GROUP = ["point", "run", "host"]
@@ -76,11 +76,11 @@ class Battery(Subject):
         """The life and the power of each battery, and the shortest life of each run."""
         for (point, host), rows in _valid(tables).groupby(["point", "host"]):
             runs = rows.groupby("run", as_index=False)["life_d"].min()
-            yield Quantity(point, f"battery.{host}.life", "d", rows["life_d"], rows)
-            yield Quantity(point, f"battery.{host}.shortest-life", "d", runs["life_d"], runs)
-            yield Quantity(point, f"battery.{host}.power", "W", rows["power_w"], rows)
+            yield Quantity(point, f"battery.{host}.life", rows["life_d"], rows)
+            yield Quantity(point, f"battery.{host}.shortest-life", runs["life_d"], runs)
+            yield Quantity(point, f"battery.{host}.power", rows["power_w"], rows)
             for use, (column, _) in USES.items():
-                yield Quantity(point, f"battery.{host}.power.{use}", "W", rows[column], rows)
+                yield Quantity(point, f"battery.{host}.power.{use}", rows[column], rows)
 
     def warnings(self, tables: Tables) -> Iterator[str]:
         """Yield what uses the energy where the life is shortest, and why the life may mislead."""
@@ -173,7 +173,7 @@ def needed_duration(cycle: float, pattern: str, keep_alive: float, warm_up: floa
         measured = math.ceil(measured / cycle - 1e-9) * cycle
     if measured and warm_up:
         return measured + (math.ceil(warm_up / cycle) * cycle if cycle else warm_up)
-    return measured / (1 - SETTLING)
+    return measured / (1 - WARM_UP)
 
 
 def tell_unreliable(tables: Tables, rows: pd.DataFrame) -> str:

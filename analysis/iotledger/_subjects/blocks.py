@@ -36,13 +36,13 @@ class Blocks(Subject):
     def quantities(self, tables: Tables) -> Iterator[Quantity]:
         """What summary.csv says of blocks."""
         for point, blocks in of_workload(tables).groupby("point"):
-            yield Quantity(point, "block.transactions", "1", blocks["transactions"], blocks)
-            yield Quantity(point, "block.bytes", "B", blocks["bytes"], blocks)
+            yield Quantity(point, "block.transactions", blocks["transactions"], blocks)
+            yield Quantity(point, "block.bytes", blocks["bytes"], blocks)
             ordered = blocks.sort_values(["run", "channel", "number"])
             intervals = ordered.groupby(["run", "channel"])["cut_s"].diff()
-            yield Quantity(point, "block.interval", "s", intervals, ordered)
-            yield Quantity(point, "block.consensus", "s", blocks["agreed_s"] - blocks["cut_s"], blocks)
-            yield Quantity(point, "block.commit", "s", blocks["last_commit_s"] - blocks["agreed_s"], blocks)
+            yield Quantity(point, "block.interval", intervals, ordered)
+            yield Quantity(point, "block.consensus", blocks["agreed_s"] - blocks["cut_s"], blocks)
+            yield Quantity(point, "block.commit", blocks["last_commit_s"] - blocks["agreed_s"], blocks)
         yield from failover.quantities(tables)
 
     def warnings(self, tables: Tables) -> Iterator[str]:

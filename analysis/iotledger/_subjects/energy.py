@@ -44,7 +44,7 @@ def quantities(tables: Tables) -> Iterator[Quantity]:
             joules = samples.groupby(RUN)[COLUMNS].sum(min_count=1)
         for point, runs in joules.div(counts, axis=0).reset_index().groupby("point"):
             for part, column in JOULES:
-                yield Quantity(point, f"energy.{role}.{work}{part}", "J", runs[column], runs)
+                yield Quantity(point, f"energy.{role}.{work}{part}", runs[column], runs)
 
 
 def _sum_all_rows(tables: Tables, role: str) -> pd.DataFrame:

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import math
 from typing import TYPE_CHECKING, Any, Iterator
 
 import pandas as pd
@@ -17,7 +18,7 @@ from .subject import by_quantity, points_in
 if TYPE_CHECKING:
     from .subject import Tables
 
-UNITS = {"election": "s", "resume": "s", "lost": "1"}
+NAMES = ("election", "resume", "lost")
 TITLE = ("failover: recovery time after a stop or crash of the leading orderer, and acknowledged transactions lost "
          "before the leader ordered them")
 COLUMNS = ("until new leader", "until next commit", "lost at the leader")
@@ -26,16 +27,16 @@ COLUMNS = ("until new leader", "until next commit", "lost at the leader")
 def quantities(tables: Tables) -> Iterator[Quantity]:
     """What summary.csv says of crashes: a value for each crash of a leader and channel it led.
 
-    `election` and `resume` count from the crash; they are missing if it never came to that. A leader
+    `election` and `resume` count from the crash; they are infinite if it never came to that. A leader
     that crashes before it has made a block keeps those waiting who wait since an earlier crash.
     `lost` is of all the run.
     """
     rows = [row for (point, run), events in tables.events.groupby(["point", "run"])
             for row in _of_run(point, run, events)]
-    crashes = pd.DataFrame(rows, columns=["point", "run", *UNITS])
+    crashes = pd.DataFrame(rows, columns=["point", "run", *NAMES])
     for point, own in crashes.groupby("point"):
-        for name, unit in UNITS.items():
-            yield Quantity(point, f"failover.{name}", unit, own[name], own)
+        for name in NAMES:
+            yield Quantity(point, f"failover.{name}", own[name].fillna(math.inf), own)
 
 
 def _of_run(point: int, run: int, events: pd.DataFrame) -> Iterator[dict[str, Any]]:
@@ -70,13 +71,13 @@ def _table(tables: Tables, summary: pd.DataFrame) -> Table:
                if (point, "failover.lost") in found}
     several = max(crashes.values(), default=0) > 1
     rows = [[*tables.values[point], *[f"{statistic} of {count}"] * several,
-             *(_cell(found.get((point, f"failover.{name}")), statistic) for name in UNITS)]
+             *(_cell(found.get((point, f"failover.{name}")), statistic) for name in NAMES)]
             for point, count in crashes.items() for statistic in (("mean", "min", "max") if count > 1 else ("mean",))]
     return Table([*tables.names, *["crashes"] * several, *COLUMNS], rows, len(tables.keys) + several)
 
 
 def _cell(row: dict[str, Any] | None, statistic: str) -> str:
-    return "never" if row is None else human(row[statistic], row["unit"])
+    return "never" if row is None or math.isinf(row[statistic]) else human(row[statistic], row["unit"])
 
 
 def print_failover(tables: Tables, summary: pd.DataFrame) -> None:

@@ -48,6 +48,7 @@ class Failures(Subject):
                 Table([*tables.names, *COLUMNS], rows, len(tables.keys) + len(COLUMNS) - 1)])
 
 
+@once
 def find(tables: Tables) -> dict[int, str]:
     """What went wrong at the points of a sweep at which nothing worked: a line for each."""
     events = dict(iter(tables.events.groupby("point")))

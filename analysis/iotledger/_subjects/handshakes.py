@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import math
 from typing import Iterator
 
 import pandas as pd
@@ -78,13 +79,14 @@ def _quantities(point: int, role: str, rows: pd.DataFrame) -> Iterator[Quantity]
     is_again = rows.duplicated(["run", "client"])
     is_done = rows["kind"] != FAILED
     done = rows[is_done]
-    yield Quantity(point, _name(role, "first"), "s", rows["latency_s"].mask(is_again), rows)
-    yield Quantity(point, _name(role, "again"), "s", rows["latency_s"].where(is_again), rows)
-    yield Quantity(point, _name(role, "bytes"), "B", done["rx_bytes"] + done["tx_bytes"], done)
-    yield Quantity(point, _name(role, "resumed"), "1", done["kind"] == "resumed", done)
-    yield Quantity(point, _name(role, "success"), "1", is_done, rows)
+    times = rows["latency_s"].where(is_done, math.inf)
+    yield Quantity(point, _name(role, "first"), times.mask(is_again), rows)
+    yield Quantity(point, _name(role, "again"), times.where(is_again), rows)
+    yield Quantity(point, _name(role, "bytes"), done["rx_bytes"] + done["tx_bytes"], done)
+    yield Quantity(point, _name(role, "resumed"), done["kind"] == "resumed", done)
+    yield Quantity(point, _name(role, "success"), is_done, rows)
     failed = (rows["attempts"] - is_done.astype(int)).groupby(rows["run"]).sum(min_count=1)
-    yield Quantity(point, _name(role, "failed"), "1", failed, failed.index.to_frame())
+    yield Quantity(point, _name(role, "failed"), failed, failed.index.to_frame())
 
 
 def classical_points(tables: Tables) -> dict[int, int]:
@@ -119,6 +121,8 @@ def _table(tables: Tables, summary: pd.DataFrame) -> tuple[str, Table]:
         row = found.get((point, name))
         if row is None:
             return ""
+        if math.isinf(row[statistic]):
+            return "never"
         text = human(row[statistic], row["unit"])
         usual = found.get((classical.get(point, 0), name))
         if usual and usual[statistic] > 0:

@@ -16,6 +16,7 @@ from .._figures.report_figures import Figure, over_time, shortened, step_edges, 
 from .._figures.report_page import Section, Table
 from .._store import old_results
 from . import events, steady
+from .periods import RUN
 from .subject import Subject, Tables, once
 
 # What the kinds of load.csv are called, and to which family they belong.
@@ -223,7 +224,7 @@ def _uses_in(rows: pd.DataFrame, spans: pd.DataFrame) -> Iterator[tuple[int, Use
     @param rows with the number `group`, and what each has `added` to `top_busy_s`
     @param spans one for each run at most
     """
-    merged = rows.merge(spans, on=steady.RUN)
+    merged = rows.merge(spans, on=RUN)
     samples = {name: column.to_numpy() for name, column in merged.items()}
     begins = np.maximum(samples["begin_s"], samples["begin"])
     samples["weight"] = np.minimum(samples["time_s"], samples["end"]) - begins
@@ -267,6 +268,20 @@ def fullest(found: Sequence[Use], family: str) -> Use | None:
 def of_points(tables: Tables) -> dict[int, list[Use]]:
     """Return the utilizations under steady load by point, for answers, conditions and report."""
     return uses(tables.load, steady.spans(tables)) if len(tables.load) else {}
+
+
+@once
+def of_runs(tables: Tables) -> dict[tuple[int, int], list[Use]]:
+    """Return the same of each run by itself, by point and run."""
+    if not len(tables.load):
+        return {}
+    rows, spans = tables.load, steady.spans(tables)
+    runs = pd.MultiIndex.from_frame(spans[RUN]).unique()
+    rows, spans = (
+        table.assign(point=runs.get_indexer(pd.MultiIndex.from_frame(table[RUN])))
+        for table in (rows, spans)
+    )
+    return {runs[place]: found for place, found in uses(rows, spans).items() if place >= 0}
 
 
 def _tell(use: Use | None) -> str:

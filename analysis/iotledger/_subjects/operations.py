@@ -9,13 +9,14 @@ from typing import TYPE_CHECKING, Any, Iterable, Iterator, Sequence
 
 import pandas as pd
 
+from .._base.definitions import OPERATION_LABELS
 from .._base.frames import groups, selected
 from .._base.points import Point, yaml_value
 from .._base.quantities import Quantity, has_intervals
 from .._base.text import human, print_table
 from .._figures import figures, report_figures
 from .._figures.report_page import Card, Section, Table
-from .._store.measures import ANSWERED, ATTACKED, OK
+from .._store.measures import ANSWERED, ATTACKED
 from . import course, sequence, slowest
 from .outcomes import Activity
 from .subject import by_quantity, confidence, latency_cells, latency_head, points_in
@@ -32,8 +33,6 @@ MEANINGS = {  # of operations, below the terminal's table; doc/protocols.rst has
     "datasend": "a device encrypts data with a verified key, and sends it to another device",
     "topic-send": "a device encrypts data with a verified key, and sends it to a topic's subscribers",
 }
-SPOKEN = {"register": "registration", "topic-register": "topic registration", "topic-subscribe": "subscription",
-          "pubcheck": "key verification", "datasend": "sending data", "topic-send": "sending to a topic"}
 # In the order in which tables show them, and the stages of their latency.
 OPERATIONS = ("register", "topic-register", "topic-subscribe", "pubcheck", "datasend", "topic-send")
 PARTS = ("keygen", "crypto", "network", "broker", "device")
@@ -69,7 +68,7 @@ class Operations(Activity):
         return flow
 
     def spoken(self, flow: str) -> str:
-        return SPOKEN.get(flow, flow)
+        return OPERATION_LABELS.get(flow, flow)
 
     def stages(self, rows: pd.DataFrame) -> dict[str, pd.Series]:
         return {part: rows[f"{part}_s"] for part in PARTS}
@@ -81,13 +80,13 @@ class Operations(Activity):
             for name in in_order(flows):
                 meant = flows[name]
                 if meant["outcome"].isin(ATTACKED).all():
-                    yield Quantity(point, f"{name}.refused", "1", meant["outcome"] == "refused", meant)
+                    yield Quantity(point, f"{name}.refused", meant["outcome"] == "refused", meant)
                     continue
                 answered = selected(meant, self.is_good(meant))
                 for quantity, times in {"latency": answered["latency_s"], **self.stages(answered)}.items():
-                    yield Quantity(point, f"{name}.{quantity}", "s", times, answered)
-                yield Quantity(point, f"{name}.bytes", "B", meant["bytes"], meant)
-                yield Quantity(point, f"{name}.success", "1", meant["outcome"] == OK, meant)
+                    yield Quantity(point, f"{name}.{quantity}", times, answered)
+                yield Quantity(point, f"{name}.bytes", meant["bytes"], meant)
+                yield Quantity(point, f"{name}.success", self.is_good(meant), meant)
 
     def quantities(self, tables: Tables) -> Iterator[Quantity]:
         wrong_sends = tables.events[tables.events["event"].isin((CAUGHT, MISSED))]
@@ -95,7 +94,7 @@ class Operations(Activity):
             yield quantity
             if quantity.name == "pubcheck.success":
                 sends = wrong_sends[wrong_sends["point"] == quantity.point]
-                yield Quantity(quantity.point, "pubcheck.caught", "1", sends["event"] == CAUGHT, sends)
+                yield Quantity(quantity.point, "pubcheck.caught", sends["event"] == CAUGHT, sends)
 
     def latencies(self, tables: Tables) -> dict[str, pd.Series]:
         """The latencies [s] of the operations that came to an answer, by kind."""

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import math
 import weakref
 from typing import Iterator
 
@@ -17,14 +18,7 @@ from .._figures.report_page import Section, Table
 from . import lies, pauses
 from .subject import Subject, Tables
 
-UNITS = {
-    "pause": "s",
-    "halted": "1",
-    "lost": "1",
-    "misreported": "1",
-    "forked": "1",
-    "undelivered": "1",
-}
+NAMES = ("pause", "halted", "lost", "misreported", "forked", "undelivered")
 TITLE = "ordering service under faults (means of the runs)"
 COLUMNS = (
     "longest pause",
@@ -56,8 +50,9 @@ class Ordering(Subject):
     def quantities(self, tables: Tables) -> Iterator[Quantity]:
         """A value for each run."""
         for point, runs in of_runs(tables).groupby("point"):
-            for name, unit in UNITS.items():
-                yield Quantity(point, f"ordering.{name}", unit, runs[name], runs)
+            runs = runs.assign(pause=runs["pause"].mask(runs["halted"] > 0, math.inf))
+            for name in NAMES:
+                yield Quantity(point, f"ordering.{name}", runs[name], runs)
 
     def warnings(self, tables: Tables) -> Iterator[str]:
         """Warn of pauses that never ended, blocks that reached no peer, and forks of the ledger."""
@@ -94,7 +89,7 @@ class Ordering(Subject):
 
 
 def of_runs(tables: Tables) -> pd.DataFrame:
-    """Return `point`, `run` and the columns of UNITS for each run that endorsed a transaction."""
+    """Return `point`, `run` and the columns of NAMES for each run that endorsed a transaction."""
     if tables not in _runs:
         _runs[tables] = _measure_runs(tables)
     return _runs[tables][:0] if _has_only_refusals(tables) else _runs[tables]
@@ -118,7 +113,7 @@ def _measure_runs(tables: Tables) -> pd.DataFrame:
         )
         for key, pause in pauses.of_runs(tables).items()
     ]
-    return pd.DataFrame(runs, columns=["point", "run", *UNITS])
+    return pd.DataFrame(runs, columns=["point", "run", *NAMES])
 
 
 def _count_by_run(rows: pd.DataFrame) -> dict[tuple[int, int], int]:

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import math
 from typing import Any, Iterator, Mapping
 
 import pandas as pd
@@ -33,12 +34,12 @@ def quantities(tables: Tables) -> Iterator[Quantity]:
         heard = rows[~is_lost]
         lost = counts.groupby(rows["run"]).sum()
         runs = lost.index.to_frame()
-        yield Quantity(point, "outage.lost", "1", lost, runs)
+        yield Quantity(point, "outage.lost", lost, runs)
         for cause in sorted(rows.loc[is_lost, "cause"].unique()):
             by_cause = counts.where(rows["cause"] == cause, 0).groupby(rows["run"]).sum()
-            yield Quantity(point, CAUSE + cause.replace(" ", "-"), "1", by_cause, runs)
-        yield Quantity(point, "outage.heard", "s", heard["seconds"], heard)
-        yield Quantity(point, "outage.recovered", "1", heard["seconds"].notna(), heard)
+            yield Quantity(point, CAUSE + cause.replace(" ", "-"), by_cause, runs)
+        yield Quantity(point, "outage.heard", heard["seconds"].fillna(math.inf), heard)
+        yield Quantity(point, "outage.recovered", heard["seconds"].notna(), heard)
 
 
 def rows_of(tables: Tables, summary: pd.DataFrame) -> list[list[str]]:
@@ -68,15 +69,13 @@ def _count(mean: float) -> str:
 def _heard(times: Mapping[str, Any] | None, recovered: Mapping[str, Any] | None) -> str:
     """The mean time, with the longest if they differ, and how often it never came to that."""
     if times is None or recovered is None:
-        return "never" if recovered else ""
+        return ""
+    if not recovered["mean"]:
+        return "never"
+    if never := round((1 - recovered["mean"]) * recovered["count"]):
+        return f"never in {never} of {recovered['count']} outages"
     mean, longest = human(times["mean"], "s"), human(times["max"], "s")
-    never = recovered["count"] - times["count"]
-    notes = []
-    if longest != mean:
-        notes.append(f"max {longest}")
-    if never > 0:
-        notes.append(f"{never} of {recovered['count']} not recovered")
-    return f"{mean} ({'; '.join(notes)})" if notes else mean
+    return mean if mean == longest else f"{mean} (max {longest})"
 
 
 def print_outages(tables: Tables, summary: pd.DataFrame) -> None:

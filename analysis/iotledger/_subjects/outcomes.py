@@ -18,6 +18,7 @@ from .._base.text import print_table
 from .._figures import figures, report_figures
 from .._figures.report_page import Card, Section, Table
 from .._store.measures import IN_FLIGHT, OK, is_pending, of_ends
+from . import periods
 from .subject import Subject, by_quantity, latency_cells, latency_head, once, points_in
 
 if TYPE_CHECKING:
@@ -75,13 +76,28 @@ class Activity(Subject):
         """Whether each has a latency, even if it failed."""
         return self.is_good(rows)
 
-    def is_stalled(self, rows: pd.DataFrame) -> bool:
-        """Whether a run's flow stopped early because all its senders wait for an answer that never comes."""
-        return False
+    def sender(self, flow: str) -> str:
+        """The role of the nodes that send a flow. @param flow its value of `group`"""
+        return self.workers[0] if self.workers else flow
 
-    def discarded(self, tables: Tables, flow: str, rows: pd.DataFrame) -> float:
-        """The share of a flow's successes that only seemed so to their senders."""
-        return 0.0
+    def periods(self, tables: Tables) -> pd.DataFrame:
+        """When each flow of each run was under load, as `periods.of_table` has it."""
+        return _periods(tables, self)
+
+    def groups(self, tables: Tables) -> list[str]:
+        """The values of `group` whose rows can succeed or fail; without such a column, "" if there are rows."""
+        ends = tables.whole(self.name).ends
+        if not self.group:
+            return [""] if len(ends) else []
+        return list(map(str, self.counted(ends)[self.group].unique()))
+
+    def throughputs(self, tables: Tables) -> Iterator[Quantity]:
+        """The successes per second of each flow, with a value for each run."""
+        rows = self.periods(tables)
+        rows = rows[rows["flow"].isin(self.groups(tables))]
+        rates = (rows["successes"] / rows["length"].where(rows["length"] > 0)).mask(rows["successes"] == 0, 0.0)
+        for (point, flow), of_flow in groups(rows.assign(rate=rates), "point", "flow"):
+            yield Quantity(point, f"{self.prefix.format(flow)}.throughput", of_flow["rate"], of_flow)
 
     def counted(self, rows: pd.DataFrame) -> pd.DataFrame:
         """The rows, or the `ends`, that can succeed or fail."""
@@ -149,7 +165,8 @@ class Activity(Subject):
             yield from of_ends(own, self.prefix.format(flow), self.ratio)
 
     def quantities(self, tables: Tables) -> Iterator[Quantity]:
-        return self.measure(tables, tables.rows(self))
+        yield from self.measure(tables, tables.rows(self))
+        yield from self.throughputs(tables)
 
     def latencies(self, tables: Tables) -> dict[str, pd.Series]:
         """The latencies [s] of the successes, of each flow that has any."""
@@ -202,6 +219,11 @@ class Activity(Subject):
 def activities_of(tables: Tables) -> list[Activity]:
     """Return the activities whose tables the result has, in the order of the report."""
     return [subject for subject in tables.subjects if isinstance(subject, Activity)]
+
+
+@once
+def _periods(tables: Tables, activity: Activity) -> pd.DataFrame:
+    return periods.of_table(tables, activity.name, activity.sender, has_warm_up=not activity.are_sequential)
 
 
 @once

@@ -14,11 +14,10 @@ from .._base.described import Cause
 from .._base.frames import selected
 from .._base.text import human, noun, percent
 from .._figures.report_page import Card, Section
-from .._store.measures import OK
-from . import course, energy, events
+from . import course, energy, events, periods
 from .balance import NO_SUBSCRIBER
 from .outcomes import Activity, activities_of
-from .subject import Tables
+from .subject import Tables, once
 
 UNFINISHED = "unfinished"  # the outcome of a message that was still under way at the end
 # Replaces UNFINISHED if a rate limit has dropped the message, so that no answer will come.
@@ -57,21 +56,26 @@ class Publishes(Activity):
             rows = _mark_stuck(tables, rows)
         return selected(rows, rows["outcome"] != UNFINISHED)
 
-    def is_stalled(self, rows: pd.DataFrame) -> bool:
-        is_stuck = rows["outcome"] == STUCK
-        return bool(is_stuck.any() and is_stuck[rows.groupby("node")["start_s"].idxmax()].all())
+    def periods(self, tables: Tables) -> pd.DataFrame:
+        """Return the periods, without the successes that only seemed so to their senders.
 
-    def discarded(self, tables: Tables, flow: str, rows: pd.DataFrame) -> float:
-        """Return the share of acknowledged messages that the broker discarded.
-
-        It is 0 with subscribers: the deliveries are then the main flow, and lack these messages.
+        A flow whose senders all wait for an answer that never comes lasts until the end of the run.
         """
-        counts = tables.balance[tables.balance["group"] == flow]
-        if not counts["cause"].isin(DISCARDED).any() or (counts["subscriber"] != "").any():
-            return 0.0
-        good = (rows["outcome"] == OK).sum() / tables.shares.get(self.name, 1.0)
-        passed = counts.loc[counts["outcome"] == NO_SUBSCRIBER, "count"].sum()
-        return max(float(1 - passed / good), 0.0) if good else 0.0
+        rows = super().periods(tables)
+        keys = list(zip(rows["point"], rows["run"], rows["flow"]))
+        passed = _count_passed(tables)
+        stalled = _find_stalled(tables)
+        if not passed and not stalled:
+            return rows
+        ends = pd.Series([stalled.get(key, 0.0) for key in keys], rows.index)
+        return rows.assign(
+            successes=[
+                min(passed.get(key, successes), successes)
+                for key, successes in zip(keys, rows["successes"])
+            ],
+            last=rows["last"].clip(lower=ends),
+            length=rows["length"].clip(lower=ends - rows["first"]),
+        )
 
     def warnings(self, tables: Tables) -> Iterator[str]:
         rows = tables.publishes
@@ -85,12 +89,14 @@ class Publishes(Activity):
                 "MQTT 3.1.1 sends no answer then. A program that awaits the call is stuck; use "
                 "mqtt.protocolVersion: 5 or node.first."
             )
-        for flow, of_flow in self.flows(rows):
-            if share := self.discarded(tables, flow, of_flow):
-                yield (
-                    f"The broker discarded {percent(share)} of the acknowledged messages of {flow} "
-                    "without telling the publishers. The throughput excludes them."
-                )
+        acknowledged = super().periods(tables).groupby("flow")["successes"].sum()
+        passed = self.periods(tables).groupby("flow")["successes"].sum()
+        for flow in acknowledged.index[passed < acknowledged]:
+            yield (
+                f"The broker discarded {percent(1 - passed[flow] / acknowledged[flow])} of the "
+                f"acknowledged messages of {flow} without telling the publishers. The throughput "
+                "excludes them."
+            )
 
     def ended(self, rows: pd.DataFrame) -> pd.Series[float]:
         return rows["start_s"] + rows["latency_s"].fillna(0.0)
@@ -136,6 +142,34 @@ class Publishes(Activity):
             yield from course.over_time(tables, self)
             yield from course.show_slowest(tables, self, ["node"])
         yield from events.show_log(tables)
+
+
+@once
+def _count_passed(tables: Tables) -> dict[tuple[int, int, str], int]:
+    """Return how many messages the broker took, by point, run and group, if it discarded any.
+
+    Groups with subscribers are left out: their deliveries are the main flow, and lack the rest.
+    """
+    rows = tables.balance
+    if not rows["cause"].isin(DISCARDED).any():
+        return {}
+    return {
+        key: int(counts.loc[counts["outcome"] == NO_SUBSCRIBER, "count"].sum())
+        for key, counts in rows.groupby(["point", "run", "group"])
+        if counts["cause"].isin(DISCARDED).any() and (counts["subscriber"] == "").all()
+    }
+
+
+@once
+def _find_stalled(tables: Tables) -> dict[tuple[int, int, str], float]:
+    """Return the run's end [s] by point, run and group, if each sender's last message is stuck."""
+    rows = tables.publishes
+    if not (rows["outcome"] == STUCK).any():
+        return {}
+    last = rows.loc[rows.groupby(["point", "run", "node"])["start_s"].idxmax()]
+    keys = [last["point"], last["run"], last["group"].astype(str)]
+    are_stuck = (last["outcome"] == STUCK).groupby(keys).all()
+    return {key: periods.run_ends(tables)[key[:2]] for key in are_stuck.index[are_stuck]}
 
 
 def _mark_stuck(tables: Tables, rows: pd.DataFrame) -> pd.DataFrame:

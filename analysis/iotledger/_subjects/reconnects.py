@@ -88,7 +88,10 @@ def _waits_after(outages: list[tuple[float, float]], gaps: pd.DataFrame) -> pd.D
 
 
 def _outages(faults: pd.DataFrame) -> list[tuple[float, float]]:
-    """When each outage of a node ended [s], and until when a lost connection is its fault."""
+    """When each outage of a node ended [s], and until when a lost connection is its fault.
+
+    Both are infinite for an outage that lasts until the end of the run.
+    """
     outages: list[tuple[float, float]] = []
     depth = 0
     has_crashed = False
@@ -99,6 +102,8 @@ def _outages(faults: pd.DataFrame) -> list[tuple[float, float]]:
         depth += FAULTS[event]
         if depth == 0:
             outages.append((time, math.inf if has_crashed else time + LONGEST_BACKOFF))
+    if depth > 0:
+        outages.append((math.inf, math.inf))
     return outages
 
 
@@ -146,7 +151,7 @@ def quantities(tables: Tables) -> Iterator[Quantity]:
         yield from _of_clients(point, "reconnect", rows)
         counts = events[events["event"] == OVERFLOW].groupby("run")["count"].sum()
         dropped = counts.reindex(rows["run"].unique(), fill_value=0).rename_axis("run")
-        yield Quantity(point, "reconnect.dropped", "1", dropped, dropped.index.to_frame())
+        yield Quantity(point, "reconnect.dropped", dropped, dropped.index.to_frame())
         roles = tables.of_nodes(rows.assign(point=point), "role")
         if roles.nunique() > 1:
             for role, of_role in rows.groupby(roles):
@@ -154,12 +159,12 @@ def quantities(tables: Tables) -> Iterator[Quantity]:
 
 
 def _of_clients(point: int, name: str, rows: pd.DataFrame) -> Iterator[Quantity]:
-    yield Quantity(point, f"{name}.wait", "s", rows["wait"], rows)
-    yield Quantity(point, f"{name}.success", "1", rows["wait"].notna(), rows)
+    yield Quantity(point, f"{name}.wait", rows["wait"].fillna(math.inf), rows)
+    yield Quantity(point, f"{name}.success", rows["wait"].notna(), rows)
     storms = rows.groupby(["run", "ended"])["wait"].agg(["size", "count", "max"]).reset_index()
-    yield Quantity(point, f"{name}.clients", "1", storms["size"], storms)
-    last = storms["max"].where(storms["count"] == storms["size"])
-    yield Quantity(point, f"{name}.last", "s", last, storms)
+    yield Quantity(point, f"{name}.clients", storms["size"], storms)
+    last = storms["max"].where(storms["count"] == storms["size"], math.inf)
+    yield Quantity(point, f"{name}.last", last, storms)
 
 
 def _cells(
@@ -170,10 +175,9 @@ def _cells(
     @param found the summary, `by_quantity`
     @param name in front of the quantities
     """
-    wait, last = found.get((point, f"{name}.wait")), found.get((point, f"{name}.last"))
-    asked = found[point, f"{name}.success"]["count"]
-    missing = asked - (wait["count"] if wait else 0)
-    if missing or not wait or not last:  # Percentiles of the others would be too good.
+    wait, last = found[point, f"{name}.wait"], found[point, f"{name}.last"]
+    asked = wait["count"]
+    if missing := round(asked * (1 - found[point, f"{name}.success"]["mean"])):
         times = ["", "", f"{missing:,} of {asked:,} never reconnected"]
     else:
         mean, longest = human(last["mean"], "s"), human(last["max"], "s")

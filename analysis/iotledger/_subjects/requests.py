@@ -58,7 +58,7 @@ class Requests(Activity):
         yield from super().measure(tables, rows)
         for point, own in rows[self.is_good(rows)].groupby("point"):
             for stage, times in self.stages(own).items():
-                yield Quantity(point, f"request.{stage}", "s", times, own)
+                yield Quantity(point, f"request.{stage}", times, own)
 
     def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
         yield from super().show(tables, summary)

@@ -33,10 +33,10 @@ def quantities(tables: Tables) -> Iterator[Quantity]:
     If any point has such packets, all points get the quantity.
     """
     for event, rows in _rows(tables).groupby("event"):
-        for point, of_point in tables.load.groupby("point"):
+        for point, runs in tables.runs.items():
             counts = rows[rows["point"] == point].groupby("run")["count"].sum()
-            totals = counts.reindex(of_point["run"].unique(), fill_value=0).rename_axis("run")
-            yield Quantity(point, f"broker.{event}", "1", totals, totals.index.to_frame())
+            totals = counts.reindex(runs, fill_value=0).rename_axis("run")
+            yield Quantity(point, f"broker.{event}", totals, totals.index.to_frame())
 
 
 def tell_exceeded(rows: pd.DataFrame, wait: float) -> tuple[str, str]:

@@ -5,39 +5,14 @@
 
 from __future__ import annotations
 
-import numpy as np
 import pandas as pd
 
-from .._base.frames import condensed
-from .._store.measures import is_pending
+from . import flows as all_flows
 from .outcomes import Activity, activities_of
-from .publishes import ACKS
+from .periods import RUN
 from .subject import Tables
 
-SETTLING = 0.2  # of a flow's time, in which its queues fill
-# [s] in flight, before which a flow of which nothing has arrived is not held against a run
-OVERDUE = 1.0
 MOST_FLOWS = 20  # that are examined one by one, even if they overlap in time
-RUN = ["point", "run"]
-
-
-def judged(kind: Activity, rows: pd.DataFrame) -> pd.DataFrame:
-    """The rows that succeeded or failed.
-
-    Messages in flight that may yet arrive as fast as others of their run have are left out. Older
-    ones are unanswered.
-    """
-    if "cause" not in rows:
-        return kind.counted(rows)
-    if not (pending := is_pending(rows)).any():
-        return rows
-    most = (
-        rows[[*RUN, "latency_s"]]
-        .assign(end=rows["sent_s"] + rows["latency_s"].fillna(0.0))
-        .groupby(RUN)
-        .transform("max")
-    )
-    return rows[~(pending & (most["end"] - rows["sent_s"] <= most["latency_s"]))]
 
 
 def spans(tables: Tables) -> pd.DataFrame:
@@ -59,12 +34,8 @@ def spans(tables: Tables) -> pd.DataFrame:
     flows = pd.concat(parts, ignore_index=True)
     flows["idle"] = flows[["end", "done"]].max(axis=1)
     flows["idle"] = flows.groupby(RUN)["idle"].transform("max")
-    if flows["is_pending"].any():
-        last = tables.resources.groupby(RUN)["time_s"].max().rename("stopped")
-        stopped = flows.join(last, on=RUN)[["stopped", "idle"]].max(axis=1)
-        flows["rank"] += flows["is_pending"] & (stopped - flows["first"] <= OVERDUE)
-    is_main = flows["rank"] == flows.groupby(RUN)["rank"].transform("min")
-    flows = flows[is_main & (flows["end"] > flows["begin"])]
+    flows = flows[flows["end"] > flows["begin"]]
+    flows = flows[flows["is_preparing"] == flows.groupby(RUN)["is_preparing"].transform("min")]
     if flows["flow"].nunique() > MOST_FLOWS:
         flows = _join_overlapping(flows)
     steady_runs = list(zip(flows["point"], flows["run"]))
@@ -89,31 +60,14 @@ def _join_overlapping(flows: pd.DataFrame) -> pd.DataFrame:
 
 
 def _of_table(tables: Tables, kind: Activity) -> pd.DataFrame:
-    """The flows of one table. Of a run's flows, those of the lowest `rank` are the main ones."""
-    rows = judged(kind, tables.rows(kind))
-    # Waiting in vain is not work.
-    done = rows[kind.begin] + rows["latency_s"].where(kind.is_answered(rows)).fillna(0.0)
-    keys = {"point": rows["point"], "run": rows["run"]}
-    if kind.group:
-        keys["flow"] = rows[kind.group]
-    flows = condensed(
-        keys,
-        first=(np.fmin, rows[kind.begin]),
-        last=(np.fmax, rows[kind.begin]),
-        done=(np.fmax, done),
-        is_pending=(np.logical_and, is_pending(rows)),
-    )
-    if not kind.group:
-        flows = flows.assign(flow="")
-    totals = {"first": "min", "last": "max", "done": "max", "is_pending": "all"}
-    flows = flows.groupby([*RUN, "flow"], as_index=False).agg(totals)
-    names = {flow: kind.flow_name(tables, flow) for flow in flows["flow"].unique()}
-    minor = {flow for flow, name in names.items() if name in kind.preparing or name.endswith(ACKS)}
-    settles = (flows["first"] < flows["last"]) & (not kind.are_sequential)
-    warm_up = SETTLING * (flows["last"] - flows["first"])
-    return flows.assign(
-        begin=flows["first"] + warm_up.where(settles, 0.0),
-        end=flows["last"].where(settles, flows["done"]),
-        flow=[f"{kind.name} {flow}" for flow in flows["flow"]],
-        rank=[2 if flow in minor else 0 for flow in flows["flow"]],
+    """Return the flows of one table. Those that are sent at once last until they are done."""
+    flows = {flow.group: flow for flow in all_flows.of(tables) if flow.activity is kind}
+    rows = kind.periods(tables)
+    rows = rows[rows["flow"].isin(list(flows))]
+    is_sending = (rows["warm"] < rows["last"]) & (not kind.are_sequential)
+    return rows.assign(
+        begin=rows["warm"].where(is_sending, rows["first"]),
+        end=rows["last"].where(is_sending, rows[["last", "done"]].max(axis=1)),
+        is_preparing=[flows[group].is_preparing for group in rows["flow"]],
+        flow=[f"{kind.name} {group}" for group in rows["flow"]],
     )

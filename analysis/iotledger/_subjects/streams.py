@@ -44,12 +44,12 @@ class Streams(Activity):
         shown = tables.streams[tables.streams["shown_s"].notna()]
         for point, rows in shown.groupby("point"):
             for stage, times in self.stages(rows).items():
-                yield Quantity(point, f"stream.{stage}", "s", times, rows)
-            yield Quantity(point, "stream.behind", "s", rows["behind_s"], rows)
-            yield Quantity(point, "stream.stalls", "1", rows["stalls"], rows)
-            yield Quantity(point, "stream.stalled", "s", rows["stalled_s"], rows)
-            yield Quantity(point, "stream.rate", "B/s", rows["bytes"] / (rows["end_s"] - rows["shown_s"]), rows)
-            yield Quantity(point, "stream.viewers", "1", viewers(rows), rows)
+                yield Quantity(point, f"stream.{stage}", times, rows)
+            yield Quantity(point, "stream.behind", rows["behind_s"], rows)
+            yield Quantity(point, "stream.stalls", rows["stalls"], rows)
+            yield Quantity(point, "stream.stalled", rows["stalled_s"], rows)
+            yield Quantity(point, "stream.rate", rows["bytes"] / (rows["end_s"] - rows["shown_s"]), rows)
+            yield Quantity(point, "stream.viewers", viewers(rows), rows)
 
     def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
         yield from super().show(tables, summary)

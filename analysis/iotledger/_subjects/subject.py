@@ -145,6 +145,10 @@ class Tables(Protocol):
 
     # The points of the sweep.
 
+    @property
+    def runs(self) -> dict[int, list[int]]:
+        ...
+
     def scenario(self, number: int) -> Mapping[str, Any]:
         ...
 

@@ -18,7 +18,7 @@ import pandas as pd
 
 from .._base import interrupts
 from .._base.described import FAULTS, TABLES
-from .._base.frames import condensed, extended, joined, selected
+from .._base.frames import condensed, extended, joined, places, selected
 from .._base.points import Point, parse_quantity, short_labels, short_names, yaml_value
 from .._base.text import listed
 from .._store import description, manifest, old_results, parquet, records
@@ -78,6 +78,15 @@ class Tables:
         path = self._path(name)
         with interrupts.undisguised(), open(path, "rb") if path.suffix == ".csv" else parquet.as_csv(path) as file:
             yield file
+
+    @cached_property
+    def runs(self) -> dict[int, list[int]]:
+        """The numbers of the runs of each point."""
+        found: dict[int, set[int]] = {point.number: set() for point in self.points}
+        for rows in (self.resources, self.all_events, *(self.whole(activity.name).ends for activity in self.activities)):
+            for point, run in places(rows["point"], rows["run"]):
+                found[point].add(int(run))
+        return {point: sorted(runs) or [1] for point, runs in found.items()}
 
     def scenario(self, number: int) -> Mapping[str, Any]:
         """The resolved scenario of a point; empty if the result does not have it."""
@@ -149,13 +158,13 @@ class Tables:
 
         @param rows with `point` @param node their column that has the names
         """
-        places = np.full(len(rows), description.NOWHERE)
+        groups = np.full(len(rows), description.NOWHERE)
         for point, positions in rows.groupby("point").indices.items():
             if point not in self._finders:
                 self._finders[point] = description.NodeFinder(self._names_by_point.get(point, {}).items())
             codes, names = pd.factorize(rows[node].iloc[positions].astype(str))
-            places[positions] = self._finders[point].find(list(names))[codes]
-        return pd.Series(places, rows.index)
+            groups[positions] = self._finders[point].find(list(names))[codes]
+        return pd.Series(groups, rows.index)
 
     @cached_property
     def _names_by_point(self) -> dict[int, pd.Series[str]]:

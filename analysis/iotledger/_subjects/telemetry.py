@@ -11,12 +11,35 @@ import pandas as pd
 
 from .._base.quantities import Quantity
 from .._figures.report_page import Section
-from .._store.measures import message_ended
+from .._store.measures import OK, is_pending, message_ended
 from . import course, energy, outages, slowest
 from .outcomes import Activity
 
 if TYPE_CHECKING:
     from .subject import Tables
+
+
+PUBLISHERS = "traffic.publishers"
+
+
+def count_by_entry(tables: Tables) -> pd.DataFrame:
+    """The `count` of messages that arrived or `failed`, by `point`, `run` and `entry` of `traffic.publishers`.
+
+    It has no rows unless there are several entries, whose messages the balance pools.
+    """
+    keys, parts = ["point", "run", "publisher"], []
+    nodes = tables.nodes[tables.nodes["key"].str.startswith(PUBLISHERS)]
+    for name in ("telemetry", "deliveries") if (nodes.groupby("point")["key"].nunique() > 1).any() else ():
+        is_sampled = len(kept := getattr(tables, name)) and name in tables.shares
+        for rows in tables.pieces(name, ["publisher", "outcome", "cause"]) if is_sampled else [kept]:
+            rows = rows[~is_pending(rows)]
+            parts.append(rows[keys].assign(count=1, failed=rows["outcome"] != OK).groupby(keys, as_index=False).sum())
+    if not (parts := [part for part in parts if len(part)]):
+        return pd.DataFrame(columns=["point", "run", "entry", "count", "failed"])
+    counts = pd.concat(parts, ignore_index=True)
+    counts["entry"] = tables.of_nodes(counts, "key", "publisher")
+    counts = counts[counts["entry"].str.startswith(PUBLISHERS)]
+    return counts.groupby(["point", "run", "entry"], as_index=False)[["count", "failed"]].sum()
 
 
 class Telemetry(Activity):

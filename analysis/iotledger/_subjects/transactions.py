@@ -14,6 +14,7 @@ import pandas as pd
 from .._base.frames import groups
 from .._base.points import Point
 from .._base import causes
+from .._base.definitions import DEVICES_LABEL
 from .._base.described import Cause
 from .._base.quantities import Quantity, has_intervals
 from .._base.text import clipped, listed, print_table, shortened
@@ -26,8 +27,8 @@ from .outcomes import Activity, activities_of
 if TYPE_CHECKING:
     from .subject import Tables
 
-RATES = (("throughput", "Throughput (TPS)"), ("sendrate", "Send Rate (TPS)"),
-         ("askedrate", "Asked Rate (TPS)"))
+RATES = (("sendrate", "Send Rate (TPS)"), ("askedrate", "Asked Rate (TPS)"),
+         ("caliper-throughput", "Throughput (TPS)"))
 STEPS = 100  # of a distribution, of which there may be many
 NOUN = "transactions"
 LAST_STAGE = "Except for queries, the last stage ends when the client receives the commit status."
@@ -123,7 +124,7 @@ class Transactions(Activity):
         return "mostly " * (len(reasons) > 1) + reasons.most_common(1)[0][0] if reasons else ""
 
     def spoken(self, flow: str) -> str:
-        return "the devices' transactions" if flow == OF_DEVICES else flow
+        return DEVICES_LABEL if flow == OF_DEVICES else flow
 
     def stages(self, rows: pd.DataFrame) -> dict[str, pd.Series]:
         is_read = rows["kind"] == "read"
@@ -136,19 +137,19 @@ class Transactions(Activity):
         """Latency, its stages, success and size of the transactions and queries of each round."""
         for (point, label), own in groups(rows, "point", "round"):
             good = own[own["success"]]
-            yield Quantity(point, f"{label}.latency", "s", good["latency_s"], good)
+            yield Quantity(point, f"{label}.latency", good["latency_s"], good)
             writes = good[good["kind"] == "write"]
             for stage, times in steps(writes, self.begin, STAGES).items():
-                yield Quantity(point, f"{label}.{stage}", "s", times, writes)
-            yield Quantity(point, f"{label}.commit", "s", writes["committed_s"] - writes["ordered_s"], writes)
+                yield Quantity(point, f"{label}.{stage}", times, writes)
+            yield Quantity(point, f"{label}.commit", writes["committed_s"] - writes["ordered_s"], writes)
             reads = good[good["kind"] == "read"]
-            yield Quantity(point, f"{label}.evaluate", "s", reads["latency_s"], reads)
-            yield Quantity(point, f"{label}.success", "1", own["success"], own)
+            yield Quantity(point, f"{label}.evaluate", reads["latency_s"], reads)
+            yield Quantity(point, f"{label}.success", own["success"], own)
             endorsed = own[own["envelope_bytes"] > 0]
-            yield Quantity(point, f"{label}.envelope", "B", endorsed["envelope_bytes"], endorsed)
+            yield Quantity(point, f"{label}.envelope", endorsed["envelope_bytes"], endorsed)
 
     def quantities(self, tables: Tables) -> Iterator[Quantity]:
-        """Of the rounds that Caliper reports and of devices', not of what the platform does."""
+        """The summary lists those of the rounds that Caliper reports and of devices', not of what the platform does."""
         own: dict[tuple[int, str], list[Quantity]] = {}
         for quantity in super().quantities(tables):
             label, _, name = quantity.name.rpartition(".")
@@ -159,10 +160,10 @@ class Transactions(Activity):
                 yield from own.pop((point, label), ())
                 rounds = reported[reported["Name"] == label]
                 for quantity, column in RATES:
-                    yield Quantity(point, f"{label}.{quantity}", "1/s", rounds[column], rounds)
+                    yield Quantity(point, f"{label}.{quantity}", rounds[column], rounds)
         for (_, label), found in own.items():
-            if label == OF_DEVICES and tables.has_devices:
-                yield from found
+            is_listed = label == OF_DEVICES and tables.has_devices
+            yield from (quantity._replace(is_listed=is_listed) for quantity in found)
 
     def latencies(self, tables: Tables) -> dict[str, pd.Series]:
         """The latencies [s] of what succeeded, by the labels of the rounds in which something did."""

@@ -44,8 +44,8 @@ def measured(samples: pd.DataFrame) -> pd.DataFrame:
 def of_hosts(samples: pd.DataFrame) -> Iterator[Quantity]:
     """Yield the CPU utilization and the memory of the hosts of each role."""
     for (point, role), of_role in samples.groupby(["point", "role"]):
-        yield Quantity(point, f"{role}.cpu", "1", of_role["cpu_util"], of_role)
-        yield Quantity(point, f"{role}.memory", "B", of_role["memory_bytes"], of_role)
+        yield Quantity(point, f"{role}.cpu", of_role["cpu_util"], of_role)
+        yield Quantity(point, f"{role}.memory", of_role["memory_bytes"], of_role)
 
 
 def of_energy(samples: pd.DataFrame) -> Iterator[Quantity]:
@@ -59,9 +59,9 @@ def of_energy(samples: pd.DataFrame) -> Iterator[Quantity]:
     used = groups[columns].sum(min_count=1).assign(length=groups["measured_s"].sum()).reset_index()
     for (point, role), nodes in used.groupby(["point", "role"]):
         for part, column in JOULES:
-            yield Quantity(point, f"energy.{role}{part}", "J", nodes[column], nodes)
+            yield Quantity(point, f"energy.{role}{part}", nodes[column], nodes)
         power = nodes["energy_j"] / nodes["length"]
-        yield Quantity(point, f"energy.{role}.power", "W", power, nodes)
+        yield Quantity(point, f"energy.{role}.power", power, nodes)
 
 
 def of_nodes(samples: pd.DataFrame, workload: pd.DataFrame) -> Iterator[Quantity]:
@@ -72,13 +72,13 @@ def of_nodes(samples: pd.DataFrame, workload: pd.DataFrame) -> Iterator[Quantity
     """
     for (point, role), nodes in _usage_of(samples, workload).groupby(["point", "role"]):
         if role in PROGRAMS:
-            yield Quantity(point, f"{role}.cpu_time", "s", nodes["cpu_time"], nodes)
+            yield Quantity(point, f"{role}.cpu_time", nodes["cpu_time"], nodes)
             continue
-        yield Quantity(point, f"{role}.cpu", "1", nodes["cpu"], nodes)
-        yield Quantity(point, f"{role}.cpu_time", "s", nodes["cpu_time"], nodes)
-        yield Quantity(point, f"{role}.memory", "B", nodes["memory"], nodes)
+        yield Quantity(point, f"{role}.cpu", nodes["cpu"], nodes)
+        yield Quantity(point, f"{role}.cpu_time", nodes["cpu_time"], nodes)
+        yield Quantity(point, f"{role}.memory", nodes["memory"], nodes)
         for name, _ in TOTALS:
-            yield Quantity(point, f"{role}.{name}", "B", nodes[name], nodes)
+            yield Quantity(point, f"{role}.{name}", nodes[name], nodes)
 
 
 def _usage_of(samples: pd.DataFrame, workload: pd.DataFrame) -> pd.DataFrame:

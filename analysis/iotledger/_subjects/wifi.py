@@ -50,11 +50,11 @@ class Wifi(Subject):
             seconds = by_run["time_s"].max().where(lambda length: length > 0)
             runs = sums.index.to_frame()
             for name, column in SHARES.items():
-                yield Quantity(point, f"wifi.{cell}.{name}", "1", sums[column] / seconds, runs)
+                yield Quantity(point, f"wifi.{cell}.{name}", sums[column] / seconds, runs)
             for name, column in COUNTS.items():
-                yield Quantity(point, f"wifi.{cell}.{name}", "1", sums[column], runs)
+                yield Quantity(point, f"wifi.{cell}.{name}", sums[column], runs)
             throughput = sums["packet_bytes"] / seconds
-            yield Quantity(point, f"wifi.{cell}.throughput", "B/s", throughput, runs)
+            yield Quantity(point, f"wifi.{cell}.throughput", throughput, runs)
 
     def warnings(self, tables: Tables) -> Iterator[str]:
         """Name stations that never associated: their traffic is lost, or is not on the channel."""

@@ -12,6 +12,7 @@ import textwrap
 from functools import cache
 from typing import Any, Iterable, Iterator, NamedTuple
 
+from .._base import definitions
 from .._base.described import EVENTS, FAULT_TYPES, TABLES
 from .._base.points import yaml_text
 from .._base.text import WIDTH
@@ -91,7 +92,7 @@ def explain(asked: str) -> str:
     if not found and not ending and not measured:
         raise ValueError(
             f"expected a key, section, fault type, table, column, event or quantity, got '{asked}' "
-            f"({_hint(words, [*map(_quantity, quantities.MEANINGS), *topics])})"
+            f"({_hint(words, [*map(_quantity, quantities.WORDS), *topics])})"
         )
     ending = sorted(
         ending, key=lambda topic: topic.name.startswith("faults[]")
@@ -124,10 +125,10 @@ def _measured(asked: str, topics: list[Topic]) -> list[Topic]:
         rows = [_row(row) for row in quantities.rows_for(written or name)]
         if term.quantity == conditions.OF_EVENTS and term.subject in EVENTS:
             matching = [
-                _quantity(quantities.EVENT_COUNT),
+                _quantity(definitions.EVENT_COUNT),
                 *(topic for topic in topics if topic.name == term.subject),
             ]
-        elif term.quantity in quantities.MEANINGS and not (rows and written):
+        elif term.quantity in quantities.WORDS and not (rows and written):
             matching = [_quantity(term.quantity)]
         else:
             matching = rows or [
@@ -148,34 +149,39 @@ def _measured(asked: str, topics: list[Topic]) -> list[Topic]:
 
 
 def _quantity(name: str) -> Topic:
-    unit = conditions.QUANTITIES.get(name, "")
-    keys_of_use = "answer" if name in quantities.ONLY_IN_ANSWER else "answer, require and find"
+    unit = definitions.GENERAL[name].unit if name in definitions.GENERAL else ""
+    keys_of_use = "answer" if name in definitions.NAMING else "answer, require and find"
     synonyms = ", ".join(word for word, meant in conditions.SYNONYMS.items() if meant == name)
     subject = (
         "a role or node, as in broker"
-        if name in (*conditions.USED, "memory")
+        if name in (*definitions.UTILIZATIONS, definitions.MEMORY)
         else (
             "a host, as in publisher"
-            if name == conditions.BATTERY
+            if name == definitions.BATTERY
             else "a round, group or other flow, as in create"
         )
     )
-    meaning = quantities.MEANINGS[name]
+    variants = [
+        (f"{word} {name}", meaning)
+        for word, meaning in definitions.VARIANTS.items()
+        if name in definitions.OF_FLOWS and not conditions.split_variants(word, name)[0]
+    ]
     return Topic(
         name,
         f"quantity in {keys_of_use}",
-        f"{meaning[0].upper()}{meaning[1:]}.",
+        quantities.sentence(quantities.WORDS[name].meaning),
         [
             ("unit", UNITS.get(unit, unit)),
             ("subject", f"optional: {subject} {name}" if unit else ""),
             ("synonyms", synonyms),
         ],
-        [],
+        variants,
     )
 
 
 def _row(row: quantities.Row) -> Topic:
-    return Topic(row.name, ROW, row.meaning, [("unit", row.unit), ("context", row.family)], [])
+    facts = [("unit", row.definition.unit), ("context", row.family.context)]
+    return Topic(row.name, ROW, quantities.sentence(row.definition.meaning), facts, [])
 
 
 def _words(name: str) -> list[str]:
@@ -290,9 +296,9 @@ def _key(name: str, definition: keys.Definition) -> Topic:
         ]
     if name in ("answer", "require"):
         members += [
-            (word, meaning)
-            for word, meaning in quantities.MEANINGS.items()
-            if name == "answer" or word not in quantities.ONLY_IN_ANSWER
+            (word, quantity.meaning)
+            for word, quantity in quantities.WORDS.items()
+            if name == "answer" or word not in definitions.NAMING
         ]
         members.append(
             (

@@ -1,0 +1,247 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The evaluator: which metrics of a result some words name, and their values.
+
+The summary, the answer, the gate, `find`, `compare`, `sensitivity` and the plots only present what
+it returns, so the same words give the same number in all of them:
+
+    for metric in evaluator.of(tables).find(conditions.parse_term("p95 latency")):
+        print(metric.label, metric.evaluate(1, None).number)
+"""
+
+from __future__ import annotations
+
+import math
+import re
+from dataclasses import replace
+from functools import cached_property, partial
+from typing import Sequence
+
+import numpy as np
+
+from .._base import definitions
+from .._base.definition import HIGHER, LOWER
+from .._base.definitions import BATTERY, GENERAL, MEMORY, OF_FLOWS, UTILIZATIONS
+from .._base.described import EVENTS
+from .._subjects import load
+from .._subjects.subject import Tables, once
+from . import samples as all_samples
+from .conditions import BUSIEST_NODE, OF_EVENTS, Term, is_host, split_variants
+from .flow_metrics import FlowMetrics
+from .samples import Row, Sample
+from .value import INFINITE, Caveat, Metric, Value
+
+LIFE = re.compile(r"battery\.(.+)\.life")
+LIFE_STATISTICS = {"min": "shortest", "max": "longest"}
+
+
+class Evaluator:
+    """Finds the metrics of one result."""
+
+    def __init__(self, tables: Tables):
+        self.tables = tables
+        self.samples = all_samples.of(tables)
+
+    @cached_property
+    def flows(self) -> FlowMetrics:
+        """The metrics of flows."""
+        return FlowMetrics(self.tables, self.samples)
+
+    def find(self, term: Term) -> list[Metric]:
+        """Return a metric for each flow, host or row that a term names; none if there is none.
+
+        A full name from summary.csv always means that row.
+        """
+        if row := self._rows_by_lower_name.get(term.row.lower()):
+            return [self.of_row(row, term.statistic)]
+        found: list[Metric] = []
+        if term.quantity in OF_FLOWS:
+            found = self._of_flows(term)
+        elif term.quantity in UTILIZATIONS and term.statistic in ("", "mean", "max"):
+            found = self._of_utilization(term)
+        elif term.quantity == BATTERY:
+            return self._of_batteries(term)
+        elif term.quantity == OF_EVENTS and term.subject in EVENTS:
+            return [self._of_events(term.subject)]
+        if found or not (term.subject or term.quantity not in GENERAL or term.quantity == MEMORY):
+            return found
+        return self._of_ending(f"{term.subject}.{term.quantity}".lstrip("."), term.statistic)
+
+    def of_row(self, row: Row, statistic: str = "") -> Metric:
+        """Return a statistic of a row of the summary; by default the one that it declares."""
+        definition = row.definition
+        statistic = statistic or definition.statistic
+        if row.family is not definitions.RECORDS:
+            if metric := self.flows.of_row(row.name, statistic):
+                return metric
+            if life := LIFE.fullmatch(row.name):
+                return self._of_battery(life[1], statistic)
+        words = definition.label_of(row.name)
+        is_plain = statistic == "mean" and (words or definition.is_share or definition.is_count)
+        return Metric(
+            partial(self.samples.evaluate, row, statistic),
+            words or row.name if is_plain else f"{statistic} {words or row.name}",
+            statistic,
+            row.unit,
+            definition.is_share,
+            definition.better,
+            row.name,
+            is_occasional=row.family.is_occasional,
+            is_recorded=row.family is definitions.RECORDS,
+        )
+
+    def choices(self, term: Term) -> list[str]:
+        """Return what this result has in place of the subject or the quantity of a term."""
+        if term.quantity in UTILIZATIONS:
+            uses = [use for found in load.of_points(self.tables).values() for use in found]
+            return [use.role for use in among(uses, term.quantity, "")]
+        if term.quantity in OF_FLOWS:
+            return [flow.name for flow in self.flows.flows]
+        return [*GENERAL, "a name from summary.csv"]
+
+    @cached_property
+    def _rows_by_lower_name(self) -> dict[str, Row]:
+        return {name.lower(): row for name, row in self.samples.rows.items()}
+
+    def _of_flows(self, term: Term) -> list[Metric]:
+        subject, variants = term.subject.lower(), set[str]()
+        if not subject or not self.flows.named(subject):  # a round may be labeled "steady"
+            subject, variants = split_variants(subject, term.quantity)
+        return self.flows.find(term.quantity, subject, term.statistic or "mean", variants)
+
+    def _of_ending(self, ending: str, statistic: str) -> list[Metric]:
+        """Return the rows whose names end with some dotted steps."""
+        ending = ending.lower()
+        rows = [
+            row
+            for name, row in self._rows_by_lower_name.items()
+            if f".{name}".endswith(f".{ending}") and row.name in self._listed
+        ]
+        if not rows:  # a count of which nothing happened
+            names = [
+                ending if definition.is_named(ending) else definition.complete(ending)
+                for _, definition in definitions.ending_with(ending)
+            ]
+            rows = [row for name in dict.fromkeys(names) if (row := self.samples.find(name))]
+        metrics = [self.of_row(row, statistic) for row in rows]
+        if len(metrics) == 1:
+            return metrics
+        return [self._among_several(metric, metrics) for metric in metrics]
+
+    @cached_property
+    def _listed(self) -> set[str]:
+        return {row.name for _, row in self.samples.listed}
+
+    def _among_several(self, metric: Metric, metrics: Sequence[Metric]) -> Metric:
+        """Name a row like the other rows of its term."""
+        if metric.subject:
+            return metric
+        prefix, _, last = metric.row.rpartition(".")
+        front = "" if metric.statistic == "mean" and metric.is_share else f"{metric.statistic} "
+        spoken = {flow.prefix: flow.spoken for flow in self.flows.flows}
+        are_all_worded = not any(other.label.endswith(other.row) for other in metrics)
+        return replace(
+            metric,
+            label=metric.label if are_all_worded else front + metric.row,
+            measure=front + last,
+            subject=spoken.get(prefix, prefix),
+        )
+
+    def _of_batteries(self, term: Term) -> list[Metric]:
+        hosts = sorted(set(self.tables.battery["host"]))
+        statistic = term.statistic or GENERAL[BATTERY].statistic
+        return [self._of_battery(host, statistic) for host in hosts if is_host(host, term)]
+
+    def _of_battery(self, host: str, statistic: str) -> Metric:
+        measure = f"{LIFE_STATISTICS.get(statistic, statistic)} {BATTERY}"
+        is_only_host = self.tables.battery["host"].nunique() == 1
+        return Metric(
+            partial(self._life, host, statistic),
+            measure if is_only_host else f"{measure} of {host}",
+            statistic,
+            "d",
+            better=HIGHER,
+            row=f"battery.{host}.life",
+            measure=measure,
+            subject=host,
+        )
+
+    def _life(self, host: str, statistic: str, point: int, run: int | None) -> Value:
+        row = self.samples.rows.get(f"battery.{host}.life")
+        value = self.samples.evaluate(row, statistic, point, run) if row else Value()
+        if value.count:
+            return replace(value, unended=INFINITE if math.isinf(value.number) else "")
+        rows = self.tables.battery
+        rows = rows[(rows["point"] == point) & (rows["host"] == host)]
+        if rows.empty:
+            return value
+        if rows["is_down"].all():
+            return Value(missing="expected a node that has such a battery and stays up")
+        return Value(missing="expected a run that lasts at least two cycles of each node")
+
+    def _of_utilization(self, term: Term) -> list[Metric]:
+        is_peak = term.statistic == "max"
+
+        def evaluate(point: int, run: int | None) -> Value:
+            if run is None or len(self.tables.runs[point]) == 1:
+                uses = load.of_points(self.tables).get(point, [])
+            else:
+                uses = load.of_runs(self.tables).get((point, run), [])
+            shares = [
+                use.peak if is_peak else use.busy for use in among(uses, term.quantity, subject)
+            ]
+            return Value(max(shares), 1, caveats=_thread_caveats(uses, term)) if shares else Value()
+
+        subject = term.subject.lower()
+        if not any(
+            among(uses, term.quantity, subject) for uses in load.of_points(self.tables).values()
+        ):
+            return []
+        measure = GENERAL[term.quantity].label
+        if is_peak:
+            measure = f"peak {measure}"
+        name = term.subject or BUSIEST_NODE
+        statistic = term.statistic or "mean"
+        label = f"{measure} of {name}"
+        return [Metric(evaluate, label, statistic, "1", True, LOWER, measure=measure, subject=name)]
+
+    def _of_events(self, name: str) -> Metric:
+        events = self.tables.events[self.tables.events["event"] == name]
+        counts = events["count"].astype(float).fillna(1.0)
+        sums = counts.groupby([events["point"], events["run"]]).sum().to_dict()
+
+        def evaluate(point: int, run: int | None) -> Value:
+            runs = self.tables.runs[point]
+            values = np.array([sums.get((point, number), 0.0) for number in runs])
+            return Sample(values, np.array(runs)).evaluate("mean", run)
+
+        label = definitions.EVENT_LABELS.get(name, f"'{name}' events")
+        return Metric(evaluate, f"number of {label}", "mean", "1")
+
+
+@once
+def of(tables: Tables) -> Evaluator:
+    """Return the evaluator of a result."""
+    return Evaluator(tables)
+
+
+def among(uses: Sequence[load.Use], quantity: str, subject: str) -> list[load.Use]:
+    """Return the utilizations that a quantity covers, of a role or node in lower case if named."""
+    return [
+        use
+        for use in uses
+        if use.kind in UTILIZATIONS[quantity]
+        and (not subject or subject in (use.role.lower(), f"{use.role.lower()}s", use.node.lower()))
+    ]
+
+
+def _thread_caveats(uses: Sequence[load.Use], term: Term) -> list[Caveat]:
+    """Say if a saturated thread hides behind the mean of its host's cores."""
+    if term.quantity != "cpu":
+        return []
+    return [
+        Caveat(f"{use.name} is saturated, which only the quantity 'core' shows", 0.0, use.busy)
+        for use in among(uses, "core", term.subject.lower())
+        if use.kind == "thread" and use.busy >= load.FULL
+    ]

@@ -1,0 +1,307 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The latency, loss, success rate and throughput of a result's flows."""
+
+from __future__ import annotations
+
+import math
+from dataclasses import replace
+from functools import cached_property, partial
+from typing import Callable, Collection, Iterator
+
+import numpy as np
+import pandas as pd
+from numpy.typing import NDArray
+
+from .._base.definition import HIGHER, LOWER
+from .._base.definitions import LATENCY, LOSS, OVERALL, STEADY, SUCCESS, SUCCESSFUL, THROUGHPUT
+from .._base.text import noun, percent
+from .._subjects import flows, telemetry
+from .._subjects.flows import Flow, Operations
+from .._subjects.publishes import ACKS
+from .._subjects.subject import Tables
+from . import flow_caveats
+from .flow_caveats import statistic_of
+from .samples import ROUNDING, Sample, Samples
+from .value import INFINITE, Caveat, LeftOut, Metric, Value
+
+# Above this share of operations without an answer, a mean meets no upper limit, as with a p95.
+UNANSWERED = 0.05
+ATTACKERS = "attacker"  # the group of the message balance whose loss is wanted
+
+Evaluate = Callable[[int, int | None], Value]
+
+
+class FlowMetrics:
+    """Makes the metrics of flows."""
+
+    def __init__(self, tables: Tables, samples: Samples):
+        self._tables, self._samples = tables, samples
+        self.flows = flows.of(tables)
+        listed = {row.name for _, row in samples.listed}
+        reported = [
+            flow
+            for flow in self.flows
+            if listed & {f"{flow.prefix}.{THROUGHPUT}", f"{flow.prefix}.{flow.activity.ratio}"}
+        ]
+        self.main = [flow for flow in reported if not flow.is_preparing] or reported or self.flows
+        """The flows that a term covers unless it names one."""
+
+    def named(self, subject: str) -> list[Flow]:
+        """Return the flows that a subject in lower case stands for; empty: the main ones."""
+        return flows.named(self.flows, subject) if subject else self.main
+
+    def find(
+        self, quantity: str, subject: str, statistic: str, variants: Collection[str]
+    ) -> list[Metric]:
+        """Return a metric for each flow that a subject in lower case stands for."""
+        found = [self.make(flow, quantity, statistic, variants) for flow in self.named(subject)]
+        if quantity in (LOSS, SUCCESS) and not variants:
+            covered = {metric.operations for metric in found}
+            found += self._further_shares(quantity, subject, covered)
+        return found
+
+    def of_row(self, name: str, statistic: str) -> Metric | None:
+        """Return the metric of a row of the summary, if that is one of a flow's four."""
+        prefix, _, last = name.rpartition(".")
+        for flow in self.flows:
+            if last in (LATENCY, THROUGHPUT) and prefix == flow.prefix:
+                return self.make(flow, last, statistic)
+            if statistic != "mean":
+                continue
+            if last == LOSS and prefix == f"balance.{flow.balance_group}":
+                return self.make(flow, LOSS, statistic)
+            if last == flow.activity.ratio and prefix == flow.prefix:
+                evaluate = partial(self._success, partial(self._loss, flow, name, False))
+                return replace(self.make(flow, SUCCESS, statistic), evaluate=evaluate, row=name)
+        return None
+
+    def make(
+        self, flow: Flow, quantity: str, statistic: str, variants: Collection[str] = ()
+    ) -> Metric:
+        """Return a metric of one flow."""
+        is_steady = STEADY in variants
+        row = f"{flow.prefix}.{quantity}"
+        if quantity == LATENCY:
+            evaluate: Evaluate = partial(self._latency, flow, statistic, variants)
+            words = [statistic, *(word for word in (OVERALL, SUCCESSFUL) if word in variants)]
+            metric = Metric(evaluate, " ".join([*words, LATENCY]), statistic, "s", better=LOWER)
+            if len(words) == 1 and flow.activity.are_messages and not flow.name.endswith(ACKS):
+                metric = replace(metric, is_of_delivered=True)
+        elif quantity == THROUGHPUT:
+            evaluate = partial(self._throughput, flow, statistic, is_steady)
+            label = THROUGHPUT if statistic == "mean" else f"{statistic} {THROUGHPUT}"
+            counted = flow.activity.nouns.split()[-1]
+            metric = Metric(evaluate, label, statistic, "1/s", better=HIGHER, counted=counted)
+        else:
+            row = f"balance.{flow.balance_group}.{LOSS}"
+            if row not in self._samples.rows:
+                row = f"{flow.prefix}.{flow.activity.ratio}"
+            evaluate = partial(self._loss, flow, row, is_steady)
+            metric = self._share(evaluate, quantity, flow.activity.are_messages)
+            if row.endswith(LOSS) != (quantity == LOSS):  # the row has the complement
+                row = ""
+        measure = f"{STEADY} {metric.label}" if is_steady else metric.label
+        return replace(
+            metric,
+            label=measure if [flow] == self.main else f"{measure} of {flow.spoken}",
+            row="" if is_steady or OVERALL in variants else row,
+            measure=measure,
+            subject=flow.spoken,
+            operations=flow.balance_group.removesuffix(ACKS) or f"{flow.activity.name} {flow.name}",
+            is_sequential=flow.activity.are_sequential,
+        )
+
+    def _operations(self, flow: Flow, point: int, run: int | None, is_steady: bool) -> Operations:
+        operations = flows.operations(self._tables, flow, point)
+        if run is not None and len(self._tables.runs[point]) > 1:
+            operations = operations[operations.runs == run]
+        return operations[operations.is_steady] if is_steady else operations
+
+    def _of_row(self, name: str, statistic: str, point: int, run: int | None) -> Value:
+        row = self._samples.rows.get(name)
+        return self._samples.evaluate(row, statistic, point, run) if row else Value()
+
+    def _latency(
+        self, flow: Flow, statistic: str, variants: Collection[str], point: int, run: int | None
+    ) -> Value:
+        operations = self._operations(flow, point, run, STEADY in variants)
+        is_overall = OVERALL in variants
+        if is_overall or STEADY in variants:
+            counted = operations if is_overall else operations[operations.is_good]
+            value = _evaluate(counted.latencies, counted.runs, statistic)
+        else:
+            value = self._of_row(f"{flow.prefix}.{LATENCY}", statistic, point, run)
+        has_ended = ~operations.is_pending
+        failed = 0.0
+        if not is_overall and has_ended.any():
+            failed = 1 - operations.is_good.sum() / has_ended.sum()
+        caveats = flow_caveats.of_latency(
+            self._tables, flow, point, operations, statistic, value.number
+        )
+        left_out = in_flight = self._in_flight(flow, operations, statistic, value.number)
+        if SUCCESSFUL not in variants:
+            least = in_flight.number if in_flight else value.number
+            left_out = _late(flow, operations, statistic, least) or in_flight
+        return replace(
+            value,
+            failed=float(failed),
+            unended=INFINITE if math.isinf(value.number) else "",
+            left_out=left_out,
+            in_flight=in_flight,
+            caveats=list(caveats),
+        )
+
+    def _loss(self, flow: Flow, row: str, is_steady: bool, point: int, run: int | None) -> Value:
+        """@param row of the summary: the flow's loss in the message balance, or its success rate"""
+        operations = self._operations(flow, point, run, is_steady)
+        ended = operations[~operations.is_pending] if operations.is_pending.any() else operations
+        if is_steady:
+            value = _evaluate((~ended.is_good).astype(float), ended.runs, "mean")
+        else:
+            value = self._of_row(row, "mean", point, run) if row.endswith(LOSS) else Value()
+            if not value.count:  # the balance lacks the messages of a real broker
+                successes = f"{flow.prefix}.{flow.activity.ratio}"
+                value = _complement(self._of_row(successes, "mean", point, run))
+        left_out = None
+        if overdue := int(operations.is_overdue.sum()):
+            failures = value.number * len(ended) if len(ended) else 0.0
+            worst = (failures + overdue) / (len(ended) + overdue)
+            left_out = LeftOut(f"{self._tell_count(flow, overdue)} overdue", worst)
+        caveats = flow_caveats.of_loss(self._tables, flow, point, operations, value.number)
+        return replace(value, left_out=left_out, caveats=list(caveats))
+
+    def _in_flight(
+        self, flow: Flow, operations: Operations, statistic: str, number: float
+    ) -> LeftOut | None:
+        """Return the latency with the ages of the messages in flight, if these raise it."""
+        pending = int(operations.is_pending.sum())
+        if not pending:
+            return None
+        times = operations.latencies[operations.is_good | operations.is_pending]
+        aged = statistic_of(times, statistic)
+        if not aged > number * (1 + ROUNDING):
+            return None
+        return LeftOut(f"{self._tell_count(flow, pending)} still in flight", aged)
+
+    def _tell_count(self, flow: Flow, kept: int) -> str:
+        """Return words such as `3 messages are`. @param kept of the rows in memory"""
+        count = round(kept / self._tables.shares.get(flow.activity.name, 1.0))
+        return f"{count:,} {noun(count, 'messages')} {'is' if count == 1 else 'are'}"
+
+    @staticmethod
+    def _success(loss: Evaluate, point: int, run: int | None) -> Value:
+        return _complement(loss(point, run))
+
+    def _share(self, loss: Evaluate, quantity: str, are_messages: bool) -> Metric:
+        """Return the metric of a loss, or of the success rate that is its complement."""
+        if quantity == LOSS:
+            return Metric(loss, LOSS if are_messages else "failure rate", "mean", "1", True, LOWER)
+        label = "delivery rate" if are_messages else "success rate"
+        return Metric(partial(self._success, loss), label, "mean", "1", True, HIGHER)
+
+    def _further_shares(self, quantity: str, subject: str, covered: set[str]) -> Iterator[Metric]:
+        """Yield the failure rates that are no main flow's, but that a condition must not miss.
+
+        These are of other groups in the message balance, of the single entries of
+        `traffic.publishers`, and of the rounds that the summary does not report.
+        """
+        losses: dict[str, Evaluate] = {}
+        for group in self._tables.balance["group"].unique():
+            is_meant = subject == group.lower() if subject else group != ATTACKERS
+            if is_meant and group not in covered:
+                losses[group] = partial(self._of_row, f"balance.{group}.{LOSS}", "mean")
+        has_traffic = "publisher" in (*covered, *losses)
+        if has_traffic or subject.startswith(telemetry.PUBLISHERS):
+            for entry in self._entry_losses:
+                if has_traffic or subject == entry:
+                    losses[entry] = partial(self._entry_loss, entry)
+        for name, loss in losses.items():
+            metric = self._share(loss, quantity, are_messages=True)
+            yield replace(
+                metric,
+                label=f"{metric.label} of {name}",
+                measure=metric.label,
+                subject=name,
+                operations=name,
+                is_minor=subject != name.lower(),
+            )
+        for flow in self.flows if not subject else ():
+            if flow not in self.main and not flow.is_preparing:
+                yield replace(self.make(flow, quantity, "mean"), is_minor=True)
+
+    @cached_property
+    def _entry_losses(self) -> dict[str, dict[int, Sample]]:
+        found: dict[str, dict[int, Sample]] = {}
+        counts: pd.DataFrame = telemetry.count_by_entry(self._tables)
+        for (entry, point), runs in counts.groupby(["entry", "point"]):
+            ended = runs["count"].to_numpy(dtype=float)
+            shares = runs["failed"].to_numpy(dtype=float) / ended
+            sample = Sample(shares, runs["run"].to_numpy(), weights=ended)
+            found.setdefault(entry, {})[int(point)] = sample
+        return found
+
+    def _entry_loss(self, entry: str, point: int, run: int | None) -> Value:
+        sample = self._entry_losses[entry].get(point)
+        return sample.evaluate("mean", run) if sample else Value()
+
+    def _throughput(
+        self, flow: Flow, statistic: str, is_steady: bool, point: int, run: int | None
+    ) -> Value:
+        operations = self._operations(flow, point, run, False)
+        if is_steady:
+            runs = np.unique(operations.runs)
+            rates = np.array([self._steady_rate(flow, point, int(number)) for number in runs])
+            return _evaluate(rates[~np.isnan(rates)], runs[~np.isnan(rates)], statistic)
+        value = self._of_row(f"{flow.prefix}.{THROUGHPUT}", statistic, point, run)
+        caveats = flow_caveats.of_throughput(self._tables, flow, point, operations, value.number)
+        return replace(value, caveats=list(caveats))
+
+    def _steady_rate(self, flow: Flow, point: int, run: int) -> float:
+        """Return the successes per second after the warm-up; NaN if that leaves no time."""
+        operations = self._operations(flow, point, run, False)
+        period = flows.period_of(self._tables, flow, point, run)
+        ends = (operations.begins + operations.latencies)[operations.is_good]
+        if not len(ends):
+            return 0.0
+        begin = max(period.warm, float(ends.min()))
+        if period.last <= begin:
+            return math.nan
+        successes = np.count_nonzero((ends > begin) & (ends <= period.last))
+        return successes / self._tables.shares.get(flow.activity.name, 1.0) / (period.last - begin)
+
+
+def _evaluate(values: NDArray[np.float64], runs: NDArray[np.int64], statistic: str) -> Value:
+    return Sample(values, runs).evaluate(statistic) if len(values) else Value()
+
+
+def _late(flow: Flow, operations: Operations, statistic: str, number: float) -> LeftOut | None:
+    """Return the latency of all operations, with overdue ones as infinite, if that is higher."""
+    if operations.is_good.all():
+        return None
+    operations = operations[~operations.is_pending | operations.is_overdue]
+    latencies = np.where(operations.is_overdue, math.inf, operations.latencies)
+    if not len(latencies):
+        return None
+    is_unanswered = np.isinf(latencies)
+    if statistic == "mean" and is_unanswered.mean() <= UNANSWERED:
+        latencies = latencies[~is_unanswered]
+    overall = statistic_of(latencies, statistic)
+    if overall <= number * (1 + ROUNDING):
+        return None
+    verb = "failed or are overdue" if operations.is_overdue.any() else "failed"
+    share = percent(float((~operations.is_good).mean()))
+    return LeftOut(f"{share} of the {flow.activity.nouns} {verb}", overall)
+
+
+def _complement(value: Value) -> Value:
+    """Return the share of the others. Rounding must not make a loss of a success rate of 1."""
+    left_out = value.left_out and value.left_out._replace(number=1 - value.left_out.number)
+    return replace(
+        value,
+        number=round(1 - value.number, 15),
+        runs={run: round(1 - number, 15) for run, number in value.runs.items()},
+        left_out=left_out,
+        caveats=[Caveat(reason, 1 - high, 1 - low) for reason, low, high, _ in value.caveats],
+    )

@@ -1,0 +1,41 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The quantities of a result as `Result.plot` shows them."""
+
+from __future__ import annotations
+
+import math
+
+from .._base.quantities import half_width, mean_of
+from .._figures.chart import PERCENT, Estimate
+from .evaluator import Evaluator
+
+OF_SINGLE_RUNS = ("count", "stddev")  # statistics that describe a run's values, not the design
+
+
+class Plotted:
+    """Implements `chart.Quantities`."""
+
+    def __init__(self, evaluator: Evaluator):
+        self._samples, self._runs = evaluator.samples, evaluator.tables.runs
+        self.names = list(dict.fromkeys(row.name for _, row in self._samples.listed))
+
+    def unit(self, name: str) -> str:
+        """Return a quantity's unit, which is PERCENT for a share."""
+        row = self._samples.rows[name]
+        return PERCENT if row.definition.is_share else row.unit
+
+    def estimates(self, name: str, statistic: str) -> dict[int, Estimate]:
+        """Return a quantity's statistic at each point at which it is finite."""
+        found = {point: self._estimate(name, statistic, point) for point in self._runs}
+        return {point: value for point, value in found.items() if math.isfinite(value.mean)}
+
+    def _estimate(self, name: str, statistic: str, point: int) -> Estimate:
+        value = self._samples.evaluate(self._samples.rows[name], statistic, point)
+        if statistic not in OF_SINGLE_RUNS:
+            return Estimate(value.number, value.ci95)
+        absent = 0.0 if statistic == "count" else math.nan
+        numbers = [value.runs.get(run, absent) for run in self._runs[point]]
+        numbers = [number for number in numbers if not math.isnan(number)]
+        return Estimate(mean_of(numbers), half_width(numbers)) if numbers else Estimate()

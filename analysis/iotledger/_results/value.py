@@ -1,0 +1,111 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""`Value`: a number with all that a reader must know about it, and `Metric`: what it is of."""
+
+from __future__ import annotations
+
+import enum
+import math
+from dataclasses import dataclass, field
+from typing import Callable, Mapping, NamedTuple, Sequence
+
+NEVER_ENDED, INFINITE = "never ended", "infinite"
+WIDE = 1.25  # a value is unreliable if a longer run may give this many times more, or less
+
+
+class Status(enum.Enum):
+    """What kind of number a value is."""
+
+    EXACT = "exact"  # for this run
+    ZERO = "zero"  # because nothing of the kind happened
+    BOUND = "bound"  # a wait never ended, or what the value leaves out would make it worse
+    UNRELIABLE = "unreliable"
+    NOT_APPLICABLE = "not applicable"
+
+
+class LeftOut(NamedTuple):
+    """What a value would be if it counted some operations that it leaves out."""
+
+    reason: str  # such as "8.3 % of the messages got no answer"
+    number: float
+
+
+class Caveat(NamedTuple):
+    """Why a longer run may give another number, and the range in which that number may lie."""
+
+    reason: str
+    low: float = -math.inf
+    high: float = math.inf
+    advice: str = ""  # a sentence for the answer's notes, if no other note covers this
+
+    @property
+    def is_wide(self) -> bool:
+        """Whether the range is wide enough to matter without any condition."""
+        return self.high > WIDE * self.low
+
+
+@dataclass(frozen=True)
+class Value:
+    """A statistic of a quantity at one point of a sweep, over one run or all of them."""
+
+    number: float = math.nan
+    """In the base unit. It is infinite for a wait that never ended, and NaN if there is none."""
+    count: int = 0
+    """The number of values that it rests on."""
+    ci95: float = math.nan
+    """Half the width of the 95 % confidence interval, which needs repetitions."""
+    runs: Mapping[int, float] = field(default_factory=dict)
+    """The number of each run by itself."""
+    failed: float = 0.0
+    """The share of the operations that it leaves out because they failed."""
+    unended: str = ""
+    """What stands in place of an infinite number, such as `never ended in 1 of 2 runs`."""
+    left_out: LeftOut | None = None
+    """The number with the operations that failed or have not ended, if that is worse."""
+    in_flight: LeftOut | None = None
+    """The same without those that failed."""
+    caveats: Sequence[Caveat] = ()
+    missing: str = ""
+    """Why there is no number, if a reason is known."""
+
+    @property
+    def unreliable(self) -> str:
+        """Why a longer run may give a very different number; empty if nothing suggests that."""
+        return next((caveat.reason for caveat in self.caveats if caveat.is_wide), "")
+
+    @property
+    def status(self) -> Status:
+        """The most important thing to know about the number."""
+        if self.unended or self.left_out:
+            return Status.BOUND
+        if math.isnan(self.number):
+            return Status.NOT_APPLICABLE
+        if self.unreliable:
+            return Status.UNRELIABLE
+        return Status.EXACT if self.number else Status.ZERO
+
+
+@dataclass(frozen=True)
+class Metric:
+    """One statistic of one quantity of a result, such as the p95 latency of the round `create`."""
+
+    evaluate: Callable[[int, int | None], Value]
+    """Returns the value at a point: of one run, or of all runs if the run is None."""
+    label: str  # such as "p95 latency of create"; a condition can use it
+    statistic: str
+    unit: str  # as in summary.csv
+    is_share: bool = False
+    better: str = ""
+    row: str = ""  # its name in summary.csv, if it has one
+    measure: str = ""  # the label without the subject, if it has one
+    subject: str = ""
+    counted: str = ""  # what a rate counts, such as "messages"
+    # The operations that it covers. Metrics of the same operations have the same text here.
+    operations: str = ""
+    # Whether an answer shows it only if it is worse than the other metrics of its term.
+    is_minor: bool = False
+    is_occasional: bool = False  # as `Family` has it
+    is_recorded: bool = False  # by a device program
+    is_of_delivered: bool = False  # whether it is a latency that leaves out lost messages
+    is_sequential: bool = False  # whether its operations run one after another

@@ -1,0 +1,160 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The flows of a result: operations of one kind, such as the transactions of one round."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass, fields
+from typing import Any, NamedTuple, Sequence
+
+import numpy as np
+import pandas as pd
+from numpy.typing import NDArray
+
+from .._base.frames import places
+from .._store.measures import is_pending
+from . import periods
+from .outcomes import Activity, activities_of
+from .publishes import ACKS
+from .subject import Tables, once
+
+# A message in flight is overdue if it is older than this [s], and than twice the slowest success.
+OVERDUE = 1.0
+
+
+class Flow(NamedTuple):
+    """The operations of one kind in all runs."""
+
+    name: str  # as a condition calls it
+    activity: Activity
+    group: str  # its value in the table's column of groups
+
+    @property
+    def prefix(self) -> str:
+        """What stands in front of its quantities in the summary."""
+        return self.activity.prefix.format(self.group)
+
+    @property
+    def spoken(self) -> str:
+        """What the answer calls it."""
+        return self.activity.spoken(self.name)
+
+    @property
+    def balance_group(self) -> str:
+        """The group of the message balance that has its messages; empty if there is none."""
+        return self.activity.balance_group(self.name)
+
+    @property
+    def is_preparing(self) -> bool:
+        """Whether it only prepares other flows, or repeats one from the sender's side."""
+        return self.name in self.activity.preparing or self.name.endswith(ACKS)
+
+
+@dataclass(frozen=True)
+class Operations:
+    """The operations of a flow at one point. Of a long table, they are a random part."""
+
+    runs: NDArray[np.int64]
+    begins: NDArray[np.float64]  # [s]
+    # [s] until the answer. That of a message in flight is its age, and else it is infinite.
+    latencies: NDArray[np.float64]
+    is_good: NDArray[np.bool_]
+    is_pending: NDArray[np.bool_]
+    is_overdue: NDArray[np.bool_]
+    is_steady: NDArray[np.bool_]  # whether it began after the warm-up
+
+    def __len__(self) -> int:
+        return len(self.runs)
+
+    def __getitem__(self, wanted: Any) -> Operations:
+        return Operations(*(getattr(self, column.name)[wanted] for column in fields(self)))
+
+
+class Period(NamedTuple):
+    """The times [s] of a flow in one run, as `periods.of_table` has them."""
+
+    first: float
+    warm: float
+    last: float
+    length: float
+
+
+@once
+def of(tables: Tables) -> list[Flow]:
+    """Return the flows of a result, in the order of its tables."""
+    flows = []
+    for activity in activities_of(tables):
+        for group in activity.groups(tables):
+            flows.append(Flow(activity.flow_name(tables, group), activity, group))
+    return flows
+
+
+def named(flows: Sequence[Flow], subject: str) -> list[Flow]:
+    """Return the flow that a subject in lower case names, or else all of a table or kind."""
+    if found := [flow for flow in flows if subject == flow.name.lower()]:
+        return found
+    if found := [flow for flow in flows if subject == flow.spoken.removeprefix("the ")]:
+        return found
+    stem = re.sub(r"\.(publish|message)$", "", subject)
+    return [
+        flow
+        for flow in flows
+        if stem in (flow.name.lower(), flow.activity.name, flow.activity.nouns.removesuffix("s"))
+    ]
+
+
+def period_of(tables: Tables, flow: Flow, point: int, run: int) -> Period:
+    """Return the times of a flow in a run in which it has operations."""
+    return _periods(tables, flow.activity)[point, run, flow.group]
+
+
+@once
+def _periods(tables: Tables, activity: Activity) -> dict[tuple[int, int, str], Period]:
+    rows = activity.periods(tables)
+    keys = zip(rows["point"], rows["run"], rows["flow"])
+    return dict(zip(keys, map(Period, *(rows[name] for name in Period._fields))))
+
+
+@once
+def operations(tables: Tables, flow: Flow, point: int) -> Operations:
+    """Return the operations of a flow at a point, if it has any."""
+    columns = _columns(tables, flow.activity)
+    positions = _positions(tables, flow.activity).get((point, flow.group), slice(0))
+    runs, begins, latencies, is_good, is_waiting = (column[positions] for column in columns)
+    is_overdue = np.zeros(len(runs), dtype=bool)
+    is_steady = np.zeros(len(runs), dtype=bool)
+    if is_waiting.any():
+        latencies = latencies.copy()
+    for (run,), in_run in places(runs).items():
+        period = period_of(tables, flow, point, run)
+        is_steady[in_run] = begins[in_run] >= period.warm
+        if is_waiting[in_run].any():
+            end = max(periods.run_ends(tables).get((point, run), 0.0), period.last)
+            ages = end - begins[in_run]
+            slowest = latencies[in_run][is_good[in_run]].max(initial=0.0)
+            is_overdue[in_run] = is_waiting[in_run] & (ages > max(OVERDUE, 2 * slowest))
+            latencies[in_run] = np.where(is_waiting[in_run], ages, latencies[in_run])
+    return Operations(runs, begins, latencies, is_good, is_waiting, is_overdue, is_steady)
+
+
+@once
+def _columns(tables: Tables, activity: Activity) -> tuple[NDArray[Any], ...]:
+    rows = tables.rows(activity)
+    is_answered = activity.is_answered(rows).to_numpy(dtype=bool)
+    return (
+        rows["run"].to_numpy(),
+        rows[activity.begin].to_numpy(dtype=float),
+        np.where(is_answered, rows["latency_s"].to_numpy(dtype=float), np.inf),
+        activity.is_good(rows).to_numpy(dtype=bool),
+        is_pending(rows).to_numpy(dtype=bool),
+    )
+
+
+@once
+def _positions(tables: Tables, activity: Activity) -> dict[tuple[Any, ...], Any]:
+    rows: pd.DataFrame = tables.rows(activity)
+    if activity.group:
+        return places(rows["point"], rows[activity.group])
+    return {(point, ""): positions for (point,), positions in places(rows["point"]).items()}
