@@ -19,7 +19,7 @@ OPENING = """\
 Quantities
 ==========
 
-This page defines each quantity that ``answer``, a `condition <ci.rst#conditions>`__ or
+This page defines each quantity that ``answer``, a `condition <limits.rst#conditions>`__ or
 ``summary.csv`` can name. The same words give the same number in ``run``, ``find``, ``compare``,
 ``sensitivity`` and the plots. You can check a figure with pandas:
 
@@ -58,7 +58,7 @@ statistic can precede either.
   jackknife over the repetitions. It needs two repetitions.
 * The interval that an answer gives for a percentile is the wider of two: that of the runs'
   percentiles by Student's t, and the distribution-free one from the ranks of all values. With too
-  few values for the second (about 75 for ``p95``), there is none.
+  few values for the second (about 100 for ``p95``), there is none.
 * A count is 0 if nothing of its kind happened, even if the summary then omits its row.
 * A wait that had not ended when the run did is infinite (``inf``). Answers print ``never ended``.
 """

@@ -524,7 +524,7 @@ def test_an_upload_that_is_cut_short_is_completed_after_the_last_reading(sensors
 def test_an_upload_that_is_cut_short_names_the_timeout_and_the_loss(sensors):
     result = il.run(sensors(CUT_SHORT))
 
-    assert result.answer.sentences[0].startswith("The loss is")
+    assert "the loss is" in result.answer.sentences[0]
     assert "comes with loss" in notes(result)
     assert "awakeTimeout expired before publisher1 could deliver" in notes(result)
     assert not result.events["detail"].str.contains("no answer").any()

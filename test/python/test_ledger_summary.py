@@ -66,7 +66,7 @@ def test_failovers_count_from_the_crash_of_the_leader(tmp_path):
     assert found.loc["failover.election", columns].tolist() == [2, 5, "s"]
     assert found.loc["failover.resume", columns].tolist() == [2, math.inf, "s"]  # never, in run 2
     assert found.loc["failover.resume", "min"] == 7
-    assert found.loc["failover.lost", columns].tolist() == [2, 1.5, "1"]
+    assert found.loc["failover.lost", columns].tolist() == [3, 1, "1"]  # no leader crashed in run 3
 
 
 def test_the_same_leader_may_follow_and_crash_again(tmp_path):

@@ -81,21 +81,22 @@ class Definition:
 
     def may_end_with(self, ending: str) -> bool:
         """Return whether one of its names can end with some dotted steps in lower case."""
-        return self.matches(ending) or any(_may_end(name, ending) for name in self.names)
+        is_whole = self.matches(ending) and "<cause>" not in self.name
+        return is_whole or any(_may_end(name, ending) for name in self.names)
 
     def label_of(self, name: str) -> str:
         """Return what sentences call the quantity with this full name; empty: by that name."""
         match = re.fullmatch(_pattern(self.names[0]), name)
         if not match:
             return ""
-        return PLACEHOLDER.sub(lambda placeholder: match[placeholder[1]], self.label)
+        return _fill(self.label, match)
 
     def name_of(self, label: str) -> str:
         """Return the full name of the quantity that has this label; empty if it is another's."""
         match = re.fullmatch(_pattern(self.label), label, re.IGNORECASE) if self.label else None
         if not match:
             return ""
-        return PLACEHOLDER.sub(lambda placeholder: match[placeholder[1]], self.names[0])
+        return _fill(self.names[0], match)
 
 
 @dataclass(frozen=True)
@@ -122,6 +123,11 @@ def _pattern(template: str) -> str:
         return f"(?P<{placeholder[1]}>{'|'.join(words) if words else '.+'})"
 
     return PLACEHOLDER.sub(group, re.escape(template))
+
+
+def _fill(template: str, match: re.Match[str]) -> str:
+    """Return a template with each placeholder replaced by the group of that name."""
+    return PLACEHOLDER.sub(lambda placeholder: match[placeholder[1]], template)
 
 
 def _may_end(template: str, ending: str) -> bool:

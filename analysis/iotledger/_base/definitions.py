@@ -780,28 +780,29 @@ _BATTERIES = Family(
     ],
 )
 
-# The rows of summary.csv. Where two definitions of one table match a name, the first applies.
+# The rows of summary.csv, which has their tables in this order. Where two definitions of one table
+# match a name, the first applies.
 FAMILIES = (
+    _KEY_VERIFICATION,
     _TELEMETRY,
-    _BALANCE,
     _OUTAGES,
     _RECONNECTS,
     _RESTRICTIONS,
     _HANDSHAKES,
-    _WIFI,
-    _ENERGY,
-    _BATTERIES,
-    _ANCHORS,
-    _REQUESTS,
-    _STREAMS,
-    _BLOCKS,
-    _FAILOVER,
-    _ORDERING,
     _DELIVERIES,
     _PUBLISHES,
+    _REQUESTS,
+    _STREAMS,
     _ROUNDS,
-    _KEY_VERIFICATION,
+    _BLOCKS,
+    _FAILOVER,
+    _ENERGY,
     _RESOURCES,
+    _BALANCE,
+    _ANCHORS,
+    _ORDERING,
+    _BATTERIES,
+    _WIFI,
     RECORDS,
 )
 

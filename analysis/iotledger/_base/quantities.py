@@ -133,7 +133,7 @@ def percentile_interval(values: np.ndarray, share: float) -> tuple[float, float]
     """
     count = len(values)
     spread = Z_975 * math.sqrt(count * share * (1 - share))
-    low, high = math.floor(count * share - spread) - 1, math.ceil(count * share + spread)
+    low, high = math.floor(count * share - spread) - 1, math.ceil(count * share + spread - 0.5)
     ordered = np.partition(values, [max(low, 0), min(high, count - 1)])
     return float(ordered[low]) if low >= 0 else -math.inf, float(ordered[high]) if high < count else math.inf
 

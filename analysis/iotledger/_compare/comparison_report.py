@@ -74,7 +74,7 @@ def write(
         if (path := result.folder / "report.html").is_file()
     ]
     pictures = [
-        network.describe(result._evaluator.tables, f"{letter}: {names[letter]}")
+        network.describe(result._evaluated, f"{letter}: {names[letter]}")
         for letter, result in sides.items()
     ]
     boxes = {letter: trust.table for letter, trust in zip(sides, trusts) if trust.table}

@@ -102,7 +102,7 @@ class Comparison:
     @cached_property
     def trust(self) -> tuple[Trust, Trust]:
         """How far to trust each of the two results, as in `Result.answer.trust`."""
-        return trusts.of(self.a._evaluator.tables), trusts.of(self.b._evaluator.tables)
+        return trusts.of(self.a._evaluated), trusts.of(self.b._evaluated)
 
     def select(
         self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()

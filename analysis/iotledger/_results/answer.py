@@ -104,11 +104,13 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
         warnings += [
             line for activity in tables.activities for line in activity.energy_notes(tables)
         ]
+    if losses:
+        entries.insert(0, losses)
     return Answer(
         question,
         figures,
         sentences or ["No latency, loss or utilization was measured."],
-        answer_table.of_figures([losses, *entries] if losses else entries, tables, sentences),
+        answer_table.of_figures(entries, tables, sentences),
         _bottleneck(reader, places, tables),
         _failures(reader, places, tables),
         requirement,

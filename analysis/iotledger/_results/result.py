@@ -186,16 +186,20 @@ class Result:
         return chart_drawing.draw(chart.make(Plotted(self._evaluator), self._swept, quantity, statistic, by, x), ax)
 
     @cached_property
+    def _evaluated(self) -> Tables:
+        """The tables of plots and comparisons, which stay in memory."""
+        return self._tables()
+
+    @property
     def _evaluator(self) -> Evaluator:
-        """What gives the numbers of plots and comparisons. It keeps the tables in memory."""
         from . import evaluator
 
-        return evaluator.of(self._tables())
+        return evaluator.of(self._evaluated)
 
     @property
     def _swept(self) -> dict[int, dict[str, str]]:
         """The swept values of each point."""
-        return {point.number: dict(point.values) for point in self._evaluator.tables.points}
+        return {point.number: dict(point.values) for point in self._evaluated.points}
 
     def _tables(self) -> Tables:
         """The tables as a summary reads them. @throws ResultError if one is not as it was written"""
@@ -286,7 +290,7 @@ class Result:
         if self._links:  # the copy makes its own
             return {"folder": self.folder, "temporary_folder": None, "_links": True}
         state = dict(vars(self))
-        state.pop("_evaluator", None)
+        state.pop("_evaluated", None)
         if self.temporary_folder:
             for paths in ("pcap", "block_files"):
                 state.pop(paths, None)

@@ -33,21 +33,6 @@ from .._subjects import devices
 from .._subjects.subject import Tables, once
 from .value import NEVER_ENDED, Caveat, Value
 
-# The order of a point's rows, by table, as released. Further tables follow.
-ORDER = (
-    "operations",
-    "telemetry",
-    "events",
-    "handshakes",
-    "deliveries",
-    "publishes",
-    "requests",
-    "streams",
-    "transactions",
-    "blocks",
-    "resources",
-    "balance",
-)
 ROUNDING = 1e-9  # of a value: a difference below it is the error of floating point
 
 
@@ -194,8 +179,9 @@ class Samples:
     def _declared(self) -> Iterator[tuple[str, Family, Definition, Quantity]]:
         """Yield each quantity with its name. What devices recorded comes last, and gives way."""
         taken = set()
+        order = [family.table for family in definitions.FAMILIES]
         subjects = self._tables.subjects
-        for subject in sorted(subjects, key=lambda found: (*ORDER, found.name).index(found.name)):
+        for subject in sorted(subjects, key=lambda found: (*order, found.name).index(found.name)):
             for quantity in subject.quantities(self._tables):
                 if quantity.is_listed:
                     taken.add(quantity.name)

@@ -75,12 +75,15 @@ class Battery(Subject):
     def quantities(self, tables: Tables) -> Iterator[Quantity]:
         """The life and the power of each battery, and the shortest life of each run."""
         for (point, host), rows in _valid(tables).groupby(["point", "host"]):
-            runs = rows.groupby("run", as_index=False)["life_d"].min()
-            yield Quantity(point, f"battery.{host}.life", rows["life_d"], rows)
-            yield Quantity(point, f"battery.{host}.shortest-life", runs["life_d"], runs)
-            yield Quantity(point, f"battery.{host}.power", rows["power_w"], rows)
+            name, caveat = f"battery.{host}", tell_unreliable(tables, rows)
+            # A battery that nothing drains lasts for ever.
+            lives = rows["life_d"].fillna(math.inf)
+            runs = rows.assign(life_d=lives).groupby("run", as_index=False)["life_d"].min()
+            yield Quantity(point, f"{name}.life", lives, rows, caveat=caveat)
+            yield Quantity(point, f"{name}.shortest-life", runs["life_d"], runs, caveat=caveat)
+            yield Quantity(point, f"{name}.power", rows["power_w"], rows, caveat=caveat)
             for use, (column, _) in USES.items():
-                yield Quantity(point, f"battery.{host}.power.{use}", rows[column], rows)
+                yield Quantity(point, f"{name}.power.{use}", rows[column], rows, caveat=caveat)
 
     def warnings(self, tables: Tables) -> Iterator[str]:
         """Yield what uses the energy where the life is shortest, and why the life may mislead."""

@@ -151,8 +151,8 @@ def uses(rows: pd.DataFrame, spans: pd.DataFrame) -> dict[int, list[Use]]:
     parts = [(rows, of_flow) for _, of_flow in spans.groupby("flow", sort=False)]
     # A peer may begin to wait for private data only after the last transaction was sent.
     if len(stalls := rows[rows["kind"] == "private-data"]):
-        ends = rows.groupby(steady.RUN)["time_s"].max()
-        whole = spans.groupby(steady.RUN)[["begin"]].min().assign(end=ends, idle=ends)
+        ends = rows.groupby(RUN)["time_s"].max()
+        whole = spans.groupby(RUN)[["begin"]].min().assign(end=ends, idle=ends)
         parts.append((stalls, whole.reset_index()))
     for samples, periods in parts:
         for point, use in _uses_in(samples, periods):
@@ -169,9 +169,9 @@ def _align_with_periods(spans: pd.DataFrame, rows: pd.DataFrame) -> pd.DataFrame
     A span counts from a flow's first message, and a period from the start of the load. The busiest
     node is known exactly only from the start of a period.
     """
-    periods = rows.loc[rows["since_s"] > 0, [*steady.RUN, "since_s"]].drop_duplicates()
+    periods = rows.loc[rows["since_s"] > 0, [*RUN, "since_s"]].drop_duplicates()
     spans = spans.reset_index(drop=True)
-    pairs = spans.reset_index().merge(periods, on=steady.RUN)
+    pairs = spans.reset_index().merge(periods, on=RUN)
     offsets = (pairs["begin"] - pairs["since_s"]).abs() / (pairs["end"] - pairs["begin"])
     close = pairs.loc[offsets[offsets <= CLOSE].sort_values().index]
     begins = close.groupby("index")["since_s"].first().reindex(spans.index)

@@ -66,7 +66,7 @@ def _nodes_by_role(tables: Tables) -> dict[tuple[int, str], list[int]]:
 def load_of(tables: Tables, point: int, role: str) -> tuple[float, float]:
     """Return for how long a role's nodes send, and their warm-up [s]. NaN: it is not set."""
     positions = _nodes_by_role(tables).get((point, role))
-    if not positions or "warm_up_s" not in tables.nodes:
+    if not positions:
         return math.nan, math.nan
     patterns, durations, warm_ups = (
         tables.nodes[column].to_numpy()[positions]
