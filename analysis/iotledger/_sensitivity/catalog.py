@@ -24,6 +24,7 @@ from .factors import Change, Factor, Kind, Parameter
 FIXED = re.compile(r"(sweep|name|question|answer|require)\b")
 # A scenario can have thousands of these entries, so it is not searched for each of their keys.
 OF_ENTRY = re.compile(r"network\.links\[|hosts\.")
+POWERS = ("idle", "busy", "sleep")  # the keys of hosts.*.power that a profile presets
 
 
 class Catalog:
@@ -77,6 +78,13 @@ class Catalog:
         ]
         if matching and matching[0].figure:
             return self._only_factor(written, matching)
+        powers = [
+            power
+            for power in self._powers_of_profiles()
+            if "power." in written and f".{power.key}".endswith(f".{written}")
+        ]
+        if powers and not matching:
+            return self._only_factor(written, powers)
         try:
             key = Key.of(self._scenario, written)
         except ValueError as error:
@@ -92,6 +100,14 @@ class Catalog:
                 ) from None
             raise
         return by_name.get(key.name) or factors.of_key(key, self._tree)
+
+    def _powers_of_profiles(self) -> Iterator[Parameter]:
+        """Yield each power that a host has from its profile, under the key that overrides it."""
+        for parameter in self._parameters:
+            section, _, name = parameter.figure.partition(".")
+            if section == "energy" and name in POWERS and parameter.key.startswith("hosts."):
+                key = f"{parameter.key.removesuffix('.profile')}.power.{name}"
+                yield parameter._replace(key=key, factor=key, figure="")
 
     def _only_factor(self, written: str, parameters: Sequence[Parameter]) -> Factor:
         found = list(self._factors_of(parameters))

@@ -119,8 +119,8 @@ def of_key(key: Key, tree: Mapping[str, Any]) -> Factor:
         settings = {}
         for steps, share in zip(key.places, shares):
             share_text = write(share)
-            link = at(tree, steps[:-1])
-            if steps[0] == "network" and steps[-1] == "rate" and "downRate" in link:
+            link = at(tree, steps[:-1]) if (steps[0], steps[-1]) == ("network", "rate") else {}
+            if "downRate" in link:
                 # Scale downRate too, or else it would become the rate.
                 ratio = key.read(share_text) / key.read(link["rate"])
                 down_rate = round(key.read(link["downRate"]) * ratio)
