@@ -8,7 +8,7 @@ from __future__ import annotations
 from html import escape
 from typing import Iterable, Sequence
 
-from .picture import svg_of
+from .picture import NARROW, svg_of
 from .story import Story
 from .waterfall import OWN_LINE, describe, duration, meanwhile, share
 
@@ -30,7 +30,14 @@ p { margin: 6px 0; }
 .scroll { overflow-x: auto; margin-top: 10px; background: var(--ground); \
 border: 1px solid var(--line);
   border-radius: 8px; }
-svg { display: block; width: 100%; min-width: 860px; height: auto; }
+svg { display: block; width: 100%; height: auto; }
+.narrow { display: none; max-width: 520px; }
+@media (max-width: 900px) {
+  .wide { display: none; }
+  .narrow { display: block; }
+  main table th, main table td { padding: 4px; font-size: 12px; }
+  main > .scroll td:not(.number) { overflow-wrap: anywhere; }
+}
 table { border-collapse: collapse; width: 100%; font-size: 13px; \
 font-variant-numeric: tabular-nums; }
 th, td { padding: 4px 10px; text-align: left; border-bottom: 1px solid var(--line); }
@@ -70,7 +77,8 @@ def page_of(story: Story, stem: str) -> str:
         f"<p class='note'>{escape(story.origin)}. "
         f"Also as <a href='{escape(stem)}.svg'>SVG</a>, and as "
         f"<a href='{escape(stem)}.json'>JSON for Perfetto</a>.</p>",
-        f"<div class='scroll'>{svg_of(story, has_heading=False)}</div>",
+        f"<div class='scroll wide'>{svg_of(story, has_heading=False)}</div>",
+        f"<div class='scroll narrow'>{svg_of(story, has_heading=False, form=NARROW)}</div>",
     ]
     if waits:
         wait_table = _table(["duration", "share", "where", "what", "ended after"], waits, 2)

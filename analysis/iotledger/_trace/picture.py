@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import html
-from typing import Iterator
+from typing import Iterator, NamedTuple
 
 from .._base.text import scale_for
 from .._store.whole import step_width
@@ -30,26 +30,40 @@ PALE = "#d5dbe1"  # of grid lines
 STRIPE = "#f4f6f8"  # behind every other line
 BAD = "#b3261e"  # of faults
 MOST_LINES = 32
-WIDTH = 1000  # [px]
 MARGIN = 16  # [px]
 HEADING = 64  # [px] the height of the heading
-TOP = 122  # [px] where the first line begins
-LINE = 20  # [px] the height of a line
+LEGEND = 77  # [px] where the legend begins
+TEXT = 20  # [px] the height of a line of text, and of a bar with its margins
 WHAT = 190  # [px] where the column `what` begins
-TOOK = 560  # [px] where a duration ends
-LEFT = 572  # [px] where the bars begin
-RIGHT = 972  # [px] where they end
 LETTER = 6.4  # [px] that a letter takes, on average
 
 
-def svg_of(story: Story, has_heading: bool = True) -> str:
+class Form(NamedTuple):
+    """Where the parts of a line are [px]."""
+
+    width: int
+    took: int  # where a duration ends
+    left: int  # where the bars begin
+    right: int  # where they end
+    drop: int  # how far a bar is below its text; 0: next to it
+    steps: int  # of the time axis, at most
+
+
+WIDE = Form(width=1000, took=560, left=572, right=972, drop=0, steps=6)
+NARROW = Form(width=380, took=364, left=MARGIN, right=356, drop=14, steps=4)
+
+
+def svg_of(story: Story, has_heading: bool = True, form: Form = WIDE) -> str:
     """Return the SVG file. @param has_heading false where a page has it"""
     lines = lines_of(story.spans, MOST_LINES)
     faults = story.faults[:MOST_FAULTS]
-    bottom = TOP + LINE * (len(lines) + len(faults))
+    legend, first = _legend(story, form)
+    pitch = TEXT + form.drop
+    bottom = first + pitch * (len(lines) + len(faults))
 
     def x(time: int) -> float:
-        return LEFT + (RIGHT - LEFT) * min(max((time - story.row.begin) / story.latency, 0), 1)
+        passed = min(max((time - story.row.begin) / story.latency, 0), 1)
+        return form.left + (form.right - form.left) * passed
 
     parts = []
     if has_heading:
@@ -58,44 +72,47 @@ def svg_of(story: Story, has_heading: bool = True) -> str:
             _text(MARGIN, 45, story.origin, 150, f"fill='{SOFT}'"),
             _text(MARGIN, 63, story.verdict, 150),
         ]
-    parts += _legend(story)
+    parts += legend
     parts += [
-        _box(MARGIN / 2, TOP + LINE * place, WIDTH - MARGIN, LINE, STRIPE)
+        _box(MARGIN / 2, first + pitch * place, form.width - MARGIN, pitch, STRIPE)
         for place in range(0, len(lines) + len(faults), 2)
     ]
-    parts += _axis(story.latency, bottom)
+    parts += _axis(story.latency, form, first, bottom)
     for place, line in enumerate(lines):
-        y = TOP + LINE * place
+        y = first + pitch * place
+        bar = y + form.drop + 4
         main_kind, _ = totals(line.spans, lambda span: span.kind)[0]
+        if form.drop:
+            parts.append(_text(MARGIN, y + 14, f"{line.place}: {line.text}", 50))
+        else:
+            parts += [_text(MARGIN, y + 14, line.place, 27), _text(WHAT, y + 14, line.text, 53)]
         parts += [
-            _text(MARGIN, y + 14, line.place, 27),
-            _text(WHAT, y + 14, line.text, 53),
-            _text(TOOK, y + 14, duration(line.duration), 12, "text-anchor='end'"),
-            _box(x(line.begin), y + 4, 1.5, LINE - 8, COLOURS[main_kind]),
+            _text(form.took, y + 14, duration(line.duration), 12, "text-anchor='end'"),
+            _box(x(line.begin), bar, 1.5, TEXT - 8, COLOURS[main_kind]),
         ]
         for span in line.spans:
             left = x(span.begin)
             width = x(span.end) - left
             if width >= 0.01:
                 tooltip = f"{span.place}: {span.name}, {duration(span.duration)}"
-                parts.append(_box(left, y + 4, width, LINE - 8, COLOURS[span.kind], tooltip))
+                parts.append(_box(left, bar, width, TEXT - 8, COLOURS[span.kind], tooltip))
     for place, fault in enumerate(faults, len(lines)):
-        y = TOP + LINE * place
+        y = first + pitch * place
         end = story.row.end if fault.end is None else fault.end
-        parts.append(_text(MARGIN, y + 14, describe(fault, story.row.begin), 85, f"fill='{BAD}'"))
+        text = describe(fault, story.row.begin)
+        parts.append(_text(MARGIN, y + 14, text, int(form.took / LETTER) - 2, f"fill='{BAD}'"))
         if end >= story.row.begin:
-            parts.append(
-                _box(x(fault.begin), y + 7, max(x(end) - x(fault.begin), 3), LINE - 14, BAD)
-            )
+            width = max(x(end) - x(fault.begin), 3)
+            parts.append(_box(x(fault.begin), y + form.drop + 7, width, TEXT - 14, BAD))
     top = 0 if has_heading else HEADING
     height = bottom + MARGIN - top
     return "\n".join(
         [
-            f"<svg xmlns='http://www.w3.org/2000/svg' width='{WIDTH}' height='{height}' "
-            f"role='img' viewBox='0 {top} {WIDTH} {height}' "
+            f"<svg xmlns='http://www.w3.org/2000/svg' width='{form.width}' height='{height}' "
+            f"role='img' viewBox='0 {top} {form.width} {height}' "
             f"font-family='Helvetica, Arial, sans-serif' font-size='12' fill='{INK}'>",
             f"<title>{_escape(story.heading)}</title>",
-            _box(0, top, WIDTH, height, "#ffffff"),
+            _box(0, top, form.width, height, "#ffffff"),
             *parts,
             "</svg>",
             "",
@@ -103,29 +120,32 @@ def svg_of(story: Story, has_heading: bool = True) -> str:
     )
 
 
-def _legend(story: Story) -> Iterator[str]:
+def _legend(story: Story, form: Form) -> tuple[list[str], int]:
+    """Return the entries of the legend, and where the first line below it begins [px]."""
+    entries = []
     left: float = MARGIN
+    y = LEGEND
     for kind, time in totals(story.spans, lambda span: span.kind):
         label = f"{kind.value} {share(time, story.latency)}"
-        yield _box(left, 77, 10, 10, COLOURS[kind]) + _text(left + 14, 86, label, 30)
+        if left + 14 + LETTER * len(label) > form.width:
+            left, y = MARGIN, y + TEXT
+        entries.append(_box(left, y, 10, 10, COLOURS[kind]) + _text(left + 14, y + 9, label, 30))
         left += 30 + LETTER * len(label)
+    return entries, y + 45
 
 
-def _axis(latency: int, bottom: int) -> Iterator[str]:
-    for left, head, anchor in (
-        (MARGIN, "where", "start"),
-        (WHAT, "what", "start"),
-        (TOOK, "duration", "end"),
-    ):
-        yield _text(left, TOP - 7, head, 10, f"font-weight='bold' text-anchor='{anchor}'")
+def _axis(latency: int, form: Form, top: int, bottom: int) -> Iterator[str]:
+    heads = ((MARGIN, "where", "start"), (WHAT, "what", "start"), (form.took, "duration", "end"))
+    for left, head, anchor in () if form.drop else heads:
+        yield _text(left, top - 7, head, 10, f"font-weight='bold' text-anchor='{anchor}'")
     seconds = latency / 1e9
-    step = step_width(seconds, 6)
+    step = step_width(seconds, form.steps)
     factor, unit = scale_for(seconds, "s")
     for number in range(int(seconds / step + 1e-9) + 1):
-        left_of_tick = LEFT + (RIGHT - LEFT) * number * step / seconds
+        left_of_tick = form.left + (form.right - form.left) * number * step / seconds
         label = f"{number * step / factor:.6g} {unit}" if number else "0"
-        yield _box(left_of_tick - 0.5, TOP - 3, 1, bottom - TOP + 3, PALE)
-        yield _text(left_of_tick, TOP - 7, label, 12, f"fill='{SOFT}' text-anchor='middle'")
+        yield _box(left_of_tick - 0.5, top - 3, 1, bottom - top + 3, PALE)
+        yield _text(left_of_tick, top - 7, label, 12, f"fill='{SOFT}' text-anchor='middle'")
 
 
 def _escape(text: str) -> str:
