@@ -173,7 +173,7 @@ def test_a_pause_that_never_ended_is_no_number_in_the_answer(tmp_path):
     assert list(answer.figures[0].values) == [1]
     assert [row[1] for row in answer.table.rows[1:]] == ["never ended"] * 2
     assert answer.sentences[0].startswith(
-        "The longest pause in ordering never ended with faults crash or freeze; "
+        "The longest pause in ordering never ended with the crash or the freeze; "
     )
     assert answer.passed == {1: True, 2: False, 3: False}
     assert [point["figures"][0]["name"] for point in answer.to_dict()["points"]] == [

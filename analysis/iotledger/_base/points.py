@@ -12,6 +12,7 @@ from __future__ import annotations
 import copy
 import itertools
 import math
+import os
 import re
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Collection, Iterable, Iterator, Mapping, Sequence
@@ -139,11 +140,11 @@ _Dumper.add_representer(None, _Dumper.represent_undefined)
 
 
 def short_names(keys: Sequence[str]) -> dict[str, str]:
-    """The shortest ends of dotted keys that still tell them apart, and of what there is a count."""
+    """The shortest ends of dotted keys that still tell them apart, of what there is a count, and which fault."""
     names = {}
     for key in keys:
         parts = key.split(".")
-        least = 2 if parts[-1] == "count" else 1
+        least = len(parts) if key.startswith("faults[") else 2 if parts[-1] == "count" else 1
         for length in range(least, len(parts) + 1):
             name = ".".join(parts[-length:])
             if not any(other != key and f".{other}".endswith(f".{name}") for other in keys):
@@ -175,9 +176,9 @@ def short_labels(texts: Iterable[str]) -> dict[str, str]:
     if all(text.startswith("[{") or text == "[]" for text in labels):
         lists = [yaml.load(text, yaml.BaseLoader) for text in labels]
         if any(lists) and all(map(fault_labels.are_faults, lists)):
-            return dict(zip(labels, fault_labels.label(lists)))
+            return dict(zip(labels, fault_labels.label(lists, _seconds)))
     if len(set(labels.values())) == len(labels):
-        return labels
+        return _without_common_start(labels)
     fields = {text: dict(_leaves(yaml.load(text, yaml.BaseLoader))) for text in labels}
     chosen: list[tuple[str, ...]] = []
 
@@ -192,6 +193,21 @@ def short_labels(texts: Iterable[str]) -> dict[str, str]:
     if len(set(named.values())) == len(named) and max(map(len, named.values())) <= 1.5 * MAX_SHOWN:
         return named
     return {text: f"#{number}: {label}" for number, (text, label) in enumerate(labels.items(), 1)}
+
+
+def _seconds(text: str) -> float:
+    """A time in seconds; NaN if the text is none."""
+    quantity = parse_quantity(text)
+    return quantity[0] if quantity else math.nan
+
+
+def _without_common_start(labels: dict[str, str]) -> dict[str, str]:
+    """The labels from the word in which they begin to differ, if a sentence would cut that word off."""
+    if len({label[:fault_labels.MOST_LETTERS - 1] for label in labels.values()}) == len(labels):
+        return labels
+    common = os.path.commonprefix(list(labels.values()))
+    start = len(re.sub(r"[\w.]{0,20}$", "", common[:min(map(len, labels.values())) - 1]))
+    return {text: f"…{label[start:]}" if start else label for text, label in labels.items()}
 
 
 def _leaves(value: Any, path: tuple[str, ...] = ()) -> Iterator[tuple[tuple[str, ...], str]]:

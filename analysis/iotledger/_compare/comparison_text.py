@@ -5,14 +5,17 @@
 
 from __future__ import annotations
 
+import contextlib
 import math
 from typing import Any, Mapping, Sequence
 
 import pandas as pd
+import yaml
 
 from .._base import definitions
-from .._base.points import short_names
-from .._base.text import human, percent, print_table, rounded
+from .._base.points import short_labels, short_names
+from .._base.text import percent, print_table, rounded, shortened
+from .._figures.units import human
 from .._results.value import NEVER_ENDED
 
 MOST_NAMES = 3  # of quantities in an error
@@ -34,12 +37,19 @@ def some(names: pd.Series) -> str:
     return text or "none"
 
 
+def tell_apart(values: Sequence[str]) -> list[str]:
+    """Return a key's values in A and B, or their labels if the part that differs is too far in."""
+    if values[0][: LONGEST - 1] == values[1][: LONGEST - 1]:
+        with contextlib.suppress(yaml.YAMLError):  # a value may have a remark after it
+            labels = short_labels(values)
+            values = [labels[value] for value in values]
+    return [shortened(value, LONGEST) for value in values]
+
+
 def print_differences(differences: Mapping[str, tuple[str, str]], notes: Sequence[str]) -> None:
     """Prints a line for each key that the scenarios say otherwise, and for each note."""
     for key, values in list(differences.items())[:MOST_DIFFERENCES]:
-        first, second = (
-            value if len(value) <= LONGEST else f"{value[:LONGEST]}…" for value in values
-        )
+        first, second = tell_apart(values)
         print(f"  {key}: {first} in A, {second} in B")
     if len(differences) > MOST_DIFFERENCES:
         print(f"  and {len(differences) - MOST_DIFFERENCES} more differences between the scenarios")

@@ -11,11 +11,14 @@ from __future__ import annotations
 
 import itertools
 import math
+import re
 from typing import Callable, Collection, Iterable, Sequence
 
+from .._base import fault_labels
 from .._base.definitions import ATTACKS, STAGE
 from .._base.points import parse_quantity
-from .._base.text import amount, listed, noun, shortened
+from .._base.text import listed, noun, shortened
+from .._figures.units import amount
 from .._subjects.tables import Tables
 from .answer_figures import ONLY_DELIVERED, Figure
 from .value import INFINITE, NEVER_ENDED
@@ -29,6 +32,19 @@ COUNTED = (
     "cores",
     "bridgedBrokers",
 )  # as in "10 devices"
+# Keys that are true or false, and whose names are nouns: "with resumption", "with no resumption".
+FEATURES = (
+    "gopCache",
+    "persistence",
+    "powerSave",
+    "psm",
+    "releaseAssistance",
+    "resumption",
+    "rtsCts",
+    "sleep",
+    "webSocket",
+)
+TIME_OF_FAULT = re.compile(rf"faults\[[^]]*\]\.({'|'.join(fault_labels.TIMES)})")
 MOST_NAMED = 3  # points, flows or groups of them in one sentence
 MOST_LETTERS = 40  # of a swept value
 TRIVIAL = 0.02  # a relative difference that is not called one without confidence intervals
@@ -46,7 +62,8 @@ class Places:
     """Names the points of a sweep by their swept values."""
 
     def __init__(self, tables: Tables):
-        self._names, self._values = tables.names, tables.values
+        self._tables = tables
+        self._fault_types: dict[int, str] = {}  # by axis
         self._texts = {point.number: list(point.values.values()) for point in tables.points}
         self.points = list(self._texts)
         self.axes = [
@@ -57,15 +74,44 @@ class Places:
 
     def one(self, point: int, axes: Iterable[int] | None = None) -> str:
         """`10 devices and delay 5ms`."""
-        return listed([self._value(point, axis) for axis in (self.axes if axes is None else axes)])
+        axes = self.axes if axes is None else axes
+        return listed([self._phrase([point], axis) for axis in axes])
 
-    def _value(self, point: int, axis: int) -> str:
-        name, value = self._names[axis].removesuffix(".count"), shortened(
-            self._values[point][axis], MOST_LETTERS
-        )
-        if value.isdecimal() and (name in COUNTED or name != self._names[axis]):
-            return f"{value} {noun(value, name)}"
+    def _phrase(self, points: Iterable[int], axis: int) -> str:
+        """Return the values of a swept key at some points, as they follow "with" in a sentence."""
+        key, name = self._tables.keys[axis], self._tables.names[axis]
+        labels = [shortened(self._tables.values[point][axis], MOST_LETTERS) for point in points]
+        value = listed(labels, "or")
+        if key == "faults":
+            return listed([fault_labels.phrase(label) for label in labels], "or")
+        if (time := TIME_OF_FAULT.fullmatch(key)) and self._fault_type(axis) in fault_labels.NOUNS:
+            start = f"{self._fault_type(axis)} {fault_labels.TIMES[time[1]]}"
+            return listed([fault_labels.phrase(f"{start} {label}") for label in labels], "or")
+        if name in FEATURES and value in ("true", "false"):
+            return name if value == "true" else f"no {name}"
+        if name == "batch":
+            return f"batches of {value}"
+        counted = name.removesuffix(".count")
+        if value.isdecimal() and (name in COUNTED or counted != name):
+            return f"{value} {noun(value, counted)}"
         return f"{name} {value}"
+
+    def _fault_type(self, axis: int) -> str:
+        """Return the type of the fault that a swept key changes; empty if it is not just one.
+
+        The key's index does not tell, as a resolved scenario has its faults in another order.
+        """
+        if axis not in self._fault_types:
+            first = self._texts[self.points[0]]
+            before = self._tables.scenario(self.points[0]).get("faults", [])
+            after = before
+            for point, texts in self._texts.items():
+                if [place for place, text in enumerate(texts) if text != first[place]] == [axis]:
+                    after = self._tables.scenario(point).get("faults", [])
+                    break
+            types = [fault["type"] for fault in after if fault not in before]
+            self._fault_types[axis] = types[0] if len(types) == 1 else ""
+        return self._fault_types[axis]
 
     def some(self, points: Collection[int]) -> str:
         """Names exactly these points: by the fewest values that they share, or else one by one."""
@@ -83,10 +129,7 @@ class Places:
             if len(chosen) <= MOST_NAMED + 1 and set(points) == {
                 point for point, texts in self._texts.items() if texts[axis] in chosen
             }:
-                values = [
-                    shortened(self._values[point][axis], MOST_LETTERS) for point in chosen.values()
-                ]
-                return f"{self._names[axis]} {listed(values, 'or')}"
+                return self._phrase(chosen.values(), axis)
         return ""
 
     def along_axis(self, points: Collection[int]) -> list[int]:

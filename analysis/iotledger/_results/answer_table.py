@@ -10,8 +10,9 @@ import statistics
 from typing import Iterable, Mapping, Sequence
 
 from .._base.definitions import ATTACKS, LATENCY, STAGE
-from .._base.text import digits, scale_of, shortened
+from .._base.text import digits, shortened
 from .._figures.report_page import Table
+from .._figures.units import scale_of
 from .._subjects.tables import Tables
 from .answer_figures import Figure
 from .answer_sentences import lead

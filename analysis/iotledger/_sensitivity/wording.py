@@ -9,8 +9,9 @@ import math
 from dataclasses import dataclass
 from typing import Iterator, Mapping, Sequence
 
-from .._base.text import amount, digits, listed, noun, percent, scale_of, shortened
+from .._base.text import digits, listed, noun, percent, shortened
 from .._figures.report_page import Fact, Table
+from .._figures.units import amount, scale_of
 from .._results import terminal
 from .effects import Effect, Finding, Tornado, Verdict
 from .factors import Kind
