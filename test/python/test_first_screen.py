@@ -79,7 +79,7 @@ def test_a_report_begins_with_the_question_the_verdict_and_the_losses_of_the_raw
 
     words = [word for word in page.words if word.strip()]
     assert words[2] == QUESTION  # after the title and the scenario's name
-    assert f"{QUESTION} Failed at 1 of 2 points: loss < 0.1% {outage.answer.sentences[0]}" in text
+    assert f"{QUESTION} {outage.answer.sentences[0]}" in text
     (bars,) = plots["answer-1"]["data"]
     assert bars["type"] == "bar" and bars["x"] == pytest.approx(list(100 * lost))
 
@@ -196,6 +196,7 @@ def test_the_picture_keeps_three_sites_with_their_organizations_and_devices_on_t
             ["tps 5", "tps 50"],
         ),
         ([f"[{'a' * 50}, b]", f"[{'c' * 50}, b]"], ["#1: 2 entries", "#2: 2 entries"]),
+        ([f"{'folder/' * 6}{name}.csv" for name in ("day", "dawn")], ["…day.csv", "…dawn.csv"]),
     ],
 )
 def test_swept_lists_and_maps_have_short_distinct_labels(values, labels):
@@ -230,12 +231,24 @@ def test_swept_lists_and_maps_have_short_distinct_labels(values, labels):
             "type: crash, node: leader, at: 5s": "crash",
         },
         {
-            "type: crash, node: a, at: 1s}, {type: crash, node: b, at: 2s": (
-                "crash a at 1s + crash b at 2s"
+            "type: crash, node: a, at: 1s}, {type: crash, node: b, at: 2s": "crash",
+            "type: crash, node: a, at: 1s}, {type: freeze, node: b, at: 2s": "freeze",
+        },
+        {
+            "type: crash, node: a, at: 1s": "no other fault",
+            "type: crash, node: a, at: 1s}, {type: freeze, node: b, at: 2s": "freeze",
+        },
+        {
+            "type: crash, node: a, at: 1s}, {type: stop, node: b, at: 2s, until: 1min": (
+                "crash at 1s + stop at 2s"
             ),
-            "type: crash, node: a, at: 1s}, {type: freeze, node: b, at: 2s": (
-                "crash a at 1s + freeze b"
+            "type: crash, node: a, at: 2s}, {type: stop, node: b, at: 3s, until: 61s": (
+                "crash at 2s + stop at 3s"
             ),
+        },
+        {
+            "type: crash, node: a, at: 1s, duration: 5s": "crash for 5s",
+            "type: crash, node: a, at: 1s, duration: 9s": "crash for 9s",
         },
     ],
 )

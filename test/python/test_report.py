@@ -168,7 +168,7 @@ def test_figures_leave_their_ground_to_the_page(swept):
 
 def test_one_is_no_plural(tmp_path):
     words = page_of(run_sweep(tmp_path, "keyVerification: {devices: 2, rounds: 0}\n")).words
-    assert "operations" in words and any(" · 1 repetition · " in word for word in words)
+    assert "operations" in words and any("1 repetition · " in word for word in words)
 
 
 def test_slowest_operations_are_listed_with_their_parts(swept):

@@ -17,7 +17,7 @@ import pandas as pd
 from .._base.text import clipped
 from .._figures import panels, report_page
 from .._figures.report_figures import AXIS, Figure, layout, literal, title
-from .._figures.report_page import MAX_ROWS, Fact, Opening, Section, Table, Verdict
+from .._figures.report_page import MAX_ROWS, Fact, Network, Opening, Section, Table, Verdict
 from .._results.result import Result
 from .._subjects import network
 from .._trust.trust import Trust
@@ -57,10 +57,10 @@ def write(
     ranked = comparison_answer.ranked(records)
     sides = {"A": a, "B": b}
     names = {letter: result.folder.resolve().name for letter, result in sides.items()}
-    changed = [
-        f"{key} is {clipped(first)} in A and {clipped(second)} in B"
-        for key, (first, second) in differences.items()
-    ]
+    changed = []
+    for key, values in differences.items():
+        first, second = comparison_text.tell_apart(values)
+        changed.append(f"{key} is {first} in A and {second} in B")
     mentioned = changed[:MOST_DIFFERENCES]
     if len(changed) > MOST_DIFFERENCES:
         mentioned.append(f"{len(changed) - MOST_DIFFERENCES} more")
@@ -85,7 +85,7 @@ def write(
         answer.sentences,
         Verdict(answer.verdict),
         [_ratios(ranked, records, keys)] if ranked else [],
-        [picture for picture in pictures if picture],
+        _joined([picture for picture in pictures if picture]),
         facts,
         [replace(box, heading=f"How far to trust {letter}") for letter, box in boxes.items()],
     )
@@ -121,6 +121,17 @@ def write(
         chapters=[("", sections)],
         scenario="",
     )
+
+
+def _joined(networks: list[Network]) -> list[Network]:
+    """Return one network for two with the same picture. A line that only one has names its side."""
+    if len(networks) < 2 or networks[0].picture != networks[1].picture:
+        return networks
+    a, b = networks
+    caption = a.caption if a.caption == b.caption else f"A: {a.caption}; B: {b.caption}"
+    faults = [fault if fault in b.faults else f"A: {fault}" for fault in a.faults]
+    faults += [f"B: {fault}" for fault in b.faults if fault not in a.faults]
+    return [Network("Simulated network of A and B", a.picture, caption, faults)]
 
 
 def _ratios(ranked: Sequence[Row], rows: Sequence[Row], keys: Sequence[str]) -> Section:

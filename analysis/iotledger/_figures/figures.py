@@ -141,14 +141,20 @@ def places(frame: Frame) -> list[float]:
             for place, text in enumerate(frame.texts)]
 
 
+def finite(values: Iterable[float]) -> list[float]:
+    """The values that an axis has a place for: a wait that never ended has none."""
+    return [value for value in values if math.isfinite(value)]
+
+
 def wide(values: Sequence[float]) -> bool:
     """Whether values are all positive and span more than a linear axis shows."""
+    values = finite(values)
     return min(values, default=0) > 0 and max(values) / min(values) >= WIDE
 
 
 def few_decades(values: Sequence[float]) -> bool:
     """Whether values that span more than a linear axis shows need more ticks than one a decade."""
-    return max(values) / min(values) < FEW_DECADES
+    return max(finite(values)) / min(finite(values)) < FEW_DECADES
 
 
 def lows_on(means: Sequence[float], lows: Sequence[float]) -> list[float]:
@@ -164,10 +170,11 @@ def rows_of(summary: pd.DataFrame, quantities: Iterable[str]) -> list[Row]:
 
 
 def curves(summary: pd.DataFrame, frame: Frame, quantity: str) -> list[Curve]:
-    """The curves of one quantity, ordered by the values that tell them apart."""
+    """The curves of one quantity, ordered by the values that tell them apart. They lack infinite means."""
     groups: dict[tuple, list[Row]] = {}  # by the values of the other keys
     for row in rows_of(summary, [quantity]):
-        groups.setdefault(tuple(row[key] for key in frame.curve_keys), []).append(row)
+        if not math.isinf(row["mean"]):
+            groups.setdefault(tuple(row[key] for key in frame.curve_keys), []).append(row)
     return [_curve(frame, values, groups[values])
             for values in sorted(groups, key=lambda values: [*map(_order, values)])]
 
@@ -200,7 +207,7 @@ def _curve(frame: Frame, values: Sequence[str], rows: list[Row]) -> Curve:
         rows = sorted(rows, key=lambda row: x_of[row[key]])
         label, x, texts = label_of(frame, values), [x_of[row[key]] for row in rows], [row[key] for row in rows]
     mean = [row["mean"] for row in rows]
-    half = [0.0 if math.isnan(row["ci95"]) else row["ci95"] for row in rows]
+    half = [row["ci95"] if math.isfinite(row["ci95"]) else 0.0 for row in rows]
     # A mean's interval may reach below what a latency can be: stop at the least one seen.
     low = [max(m - h, row["min"]) for m, h, row in zip(mean, half, rows)]
     return Curve(label, [int(row["point"]) for row in rows], x, texts, mean, low,
@@ -214,6 +221,8 @@ def _order(value: str) -> tuple:
 
 def spoken(name: str) -> str:
     """`link.delay` as `link delay`, `gateways.count` as `number of gateways`."""
+    if name.startswith("faults["):
+        return name
     return f"number of {name.removesuffix('.count')}" if name.endswith(".count") else name.replace(".", " ")
 
 
@@ -284,10 +293,10 @@ def plain(text: str) -> str:
 
 
 def distribution(latencies: pd.Series, steps: int = MAX_STEPS) -> tuple[list[float], list[float]]:
-    """Distribution function of latencies: values [s] and shares, about @p steps."""
-    if latencies.empty:
+    """Distribution function of latencies: values [s] and shares, about @p steps. Infinite ones keep it below 1."""
+    count, ended = len(latencies), int(np.isfinite(latencies.to_numpy(dtype=float)).sum())
+    if not ended:
         return [], []
-    count = len(latencies)
-    places = np.unique([*range(0, count, max(count // steps, 1)), count - 1])
+    places = np.unique([*range(0, ended, max(count // steps, 1)), ended - 1])
     values = np.sort(latencies.to_numpy(), kind="stable")[places].tolist()  # the fastest kind if they are in order
     return [values[0], *values], [0.0, *((places + 1) / count).tolist()]

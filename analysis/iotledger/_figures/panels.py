@@ -12,14 +12,17 @@ import re
 from textwrap import wrap
 from typing import Mapping, NamedTuple, Sequence
 
-from .._base.text import amount, scale_of
 from . import figures
 from .figures import Frame
-from .report_figures import AXIS, Figure, layout, literal, scale, title, x_axis
+from .report_figures import AXIS, Figure, layout, literal, scale, title, widen_hidden, x_axis
 from .report_page import Section
+from .units import amount, scale_of
 
 MOST_BARS = 24  # that a first screen has room for
 LABEL_LETTERS = 22  # in a line of a bar's label
+BOUND_COLOUR = "#D62728"
+INFINITE_BAR = 1.1  # its length, as a multiple of the longest finite one
+PALE = 0.3  # the opacity of that bar
 # How the title of an axis spells out a unit.
 UNITS = {
     "1/s": "per second",
@@ -39,6 +42,13 @@ class Series(NamedTuple):
     values: Mapping[str, float]
     ci95: Mapping[str, float] = {}
     colour: str = ""
+
+
+class Bound(NamedTuple):
+    """A required value in a base unit, which a plot shows as a line."""
+
+    value: float
+    text: str
 
 
 def panel(
@@ -67,8 +77,9 @@ def bars(
     is_share: bool = False,
     is_stacked: bool = False,
     across: str = "",
+    bounds: Sequence[Bound] = (),
 ) -> Section:
-    """Return a panel of horizontal bars with their values.
+    """Return a panel of horizontal bars with their values. An infinite one is pale and the longest.
 
     @param across the title of the axis that has the bars' labels
     """
@@ -76,7 +87,11 @@ def bars(
     bars_per_label = 1 if is_stacked else len(series)
     shown = labels[: max(MOST_BARS // bars_per_label, 1)]
     ends = _bar_ends(series, shown, is_stacked)
-    factor, name = scale_of(max((abs(end) for end in ends), default=0.0), unit, is_share)
+    spanned = [*figures.finite(ends), *(bound.value for bound in bounds)]
+    factor, name = scale_of(max(map(abs, spanned), default=0.0), unit, is_share)
+    longest = max([*spanned, 0.0]) / factor or 1.0
+    if math.inf in ends:
+        longest *= INFINITE_BAR
     data: list[Figure] = []
     for bar_set, colour in zip(series, _colours(series)):
         texts = [text for text in shown if text in bar_set.values]
@@ -88,8 +103,11 @@ def bars(
             "name": literal(bar_set.name),
             "legendgroup": bar_set.name,
             "y": [shown.index(text) for text in texts],
-            "x": [value / factor for value in values],
-            "marker": {"color": colour},
+            "x": [longest if math.isinf(value) else value / factor for value in values],
+            "marker": {
+                "color": colour,
+                "opacity": [PALE if math.isinf(value) else 1 for value in values],
+            },
             "text": amounts,
             "cliponaxis": False,
             "constraintext": "none",
@@ -108,15 +126,14 @@ def bars(
                 # Moves the value to the bar's edge, so that the error bar does not cross it.
                 trace["text"] = [text + "<br> " for text in amounts]
         data.append(trace)
-    longest = max([*ends, 0.0]) / factor or 1.0
     horizontal = {
         **AXIS,
         "range": [1.35 * min([*ends, 0.0]) / factor, longest * (1.03 if is_stacked else 1.4)],
         "title": title(UNITS.get(name, name)),
         "tickangle": 0,
         "nticks": 5,
-        "showticklabels": any(ends),
-        "showgrid": any(ends),
+        "showticklabels": any(spanned),
+        "showgrid": any(spanned),
     }
     figure = {
         "data": data,
@@ -126,12 +143,49 @@ def bars(
             "bargap": max(0.2, 0.8 - 0.1 * len(ends)),
             "xaxis": horizontal,
             "yaxis": _label_axis(shown, across),
+            **_bound_lines(bounds, "x", factor),
         },
     }
     note = ""
     if len(shown) < len(labels):
         note = f"The first {len(shown)} of {len(labels)} are shown; the table lists all."
     return panel(heading, figure, _legend(series), note)
+
+
+def _bound_lines(bounds: Sequence[Bound], axis: str, factor: float) -> Figure:
+    """Return the part of a layout that has a labeled line at each bound. @param axis x or y"""
+    other = "y" if axis == "x" else "x"
+    shapes = [
+        {
+            "type": "line",
+            f"{axis}0": bound.value / factor,
+            f"{axis}1": bound.value / factor,
+            f"{other}ref": "paper",
+            f"{other}0": 0,
+            f"{other}1": 1,
+            "line": {"color": BOUND_COLOUR, "width": 1.5, "dash": "dash"},
+        }
+        for bound in bounds
+    ]
+    key = {
+        "text": literal(f"╌╌ required: {' and '.join(bound.text for bound in bounds)}"),
+        "xref": "paper",
+        "yref": "paper",
+        "x": 1,
+        "y": 1,
+        "xanchor": "right",
+        "yanchor": "bottom",
+        "yshift": 6,
+        "showarrow": False,
+        "font": {"size": 12, "color": BOUND_COLOUR},
+    }
+    return {"shapes": shapes, "annotations": [key]} if bounds else {}
+
+
+def is_one_bar(section: Section) -> bool:
+    """Return whether a panel has a single bar, and so says no more than its number."""
+    traces = [trace for plot in (section.plots or {}).values() for trace in plot["data"]]
+    return len(traces) == 1 and traces[0]["type"] == "bar" and len(traces[0]["x"]) == 1
 
 
 def _bar_ends(series: Sequence[Series], labels: Sequence[str], is_stacked: bool) -> list[float]:
@@ -161,20 +215,28 @@ def _label_axis(labels: Sequence[str], heading: str) -> Figure:
 
 
 def lines(
-    heading: str, series: Sequence[Series], frame: Frame, unit: str, is_share: bool = False
+    heading: str,
+    series: Sequence[Series],
+    frame: Frame,
+    unit: str,
+    is_share: bool = False,
+    bounds: Sequence[Bound] = (),
 ) -> Section:
     """Return a panel with a line for each series over the main swept key.
 
-    Error bars show the confidence intervals.
+    Error bars show the confidence intervals. Infinite values are left out.
     """
-    all_values = [value for curve in series for value in curve.values.values()]
+    all_values = figures.finite(value for curve in series for value in curve.values.values())
+    all_values += [bound.value for bound in bounds]
     is_log = figures.wide(all_values)
-    typical = math.sqrt(min(all_values) * max(all_values)) if is_log else max(all_values)
+    typical = (
+        math.sqrt(min(all_values) * max(all_values)) if is_log else max(all_values, default=0.0)
+    )
     factor, name = scale_of(typical, unit, is_share)
     reach = 0.5 if is_log else 1  # how far an error bar may reach down, as a share of its value
     data: list[Figure] = []
     for curve, colour in zip(series, _colours(series)):
-        texts = [text for text in frame.texts if text in curve.values]
+        texts = [text for text in frame.texts if math.isfinite(curve.values.get(text, math.nan))]
         values = [curve.values[text] / factor for text in texts]
         halves = [curve.ci95.get(text, 0.0) / factor for text in texts]
         error_bars = {
@@ -202,9 +264,16 @@ def lines(
             "hovertemplate": "%{fullData.name} %{text}<extra></extra>",
         }
         data.append(trace)
-    vertical: Figure = {**AXIS, **plain_scale([value / factor for value in all_values])}
+    spanned = [value / factor for value in all_values]
+    widen_hidden(data, spanned)
+    vertical: Figure = {**AXIS, **plain_scale(spanned)}
+    if bounds:  # plotly.js would put a bound at the very edge
+        vertical["autorangeoptions"] = {
+            "include": [times * bound.value / factor for bound in bounds for times in (0.9, 1.1)]
+        }
     vertical["title"] = title(UNITS.get(name, name))
-    figure = {"data": data, "layout": {**layout(""), "xaxis": x_axis(frame), "yaxis": vertical}}
+    look = {**layout(""), "xaxis": x_axis(frame), "yaxis": vertical}
+    figure = {"data": data, "layout": {**look, **_bound_lines(bounds, "y", factor)}}
     return panel(heading, figure, _legend(series))
 
 

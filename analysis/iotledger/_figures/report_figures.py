@@ -15,9 +15,10 @@ import pandas as pd
 
 from .._base import text
 from .._base.points import short_names
-from .._base.text import SCALES, human, interval, scale_for
+from .._base.text import SCALES, interval, scale_for
 from . import figures
 from .figures import Bar, Curve, Frame
+from .units import human
 
 Figure = dict[str, Any]
 
@@ -37,6 +38,8 @@ FAULT_COLOUR = "#CC79A7"
 PATTERNS = {"solid": ("", "plain"), "dot": (".", "dotted"), "dash": ("/", "hatched"), "dashdot": ("x", "crossed"),
             "longdash": ("-", "striped"), "longdashdot": ("+", "checked")}
 MAX_TOTALS = 60  # bars above which their totals would overlap
+CLOSE = 0.01  # share of an axis within which one line covers another
+EDGES, MOST_WIDENING = 3.5, 12  # [px] that a covered line is wider than the one above it, and than the top one
 MAX_BARS = 120  # bars that are drawn
 
 
@@ -49,7 +52,7 @@ def latency(summary: pd.DataFrame, frame: Frame, operation: str, noun: str) -> F
 
 def surface(summary: pd.DataFrame, frame: Frame, quantity: str, heading: str) -> Figure | None:
     """Means over two swept keys as a map, the darker the more; nothing unless both are numeric."""
-    rows = summary[summary["quantity"] == quantity]
+    rows = summary[(summary["quantity"] == quantity) & np.isfinite(summary["mean"])]
     if rows.empty or len(frame.curve_keys) != 1 or not frame.numeric:
         return None
     key = frame.curve_keys[0]
@@ -103,7 +106,7 @@ def over_key(found: list[Curve], frame: Frame, heading: str, vertical: Figure, u
     means = [value for curve in found for value in curve.mean]
     if unit == "B" and not (frame.numeric and figures.wide(means)):
         vertical = {**vertical, **in_bytes(means)}
-        factor = scale_for(max(means), unit)[0]
+        factor = scale_for(max(means, default=0.0), unit)[0]
         found = [replace(curve, **{name: [value / factor for value in getattr(curve, name)]
                                    for name in ("mean", "low", "high")}) for curve in found]
         means = [value / factor for value in means]
@@ -122,8 +125,28 @@ def over_key(found: list[Curve], frame: Frame, heading: str, vertical: Figure, u
         data.append(_line(curve, colour, unit, noun))
         if dashes is not None:
             data[-1]["line"]["dash"] = dashes[curve.label]
+    if dashes is None:
+        widen_hidden([trace for trace in data if "marker" in trace], means)
     return {"data": data, "layout": {**layout(heading), "xaxis": x_axis(frame),
                                      "yaxis": {**AXIS, **vertical, **scale(means, vertical.get("ticksuffix", ""))}}}
+
+
+def widen_hidden(lines: Sequence[Figure], values: Sequence[float]) -> None:
+    """Widens each line that later ones cover, so that it shows at their edges. @param values that the axis spans"""
+    is_log = figures.wide(values)
+    place = math.log if is_log else float
+    span = math.log(max(values) / min(values)) if is_log else max(map(abs, values), default=0.0)
+    heights = [dict(zip(line["x"], map(place, line["y"]))) for line in lines]
+    depths = [0] * len(lines)  # how many lines lie on top of each
+    for lower in reversed(range(len(lines))):
+        for upper in range(lower + 1, len(lines)):
+            covered = sum(abs(y - heights[upper].get(x, math.inf)) <= CLOSE * span for x, y in heights[lower].items())
+            if covered >= min(2, len(heights[lower])):
+                depths[lower] = max(depths[lower], depths[upper] + 1)
+    step = min(EDGES, MOST_WIDENING / max([1, *depths]))
+    for line, depth in zip(lines, depths):
+        line["line"]["width"] += step * depth
+        line["marker"]["size"] += step * depth
 
 
 def in_bytes(values: Iterable[float], rate: str = "") -> Figure:
@@ -136,6 +159,7 @@ def scale(values: list[float], suffix: str) -> Figure:
 
     @param suffix unit behind each tick's number, which plotly.js leaves out between decades
     """
+    values = figures.finite(values)
     if not figures.wide(values):
         return {"rangemode": "tozero"}
     if suffix == "B":
@@ -172,7 +196,7 @@ def _band(curve: Curve, lows: list[float], colour: str) -> Figure:
 def _line(curve: Curve, colour: str, unit: str, noun: str) -> Figure:
     hover = [
         f"{literal(value)}{', ' if curve.label else ''}{literal(curve.label)}<br><b>"
-        f"{interval(row['mean'], row['ci95'], unit)}</b><br>p95 {human(row['p95'], unit)}, max "
+        f"{interval(row['mean'], row['ci95'], unit.replace('1/s', '/s'))}</b><br>p95 {human(row['p95'], unit)}, max "
         f"{human(row['max'], unit)}<br>{row['count']} {text.noun(row['count'], noun)}"
         for value, row in zip(curve.texts, curve.rows)]
     return {"type": "scatter", "mode": "lines+markers", "x": curve.x,

@@ -87,7 +87,7 @@ class Fact(NamedTuple):
 class Opening:
     """The first screen of a page."""
 
-    question: str
+    question: str  # empty: the page's name is the heading
     sentences: Sequence[str]
     verdict: Verdict | None
     panels: Sequence[Section]  # of one plot each

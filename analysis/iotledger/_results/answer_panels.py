@@ -5,18 +5,22 @@
 
 from __future__ import annotations
 
-from itertools import islice
-from typing import Iterator, Mapping, Sequence
+import math
+from dataclasses import replace
+from itertools import chain, islice
+from typing import Collection, Iterator, Mapping, Sequence
 
 import pandas as pd
 
 from .._figures import figures, panels, report_figures
 from .._figures.figures import CURVE_COLOURS, PART_COLOURS, PART_NAMES, Frame
-from .._figures.panels import Series
+from .._figures.panels import Bound, Series
 from .._figures.report_page import Section
 from .._subjects import course, events
 from .._subjects.tables import Tables
 from .answer import Answer, Figure
+from .answer_figures import Reader
+from .conditions import Clause
 
 MOST_PANELS = 2  # as many as the answer has sentences
 SHORT_STAGE = 0.03  # of the longest bar: stages below it are drawn as one
@@ -24,21 +28,100 @@ COLOURS = {name: PART_COLOURS[part] for part, name in PART_NAMES.items()}  # of 
 
 
 def draw(answer: Answer, tables: Tables, summary: pd.DataFrame) -> list[Section]:
-    """A plot for each of the first entries of the answer. @param summary with short labels"""
+    """A plot for each required quantity, and then for the first entries of the answer.
+
+    @param summary with short labels
+    """
+    required = _required(answer, tables)
+    plotted = {figure.label for entry, _ in required for figure in entry}
     entries: dict[str, list[Figure]] = {}
     for figure in answer.figures:
         if figure.values:  # else it is a wait that never ended
             entries.setdefault(figure.entry, []).append(figure)
     frame = figures.layout(summary, tables.keys)
-    found = (
-        _of_one_point(list(entries.values()), tables)
-        if frame.x_key is None
-        else (_of_sweep(entry, tables, frame) for entry in entries.values())
+    if frame.x_key is None:
+        first = [_against_bounds(entry, clauses, answer) for entry, clauses in required]
+        rest = _of_one_point(list(entries.values()), tables, plotted)
+    else:
+        first = [_of_sweep(entry, tables, frame, _bounds(clauses)) for entry, clauses in required]
+        rest = (
+            _of_sweep(entry, tables, frame)
+            for entry in entries.values()
+            if entry[0].label not in plotted
+        )
+    noted = (
+        replace(panel, note=f"{panel.note} {_tell_hidden_failures(answer, *shown)}".strip())
+        for panel, shown in zip(first, required)
     )
+    found = (panel for panel in chain(noted, rest) if not panels.is_one_bar(panel))
     return list(islice(found, MOST_PANELS))
 
 
-def _of_sweep(entry: Sequence[Figure], tables: Tables, frame: Frame) -> Section:
+def _required(answer: Answer, tables: Tables) -> list[tuple[list[Figure], list[Clause]]]:
+    """Return the figures of each required quantity with its clauses, those that fail first.
+
+    Of several flows, the one that decides the verdict is the first.
+    """
+    checks = [check for of_point in answer.checks.values() for check in of_point if not check.error]
+    checks.sort(key=lambda check: check.passed)
+    reader = Reader(tables)
+    found = []
+    for term in dict.fromkeys(check.clause.term for check in checks):
+        of_term = [check for check in checks if check.clause.term == term]
+        entry = [figure for figure in reader.read(term) if figure.values and not figure.names]
+        entry.sort(key=lambda figure: figure.label != of_term[0].label)
+        if entry:
+            found.append((entry, list(dict.fromkeys(check.clause for check in of_term))))
+    return found
+
+
+def _bounds(clauses: Sequence[Clause]) -> list[Bound]:
+    return [
+        Bound(clause.bound, f"{clause.text} {clause.sign} {clause.write(clause.bound)}")
+        for clause in clauses
+    ]
+
+
+def _tell_hidden_failures(
+    answer: Answer, entry: Sequence[Figure], clauses: Sequence[Clause]
+) -> str:
+    """Return a note if a point fails although its plotted value is within the bound."""
+    hidden = [
+        check
+        for point, of_point in answer.checks.items()
+        for check in of_point
+        if check.clause in clauses and not check.passed and point in entry[0].values
+        if check.clause.holds(entry[0].values[point])
+    ]
+    if not hidden:
+        return ""
+    if any(check.fails_by_left_out for check in hidden):
+        return "A value within the bound fails here, as it leaves out failed or pending operations."
+    return "A value within the bound fails here, as each run and each flow must meet the bound."
+
+
+def _against_bounds(entry: Sequence[Figure], clauses: Sequence[Clause], answer: Answer) -> Section:
+    """Return bars of a required quantity at a single point, with a line at each bound.
+
+    A single figure is compared with the answer's other statistics of it, or else with the bound.
+    """
+    main = entry[0]
+    named = {figure.label: figure for figure in entry if figure.unit == main.unit}
+    if len(named) == 1:
+        for figure in answer.figures:
+            is_alike = (figure.quantity, figure.unit) == (main.quantity, main.unit)
+            if is_alike and figure.quantity and figure.values and not figure.names:
+                named.setdefault(figure.label, figure)
+    point = min(main.values)
+    if len(named) == 1:
+        name = "limit" if clauses[0].is_upper else "required"
+        named[name] = replace(main, values={point: clauses[0].bound}, ci95={})
+    return _beside(main.measure, named, point, _bounds(clauses))
+
+
+def _of_sweep(
+    entry: Sequence[Figure], tables: Tables, frame: Frame, bounds: Sequence[Bound] = ()
+) -> Section:
     main = entry[0]
     if any(main.parts.values()):
         return _of_parts(main, tables.labels(pd.DataFrame({"point": list(main.parts)})))
@@ -50,29 +133,30 @@ def _of_sweep(entry: Sequence[Figure], tables: Tables, frame: Frame) -> Section:
     shown = [main] if frame.curve_keys else [figure for figure in entry if figure.unit == main.unit]
     series = []
     for figure in shown:
+        values = {**figure.values, **dict.fromkeys(figure.unended, math.inf)}
         for curve in dict.fromkeys(curves.values()):
             texts = {
                 point: swept[point][frame.x_key or ""]
-                for point in figure.values
+                for point in sorted(values)
                 if curves[point] == curve
             }
             if texts:
                 series.append(
                     Series(
                         curve or (figure.subject if len(shown) > 1 else ""),
-                        {text: figure.values[point] for point, text in texts.items()},
+                        {text: values[point] for point, text in texts.items()},
                         {text: figure.ci95.get(point, 0.0) for point, text in texts.items()},
                     )
                 )
     heading = main.measure if len(shown) > 1 else main.label
-    if main.unended:
+    if main.unended and frame.numeric:
         heading += " (where it is finite)"
     if len(series) > len(CURVE_COLOURS):
         heading += f" ({len(CURVE_COLOURS)} of {len(series)} series)"
     series = series[: len(CURVE_COLOURS)]
     if frame.numeric:
-        return panels.lines(heading, series, frame, main.unit, main.is_share)
-    return panels.bars(heading, series, main.unit, main.is_share, across=frame.title)
+        return panels.lines(heading, series, frame, main.unit, main.is_share, bounds)
+    return panels.bars(heading, series, main.unit, main.is_share, across=frame.title, bounds=bounds)
 
 
 def _of_parts(figure: Figure, labels: dict[int, str]) -> Section:
@@ -121,9 +205,13 @@ def _of_parts(figure: Figure, labels: dict[int, str]) -> Section:
     return panels.bars(heading, series, figure.unit, not is_time, True)
 
 
-def _of_one_point(entries: Sequence[Sequence[Figure]], tables: Tables) -> Iterator[Section]:
+def _of_one_point(
+    entries: Sequence[Sequence[Figure]], tables: Tables, plotted: Collection[str]
+) -> Iterator[Section]:
     """Bars where there is something to compare; else the run over time, and the distribution of
     latency.
+
+    @param plotted the labels of the figures that already have a plot
     """
     point, has_faults = min(entries[0][0].values) if entries else 0, bool(events.faults(tables))
     entries = [
@@ -138,7 +226,7 @@ def _of_one_point(entries: Sequence[Sequence[Figure]], tables: Tables) -> Iterat
         main = entry[0]
         if main.parts.get(point):
             yield _of_parts(main, {point: ""})
-        elif len(entry) > 1:
+        elif len(entry) > 1 and main.label not in plotted:
             yield _beside(
                 main.measure,
                 {
@@ -148,7 +236,7 @@ def _of_one_point(entries: Sequence[Sequence[Figure]], tables: Tables) -> Iterat
                 },
                 point,
             )
-        elif place == 0 and not is_of_latency:
+        elif place == 0 and not is_of_latency and not plotted:
             alike = {
                 other[0].label: other[0]
                 for other in entries
@@ -163,7 +251,9 @@ def _of_one_point(entries: Sequence[Sequence[Figure]], tables: Tables) -> Iterat
     yield from context
 
 
-def _beside(heading: str, named: Mapping[str, Figure], point: int) -> Section:
+def _beside(
+    heading: str, named: Mapping[str, Figure], point: int, bounds: Sequence[Bound] = ()
+) -> Section:
     """A bar for each of some figures of one unit."""
     first = next(iter(named.values()))
     return panels.bars(
@@ -177,6 +267,7 @@ def _beside(heading: str, named: Mapping[str, Figure], point: int) -> Section:
         ],
         first.unit,
         first.is_share,
+        bounds=bounds,
     )
 
 

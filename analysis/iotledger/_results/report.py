@@ -13,14 +13,16 @@ import pandas as pd
 
 from .._base.heading import Heading
 from .._base.points import Point, yaml_value
-from .._base.text import human, noun
+from .._base.text import noun
 from .._figures import report_page
 from .._figures.figures import spoken
 from .._figures.report_page import MAX_ROWS, Fact, Opening, Section, Table, Verdict, sentence
+from .._figures.units import human
 from .._subjects import SUBJECTS, chaincode_times, events, failures, network
 from .._subjects.subject import WHOLE_RUN
 from .._subjects.tables import Tables
 from . import answer as answers, answer_panels, answer_table, summary
+from .verdict import caveat_of
 
 MOST_FAILURES = 2  # kinds that the first screen names
 MOST_OPEN = 40  # rows of a table that is not folded away
@@ -83,16 +85,28 @@ def page(tables: Tables, numbers: pd.DataFrame, repetitions: int, scenario_yaml:
 
 def _opening(answer: answers.Answer, tables: Tables, numbers: pd.DataFrame) -> Opening:
     """The first screen."""
-    said = answer.verdict
-    verdict = Verdict(f"{said[0].upper()}{said[1:]}: {answer.requirement}", answer.is_met) if said else None
+    verdict, sentences = _split_verdict(answer)
     picture = network.describe(tables)
-    facts = [*[Fact("Bottleneck", sentence(answer.bottleneck))] * bool(answer.bottleneck),
-             *(Fact("Failures", line) for line in answer.failures[:MOST_FAILURES]),
+    facts = [*(Fact("Failures", line) for line in answer.failures[:MOST_FAILURES]),
              *[Fact("Failures",
                     "The section Failures lists further kinds of failure.")] * (len(answer.failures) > MOST_FAILURES),
+             *[Fact("Bottleneck", sentence(answer.bottleneck))] * bool(answer.bottleneck),
              *(Fact("Note", warning) for warning in answer.warnings)]
-    return Opening(answer.question, answer.sentences, verdict, answer_panels.draw(answer, tables, numbers),
-                   [picture] if picture else [], facts, [answer.trust.table] if answer.trust.table else [])
+    return Opening(answer.question if answer.is_asked else "", sentences, verdict,
+                   answer_panels.draw(answer, tables, numbers), [picture] if picture else [], facts,
+                   [answer.trust.table] if answer.trust.table else [])
+
+
+def _split_verdict(answer: answers.Answer) -> tuple[Verdict | None, Sequence[str]]:
+    """The badge, and the sentences that follow it. The badge of an unreliable verdict has no color."""
+    if not answer.checks:
+        return None, answer.sentences
+    is_good = None if caveat_of(answer.checks) else answer.is_met
+    if answer.unfinished:  # no sentence has the verdict
+        said = answer.verdict
+        return Verdict(f"{said[0].upper()}{said[1:]}: {answer.requirement}", is_good), answer.sentences
+    opening, colon, reason = answer.sentences[0].partition(":")
+    return Verdict(opening + colon, is_good), [reason.strip(), *answer.sentences[1:]]
 
 
 def _show_answer(answer: answers.Answer) -> Iterator[Section]:

@@ -8,10 +8,11 @@ from __future__ import annotations
 import math
 from typing import Any, Iterator, NamedTuple, Sequence
 
-from .._base.text import scale_of, shortened
+from .._base.text import shortened
 from .._figures import panels, report_figures
 from .._figures.figures import plain
 from .._figures.report_figures import AXIS, literal
+from .._figures.units import scale_of
 from .effects import Effect, Finding, Tornado, Verdict
 from .variants import Side
 from .wording import KINDS, MOST_LETTERS, tell_change, tell_value
@@ -27,6 +28,8 @@ ROOM = 0.3  # for the labels of bars, on each side, as a share of the values' sp
 WIDTH = 7.0  # [in] of the figure
 ROW = 0.27  # [in] the height of a row
 MARGINS = 0.55  # [in] the height of what stands around each panel
+NAME_ROOM = 0.6  # above each row of a narrow plot, as a share of the row's height
+NARROW_LETTERS = 56  # of a name there
 NOTE = (
     "Pale bars are negligible or within chance. "
     "Changes inside the gray band are below the threshold."
@@ -50,7 +53,7 @@ class _Axis:
         figure = tornado.figure
         values = [tornado.value]
         for finding in tornado.findings:
-            values += [effect.value for effect in finding.effects if not math.isnan(effect.value)]
+            values += [effect.value for effect in finding.effects if math.isfinite(effect.value)]
         self._factor, unit = scale_of(tornado.value or max(values), figure.unit, figure.is_share)
         self.title = f"{figure.label} [{unit}]" if unit else figure.label
         self.is_log = 0 < WIDE * min(values) < max(values)
@@ -72,7 +75,7 @@ class _Axis:
             for effect in finding.effects:
                 label = shortened(effect.variant.value, MOST_LETTERS)
                 place = row + OFFSETS[effect.variant.side]
-                if math.isnan(effect.value):
+                if not math.isfinite(effect.value):
                     end = low = high = self.middle
                     label += f": {effect.verdict.value}"
                 else:
@@ -183,14 +186,46 @@ def for_page(
 ) -> report_figures.Figure:
     """Return the plot of some factors as the JSON that plotly.js takes.
 
-    Without a heading, it is small, and its labels are short.
+    Without a heading, it is small, and its labels are short. In its narrow form, the name of each
+    factor stands above its bars.
     """
     axis = _Axis(tornado)
-    data = []
+    look = _layout(axis, findings, heading)
+    pitch = 1 + NAME_ROOM
+    names = [
+        {
+            "text": literal(shortened(_name(finding), NARROW_LETTERS)),
+            "xref": "paper",
+            "x": 0,
+            "xanchor": "left",
+            "y": row * pitch - (1 + NAME_ROOM) / 2 + 0.1,
+            "showarrow": False,
+            "font": {"size": 11},
+        }
+        for row, finding in enumerate(findings)
+    ]
+    narrow = {
+        "annotations": names,
+        "height": 70 + 54 * len(findings),
+        "margin": {"l": 10, "r": 10, "t": 44 if heading else 8, "b": 10},
+        "yaxis": {"visible": False, "range": [len(findings) * pitch - 1.1, -1.1]},
+    }
+    return {
+        "data": _traces(tornado, axis, findings, is_short=not heading),
+        "layout": look,
+        "narrow": {"data": _traces(tornado, axis, findings, True, pitch), "layout": narrow},
+    }
+
+
+def _traces(
+    tornado: Tornado, axis: _Axis, findings: Sequence[Finding], is_short: bool, pitch: float = 1.0
+) -> list[report_figures.Figure]:
+    """Return the bars, intervals and labels. @param pitch the distance between rows"""
+    data: list[report_figures.Figure] = []
     for (name, colour), side in zip(LEGEND, COLOURS):
         bars = [bar for bar in axis.bars(findings) if bar.effect.variant.side is side]
-        places = [bar.place for bar in bars]
-        labels = [bar.label if heading else _short_label(bar) for bar in bars]
+        places = [bar.place + round(bar.place) * (pitch - 1) for bar in bars]
+        labels = [_short_label(bar) if is_short else bar.label for bar in bars]
         data.append(
             {
                 "type": "bar",
@@ -238,52 +273,53 @@ def for_page(
                 "hoverinfo": "text",
             }
         )
+    return data
+
+
+def _layout(axis: _Axis, findings: Sequence[Finding], heading: str) -> report_figures.Figure:
     line = {"yref": "paper", "y0": 0, "y1": 1}
     if axis.is_log:
         scale = {**panels.plain_scale(axis.ends), "range": [math.log10(end) for end in axis.ends]}
     else:
         scale = {"range": axis.ends}
     return {
-        "data": data,
-        "layout": {
-            **report_figures.layout(heading),
-            "barmode": "overlay",
-            "height": 130 + 34 * len(findings),
-            "shapes": [
-                {
-                    **line,
-                    "type": "rect",
-                    "x0": max(axis.band[0], axis.ends[0]),
-                    "x1": axis.band[1],
-                    "layer": "below",
-                    "fillcolor": GRAY,
-                    "opacity": 0.15,
-                    "line": {"width": 0},
-                },
-                {
-                    **line,
-                    "type": "line",
-                    "x0": axis.middle,
-                    "x1": axis.middle,
-                    "line": {"color": GRAY, "width": 1},
-                },
-            ],
-            "xaxis": {**AXIS, **scale, "title": report_figures.title(axis.title)},
-            "yaxis": {
-                **AXIS,
-                "tickmode": "array",
-                "tickvals": list(range(len(findings))),
-                "showgrid": False,
-                "ticktext": [literal(_name(finding)) for finding in findings],
-                "tickfont": {"size": 11},
-                "range": [len(findings) - 0.5, -0.5],
+        **report_figures.layout(heading),
+        "barmode": "overlay",
+        "height": 130 + 34 * len(findings),
+        "shapes": [
+            {
+                **line,
+                "type": "rect",
+                "x0": max(axis.band[0], axis.ends[0]),
+                "x1": axis.band[1],
+                "layer": "below",
+                "fillcolor": GRAY,
+                "opacity": 0.15,
+                "line": {"width": 0},
             },
+            {
+                **line,
+                "type": "line",
+                "x0": axis.middle,
+                "x1": axis.middle,
+                "line": {"color": GRAY, "width": 1},
+            },
+        ],
+        "xaxis": {**AXIS, **scale, "title": report_figures.title(axis.title)},
+        "yaxis": {
+            **AXIS,
+            "tickmode": "array",
+            "tickvals": list(range(len(findings))),
+            "showgrid": False,
+            "ticktext": [literal(_name(finding)) for finding in findings],
+            "tickfont": {"size": 11},
+            "range": [len(findings) - 0.5, -0.5],
         },
     }
 
 
 def _short_label(bar: _Bar) -> str:
-    if math.isnan(bar.effect.value):
+    if not math.isfinite(bar.effect.value):
         return bar.label
     return shortened(bar.effect.variant.value, MOST_LETTERS)
 

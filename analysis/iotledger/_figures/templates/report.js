@@ -7,6 +7,7 @@ const config = {
   plotlyServerURL: "",
   modeBarButtonsToRemove: ["lasso2d", "select2d", "autoScale2d"],
 };
+const NARROW = 480; // [px] the width below which a plot takes its narrow form, if it has one
 const isDark = matchMedia("(prefers-color-scheme: dark)");
 
 // What figures look like unless they say it themselves: the page's colours, which report.css has.
@@ -50,6 +51,16 @@ function draw(plot) {
   });
 }
 
+// Replaces a plot's data, and parts of its layout. A panel grows to the height that this form needs.
+function useNarrowForm(plot, box) {
+  const { height, ...layout } = plot.narrow.layout;
+  plot.data = plot.narrow.data;
+  Object.assign(plot.layout, layout);
+  const panel = box.closest(".panel");
+  if (panel) panel.style.height = `${panel.offsetHeight - box.offsetHeight + height}px`;
+  else plot.layout.height = height + plot.layout.margin.t;
+}
+
 // The first screen does not wait for the plots below it: each is drawn when it comes near, or is printed.
 const watcher = new IntersectionObserver((entries) => {
   for (const { target, isIntersecting } of entries) {
@@ -58,6 +69,7 @@ const watcher = new IntersectionObserver((entries) => {
 }, { rootMargin: "200px" });
 for (const plot of plots) {
   const box = document.getElementById(plot.id);
+  if (plot.narrow && box.clientWidth < NARROW) useNarrowForm(plot, box);
   if (box.closest(".opening")) {
     draw(plot);
   } else {
@@ -78,6 +90,12 @@ function fitTables() {
 }
 fitTables();
 document.addEventListener("toggle", fitTables, true);
+
+// On a narrow screen, each cell of a trust table shows the head of its column.
+for (const cell of document.querySelectorAll(".trust td")) {
+  const head = cell.closest("table").tHead.rows[0].cells[cell.cellIndex].textContent;
+  if (head) cell.dataset.head = head;
+}
 
 // A unit stays on the line of its number.
 const answer = document.getElementById("answer")?.lastChild;
