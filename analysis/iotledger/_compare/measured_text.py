@@ -23,28 +23,36 @@ def deciding(rows: Sequence[Row]) -> list[Row]:
 
 
 def least_error(row: Row) -> float:
-    """The absolute error; if the measured value is rounded coarsely, the smallest that the rounding
-    allows.
-    """
-    return max(row.error_low, -row.error_high, 0.0) if _is_coarse(row) else abs(row.error)
+    """The error, or the smallest that a coarse rounding of the measured value allows."""
+    if not _is_coarse(row):
+        return row.error
+    return row.error_low if row.error_low > 0 else min(row.error_high, 0.0)
+
+
+def log_error(row: Row) -> float:
+    """The size by which errors are ranked: half the measured value is as far off as twice."""
+    ratio = 1 + least_error(row)
+    return abs(math.log(ratio)) if ratio > 0 else math.inf
 
 
 def mean_error(match: Match) -> float:
-    """The mean of `least_error` over the rows on which the verdict depends; infinite if there are
-    none.
+    """The geometric mean of the factors by which the deciding rows are off, minus 1; infinite if
+    there are none.
     """
     rows = deciding(match.rows)
-    return math.fsum(map(least_error, rows)) / len(rows) if rows else math.inf
+    return math.expm1(math.fsum(map(log_error, rows)) / len(rows)) if rows else math.inf
 
 
 def distance(match: Match) -> tuple[bool, float, float]:
     """Orders the points of a sweep: by whether the load differs, by the mean error, and then by the
     other figures.
     """
+    sizes = [log_error(row) for row in match.rows if not math.isnan(row.error_low)]
+    # A count of 0 on one side, as of failures, must not hide the other figures.
     return (
         not match.is_same_load,
         mean_error(match),
-        math.fsum(least_error(row) for row in match.rows if not math.isnan(row.error_low)),
+        math.fsum(-math.expm1(-size) for size in sizes),
     )
 
 
@@ -83,9 +91,12 @@ def sentence_of(match: Match) -> str:
             verb = "is" if unclear == 1 else "are"
             tally += f", and {unclear} {verb} rounded too coarsely to tell"
         parts.append(tally)
-        if least_error(worst := max(rows, key=least_error)) > 0:
+        if log_error(worst := max(rows, key=log_error)) > 0:
+            ratio = 1 + least_error(worst)
+            factor = f" ({1 / ratio:,.3g} times too low)" if 1e-3 < ratio <= 0.5 else ""
             parts.append(
-                f"the largest error is {tell_error(worst)}, in the {KINDS[worst.quantity].words} "
+                f"the largest error is {tell_error(worst)}{factor}, "
+                f"in the {KINDS[worst.quantity].words} "
                 f"of {worst.name} ({amount(worst.simulated, worst.unit)} simulated, "
                 f"{tell_measured(worst).replace('TPS', 'per second')} measured)"
             )
@@ -135,7 +146,7 @@ def tell_error(row: Row) -> str:
         return _signed(row.error)
     if not least_error(row):
         return "within rounding"
-    return f"{_signed(row.error_low if row.error_low > 0 else row.error_high)} or more"
+    return f"{_signed(least_error(row))} or more"
 
 
 def _is_coarse(row: Row) -> bool:
