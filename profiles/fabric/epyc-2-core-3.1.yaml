@@ -115,7 +115,7 @@ network:
   AddedDelay: 0us
 measured:
   setup: Fabric 3.1.4 on a two-core VM
-  note: 'All processes shared two cores. Repeats of a real run typically differed by 10 %. The errors were known when the method was chosen, so they are not those of a blind test. Costs that the measurements did not determine: none.'
+  note: 'All processes shared two cores. Repeats of a real run typically differed by 10 %. The compared runs were kept out of the fit. The errors were known when the method was chosen, so they are not those of a blind test. Costs that the measurements did not determine: none.'
   source: doc/fabric-3-validation.rst
-  error: {of: measurements that were kept out of the fit, values: 81, median: 0.06, within15: 0.79, largest: 0.488}
-  range: {organizations: 2, peers: 2, orderers: [4, 7], channels: 1, ordering: [BFT, etcdraft], version: ['3.1'], stateDatabase: [LevelDB], privateData: [false], sdk: [fabric-gateway], peerCores: 2, sharedHost: [true], hostProfile: [epyc-go-1.19], delay: [3.0e-05, 0.0262], tps: [0.45, 217], transactionsPerBlock: [1, 95.1], envelopeBytes: [4000, 4010]}
+  error: {of: latency and throughput of CreateAsset, quantities: [latency, throughput], values: 81, median: 0.06, within15: 0.79, largest: 0.488}
+  range: {organizations: 2, peers: 2, orderers: [4, 7], channels: 1, ordering: [BFT, etcdraft], version: ['3.1'], stateDatabase: [LevelDB], privateData: [false], operations: [writes], sdk: [fabric-gateway], peerCores: 2, sharedHost: [true], hostProfile: [epyc-go-1.19], delay: [3.0e-05, 0.0262], tps: [0.45, 217], transactionsPerBlock: [1, 95.1], envelopeBytes: [4000, 4010]}

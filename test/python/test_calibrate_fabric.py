@@ -246,7 +246,16 @@ def test_a_report_of_another_load_is_warned_of_and_its_labels_stay_text(capsys):
         (
             0.02,
             0.1,
-            {"error": {"of": ANY, "values": 1, "median": 0.03, "within15": 1, "largest": 0.03}},
+            {
+                "error": {
+                    "of": ANY,
+                    "values": 1,
+                    "median": 0.03,
+                    "within15": 1,
+                    "largest": 0.03,
+                    "ratios": [1.03, 1.03],
+                }
+            },
         ),
         (0.02, 1.0, {"estimated": True}),
         (-0.97, 0.1, {"error": {"of": ANY, "values": 1, "fitted": True, "largest": 0.97}}),

@@ -75,7 +75,7 @@ def test_a_sweep_has_the_tables_summary_answer_and_trust_of_the_command_run(stud
     copy = f"../{next(iter(python.manifest['origins']))}"  # C++ names the original profile
     said = json.dumps(cpp.answer.to_dict()).replace(str(study / "board.yaml"), copy)
     assert json.loads(said) == json.loads(json.dumps(python.answer.to_dict()))
-    assert str(cpp.answer) == str(python.answer) and "trust" in str(cpp.answer)
+    assert str(cpp.answer) == str(python.answer) and cpp.answer.trust.costs
     assert cpp.manifest["warnings"] == python.manifest["warnings"] != []
     assert cpp.diagnostics == python.diagnostics
     assert cpp.manifest["diagnostics"] == python.manifest["diagnostics"]

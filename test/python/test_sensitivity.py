@@ -158,7 +158,8 @@ def test_a_lone_transaction_waits_for_the_whole_batch_timeout(quick):
         ["fabric.BatchTimeout"],
         ["fabric.costFactors.validation"],
     )
-    assert "crypto.execution=modelled" in study.text and "trust:" in study.text
+    assert "crypto.execution=modelled" in study.text
+    assert study.trust.costs[0].title == "the default Fabric cost model"
 
 
 @pytest.mark.long

@@ -86,11 +86,11 @@ def test_the_line_and_the_box_say_where_a_sweep_leaves_the_range(study):
     trust = study.answer.trust
     words = " ".join(Page((study.folder / "report.html").read_text(encoding="utf-8")).words)
 
-    assert str(trust) == (
+    assert (
         "The Fabric profile lab is extrapolated to 4 organizations (measured: 2; 1 of 2 points is "
-        "outside). It was measured on <b>our</b> lab, with a median error of 7 % (largest: 30 %)."
+        "outside)." in str(trust)
     )
-    assert re.search(r"\ntrust:      The Fabric.*\n {12}\S.*$", str(study.answer))
+    assert re.search(r"\ntrust:      \S.*(\n {12}\S.*)+$", str(study.answer))
     assert "Measured on <b>our</b> lab." in words
     assert "Latency (40 values): median error 7 %, 85 % within 15 %, largest error 30 %." in words
     assert list(costs_of(study)) == ["Fabric profile lab", "host profile x86-server"]
@@ -126,6 +126,7 @@ def test_a_joined_range_can_be_read_and_covers_its_runs(study, tmp_path):
         "median": 0.125,
         "within15": 0.75,
         "largest": 0.2,
+        "ratios": [0.8, 1.1],
     }
     for properties in per_point:
         assert not list(ranges.departures(properties, read["range"]))
@@ -152,7 +153,7 @@ def test_a_moved_result_keeps_its_facts_also_without_its_copies_or_while_unfinis
     (moved / "manifest.json").unlink()
     shutil.rmtree(next(moved.glob("0001*/run1")))
     assert cli.main(["report", str(moved)]) == 0
-    assert "lab is extrapolated to 4 organizations (measured: 2). It was" in " ".join(
+    assert "lab is extrapolated to 4 organizations (measured: 2)." in " ".join(
         capsys.readouterr().out.split()
     )
 
@@ -242,7 +243,7 @@ def test_speeds_factors_and_built_in_models_are_named():
         "hosts.big.speed 2 (measured: 1)",
         "CouchDB (measured: LevelDB)",
     ]
-    assert "it is not validated" in str(result.answer.trust)
+    assert "extrapolated to fabric.costFactors.commit 5" in str(result.answer.trust)
     assert len(terminal.trust_lines(result.answer.trust)) == 3
     assert len(terminal.trust_lines(result.answer.trust, is_brief=True)) == 2
 
@@ -296,6 +297,10 @@ def test_own_profiles_without_the_key_and_those_of_calibrate(tmp_path):
         ),
         ("measured: { setup: a, range: { delay: 4KB } }", "measured.range.delay: expected a time"),
         ("measured: &a { setup: a, range: *a }", "measured.range: expected one of organizations"),
+        (
+            "measured: { setup: a, error: { mean: 1, quantities: [speed] } }",
+            "measured.error.quantities: expected one of latency",
+        ),
         ("measured: { setup: [", "expected valid YAML"),
     ],
 )

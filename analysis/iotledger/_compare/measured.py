@@ -22,11 +22,10 @@ from .._figures import report_page
 from .._figures.report_page import MAX_ROWS, Fact, Opening, Section, Table, Verdict
 from .._measured.files import read_measurement
 from .._measured.peer_log import PeerLog
-from .._results import terminal
+from .._results import terminal, trust_focus
 from .._results.result import Result
 from .._subjects import blocks, network, peer_hosts
 from .._subjects.tables import Tables
-from .._trust import trust as trusts
 from .._trust.trust import Trust
 from . import comparison_report, measured_figures, measured_rows, measured_text
 from .comparison_answer import Answer
@@ -129,8 +128,9 @@ class MeasuredComparison(Comparison):
 
     @cached_property
     def trust(self) -> tuple[Trust, Trust]:
-        """How far to trust the result, as in `Result.answer.trust`, for `a` and for `b`."""
-        trust = trusts.of(self._tables)
+        """How far to trust the simulated figures that are compared, for `a` and for `b`."""
+        terms = ["block.commit"] if self._is_log else ["mean latency", "throughput"]
+        trust = trust_focus.of_terms(self._tables, terms, self.point)
         return trust, trust
 
     def select(

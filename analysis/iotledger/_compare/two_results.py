@@ -17,12 +17,11 @@ import pandas as pd
 from .._base.files import replacing
 from .._base.points import file_name, short_labels
 from .._base.text import WIDTH
-from .._results import terminal
+from .._results import terminal, trust_focus
 from .._results.merge import write_text
 from .._results.result import Result
 from .._results.samples import Samples
 from .._results.value import Value
-from .._trust import trust as trusts
 from .._trust.trust import Trust
 from . import comparison_answer, comparison_losses, comparison_text, pairing, ratios
 from .ratios import Mean, Ratio
@@ -101,8 +100,8 @@ class Comparison:
 
     @cached_property
     def trust(self) -> tuple[Trust, Trust]:
-        """How far to trust each of the two results, as in `Result.answer.trust`."""
-        return trusts.of(self.a._evaluated), trusts.of(self.b._evaluated)
+        """How far to trust the latencies and battery lives of each of the two results."""
+        return trust_focus.of_terms(self.a._evaluated), trust_focus.of_terms(self.b._evaluated)
 
     def select(
         self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()

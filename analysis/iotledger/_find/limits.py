@@ -19,13 +19,12 @@ from .._base.definitions import BATTERY, UTILIZATIONS
 from .._base.points import ENDINGS
 from .._base.progress import Progress, for_caller
 from .._base.text import percent
-from .._results import conditions, merge
+from .._results import conditions, merge, trust_focus
 from .._results.result import Result
 from .._runs import sweeps
 from .._runs.fork_server import SERVERS
 from .._runs.scenario import Scenario, ScenarioLike
 from .._subjects import load
-from .._trust import trust as trusts
 from .._trust.trust import Trust
 from . import (
     limit_battery,
@@ -422,7 +421,10 @@ class Search:
             "\n".join(lines),
             is_confirmed,
             self.key.by_group(best.value) if best else {},
-            trusts.of((best or over or list(self._verdicts.values())[-1].trial).outcome.tables),
+            trust_focus.of_terms(
+                (best or over or list(self._verdicts.values())[-1].trial).outcome.tables,
+                [*(clause.text for clause in self.clauses), "core"],
+            ),
         )
 
     def _explain(self, over: Trial, under: Trial | None, runner: Runner) -> limit_cause.Cause:

@@ -18,8 +18,7 @@ from .._base.heading import Heading
 from .._base.text import listed, noun, percent
 from .._subjects import failures, load, offline, restrictions, transactions, wifi
 from .._subjects.tables import Tables
-from .._trust import trust as trusts
-from . import answer_sentences, answer_table, conditions, evaluator, gate, verdict
+from . import answer_sentences, answer_table, conditions, evaluator, gate, trust_focus, verdict
 from .answer_figures import Figure, Reader
 from .answer_record import AFFECTED, Answer
 from .answer_sentences import Places
@@ -125,7 +124,7 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
         max(map(len, tables.runs.values())),
         tables.unfinished,
         [failure[0] for failure in reader.failures if len(tables.points) == 1],
-        trusts.of(tables),
+        trust_focus.of_answer(tables, figures, checks),
         bool(heading.question),
     )
 

@@ -78,8 +78,8 @@ class Answer:
     sweep.
     """
     trust: Trust = field(default=Trust(), repr=False)
-    """What the costs in use were measured on, their error there, and where the scenario leaves that
-    range.
+    """The assumptions on which the main figure and the verdict rest, and the accuracy of all costs
+    in use.
     """
     is_asked: bool = field(default=True, repr=False)
     """Whether the scenario states the question. Otherwise, the terminal omits it."""

@@ -24,7 +24,7 @@ RULE = "─"
 def trust_lines(
     trust: Trust, label: str = "trust:", indent: int = INDENT, is_brief: bool = False
 ) -> list[str]:
-    """The entry that says how far to trust a result, if anything is known.
+    """The entry that says how far to trust a result, if there is anything to say.
 
     @param is_brief whether room is short
     """

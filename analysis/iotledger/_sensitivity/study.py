@@ -22,7 +22,7 @@ from .._base.progress import Progress, for_caller
 from .._base.refusals import without_place
 from .._base.text import listed, noun, percent
 from .._find.limit_scenario import CRYPTO
-from .._results import conditions, terminal
+from .._results import conditions, terminal, trust_focus
 from .._results.answer_figures import Figure
 from .._results.result import Result
 from .._runs import sweeps
@@ -30,7 +30,6 @@ from .._runs.fork_server import SERVERS
 from .._runs.scenario import Scenario, ScenarioLike
 from .._store.folders import OtherResults
 from .._subjects import failures
-from .._trust import trust as trusts
 from .._trust.trust import Trust
 from . import effects, files, readings, tornado_plot, variants, wording
 from .catalog import Catalog
@@ -223,7 +222,7 @@ class Study:
                 self._is_modelled,
                 failures.find(tables).get(1, ""),
             )
-            return self._conclude(findings, trusts.of(tables), out)
+            return self._conclude(findings, trust_focus.of_answer(tables, figures), out)
 
     def _announce(self, made: Sequence[Variant], say: Callable[[str], None]) -> None:
         lines = terminal.labeled("sweep:", wording.tell_point(self._point)) if self._point else []

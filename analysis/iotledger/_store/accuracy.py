@@ -24,6 +24,7 @@ from .._base.text_encoding import decode
 
 KEY = "measured"
 TOLERANCE = 0.15  # of `within15`
+QUANTITIES = ("latency", "throughput", "energy")  # to which an error can apply
 MOST_QUOTED = 60  # characters of a wrong value that an error quotes
 
 # As in the file, with numbers in base units and each entry of `range` as a list.
@@ -50,6 +51,7 @@ PROPERTIES = {
     "version": Property("Fabric {}", weight=2),
     "stateDatabase": Property("{}", weight=3),
     "privateData": Property("{}", weight=2),
+    "operations": Property("{}", weight=4),
     "sdk": Property("the SDK {}", weight=2),
     "peerCores": Property("{} cores per peer", "", 1),
     "sharedHost": Property("{}", weight=1.2),
@@ -72,16 +74,20 @@ PROPERTIES = {
 def error_of(errors: Iterable[float], of: str) -> dict[str, Any]:
     """Return the entry `error` of a profile, with statistics of the absolute errors.
 
+    An error that is too low never exceeds 100 %, so `ratios` has the extremes in both directions.
+
     @param errors at least one, each simulated / measured - 1
     @param of what was compared
     """
-    sizes = [abs(float(error)) for error in errors]
+    signed = [float(error) for error in errors]
+    sizes = [abs(error) for error in signed]
     return {
         "of": of,
         "values": len(sizes),
         "median": round(statistics.median(sizes), 3),
         "within15": round(sum(size <= TOLERANCE for size in sizes) / len(sizes), 3),
         "largest": round(max(sizes), 3),
+        "ratios": [round(1 + min(signed), 3), round(1 + max(signed), 3)],
     }
 
 
@@ -232,11 +238,19 @@ def _error(value: _Value) -> dict[str, Any]:
             "within15": _Value.share,
             "ratios": _Value.span,
             "fitted": _Value.flag,
+            "quantities": _quantities,
         }
     )
     if not found.keys() & {"median", "mean", "largest", "within15", "ratios"}:
         raise value.refuse("at least one of median, mean, largest, within15 and ratios")
     return found
+
+
+def _quantities(value: _Value) -> list[str]:
+    for entry in value.items():
+        if entry.text() not in QUANTITIES:
+            raise entry.refuse(f"one of {', '.join(QUANTITIES)}")
+    return value.words()
 
 
 def _range(value: _Value) -> dict[str, Any]:

@@ -39,10 +39,6 @@ ESTIMATES = 2.0  # of a host profile with estimates in use
 UNKNOWN = 2.5  # of a profile that says nothing of itself
 SCALED = ON_BOARD = 3.0  # of a speed or a factor other than 1, and of a server's costs on a board
 REPEATED = 1.4  # of a host's speed where the costs of its program already name it
-# A broker that is busy less than this share of the time adds little to any latency, even if its
-# costs are off by a factor. Its caveats then count at most IDLE_BROKER, and otherwise at least
-# BUSY_BROKER.
-BUSY, IDLE_BROKER, BUSY_BROKER = 0.1, 1.9, 2.3
 
 
 @dataclass(frozen=True)
@@ -57,7 +53,7 @@ class Use:
     departures: Sequence[Departure] = ()
     estimated: Sequence[str] = ()  # operations and power figures
     partly_estimated: Sequence[str] = ()
-    least_weight: float = 0.0
+    has_powers: bool = False  # whether the run took power figures from a host profile
 
     @property
     def weight(self) -> float:
@@ -67,7 +63,6 @@ class Use:
             [
                 WEIGHTS.get(self.kind, OTHER) if is_known else UNKNOWN,
                 ESTIMATES if self.estimated else 0.0,
-                self.least_weight,
                 *(departure.weight for departure in self.departures),
             ]
         )
@@ -86,7 +81,6 @@ class _Point:
     charged: defaultdict[tuple[str, str], set[str]] | None = None
     # By host, the power figures that it takes from its profile, such as `idle power`.
     powers: defaultdict[str, set[str]] = field(default_factory=lambda: defaultdict(set))
-    is_broker_idle: bool = True
 
 
 def by_point(tables: Tables) -> Iterator[tuple[int, Use]]:
@@ -119,13 +113,6 @@ def _describe_points(tables: Tables) -> dict[int, _Point]:
                     point.charged = defaultdict(set)
                 operation = f"{row['operation']} {row['key_bits']}".strip()
                 point.charged[row["role"], row["host"]].add(operation)
-
-    rows = tables.load
-    rows = rows[(rows["role"] == "broker") & rows["kind"].isin(("cpu", "thread"))]
-    if len(rows):
-        busy = rows.groupby(["point", "kind"])["busy"].mean().groupby("point").max()
-        for number in busy.index[busy >= BUSY]:
-            points[number].is_broker_idle = False
     return dict(points)
 
 
@@ -169,10 +156,8 @@ def _uses(
     for row, use in uses:
         if use.kind == LEDGER:
             yield _bounded(use, of_ledger, boards)
-        elif use.kind == BROKER and point.is_broker_idle:
-            yield _bounded(use, of_broker, boards, IDLE_BROKER)
         elif use.kind == BROKER:
-            yield _bounded(replace(use, least_weight=BUSY_BROKER), of_broker, boards)
+            yield _bounded(use, of_broker, boards)
         elif use.kind == HOST:
             scaled = [
                 departure._replace(weight=REPEATED) if departure.key in of_programs else departure
@@ -194,21 +179,18 @@ def _use_of(row: Row, run_facts: RunFacts) -> Use:
     return Use(kind, f"the {kind} profile {name}", value, facts, roles)
 
 
-def _bounded(use: Use, conditions: Conditions, boards: set[str], most: float = math.inf) -> Use:
+def _bounded(use: Use, conditions: Conditions, boards: set[str]) -> Use:
     """Add where the costs of some programs leave their range.
 
     @param boards the host profiles that describe a board
-    @param most weight of a property
     """
     is_on_board = not boards.isdisjoint(conditions.properties.get("hostProfile", ()))
     measured = (use.facts or {}).get("measured", {}).get("range", {})
     departures = _scaled(conditions)
     for departure in ranges.departures(conditions.properties, measured):
         if departure.key == "hostProfile" and is_on_board:
-            weight = ON_BOARD
-        else:
-            weight = min(departure.weight, most)
-        departures.append(departure._replace(weight=weight))
+            departure = departure._replace(weight=ON_BOARD)
+        departures.append(departure)
     return replace(use, departures=departures)
 
 
@@ -233,4 +215,9 @@ def _of_host(use: Use, row: Row, point: _Point) -> Iterator[Use]:
             estimated.add(operation)
     if used or use.departures or point.charged is None:
         partly_estimated = used.intersection(facts.get("partlyEstimated", ()))
-        yield replace(use, estimated=sorted(estimated), partly_estimated=sorted(partly_estimated))
+        yield replace(
+            use,
+            estimated=sorted(estimated),
+            partly_estimated=sorted(partly_estimated),
+            has_powers=bool(point.powers[row["host"]]),
+        )

@@ -17,6 +17,7 @@ from typing import TYPE_CHECKING, Any, Iterable, Iterator, Mapping, NamedTuple
 from .._base.text import human, listed, shortened
 from .._store.accuracy import PROPERTIES
 from .._subjects import blocks
+from .._subjects.subject import once
 
 if TYPE_CHECKING:
     from .._subjects.tables import Tables
@@ -27,12 +28,14 @@ if TYPE_CHECKING:
 ABOVE, BELOW = 1.5, 4.0
 WEIGHT_BELOW = 1.4  # as `Property.weight`
 MOST_LETTERS = 40  # of a name or a list of words
+OPERATIONS, READS, WRITES = "operations", "reads", "writes"  # a property, and its values
 SPOKEN = {
     ("sharedHost", "true"): "a shared host",
     ("sharedHost", "false"): "separate hosts",
     ("privateData", "true"): "private data",
     ("privateData", "false"): "no private data",
     ("ordering", "etcdraft"): "Raft",
+    (OPERATIONS, READS): "reads and range queries",
 }
 FLAGS = {"true": True, "false": False}
 LEDGER = "Fabric"  # kinds of costs in profiles.csv and properties.csv
@@ -62,6 +65,7 @@ class Conditions:
 AllConditions = defaultdict[tuple[int, str, str], Conditions]
 
 
+@once
 def conditions_of(tables: Tables) -> AllConditions:
     """Return what properties.csv says, together with the load that the runs had."""
     found: AllConditions = defaultdict(Conditions)
@@ -89,14 +93,17 @@ def of_ledger(tables: Tables, point: int = 1) -> Properties:
 
 
 def _add_ledger_loads(tables: Tables, found: AllConditions) -> None:
-    """Add the means of the reported round with the most load, and those of all blocks."""
+    """Add the kinds of operation, the means of the busiest reported round, and those of blocks."""
     rows = tables.transactions
+    excluded = {label for conditions in found.values() for label in conditions.excluded_rounds}
+    is_reported = ~rows["round"].isin(excluded)
+    for name, kind in ((READS, "read"), (WRITES, "write")):
+        for number in rows.loc[is_reported & (rows["kind"] == kind), "point"].unique():
+            found[int(number), LEDGER, ""].properties.setdefault(OPERATIONS, []).append(name)
     rows = rows.loc[
-        (rows["kind"] == "write") & rows["committed_s"].notna(),
+        is_reported & (rows["kind"] == "write") & rows["committed_s"].notna(),
         ["point", "run", "round", "submit_s", "committed_s", "envelope_bytes"],
     ]
-    excluded = {label for conditions in found.values() for label in conditions.excluded_rounds}
-    rows = rows[~rows["round"].isin(excluded)]
     if rows.empty:
         return
     rounds = rows.groupby(["point", "run", rows["round"].astype(str)])
@@ -162,8 +169,8 @@ def departures(properties: Properties, measured: Mapping[str, Any]) -> Iterator[
             ]:
                 yield Departure(
                     name,
-                    f"{definition.phrase.format(_words(name, others, 'and'))} (measured: "
-                    f"{_words(name, known, 'or')})",
+                    f"{definition.phrase.format(spoken(name, others))} (measured: "
+                    f"{spoken(name, known, 'or')})",
                     definition.weight,
                 )
             continue
@@ -190,7 +197,8 @@ def _amount(value: float, unit: str) -> str:
     return f"{value:,.0f}" if value >= 10 else f"{value:.2g}"
 
 
-def _words(name: str, words: Iterable[str], last: str) -> str:
+def spoken(name: str, words: Iterable[str], last: str = "and") -> str:
+    """Return some values of a property as a sentence has them."""
     return shortened(
         listed([SPOKEN.get((name, word.lower()), word) for word in words], last), MOST_LETTERS
     )

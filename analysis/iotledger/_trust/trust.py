@@ -5,27 +5,23 @@
 
 from __future__ import annotations
 
-import weakref
 from dataclasses import asdict, dataclass, field
-from typing import TYPE_CHECKING, Any, Mapping, Sequence
+from typing import TYPE_CHECKING, Any, Iterator, Mapping, Sequence
 
-from .._base.text import listed, noun, shortened, wrapped
+from .._base.text import listed
 from .._figures.report_page import Table
-from . import costs, ranges
+from .._subjects.subject import once
+from . import costs, remarks
 from .costs import Use
 from .ranges import Departure
+from .remarks import NOTABLE, Remark, capital, percent, ratios_of, scope_of
+from .shares import REAL, Focus, Shares
 
 if TYPE_CHECKING:
     from .._subjects.tables import Tables
 
 SHORT, LONG = 2, 3  # lines of the terminal
-NOTABLE = ranges.ABOVE  # a caveat of less weight is only in the table
-MOST_NAMED = 3  # departures or estimates in a sentence
-MOST_SETUP, MOST_COMPARED = 70, 40  # letters of a profile's own texts in a sentence
-MORE = "The report has more."
 HEADING = "How far to trust this result"
-
-_made: weakref.WeakKeyDictionary[Tables, Trust] = weakref.WeakKeyDictionary()
 
 
 @dataclass(frozen=True)
@@ -66,8 +62,8 @@ class Trust:
     """
 
     text: str = ""
-    """The most important caveats, in at most three lines. Empty if the result does not say which
-    costs it used."""
+    """The assumptions that make up a real share of the main figure and the verdict, in at most
+    three lines. Empty if there are none."""
     costs: Sequence[Cost] = field(default=(), repr=False)
     """Each profile and built-in cost model in use, that with the most important caveat first."""
     brief: str = field(default="", repr=False)
@@ -158,141 +154,56 @@ class _Row:
         )
 
 
-def of(tables: Tables) -> Trust:
-    """How far to trust the result in some tables."""
-    if tables not in _made:
-        found: dict[tuple[str, str, bool], _Row] = {}
-        for point, use in costs.by_point(tables):
-            found.setdefault(
-                (use.title, use.profile, use.facts is None), _Row([], len(tables.points))
-            ).uses.append((point, use))
-        rows = [(row, row.cost()) for row in sorted(found.values(), key=lambda row: -row.weight)]
-        _made[tables] = (
-            Trust(
-                _text(rows, LONG),
-                [cost for _, cost in rows],
-                _text(rows, SHORT),
-                _table(rows, len(tables.points)),
+def of(tables: Tables, foci: Sequence[Focus] = ()) -> Trust:
+    """How far to trust the result in some tables.
+
+    @param foci the figures that the text is about, those of a verdict first; without any, the text
+        is empty
+    """
+    rows = _rows(tables)
+    if not rows:
+        return Trust()
+    found: dict[str, Remark] = {}
+    for focus in foci:
+        for title, remark in _remarks(rows, Shares(tables, focus)):
+            if title not in found or remark.rank > found[title].rank:
+                found[title] = remark
+    said = list(found.values())
+    return Trust(
+        remarks.write(said, LONG),
+        [cost for _, cost in rows],
+        remarks.write(said, SHORT),
+        _table(rows, len(tables.points)),
+    )
+
+
+@once
+def _rows(tables: Tables) -> list[tuple[_Row, Cost]]:
+    found: dict[tuple[str, str, bool], _Row] = {}
+    for point, use in costs.by_point(tables):
+        key = (use.title, use.profile, use.facts is None)
+        found.setdefault(key, _Row([], len(tables.points))).uses.append((point, use))
+    return [(row, row.cost()) for row in sorted(found.values(), key=lambda row: -row.weight)]
+
+
+def _remarks(rows: Sequence[tuple[_Row, Cost]], shares: Shares) -> Iterator[tuple[str, Remark]]:
+    """Yield the name of each assumption that makes up a real share of a figure, with its remark."""
+    if delay := remarks.of_delay(shares):
+        yield "delay", delay
+    for row, cost in rows:
+        uses = [use for point, use in row.uses if point == shares.focus.point]
+        share = max(map(shares.of, uses), default=0.0)
+        if share >= REAL:
+            facts = row.first.facts
+            measured = None if facts is None else facts.get("measured", {})
+            is_minor = row.first.kind == costs.HOST and row.weight < NOTABLE
+            yield cost.title, remarks.of_cost(
+                cost, row.departures, measured, shares, share, is_minor
             )
-            if rows
-            else Trust()
-        )
-    return _made[tables]
 
 
 def _of(count: int, points: int) -> str:
     return f"{count} of {points} points {'is' if count == 1 else 'are'}"
-
-
-def _text(rows: Sequence[tuple[_Row, Cost]], lines: int) -> str:
-    """The sentences of the first cost, and of as many further ones with a notable caveat as there
-    is room for.
-    """
-    notable = [(row, cost) for row, cost in rows if row.weight >= NOTABLE] or rows[:1]
-    said: list[str] = []
-    for place, (row, cost) in enumerate(notable):
-        versions = _sentences(row, cost)
-        versions += (
-            [] if said else [shortened(versions[-1], most) for most in (140, 100, 60)]
-        )  # of a user's long names
-        after = [MORE] if place + 1 < len(notable) else []
-        if (
-            not after
-            and cost.error
-            and row.departures
-            and all(departure.weight < NOTABLE for departure in row.departures)
-        ):
-            versions = [
-                f"{version} The report lists minor differences." for version in versions
-            ] + versions
-        fitting = next(
-            (
-                version
-                for version in versions
-                if len(wrapped(" ".join([*said, version, *after]))) <= lines
-            ),
-            None,
-        )
-        if not fitting:
-            return " ".join([*said, MORE])
-        said.append(fitting)
-    return " ".join(said)
-
-
-def _sentences(row: _Row, cost: Cost) -> list[str]:
-    """What there is to say of a cost, in ever shorter versions."""
-    title = _capital(cost.title)
-    outside = [departure.text for departure in row.departures if departure.weight >= NOTABLE]
-    error = cost.error or {}
-    if "ratios" in error:
-        compared = shortened(error.get("of", "values"), MOST_COMPARED)
-        briefly = f"gave {_ratios(error)} times the measured {compared}"
-    elif error:
-        briefly = f"had {_main_error(error)}"
-    else:
-        briefly = ""
-    if cost.basis:
-        ending = (
-            f"; it {briefly}"
-            if "ratios" in error
-            else f", with {_main_error(error)}"
-            if error
-            else "; it is not validated"
-            if "measured" in (row.first.facts or ())
-            else "; its accuracy is not known"
-        )
-        known = f"was {shortened(cost.basis, len('estimated from ') + MOST_SETUP)}{ending}."
-    elif row.first.facts is None:
-        known = "has changed or is gone since this run, so its accuracy is not known."
-    else:
-        known = "does not say what it was measured on, so its accuracy is not known."
-    if not outside and not cost.estimated:
-        return [f"{title} {known}", f"{title} {briefly or 'is of unknown accuracy'}."]
-    lead = f"{title} is extrapolated to" if outside else f"{title} has only estimates for"
-    leads = [
-        f"{lead} {_some(outside or cost.estimated, most)}." for most in range(MOST_NAMED, 0, -1)
-    ]
-    where = "In the measured range, it" if outside else "It"
-    versions = [f"{opening} It {known}" for opening in leads]
-    if error:
-        versions.append(f"{leads[-1]} {where} {briefly}.")
-    return [*versions, leads[-1]]
-
-
-def _some(names: Sequence[str], most: int) -> str:
-    """The first few, and whether there are more."""
-    more = ", among others" if len(names) > most else ""
-    return listed(names[:most]) + more
-
-
-def _main_error(error: Mapping[str, Any]) -> str:
-    for key, phrase in (
-        ("median", "a median error of {}"),
-        ("mean", "a mean error of {}"),
-        ("largest", "errors of up to {}"),
-        ("within15", "{} of the values within 15 %"),
-    ):
-        if key in error:
-            largest = (
-                f" (largest: {_percent(error['largest'])})"
-                if key == "median" and "largest" in error
-                else ""
-            )
-            fitted = " in the fit" if error.get("fitted") else ""
-            return phrase.format(_percent(error[key])) + largest + fitted
-    raise AssertionError("`accuracy.read` asks for one of them")
-
-
-def _ratios(error: Mapping[str, Any]) -> str:
-    return " to ".join(dict.fromkeys(f"{ratio:.3g}" for ratio in error["ratios"]))
-
-
-def _percent(share: float) -> str:
-    return f"{100 * share:.2g} %" if share < 0.01 else f"{100 * share:,.0f} %"
-
-
-def _capital(text: str) -> str:
-    return f"{text[:1].upper()}{text[1:]}"
 
 
 def _table(rows: Sequence[tuple[_Row, Cost]], points: int) -> Table:
@@ -320,11 +231,11 @@ def _table(rows: Sequence[tuple[_Row, Cost]], points: int) -> Table:
             here.append(f"Estimates: {', '.join(cost.estimated)}.")
         if cost.partly_estimated:
             here.append(f"Partly estimates: {', '.join(cost.partly_estimated)}.")
-        title = _capital(cost.title.removeprefix("the "))
+        title = capital(cost.title.removeprefix("the "))
         cells.append(
             [
                 f"{title} ({users})" if users else title,
-                f"{_capital(cost.basis)}. {cost.note}".strip() if cost.basis else cost.note,
+                f"{capital(cost.basis)}. {cost.note}".strip() if cost.basis else cost.note,
                 f"{error} See {cost.source}." if cost.source else error,
                 " ".join(here),
             ]
@@ -335,11 +246,11 @@ def _table(rows: Sequence[tuple[_Row, Cost]], points: int) -> Table:
 def _tell_error(error: Mapping[str, Any]) -> str:
     """All figures of an entry `error`."""
     figures = [
-        f"simulated values were {_ratios(error)} times the measured ones"
+        f"simulated values were {ratios_of(error)} times the measured ones"
         if "ratios" in error
         else "",
         *(
-            phrase.format(_percent(error[key]))
+            phrase.format(percent(error[key]))
             for key, phrase in (
                 ("median", "median error {}"),
                 ("mean", "mean error {}"),
@@ -349,12 +260,8 @@ def _tell_error(error: Mapping[str, Any]) -> str:
             if key in error
         ),
     ]
-    about = [
-        f"{error['values']:,} {noun(error['values'], 'values')}" if "values" in error else "",
-        "used in the fit" if error.get("fitted") else "",
-    ]
-    scope = ", ".join(filter(None, about))
-    subject = _capital(error.get("of", "values"))
+    scope = scope_of(error)
+    subject = capital(error.get("of", "values"))
     if scope:
         subject += f" ({scope})"
     return f"{subject}: {', '.join(filter(None, figures))}."

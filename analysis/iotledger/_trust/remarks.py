@@ -1,0 +1,233 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The sentences of the entry `trust:`, about the assumptions on which some figures rest."""
+
+from __future__ import annotations
+
+import math
+from typing import TYPE_CHECKING, Any, Mapping, NamedTuple, Sequence
+
+from .._base.definitions import BATTERY, LATENCY
+from .._base.text import amount, human, listed, noun, shortened, wrapped
+from . import ranges
+from .ranges import OPERATIONS, Departure
+from .shares import ENERGY, REAL, Focus, Shares
+
+if TYPE_CHECKING:
+    from .trust import Cost
+
+NOTABLE = ranges.ABOVE  # a caveat of less weight is only in the table
+MOST_NAMED = 3  # departures or estimates in a sentence
+MOST_SETUP, MOST_COMPARED = 70, 60  # letters of a profile's own texts in a sentence
+MORE = "The report has more."
+# What comes first, before any share: a verdict that may change, and an operation without a basis.
+MAY_CHANGE, UNCOMPARED, PLAIN, MINOR = 2, 1, 0, -1
+
+
+class Remark(NamedTuple):
+    """What there is to say of one assumption."""
+
+    rank: int
+    share: float  # of the figure
+    versions: Sequence[str]  # ever shorter
+
+
+def write(remarks: Sequence[Remark], lines: int) -> str:
+    """Return the most important remarks, each in its longest version that leaves room for all."""
+    ordered = sorted(remarks, key=lambda remark: (remark.rank, remark.share), reverse=True)
+    ordered = [remark for remark in ordered if remark.rank > MINOR] or ordered[:1]
+
+    def fits(sentences: Sequence[str]) -> bool:
+        return len(wrapped(" ".join(sentences))) <= lines
+
+    for count in range(len(ordered), 0, -1):
+        said = [remark.versions[-1] for remark in ordered[:count]]
+        if count < len(ordered):
+            said.append(MORE)
+        if fits(said):
+            for place, remark in enumerate(ordered[:count]):
+                said[place] = next(
+                    version
+                    for version in remark.versions
+                    if fits([*said[:place], version, *said[place + 1 :]])
+                )
+            return " ".join(said)
+    if not ordered:
+        return ""
+    first = ordered[0].versions[-1]  # with a user's long names
+    return next(text for most in (400, 140, 60) if fits([text := shortened(first, most)]))
+
+
+def of_delay(shares: Shares) -> Remark | None:
+    """Return the remark about a built-in link delay, if that is a real share of a latency."""
+    assumed, focus = shares.assumed_delay, shares.focus
+    if not assumed or assumed.total < REAL * assumed.latency:
+        return None
+    label = focus.label if focus.kind == LATENCY else "mean latency"
+    total, latency = amount(assumed.total, "s"), amount(assumed.latency, "s")
+    delay = human(assumed.delay, "s").replace(".00 ", " ")
+    cause = f"the assumed link delay of {delay}; see {assumed.key}."
+    return Remark(
+        PLAIN,
+        assumed.total / assumed.latency,
+        [
+            f"At least {total} of the {label}{focus.place} ({latency}) come from {cause}",
+            f"At least {total} of {latency} come from {cause}",
+        ],
+    )
+
+
+def of_cost(
+    cost: Cost,
+    departures: Sequence[Departure],
+    measured: Mapping[str, Any] | None,
+    shares: Shares,
+    share: float,
+    is_minor: bool,
+) -> Remark:
+    """Return the remark about a cost that makes up a share of a figure.
+
+    @param measured the key of its profile; None if that has changed or is gone
+    @param is_minor whether it has no notable caveat
+    """
+    focus, title = shares.focus, capital(cost.title)
+    compared = (measured or {}).get("range", {}).get(OPERATIONS, ())
+    if compared and (others := [name for name in shares.operations if name not in compared]):
+        never = f"was never compared with a real system for {ranges.spoken(OPERATIONS, others)}"
+        return Remark(
+            UNCOMPARED,
+            share,
+            [f"{title} {never}, only for {listed(compared)}.", f"{title} {never}."],
+        )
+    outside = [
+        departure.text
+        for departure in departures
+        if departure.weight >= NOTABLE and departure.key != OPERATIONS
+    ]
+    is_of_energy = focus.kind in (BATTERY, ENERGY)
+    estimated = [name for name in cost.estimated if shares.rests_on(name)]
+    error = cost.error or {}
+    quantities = error.get("quantities", [error["of"]] if "of" in error else [])
+    is_covered = (ENERGY if is_of_energy else focus.kind) in quantities
+    if not is_covered and (is_of_energy or quantities == [ENERGY]):
+        error = {}
+    if is_covered and not outside and (ends := _real_range(focus, error, share)):
+        return _of_range(title, error, focus, ends, share)
+
+    known = _tell_basis(cost, measured, error)
+    if not outside and not estimated:
+        briefly = _tell_error(error) if error else "has an unknown error in this figure"
+        rank = MINOR if is_minor else PLAIN
+        return Remark(rank, share, [f"{title} {known}.", f"{title} {briefly}."])
+    lead = f"{title} is extrapolated to" if outside else f"{title} has only estimates for"
+    leads = [f"{lead} {_some(outside or estimated, most)}." for most in range(MOST_NAMED, 0, -1)]
+    versions = [f"{opening} It {known}." for opening in leads]
+    if error:
+        where = "In the measured range, it" if outside else "It"
+        versions.append(f"{leads[-1]} {where} {_tell_error(error)}.")
+    return Remark(PLAIN, share, [*versions, leads[-1]])
+
+
+def _real_range(focus: Focus, error: Mapping[str, Any], share: float) -> list[float]:
+    """Return the lowest and highest real value that an error allows; none if it has no bounds."""
+    if error.get("fitted") or focus.is_measured or not 0 < focus.number < math.inf:
+        return []
+    largest = error.get("largest", math.inf)
+    ratios = error.get("ratios", [1 - largest, 1 + largest])
+    if min(ratios) <= 0:
+        return []
+    if focus.kind not in (BATTERY, ENERGY):
+        share = 1.0  # the error of a latency or throughput is that of the whole
+    factors = [1 - share + share / ratio for ratio in ratios]
+    if focus.kind == BATTERY:
+        return sorted(focus.number / factor for factor in factors)
+    return sorted(focus.number * factor for factor in factors)
+
+
+def _of_range(
+    title: str, error: Mapping[str, Any], focus: Focus, ends: Sequence[float], share: float
+) -> Remark:
+    low, high = map(focus.write, ends)
+    if low.partition(" ")[2] == high.partition(" ")[2]:
+        low = low.partition(" ")[0]
+    may_change, verdict = False, ""
+    if focus.judge:
+        may_change = len(set(map(focus.judge, [*ends, focus.number]))) > 1
+        verdict = "; the verdict holds across that range"
+    if may_change:
+        verdict = ", so the verdict could change"
+    real = f"The real {focus.label}{focus.place} may be {low} to {high}{verdict}."
+    return Remark(
+        MAY_CHANGE if may_change else PLAIN, share, [f"{real} {title} {_tell_error(error)}.", real]
+    )
+
+
+def _tell_basis(cost: Cost, measured: Mapping[str, Any] | None, error: Mapping[str, Any]) -> str:
+    """@param error that of the cost, if it bears on the figure"""
+    if measured is None:
+        return "has changed or is gone since this run, so its accuracy is not known"
+    if not cost.basis:
+        return "does not say what it was measured on, so its accuracy is not known"
+    if error:
+        accuracy = f"it {_tell_error(error)}"
+    elif cost.error:
+        accuracy = "its error in this figure is not known"
+    else:
+        accuracy = "it is not validated" if measured else "its accuracy is not known"
+    return f"was {shortened(cost.basis, len('estimated from ') + MOST_SETUP)}; {accuracy}"
+
+
+def _tell_error(error: Mapping[str, Any]) -> str:
+    """Return an error, what it is of, and how many values it rests on."""
+    compared = shortened(error.get("of", "values"), MOST_COMPARED)
+    scope = f" ({scope_of(error)})" if scope_of(error) else ""
+    for key, phrase in (
+        ("median", "a median error of {}"),
+        ("mean", "a mean error of {}"),
+        ("ratios", ""),
+        ("largest", "errors of up to {}"),
+        ("within15", "{} of the values within 15 %"),
+    ):
+        if key not in error:
+            continue
+        if key == "ratios":
+            return f"gave {ratios_of(error)} times the measured {compared}{scope}"
+        size = phrase.format(percent(error[key]))
+        if key in ("median", "mean") and "ratios" in error:
+            size += f" (ratios: {ratios_of(error)})"
+        elif key in ("median", "mean") and "largest" in error:
+            size += f" (largest: {percent(error['largest'])})"
+        return f"had {size} in {compared}{scope}" if "of" in error else f"had {size}{scope}"
+    raise AssertionError("`accuracy.read` asks for one of them")
+
+
+def _some(names: Sequence[str], most: int) -> str:
+    """Return the first few names, and whether there are more."""
+    more = ", among others" if len(names) > most else ""
+    return listed(names[:most]) + more
+
+
+def scope_of(error: Mapping[str, Any]) -> str:
+    """Return what an error rests on, such as `48 values, used in the fit`."""
+    parts = []
+    if "values" in error:
+        parts.append(f"{error['values']:,} {noun(error['values'], 'values')}")
+    if error.get("fitted"):
+        parts.append("used in the fit")
+    return ", ".join(parts)
+
+
+def ratios_of(error: Mapping[str, Any]) -> str:
+    """Return the entry `ratios` of an error, such as `0.66 to 0.94`."""
+    return " to ".join(dict.fromkeys(f"{ratio:.3g}" for ratio in error["ratios"]))
+
+
+def percent(share: float) -> str:
+    """Return an error in whole percent, unless it is below 1 %."""
+    return f"{100 * share:.2g} %" if share < 0.01 else f"{100 * share:,.0f} %"
+
+
+def capital(text: str) -> str:
+    """Return a text with a capital first letter."""
+    return f"{text[:1].upper()}{text[1:]}"
