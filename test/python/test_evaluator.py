@@ -322,3 +322,44 @@ def test_a_percentile_beyond_the_values_has_no_interval():
     sample = samples.Sample(np.arange(100.0), np.repeat(np.arange(5), 20))
 
     assert math.isnan(sample.evaluate("p99").ci95)
+
+
+@pytest.mark.parametrize(
+    "written, bound",
+    [("0.237 per second", 0.237), ("274 per second", 274), ("1,200 messages per second", 1200)],
+)
+def test_a_rate_is_read_as_it_is_printed(written, bound):
+    (clause,) = conditions.parse(f"throughput > {written}")
+
+    assert clause.bound == bound
+
+
+@pytest.mark.parametrize("text", ["mean broker.memory", "p95 telemetry.throughput"])
+def test_a_label_names_its_statistic_unless_that_is_implied(text):
+    result = run(QUIET, mqtt_qos=1)
+
+    (metric,) = result._evaluator.find(conditions.parse_term(text))
+    (again,) = result._evaluator.find(conditions.parse_term(metric.label))
+    assert (again.row, again.statistic) == (metric.row, metric.statistic)
+
+
+def test_a_utilization_is_unreliable_if_its_time_has_few_operations():
+    results = run(QUIET, traffic_duration="2s"), run(QUIET)
+
+    (short,), (longer,) = (
+        checks(result, f"link < {1.5 * number(result, 'link'):.12f}") for result in results
+    )
+    assert short.passed and "after the warm-up" in short.caveat
+    assert longer.passed and not longer.caveat
+
+
+@pytest.mark.long
+def test_the_stages_of_queries_and_transactions_add_up_to_their_mean_latency():
+    text = "platform: { duration: 6s, providers: { services: a }, applications: { service: a } }"
+    result = run(MESSAGES + text, answer=["slowest stage of platform"])
+
+    rows = result.transactions.query("code in ('VALID', 'OK')")
+    assert set(rows["kind"]) == {"read", "write"}
+    stages = result.answer.figures[0].parts[1]
+    assert sum(stages.values()) == pytest.approx(rows["latency_s"].mean())
+    assert number(result, "load-began events") == 1

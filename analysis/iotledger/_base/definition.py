@@ -10,7 +10,7 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass
-from functools import cached_property
+from functools import cache, cached_property
 from typing import Sequence
 
 from .described import CAUSES
@@ -114,6 +114,7 @@ class Family:
     counted_with: str = ""
 
 
+@cache
 def _pattern(template: str) -> str:
     """Return a regular expression with a named group for each placeholder."""
 

@@ -30,8 +30,9 @@ UTILIZATIONS = {
 
 _THROUGHPUT = (
     "the number of successes, divided by the time from the first start to the last start or "
-    "success. For traffic and platform, that time is at least the section's duration. A message "
-    "counts once for each subscriber that receives it"
+    "success. For the messages of traffic and the requests of platform, that time is at least the "
+    "section's duration, unless the run is shorter. A message counts once for each subscriber that "
+    "receives it"
 )
 _BUSIEST = "the mean utilization of the busiest {} after the warm-up; max gives the highest sample"
 
@@ -59,7 +60,13 @@ GENERAL = {
             _BUSIEST.format("host's CPU, over all its cores,"),
             label="CPU utilization",
         ),
-        Definition("core", SHARE, _BUSIEST.format("CPU or thread"), label="core utilization"),
+        Definition(
+            "core",
+            SHARE,
+            _BUSIEST.format("CPU or thread")
+            + ". A role's threads count only while its CPU utilization is below 90 %",
+            label="core utilization",
+        ),
         Definition("link", SHARE, _BUSIEST.format("link"), label="link utilization"),
         Definition("disk", SHARE, _BUSIEST.format("disk"), label="disk utilization"),
         Definition(MEMORY, "B", "the maximum of a role's row memory", statistic="max"),
@@ -93,7 +100,7 @@ EVENT_LABELS = {
 NAMING = {
     definition.name: definition
     for definition in (
-        Definition(STAGE, "", "the stage with the largest mean share of the latency"),
+        Definition(STAGE, "", "the stage that adds most to the mean latency"),
         Definition(CAUSE, "", "the most frequent cause of failures"),
         Definition(
             ATTACKS,
@@ -125,8 +132,9 @@ VARIANTS = {
         "from the first success, if that is later) until the last start"
     ),
     OVERALL: (
-        "overall latency covers all operations. One that got no answer counts as infinite, and a "
-        "message that is still in flight counts with its age"
+        "overall latency covers all operations. A failure counts as infinite, but a transaction "
+        "that was committed as invalid counts with its latency, and a message that is still in "
+        "flight with its age"
     ),
     SUCCESSFUL: (
         "successful latency is the same number as latency, but a condition on it ignores failures"
@@ -188,10 +196,12 @@ _KEY_VERIFICATION = Family(
         Definition(
             "pubcheck.bytes",
             "B",
-            "the network traffic of a key verification",
+            "the network traffic of a key verification, even if it failed",
             label="traffic of a key verification",
         ),
-        Definition("<operation>.bytes", "B", "the network traffic of an operation"),
+        Definition(
+            "<operation>.bytes", "B", "the network traffic of an operation, even if it failed"
+        ),
         _success("<operation>", "an operation counts as 1 if it completed"),
         _throughput("<operation>"),
         Definition(
@@ -267,8 +277,9 @@ _BALANCE = Family(
         Definition(
             "balance.<group>.loss",
             SHARE,
-            "the failure rate of the messages that a group of publishers sent. The mean weights "
-            "each run by its number of messages",
+            "the failure rate of the messages that a group of publishers sent. Messages without a "
+            "subscriber count only if there are no others, and succeed if they reach the broker. "
+            "The mean weights each run by its number of messages",
         ),
     ],
     ["mqtt"],
@@ -302,8 +313,10 @@ _OUTAGES = Family(
 _RECONNECTS = Family(
     "Reconnects",
     "events",
-    "The clients that lost their connection because the broker crashed or stopped, or its link "
-    "went down. If the clients have several roles, each role also has its own rows.",
+    "The clients that were disconnected when an outage of their broker ended, or that noticed it "
+    "before the next one. An outage is a crash, stop, freeze, partition or link-down. Clients that "
+    "the broker always refuses are excluded. If the clients have several roles, each role also "
+    "has its own rows.",
     [
         Definition(
             "reconnect[.<role>].wait",
@@ -438,7 +451,9 @@ _DELIVERIES = Family(
 _PUBLISHES = Family(
     "Publish calls of device programs",
     "publishes",
-    "The messages that each group of devices published, except those unfinished at the end.",
+    "The messages that each group of devices published, except those unfinished at the end. A "
+    "message that is unfinished for over 1 s has failed if a rate limit dropped messages of its "
+    "device.",
     [
         Definition(
             "<group>.publish.latency",
@@ -451,7 +466,8 @@ _PUBLISHES = Family(
             "<group>.publish.throughput",
             "1/s",
             "the throughput of each run. For a group without subscribers, it excludes messages "
-            "that the broker acknowledged but discarded",
+            "that the broker acknowledged but discarded. If each device's last message failed by "
+            "staying unfinished, the time lasts until the end of the run",
             HIGHER,
         ),
     ],
@@ -553,7 +569,8 @@ _ROUNDS = Family(
     "Workload rounds",
     "transactions",
     "Each round of a ledger's workload, by its label. The transactions of device programs form "
-    "the round devices.",
+    "the round devices. The stages up to validate cover only transactions, and a stage that ends "
+    "before the previous one takes no time.",
     [
         Definition(
             "<label>.latency",
@@ -695,7 +712,8 @@ _ENERGY = Family(
     "Energy",
     "resources",
     "The roles whose machines or links have a power model. The parts are idle, busy, radio, sleep "
-    "and wake.",
+    "and wake. The total needs the host's idle and busy power. Rows of resources.csv whose "
+    "measured_s is 0 are excluded.",
     [
         Definition(
             "energy.<role>.power",
@@ -706,9 +724,12 @@ _ENERGY = Family(
         Definition(
             "energy.<role>.<work>[.<part>]",
             "J",
-            "the energy of all nodes of the role, divided by the amount of work: per reading, "
-            "operation, message, request or transaction. Each run gives one value. The energy per "
-            "transaction covers only the duration of the workload",
+            "the energy of all nodes of the role, divided by the amount of work, including "
+            "failures: per reading (publisher, subscriber, broker), operation (device, broker), "
+            "message (the group that published it), request (application, provider, gateway) or "
+            "transaction (client, peer, orderer). Each run gives one value. The energy per "
+            "transaction covers the samples that overlap the workload, without the idle energy "
+            "outside it",
             label="<role> energy per <work>",
         ),
         Definition(
@@ -726,7 +747,8 @@ _RESOURCES = Family(
     "cpu and memory, with a value for each row of resources.csv. With one, each node has one value "
     "per run, from the samples that overlap the workload: means weight a sample by its overlap, "
     "and totals include the whole sample. Time in which the run only waited for a timeout is "
-    "excluded. The role system stands for the background load of the machines.",
+    "excluded. The workload lasts from the start of the first row of transactions.csv to the end "
+    "of the last. The role system stands for the background load of the machines.",
     [
         Definition(
             "<role>.cpu",

@@ -199,7 +199,10 @@ class Reader:
             stages.remove("commit")  # the sum of three others
         for part in stages:
             for point, sample in self._rows[f"{flow.prefix}.{part}"].samples.items():
-                parts.setdefault(point, {})[PART_NAMES[part]] = sample.statistic("mean")
+                # Queries and transactions have different stages, and a round may have both.
+                latencies = self._rows[f"{flow.prefix}.latency"].samples[point]
+                share = sample.statistic("count") / latencies.statistic("count")
+                parts.setdefault(point, {})[PART_NAMES[part]] = share * sample.statistic("mean")
         if not parts:  # the summary has no stages of messages
             rows = self._tables.rows(flow.activity)
             rows = rows[

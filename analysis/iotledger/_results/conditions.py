@@ -372,7 +372,7 @@ def _declarations(term: Term) -> list[Definition]:
 def _parse_bound(text: str, is_life: bool) -> Bound | None:
     """Read a value in any unit that the program prints. @param is_life whether days are its base"""
     text = THOUSANDS.sub(lambda number: number[0].replace(",", ""), text.strip("'\""))
-    text = re.sub(r"(?i)\s*(\w+ )?per second$|/ s$", lambda rate: "/s", text)
+    text = re.sub(r"(?i)( [a-z]+)? ?per second$|/ s$", lambda rate: "/s", text)
     is_byte_rate = text.endswith("B/s")
     quantity = split_quantity(text.removesuffix("/s") if is_byte_rate else text)
     if not quantity or not quantity.unit:

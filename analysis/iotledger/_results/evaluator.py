@@ -26,6 +26,7 @@ from .._base.definitions import BATTERY, GENERAL, MEMORY, OF_FLOWS, UTILIZATIONS
 from .._base.described import EVENTS
 from .._subjects import load
 from .._subjects.subject import Tables, once
+from . import flow_caveats
 from . import samples as all_samples
 from .conditions import BUSIEST_NODE, OF_EVENTS, Term, is_host, split_variants
 from .flow_metrics import FlowMetrics
@@ -78,7 +79,8 @@ class Evaluator:
             if life := LIFE.fullmatch(row.name):
                 return self._of_battery(life[1], statistic)
         words = definition.label_of(row.name)
-        is_plain = statistic == "mean" and (words or definition.is_share or definition.is_count)
+        is_implied = statistic == definition.statistic == "mean"
+        is_plain = is_implied and (words or definition.is_share or definition.is_count)
         return Metric(
             partial(self.samples.evaluate, row, statistic),
             words or row.name if is_plain else f"{statistic} {words or row.name}",
@@ -191,7 +193,10 @@ class Evaluator:
             shares = [
                 use.peak if is_peak else use.busy for use in among(uses, term.quantity, subject)
             ]
-            return Value(max(shares), 1, caveats=_thread_caveats(uses, term)) if shares else Value()
+            if not shares:
+                return Value()
+            caveats = flow_caveats.of_utilization(self.tables, self.flows.main, point, max(shares))
+            return Value(max(shares), 1, caveats=[*_thread_caveats(uses, term), *caveats])
 
         subject = term.subject.lower()
         if not any(
@@ -207,7 +212,7 @@ class Evaluator:
         return [Metric(evaluate, label, statistic, "1", True, LOWER, measure=measure, subject=name)]
 
     def _of_events(self, name: str) -> Metric:
-        events = self.tables.events[self.tables.events["event"] == name]
+        events = self.tables.all_events[self.tables.all_events["event"] == name]
         counts = events["count"].astype(float).fillna(1.0)
         sums = counts.groupby([events["point"], events["run"]]).sum().to_dict()
 

@@ -1,12 +1,12 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Why a longer run of the same scenario may give another latency, loss or throughput."""
+"""Why a longer run of the same scenario may give another value."""
 
 from __future__ import annotations
 
 import math
-from typing import Iterator
+from typing import Iterator, Sequence
 
 import numpy as np
 from numpy.typing import NDArray
@@ -133,17 +133,46 @@ def of_throughput(
     role = flow.activity.sender(flow.group)
     sending = np.fmax(period.last - period.first, periods.load_of(tables, point, role)[0])
     tail = 1 - sending / period.length if period.length else 0.0
+    highest = number
     if tail > LONG_TAIL and not _is_growing(tables, flow, point, operations):
         reason = f"{percent(tail)} of its time is the wait for the last {flow.activity.nouns}"
-        yield Caveat(reason, number, number / (1 - tail) if tail < 1 else math.inf)
-    nodes = periods.senders(tables, point, role)
+        highest = number / (1 - tail) if tail < 1 else math.inf
+        yield Caveat(reason, number, highest)
     count = max(operations.is_good.sum() / tables.shares.get(flow.activity.name, 1.0), 1)
-    if (nodes["pattern"] == "random").any():
-        error = Z_975 / math.sqrt(count)  # of a Poisson count
-    else:
-        error = nodes["count"].sum() * len(set(operations.runs)) / count  # one more for each node
+    error = _error_of_count(tables, flow, point, count, len(set(operations.runs)))
     reason = f"it rests on only {_count(round(count), flow)}"
-    yield Caveat(reason, max(number * (1 - error), 0.0), number * (1 + error))
+    yield Caveat(reason, max(number * (1 - error), 0.0), highest * (1 + error))
+
+
+def of_utilization(
+    tables: Tables, main: Sequence[Flow], point: int, number: float
+) -> Iterator[Caveat]:
+    """Yield the caveat of a utilization whose time has few operations of the largest flow."""
+    counts = {}
+    for flow in main:
+        operations = flows.operations(tables, flow, point)
+        if len(operations) and not flow.activity.are_sequential:
+            run = int(operations.runs[0])
+            period = flows.period_of(tables, flow, point, run)
+            # The work of the last operations is done after that time.
+            is_inside = operations.is_steady & (operations.begins < period.last)
+            if period.warm < period.last:
+                inside = np.count_nonzero(is_inside & (operations.runs == run))
+                counts[flow] = inside / tables.shares.get(flow.activity.name, 1.0)
+    if counts:
+        flow = max(counts, key=counts.__getitem__)
+        error = _error_of_count(tables, flow, point, max(counts[flow], 1), 1)
+        reason = f"it rests on only {_count(round(counts[flow]), flow)} after the warm-up"
+        high = min(number / (1 - error), 1.0) if error < 1 else 1.0
+        yield Caveat(reason, max(number * (1 - error), 0.0), high)
+
+
+def _error_of_count(tables: Tables, flow: Flow, point: int, count: float, runs: int) -> float:
+    """Return the share by which the number of a flow's operations in some time may be off."""
+    nodes = periods.senders(tables, point, flow.activity.sender(flow.group))
+    if (nodes["pattern"] == "random").any():
+        return Z_975 / math.sqrt(count)  # of a Poisson count
+    return float(nodes["count"].sum() * runs / count)  # one more for each node
 
 
 def _count(count: int, flow: Flow) -> str:

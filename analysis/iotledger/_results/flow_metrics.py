@@ -66,6 +66,12 @@ class FlowMetrics:
         """Return the metric of a row of the summary, if that is one of a flow's four."""
         prefix, _, last = name.rpartition(".")
         for flow in self.flows:
+            if last == THROUGHPUT and prefix == flow.prefix and statistic != "mean":
+                # Only the row has such statistics, which are over the runs.
+                label = f"{statistic} {name}"
+                return replace(
+                    self.make(flow, last, statistic), label=label, measure="", subject=""
+                )
             if last in (LATENCY, THROUGHPUT) and prefix == flow.prefix:
                 return self.make(flow, last, statistic)
             if statistic != "mean":
@@ -91,9 +97,8 @@ class FlowMetrics:
                 metric = replace(metric, is_of_delivered=True)
         elif quantity == THROUGHPUT:
             evaluate = partial(self._throughput, flow, statistic, is_steady)
-            label = THROUGHPUT if statistic == "mean" else f"{statistic} {THROUGHPUT}"
             counted = flow.activity.nouns.split()[-1]
-            metric = Metric(evaluate, label, statistic, "1/s", better=HIGHER, counted=counted)
+            metric = Metric(evaluate, THROUGHPUT, statistic, "1/s", better=HIGHER, counted=counted)
         else:
             row = f"balance.{flow.balance_group}.{LOSS}"
             if row not in self._samples.rows:
