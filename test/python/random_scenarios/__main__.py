@@ -28,6 +28,7 @@ from .draw import Settings, to_yaml
 from .shrink import shrink
 
 COUNT = 100  # scenarios, unless a time is given
+STEADY = 5  # so many scenarios are followed by one whose verdicts must not change
 PROGRESS = 60  # [s] between two words of how far it is
 SHRINKING = 120  # [s] that making one scenario smaller may take
 
@@ -117,6 +118,11 @@ class Search:
                 self._keep(number, draw.settings, fault, thorough)
             with self._lock:
                 self.faults[f"scenario {number}"] = fault
+            if number % STEADY == 1:
+                if fault := trial.find_fault_of_changes(number):
+                    print(f"{fault}\n", flush=True)
+                with self._lock:
+                    self.faults[f"steady scenario {number}"] = fault
 
     def _keep(self, number: int, settings: Settings, fault: str, thorough: bool) -> None:
         """Writes a scenario with a fault, and the least of it that has the fault."""

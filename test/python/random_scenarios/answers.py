@@ -7,24 +7,24 @@ raw tables.
 
 from __future__ import annotations
 
-import csv
 import json
-import math
-import statistics
+import traceback
 from pathlib import Path
-from typing import Iterator
+from typing import Any, Iterator
 
 import yaml
 
 import iotledger as il
-from iotledger._results import answer, summary, terminal
+from iotledger._results import conditions, terminal
+from iotledger._results.answer_record import Answer
 from iotledger._store import manifest
-from iotledger._subjects.tables import Tables
 from iotledger._trust import trust
 
-from .draw import Draw
+from . import agreement
+from .draw import Draw, to_yaml
 
 QUESTIONS = ("How late?", "Is <b> & 'c': \"d\" # fine?", "Größer als 5 µs? " * 12)
+MOST_SENTENCES = 3  # the verdict, the failures and the main figures
 ENTRIES = (
     "mean latency",
     "max latency",
@@ -34,6 +34,13 @@ ENTRIES = (
     "throughput",
     "cpu",
     "max broker cpu",
+    "core",
+    "steady p95 latency",
+    "overall median latency",
+    "successful mean latency",
+    "steady loss",
+    "steady throughput",
+    "battery life",
     "link",
     "disk",
     "memory",
@@ -54,24 +61,17 @@ CLAUSES = (
     "loss = 0",
     "success > 90%",
     "cpu < 50%",
+    "core < 90%",
+    "steady p95 latency < 1s",
+    "overall mean latency < 1s",
+    "successful max latency < 5s",
+    "steady loss < 1%",
+    "steady throughput > 1",
     "throughput > 1",
     "memory < 100MB",
     "crash events = 0",
     "balance.lost < 5",
 )
-# Of each table with latencies: what stands before `.latency` in the summary, and which rows count.
-TABLES = {
-    "operations": ("{operation}", lambda row: row["outcome"] in ("ok", "mismatch")),
-    "telemetry": ("telemetry", lambda row: row["outcome"] == "ok"),
-    "deliveries": ("{group}.message", lambda row: row["outcome"] == "ok"),
-    "publishes": ("{group}.publish", lambda row: row["outcome"] == "ok"),
-    "requests": ("request", lambda row: row["outcome"] == "ok"),
-    "streams": ("stream", lambda row: row["outcome"] == "ok"),
-    "transactions": (
-        "{round}",
-        lambda row: row["code"] == "VALID" or (row["kind"], row["code"]) == ("read", "OK"),
-    ),
-}
 
 
 def ask(draw: Draw) -> None:
@@ -82,76 +82,55 @@ def ask(draw: Draw) -> None:
     if draw.chance(0.7):
         draw.set("answer", source.sample(ENTRIES, source.randint(1, 5)))
     if draw.chance(0.5):
-        draw.set("require", " and ".join(source.sample(CLAUSES, source.randint(1, 3))))
+        clauses = source.sample(CLAUSES, source.randint(1, 3))
+        if possible := [clause for clause in clauses if _can_be_required(draw, clause)]:
+            draw.set("require", " and ".join(possible))
+
+
+def _can_be_required(draw: Draw, clause: str) -> bool:
+    return not conditions.check(il.Scenario.parse(to_yaml({**draw.settings, "require": clause})))
 
 
 def find_faults(folder: Path, scenario: il.Scenario) -> Iterator[str]:
-    """What is wrong with the answer of a run, a line each."""
-    tables = Tables(folder)
+    """What is wrong with the answer and the quantities of a run, a line each."""
+    resolved = scenario.to_yaml()
+    # These runs write no manifest.
+    facts = manifest.of_run(resolved, 1, {}, manifest.clocks(), "")
+    manifest.write(folder, facts, [path.name for path in folder.glob("*.csv")])
     try:
-        found = answer.of(tables, summary.summarise(tables), yaml.safe_load(scenario.to_yaml()))
-        json.dumps(found.to_dict(), allow_nan=False)
-        text = str(found)
-    except Exception as error:  # any is a fault, for which the scenario is then made smaller
-        yield f"there is no answer: {error!r}"
-        return
+        result = il.Result(folder)
+        yield from _faults_of_text(result.answer)
+        yield from _faults_of_trust(trust.of(result._evaluated), yaml.safe_load(resolved))
+        yield from agreement.find_faults(result, scenario)
+    except Exception:  # any is a fault, for which the scenario is then made smaller
+        yield f"there is no answer: {traceback.format_exc(limit=-2)}"
+
+
+def _faults_of_text(found: Answer) -> Iterator[str]:
+    json.dumps(found.to_dict(), allow_nan=False)
+    text = str(found)
     if (
-        not 1 <= len(found.sentences) <= 2
+        not 1 <= len(found.sentences) <= MOST_SENTENCES
         or " nan" in text
         or max(map(len, text.splitlines())) > 100
     ):
         yield f"the answer is badly written: {text}"
-    yield from _faults_of_trust(folder, scenario.to_yaml())
-    times = _latencies(folder)
     for figure in found.figures:
-        measure = {"mean": statistics.fmean, "max": max}.get(figure.statistic)
-        if (
-            measure
-            and figure.quantity in times
-            and not math.isclose(figure.values[1], measure(times[figure.quantity]), rel_tol=1e-6)
-        ):
-            yield f"the answer is not that of the rows: {figure}"
-        if figure.is_share and not 0 <= figure.values[1] <= 1 + 1e-9:
+        if figure.is_share and not 0 <= figure.values.get(1, 0) <= 1 + 1e-9:
             yield f"the answer has a share that is none: {figure}"
-    quantities = [figure.quantity for figure in found.figures if figure.quantity in times]
-    slowest = max((max(times[quantity]) for quantity in quantities), default=0.0)
     for check in found.checks.get(1, ()):
-        if check.clause.text == "max latency" and check.passed and slowest > check.clause.bound:
-            yield f"the requirement passes in spite of a row: {slowest} s, {check}"
+        if check.passed and not check.clause.holds(check.value):
+            yield f"the requirement passes in spite of its value: {check}"
 
 
-def _faults_of_trust(folder: Path, resolved: str) -> Iterator[str]:
+def _faults_of_trust(found: trust.Trust, tree: dict[str, Any]) -> Iterator[str]:
     """The costs of a ledger and of a broker are named exactly if the scenario has one, and none is
     unknown.
     """
-    tree = yaml.safe_load(resolved)
-    # These runs write no manifest.
-    manifest.write(folder, manifest.of_run(resolved, 1, {}, manifest.clocks(), ""), ())
-    try:
-        found = trust.of(Tables(folder))
-        json.dumps(found.to_dict(), allow_nan=False)
-    except Exception as error:  # as above
-        yield f"there is no entry trust: {error!r}"
-        return
-    finally:
-        (folder / manifest.NAME).unlink()
+    json.dumps(found.to_dict(), allow_nan=False)
     titles = " ".join(cost.title for cost in found.costs)
-    if len(terminal.trust_lines(found)) not in (1, 2, 3) or any(
-        "is gone" in cost.note for cost in found.costs
-    ):
+    if len(terminal.trust_lines(found)) > 3 or any("is gone" in cost.note for cost in found.costs):
         yield f"the entry trust is badly written: {found}"
     for section, word in (("fabric", "Fabric"), ("mqtt", "broker")):
         if (section in tree) != (word in titles):
             yield f"the section {section} does not match the costs: {titles}"
-
-
-def _latencies(folder: Path) -> dict[str, list[float]]:
-    found: dict[str, list[float]] = {}
-    for table, (prefix, counts) in TABLES.items():
-        if (path := folder / f"{table}.csv").is_file():
-            with path.open(encoding="utf-8", newline="") as file:
-                for row in filter(counts, csv.DictReader(file)):
-                    found.setdefault(f"{prefix.format(**row)}.latency", []).append(
-                        float(row["latency_s"])
-                    )
-    return found

@@ -18,7 +18,8 @@ Settings = dict[str, Any]  # values by key, as Scenario.set takes them; a value 
 
 # What decides which code runs: said more often than other keys.
 MODES = ("network.transport", "network.link.loss", "crypto.execution", "mqtt.qos", "mqtt.webSocket",
-         "mqtt.protocolVersion", "keyVerification.registration", "keyVerification.verification.type")
+         "mqtt.protocolVersion", "keyVerification.registration", "keyVerification.verification.type",
+         "results.warmUp")
 REFUSAL = re.compile(r".+: .+: expected .+")  # place, key, what was expected
 
 

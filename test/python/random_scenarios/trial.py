@@ -126,6 +126,15 @@ def _find_fault_of_command(folder: Path) -> str:
     return f"the command fails: {done.stderr}"
 
 
+def find_fault_of_changes(number: int) -> str:
+    """Runs the steady scenario of a number and its variations, as `invariance` does. @return as `find_fault`"""
+    command = [sys.executable, "-m", f"{__package__}.invariance", str(number)]
+    done = subprocess.run(command, check=False, capture_output=True, text=True)
+    if done.returncode == 0:
+        return ""
+    return f"{done.stdout}{done.stderr}repeat: PYTHONPATH=analysis:test/python {' '.join(command)}"
+
+
 def _compare(first: Path, again: Path) -> str:
     for table in sorted(first.glob("*.csv")):
         if not filecmp.cmp(table, again / table.name, shallow=False):

@@ -84,6 +84,7 @@ NAMED = {  # values of keys whose range the schema does not know
     "mqtt.profile": ("none", "mosquitto"),
     "mqtt.rateLimit.profile": ("none", "aws-iot-core"),
     "fabric.costs": ("none", "epyc-2-core"),
+    "results.warmUp": ("0s", "300ms", "1s", "5s", "50s"),
     "results.format": ("csv",),  # parquet takes a further program
     "fabric.policy": ("ANY", "ALL", "MAJORITY"),
 }
