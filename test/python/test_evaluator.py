@@ -363,3 +363,11 @@ def test_the_stages_of_queries_and_transactions_add_up_to_their_mean_latency():
     stages = result.answer.figures[0].parts[1]
     assert sum(stages.values()) == pytest.approx(rows["latency_s"].mean())
     assert number(result, "load-began events") == 1
+
+
+def test_a_steady_throughput_of_few_random_arrivals_is_unreliable():
+    text = "traffic: { duration: 5s, publishers: { count: 14, interval: 10s, arrivals: poisson } }"
+    result = run(MESSAGES + text)
+
+    (check,) = checks(result, f"steady throughput > {1.3 * number(result, 'steady throughput')}")
+    assert not check.passed and "rests on only" in check.caveat

@@ -314,7 +314,8 @@ _RECONNECTS = Family(
     "Reconnects",
     "events",
     "The clients that were disconnected when an outage of their broker ended, or that noticed it "
-    "before the next one. An outage is a crash, stop, freeze, partition or link-down. Clients that "
+    "before the next one. An outage is a crash or stop, or else a freeze, partition or link-down, "
+    "which a client must notice within 120 s of its end. Clients that "
     "the broker always refuses are excluded. If the clients have several roles, each role also "
     "has its own rows.",
     [
@@ -676,7 +677,9 @@ _ORDERING = Family(
         Definition(
             "ordering.halted",
             SHARE,
-            "1 if the last pause in ordering never ended, and otherwise 0",
+            "1 if the last pause in ordering never ended, and otherwise 0. It must have lasted "
+            "longer than the channel's median pause, or than its longest if the clients were all "
+            "still waiting",
             label="share of runs that halted",
             is_count=True,
         ),

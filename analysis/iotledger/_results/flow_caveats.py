@@ -138,10 +138,20 @@ def of_throughput(
         reason = f"{percent(tail)} of its time is the wait for the last {flow.activity.nouns}"
         highest = number / (1 - tail) if tail < 1 else math.inf
         yield Caveat(reason, number, highest)
+    for caveat in of_rate(tables, flow, point, operations, number):
+        yield caveat._replace(high=caveat.high * highest / number)
+
+
+def of_rate(
+    tables: Tables, flow: Flow, point: int, operations: Operations, number: float
+) -> Iterator[Caveat]:
+    """Yield the range that a rate of successes has because of their small number."""
+    if not number > 0 or not len(operations) or flow.activity.are_sequential:
+        return
     count = max(operations.is_good.sum() / tables.shares.get(flow.activity.name, 1.0), 1)
     error = _error_of_count(tables, flow, point, count, len(set(operations.runs)))
     reason = f"it rests on only {_count(round(count), flow)}"
-    yield Caveat(reason, max(number * (1 - error), 0.0), highest * (1 + error))
+    yield Caveat(reason, max(number * (1 - error), 0.0), number * (1 + error))
 
 
 def of_utilization(

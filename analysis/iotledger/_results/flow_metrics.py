@@ -258,7 +258,10 @@ class FlowMetrics:
         if is_steady:
             runs = np.unique(operations.runs)
             rates = np.array([self._steady_rate(flow, point, int(number)) for number in runs])
-            return _evaluate(rates[~np.isnan(rates)], runs[~np.isnan(rates)], statistic)
+            value = _evaluate(rates[~np.isnan(rates)], runs[~np.isnan(rates)], statistic)
+            steady = operations[operations.is_steady]
+            caveats = flow_caveats.of_rate(self._tables, flow, point, steady, value.number)
+            return replace(value, caveats=list(caveats))
         value = self._of_row(f"{flow.prefix}.{THROUGHPUT}", statistic, point, run)
         caveats = flow_caveats.of_throughput(self._tables, flow, point, operations, value.number)
         return replace(value, caveats=list(caveats))

@@ -272,10 +272,13 @@ def _reconnects(run: Run) -> Groups:
     for broker in by(run["faults"], "node"):
         outages = _outages(run, broker) if re.fullmatch(r"broker\d*", broker) else []
         next_begins = [begin for begin, _ in outages[1:]] + [math.inf]
-        for (_, end), next_begin in zip(outages, next_begins):
+        crashes = column(where(run["faults"], node=broker, type=("crash", "stop")), "begin_s")
+        for (begin, end), horizon in zip(outages, next_begins):
+            if not any(begin <= time <= end for time in crashes):
+                horizon = min(horizon, end + 120)
             counted = set()
             for client, lost, back in _disconnections(run, broker):
-                if lost < next_begin and back >= end and client not in counted:
+                if lost < horizon and back >= end and client not in counted:
                     counted.add(client)
                     for role in ("", run.node(client)["role"]):
                         waits[role][end].append(back - end if back < math.inf else back)
@@ -499,15 +502,35 @@ def _ordering(run: Run) -> Groups:
         yield {}, run
 
 
+def _pauses_of_channel(run: Run, channel: str) -> Iterator[float]:
+    """Yield for how long transactions waited between each block and the next."""
+    blocks = [block for block in where(run["blocks"], channel=channel) if block["agreed_s"]]
+    agreed = {block["number"]: float(block["agreed_s"]) for block in blocks}
+    rows = where(run["transactions"] + run["unconfirmed"], channel=channel)
+    ordered = [row for row in rows if row["block"] in agreed]
+    failed = where(run["unconfirmed"], channel=channel, block="")
+    pauses = []
+    previous = -math.inf
+    for time in sorted(agreed.values()):
+        waiting = column([row for row in ordered if agreed[row["block"]] >= time], "endorsed_s")
+        begin = max(min(waiting + [time]), previous)
+        pause = time - begin
+        if in_gap := [row for row in failed if previous < float(row["endorsed_s"]) <= time]:
+            end = min(max(column(in_gap, "end_s")), begin)
+            pause += max(end - min(column(in_gap, "endorsed_s")), 0)
+        if pause > 0:
+            pauses.append(pause)
+        previous = time
+    yield from pauses
+    if last := [row for row in failed if float(row["endorsed_s"]) > previous]:
+        unended = max(column(last, "end_s")) - min(column(last, "endorsed_s"))
+        usual = statistic("max" if where(last, outcome="pending") == last else "median", pauses)
+        yield unended if unended <= usual else math.inf
+
+
 def _pauses(run: Run) -> list[float]:
-    agreements = sorted(column(run["blocks"], "agreed_s"))
-    pauses = [0.0]
-    for row in run["transactions"] + run["unconfirmed"]:
-        if row["endorsed_s"] and row.get("kind") != "read":
-            endorsed = float(row["endorsed_s"])
-            following = next((time for time in agreements if time > endorsed), math.inf)
-            pauses.append(following - endorsed)
-    return pauses
+    channels = by(run["blocks"], "channel")
+    return [0.0, *(pause for channel in channels for pause in _pauses_of_channel(run, channel))]
 
 
 def _batteries(run: Run) -> Groups:
