@@ -262,7 +262,7 @@ def test_keys_stay_text(capsys):
     assert "&lt;b&gt;[red]é" in page
     conflicts.print_keys(Tables(result.folder), None)
     said = capsys.readouterr().out
-    assert '"007"' in said and "5 more keys" in said
+    assert all(f'"{key}"' in said for key in spelt.values())
 
 
 def test_the_program_of_the_page_finds_what_it_says(tmp_path):

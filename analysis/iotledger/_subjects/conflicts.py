@@ -9,7 +9,7 @@ from typing import Iterator
 
 import pandas as pd
 
-from .._base.text import clipped, noun, percent, print_table
+from .._base.text import clipped, listed, noun, percent, print_table
 from .._figures.report_page import Section, Table
 from .failures import name_all
 from .subject import Subject, Tables
@@ -19,7 +19,7 @@ OF_RANGE = "PHANTOM_READ_CONFLICT"
 FIRST = r"\x01"  # how the table spells where all keys begin
 LAST = r"\xf4\x8f\xbf\xbf"  # how it spells what ends the range of a prefix
 READ = ["channel", "collection", "code", "key", "range_end"]  # columns that say what was read
-MOST_KEYS_PRINTED = 1  # that the terminal names of a round at a point
+MOST_KEYS_PRINTED = 5  # that the terminal names of a round at a point
 MOST_KEYS_SHOWN = 10  # that the report names of a round at a point
 FEWEST_HOT = 2  # conflicts on a key that a note names
 MOST_HOT = 4  # rounds whose keys a note names
@@ -33,14 +33,20 @@ class Conflicts(Subject):
     name = "conflicts"
 
     def warnings(self, tables: Tables) -> Iterator[str]:
-        """Name each round's key or range with the most conflicts, if it has at least half."""
-        reads = list(_by_key(tables, 1)) if len(tables.conflicts) else []
-        totals = tables.conflicts.groupby(["point", "round"]).size() if reads else {}
+        """Name each round's keys with the most conflicts; one alone if it has at least half."""
+        if tables.conflicts.empty:
+            return
+        totals = tables.conflicts.groupby(["point", "round"]).size()
+        counts: dict[tuple[int, str], dict[str, int]] = {}
+        for point, label, read, conflicts in _by_key(tables, MOST_KEYS_PRINTED):
+            if len(conflicts) >= FEWEST_HOT and conflicts["key"].nunique() == 1:
+                counts.setdefault((point, label), {})[read] = len(conflicts)
         hot = []
-        for point, label, read, conflicts in reads:
-            count, total = len(conflicts), totals[point, label]
-            if count >= max(FEWEST_HOT, total / 2) and conflicts["key"].nunique() == 1:
-                hot.append((count, total, label, read))
+        for (point, label), of_round in counts.items():
+            reads, total = list(of_round)[:MOST_KEYS_PRINTED], totals[point, label]
+            if of_round[reads[0]] >= total / 2:
+                reads = reads[:1]
+            hot.append((sum(of_round[read] for read in reads), total, label, listed(reads)))
         hottest: dict[str, tuple[int, int, str]] = {}  # of each round, at any point
         for count, total, label, read in sorted(hot, key=lambda hot_key: -hot_key[0]):
             hottest.setdefault(clipped(label), (count, total, read))
@@ -174,7 +180,7 @@ def show(tables: Tables, _summary: pd.DataFrame) -> Iterator[Section]:
 
 
 def print_keys(tables: Tables, _summary: pd.DataFrame) -> None:
-    """Print each round's key with most conflicts and the others together, if there were any."""
+    """Print each round's keys with most conflicts and the others together, if there were any."""
     rows = [
         [*tables.values[point], label, read, f"{len(conflicts):,}", _within_block(conflicts)]
         for point, label, read, conflicts in _by_key(tables, MOST_KEYS_PRINTED)
