@@ -150,8 +150,8 @@ def test_a_note_names_a_random_key_once_and_the_key_for_missing_collections(tmp_
     assert re.search(r"prices could not be found.*fabric.collections", notes)
     assert "built-in" not in notes
     assert [line.partition(";")[0] for line in result.answer.failures] == [
-        "10 transactions of hide: ABORTED, chaincode error",
-        "10 transactions of invent: ABORTED, not deterministic",
+        "10 transactions of hide: chaincode error (fabric.collections)",
+        "10 transactions of invent: not deterministic",
     ]
 
 
@@ -162,9 +162,7 @@ def test_an_abort_by_different_block_heights_is_not_blamed_on_the_contract(tmp_p
     )
 
     assert set(result.disagreements["cause"]) == {"block-height"}
-    assert any(
-        "ABORTED, endorsers at different block heights" in line for line in result.answer.failures
-    )
+    assert any(": endorsers at different block heights" in line for line in result.answer.failures)
 
 
 def test_refusals_by_a_policy_are_no_fault_of_the_ordering_service(tmp_path):

@@ -172,14 +172,14 @@ OUTAGE = {
             "mqtt.maxQueuedMessages",
             100,
             "queue",
-            "queue for broker2, which overflows (mqtt.maxQueuedMessages)",
+            "queue for broker2, which overflows",
         ),
         (
             OUTAGE,
             "publishers.count",
             10,
             "queue",
-            "queue for broker2, which overflows (mqtt.maxQueuedMessages)",
+            "queue for broker2, which overflows",
         ),
         (
             {
@@ -199,6 +199,7 @@ def test_the_cause_of_a_loss_is_that_of_the_balance(quick, scenario, key, start,
     limit = il.find(scenario, key, LOSS, start=start, tries=1)
 
     assert limit.kind == kind and words in limit.cause, limit.cause
+    assert kind != "queue" or limit.cause.endswith("; see mqtt.maxQueuedMessages")
 
 
 def test_a_queue_that_overflows_gets_no_estimate(quick):

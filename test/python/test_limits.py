@@ -252,7 +252,8 @@ def test_a_gateways_limit_of_calls_is_named():
     limit = il.find(scenario, "tps", "failures < 1%", start=12)
 
     assert limit.value == pytest.approx(20 / 2, rel=0.1)
-    assert limit.kind == "queue" and "concurrency limit (10)" in limit.cause
+    assert limit.kind == "queue" and limit.cause.startswith("the gateway's limit of 10 calls")
+    assert limit.cause.endswith("; see fabric.limits.gatewayService")
 
 
 @pytest.mark.long

@@ -31,7 +31,8 @@ def add_parser(commands: Commands) -> None:
         "key",
         metavar="KEY",
         help="the scenario key to vary, such as traffic.publishers.count, or an unambiguous "
-        "abbreviation of a key, such as create.tps",
+        "abbreviation of a key, such as create.tps; for the start of a fault, such as "
+        "faults[0].at, find searches for the worst time",
     )
     find.add_argument(
         "--while",
@@ -152,5 +153,6 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
         trials=limit.tries.to_dict("records"),
         results=str(out),
         trust=limit.trust.to_dict(),
+        worst=limit.worst,
     )
     return FAILED if limit.value is None else DONE

@@ -1,48 +1,35 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What limits: why the first value beyond the limit fails, and what would help."""
+"""Why the first value beyond the limit fails: a bottleneck, or what only a search can tell."""
 
 from __future__ import annotations
 
 import re
 from collections import Counter
-from typing import Callable, NamedTuple, Sequence
+from typing import Callable, Sequence
 
 from .. import _core
 from .._base import causes
 from .._base.definitions import BATTERY, UTILIZATIONS
-from .._base.described import CAUSES
-from .._base.described import Cause as Code
+from .._base.described import CAUSES, Cause
 from .._base.text import clipped, human, percent
+from .._results import bottleneck
+from .._results.bottleneck import QUEUE, Bottleneck
 from .._results.conditions import Clause
 from .._results.evaluator import among
 from .._results.outcome import SENT, Outcome
-from .._subjects import offline, wifi
-from .._subjects.blocks import of_workload
+from .._subjects import failures, offline
 from .._subjects.load import FAMILIES, FULL, Use
 from .._subjects.outcomes import other_reasons, reasons_of
 from .._subjects.transactions import error_messages
-from . import limit_battery, limit_rate
+from . import limit_battery
 
-REMEDIES = {
-    "cpu": "twice the CPU speed of the {role} hosts",
-    "thread": "twice the core speed of {node}",
-    "disk": "twice the disk speed of the {role} hosts",
-    "sending": "twice the link rate of {node}",
-    "receiving": "twice the link rate of {node}",
-    "trunk": "twice network.trunk.rate",
-    "channel": "a second channel for half of the stations of {node}",
-    "outbox": "twice mqtt.maxInflightMessages",
-    "commit": "twice the core speed of the peer hosts",
-    "consensus": "twice fabric.BatchSize.MaxMessageCount",
-}
 KEYS = {
     "core": r"hosts\..*\.speed",
     "link": r"network\..*\.rate",
     "disk": r"hosts\..*Bandwidth",
 }  # that these change
-QUEUE = CAUSES[Code.MESSAGE_DROPPED]["key"]
 PLAIN_KINDS = ("outage", "refusal")  # of the causes in balance.csv; a timeout has a cause in turn
 TIMEOUTS = ("timeout", "DEADLINE_EXCEEDED")  # among outcomes and result codes
 # The kind of cause that an event implies, as `causes.kind_of` names it.
@@ -52,162 +39,113 @@ EVENT_KINDS = {
         ("backlog-overflow", "message-dropped", "pool-full", "rate-limited"), "overload"
     ),
 }
-BLOCK, POOL = "fabric.BatchSize.MaxMessageCount", "fabric.SmartBFT.RequestPoolSize"
-# The share of the time that saturated BFT orderers spend from cuts to decisions; the rest is for
-# writing.
-DECIDING = 0.8
 NO_PARTS = ("latency", "cpu_time")  # among the times in a summary
-
-
-class Cause(NamedTuple):
-    """What limits."""
-
-    kind: str  # core, link, disk, queue, time-out, failure, clients, battery or latency
-    text: str
-    remedy: str = ""  # that doubles what it can take
-    use: Use | None = None
 
 
 def find(
     over: Outcome,
     under: Outcome | None,
     broken: Sequence[Clause],
-    probe: Callable[[], Cause | None],
+    probe: Callable[[], Bottleneck | None],
     key: str,
-    ledger: _core.LedgerOutline | None,
-) -> Cause:
+    outline: _core.Outline,
+) -> Bottleneck:
     """@param over the trial just beyond the limit
     @param under that just within it
     @param broken clauses, in `over`
     @param probe finds by further runs what holds a sender back
     @param key that is searched
-    @param ledger that of the scenario of `over`, if it has one
+    @param outline of the scenario of `over`
     """
     for clause in broken:
         if clause.quantity in UTILIZATIONS and clause.is_upper:
             for use in among(over.uses, clause.quantity, clause.subject.lower()):
-                return _of_use(use)
+                return bottleneck.of_use(over, use)
     if broken and all(clause.quantity == BATTERY for clause in broken):
-        return Cause("battery", limit_battery.tell_cause(broken[0], over))
+        return Bottleneck("battery", limit_battery.tell_cause(broken[0], over))
     failure = _of_failures(over)
     fails_more = over.answered < (under.answered if under else 1.0) - 0.005
-    if over.uses and over.uses[0].busy >= FULL and over.uses[0].kind != "consensus":
-        cause = _of_use(over.uses[0])
-        is_sudden = under and all(
-            use.busy < FULL * 0.8 for use in under.uses
-        )  # those that gave up come back
-        if failure and fails_more and is_sudden and failure.kind == "time-out":
-            return cause._replace(
-                kind="time-out", text=f"{failure.text}; they wait for {cause.text}"
-            )
-        return cause
-    latency = max((flow.rows["latency_s"].max() for flow in over.main), default=0.0)
-    outbox = next(
-        (use for use in over.uses if use.kind == "outbox" and use.wait > latency / 4), None
-    )
     is_loss = fails_more or any(clause.quantity in ("loss", "success") for clause in broken)
-    if exceeded := limit_rate.find(over, latency, is_loss):
-        return Cause("queue", exceeded.text, f"twice {exceeded.key}")
-    if len(cells := over.tables.wifi) and (
-        radio := (wifi.tell_out_of_range(cells) if is_loss else "") or wifi.tell_retry_drops(cells)
-    ):
-        return Cause("link", radio)
+    found = bottleneck.find(over, is_loss)
+    if found and not found.may_be_symptom:
+        # Those that gave up come back, and so saturate a resource all at once.
+        is_sudden = found.use and under and all(use.busy < FULL * 0.8 for use in under.uses)
+        if failure and fails_more and is_sudden and failure.kind == "time-out":
+            subject = f"{failure.text}; they wait for {found.subject}"
+            return found._replace(kind="time-out", subject=subject)
+        return found
     if under and (cut_off := _of_offline(over, under)):
         return cut_off
     if is_loss and (lost := _of_balance(over, under, broken)):
         # A queue also overflows behind a full window, or under a load that grows it: then that is
         # the cause.
-        if key == QUEUE or not (over.growth or (outbox and lost.kind == "queue")):
+        if key == QUEUE or not (over.growth or (found and found.use and lost.kind == "queue")):
             return lost
-    if ledger and ledger.consensus == "BFT" and (ordering := _of_bft(over)):
-        return ordering
+    if not is_loss and not over.growth and (batches := _of_batches(over, outline)):
+        return batches
     if held_back := probe():
         return held_back
-    if outbox:
-        return of_outbox(outbox)
+    if found and found.key:
+        return found
     if cut_off := _of_offline(over, None):
         return cut_off
     if failure and is_loss:
         return failure
     if over.sent < SENT:
-        return Cause(
+        return Bottleneck(
             "clients",
-            f"the clients, which send only {percent(over.sent)} of the target rate",
+            "the clients",
             "twice workload.workers",
+            predicate=f"send only {percent(over.sent)} of the target rate",
+            key="workload.workers",
         )
+    named = {clause.subject.lower() for clause in broken}
+    return found or _of_busiest(over) or _of_parts(over, named, outline.ledger)
+
+
+def _of_busiest(over: Outcome) -> Bottleneck | None:
+    """A resource that is not saturated on average, but at which operations wait."""
     slowest = max(over.uses, key=lambda use: use.wait, default=None)
-    if (
-        slowest and slowest.wait > latency / 4 and not over.growth
-    ):  # full for a while only, as by a burst
+    if slowest and slowest.wait > bottleneck.SHARE_OF_LATENCY * over.highest_latency:
         same = [use for use in over.uses if (use.kind, use.role) == ("cpu", slowest.role)]
         use = same[0] if slowest.kind == "inbox" and same else slowest
-        return _of_use(use)._replace(
-            text=f"{use.name}, with a queueing delay of up to {human(slowest.wait, 's')}"
-        )
-    if over.uses and over.uses[0].busy >= 0.5 and not over.growth:
-        return _of_use(over.uses[0])
-    for use in over.uses if not over.growth else ():
-        if (
-            use.peak >= FULL and use.kind in FAMILIES["link"]
-        ):  # a large message waits at its sender, not at the link
-            return _of_use(use)._replace(
-                text=f"{use.name}, which is saturated intermittently "
-                f"(mean utilization {percent(use.busy)})"
-            )
-    return _of_parts(over, {clause.subject.lower() for clause in broken}, ledger)
+        predicate = f"has a queueing delay of up to {human(slowest.wait, 's')}"
+        return bottleneck.of_use(over, use)._replace(predicate=predicate)
+    if over.uses and over.uses[0].busy >= 0.5:
+        return bottleneck.of_use(over, over.uses[0])
+    for use in over.uses:
+        # A large message waits at its sender, not at the link.
+        if use.peak >= FULL and use.kind in FAMILIES["link"]:
+            predicate = f"is saturated intermittently (mean utilization {percent(use.busy)})"
+            return bottleneck.of_use(over, use)._replace(predicate=predicate)
+    return None
 
 
-def of_outbox(use: Use) -> Cause:
-    """A broker's in-flight window towards a subscriber."""
-    return Cause(
-        "queue",
-        f"{use.name}, where messages wait up to {human(use.wait, 's')} for a subscriber to "
-        "acknowledge earlier ones: the in-flight window is full",
-        REMEDIES["outbox"],
-        use,
-    )
-
-
-def _of_use(use: Use) -> Cause:
-    kind = next((family for family, kinds in FAMILIES.items() if use.kind in kinds), "queue")
-    return Cause(
-        kind,
-        f"{use.name}, which is busy {percent(use.busy)} of the time",
-        REMEDIES.get(use.kind, "").format(role=use.role, node=use.node),
-        use,
-    )
-
-
-def _of_offline(over: Outcome, under: Outcome | None) -> Cause | None:
+def _of_offline(over: Outcome, under: Outcome | None) -> Bottleneck | None:
     """A NAT or a device's own timeout that ends connections in `over`, but not in `under`."""
     for tell in (offline.tell_nat, offline.tell_timeouts):
         if (text := tell(over.tables)) and not (under and tell(under.tables)):
-            return Cause("time-out", text)
+            return Bottleneck("time-out", text)
     return None
 
 
-def _of_bft(outcome: Outcome) -> Cause | None:
-    """SmartBFT decides one block at a time, so it can be saturated while all hosts and links are
-    idle.
-    """
-    for _, blocks in (
-        of_workload(outcome.tables).dropna(subset=["cut_s", "agreed_s"]).groupby("channel")
-    ):
-        deciding = blocks["agreed_s"] - blocks["cut_s"]
-        busy = deciding.sum() / (blocks["agreed_s"].max() - blocks["cut_s"].min())
-        if busy >= DECIDING and (blocks["reason"] == "count").mean() > 0.5:
-            return Cause(
-                "queue",
-                f"BFT ordering, which decides one block at a time: most blocks are full "
-                f"({BLOCK}), and a decision takes {human(deciding.mean(), 's')}",
-                f"twice {BLOCK}",
-            )
-    if (outcome.tables.events["event"] == "pool-full").any():
-        return Cause("queue", f"the orderers' request pools, which are full ({POOL})")
-    return None
+def _of_batches(outcome: Outcome, outline: _core.Outline) -> Bottleneck | None:
+    """The wait of a batch's first reading for its last, if that is most of the latency."""
+    waits = [(load.cycle_s or 0.0) - (load.interval_s or 0.0) for load in outline.publishers]
+    wait = max(waits, default=0.0)
+    if wait <= outcome.highest_latency / 2 or not outcome.highest_latency:
+        return None
+    return Bottleneck(
+        "latency",
+        "the wait for the batch",
+        predicate=f"delays a batch's first reading by {human(wait, 's')}",
+        key=f"traffic.publishers{f'[{waits.index(wait)}]' if waits[1:] else ''}.batch",
+    )
 
 
-def _of_balance(over: Outcome, under: Outcome | None, broken: Sequence[Clause]) -> Cause | None:
+def _of_balance(
+    over: Outcome, under: Outcome | None, broken: Sequence[Clause]
+) -> Bottleneck | None:
     """The cause in the message balance whose share has risen most, if it needs no further
     explanation.
     """
@@ -227,7 +165,7 @@ def _of_balance(over: Outcome, under: Outcome | None, broken: Sequence[Clause]) 
         "telemetry"
     }  # other failures do not matter
     if (
-        (code != Code.MESSAGE_DROPPED and causes.kind_of(code) not in PLAIN_KINDS)
+        (code != Cause.MESSAGE_DROPPED and causes.kind_of(code) not in PLAIN_KINDS)
         or after[cause] <= before.get(cause, 0.0)
         or any(
             not (is_of_telemetry or flow.activity.are_messages or flow.rows["good"].all())
@@ -235,26 +173,30 @@ def _of_balance(over: Outcome, under: Outcome | None, broken: Sequence[Clause]) 
         )
     ):
         return None
+    if code == Cause.MESSAGE_DROPPED:
+        return bottleneck.overflow(over)
     rows = over.tables.balance[over.tables.balance["cause"] == cause]
     node, count = rows.groupby("node")["count"].sum().idxmax(), f"{rows['count'].sum():,}"
-    if code == Code.MESSAGE_DROPPED:
-        return Cause(
-            "queue",
-            f"a broker's queue for {node or 'a subscriber'}, which overflows ({QUEUE}); messages "
-            f"{cause}: {count}",
-        )  # no estimate: a burst need not grow in proportion to the load
-    return Cause(
+    return Bottleneck(
         "failure",
         f"failed messages with the cause '{cause}': {count}{node and f', most of them at {node}'}",
+        key=CAUSES[code]["key"],
     )
 
 
-def _of_failures(outcome: Outcome) -> Cause | None:
+def _of_failures(outcome: Outcome) -> Bottleneck | None:
     """The most frequent bad end, with what events.csv says of it."""
     ends: Counter[str] = Counter()
+    explained = {}
     for flow in outcome.main:
         column = next(word for word in flow.activity.words if word != flow.activity.group)
-        ends.update(flow.rows.loc[~flow.rows["good"], column].astype(str).value_counts().to_dict())
+        counts = flow.rows.loc[~flow.rows["good"], column].astype(str).value_counts().to_dict()
+        ends.update(counts)
+        for end in counts:
+            if why := failures.explain(
+                outcome.tables, outcome.point, flow.activity, flow.name, end
+            ):
+                explained[end] = f"failed {flow.activity.nouns}", why
     if not ends:
         return None
     end, count = ends.most_common(1)[0]
@@ -274,14 +216,17 @@ def _of_failures(outcome: Outcome) -> Cause | None:
         limit_kind = "queue"
     else:
         limit_kind = "failure"
-    return Cause(
+    if end in explained:
+        what, why = explained[end]
+        return Bottleneck(limit_kind, f"{what} ({percent(share)}): {why}")
+    return Bottleneck(
         limit_kind,
         f"{'timeouts: ' if is_late else ''}{percent(share)} end as {end}"
         f"{reason and f' ({reason})'}",
     )
 
 
-def _of_parts(outcome: Outcome, named: set[str], ledger: _core.LedgerOutline | None) -> Cause:
+def _of_parts(outcome: Outcome, named: set[str], ledger: _core.LedgerOutline | None) -> Bottleneck:
     """Nothing is full: the step that takes longest.
 
     @param named flows that broken clauses are of
@@ -297,17 +242,13 @@ def _of_parts(outcome: Outcome, named: set[str], ledger: _core.LedgerOutline | N
         [name.removesuffix("cut") + "commit" for name in parts.index if name.endswith(".cut")],
         errors="ignore",
     )  # the sum of three stages
-    if parts.empty and outcome.growth:
-        return Cause("queue", "no host or link is saturated, but a queue grows")
     if parts.empty:
-        return Cause(
+        return Bottleneck(
             "latency",
             "nothing is saturated: the latency comes from the links' rates, delays and losses",
         )
     part = parts["mean"].idxmax()
     text = f"{part} takes {human(parts['mean'].max(), 's')} on average"
-    if outcome.growth:
-        return Cause("queue", f"no host or link is saturated, but a queue grows: {text}")
     blocks = outcome.tables.blocks
     if (
         ledger
@@ -315,14 +256,14 @@ def _of_parts(outcome: Outcome, named: set[str], ledger: _core.LedgerOutline | N
         and len(blocks)
         and (blocks["reason"] == "timeout").mean() > 0.5
     ):
-        return Cause(
+        return Bottleneck(
             "time-out",
             f"the batch timeout ({ledger.batch_timer_key}), for which blocks wait: {text}",
         )
-    return Cause("latency", f"nothing is saturated: {text}")
+    return Bottleneck("latency", f"nothing is saturated: {text}")
 
 
-def changes_key(cause: Cause, key: str) -> bool:
+def changes_key(cause: Bottleneck, key: str) -> bool:
     """Whether the remedy is to change the very key that is searched."""
     if key in cause.remedy.split() or (key.endswith(".duty") and "duty" in cause.remedy):
         return True
@@ -333,7 +274,7 @@ def changes_key(cause: Cause, key: str) -> bool:
     )
 
 
-def next_full(cause: Cause, under: Outcome) -> tuple[float, str]:
+def next_full(cause: Bottleneck, under: Outcome) -> tuple[float, str]:
     """By how much the remedy raises the load that can be taken, and what is full then, if anything
     is.
 
@@ -341,11 +282,11 @@ def next_full(cause: Cause, under: Outcome) -> tuple[float, str]:
     """
 
     def is_same(use: Use) -> bool:
-        bottleneck = cause.use
+        limiting = cause.use
         return bool(
-            bottleneck
-            and use.role == bottleneck.role
-            and any({use.kind, bottleneck.kind} <= set(kinds) for kinds in FAMILIES.values())
+            limiting
+            and use.role == limiting.role
+            and any({use.kind, limiting.kind} <= set(kinds) for kinds in FAMILIES.values())
         )
 
     full = max((use.busy for use in under.uses if is_same(use)), default=1.0)

@@ -222,6 +222,18 @@ class Key:
         """Whether a greater value makes things easier, as of a link's rate."""
         return bool(RELIEVING.fullmatch(self.name) or CAPACITY.fullmatch(self.name))
 
+    @property
+    def is_moment(self) -> bool:
+        """Whether it is the start of a fault, of which a later one is neither better nor worse."""
+        return all(steps[0] == "faults" and steps[-1] == "at" for steps in self.places)
+
+    @property
+    def is_fault_end(self) -> bool:
+        """Whether it says when a fault ends."""
+        return all(
+            steps[0] == "faults" and steps[-1] in ("until", "duration") for steps in self.places
+        )
+
     def read(self, text: object) -> float:
         """A value that a user has written, in the base unit. @throws ValueError"""
         quantity = _parse_amount(str(text))

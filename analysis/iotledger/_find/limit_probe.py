@@ -4,8 +4,8 @@
 """What holds a sender back while no core, link or disk is busy: a window, a buffer, or a duty
 cycle.
 
-load.csv has no row for these. So the trial that failed is run again without each of them, and the
-one whose removal helps is the cause.
+load.csv has no row for some of these, and a window also fills behind the others. So the trial that
+failed is run again without each of them, and the one whose removal helps is the cause.
 """
 
 from __future__ import annotations
@@ -15,10 +15,10 @@ from typing import Any, Callable, Iterator, Mapping, NamedTuple, Sequence
 
 from .. import _core
 from .._base.text import human, percent
+from .._results import bottleneck
+from .._results.bottleneck import Bottleneck
 from .._results.conditions import Clause
 from .._runs.sweeps import SweepError
-from . import limit_cause
-from .limit_cause import Cause
 from .limit_scenario import Variant
 from .limit_trial import Trial
 
@@ -35,12 +35,12 @@ class Suspect(NamedTuple):
     name: str
     settings: Mapping[str, Any]  # that remove it
     # None: nothing waits for it, but it may be full as soon as another is removed.
-    cause: Cause | None
+    cause: Bottleneck | None
 
 
 def find(
     over: Trial, clauses: Sequence[Clause], run: Callable[[Variant, str], Trial]
-) -> Cause | None:
+) -> Bottleneck | None:
     """@param over a trial that failed
 
     @param run makes a run, announced as without that
@@ -63,7 +63,7 @@ def find(
     together = Suspect(
         "all of these",
         {key: value for suspect in suspects for key, value in suspect.settings.items()},
-        Cause("queue", f"more than one of these at the same load: {', '.join(names)}"),
+        Bottleneck("queue", f"more than one of these at the same load: {', '.join(names)}"),
     )
     return together.cause if len(suspects) > 1 and over.outcome.growth and helps(together) else None
 
@@ -89,7 +89,7 @@ def _windows(mqtt: _core.MqttOutline | None, over: Trial) -> Iterator[Suspect]:
     yield Suspect(
         "the broker's in-flight window",
         {"mqtt.maxInflightMessages": WIDE},
-        limit_cause.of_outbox(outbox) if outbox else None,
+        bottleneck.of_use(over.outcome, outbox) if outbox else None,
     )
     lifted, size, source = {"mqtt.sendMaximum": WIDE}, mqtt.send_maximum, "mqtt.sendMaximum"
     remedy = "twice mqtt.sendMaximum"
@@ -104,7 +104,7 @@ def _windows(mqtt: _core.MqttOutline | None, over: Trial) -> Iterator[Suspect]:
     yield Suspect(
         "the clients' in-flight window",
         lifted,
-        Cause(
+        Bottleneck(
             "queue",
             f"the in-flight window of {_slowest(over) or 'a client'}, which is full: a message "
             f"waits while {size} earlier ones are unacknowledged ({source})",
@@ -124,7 +124,7 @@ def _transport(outline: _core.Outline, over: Trial) -> Iterator[Suspect]:
         yield Suspect(
             "the socket buffers' limit",
             dict.fromkeys(buffers, LARGE),
-            Cause(
+            Bottleneck(
                 "queue",
                 f"a socket buffer, which is full: TCP sends at most "
                 f"{human(least, 'B') if least else 'the autotuning limit of Linux'} "
@@ -138,7 +138,7 @@ def _transport(outline: _core.Outline, over: Trial) -> Iterator[Suspect]:
         yield Suspect(
             "the duty cycle",
             dict.fromkeys(duties, 1),
-            Cause(
+            Bottleneck(
                 "link",
                 f"the duty cycle of {_slowest(over) or 'a radio'}, which is exhausted: it may "
                 f"send only{share} of the time",
@@ -149,7 +149,9 @@ def _transport(outline: _core.Outline, over: Trial) -> Iterator[Suspect]:
         yield Suspect(
             "the gateways' call limit",
             dict.fromkeys(("platform.gateways.maxCalls", "fabric.limits.gatewayService"), WIDE),
-            Cause("queue", "a gateway's limit on concurrent calls (platform.gateways.maxCalls)"),
+            Bottleneck(
+                "queue", "a gateway's limit on concurrent calls (platform.gateways.maxCalls)"
+            ),
         )
 
 
@@ -159,14 +161,16 @@ def _last_resorts(outline: _core.Outline, over: Trial) -> Iterator[Suspect]:
         yield Suspect(
             "the packet loss",
             dict.fromkeys(outline.transport.losses, 0),
-            Cause("queue", "TCP's congestion window, which is full: packet loss keeps it small"),
+            Bottleneck(
+                "queue", "TCP's congestion window, which is full: packet loss keeps it small"
+            ),
         )
     mqtt = outline.mqtt
     if outline.publishers and mqtt and mqtt.may_acknowledge and mqtt.bridged_brokers:
         yield Suspect(
             "the bridges' in-flight window",
             {"traffic.publishers[*].qos": 0},
-            Cause(
+            Bottleneck(
                 "queue",
                 "the in-flight window of a bridge between brokers, which is full: messages of "
                 "QoS 1 and 2 wait for acknowledgements",

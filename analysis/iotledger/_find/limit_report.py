@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import NamedTuple, Sequence
 from urllib.parse import quote
 
-from .._base.text import noun, percent, scale_for, scale_of
+from .._base.text import listed, noun, percent, scale_for, scale_of
 from .._figures import panels, report_page
 from .._figures.report_figures import AXIS, Figure, layout, literal, title
 from .._figures.report_page import Fact, Opening, Section, Table, Verdict, sentence
@@ -37,6 +37,8 @@ class Finding(NamedTuple):
     check: str
     outlook: Sequence[str]
     is_confirmed: bool
+    caveats: Sequence[str]
+    worst: Trial | None  # if the key is the start of a fault, which has no limit
 
 
 def write(
@@ -51,10 +53,11 @@ def write(
     @param trials that decide each value, in the order tried, and whether it was run as written
     """
     best, tried = finding.best, [trial for trial, _ in trials]
-    shown = best or finding.over or tried[-1]
+    shown = finding.worst or best or finding.over or tried[-1]
+    marked = finding.worst or best
     scenario = shown.variant.scenario
     plots = [
-        _of_clause(key, clause, [trial.measured[place] for trial in tried], tried, best)
+        _of_clause(key, clause, [trial.measured[place] for trial in tried], tried, marked)
         for place, clause in enumerate(clauses)
     ]
     plots.append(
@@ -62,21 +65,23 @@ def write(
             "utilization of the busiest resource",
             key,
             tried,
-            best,
+            marked,
             "percent",
             [100 * trial.outcome.uses[0].busy if trial.outcome.uses else 0.0 for trial in tried],
         )
     )
-    facts = [] if best and finding.over else [Fact("Search", sentence(finding.limit))]
-    if best:
+    is_told = finding.worst or (best and finding.over)
+    facts = [] if is_told else [Fact("Search", sentence(finding.limit))]
+    if best and finding.check:
         facts.append(
             Fact(
                 "Check",
                 f"The unmodified scenario meets the condition with {key.write(best.value)}."
-                if finding.is_confirmed and not best.variant.extended
+                if finding.is_confirmed and not best.variant.extended and not finding.worst
                 else sentence(finding.check),
             )
         )
+    facts += [Fact("Caveat", sentence(line)) for line in finding.caveats]
     facts += [Fact("Estimate", sentence(line)) for line in finding.outlook]
     if best:
         facts.append(
@@ -95,13 +100,23 @@ def write(
     answer = [_tell(key, finding)]
     if finding.cause:
         answer.append(f"The cause is {finding.cause}.")
+    if overloaded := [trial for trial in tried if trial.fails_only_by_overload]:
+        first = (
+            finding.over if finding.over and finding.over.fails_only_by_overload else overloaded[0]
+        )
+        values = listed([key.write(value) for value in sorted(trial.value for trial in overloaded)])
+        sign = f"with {key.write(first.value)}, " if overloaded[1:] else ""
+        answer.append(
+            f"With {values}, the run meets the condition but fails by overload: "
+            f"{sign}{first.overload}."
+        )
+    question = f"What is the {extreme} {key.name} that meets {finding.condition}?"
+    if finding.worst:
+        question = f"Which {key.name} is the worst for {finding.condition}?"
     opening = Opening(
-        f"What is the {extreme} {key.name} that meets {finding.condition}?",
+        question,
         answer,
-        Verdict(
-            "confirmed" if finding.is_confirmed else "not confirmed" if best else "never met",
-            finding.is_confirmed,
-        ),
+        _verdict(finding),
         plots[:2],
         [picture] if picture else [],
         facts,
@@ -141,15 +156,30 @@ def write(
     )
 
 
+def _verdict(finding: Finding) -> Verdict:
+    """Only a limit that two values enclose is confirmed, and it is green only without a caveat."""
+    if not finding.best:
+        return Verdict("never met", False)
+    if finding.worst and finding.over:
+        return Verdict("not always met", False)
+    if not finding.over:
+        return Verdict("no failure found")
+    if not finding.is_confirmed:
+        return Verdict("not confirmed", False)
+    return Verdict("confirmed", None if finding.caveats else True)
+
+
 def _tell(key: Key, finding: Finding) -> str:
     best, over = finding.best, finding.over
+    if finding.worst:
+        return finding.limit.removeprefix("worst: ").replace("\n", ". ") + "."
     if not best:
         return "None of the values that were tried meets the condition."
-    reach = f"condition is met {'down' if finding.is_least else 'up'} to {key.write(best.value)}"
+    if not over:
+        return "No limit was found among the values that were tried."
     return (
-        f"The {reach}, and fails with {key.write(over.value)}."
-        if over
-        else f"No limit was found: the {reach}."
+        f"The condition is met {'down' if finding.is_least else 'up'} to {key.write(best.value)}, "
+        f"and fails with {key.write(over.value)}."
     )
 
 
@@ -183,6 +213,12 @@ def _table(key: Key, clauses: Sequence[Clause], trials: Sequence[tuple[Trial, bo
 
 def _result(trial: Trial) -> str:
     return "passed" if trial.holds else "failed"
+
+
+def _symbol(trial: Trial, is_infinite: bool) -> str:
+    if is_infinite:
+        return "triangle-up"
+    return "diamond-open" if trial.fails_only_by_overload else MARKS[_result(trial)]
 
 
 def _of_clause(
@@ -237,12 +273,11 @@ def _panel(
                 "marker": {
                     "color": colour,
                     "size": 10,
-                    "symbol": [
-                        MARKS[result] if value <= top else "triangle-up" for _, value in marked
-                    ],
+                    "symbol": [_symbol(trial, value > top) for trial, value in marked],
                 },
                 "text": [
                     literal(f"{key.write(trial.value)}: {value:.3g} {unit}")
+                    + (trial.overload and f"; {trial.overload}")
                     for trial, value in marked
                 ],
                 "hovertemplate": "%{text}<extra></extra>",
@@ -279,6 +314,9 @@ def _panel(
                 "showarrow": False,
             }
         )
+    legend = ["A triangle marks an infinite value."] if math.inf in values else []
+    if any(trial.fails_only_by_overload for trial in trials):
+        legend.append("A diamond marks a trial that meets the condition, but fails by overload.")
     return panels.panel(
         heading,
         {
@@ -292,5 +330,5 @@ def _panel(
             },
         },
         list(COLOURS.items()),
-        "A triangle marks an infinite value." if math.inf in values else "",
+        " ".join(legend),
     )

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import contextlib
 import math
+from dataclasses import replace
 from typing import Any, Callable, Collection, Iterator, Mapping, NamedTuple
 
 from .. import _core
@@ -22,6 +23,23 @@ CRYPTO, FIDELITY, DURATION = "crypto.execution", "network.fidelity", "traffic.du
 # in its place.
 WHOLE_CHECK, PARTIAL_CHECK = 30.0, 10.0
 PACKET_STRETCH = 4.0  # times the length of a quick trial, for a check of its fidelity
+LATEST_END = 0.95  # of a searched fault, as a share of the load's length
+
+
+def within_load(scenario: Scenario, key: Key, first: float) -> Key:
+    """Limit the end of a fault to the load, because only the load shows the recovery.
+
+    @param first the first value to try, which stays in range
+    """
+    length = limit_length.of_run(scenario.core.outline)
+    if not length:
+        return key
+    tree = tree_of(scenario)
+    starts = [
+        key.read(at(tree, steps[:-1]).get("at", 0)) if steps[-1] == "duration" else 0.0
+        for steps in key.places
+    ]
+    return replace(key, greatest=max(key.near(LATEST_END * length - max(starts)), key.near(first)))
 
 
 class Variant(NamedTuple):
@@ -89,6 +107,14 @@ class Variants:
     def written(self, value: float) -> Variant:
         """As the user would run it."""
         return self._make(value, None, True, "written")
+
+    def period(self) -> float:
+        """Return the time within which the fault whose start is searched can begin [s]."""
+        ends = [limit_length.of_run(self._scenario.core.outline)]
+        for steps in self._key.places:
+            if until := at(self._tree, steps[:-1]).get("until"):
+                ends.append(self._key.read(until))
+        return min(filter(None, ends), default=2 * self._key.near(self._key.value))
 
     def checks(self, value: float, seconds: Callable[[Variant], float]) -> list[Variant]:
         """The runs that a value has to pass: the scenario as written, or what comes closest in the

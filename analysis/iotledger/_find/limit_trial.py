@@ -45,6 +45,7 @@ class Trial:
     measured: list[float]  # for each clause
     broken: list[Clause]
     overload: str  # why it would not last, if it would not
+    caveats: Sequence[str] = ()  # why a longer run may give the other verdict on a clause
 
     @property
     def value(self) -> float:
@@ -55,6 +56,11 @@ class Trial:
     def holds(self) -> bool:
         """Whether it meets the condition, and would last."""
         return not self.broken and not self.overload
+
+    @property
+    def fails_only_by_overload(self) -> bool:
+        """Whether it meets the condition, but would not last."""
+        return not self.broken and bool(self.overload)
 
     @property
     def fails_surely(self) -> bool:
@@ -206,6 +212,7 @@ class Runner:
             measured,
             [clause for clause, value in zip(self.clauses, measured) if not clause.holds(value)],
             overload,
+            [f"{check.clause.text}: {check.caveat}" for check in checks if check.caveat],
         )
 
     def _measure(self, check: gate.Check, outcome: Outcome) -> float:

@@ -18,25 +18,18 @@ from typing import TYPE_CHECKING, Any, Callable, Collection, Mapping, NamedTuple
 from .._base.definitions import BATTERY, UTILIZATIONS
 from .._base.points import ENDINGS
 from .._base.progress import Progress, for_caller
-from .._base.text import percent
+from .._base.text import listed, percent
 from .._results import conditions, merge, trust_focus
+from .._results.bottleneck import Bottleneck
 from .._results.result import Result
 from .._runs import sweeps
 from .._runs.fork_server import SERVERS
 from .._runs.scenario import Scenario, ScenarioLike
 from .._subjects import load
 from .._trust.trust import Trust
-from . import (
-    limit_battery,
-    limit_cause,
-    limit_length,
-    limit_probe,
-    limit_rate,
-    limit_report,
-    limit_search,
-)
+from . import limit_battery, limit_cause, limit_length, limit_probe, limit_report, limit_search
 from .limit_key import Key
-from .limit_scenario import CRYPTO, DURATION, Variant, Variants
+from .limit_scenario import CRYPTO, DURATION, Variant, Variants, within_load
 from .limit_trial import Runner, Trial
 
 if TYPE_CHECKING:
@@ -44,6 +37,7 @@ if TYPE_CHECKING:
 
 MOST_TRIES = 10
 TABLE = "limit.csv"
+RATE_LIMIT = "mqtt.rateLimit."
 LONG_LEAP, SLOW_TRIAL = 30, 5.0  # times the greatest load so far, and expected CPU time [s]
 
 
@@ -81,6 +75,9 @@ class Limit:
     trust: Trust = field(default=Trust(), repr=False)
     """How far to trust the run with `value`, or the first that failed if no value met the
     condition."""
+    worst: float | None = None
+    """If the key is the start of a fault: the tried value with the worst result. Such a key has no
+    limit, so values on both sides of `value` may fail."""
 
     def __str__(self) -> str:
         return self.text
@@ -124,6 +121,9 @@ class Search:
             if missing := conditions.missing_battery(clause.term, scenario.core):
                 raise ValueError(f"condition: {missing}")
         self.key = limit_battery.adapt(self.key) if of_battery else self.key
+        if self.key.is_fault_end:
+            first = self.key.value if start is None else self.key.read(start)
+            self.key = within_load(scenario, self.key, first)
         saves = limit_battery.is_asked(self.clauses) and bool(
             limit_battery.SAVING.fullmatch(self.key.name)
         )
@@ -138,7 +138,7 @@ class Search:
         self._verdicts: dict[
             float, _Verdict
         ] = {}  # by value, in the order in which they were first tried
-        self._refusal = ""  # why the scenario takes no further value
+        self._refusal = ""  # of the last value that the scenario did not take
 
     def run(
         self,
@@ -158,14 +158,60 @@ class Search:
                 raise FileExistsError(
                     f"{out}: expected a folder for a search, found the results of a scenario"
                 )
+            if self.key.is_moment:
+                return self._conclude(*self._scan(runner, most), runner)
             variants = self._fitting([self._start], runner)
             while variants:
-                for trial in runner.run(variants, "trying {}"):
-                    self._quick[trial.value] = trial
-                    self._note(_Verdict(trial), runner)
+                self._try(variants, runner)
                 values = self._next(list(self._quick.values()), most - len(self._quick))
                 variants = self._shorten_leap(self._fitting(values, runner), runner)
-            return self._conclude(self._confirm(runner, most), runner)
+            return self._conclude(*self._enclosing(self._confirm(runner, most)), runner)
+
+    def _try(self, variants: Sequence[Variant], runner: Runner) -> None:
+        for trial in runner.run(variants, "trying {}"):
+            self._quick[trial.value] = trial
+            self._note(_Verdict(trial), runner)
+
+    @property
+    def _trials(self) -> list[Trial]:
+        """The deciding trial of each value, in ascending order of the values."""
+        return [self._verdicts[value].trial for value in sorted(self._verdicts)]
+
+    def _scan(self, runner: Runner, most: int) -> tuple[Trial | None, Trial | None]:
+        """Tries the first value and an even grid over the period in which a fault can start.
+
+        @return a trial that passed, if possible the last before a failure, and the nearest failure
+        """
+        step = self._variants.period() / max(most - 1, 1)
+        grid = [self.key.near((place + 0.5) * step) for place in range(most - 1)]
+        waiting = list(dict.fromkeys([self._start, *grid]))
+        while waiting:
+            variants = self._fitting(waiting[:2], runner)
+            self._try(variants, runner)
+            del waiting[: waiting.index(variants[-1].value) + 1 if variants else 2]
+        while True:
+            passed = [trial for trial in self._trials if trial.holds]
+            failed = [trial for trial in self._trials if not trial.holds]
+            before = [trial for trial in passed if failed and trial.value < failed[0].value]
+            best = (before or passed)[-1] if passed else None
+            values = {trial.value for trial in (best, self._worst()) if trial}
+            if not (unchecked := [value for value in values if not self._verdicts[value].checks]):
+                origin = (best or self._worst()).value
+                return best, min(failed, key=lambda trial: abs(trial.value - origin), default=None)
+            self._check(sorted(unchecked), runner)
+
+    def _worst(self) -> Trial:
+        """Return the trial that breaks most clauses, and of those the one with the worst values."""
+
+        def badness(trial: Trial) -> tuple[int, bool, list[tuple[bool, float]]]:
+            values = [
+                (clause in trial.broken, value if clause.is_upper else -value)
+                for clause, value in zip(self.clauses, trial.measured)
+            ]
+            values.sort(key=lambda entry: not entry[0])
+            return len(trial.broken), not trial.holds, values
+
+        return max(self._trials, key=badness)
 
     def _confirm(self, runner: Runner, most: int) -> list[Trial]:
         """Checks the two values that enclose the limit. If a check refutes one, the search goes on
@@ -249,23 +295,33 @@ class Search:
             lambda load: self._load(self.key.near(self._load(min(load, farthest)))),
             misses,
         )
-        return [] if self._refusal else [self.key.near(self._load(load)) for load in loads]
+        return [self.key.near(self._load(load)) for load in loads]
 
     def _fitting(self, values: Sequence[float], runner: Runner) -> list[Variant]:
-        """The quick trials of the values that the scenario takes; of two that are expensive, the
-        first.
-        """
-        variants = []
-        for value in values:
-            try:
-                variants.append(self._variants.quick(value))
-            except ValueError as error:
-                self._refusal = f"the scenario rejects {self.key.write(value)} ({error})"
+        """The quick trials of some values; of two that are expensive, the first."""
+        taken = filter(None, map(self._take, values))
+        variants = list({variant.value: variant for variant in taken}.values())
         return (
             variants[:1]
             if any(runner.expect(variant).is_high for variant in variants)
             else variants
         )
+
+    def _take(self, value: float) -> Variant | None:
+        """Return the quick trial of a value. If the scenario rejects it, go halfway back to the
+        nearest value that was tried, until that is too close to tell anything new.
+        """
+        try:
+            return self._variants.quick(value)
+        except ValueError as error:
+            self._refusal = f"the scenario rejects {self.key.write(value)} ({error})"
+        if self.key.is_moment or not self._verdicts:
+            return None
+        known = min(self._verdicts, key=lambda tried: abs(math.log(tried / value)))
+        nearer = self.key.near(math.sqrt(known * value))
+        if nearer == value or max(nearer / known, known / nearer) < limit_search.BESIDE:
+            return None
+        return self._take(nearer)
 
     def _shorten_leap(self, variants: list[Variant], runner: Runner) -> list[Variant]:
         """Goes half of a long way to a slow trial first: a window may be full long before any core
@@ -368,20 +424,27 @@ class Search:
         writer.writerows(rows)
         return text.getvalue()
 
-    def _conclude(self, trials: Sequence[Trial], runner: Runner) -> Limit:
+    def _conclude(self, under: Trial | None, over: Trial | None, runner: Runner) -> Limit:
         from .._store import columns
 
-        under, over = self._enclosing(trials)
         best = under if under and under.holds else None
-        cause = self._explain(over, under, runner) if over else limit_cause.Cause("", "")
-        limit, check = self._tell_limit(best, over), self._tell_check(best, runner) if best else ""
-        outlook = self._foretell(best) if best and not over else []
+        worst = self._worst() if self.key.is_moment else None
+        explained = worst if worst and over else over
+        cause = self._explain(explained, under, runner) if explained else Bottleneck("", "")
+        is_limit = bool(best and over and not worst)
+        limit = self._tell_scan(worst) if worst else self._tell_limit(best, over)
+        checked = (worst if worst and worst.holds else None) if worst else best
+        check = self._tell_check(checked, is_limit, runner) if checked else ""
+        caveats = self._tell_caveats([worst] if worst else [best, over])
+        if best and over and not worst:
+            caveats += self._tell_exceptions(best, over)
+            if cause.remedy.startswith(f"twice {RATE_LIMIT}"):
+                caveats += _tell_of_burst(best)
+        outlook = self._foretell(best) if best and not over and not worst else []
         raised = None
-        if best and cause.remedy and not limit_cause.changes_key(cause, self.key.name):
+        if best and is_limit and cause.remedy and not limit_cause.changes_key(cause, self.key.name):
             raised, effect = self._estimate_remedy(cause, best)
             outlook.append(f"{cause.remedy} {effect}")
-        if best and over and cause.remedy.startswith(f"twice {limit_rate.SECTION}"):
-            outlook += limit_rate.tell_of_burst(best.variant.outline)
         if best:
             outlook += limit_battery.tell_loss(self.clauses, best)
             sweeps.execute(best.plan, replace=True)  # its run is there: this makes the report
@@ -400,12 +463,15 @@ class Search:
                 check,
                 outlook,
                 is_confirmed,
+                caveats,
+                worst,
             ),
             [(verdict.trial, verdict.is_as_written) for verdict in self._verdicts.values()],
         )
         lines = [
             limit,
             *filter(None, [check]),
+            *(f"caveat: {caveat}" for caveat in caveats),
             *([f"bottleneck: {cause.text}"] if over else []),
             *outlook,
         ]
@@ -425,9 +491,10 @@ class Search:
                 (best or over or list(self._verdicts.values())[-1].trial).outcome.tables,
                 [*(clause.text for clause in self.clauses), "core"],
             ),
+            worst.value if worst else None,
         )
 
-    def _explain(self, over: Trial, under: Trial | None, runner: Runner) -> limit_cause.Cause:
+    def _explain(self, over: Trial, under: Trial | None, runner: Runner) -> Bottleneck:
         quick = self._quick.get(over.value, over)
         return limit_cause.find(
             over.outcome,
@@ -439,19 +506,47 @@ class Search:
                 lambda variant, name: runner.run([variant], f"trying {{}} without {name}")[0],
             ),
             self.key.name,
-            over.variant.outline.ledger,
+            over.variant.outline,
         )
 
-    def _tell_check(self, best: Trial, runner: Runner) -> str:
+    def _tell_caveats(self, deciding: Sequence[Trial | None]) -> list[str]:
+        """Say why a longer run may give the other verdict on the values that the answer names."""
+        return [
+            f"a longer run with {self.key.write(trial.value)} may "
+            f"{'fail' if trial.holds else 'pass'} ({trial.caveats[0]})"
+            for trial in deciding
+            if trial and trial.caveats and not trial.overload
+        ]
+
+    def _tell_exceptions(self, best: Trial, over: Trial) -> list[str]:
+        """Name the values whose results contradict a single threshold.
+
+        A shortened trial does not count where a check has refuted its like.
+        """
+        is_refuted = any(
+            trial.value not in self._quick or self._quick[trial.value].holds != trial.holds
+            for trial in (best, over)
+        )
+        exceptions = [
+            f"{self.key.write(trial.value)} {'passes' if trial.holds else 'fails'}"
+            for trial in self._trials
+            if trial.holds != (self._load(trial.value) <= self._load(best.value))
+            and (self._verdicts[trial.value].checks or not is_refuted)
+        ]
+        return [f"the results are not monotonic: {listed(exceptions)} too"] if exceptions else []
+
+    def _tell_check(self, best: Trial, is_limit: bool, runner: Runner) -> str:
+        """@param is_limit whether a failing value encloses it; else there is nothing to confirm"""
+        word = "confirmed" if is_limit else "checked"
         verdict, value = self._verdicts[best.value], self.key.write(best.value)
         if verdict.is_as_written and (extended := best.variant.extended):
             return (
-                f"confirmed: the scenario meets the condition with {value}, and with "
+                f"{word}: the scenario meets the condition with {value}, and with "
                 + " and ".join(f"{key} {text}" for key, text in extended.items())
                 + " to cover enough cycles"
             )
         if verdict.is_as_written:
-            return f"confirmed: the unmodified scenario meets the condition with {value}"
+            return f"{word}: the unmodified scenario meets the condition with {value}"
         runs = ", and with ".join(
             " and ".join(f"{key} {text}" for key, text in variant.changes.items() if key != CRYPTO)
             for variant in verdict.checks
@@ -466,9 +561,9 @@ class Search:
         except ValueError as error:
             why = f"The unmodified scenario rejects this value ({error})"
         caveat = f", which may miss {missed}" if missed else ""
-        return f"not confirmed: {value} was run only with {runs}{caveat}. {why}"
+        return f"not {word}: {value} was run only with {runs}{caveat}. {why}"
 
-    def _estimate_remedy(self, cause: limit_cause.Cause, best: Trial) -> tuple[float, str]:
+    def _estimate_remedy(self, cause: Bottleneck, best: Trial) -> tuple[float, str]:
         """The limit with twice as much of the bottleneck, and that in words."""
         factor, then = limit_cause.next_full(cause, best.outcome)
         raised = float(f"{self._load(self._load(best.value) * factor):.2g}")
@@ -503,7 +598,8 @@ class Search:
         name, write = self.key.name, self.key.write
         if not best:
             values = [value for value, verdict in self._verdicts.items() if not verdict.trial.holds]
-            span = f"from {write(min(values))} to {write(max(values))}"
+            span = f"by any {name} from {write(min(values))} to {write(max(values))} that was tried"
+            span = span if values[1:] else f"with the only value tried, {name} {write(values[0])}"
             more = (
                 "; a higher --tries may find one"
                 if over and self._can_scale(over.value, 0.5)
@@ -513,16 +609,24 @@ class Search:
                 self.key, self.clauses, [verdict.trial for verdict in self._verdicts.values()]
             )
             more = f"; {hopeless}" if hopeless else "" if self._refusal else more
-            return f"no limit: {self._condition} is not met by any {name} {span}{more}"
-        direction = "down" if self._is_least else "up"
-        holds = f"{self._condition} is met {direction} to {name} {self.key.tell(best.value)}"
+            return f"no limit: {self._condition} is not met {span}{more}"
         if not over:
+            passed = [trial.value for trial in self._trials if trial.holds]
+            told = listed(
+                [(self.key.tell if value == best.value else write)(value) for value in passed]
+            )
+            which = f"{len(passed)} of the {len(self._trials)} values"
+            if len(passed) == len(self._trials):
+                which = "each value" if passed[1:] else "the only value"
             why = (
                 "a higher --tries may find one"
                 if self._can_scale(best.value, 2)
+                else "a longer fault would outlast the load"
+                if self.key.is_fault_end and not self._is_least
                 else "the key's range ends there"
             )
-            return f"no limit: {holds}; {self._refusal or why}"
+            met = f"{self._condition} is met with {which} tried, {name} {told}"
+            return f"no limit found: {met}; {self._refusal or why}"
         ratio = self._load(over.value) / self._load(best.value)
         is_close = ratio <= limit_search.CLOSE or (
             self.key.is_whole and abs(over.value - best.value) == 1
@@ -534,9 +638,41 @@ class Search:
             f"key: {name}"
         )
 
+    def _tell_scan(self, worst: Trial) -> str:
+        write, trials = self.key.write, self._trials
+        measured = listed(
+            [
+                f"{clause.text} {clause.tell(value)}"
+                for clause, value in zip(self.clauses, worst.measured)
+            ]
+            + ([worst.overload] if worst.overload else [])
+        )
+        tried = "the only start time tried"
+        if trials[1:]:
+            span = f"from {write(trials[0].value)} to {write(trials[-1].value)}"
+            tried = f"the worst of {len(trials)} start times tried {span}"
+        failed = [write(trial.value) for trial in trials if not trial.holds]
+        verdict = f"is not met with {listed(failed, 'or')}" if failed else "is met with each"
+        return (
+            f"worst: {self.key.name} {write(worst.value)}, with {measured}, is {tried}\n"
+            f"{self._condition} {verdict}; a start time that was not tried may be worse"
+        )
+
     def _can_scale(self, value: float, factor: float) -> bool:
         """Whether the key has a value beyond this one, towards some times its load."""
         return self.key.near(self._load(self._load(value) * factor)) != value
+
+
+def _tell_of_burst(best: Trial) -> list[str]:
+    """The caveat of a limit that a rate limit sets: its token bucket is full when a run starts."""
+    mqtt = best.variant.outline.mqtt
+    if not mqtt or not mqtt.rate_burst_s:
+        return []
+    return [
+        f"the burst allowance ({RATE_LIMIT}burst) absorbs a small excess in a short run, so a "
+        "sustained load reaches the rate limit earlier; a longer duration makes the result more "
+        "exact"
+    ]
 
 
 def find(
@@ -562,6 +698,9 @@ def find(
     A value also fails if a queue is still growing at the end of its run. Short trials narrow down
     the limit, and a run of the unmodified scenario confirms it. If the confirmation run would take
     too long, it is skipped, and the result's `confirmed` is False.
+
+    The start of a fault has no limit. For such a key, `find` tries evenly spaced times, and the
+    result's `worst` is the one with the worst result.
 
     Args:
         scenario: A `Scenario`, a file, or a dict with the structure of a scenario file. Its sweep

@@ -7,7 +7,6 @@ requirement.
 
 from __future__ import annotations
 
-import re
 import weakref
 from typing import Any, Mapping, Sequence
 
@@ -15,12 +14,22 @@ import pandas as pd
 
 from .._base.definitions import ATTACKS, BATTERY, CAUSE, LATENCY, LOSS, SUCCESS, THROUGHPUT
 from .._base.heading import Heading
-from .._base.text import listed, noun, percent
-from .._subjects import failures, load, offline, restrictions, transactions, wifi
+from .._base.text import listed
+from .._subjects import failures, offline, transactions
 from .._subjects.tables import Tables
-from . import answer_sentences, answer_table, conditions, evaluator, gate, trust_focus, verdict
+from . import (
+    answer_failures,
+    answer_sentences,
+    answer_table,
+    bottleneck,
+    conditions,
+    evaluator,
+    gate,
+    trust_focus,
+    verdict,
+)
 from .answer_figures import Figure, Reader
-from .answer_record import AFFECTED, Answer
+from .answer_record import Answer
 from .answer_sentences import Places
 from .conditions import check
 
@@ -33,7 +42,6 @@ WITHOUT_LATENCY = (LOSS, "balance.delivered", "balance.lost", "cpu")
 # These are added unless `answer` has a battery life.
 OF_BATTERIES = ("mean battery life", "shortest battery life")
 MOST_RECORDED = 4  # quantities of programmed devices that are added to these
-MOST_FAILURES = 10  # kinds that are listed
 
 _made: weakref.WeakKeyDictionary[Tables, tuple[Heading, Answer]] = weakref.WeakKeyDictionary()
 
@@ -105,13 +113,14 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
         ]
     if losses:
         entries.insert(0, losses)
+    limit = bottleneck.tell(tables, places)
     return Answer(
         question,
         figures,
         sentences or ["No latency, loss or utilization was measured."],
         answer_table.of_figures(entries, tables, sentences),
-        _bottleneck(reader, places, tables),
-        _failures(reader, places, tables),
+        limit.text,
+        answer_failures.write(tables, places, limit.text),
         requirement,
         {
             point: not tables.unfinished and all(clause_check.passed for clause_check in every)
@@ -126,6 +135,7 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
         [failure[0] for failure in reader.failures if len(tables.points) == 1],
         trust_focus.of_answer(tables, figures, checks),
         bool(heading.question),
+        is_near_limit=limit.is_near_limit,
     )
 
 
@@ -220,70 +230,3 @@ def _ask(entries: Sequence[Sequence[Figure]], tables: Tables) -> str:
         verb = "do" if measures[1:] else "does"
         return f"How {verb} the {listed(measures)} depend on {listed(tables.names)}?"
     return f"What {'are' if measures[1:] else 'is'} the {listed(measures)}?"
-
-
-def _bottleneck(reader: Reader, places: Places, tables: Tables) -> str:
-    busiest = {point: uses[0] for point, uses in reader.uses.items() if uses and uses[0].busy > 0}
-    if not busiest:
-        return ""
-    point = max(busiest, key=lambda number: busiest[number].busy)
-    use, place = busiest[point], places.one(point)
-    if use.busy < load.FULL:
-        return (
-            _other_bottleneck(reader, places, tables)
-            or f"none; the busiest resource is {use.name} ({percent(use.busy)} utilization)"
-        )
-    others = sum(peak.busy >= load.FULL for peak in busiest.values()) - 1
-    more = _tell_others(others)
-    return f"{use.name} is busy {percent(use.busy)} of the time{place and f' with {place}'}{more}"
-
-
-def _other_bottleneck(reader: Reader, places: Places, tables: Tables) -> str:
-    """What holds traffic back although nothing is saturated, at the first point that has such a
-    thing.
-    """
-    limited = tables.events[tables.events["event"] == restrictions.RATE_LIMITED]
-    found = {
-        int(point): text
-        for point, rows in tables.wifi.groupby("point")
-        if (text := wifi.tell_retry_drops(rows))
-    }
-    for point, rows in limited.groupby("point"):
-        wait = max(
-            (use.wait for use in reader.uses.get(int(point), ()) if use.kind == "throttle"),
-            default=0.0,
-        )
-        found[int(point)] = restrictions.tell_exceeded(rows, wait)[1]
-    if not found:
-        return ""
-    place, others = places.one(min(found)), len(found) - 1
-    more = _tell_others(others)
-    return f"{found[min(found)]}{place and f' (with {place})'}{more}"
-
-
-def _tell_others(count: int) -> str:
-    """Return the clause that says how many more points have a bottleneck; empty if none has."""
-    if not count:
-        return ""
-    return f"; {count} more {noun(count, 'points')} {'has' if count == 1 else 'have'} one"
-
-
-def _failures(reader: Reader, places: Places, tables: Tables) -> list[str]:
-    """Each kind of failure at the point that has most of it. Counts are over that point's
-    repetitions.
-    """
-    kinds: dict[tuple[str, str], list[tuple[int, int, Any]]] = {}
-    for count, point, kind, how, nodes in reader.failures:
-        kinds.setdefault((kind, how), []).append((count, point, nodes))
-    lines = []
-    for (kind, how), ((count, point, nodes), *others) in list(kinds.items())[:MOST_FAILURES]:
-        more = f"; also at {len(others)} more {noun(len(others), 'points')}" if others else ""
-        place = places.one(point)
-        whom = failures.name_all(nodes, failures.organizations_of(tables, point))
-        why = failures.explain(tables, point, kind, how)
-        what = re.sub(r"^\w+(?= of | from |$)", lambda nouns: noun(count, nouns[0]), kind)
-        lines.append(
-            f"{count:,} {what}: {how}{why and ', '}{why}{place and f' ({place}{more})'}"
-            f"{whom and AFFECTED}{whom}"
-        )
-    return lines

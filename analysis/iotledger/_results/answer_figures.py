@@ -18,7 +18,7 @@ from .._base.definition import HIGHER
 from .._base.definitions import ATTACKS, CAUSE, STAGE
 from .._base.described import EVENTS
 from .._figures.figures import PART_NAMES
-from .._subjects import balance, failures, load
+from .._subjects import balance, failures
 from .._subjects.flows import Flow
 from .._subjects.operations import CAUGHT, MISSED
 from .._subjects.tables import Tables
@@ -101,11 +101,6 @@ class Reader:
         self._tables = tables
         self._evaluator = evaluator.of(tables)
         self._rows = self._evaluator.samples.rows
-
-    @cached_property
-    def uses(self) -> dict[int, list[load.Use]]:
-        """What was used at each point, the busiest first."""
-        return load.of_points(self._tables) if "load" in self._tables else {}
 
     @cached_property
     def failures(self) -> list[tuple[int, int, str, str, Any]]:

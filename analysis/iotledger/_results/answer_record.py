@@ -50,9 +50,7 @@ class Answer:
     table: Table = field(repr=False)
     """The figures as text: `head` and `rows`."""
     bottleneck: str
-    """The busiest core, link or disk, and whether it is saturated; or else a rate limit or a Wi-Fi
-    cell's drops.
-    """
+    """Where work waits, and the key to change; or else `none`, and the busiest resource."""
     failures: Sequence[str]
     """A line for each kind of failure, the most frequent first."""
     requirement: str
@@ -83,6 +81,8 @@ class Answer:
     """
     is_asked: bool = field(default=True, repr=False)
     """Whether the scenario states the question. Otherwise, the terminal omits it."""
+    is_near_limit: bool = field(default=True, repr=False)
+    """Whether anything is near its limit. Otherwise, the terminal omits `bottleneck`."""
 
     @property
     def failed(self) -> list[int]:
@@ -227,7 +227,7 @@ def _bottom(answer: Answer, most: int, is_brief: bool, is_clipped: bool = False)
             shortened(line, room if is_clipped else MOST_LETTERS) + more,
             "failed:" if place == 1 else " ",
         )
-    if answer.bottleneck:
+    if answer.bottleneck and answer.is_near_limit:
         said += wrap(answer.bottleneck, "bottleneck:")
     said += trust_lines(answer.trust, is_brief=is_brief)
     return [*said, *(line for warning in answer.warnings for line in wrap(warning, "note:"))]

@@ -13,7 +13,6 @@ import pandas as pd
 from numpy.typing import NDArray
 
 from .._store.measures import is_pending
-from .._subjects.subject import Tables
 
 BRIEF = 1.0  # [s] for which any message may be in flight
 CHANCE = 4  # standard deviations of a Poisson count, by which a backlog has to rise
@@ -115,9 +114,9 @@ def _growth(sent: NDArray[np.float64], ended: NDArray[np.float64], warm: float) 
     return float(rises.sum() / max(served, 1))
 
 
-def without_subscriber(tables: Tables) -> Iterator[Backlog]:
+def without_subscriber(balance: pd.DataFrame) -> Iterator[Backlog]:
     """Of groups without a subscriber, only the balance has all messages, and it has no times."""
-    for _, rows in tables.balance.groupby("group"):
+    for _, rows in balance.groupby("group"):
         waiting, sent = int(rows.loc[is_pending(rows), "count"].sum()), int(rows["count"].sum())
         if (rows["subscriber"] == "").all() and waiting > max(CHANCE * math.sqrt(sent), sent / 5):
             yield Backlog(0.0, waiting, sent)

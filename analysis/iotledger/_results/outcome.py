@@ -6,9 +6,7 @@
 from __future__ import annotations
 
 import math
-from dataclasses import dataclass
 from functools import cached_property
-from typing import Iterator
 
 import numpy as np
 import pandas as pd
@@ -16,7 +14,6 @@ import pandas as pd
 from .._base.frames import extended, groups
 from .._store.measures import is_pending
 from .._subjects import flows, load, periods
-from .._subjects.outcomes import Activity
 from .._subjects.tables import Tables
 from . import backlog as backlogs
 from . import evaluator, summary
@@ -25,61 +22,97 @@ from .backlog import FEWEST
 SENT = 0.97  # of the rate that was asked for: clients that send less do not keep up
 
 
-@dataclass(frozen=True)
 class Flow:
     """The operations of one kind in a run that have ended or are overdue."""
 
-    name: str
-    activity: Activity
-    rows: pd.DataFrame  # with `begin` [s], `good`, and `answered`: also a conflict is an answer
-    span: tuple[float, float]  # from when to when it was steady [s]
+    def __init__(self, tables: Tables, flow: flows.Flow, point: int, run: int):
+        self.name, self.activity = flow.name, flow.activity
+        self._tables, self._flow, self._point, self._run = tables, flow, point, run
+        of_point = flows.operations(tables, flow, point)
+        in_run = of_point.runs == run
+        self.has_pending = bool(of_point.is_pending[in_run].any())
+        self._is_kept = in_run & (~of_point.is_pending | of_point.is_overdue)
+        self.operations = of_point[self._is_kept]
+        # A conflict is an answer too.
+        self.is_answered = np.isfinite(self.operations.latencies) & ~self.operations.is_pending
+
+    @property
+    def span(self) -> tuple[float, float]:
+        """From when to when it was steady [s]."""
+        period = flows.period_of(self._tables, self._flow, self._point, self._run)
+        return period.warm, period.last
+
+    @cached_property
+    def rows(self) -> pd.DataFrame:
+        """The rows of its table, with `begin` [s] and `good`."""
+        rows = self._tables.rows(self.activity)
+        rows = rows[rows["point"] == self._point]
+        rows = dict(self.activity.flows(rows))[self._flow.group][self._is_kept]
+        return extended(rows, begin=self.operations.begins, good=self.operations.is_good)
 
     def growth(self, fatal: float, tail: float) -> float:
         """Return `backlog.latency_growth` of the operations that got an answer."""
         if self.activity.are_sequential:
             return 0.0
-        rows = self.rows[self.rows["answered"]]
-        begins, latencies = (rows[name].to_numpy(dtype=float) for name in ("begin", "latency_s"))
+        begins = self.operations.begins[self.is_answered]
+        latencies = self.operations.latencies[self.is_answered]
         return backlogs.latency_growth(begins, latencies, self.span, fatal, tail)
 
 
 class Outcome:
-    """The tables of a single run, as `find` examines them."""
+    """One point of a result. Its flows, and so their growth, are those of its first run."""
 
-    def __init__(self, tables: Tables, fatal: float = math.inf, tail: float = 0.0):
-        """@param fatal, tail as `backlog.latency_growth` has them"""
+    def __init__(
+        self, tables: Tables, fatal: float = math.inf, tail: float = 0.0, point: int | None = None
+    ):
+        """@param fatal, tail as `backlog.latency_growth` has them
+        @param point by default the first
+        """
         self.tables = tables
         self._fatal, self._tail = fatal, tail
-        ((self._point, (self._run, *_)),) = tables.runs.items()
-        found = dict(self._flows())
-        self.flows = list(found.values())
-        self.main = [found[flow] for flow in evaluator.of(tables).flows.main if flow in found]
+        self.point = min(tables.runs) if point is None else point
+        self._run = tables.runs[self.point][0]
 
-    def _flows(self) -> Iterator[tuple[flows.Flow, Flow]]:
-        for kind in self.tables.activities:
-            by_group = dict(kind.flows(self.tables.rows(kind)))
-            for flow in flows.of(self.tables):
-                if flow.activity is not kind or flow.group not in by_group:
-                    continue
-                operations = flows.operations(self.tables, flow, self._point)
-                rows = extended(
-                    by_group[flow.group],
-                    begin=operations.begins,
-                    good=operations.is_good,
-                    answered=np.isfinite(operations.latencies) & ~operations.is_pending,
-                )
-                rows = rows[~operations.is_pending | operations.is_overdue]
-                if len(rows):
-                    yield flow, Flow(flow.name, kind, rows, self._span(flow))
+    @cached_property
+    def _flows(self) -> dict[flows.Flow, Flow]:
+        tables = self.tables
+        return {flow: Flow(tables, flow, self.point, self._run) for flow in flows.of(tables)}
 
-    def _span(self, flow: flows.Flow) -> tuple[float, float]:
-        period = flows.period_of(self.tables, flow, self._point, self._run)
-        return period.warm, period.last
+    @cached_property
+    def flows(self) -> list[Flow]:
+        """Those that have operations."""
+        return [flow for flow in self._flows.values() if len(flow.operations)]
+
+    @cached_property
+    def main(self) -> list[Flow]:
+        """The same without those that only prepare or repeat others."""
+        main = (self._flows[flow] for flow in evaluator.of(self.tables).flows.main)
+        return [flow for flow in main if len(flow.operations)]
+
+    def of_point(self, rows: pd.DataFrame) -> pd.DataFrame:
+        """Return the rows of a table that belong to the point."""
+        return rows if len(self.tables.points) == 1 else rows[rows["point"] == self.point]
+
+    def of_run(self, rows: pd.DataFrame) -> pd.DataFrame:
+        """Return those that belong to its first run."""
+        rows = self.of_point(rows)
+        return rows if len(self.tables.runs[self.point]) == 1 else rows[rows["run"] == self._run]
+
+    @cached_property
+    def events(self) -> pd.DataFrame:
+        """Those of all runs of the point."""
+        return self.of_point(self.tables.events)
+
+    @cached_property
+    def highest_latency(self) -> float:
+        """Of the operations that got an answer [s]."""
+        latencies = (flow.operations.latencies[flow.is_answered] for flow in self.main)
+        return max((float(values.max(initial=0.0)) for values in latencies), default=0.0)
 
     @cached_property
     def uses(self) -> list[load.Use]:
         """What was used in the flow that used it most, the fullest first."""
-        return load.of_points(self.tables).get(self._point, [])
+        return load.of_points(self.tables).get(self.point, [])
 
     @cached_property
     def summary(self) -> pd.DataFrame:
@@ -89,7 +122,7 @@ class Outcome:
     @cached_property
     def sent(self) -> float:
         """The least share of the rate that was asked for that a round's clients sent."""
-        rounds = self.tables.caliper
+        rounds = self.of_point(self.tables.caliper)
         rounds = rounds[rounds["Succ"] + rounds["Fail"] >= FEWEST]
         share = (
             (rounds["Send Rate (TPS)"] / rounds["Asked Rate (TPS)"]).min()
@@ -108,25 +141,28 @@ class Outcome:
     def backlog(self) -> backlogs.Backlog | None:
         """The worst of any group of publishers, if one grows or is old."""
         tables = self.tables
-        end = periods.run_ends(tables).get((self._point, self._run), 0.0)
         found = []
-        for flow in flows.of(tables):
+        for flow, of_run in self._flows.items():
             table = flow.activity.name
             if table not in ("telemetry", "deliveries") or flow.group == "attacker":
                 continue
-            rows = tables.rows(flow.activity)
+            if not of_run.has_pending:
+                continue
+            end = periods.run_ends(tables).get((self.point, self._run), 0.0)
+            rows = self.of_run(tables.rows(flow.activity))
             if flow.group:
                 rows = rows[rows["group"] == flow.group]
-            if not is_pending(rows).any():
-                continue
             # Each entry of `traffic.publishers` has a backlog of its own.
             rows = extended(rows, entry=tables.of_nodes(rows, "key", "publisher"))
             for _, of_entry in groups(rows, "entry"):
-                share, warm = tables.shares.get(table, 1.0), self._span(flow)[0]
+                share, warm = tables.shares.get(table, 1.0), of_run.span[0]
                 found.append(backlogs.of_rows(of_entry, share, end, warm, self._tail))
-        return max(filter(None, (*found, *backlogs.without_subscriber(tables))), default=None)
+        balance = self.of_run(tables.balance)
+        if is_pending(balance).any():
+            found += backlogs.without_subscriber(balance)
+        return max(filter(None, found), default=None)
 
     @property
     def answered(self) -> float:
         """The least share of a flow that got an answer."""
-        return min((float(flow.rows["answered"].mean()) for flow in self.main), default=1.0)
+        return min((float(flow.is_answered.mean()) for flow in self.main), default=1.0)

@@ -90,7 +90,7 @@ def _opening(answer: answers.Answer, tables: Tables, numbers: pd.DataFrame) -> O
     facts = [*(Fact("Failures", line) for line in answer.failures[:MOST_FAILURES]),
              *[Fact("Failures",
                     "The section Failures lists further kinds of failure.")] * (len(answer.failures) > MOST_FAILURES),
-             *[Fact("Bottleneck", sentence(answer.bottleneck))] * bool(answer.bottleneck),
+             *[Fact("Bottleneck", sentence(answer.bottleneck))] * answer.is_near_limit,
              *(Fact("Note", warning) for warning in answer.warnings)]
     return Opening(answer.question if answer.is_asked else "", sentences, verdict,
                    answer_panels.draw(answer, tables, numbers), [picture] if picture else [], facts,

@@ -107,14 +107,19 @@ def kinds_of(tables: Tables) -> list[tuple[int, int, str, str, Any]]:
             # The balance lacks the messages of an earlier release, and those of a real broker.
             bad = bad.loc[[(*run, told.balance_group(flow)) not in balanced for run in zip(bad["point"], bad["run"])]]
             for (point, how), own in bad.groupby(["point", pd.Series(_how(told, bad), bad.index, dtype=object)]):
+                how = explain(tables, int(point), told, flow, how) or how
                 found.append((int(own["count"].sum()), int(point), told.label(flow), how, own["whom"].unique()))
     return sorted(found, key=lambda row: (-row[0], *row[1:4]))
 
 
-def explain(tables: Tables, point: int, kind: str, how: str) -> str:
-    """`Activity.explain` for a row of `kinds_of`."""
-    return next((told.explain(tables, point, flow, how) for told in activities_of(tables) if told.succeeded
-                 for flow, _ in told.flows(tables.whole(told.name).ends) if told.label(flow) == kind), "")
+def explain(tables: Tables, point: int, activity: Activity, flow: str, how: str) -> str:
+    """The reason that stands in place of a status such as UNKNOWN; empty if the status says enough.
+
+    Requests and anchors end with the status of a transaction, so the transactions are asked too.
+    """
+    ledger = (other.explain(tables, point, "", how) for other in activities_of(tables)
+              if other.name == "transactions" and other is not activity)
+    return activity.explain(tables, point, flow, how) or next(ledger, "")
 
 
 def rows_of(tables: Tables, most: int) -> list[list[str]]:

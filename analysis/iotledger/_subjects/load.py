@@ -63,9 +63,9 @@ class Load(Subject):
                 f"{name} {value}" for name, value in zip(tables.names, tables.values[point])
             )
             where = f" ({place})" if place else ""
-            print(f"bottleneck: {use.name} is busy {percent(use.busy)} of the time{where}")
+            print(f"saturated: {use.name} is busy {percent(use.busy)} of the time{where}")
         if len(full) > MOST_LINES:
-            print(f"bottleneck: see the report for {len(full) - MOST_LINES} more points")
+            print(f"saturated: see the report for {len(full) - MOST_LINES} more points")
 
     def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
         """The fullest core, link, disk and queue of each point, and the same over time."""
@@ -77,15 +77,15 @@ class Load(Subject):
         ]
         head = [
             *tables.names,
-            "bottleneck",
+            "saturated",
             *(f"busiest {family}" for family in families),
             "longest queue",
         ]
         cells = []
         for point, used in found.items():
-            bottleneck = used[0].name if used[0].busy >= FULL else "none"
+            saturated = used[0].name if used[0].busy >= FULL else "none"
             busiest = [_tell(fullest(used, family)) for family in families]
-            cells.append([*tables.values[point], bottleneck, *busiest, _tell_queue(used)])
+            cells.append([*tables.values[point], saturated, *busiest, _tell_queue(used)])
         busiest_first = sorted(found, key=lambda point: -found[point][0].busy)
         drawn = sorted(busiest_first[: len(figures.CURVE_COLOURS)])
         point_labels = tables.labels(pd.DataFrame({"point": drawn}))
@@ -101,7 +101,7 @@ class Load(Subject):
             "Utilization of the busiest core, link and disk, and the longest queueing delay. The "
             "table averages utilization separately during each kind of traffic, such as one "
             "workload round, and shows the highest mean. Warm-up and pauses between rounds are "
-            f"excluded. A resource whose highest mean is at least {percent(FULL)} is a bottleneck. "
+            f"excluded. A resource whose highest mean is at least {percent(FULL)} is saturated. "
             f"The table covers all repetitions, and the plots show the first repetition{which}. "
             f"{tables.tell_clock()}".strip(),
             dict(_over_time(tables, labels)),

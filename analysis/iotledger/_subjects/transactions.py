@@ -15,7 +15,7 @@ from .._base.frames import groups
 from .._base.points import Point
 from .._base import causes
 from .._base.definitions import DEVICES_LABEL
-from .._base.described import Cause
+from .._base.described import CAUSES, Cause
 from .._base.quantities import Quantity, has_intervals
 from .._base.text import clipped, listed, print_table, shortened
 from .._figures import figures, report_figures
@@ -40,6 +40,13 @@ MOST_ERRORS, LONGEST = 2, 130  # that notes quote, and the characters of each
 MOST_NAMED = 12  # rounds with further errors
 HINTS = {Cause.NO_RICH_QUERIES: "; set fabric.stateDatabase: CouchDB",
          Cause.UNKNOWN_COLLECTION: "; name the file that defines it in fabric.collections"}
+VAGUE = ("ABORTED", "UNKNOWN")  # statuses with which a gateway ends for all kinds of reasons
+# The limits that reject a transaction, each with what its key counts.
+LIMITS = {Cause.CONCURRENCY_LIMIT: ("the gateway's limit", "calls"),
+          Cause.ENDORSER_LIMIT: ("the endorser's limit", "calls"),
+          Cause.DELIVER_LIMIT: ("the deliver service's limit", "calls"),
+          Cause.REQUEST_TOO_LARGE: ("the BFT orderers' size limit", "bytes"),
+          Cause.ENVELOPE_TOO_LARGE: ("the orderers' size limit", "bytes")}
 DEFAULT_CHAINCODE = "asset-transfer-basic"
 # Why endorsers disagreed, by the cause in disagreements.csv.
 DISAGREED = {"chaincode": "not deterministic", "block-height": "endorsers at different block heights",
@@ -89,7 +96,11 @@ class Transactions(Activity):
         return flow != OF_TRAFFIC or "anchors" not in tables
 
     def reasons(self, events: pd.DataFrame) -> Counter[str]:
-        return error_messages(events)
+        limited = events[(events["event"] == "failed") & events["cause_code"].isin(list(LIMITS))]
+        reasons = error_messages(events.drop(limited.index))
+        for code, count in zip(limited["cause_code"], limited["count"].astype(int)):
+            reasons[f"rejected by {name_limit(code, {})}; see {CAUSES[code]['key']}"] += count
+        return reasons
 
     def warnings(self, tables: Tables) -> Iterator[str]:
         """Quotes the most frequent errors that chaincodes returned, since their codes say only ABORTED or UNKNOWN."""
@@ -108,19 +119,25 @@ class Transactions(Activity):
             yield f"events.csv has further errors of the chaincode, in calls of {listed(named)}"
 
     def explain(self, tables: Tables, point: int, flow: str, how: str) -> str:
-        """The most frequent reason for ABORTED, with which a gateway ends for all kinds of them."""
-        if how != "ABORTED":
-            return ""
-        events, rows = (own[(own["point"] == point) & (own["round"] == flow) & (own["code"] == how)]
+        """The most frequent reason for a status, if the status is vague or a limit is behind it.
+
+        @param flow empty: any round
+        """
+        events, rows = (own[(own["point"] == point) & ((own["round"] == flow) | (not flow)) & (own["code"] == how)]
                         for own in (tables.events, tables.disagreements))
+        if how not in VAGUE and not events["cause_code"].isin(list(LIMITS)).any():
+            return ""
         reasons: Counter[str] = Counter()
         failed = events[(events["event"] == "failed") & (events["cause"] != "")]
         for code, message, count in zip(failed["cause_code"], failed["message"], failed["count"].astype(int)):
             if code == Cause.ENDORSEMENT_MISMATCH and len(rows):
                 reason = DISAGREED[rows.drop_duplicates(["run", "transaction"])["cause"].mode().iloc[0]]
+            elif code in LIMITS:
+                reason = f"rejected by {name_limit(code, tables.scenario(point))}"
             else:
                 reason = "chaincode error" if causes.kind_of(code) == "chaincode" else message
-            reasons[shortened(reason, LONGEST // 2)] += count
+            key = CAUSES[code]["key"] if code in CAUSES else ""
+            reasons[shortened(reason, LONGEST // 2) + (key and f" ({key})")] += count
         return "mostly " * (len(reasons) > 1) + reasons.most_common(1)[0][0] if reasons else ""
 
     def spoken(self, flow: str) -> str:
@@ -208,6 +225,17 @@ def tell_of_default_chaincode(tables: Tables, scenario: Mapping[str, Any]) -> li
         return []
     return [f"the calls went to the built-in chaincode {DEFAULT_CHAINCODE}; to run your own, add --chaincode or set "
             "fabric.chaincode"] * any(tables.events["cause_code"] == Cause.UNKNOWN_FUNCTION)
+
+
+def name_limit(code: str, scenario: Mapping[str, Any]) -> str:
+    """`the gateway's limit of 500 calls`, for a code of LIMITS. The value is left out if the scenario lacks it."""
+    name, counted = LIMITS[code]
+    value: Any = scenario
+    for step in CAUSES[code]["key"].split("."):
+        value = (value or {}).get(step)
+    if not value:
+        return name
+    return f"{name} of {value} {counted}" if str(value).isdecimal() else f"{name} of {value}"
 
 
 def error_messages(events: pd.DataFrame) -> Counter[str]:

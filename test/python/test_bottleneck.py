@@ -1,0 +1,156 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""An answer names where work waits, why operations fail, and the key to change."""
+
+import re
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+import iotledger as il
+
+pytestmark = pytest.mark.usefixtures("quick")
+
+MESSAGES = {"network.fidelity": "message"}
+
+
+def a_round(label: str, count: int, rate: float, **more: Any) -> dict[str, Any]:
+    control = {"type": "fixed-rate", "opts": {"tps": rate}}
+    return {"label": label, "operation": label, "txNumber": count, "rateControl": control, **more}
+
+
+def sender(count: int, interval: str, qos: int = 0, **more: Any) -> dict[str, Any]:
+    publishers = {"count": count, "interval": interval, "qos": qos, "payload": "100B"}
+    traffic = {"duration": "10s", "publishers": publishers, "subscribers": {"qos": qos}}
+    return {**MESSAGES, "traffic": traffic, **more}
+
+
+@pytest.mark.long
+def test_bft_ordering_and_the_limit_that_rejects_are_named() -> None:
+    """A block of 2 needs three trips of 100 ms, so fewer than 10 of the 40 per second pass."""
+    scenario = {
+        **MESSAGES,
+        "network.link.delay": "50ms",
+        "fabric": {"OrdererType": "BFT", "organizations": 1, "BatchSize": {"MaxMessageCount": 2}},
+        "fabric.limits.gatewayService": 50,
+        "workload": {"rounds": [a_round("create", 160, 40, operation="CreateAsset")]},
+    }
+
+    result = il.run(scenario)
+
+    rejected = (result.transactions["code"] == "UNKNOWN").sum()
+    assert result.answer.failures[0].startswith(
+        f"{rejected} transactions of create: rejected by the gateway's limit of 50 calls "
+        "(fabric.limits.gatewayService)"
+    )
+    assert result.answer.bottleneck.startswith("BFT ordering at orderer")
+    assert result.answer.bottleneck.endswith("; see fabric.BatchSize.MaxMessageCount")
+
+
+def test_a_request_that_is_too_large_is_no_lost_quorum() -> None:
+    big = {"function": "Put", "arguments": ["k${index}", "${bytes:25000}"]}
+    scenario = {
+        **MESSAGES,
+        "fabric": {"OrdererType": "BFT", "chaincode": "key-value"},
+        "fabric.SmartBFT.RequestMaxBytes": 10240,
+        "workload": {"operations": {"big": big}, "rounds": [a_round("big", 3, 2)]},
+    }
+
+    answer = il.run(scenario).answer
+
+    for text in (answer.sentences[0], answer.failures[0]):
+        assert "size limit" in text and "fabric.SmartBFT.RequestMaxBytes" in text
+    assert "quorum" not in str(answer)
+
+
+@pytest.mark.long
+def test_a_wait_for_private_data_is_named() -> None:
+    write = {"function": "PutPrivate", "arguments": ["c", "k${index}"], "transient": {"v": "x"}}
+    collection = {"name": "c", "policy": "OR('Org1MSP.member')"}
+    scenario = {
+        **MESSAGES,
+        "fabric": {
+            "chaincode": "key-value",
+            "organizations": ["Org1"],
+            "BatchSize": {"MaxMessageCount": 1},
+            "gossip": {"pvtData": {"transientstoreMaxBlockRetention": 10}},
+            "collections": [{**collection, "requiredPeerCount": 0, "maxPeerCount": 0}],
+        },
+        "workload": {
+            "operations": {"write": write},
+            "rounds": [a_round("write", 40, 10, txPerTurn=40)],
+        },
+    }
+
+    text = il.run(scenario).answer.bottleneck
+
+    assert text.startswith("the wait for private data at peer1.org1 holds up a block")
+    assert text.endswith("; see fabric.gossip.pvtData.pullRetryThreshold")
+
+
+def test_the_keys_with_most_conflicts_are_named() -> None:
+    operations = {
+        "create": {"function": "CreateAsset", "arguments": ["user${index}", "red", "1", "me", "1"]},
+        "move": {"function": "TransferAsset", "arguments": ["user${random:5}", "owner${index}"]},
+    }
+    rounds = [a_round("create", 5, 20), a_round("move", 50, 50)]
+    workload = {"operations": operations, "rounds": rounds}
+
+    result = il.run({**MESSAGES, "fabric": {"organizations": 1}, "workload": workload})
+
+    (note,) = (note for note in result.answer.warnings if "read conflicts" in note)
+    counts = result.conflicts["key"].value_counts()
+    named = re.findall(r'"(\w+)"', note)
+    assert len(counts) == 5 and [counts[key] for key in named] == list(counts)
+
+
+def test_a_saturated_thread_has_its_key() -> None:
+    scenario = sender(12, "100ms", **{"hosts.broker.cores": 4, "mqtt.packetCost": "10ms"})
+
+    assert il.run(scenario).answer.bottleneck == (
+        "a thread of broker is busy 100 % of the time; see mqtt.threads and hosts.broker.speed"
+    )
+
+
+def test_a_queue_that_overflows_during_an_outage_has_its_key() -> None:
+    scenario = sender(10, "200ms", 1, mqtt={"bridgedBrokers": 2, "maxQueuedMessages": 20})
+    scenario["faults"] = [{"type": "link-down", "node": "broker", "at": "2s", "until": "8s"}]
+
+    result = il.run(scenario)
+
+    dropped = result.balance.query("cause == 'dropped by the broker'")["count"].sum()
+    assert result.answer.bottleneck.endswith(
+        f"overflows and drops {dropped} messages; see mqtt.maxQueuedMessages"
+    )
+
+
+def test_a_full_window_has_its_key() -> None:
+    """5 messages in a round trip of 100 ms are 50 of the 100 per second."""
+    scenario = sender(1, "10ms", 1, **{"network.link.delay": "50ms", "mqtt.sendMaximum": 5})
+
+    text = il.run(scenario).answer.bottleneck
+
+    assert text.startswith("the in-flight window of publisher1 is full")
+    assert text.endswith("; see mqtt.sendMaximum")
+
+
+@pytest.mark.long
+def test_a_growing_queue_without_a_row_in_load_csv_has_its_stage() -> None:
+    """A duty cycle of 1 % of 1 Mbps carries 7 messages of 175 B per second."""
+    scenario = sender(1, "100ms", **{"network.link.rate": "1Mbps", "mqtt.keepAlive": "0s"})
+    scenario["network.links"] = [{"nodes": "publisher1", "duty": 0.01}]
+    scenario["sweep"] = {"traffic.publishers.interval": ["1s", "100ms"], "repetitions": 2}
+
+    text = il.sweep(scenario, jobs=1).answer.bottleneck
+
+    assert text.startswith("a queue in the stage 'reach the broker' of telemetry grows by")
+    assert text.endswith("with interval 100ms")
+
+
+def test_only_the_fields_say_that_nothing_is_near_its_limit(tmp_path: Path) -> None:
+    answer = il.run(sender(2, "1s"), out=tmp_path).answer
+
+    assert "bottleneck" not in str(answer) and not answer.is_near_limit
+    assert answer.to_dict()["bottleneck"].startswith("none; the busiest resource is")
