@@ -64,7 +64,10 @@ def test_a_sentence_names_the_moment_of_a_fault(axes: dict[str, Any], tmp_path: 
 @pytest.mark.long
 def test_a_battery_lasts_years_with_resumption_and_batches(tmp_path: Path) -> None:
     scenario = {**METERS, "answer": ["battery life"], "require": "battery life > 500 years"}
-    axes = {"network.tls.resumption": [False, True], "traffic.publishers.batch": [1, 2]}
+    axes: dict[str, Any] = {
+        "network.tls.resumption": [False, True],
+        "traffic.publishers.batch": [1, 2],
+    }
 
     result = il.sweep(scenario, axes, out=tmp_path, jobs=1)
 

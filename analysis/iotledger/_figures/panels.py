@@ -88,7 +88,7 @@ def bars(
     shown = labels[: max(MOST_BARS // bars_per_label, 1)]
     ends = _bar_ends(series, shown, is_stacked)
     spanned = [*figures.finite(ends), *(bound.value for bound in bounds)]
-    factor, name = scale_of(max(map(abs, spanned), default=0.0), unit, is_share)
+    factor, name = scale_of(max((abs(end) for end in spanned), default=0.0), unit, is_share)
     longest = max([*spanned, 0.0]) / factor or 1.0
     if math.inf in ends:
         longest *= INFINITE_BAR
