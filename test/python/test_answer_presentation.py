@@ -133,6 +133,15 @@ def test_no_report_opens_with_one_bar(tmp_path: Path) -> None:
     assert first_screen(tmp_path)[1]["data"][0]["type"] == "scatter"
 
 
+def test_an_outage_that_never_ends_is_plotted_beyond_the_bound(tmp_path: Path) -> None:
+    scenario = {**TRAFFIC, "require": "max outage.heard < 30s", "faults": [crash(5, duration="2s")]}
+
+    il.sweep(scenario, {"faults[0].duration": ["2s", "5000s"]}, out=tmp_path, jobs=1)
+
+    (bars,) = first_screen(tmp_path)[1]["data"]
+    assert bars["x"][0] < 30 < bars["x"][1] and bars["text"][1] == "infinite"
+
+
 def test_plots_have_no_infinite_coordinates() -> None:
     series = [panels.Series("", {"short": 2.0, "endless": math.inf})]
     (bars,) = (panels.bars("recovery", series, "s").plots or {})[""]["data"]

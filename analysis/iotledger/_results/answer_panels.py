@@ -149,12 +149,15 @@ def _of_sweep(
                     )
                 )
     heading = main.measure if len(shown) > 1 else main.label
-    if main.unended and frame.numeric:
+    # A line has no place for an infinite value, so bars are drawn if there is room for them.
+    has_room = sum(len(curve.values) for curve in series) <= panels.MOST_BARS
+    is_line = frame.numeric and not (main.unended and has_room)
+    if main.unended and is_line:
         heading += " (where it is finite)"
     if len(series) > len(CURVE_COLOURS):
         heading += f" ({len(CURVE_COLOURS)} of {len(series)} series)"
     series = series[: len(CURVE_COLOURS)]
-    if frame.numeric:
+    if is_line:
         return panels.lines(heading, series, frame, main.unit, main.is_share, bounds)
     return panels.bars(heading, series, main.unit, main.is_share, across=frame.title, bounds=bounds)
 
