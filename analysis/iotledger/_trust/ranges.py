@@ -12,15 +12,12 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any, Iterable, Iterator, Mapping, NamedTuple
+from typing import Any, Iterable, Iterator, Mapping, NamedTuple
 
 from .._base.text import human, listed, shortened
 from .._store.accuracy import PROPERTIES
 from .._subjects import blocks
-from .._subjects.subject import once
-
-if TYPE_CHECKING:
-    from .._subjects.tables import Tables
+from .._subjects.subject import Tables, once
 
 # A value leaves the range if it is so many times the maximum, or so many times smaller than the
 # minimum. Both are our choice: repeated real runs differ by less, and a smaller system rarely meets
@@ -40,6 +37,7 @@ SPOKEN = {
 FLAGS = {"true": True, "false": False}
 LEDGER = "Fabric"  # kinds of costs in profiles.csv and properties.csv
 BROKER = "broker"
+RATE_LIMIT = "rate limit"
 
 Properties = dict[str, Any]
 

@@ -117,7 +117,9 @@ def of_cost(
 
     known = _tell_basis(cost, measured, error)
     if not outside and not estimated:
-        briefly = _tell_error(error) if error else "has an unknown error in this figure"
+        briefly = _tell_error(error) if error else "is not validated"
+        if cost.error and not error:
+            briefly += " for this figure"
         rank = MINOR if is_minor else PLAIN
         return Remark(rank, share, [f"{title} {known}.", f"{title} {briefly}."])
     lead = f"{title} is extrapolated to" if outside else f"{title} has only estimates for"

@@ -18,9 +18,10 @@ import pandas as pd
 from .._base.definitions import BATTERY, LATENCY, LOSS, THROUGHPUT, UTILIZATIONS
 from .._subjects import flows, load, restrictions
 from .._subjects.flows import Flow
+from .._subjects.transactions import Transactions
 from . import ranges
 from .costs import HOST, Use
-from .ranges import BROKER, LEDGER, READS, WRITES
+from .ranges import BROKER, LEDGER, RATE_LIMIT, READS, WRITES
 
 if TYPE_CHECKING:
     from .._subjects.tables import Tables
@@ -31,8 +32,7 @@ NEAR_LIMIT = 0.5  # the utilization from which a resource's costs may decide a t
 OF_HOST = ("idle", "busy", "sleep", "wake")  # uses of energy
 LINKS = ("link", "Wi-Fi")  # kinds of costs in profiles.csv
 OF_LEDGER = (LEDGER, "CouchDB", "chaincode")
-RATE_LIMIT = "rate limit"
-SERVERS = ("peer", "orderer")
+CLIENT, *SERVERS = Transactions.workers  # the roles of a ledger
 LEDGER_TABLES = ("transactions", "anchors", "requests", "streams")
 PLATFORM_TABLES = ("requests", "streams")
 
@@ -114,7 +114,7 @@ class Shares:
             ]
             if total := self._on_path(nodes):
                 found.append(AssumedDelay(key, delay, min(total, self._latency), self._latency))
-        return max(found, key=lambda assumed: assumed.total, default=None)
+        return max(found, key=lambda assumed: assumed.total) if found else None
 
     @cached_property
     def operations(self) -> dict[str, float]:
@@ -228,7 +228,7 @@ class Shares:
     def _roles_of(self, use: Use) -> Sequence[str]:
         """Return the roles whose CPUs or links have a cost."""
         if use.kind in OF_LEDGER:
-            return (*SERVERS, "client")
+            return (CLIENT, *SERVERS)
         if use.kind == HOST:  # the ledger's costs, and their error, include its servers' hosts
             return [role for role in use.roles if role not in SERVERS]
         return [BROKER] if use.kind in (BROKER, RATE_LIMIT) else use.roles

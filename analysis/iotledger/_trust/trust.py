@@ -5,12 +5,12 @@
 
 from __future__ import annotations
 
+import weakref
 from dataclasses import asdict, dataclass, field
 from typing import TYPE_CHECKING, Any, Iterator, Mapping, Sequence
 
 from .._base.text import listed
 from .._figures.report_page import Table
-from .._subjects.subject import once
 from . import costs, remarks
 from .costs import Use
 from .ranges import Departure
@@ -22,6 +22,8 @@ if TYPE_CHECKING:
 
 SHORT, LONG = 2, 3  # lines of the terminal
 HEADING = "How far to trust this result"
+
+_made: weakref.WeakKeyDictionary[Tables, list[tuple[_Row, Cost]]] = weakref.WeakKeyDictionary()
 
 
 @dataclass(frozen=True)
@@ -160,7 +162,9 @@ def of(tables: Tables, foci: Sequence[Focus] = ()) -> Trust:
     @param foci the figures that the text is about, those of a verdict first; without any, the text
         is empty
     """
-    rows = _rows(tables)
+    if tables not in _made:
+        _made[tables] = _rows(tables)
+    rows = _made[tables]
     if not rows:
         return Trust()
     found: dict[str, Remark] = {}
@@ -177,7 +181,6 @@ def of(tables: Tables, foci: Sequence[Focus] = ()) -> Trust:
     )
 
 
-@once
 def _rows(tables: Tables) -> list[tuple[_Row, Cost]]:
     found: dict[tuple[str, str, bool], _Row] = {}
     for point, use in costs.by_point(tables):
