@@ -56,12 +56,13 @@ def test_the_duration_of_a_fault_has_a_limit() -> None:
 
 
 @pytest.mark.long
-def test_an_outage_that_outlasts_the_traffic_does_not_pass() -> None:
-    scenario = plant("60s", crash("5s", until="6s"), crash("30s", until="32s"))
+def test_a_recovery_that_outlasts_the_traffic_does_not_pass() -> None:
+    """The clients try to reconnect 30 s and 60 s after a crash, and the traffic ends in between."""
+    scenario = plant("60s", crash("5s", until="6s"), crash("20s", until="22s"))
 
     limit = il.find(scenario, "faults[1].until", "max outage.heard < 10s", tries=4, jobs=1)
 
-    assert limit.value and limit.beyond and limit.value < limit.beyond <= 60
+    assert limit.value and limit.beyond and limit.value <= 50 and limit.beyond <= 60
 
 
 def test_one_value_confirms_no_limit(tmp_path: Path) -> None:

@@ -122,8 +122,8 @@ class Search:
                 raise ValueError(f"condition: {missing}")
         self.key = limit_battery.adapt(self.key) if of_battery else self.key
         if self.key.is_fault_end:
-            first = self.key.value if start is None else self.key.read(start)
-            self.key = within_load(scenario, self.key, first)
+            value = self.key.value if start is None else self.key.read(start)
+            self.key = within_load(scenario, self.key, value)
         saves = limit_battery.is_asked(self.clauses) and bool(
             limit_battery.SAVING.fullmatch(self.key.name)
         )
@@ -197,7 +197,8 @@ class Search:
             values = {trial.value for trial in (best, self._worst()) if trial}
             if not (unchecked := [value for value in values if not self._verdicts[value].checks]):
                 origin = (best or self._worst()).value
-                return best, min(failed, key=lambda trial: abs(trial.value - origin), default=None)
+                failed.sort(key=lambda trial: abs(trial.value - origin))
+                return best, failed[0] if failed else None
             self._check(sorted(unchecked), runner)
 
     def _worst(self) -> Trial:

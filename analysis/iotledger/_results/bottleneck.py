@@ -257,7 +257,7 @@ def _of_growth(outcome: Outcome) -> Bottleneck | None:
     """Return the stage whose time rises most, for a queue of which load.csv has no row."""
     if not outcome.growth:
         return None
-    rises = {}
+    rises = {"": 0.0}  # by the words for a stage
     for flow in outcome.main:
         rows = flow.rows[flow.rows["good"]]
         is_late = (rows["begin"] > rows["begin"].median()).to_numpy()
@@ -266,7 +266,7 @@ def _of_growth(outcome: Outcome) -> Bottleneck | None:
                 rises[f" in the stage '{PART_NAMES[stage]}' of {flow.name}"] = rise
     return Bottleneck(
         "queue",
-        f"a queue{max(rises, key=rises.__getitem__, default='')}",
+        f"a queue{max(rises, key=rises.__getitem__)}",
         predicate=f"grows by {human(outcome.growth, 's')} per second",
         may_be_symptom=True,
     )
