@@ -371,3 +371,11 @@ def test_a_steady_throughput_of_few_random_arrivals_is_unreliable():
 
     (check,) = checks(result, f"steady throughput > {1.3 * number(result, 'steady throughput')}")
     assert not check.passed and "rests on only" in check.caveat
+
+
+def test_a_condition_can_name_the_preparation_of_a_round():
+    only = "{ label: a, operation: ReadAsset, txNumber: 5, rateControl: { type: fixed-rate } }"
+    text = f"fabric: {{}}\nworkload: {{ rounds: [{only}] }}\n"
+
+    assert not conditions.check(il.Scenario.parse(text + "require: a-prepare latency < 5s"))
+    assert conditions.check(il.Scenario.parse(text + "require: b-prepare latency < 5s"))

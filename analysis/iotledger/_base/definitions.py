@@ -784,7 +784,11 @@ _RESOURCES = Family(
 _BATTERIES = Family(
     "Batteries",
     "battery",
-    "Each entry of hosts that has a battery, with one value per battery and run.",
+    "Each entry of hosts that has a battery, with one value per battery and run. A node that was "
+    "down for more than 5 % of the measurement is excluded. An entry has no values if the "
+    "measurement of one of its nodes covers less than one cycle, or if its device programs sent "
+    "fewer than 20 keep-alive pings in it, and either slept through it or published only outside "
+    "it.",
     [
         Definition(
             "battery.<host>.life",

@@ -640,7 +640,8 @@ def _unknown_flow(term: Term, scenario: _core.Scenario) -> Mismatch | None:
             *(name for names in FLOWS.values() for name in names),
         )
     }
-    if known & {term.subject.lower(), subject, subject.partition(".")[0]}:
+    of_round = re.sub("-(prepare|cleanup)$", "", subject)  # the phases around a round
+    if known & {term.subject.lower(), subject, subject.partition(".")[0], of_round}:
         return None
     if scenario.has("wifi") and term.quantity == THROUGHPUT:  # of a cell
         return None

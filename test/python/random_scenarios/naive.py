@@ -533,9 +533,48 @@ def _pauses(run: Run) -> list[float]:
     return [0.0, *(pause for channel in channels for pause in _pauses_of_channel(run, channel))]
 
 
+def _nodes_of(run: Run, battery: Row) -> tuple[str, ...]:
+    return tuple(by(where(run["resources"], host=battery["node"]), "node"))
+
+
+def _measurement(battery: Row) -> tuple[float, float]:
+    return float(battery["begin_s"]), float(battery["begin_s"]) + float(battery["measured_s"])
+
+
+def _was_down(run: Run, battery: Row) -> bool:
+    begin, end = _measurement(battery)
+    faults = where(run["faults"], node=_nodes_of(run, battery), type=("crash", "stop", "freeze"))
+    for of_node in by(faults, "node").values():
+        down, counted = 0.0, begin
+        for fault in of_node:
+            until = max(min(float(fault["end_s"] or "inf"), end), counted)
+            down += max(until - max(float(fault["begin_s"]), counted), 0)
+            counted = until
+        if down > 0.05 * (end - begin):
+            return True
+    return False
+
+
+def _are_silent(run: Run, batteries: Rows) -> bool:
+    programs = where(batteries, pattern="program")
+    programs = [row for row in programs if float(row["keep_alives"] or 0) < 20]
+    has_published = False
+    for battery in programs:
+        begin, end = _measurement(battery)
+        for start in column(where(run["publishes"], node=_nodes_of(run, battery)), "start_s"):
+            if begin <= start <= end:
+                return False
+            has_published = True
+    are_asleep = all(row["sleep_w"] and float(row["radio_w"] or 1) == 0 for row in programs)
+    return bool(programs) and (has_published or are_asleep)
+
+
 def _batteries(run: Run) -> Groups:
     for host, rows in by(run["battery"], "host").items():
-        yield {"host": host}, rows
+        up = [row for row in rows if not _was_down(run, row)]
+        is_short = 0 in column(rows, "measured_s") or min(column(rows, "cycles") + [1]) < 1
+        if not is_short and not _are_silent(run, up):
+            yield {"host": host}, [{**row, "life_d": row["life_d"] or "inf"} for row in up]
 
 
 def _battery_powers(run: Run) -> Groups:

@@ -174,8 +174,8 @@ class Terms:
 
     def battery_life(self) -> Iterator[Expected]:
         """Yield the shortest and the mean life of each host's batteries."""
-        for host, rows in by(self.run["battery"], "host").items():
-            lives = column(rows, "life_d")
+        for host in by(self.run["battery"], "host"):
+            lives = self.rows.get(f"battery.{host}.life", [])
             yield _exactly(f"{host} battery life", statistic("min", lives))
             yield _exactly(f"mean {host} battery life", statistic("mean", lives))
 
