@@ -76,10 +76,8 @@ DescribeScenario(const std::vector<SectionDescription>& others)
             "The metrics that answer the scenario's question, with the main metric first. Metrics "
             "have the same names as in the conditions of 'require' and iot-ledger find, such as "
             "p95 latency. The default usually includes latency and throughput. In the default, "
-            "loss (the failure rate) replaces throughput if the scenario has faults, or if at "
-            "least 1 % of a workload round's transactions fail. Loss is also reported by default "
-            "if messages are lost in a scenario with batteries, or if a device goes to sleep with "
-            "undelivered messages.").Optional().NotSwept(),
+            "loss (the failure rate) replaces throughput if the scenario has faults. If anything "
+            "fails, the loss is reported before any latency or throughput.").Optional().NotSwept(),
         Own("require", Form::TEXT, "",
             "A condition that every run has to meet, such as p95 latency < 1s and loss < 0.1%. If "
             "a run does not meet the condition, the exit code is 1. The value none removes a "

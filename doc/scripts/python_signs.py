@@ -45,6 +45,8 @@ NOT_FROM_CPP = (
     "fault schedule",
     "Max Latency",
     "Min Latency",
+    "number of",
+    "per second",
     "the value",
 )
 SHORTEST_PHRASE = 9  # characters; shorter ones occur in C++ by chance

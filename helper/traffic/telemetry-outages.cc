@@ -198,6 +198,7 @@ TelemetryOutages::FindHeard(const NodeOutages::Outage& outage,
         return std::binary_search(places.begin(), places.end(), place);
     };
     std::optional<Time> last;
+    bool isAffected = false;
     for (const uint32_t number : FindPublishers(routes, places))
     {
         const auto& sender = m_recorder.GetSenders()[number];
@@ -220,6 +221,7 @@ TelemetryOutages::FindHeard(const NodeOutages::Outage& outage,
             {
                 continue;
             }
+            isAffected = isAffected || begin < sent.size();
             Time heard = Time::Max();
             for (std::size_t message = begin; message < sent.size() && sent[message] < heard;
                  ++message)
@@ -232,6 +234,10 @@ TelemetryOutages::FindHeard(const NodeOutages::Outage& outage,
                 last = std::max(last.value_or(heard), heard);
             }
         }
+    }
+    if (!last && isAffected) // the outage outlasted the traffic
+    {
+        return Time::Max();
     }
     return last;
 }

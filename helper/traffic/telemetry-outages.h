@@ -71,7 +71,7 @@ class TelemetryOutages
 
     /// @param places that have @p outage, in ascending order
     /// @return when the last publisher was heard again; Time::Max(): never; nothing: none whose
-    /// messages pass these places published after the outage
+    /// messages pass these places published after the outage began
     std::optional<Time> FindHeard(const NodeOutages::Outage& outage,
                                   const std::vector<uint32_t>& places,
                                   const Routes& routes) const;

@@ -8,6 +8,7 @@ from pathlib import Path
 
 import numpy as np
 import pytest
+import yaml
 
 import iotledger as il
 from iotledger import cli
@@ -379,3 +380,108 @@ def test_a_condition_can_name_the_preparation_of_a_round():
 
     assert not conditions.check(il.Scenario.parse(text + "require: a-prepare latency < 5s"))
     assert conditions.check(il.Scenario.parse(text + "require: b-prepare latency < 5s"))
+
+
+LEDGER = MESSAGES + "fabric: { organizations: 1, orderers: 1 }\n"
+
+
+def rounds(*labels, count=5):
+    rate = {"type": "fixed-rate", "opts": {"tps": 10}}
+    return [
+        {"label": label, "operation": "CreateAsset", "txNumber": count, "rateControl": rate}
+        for label in labels
+    ]
+
+
+async def sensor(node):
+    while True:
+        await node.sleep(1)
+        await node.publish("t", qos=1)
+
+
+async def reader(node):
+    await node.subscribe("t")
+    while True:
+        await node.receive()
+
+
+def devices(fault, **programs):
+    scenario = {"network": {"fidelity": "message"}, "devices": {"duration": "100s"}}
+    return il.run({**scenario, "faults": [fault]}, devices=programs)
+
+
+def test_an_outage_that_outlasts_the_traffic_has_no_recovery():
+    result = run(OUTAGES.replace("530s", "700s"))
+
+    assert number(result, "max outage.heard") == math.inf
+
+
+def test_the_steady_throughput_of_few_blocks_is_not_above_the_load():
+    workload = {"rounds": rounds("create", count=50)}
+    result = il.run({**yaml.safe_load(LEDGER), "workload": workload})
+
+    assert number(result, "steady throughput") <= 10.5
+
+
+def test_a_round_may_be_labeled_like_a_statistic_or_like_another_subject():
+    workload = {"rounds": rounds("peak", "telemetry")}
+    result = il.run({**yaml.safe_load(LEDGER + QUIET), "workload": workload})
+
+    of_rounds = result.transactions.groupby("round")["latency_s"].mean()
+    assert number(result, "mean peak latency") == pytest.approx(of_rounds["peak"])
+    means = result.summary.query("quantity == 'telemetry.latency'")["mean"]
+    assert list(means) == pytest.approx(
+        [result.telemetry["latency_s"].mean(), of_rounds["telemetry"]]
+    )
+    assert checks(result, "telemetry.latency < 1h")[0].value == pytest.approx(means.max())
+    assert checks(result, "the memory < 1GB")[0].passed
+
+
+def test_only_a_limit_on_all_of_its_losses_excuses_a_latency():
+    result = devices({"type": "crash", "node": "reader", "at": "20s"}, sensor=sensor, reader=reader)
+
+    for other in ("sensor.publish.success > 99%", "steady loss < 100%"):
+        latency, loss = checks(result, f"p95 latency < 1s and {other}")
+        assert loss.passed and not latency.passed
+
+
+def test_a_throughput_of_devices_that_stopped_early_is_unreliable():
+    result = devices({"type": "crash", "node": "sensor", "at": "10s"}, sensor=sensor)
+
+    (check,) = checks(result, "throughput > 0.5")
+    assert "nothing was sent after" in check.caveat
+
+
+def test_the_steady_loss_covers_each_entry_of_publishers_too():
+    result = run(
+        MESSAGES
+        + """traffic:
+  duration: 50s
+  patience: 5s
+  publishers: [{ count: 40, interval: 1s }, { count: 1, interval: 1s }]
+faults: [{ type: crash, node: publisher41, at: 30s }]"""
+    )
+
+    (check,) = checks(result, "steady loss < 5%")
+    assert check.value == pytest.approx(20 / 40, abs=0.03)
+
+
+def test_compare_states_a_loss_that_only_one_result_can_have():
+    lossy = devices({"type": "crash", "node": "reader", "at": "20s"}, sensor=sensor, reader=reader)
+
+    sentence = il.compare(run(QUIET), lossy).answer().sentences[0]
+
+    assert sentence.startswith("The loss of sensor is ") and sentence.endswith("not measured in A.")
+
+
+def test_a_bound_that_is_met_exactly_passes():
+    (clause,) = conditions.parse("success >= 99.9%")
+
+    assert clause.holds(1998 / 2000)
+
+
+def test_a_few_messages_on_a_lossy_link_do_not_show_a_small_loss():
+    result = run(TWELVE, network_link_loss=0.001)
+
+    small, none = checks(result, "loss < 0.1% and loss = 0")
+    assert small.passed and "only 12 messages" in small.caveat and not none.caveat

@@ -128,8 +128,8 @@ STEADY, OVERALL, SUCCESSFUL = "steady", "overall", "successful"
 VARIANTS = {
     STEADY: (
         "steady latency and steady loss cover only the operations that start after the warm-up. "
-        "steady throughput is the number of successes per second from the end of the warm-up (or "
-        "from the first success, if that is later) until the last start"
+        "steady throughput is the number of successes per second from the end of the warm-up until "
+        "the last start. Both times are shifted by the time that the first success took"
     ),
     OVERALL: (
         "overall latency covers all operations. A failure counts as infinite, but a transaction "

@@ -82,9 +82,12 @@ def at(a: float, b: float, of_runs: Ratio) -> Ratio:
     return Ratio(ratio, min(of_runs.low, ratio), max(of_runs.high, ratio), verdict)
 
 
-def of_unended(a: float, b: float) -> Ratio:
-    """Return the ratio of two statistics if a wait never ended in some run. It has no interval."""
-    if a == b:
+def of_unended(a: float, b: float, are_alike: bool) -> Ratio:
+    """Return the ratio of two statistics if a wait never ended in some run. It has no interval.
+
+    @param are_alike whether equally many waits never ended in both
+    """
+    if a == b and are_alike:
         return Ratio(1.0, math.nan, math.nan, "same")
     return Ratio(b / a if a else math.inf, math.nan, math.nan, "untested")
 

@@ -280,7 +280,7 @@ def _cells(a: Value, b: Value, is_paired: bool) -> tuple[Any, ...]:
     if not a.count or not b.count:
         ratio, basis = Ratio(math.nan, math.nan, math.nan, "only A" if a.count else "only B"), ""
     elif not all(map(math.isfinite, (*first, *second))):
-        ratio, basis = ratios.of_unended(a.number, b.number), ""
+        ratio, basis = ratios.of_unended(a.number, b.number, a.unended == b.unended), ""
     elif is_paired and len(first) > 1 and list(a.runs) == list(b.runs):
         ratio, basis = ratios.at(a.number, b.number, ratios.of_pairs(first, second)), "pairs"
     else:

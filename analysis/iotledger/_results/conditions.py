@@ -63,7 +63,6 @@ STATISTICS = {
     "median": "p50",
     "min": "min",
     "max": "max",
-    "peak": "max",
 }
 PERCENTILE = re.compile(r"p\d\d?(\.\d+)?")
 # As in `mean publisher battery life`, or as the summary names it. One word alone may be what a
@@ -94,6 +93,8 @@ BUSIEST_NODE = "the busiest node"
 PHRASES = {
     r" of delivered messages$| \(delivered messages only\)$": f" {SUCCESSFUL}",
     r"\bafter (the )?warm-?up\b|\bsteady-state\b": STEADY,
+    rf"^peak (?=(\S+ )?({'|'.join([*UTILIZATIONS, MEMORY])})\b)": "max ",
+    r"^the ": "",
     rf"\b(of )?{BUSIEST_NODE}\b": "",
     rf"\b({'|'.join(UTILIZATIONS)}) (use|utili[sz]ation)\b": r"\1",
 }
@@ -388,7 +389,7 @@ def _parse_bound(text: str, is_life: bool) -> Bound | None:
         base, factor = "d", factor / DAY
     elif quantity.symbol == "%":
         base = "%"
-    number = quantity.number * factor
+    number = float(f"{quantity.number * factor:.15g}")  # 99.9% must be 0.999 exactly
     return Bound(number, base, factor, quantity.symbol) if math.isfinite(number) else None
 
 

@@ -54,8 +54,8 @@ class Evaluator:
 
         A full name from summary.csv always means that row.
         """
-        if row := self._rows_by_lower_name.get(term.row.lower()):
-            return [self.of_row(row, term.statistic)]
+        if rows := self._rows_by_lower_name.get(term.row.lower()):
+            return [self.of_row(row, term.statistic) for row in rows]
         found: list[Metric] = []
         if term.quantity in OF_FLOWS:
             found = self._of_flows(term)
@@ -74,7 +74,7 @@ class Evaluator:
         definition = row.definition
         statistic = statistic or definition.statistic
         if row.family is not definitions.RECORDS:
-            if metric := self.flows.of_row(row.name, statistic):
+            if metric := self.flows.of_row(row.family.table, row.name, statistic):
                 return metric
             if life := LIFE.fullmatch(row.name):
                 return self._of_battery(life[1], statistic)
@@ -103,8 +103,11 @@ class Evaluator:
         return [*GENERAL, "a name from summary.csv"]
 
     @cached_property
-    def _rows_by_lower_name(self) -> dict[str, Row]:
-        return {name.lower(): row for name, row in self.samples.rows.items()}
+    def _rows_by_lower_name(self) -> dict[str, list[Row]]:
+        found: dict[str, list[Row]] = {}
+        for row in self.samples.by_table.values():
+            found.setdefault(row.name.lower(), []).append(row)
+        return found
 
     def _of_flows(self, term: Term) -> list[Metric]:
         subject, variants = term.subject.lower(), set[str]()
@@ -117,8 +120,8 @@ class Evaluator:
         ending = ending.lower()
         rows = [
             row
-            for name, row in self._rows_by_lower_name.items()
-            if f".{name}".endswith(f".{ending}") and row.name in self._listed
+            for row in self.samples.by_table.values()
+            if f".{row.name.lower()}".endswith(f".{ending}") and row.name in self._listed
         ]
         if not rows:  # a count of which nothing happened
             names = [
@@ -216,10 +219,13 @@ class Evaluator:
         counts = events["count"].astype(float).fillna(1.0)
         sums = counts.groupby([events["point"], events["run"]]).sum().to_dict()
 
+        samples = {
+            point: Sample(np.array([sums.get((point, run), 0.0) for run in runs]), np.array(runs))
+            for point, runs in self.tables.runs.items()
+        }
+
         def evaluate(point: int, run: int | None) -> Value:
-            runs = self.tables.runs[point]
-            values = np.array([sums.get((point, number), 0.0) for number in runs])
-            return Sample(values, np.array(runs)).evaluate("mean", run)
+            return samples[point].evaluate("mean", run)
 
         label = definitions.EVENT_LABELS.get(name, f"'{name}' events")
         return Metric(evaluate, f"number of {label}", "mean", "1")

@@ -109,7 +109,10 @@ def of_loss(
     if _is_growing(tables, flow, point, operations):
         yield Caveat(GROWING, number, 1.0)
     has_ended = ~operations.is_pending
-    if not 0 < number < 1 or point in _points_with_faults(tables) or not has_ended.any():
+    if number == 1 or point in _points_with_faults(tables) or not has_ended.any():
+        return
+    nodes = periods.senders(tables, point, flow.activity.sender(flow.group))
+    if number == 0 and not (nodes["loss"] > 0).any():  # nothing suggests that any could fail
         return
     if (steady := has_ended & operations.is_steady).any():
         after = float((~operations.is_good[steady]).mean())
@@ -120,7 +123,7 @@ def of_loss(
     weight = Z_975**2 / count
     half = math.sqrt(weight * number * (1 - number) + weight**2 / 4)
     low, high = ((number + weight / 2 + side) / (1 + weight) for side in (-half, half))
-    yield Caveat(f"it rests on only {_count(round(count), flow)}", low, high)
+    yield Caveat(f"it rests on only {_count(round(count), flow)}", low, high, is_of_sampling=True)
 
 
 def of_throughput(
@@ -133,6 +136,10 @@ def of_throughput(
     role = flow.activity.sender(flow.group)
     sending = np.fmax(period.last - period.first, periods.load_of(tables, point, role)[0])
     tail = 1 - sending / period.length if period.length else 0.0
+    duration = periods.senders(tables, point, role)["duration_s"].max()
+    if period.length < duration / 2:  # as device programs that wait for ever
+        reason = f"nothing was sent after {amount(period.last, 's')} of {amount(duration, 's')}"
+        yield Caveat(reason, number * period.length / duration, number)
     highest = number
     if tail > LONG_TAIL and not _is_growing(tables, flow, point, operations):
         reason = f"{percent(tail)} of its time is the wait for the last {flow.activity.nouns}"

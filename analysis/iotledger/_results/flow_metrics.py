@@ -7,8 +7,8 @@ from __future__ import annotations
 
 import math
 from dataclasses import replace
-from functools import cached_property, partial
-from typing import Callable, Collection, Iterator
+from functools import partial
+from typing import Callable, Collection, Iterator, Mapping
 
 import numpy as np
 import pandas as pd
@@ -20,14 +20,15 @@ from .._base.text import noun, percent
 from .._subjects import flows, telemetry
 from .._subjects.flows import Flow, Operations
 from .._subjects.publishes import ACKS
-from .._subjects.subject import Tables
+from .._subjects.subject import Tables, once
 from . import flow_caveats
 from .flow_caveats import statistic_of
 from .samples import ROUNDING, Sample, Samples
-from .value import INFINITE, Caveat, LeftOut, Metric, Value
+from .value import INFINITE, LeftOut, Metric, Value
 
 # Above this share of operations without an answer, a mean meets no upper limit, as with a p95.
 UNANSWERED = 0.05
+BALANCE = "balance"  # the table
 ATTACKERS = "attacker"  # the group of the message balance whose loss is wanted
 
 Evaluate = Callable[[int, int | None], Value]
@@ -47,6 +48,13 @@ class FlowMetrics:
         ]
         self.main = [flow for flow in reported if not flow.is_preparing] or reported or self.flows
         """The flows that a term covers unless it names one."""
+        self._by_row_prefix: dict[tuple[str, str], list[Flow]] = {}
+        for flow in self.flows:
+            for key in (flow.activity.name, flow.prefix), (
+                BALANCE,
+                f"balance.{flow.balance_group}",
+            ):
+                self._by_row_prefix.setdefault(key, []).append(flow)
 
     def named(self, subject: str) -> list[Flow]:
         """Return the flows that a subject in lower case stands for; empty: the main ones."""
@@ -57,15 +65,15 @@ class FlowMetrics:
     ) -> list[Metric]:
         """Return a metric for each flow that a subject in lower case stands for."""
         found = [self.make(flow, quantity, statistic, variants) for flow in self.named(subject)]
-        if quantity in (LOSS, SUCCESS) and not variants:
-            covered = {metric.operations for metric in found}
-            found += self._further_shares(quantity, subject, covered)
+        if quantity in (LOSS, SUCCESS):
+            covered = {metric.operations.removesuffix(ACKS) for metric in found}
+            found += self._further_shares(quantity, subject, covered, variants)
         return found
 
-    def of_row(self, name: str, statistic: str) -> Metric | None:
+    def of_row(self, table: str, name: str, statistic: str) -> Metric | None:
         """Return the metric of a row of the summary, if that is one of a flow's four."""
         prefix, _, last = name.rpartition(".")
-        for flow in self.flows:
+        for flow in self._by_row_prefix.get((table, prefix), ()):
             if last == THROUGHPUT and prefix == flow.prefix and statistic != "mean":
                 # Only the row has such statistics, which are over the runs.
                 label = f"{statistic} {name}"
@@ -114,7 +122,8 @@ class FlowMetrics:
             row="" if is_steady or OVERALL in variants else row,
             measure=measure,
             subject=flow.spoken,
-            operations=flow.balance_group.removesuffix(ACKS) or f"{flow.activity.name} {flow.name}",
+            operations=flow.balance_group or f"{flow.activity.name} {flow.name}",
+            is_steady=is_steady,
             is_sequential=flow.activity.are_sequential,
         )
 
@@ -124,8 +133,8 @@ class FlowMetrics:
             operations = operations[operations.runs == run]
         return operations[operations.is_steady] if is_steady else operations
 
-    def _of_row(self, name: str, statistic: str, point: int, run: int | None) -> Value:
-        row = self._samples.rows.get(name)
+    def _of_row(self, table: str, name: str, statistic: str, point: int, run: int | None) -> Value:
+        row = self._samples.by_table.get((table, name))
         return self._samples.evaluate(row, statistic, point, run) if row else Value()
 
     def _latency(
@@ -136,8 +145,14 @@ class FlowMetrics:
         if is_overall or STEADY in variants:
             counted = operations if is_overall else operations[operations.is_good]
             value = _evaluate(counted.latencies, counted.runs, statistic)
+            if statistic == "max" and STEADY not in variants:  # these may be a part of the rows
+                name = f"{flow.prefix}.{LATENCY}"
+                slowest = self._of_row(flow.activity.name, name, statistic, point, run)
+                value = slowest if slowest.number > value.number else value
         else:
-            value = self._of_row(f"{flow.prefix}.{LATENCY}", statistic, point, run)
+            value = self._of_row(
+                flow.activity.name, f"{flow.prefix}.{LATENCY}", statistic, point, run
+            )
         has_ended = ~operations.is_pending
         failed = 0.0
         if not is_overall and has_ended.any():
@@ -165,10 +180,10 @@ class FlowMetrics:
         if is_steady:
             value = _evaluate((~ended.is_good).astype(float), ended.runs, "mean")
         else:
-            value = self._of_row(row, "mean", point, run) if row.endswith(LOSS) else Value()
+            value = self._of_row(BALANCE, row, "mean", point, run)
             if not value.count:  # the balance lacks the messages of a real broker
                 successes = f"{flow.prefix}.{flow.activity.ratio}"
-                value = _complement(self._of_row(successes, "mean", point, run))
+                value = _complement(self._of_row(flow.activity.name, successes, "mean", point, run))
         left_out = None
         if overdue := int(operations.is_overdue.sum()):
             failures = value.number * len(ended) if len(ended) else 0.0
@@ -206,50 +221,41 @@ class FlowMetrics:
         label = "delivery rate" if are_messages else "success rate"
         return Metric(partial(self._success, loss), label, "mean", "1", True, HIGHER)
 
-    def _further_shares(self, quantity: str, subject: str, covered: set[str]) -> Iterator[Metric]:
+    def _further_shares(
+        self, quantity: str, subject: str, covered: set[str], variants: Collection[str]
+    ) -> Iterator[Metric]:
         """Yield the failure rates that are no main flow's, but that a condition must not miss.
 
         These are of other groups in the message balance, of the single entries of
-        `traffic.publishers`, and of the rounds that the summary does not report.
+        `traffic.publishers`, and of the rounds that the summary does not report. The balance has no
+        times, so it has no steady loss.
         """
+        is_steady = STEADY in variants
         losses: dict[str, Evaluate] = {}
         for group in self._tables.balance["group"].unique():
             is_meant = subject == group.lower() if subject else group != ATTACKERS
-            if is_meant and group not in covered:
-                losses[group] = partial(self._of_row, f"balance.{group}.{LOSS}", "mean")
+            if is_meant and group not in covered and not is_steady:
+                losses[group] = partial(self._of_row, BALANCE, f"balance.{group}.{LOSS}", "mean")
         has_traffic = "publisher" in (*covered, *losses)
         if has_traffic or subject.startswith(telemetry.PUBLISHERS):
-            for entry in self._entry_losses:
+            for entry, samples in _entry_losses(self._tables, is_steady).items():
                 if has_traffic or subject == entry:
-                    losses[entry] = partial(self._entry_loss, entry)
+                    losses[entry] = partial(_entry_loss, samples)
         for name, loss in losses.items():
             metric = self._share(loss, quantity, are_messages=True)
+            measure = f"{STEADY} {metric.label}" if is_steady else metric.label
             yield replace(
                 metric,
-                label=f"{metric.label} of {name}",
-                measure=metric.label,
+                label=f"{measure} of {name}",
+                measure=measure,
+                is_steady=is_steady,
                 subject=name,
                 operations=name,
                 is_minor=subject != name.lower(),
             )
         for flow in self.flows if not subject else ():
             if flow not in self.main and not flow.is_preparing:
-                yield replace(self.make(flow, quantity, "mean"), is_minor=True)
-
-    @cached_property
-    def _entry_losses(self) -> dict[str, dict[int, Sample]]:
-        found: dict[str, dict[int, Sample]] = {}
-        counts: pd.DataFrame = telemetry.count_by_entry(self._tables)
-        for (entry, point), runs in counts.groupby(["entry", "point"]):
-            ended = runs["count"].to_numpy(dtype=float)
-            shares = runs["failed"].to_numpy(dtype=float) / ended
-            sample = Sample(shares, runs["run"].to_numpy(), weights=ended)
-            found.setdefault(entry, {})[int(point)] = sample
-        return found
-
-    def _entry_loss(self, entry: str, point: int, run: int | None) -> Value:
-        sample = self._entry_losses[entry].get(point)
-        return sample.evaluate("mean", run) if sample else Value()
+                yield replace(self.make(flow, quantity, "mean", variants), is_minor=True)
 
     def _throughput(
         self, flow: Flow, statistic: str, is_steady: bool, point: int, run: int | None
@@ -262,7 +268,9 @@ class FlowMetrics:
             steady = operations[operations.is_steady]
             caveats = flow_caveats.of_rate(self._tables, flow, point, steady, value.number)
             return replace(value, caveats=list(caveats))
-        value = self._of_row(f"{flow.prefix}.{THROUGHPUT}", statistic, point, run)
+        value = self._of_row(
+            flow.activity.name, f"{flow.prefix}.{THROUGHPUT}", statistic, point, run
+        )
         caveats = flow_caveats.of_throughput(self._tables, flow, point, operations, value.number)
         return replace(value, caveats=list(caveats))
 
@@ -273,11 +281,29 @@ class FlowMetrics:
         ends = (operations.begins + operations.latencies)[operations.is_good]
         if not len(ends):
             return 0.0
-        begin = max(period.warm, float(ends.min()))
-        if period.last <= begin:
+        if period.last <= period.warm:
             return math.nan
-        successes = np.count_nonzero((ends > begin) & (ends <= period.last))
-        return successes / self._tables.shares.get(flow.activity.name, 1.0) / (period.last - begin)
+        times = ends - (ends.min() - period.first)  # none can end before the first has
+        successes = np.count_nonzero((times > period.warm) & (times <= period.last + ROUNDING))
+        share = self._tables.shares.get(flow.activity.name, 1.0)
+        return successes / share / (period.last - period.warm)
+
+
+@once
+def _entry_losses(tables: Tables, is_steady: bool) -> dict[str, dict[int, Sample]]:
+    """Return the loss of each entry of `traffic.publishers` by point, if there are several."""
+    found: dict[str, dict[int, Sample]] = {}
+    counts: pd.DataFrame = telemetry.count_by_entry(tables, is_steady)
+    for (entry, point), runs in counts.groupby(["entry", "point"]):
+        ended = runs["count"].to_numpy(dtype=float)
+        shares = runs["failed"].to_numpy(dtype=float) / ended
+        sample = Sample(shares, runs["run"].to_numpy(), weights=ended)
+        found.setdefault(entry, {})[int(point)] = sample
+    return found
+
+
+def _entry_loss(samples: Mapping[int, Sample], point: int, run: int | None) -> Value:
+    return samples[point].evaluate("mean", run) if point in samples else Value()
 
 
 def _evaluate(values: NDArray[np.float64], runs: NDArray[np.int64], statistic: str) -> Value:
@@ -311,5 +337,7 @@ def _complement(value: Value) -> Value:
         number=round(1 - value.number, 15),
         runs={run: round(1 - number, 15) for run, number in value.runs.items()},
         left_out=left_out,
-        caveats=[Caveat(reason, 1 - high, 1 - low) for reason, low, high, _ in value.caveats],
+        caveats=[
+            caveat._replace(low=1 - caveat.high, high=1 - caveat.low) for caveat in value.caveats
+        ],
     )

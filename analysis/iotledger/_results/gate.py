@@ -10,10 +10,13 @@ from typing import NamedTuple, Sequence
 
 from .._base.definitions import GENERAL, LATENCY, MEMORY, OVERALL
 from .._base.text import listed
+from .._subjects.publishes import ACKS
 from . import conditions
 from .conditions import Clause
 from .evaluator import Evaluator
 from .value import LeftOut, Metric, Value
+
+Limited = set[tuple[str, bool]]  # operations whose loss is limited, and whether only when steady
 
 
 class Check(NamedTuple):
@@ -62,7 +65,7 @@ def judge(evaluator: Evaluator, clauses: Sequence[Clause]) -> dict[int, list[Che
     metrics = [evaluator.find(clause.term) for clause in clauses]
     # A latency need not answer for failures that another clause limits.
     limited = {
-        metric.operations
+        (metric.operations, metric.is_steady)
         for clause, of_clause in zip(clauses, metrics)
         if clause.limits_loss
         for metric in of_clause
@@ -79,7 +82,7 @@ def judge(evaluator: Evaluator, clauses: Sequence[Clause]) -> dict[int, list[Che
 
 
 def _check_point(
-    clause: Clause, metrics: Sequence[Metric], limited: set[str], point: int, runs: Sequence[int]
+    clause: Clause, metrics: Sequence[Metric], limited: Limited, point: int, runs: Sequence[int]
 ) -> Check:
     """Return the check of the worst metric in the worst run."""
     checks = []
@@ -87,7 +90,7 @@ def _check_point(
         values = [(metric, metric.evaluate(point, run)) for metric in metrics]
         missing = next((value.missing for _, value in values if value.missing), "")
         of_run = [
-            _check(clause, metric, value, run, metric.operations in limited)
+            _check(clause, metric, value, run, _is_limited(metric, limited))
             for metric, value in values
             if value.count or value.left_out
         ]
@@ -106,6 +109,15 @@ def _check_point(
     return worst if len(metrics) > 1 else worst._replace(flow="")
 
 
+def _is_limited(metric: Metric, limited: Limited) -> bool:
+    """Return whether a clause limits the loss of all operations of a metric.
+
+    A message that arrives was also acknowledged, but not the other way round.
+    """
+    names = (metric.operations, metric.operations.removesuffix(ACKS))
+    return any((name, steady) in limited for name in names for steady in (False, metric.is_steady))
+
+
 def _check(clause: Clause, metric: Metric, value: Value, run: int, is_limited: bool) -> Check:
     is_excused = is_limited and clause.quantity == LATENCY and OVERALL not in metric.measure
     check = Check(
@@ -120,6 +132,8 @@ def _check(clause: Clause, metric: Metric, value: Value, run: int, is_limited: b
     if check.fails_by_left_out:
         return check
     for caveat in value.caveats:
+        if clause.bound == 0 and caveat.is_of_sampling:  # no number of samples would do
+            continue
         if clause.holds(caveat.low) != clause.holds(caveat.high):
             return check._replace(caveat=caveat.reason)
     return check

@@ -140,13 +140,22 @@ class Samples:
     def __init__(self, tables: Tables):
         self._tables = tables
         self.rows: dict[str, Row] = {}
-        """By name, with those that summary.csv does not list."""
+        """By name, with those that summary.csv does not list. Of equal names, it has the first."""
+        self.by_table: dict[tuple[str, str], Row] = {}
+        """By table and name: a round may have the name of something else, such as `block`."""
+        self._zeros: dict[int, Sample] = {}  # by point
         self.listed: list[tuple[int, Row]] = []
         """The points and quantities of summary.csv, in its order."""
+        listed_names = set()
         for name, family, definition, quantity in self._declared():
             if sample := self._sample(quantity, definition):
                 unit = quantity.unit or definition.unit
-                row = self.rows.setdefault(name, Row(name, unit, family, definition, {}))
+                row = Row(name, unit, family, definition, {})
+                row = self.by_table.setdefault((family.table, name), row)
+                if quantity.is_listed and name not in listed_names:
+                    self.rows.pop(name, None)
+                    listed_names.add(name)
+                self.rows.setdefault(name, row)
                 row.samples[int(quantity.point)] = sample
                 if quantity.is_listed:
                     self.listed.append((int(quantity.point), row))
@@ -158,8 +167,10 @@ class Samples:
             return row.samples[point]
         if not row.definition.is_count:
             return None
-        runs = np.array(self._tables.runs[point])
-        return Sample(np.zeros(len(runs)), runs)
+        if point not in self._zeros:
+            runs = np.array(self._tables.runs[point])
+            self._zeros[point] = Sample(np.zeros(len(runs)), runs)
+        return self._zeros[point]
 
     def evaluate(self, row: Row, statistic: str, point: int, run: int | None = None) -> Value:
         """Return a statistic of a quantity at a point, of one run or of all."""
@@ -187,9 +198,6 @@ class Samples:
                     taken.add(quantity.name)
                 yield quantity.name, *definitions.find(subject.name, quantity.name), quantity
         for name, quantity in devices.named_quantities(self._tables, taken):
-            if name not in taken:
-                self.rows.pop(name, None)
-                taken.add(name)
             yield name, definitions.RECORDS, definitions.RECORDED, quantity
 
     def _sample(self, quantity: Quantity, definition: Definition) -> Sample | None:

@@ -38,6 +38,7 @@ class Caveat(NamedTuple):
     low: float = -math.inf
     high: float = math.inf
     advice: str = ""  # a sentence for the answer's notes, if no other note covers this
+    is_of_sampling: bool = False  # whether it is only about the number of operations
 
     @property
     def is_wide(self) -> bool:
@@ -107,5 +108,6 @@ class Metric:
     is_minor: bool = False
     is_occasional: bool = False  # as `Family` has it
     is_recorded: bool = False  # by a device program
+    is_steady: bool = False  # whether it leaves out the warm-up
     is_of_delivered: bool = False  # whether it is a latency that leaves out lost messages
     is_sequential: bool = False  # whether its operations run one after another

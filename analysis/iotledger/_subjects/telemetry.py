@@ -13,7 +13,7 @@ from .._base.quantities import Quantity
 from .._figures.report_page import Section
 from .._store.measures import OK, is_pending, message_ended
 from . import course, energy, outages, slowest
-from .outcomes import Activity
+from .outcomes import Activity, activities_of
 
 if TYPE_CHECKING:
     from .subject import Tables
@@ -22,17 +22,23 @@ if TYPE_CHECKING:
 PUBLISHERS = "traffic.publishers"
 
 
-def count_by_entry(tables: Tables) -> pd.DataFrame:
+def count_by_entry(tables: Tables, is_steady: bool) -> pd.DataFrame:
     """The `count` of messages that arrived or `failed`, by `point`, `run` and `entry` of `traffic.publishers`.
 
     It has no rows unless there are several entries, whose messages the balance pools.
+
+    @param is_steady whether only the messages after the warm-up count
     """
     keys, parts = ["point", "run", "publisher"], []
     nodes = tables.nodes[tables.nodes["key"].str.startswith(PUBLISHERS)]
     for name in ("telemetry", "deliveries") if (nodes.groupby("point")["key"].nunique() > 1).any() else ():
         is_sampled = len(kept := getattr(tables, name)) and name in tables.shares
-        for rows in tables.pieces(name, ["publisher", "outcome", "cause"]) if is_sampled else [kept]:
+        for rows in tables.pieces(name, ["publisher", "outcome", "cause"], ["sent_s"]) if is_sampled else [kept]:
             rows = rows[~is_pending(rows)]
+            if is_steady and len(rows):
+                periods = next(kind for kind in activities_of(tables) if kind.name == name).periods(tables)
+                warm = periods[periods["flow"].isin(("", "publisher"))].set_index(["point", "run"])["warm"]
+                rows = rows[rows["sent_s"] >= rows.join(warm, on=["point", "run"])["warm"]]
             parts.append(rows[keys].assign(count=1, failed=rows["outcome"] != OK).groupby(keys, as_index=False).sum())
     if not (parts := [part for part in parts if len(part)]):
         return pd.DataFrame(columns=["point", "run", "entry", "count", "failed"])

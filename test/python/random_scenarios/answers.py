@@ -15,7 +15,7 @@ from typing import Any, Iterator
 import yaml
 
 import iotledger as il
-from iotledger._results import conditions, terminal
+from iotledger._results import conditions, terminal, trust_focus
 from iotledger._results.answer_record import Answer
 from iotledger._store import manifest
 from iotledger._trust import trust
@@ -100,7 +100,9 @@ def find_faults(folder: Path, scenario: il.Scenario) -> Iterator[str]:
     try:
         result = il.Result(folder)
         yield from _faults_of_text(result.answer)
-        yield from _faults_of_trust(trust.of(result._evaluated), yaml.safe_load(resolved))
+        yield from _faults_of_trust(
+            trust_focus.of_terms(result._evaluated), yaml.safe_load(resolved)
+        )
         yield from agreement.find_faults(result, scenario)
     except Exception:  # any is a fault, for which the scenario is then made smaller
         yield f"there is no answer: {traceback.format_exc(limit=-2)}"

@@ -105,8 +105,9 @@ class Terms:
             failures = [1.0] * len(_steady(flow, flow.failed)) + [0.0] * len(latencies)
             yield _exactly(f"steady {name} loss", statistic("mean", failures))
             ends = flow.ends()
-            begin = max(_end_of_warm_up(flow), min(ends, default=0))
-            rates = naive.ratio(sum(begin < end <= flow.last for end in ends), flow.last - begin)
+            shift = min(ends, default=0) - flow.first
+            begin, end = _end_of_warm_up(flow) + shift, flow.last + shift
+            rates = naive.ratio(sum(begin < time <= end + 1e-9 for time in ends), end - begin)
             yield _exactly(f"steady {name} throughput", statistic("mean", rates) if ends else 0)
 
     def overall(self) -> Iterator[Expected]:
