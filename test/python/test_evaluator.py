@@ -438,9 +438,10 @@ def test_a_round_may_be_labeled_like_a_statistic_or_like_another_subject():
 
 
 def test_only_a_limit_on_all_of_its_losses_excuses_a_latency():
-    result = devices({"type": "crash", "node": "reader", "at": "20s"}, sensor=sensor, reader=reader)
+    in_warm_up = {"type": "crash", "node": "reader", "at": "2s", "until": "12s"}
+    result = devices(in_warm_up, sensor=sensor, reader=reader)
 
-    for other in ("sensor.publish.success > 99%", "steady loss < 100%"):
+    for other in ("sensor.publish.success > 99%", "steady loss < 1%"):
         latency, loss = checks(result, f"p95 latency < 1s and {other}")
         assert loss.passed and not latency.passed
 

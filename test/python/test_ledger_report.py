@@ -90,7 +90,7 @@ def test_throughput_and_latency_are_drawn_against_the_swept_key(made_once):
     line = plots["throughput-1"]["data"][1]
     rates = [(9 / (0.8 + t + 0.3) + 9 / (0.8 + t + 0.301)) / 2 for t in (0.5, 1, 2)]  # the tenth fails
     assert line["y"] == pytest.approx(rates)
-    assert "TPS" in line["text"][0] and "2 repetitions" in line["text"][0]
+    assert "/s" in line["text"][0] and "2 repetitions" in line["text"][0]
 
 
 def test_distributions_have_a_curve_for_each_point(made_once):

@@ -553,7 +553,7 @@ def test_each_wrong_item_of_a_list_is_an_error(right, wrong, names):
         ("pubcheck.keygen", "<operation>.keygen (row", "unit s"),
         ("energy.peer.reading.idle", "energy.<role>.<work> (row", "unit J"),
         ("forked events", "NAME events (quantity", "forked (event"),
-        ("slowest stage of a", "slowest stage (", "share"),
+        ("slowest stage of a", "slowest stage (", "mean latency"),
         ("answer", "answer (key", "cause of loss"),
         ("require", "require (key", "throughput"),
         ("summary.csv", "summary.csv (table", "outage.heard"),
