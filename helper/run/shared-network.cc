@@ -346,7 +346,7 @@ SharedNetwork::AddFault(const std::string& type,
 }
 
 void
-SharedNetwork::BeginLoad(const std::string& section)
+SharedNetwork::BeginLoad(const std::string& section) const
 {
     if (const auto key = section + ".duration"; scenario.Find(key))
     {

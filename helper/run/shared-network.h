@@ -97,7 +97,7 @@ struct SharedNetwork
     std::shared_ptr<BoardSleep> MakeBoard(Ptr<Node> node, const std::string& name) const;
 
     /// Says that the set-up of a section is over, and that its `duration`, if any, counts from now.
-    void BeginLoad(const std::string& section);
+    void BeginLoad(const std::string& section) const;
 
     const ScenarioPoint& scenario;
     uint64_t run;
@@ -109,13 +109,13 @@ struct SharedNetwork
     Ptr<FlowNetwork> flows; //!< null: packets travel
     Ptr<Transport> transport;
     Ptr<ResourceRecorder> resources;
-    LoadRecorder load{run};
+    mutable LoadRecorder load{run};
     EventLog events;
     ConnectionEvents connections{events};
     MissedEvents missed{events};
     std::vector<NetworkNode> nodes; //!< of all parts, in the order in which they were added
     FaultSchedule faults;
-    std::shared_ptr<TimeoutWaits> waits; //!< parts tell it when they only wait for a timeout
+    std::shared_ptr<TimeoutWaits> waits;        //!< parts tell it when they only wait for a timeout
     std::shared_ptr<BatteryRecorder> batteries; //!< null: there are none, or no programs yet
     std::shared_ptr<const NetworkDescription> description; //!< of the scenario's nodes
 

@@ -251,13 +251,13 @@ def test_real_runs_tell_how_their_scenarios_differ():
 
     found = il.compare(run("100ms", {}), run("300ms", {}))
     assert found.differences == {"network.link.delay": ("100ms", "300ms")}
-    assert list(found.select()["ratio"]) == pytest.approx([3, 3], rel=0.01)
+    assert list(found.select()["ratio"]) == pytest.approx([3, 3, 1], rel=0.01)  # throughput last
 
     found = il.compare(
         run("1s", {"traffic.publishers.count": [1, 2]}), run("1s", {"mqtt.qos": [0, 1]})
     )
     assert (
-        found.select()[["traffic.publishers.count", "mqtt.qos", "ratio"]].values.tolist()
+        found.select("latency")[["traffic.publishers.count", "mqtt.qos", "ratio"]].values.tolist()
         == [["2", "0", 1]] * 2
     )
     assert not found.differences

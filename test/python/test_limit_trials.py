@@ -204,7 +204,7 @@ def test_a_slowly_growing_queue_fails_if_the_written_duration_would_break_the_co
     assert over.value is None and 0.002 < over.tries["growth"][0] < 0.01
     assert under.value and not under.confirmed
     assert (
-        "not confirmed: 5.05ms was run only with network.fidelity message and traffic.duration 12s"
+        "not checked: 5.05ms was run only with network.fidelity message and traffic.duration 12s"
         in str(under)
     )
 

@@ -361,7 +361,7 @@ def test_the_commands_of_the_page_work_in_turn_with_its_one_scenario(
         assert cli.main(arguments) == 0, capsys.readouterr()
         said.append(" ".join(capsys.readouterr().out.split()))
 
-    assert "failed: nothing" in said[0] and 'are on "total"' in said[1] and "tps" in said[2]
+    assert "failed:" not in said[0] and 'are on "total"' in said[1] and "tps" in said[2]
     codes = il.Result(tmp_path / "results" / "second").transactions["code"]
     assert (codes != "VALID").mean() == pytest.approx(0.9, abs=0.02)
     assert re.search(r"failed: \d+ transactions of load: UNAVAILABLE", said[3])

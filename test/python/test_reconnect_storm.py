@@ -5,6 +5,7 @@
 mosquitto.
 """
 
+import math
 import re
 
 import numpy as np
@@ -41,7 +42,8 @@ def events_of(clients, *settings):
 
 def waits_of(clients, *settings):
     """In order [s]. All have to be served."""
-    waits = reconnects.waits(events_of(clients, *settings), storm.BROKERS)["wait"]
+    bridged = {f"broker{number}": "broker" for number in range(1, 5)}
+    waits = reconnects.waits(events_of(clients, *settings), {**storm.BROKERS, **bridged})["wait"]
     assert waits.count() == len(waits) == clients
     return np.sort(waits)
 
@@ -246,6 +248,8 @@ EVENTS = """point,run,time_s,node,event,detail
 def test_summary_report_and_terminal_count_the_clients_that_an_outage_hit(tmp_path, capsys):
     points = [Point(number, {"seed": str(number)}, f"000{number}", "") for number in (1, 2, 3)]
     (tmp_path / "events.csv").write_text(EVENTS, encoding="utf-8")
+    brokers = "".join(f"{point},1,broker,broker,1\n" for point in (1, 2, 3))
+    (tmp_path / "nodes.csv").write_text(f"point,run,role,names,count\n{brokers}", encoding="utf-8")
     report.build(tmp_path, points, 1, "name: x\n")
 
     summary = pandas.read_csv(tmp_path / "summary.csv").set_index(["point", "quantity"])
@@ -255,7 +259,8 @@ def test_summary_report_and_terminal_count_the_clients_that_an_outage_hit(tmp_pa
         (1, "reconnect.clients"): 2,
         (1, "reconnect.last"): 173,
         (1, "reconnect.dropped"): 1500,
-        (2, "reconnect.wait"): 4,
+        (2, "reconnect.wait"): math.inf,
+        (2, "reconnect.last"): math.inf,
         (2, "reconnect.success"): 0.5,
         (2, "reconnect.clients"): 2,
         (2, "reconnect.dropped"): 0,

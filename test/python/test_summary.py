@@ -252,7 +252,8 @@ def test_summary_file_has_a_row_for_each_point_and_quantity(swept_once):
     per_operation = ["latency", "keygen", "crypto", "network", "broker", "device", "bytes",
                      "success"]
     expected = [f"{operation}.{quantity}" for operation in ("register", "pubcheck", "datasend")
-                for quantity in per_operation] + ["broker.cpu"]
+                for quantity in per_operation]
+    expected += ["register.throughput", "pubcheck.throughput", "datasend.throughput", "broker.cpu"]
     for _, rows in found.groupby("point"):
         assert rows["quantity"].tolist() == expected
     means = found.set_index(["point", "quantity"])["mean"]

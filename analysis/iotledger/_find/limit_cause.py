@@ -286,7 +286,10 @@ def next_full(cause: Bottleneck, under: Outcome) -> tuple[float, str]:
         return bool(
             limiting
             and use.role == limiting.role
-            and any({use.kind, limiting.kind} <= set(kinds) for kinds in FAMILIES.values())
+            and any(
+                {use.kind, limiting.kind} <= set(kinds)
+                for kinds in (*FAMILIES.values(), [limiting.kind])
+            )
         )
 
     full = max((use.busy for use in under.uses if is_same(use)), default=1.0)

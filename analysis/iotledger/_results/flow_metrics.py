@@ -284,7 +284,8 @@ class FlowMetrics:
         if period.last <= period.warm:
             return math.nan
         times = ends - (ends.min() - period.first)  # none can end before the first has
-        successes = np.count_nonzero((times > period.warm) & (times <= period.last + ROUNDING))
+        times -= ROUNDING  # those of one block are equal but for rounding
+        successes = np.count_nonzero((times > period.warm) & (times <= period.last))
         share = self._tables.shares.get(flow.activity.name, 1.0)
         return successes / share / (period.last - period.warm)
 

@@ -107,7 +107,7 @@ class Terms:
             ends = flow.ends()
             shift = min(ends, default=0) - flow.first
             begin, end = _end_of_warm_up(flow) + shift, flow.last + shift
-            rates = naive.ratio(sum(begin < time <= end + 1e-9 for time in ends), end - begin)
+            rates = naive.ratio(sum(begin < time - 1e-9 <= end for time in ends), end - begin)
             yield _exactly(f"steady {name} throughput", statistic("mean", rates) if ends else 0)
 
     def overall(self) -> Iterator[Expected]:
