@@ -66,8 +66,8 @@ class MessageTracker::Copy final : public MqttCopy
     bool isInTransit{false}; //!< its hop ends at a broker or a bridge, not at a subscriber
     bool wasAbsent{false};   //!< the client was, at `time`
     bool isOnConnection{false};
-    bool isStranded{false}; //!< it is in transit, and the subscribers behind it have their copies
-    bool isTimed{false};    //!< its subscriber is
+    bool isStranded{false};  //!< it is in transit, and the subscribers behind it have their copies
+    bool isTimed{false};     //!< its subscriber is
     bool isForgotten{false}; //!< it cannot arrive unless it is sent again
 
   private:

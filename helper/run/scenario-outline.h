@@ -27,9 +27,9 @@ struct PublisherLoad
     /// [s] mean time between the messages of one node; nothing if its arrivals are neither periodic
     /// nor a Poisson process.
     std::optional<double> interval;
-    uint32_t count{0};      //!< of nodes
-    uint64_t payload{0};    //!< [B]
-    bool isReceived{false}; //!< whether a subscriber's filter matches its topic
+    uint32_t count{0};             //!< of nodes
+    uint64_t payload{0};           //!< [B]
+    bool isReceived{false};        //!< whether a subscriber's filter matches its topic
     std::optional<double> cycle{}; //!< [s] the interval times the messages of a batch
 };
 

@@ -6,7 +6,8 @@
 from __future__ import annotations
 
 import math
-from typing import TYPE_CHECKING, Any, Mapping, NamedTuple, Sequence
+from dataclasses import dataclass
+from typing import Any, Mapping, NamedTuple, Sequence
 
 from .._base.definitions import BATTERY, LATENCY
 from .._base.text import amount, human, listed, noun, shortened, wrapped
@@ -14,15 +15,40 @@ from . import ranges
 from .ranges import OPERATIONS, Departure
 from .shares import ENERGY, REAL, Focus, Shares
 
-if TYPE_CHECKING:
-    from .trust import Cost
-
 NOTABLE = ranges.ABOVE  # a caveat of less weight is only in the table
 MOST_NAMED = 3  # departures or estimates in a sentence
 MOST_SETUP, MOST_COMPARED = 70, 60  # letters of a profile's own texts in a sentence
 MORE = "The report has more."
 # What comes first, before any share: a verdict that may change, and an operation without a basis.
 MAY_CHANGE, UNCOMPARED, PLAIN, MINOR = 2, 1, 0, -1
+
+
+@dataclass(frozen=True)
+class Cost:
+    """A profile or a built-in cost model that a result uses, and what is known of its accuracy."""
+
+    title: str
+    """Such as `the host profile esp32`."""
+    profile: str | None
+    """The profile as the stored scenario names it. None for a built-in model."""
+    roles: Sequence[str]
+    """The roles of the nodes that use a host or link profile."""
+    points: Sequence[int]
+    """The sweep points that use it."""
+    basis: str
+    """What it was `measured on` or `estimated from`. Empty if that is not known."""
+    error: Mapping[str, Any] | None
+    """The profile's entry `measured.error`, in which 0.07 means 7 %. None if no error is known."""
+    outside: Sequence[str]
+    """Where the scenario leaves the measured range, the most important first."""
+    estimated: Sequence[str]
+    """The operations and power figures in use that a host profile has only estimates for."""
+    partly_estimated: Sequence[str]
+    """The operations in use whose fixed part is an estimate."""
+    note: str
+    """Further sentences of the profile, or why nothing is known."""
+    source: str
+    """The page or command that gives the error."""
 
 
 class Remark(NamedTuple):

@@ -14,7 +14,7 @@ from .._figures.report_page import Table
 from . import costs, remarks
 from .costs import Use
 from .ranges import Departure
-from .remarks import NOTABLE, Remark, capital, percent, ratios_of, scope_of
+from .remarks import NOTABLE, Cost, Remark, capital, percent, ratios_of, scope_of
 from .shares import REAL, Focus, Shares
 
 if TYPE_CHECKING:
@@ -24,34 +24,6 @@ SHORT, LONG = 2, 3  # lines of the terminal
 HEADING = "How far to trust this result"
 
 _made: weakref.WeakKeyDictionary[Tables, list[tuple[_Row, Cost]]] = weakref.WeakKeyDictionary()
-
-
-@dataclass(frozen=True)
-class Cost:
-    """A profile or a built-in cost model that a result uses, and what is known of its accuracy."""
-
-    title: str
-    """Such as `the host profile esp32`."""
-    profile: str | None
-    """The profile as the stored scenario names it. None for a built-in model."""
-    roles: Sequence[str]
-    """The roles of the nodes that use a host or link profile."""
-    points: Sequence[int]
-    """The sweep points that use it."""
-    basis: str
-    """What it was `measured on` or `estimated from`. Empty if that is not known."""
-    error: Mapping[str, Any] | None
-    """The profile's entry `measured.error`, in which 0.07 means 7 %. None if no error is known."""
-    outside: Sequence[str]
-    """Where the scenario leaves the measured range, the most important first."""
-    estimated: Sequence[str]
-    """The operations and power figures in use that a host profile has only estimates for."""
-    partly_estimated: Sequence[str]
-    """The operations in use whose fixed part is an estimate."""
-    note: str
-    """Further sentences of the profile, or why nothing is known."""
-    source: str
-    """The page or command that gives the error."""
 
 
 @dataclass(frozen=True)
