@@ -264,6 +264,11 @@ def test_summary_report_and_terminal_count_the_clients_that_an_outage_hit(tmp_pa
         (2, "reconnect.success"): 0.5,
         (2, "reconnect.clients"): 2,
         (2, "reconnect.dropped"): 0,
+        (3, "reconnect.wait"): math.inf,  # the outage never ends
+        (3, "reconnect.success"): 0,
+        (3, "reconnect.clients"): 1,
+        (3, "reconnect.last"): math.inf,
+        (3, "reconnect.dropped"): 0,
     }
     page = (tmp_path / "report.html").read_text(encoding="utf-8")
     assert ">173 s</td>" in page
