@@ -46,7 +46,7 @@ def refusal(folder, scenario, *arguments):
         (PLAIN, ["--mqtt", "70000"], "a port up to 65535"),
         (PLAIN, ["--speed", "0"], "from 0.001 to 1000"),
         (PLAIN, ["--duration", "soon"], "serve.duration: expected a time"),
-        (PLAIN, ["--fabric", "0"], "serve.fabric: expected a scenario with fabric or platform"),
+        (PLAIN, ["--fabric", "0"], "serve.fabric: the scenario has no peers that the ports"),
         (
             "serve:\n  mqtt: [{node: device1}]\n",
             [],
