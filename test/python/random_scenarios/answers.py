@@ -24,7 +24,7 @@ from . import agreement
 from .draw import Draw, to_yaml
 
 QUESTIONS = ("How late?", "Is <b> & 'c': \"d\" # fine?", "Größer als 5 µs? " * 12)
-MOST_SENTENCES = 3  # the verdict, the failures and the main figures
+MOST_SENTENCES = 4  # the verdict, the failures, and two about the entries
 ENTRIES = (
     "mean latency",
     "max latency",
