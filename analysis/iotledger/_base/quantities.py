@@ -22,6 +22,7 @@ COLUMNS = ("count", "mean", "stddev", "min", "p50", "p95", "p99", "max", "ci95")
 T_975 = (12.7062047, 4.3026527, 3.1824463, 2.7764451, 2.5705818, 2.4469118, 2.3646243, 2.3060041,
          2.2621572, 2.2281389, 2.2009852, 2.1788128)
 Z_975 = 1.959963984540054  # the same of the normal distribution
+ROUNDING = 1e-9  # of a value: a difference below it is the error of floating point
 BLOCK_BITS = 15  # `sum_of` adds 2**15 values at a time, which fit in the cache
 
 
@@ -129,7 +130,7 @@ def percentile_of(values: np.ndarray, share: float) -> float:
 def percentile_interval(values: np.ndarray, share: float) -> tuple[float, float]:
     """The 95 % confidence interval of a percentile of independent values; an end is infinite if there are too few.
 
-    The number of values below the true percentile is binomial. Source: Conover, Practical Nonparametric Statistics, 3.2.
+    The number of values below the true percentile is binomial; the ends are ranks of its normal approximation.
     """
     count = len(values)
     spread = Z_975 * math.sqrt(count * share * (1 - share))

@@ -12,9 +12,7 @@ from __future__ import annotations
 import math
 from typing import NamedTuple, Sequence
 
-from .._base.quantities import mean_of, stddev_of, student_t
-
-ROUNDING = 1e-9  # of a value: a difference below it is the error of floating point
+from .._base.quantities import ROUNDING, mean_of, stddev_of, student_t
 
 
 class Mean(NamedTuple):
@@ -71,11 +69,11 @@ def at(a: float, b: float, of_runs: Ratio) -> Ratio:
     A percentile of all runs together need not change as those of the single runs do. A difference
     is significant only if both agree.
     """
-    ratio, _, _, untested = _fieller(Mean(a), Mean(b), 0.0, 1)
+    ratio, _, _, pooled_verdict = _fieller(Mean(a), Mean(b), 0.0, 1)
     if math.isnan(of_runs.low):
-        return Ratio(ratio, math.nan, math.nan, untested)
+        return Ratio(ratio, math.nan, math.nan, pooled_verdict)
     verdict = of_runs.verdict
-    if untested == "same":
+    if pooled_verdict == "same":
         verdict = "same"
     elif verdict != ("higher" if b > a else "lower"):
         verdict = "unclear"

@@ -434,7 +434,9 @@ class Search:
         cause = self._explain(explained, under, runner) if explained else Bottleneck("", "")
         is_limit = bool(best and over and not worst)
         limit = self._tell_scan(worst) if worst else self._tell_limit(best, over)
-        checked = (worst if worst and worst.holds else None) if worst else best
+        checked = best
+        if worst:
+            checked = worst if worst.holds else None
         check = self._tell_check(checked, is_limit, runner) if checked else ""
         caveats = self._tell_caveats([worst] if worst else [best, over])
         if best and over and not worst:

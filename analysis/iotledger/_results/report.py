@@ -87,11 +87,12 @@ def _opening(answer: answers.Answer, tables: Tables, numbers: pd.DataFrame) -> O
     """The first screen."""
     verdict, sentences = _split_verdict(answer)
     picture = network.describe(tables)
-    facts = [*(Fact("Failures", line) for line in answer.failures[:MOST_FAILURES]),
-             *[Fact("Failures",
-                    "The section Failures lists further kinds of failure.")] * (len(answer.failures) > MOST_FAILURES),
-             *[Fact("Bottleneck", sentence(answer.bottleneck))] * answer.is_near_limit,
-             *(Fact("Note", warning) for warning in answer.warnings)]
+    facts = [Fact("Failures", line) for line in answer.failures[:MOST_FAILURES]]
+    if len(answer.failures) > MOST_FAILURES:
+        facts.append(Fact("Failures", "The section Failures lists further kinds of failure."))
+    if answer.is_near_limit:
+        facts.append(Fact("Bottleneck", sentence(answer.bottleneck)))
+    facts += [Fact("Note", warning) for warning in answer.warnings]
     return Opening(answer.question if answer.is_asked else "", sentences, verdict,
                    answer_panels.draw(answer, tables, numbers), [picture] if picture else [], facts,
                    [answer.trust.table] if answer.trust.table else [])

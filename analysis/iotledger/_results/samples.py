@@ -19,6 +19,7 @@ from numpy.typing import NDArray
 from .._base import definitions
 from .._base.definition import Definition, Family
 from .._base.quantities import (
+    ROUNDING,
     Quantity,
     by_run,
     describe,
@@ -32,8 +33,6 @@ from .._store.whole import Moments
 from .._subjects import devices
 from .._subjects.subject import Tables, once
 from .value import NEVER_ENDED, Caveat, Value
-
-ROUNDING = 1e-9  # of a value: a difference below it is the error of floating point
 
 
 def share_of(statistic: str) -> float | None:
