@@ -16,6 +16,7 @@ from numpy.typing import NDArray
 
 from .._base.definition import HIGHER, LOWER
 from .._base.definitions import LATENCY, LOSS, OVERALL, STEADY, SUCCESS, SUCCESSFUL, THROUGHPUT
+from .._base.quantities import ROUNDING
 from .._base.text import noun, percent
 from .._subjects import flows, telemetry
 from .._subjects.flows import Flow, Operations
@@ -23,7 +24,7 @@ from .._subjects.publishes import ACKS
 from .._subjects.subject import Tables, once
 from . import flow_caveats
 from .flow_caveats import statistic_of
-from .samples import ROUNDING, Sample, Samples
+from .samples import Sample, Samples
 from .value import INFINITE, LeftOut, Metric, Value
 
 # Above this share of operations without an answer, a mean meets no upper limit, as with a p95.

@@ -9,7 +9,7 @@ import enum
 import math
 from typing import NamedTuple, Sequence
 
-from .._base.quantities import half_width, mean_of
+from .._base.quantities import ROUNDING, half_width, mean_of
 from .._compare import ratios
 from .._results.answer_figures import Figure
 from .factors import Kind
@@ -122,7 +122,7 @@ def judge(
     """
     if math.isnan(reading.value):
         return Effect(variant, Verdict.NO_VALUE, note=reading.missing)
-    tolerance = ratios.ROUNDING * abs(baseline.value)
+    tolerance = ROUNDING * abs(baseline.value)
     pairs = [
         (base, varied)
         for base, varied in zip(baseline.runs, reading.runs)
