@@ -7,6 +7,7 @@ import fnmatch
 import re
 import shutil
 import subprocess
+import sys
 from pathlib import Path
 
 import pytest
@@ -79,6 +80,24 @@ def test_ci_continues_after_a_failed_step_and_fails(tmp_path, broken, total):
     done = run_ci(tmp_path, broken=broken)
 
     assert (done.returncode, done.stdout.splitlines()[-1]) == (1, total)
+
+
+def test_ci_names_the_failed_tests_at_its_end(tmp_path):
+    broken = "echo '== failed in lint: types'; echo '3 passed, 1 failed'; exit 1"
+
+    assert run_ci(tmp_path, broken).stdout.splitlines()[-3] == "== failed in lint: types"
+
+
+def test_the_tally_names_the_failed_tests(tmp_path):
+    (tmp_path / "a.xml").write_text(
+        '<testsuite><testcase name="good"/><testcase name="bad"><failure/></testcase></testsuite>'
+    )
+    (tmp_path / "b.xml").write_text(
+        "<Results><Test><Name>worse</Name><Result>CRASH</Result></Test></Results>"
+    )
+    command = [sys.executable, ROOT / "tools" / "tally.py", "a.xml", "b.xml"]
+
+    assert subprocess.check_output(command, cwd=tmp_path, text=True) == "1 2\nbad\nworse\n"
 
 
 def test_each_slow_suite_is_in_one_group():
