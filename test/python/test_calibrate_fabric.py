@@ -248,7 +248,7 @@ def test_a_report_of_another_load_is_warned_of_and_its_labels_stay_text(capsys):
             0.1,
             {
                 "error": {
-                    "of": ANY,
+                    "of": "held-out stage times",
                     "values": 1,
                     "median": 0.03,
                     "within15": 1,
@@ -266,6 +266,7 @@ def test_a_profile_claims_a_small_error_only_if_the_fit_has_matched_and_determin
 ):
     figures = pd.DataFrame(
         {
+            "figure": ["validation", "commit"],
             "use": ["fitted", "held out"],
             "uncertainty": 0.05,
             "before": 1,
@@ -283,6 +284,41 @@ def test_a_profile_claims_a_small_error_only_if_the_fit_has_matched_and_determin
         "range": {},
         **wanted,
     }
+
+
+def test_a_fitted_profile_gives_a_range_only_for_what_was_held_out(tmp_path):
+    figures = pd.DataFrame(
+        {
+            "figure": ["a: mean latency", "b: mean latency", "b: throughput"],
+            "use": "held out",
+            "uncertainty": 0.05,
+            "before": 1,
+            "after": 1,
+            "error_after": [-0.2, 0.25, 0.0],
+        }
+    )
+    fit = Fit(np.zeros(len(COSTS) + 1), np.zeros(len(COSTS)), np.full(len(COSTS), 0.1))
+    path = tmp_path / "a.yaml"
+    path.write_text(Calibration(Profile(None), fit, figures, {}, []).to_profile(path, "a network"))
+    scenario = {
+        "network": {"fidelity": "message", "link": {"delay": "100us"}},
+        "fabric": {"costs": str(path), "BatchSize": {"MaxMessageCount": 1}},
+        "workload.rounds": [
+            {
+                "label": "a",
+                "operation": "CreateAsset",
+                "txNumber": 20,
+                "rateControl": {"type": "fixed-rate"},
+            }
+        ],
+    }
+
+    latency = il.run({**scenario, "answer": "mean latency"})
+    throughput = il.run({**scenario, "answer": "throughput"})
+
+    mean = 1e3 * latency.transactions["latency_s"].mean()
+    assert f"may be {mean / 1.25:.1f} to {mean / 0.8:.1f} ms" in latency.answer.trust.text
+    assert "may be" not in throughput.answer.trust.text
 
 
 @pytest.mark.usefixtures("folder")

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import tempfile
+from collections import Counter
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any, Callable, Sequence
@@ -19,6 +20,7 @@ from . import fabric_fit
 from .fabric_costs import COSTS, DELAY
 from .fabric_loads import Load, Use
 from .fabric_profile import LEAST, MOST, Profile
+from .fabric_round_figures import COLUMNS
 from .fabric_trials import Trials
 
 # The ratio of a simulated and a measured count or rate from which the scenario has another load.
@@ -83,10 +85,21 @@ class Calibration:
         if not self.fit.is_determined.any():
             # A small error says nothing about costs that no figure depends on.
             return {"estimated": True}
-        errors = self.select(Use.HELD_OUT)["error_after"]
-        if errors.empty:
+        held_out = self.select(Use.HELD_OUT)
+        if held_out.empty:
             return {}
-        return {"error": accuracy.error_of(errors, "measurements that were kept out of the fit")}
+        kinds = Counter(map(_kind_of, held_out["figure"]))
+        error = accuracy.error_of(held_out["error_after"], f"held-out {listed(sorted(kinds))}")
+        # One value gives no range.
+        if quantities := [name for name in accuracy.QUANTITIES if kinds[name] > 1]:
+            error["quantities"] = quantities
+        return {"error": error}
+
+
+def _kind_of(figure: str) -> str:
+    """Return what a figure with some name measures: latency, throughput, or a peer's stage."""
+    column = figure.rpartition(": ")[2]
+    return column.split()[-1] if column in COLUMNS else "stage times"
 
 
 def calibrate(
