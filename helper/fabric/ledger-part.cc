@@ -267,9 +267,9 @@ LedgerPart::Write(const std::string& folder) const
     m_recorder.GetConflicts().Write(folder + "/conflicts.csv");
     m_recorder.GetDisagreements().MakeTable().Write(folder + "/disagreements.csv");
     const bool listsFaults = !m_network.faults.IsEmpty() && !m_network.faults.IsOpen();
-    if (listsFaults || m_hasHadFault || m_recorder.HasUnconfirmedFailures())
+    if (listsFaults || m_hasHadFault || m_recorder.GetUnconfirmed().HasFailures())
     {
-        m_recorder.MakeUnconfirmed().Write(folder + "/unconfirmed.csv");
+        m_recorder.GetUnconfirmed().MakeTable().Write(folder + "/unconfirmed.csv");
     }
     if (!m_network.scenario.Get<LedgerSettings>().workload.rounds.empty())
     {

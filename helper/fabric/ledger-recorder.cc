@@ -70,13 +70,15 @@ LedgerRecorder::LedgerRecorder(uint64_t run, EventLog& events)
       m_transactions(MakeCsvTable(TransactionRow::Describe())),
       m_conflicts(MakeCsvTable(ConflictRow::Describe())),
       m_decisions(MakeCsvTable(DecisionRow::Describe())),
-      m_disagreements(run)
+      m_disagreements(run),
+      m_unconfirmed(run)
 {
 }
 
 void
 LedgerRecorder::Watch(const FabricNetwork& network)
 {
+    m_unconfirmed.Watch(network);
     for (std::size_t i = 0; i < network.GetOrderers().size(); ++i)
     {
         WatchOrderer(network.GetOrderers()[i], network.GetParticipants()[i].environment.name);
@@ -133,12 +135,7 @@ LedgerRecorder::HandleEnded(const std::string& round,
     {
         m_failures[round].Add(client, result.code, result.error);
     }
-    if (!result.isReadOnly && !result.endorsed.IsStrictlyNegative() &&
-        result.committed.IsStrictlyNegative())
-    {
-        m_unconfirmed.push_back({round, number, client, result});
-        m_unconfirmed.back().result.payload = {};
-    }
+    m_unconfirmed.HandleEnded(round, number, client, result);
 }
 
 void
@@ -165,7 +162,7 @@ LedgerRecorder::AddAttempt(Attempts& attempts,
     }
     if (!result.committed.IsStrictlyNegative())
     {
-        m_losses.Forget(result.transactionId);
+        m_unconfirmed.HandleConfirmed(result.transactionId);
     }
     m_disagreements.HandleEnded({round, number, attempts.count, client, operation}, result);
     // A client that has given up has not heard of the conflict.
@@ -261,7 +258,7 @@ LedgerRecorder::HandleRoundEnded(const std::string& label)
 void
 LedgerRecorder::HandleCrash(const std::string& node, bool isStop)
 {
-    m_losses.HandleCrash(node, isStop);
+    m_unconfirmed.HandleCrash(node, isStop);
     for (const auto& [channel, leader] : m_leaders)
     {
         if (leader == node)
@@ -295,6 +292,12 @@ LedgerRecorder::GetDisagreements() const
     return m_disagreements;
 }
 
+const UnconfirmedRecorder&
+LedgerRecorder::GetUnconfirmed() const
+{
+    return m_unconfirmed;
+}
+
 CsvTable
 LedgerRecorder::MakeBlocks() const
 {
@@ -322,96 +325,6 @@ LedgerRecorder::MakeBlocks() const
     return table;
 }
 
-bool
-LedgerRecorder::Unconfirmed::IsPending() const
-{
-    return result.error == "the run has ended";
-}
-
-bool
-LedgerRecorder::HasUnconfirmedFailures() const
-{
-    return std::any_of(m_unconfirmed.begin(), m_unconfirmed.end(), [](const auto& transaction) {
-        return !transaction.IsPending();
-    });
-}
-
-CsvTable
-LedgerRecorder::MakeUnconfirmed() const
-{
-    std::map<std::string, std::vector<const FabricLedger*>> ledgers; // by channel
-    for (const auto* peer : m_peers)
-    {
-        for (const auto& channel : peer->GetChannels())
-        {
-            ledgers[channel].push_back(&peer->GetLedger(channel));
-        }
-    }
-    std::map<std::string, std::map<std::string, uint64_t>> undelivered; // by channel and ID
-    for (const auto& [channel, own] : ledgers)
-    {
-        uint64_t height = UINT64_MAX;
-        for (const auto* ledger : own)
-        {
-            height = std::min<uint64_t>(height, ledger->GetHeight());
-        }
-        undelivered[channel] = m_losses.ListOrdered(channel, height);
-    }
-    auto table = MakeCsvTable(UnconfirmedRow::Describe());
-    for (const auto& transaction : m_unconfirmed)
-    {
-        const auto& result = transaction.result;
-        UnconfirmedRow row;
-        row.run = m_run;
-        row.round = transaction.round;
-        row.id = transaction.number;
-        row.client = transaction.client;
-        row.channel = result.channel;
-        row.endorsed = result.endorsed;
-        row.ordered = TimeCell::IfReached(result.ordered);
-        row.ended = result.ended;
-        row.code = result.code;
-        row.outcome = transaction.IsPending()               ? "pending"
-                      : result.ordered.IsStrictlyNegative() ? "refused"
-                                                            : "lost";
-        for (const auto* ledger : ledgers[result.channel])
-        {
-            // After a fork, peers may disagree. One valid copy is enough to have an effect.
-            const auto found = ledger->FindTransaction(result.transactionId);
-            if (found && (!row.block || found->code == fabric::VALID))
-            {
-                row.outcome = "committed";
-                row.block = found->block;
-                row.validation = fabric::TxValidationCode_Name(
-                    static_cast<fabric::TxValidationCode>(found->code));
-            }
-        }
-        const auto& ordered = undelivered[result.channel];
-        if (!row.block && ordered.count(result.transactionId) > 0)
-        {
-            row.orderedBlock = ordered.at(result.transactionId);
-        }
-        const auto isCommitting = [&result](const auto* peer) {
-            return peer->IsCommitting(result.channel);
-        };
-        if (row.outcome == "lost" && row.orderedBlock &&
-            std::any_of(m_peers.begin(), m_peers.end(), isCommitting))
-        {
-            row.outcome = "pending";
-        }
-        if (row.outcome == "lost")
-        {
-            const auto loss = row.orderedBlock
-                                  ? LossTracker::Loss{"ordered but not delivered", ""}
-                                  : m_losses.Explain(result.channel, result.transactionId);
-            row.cause = loss.cause;
-            row.orderer = loss.orderer;
-        }
-        AddRow(table, row);
-    }
-    return table;
-}
-
 LedgerRecorder::BlockTimes
 LedgerRecorder::GetBlockTimes(const std::string& channel, uint64_t number) const
 {
@@ -423,7 +336,6 @@ LedgerRecorder::GetBlockTimes(const std::string& channel, uint64_t number) const
 void
 LedgerRecorder::WatchOrderer(Ptr<FabricOrderer> orderer, const std::string& name)
 {
-    m_losses.Watch(*orderer, name);
     orderer->TraceConnectWithoutContext(
         "BlockCut",
         MakeSink<Text, uint64_t, Text, uint32_t, uint64_t>(

@@ -11,8 +11,8 @@
 #include "ns3/disagreement-recorder.h"
 #include "ns3/fabric-network.h"
 #include "ns3/failure-tally.h"
-#include "ns3/loss-tracker.h"
 #include "ns3/read-conflict.h"
+#include "ns3/unconfirmed-recorder.h"
 
 #include <cstdint>
 #include <functional>
@@ -31,8 +31,8 @@ struct ConflictRow;
 
 /**
  * @ingroup iot-ledger
- * @brief Makes transactions.csv, blocks.csv, decisions.csv, conflicts.csv and unconfirmed.csv, and
- * writes elections, losses and failures to the event log.
+ * @brief Makes transactions.csv, blocks.csv, decisions.csv and conflicts.csv, and writes
+ * elections, losses and failures to the event log.
  *
  * fabric-keys.cc has the columns. The row of a block says when and why its leader cut it, when the
  * first orderer knew that it was agreed on, and when the first and the last peer had committed it.
@@ -74,13 +74,8 @@ class LedgerRecorder
     const CsvTable& GetConflicts() const;
     const CsvTable& GetDecisions() const;
     const DisagreementRecorder& GetDisagreements() const;
+    const UnconfirmedRecorder& GetUnconfirmed() const;
     CsvTable MakeBlocks() const; //!< in order of channel and number
-
-    /// Looks up, in the peers' ledgers as they are now, each endorsed transaction whose client has
-    /// received no commit status.
-    CsvTable MakeUnconfirmed() const;
-    /// @return whether such a transaction has failed for another reason than the end of the run.
-    bool HasUnconfirmedFailures() const;
 
     /// When a block came to be; negative times if it has not.
     struct BlockTimes
@@ -113,17 +108,6 @@ class LedgerRecorder
     {
         Time first; //!< when it began
         uint32_t count{0};
-    };
-
-    /// An endorsed transaction that has ended without a commit status.
-    struct Unconfirmed
-    {
-        std::string round;
-        uint64_t number;
-        std::string client;
-        TransactionResult result;
-
-        bool IsPending() const; //!< its client was still waiting when the run ended
     };
 
     /// Since when commits are missing, and which orderer led until then.
@@ -168,6 +152,7 @@ class LedgerRecorder
     CsvTable m_conflicts;
     CsvTable m_decisions;
     DisagreementRecorder m_disagreements;
+    UnconfirmedRecorder m_unconfirmed;
     std::vector<const FabricPeer*> m_peers; //!< that are watched
     /// Channels and conflicts whose clients have not ended their attempts yet, by transaction id.
     std::map<std::string, std::pair<std::string, ReadConflict>> m_found;
@@ -179,9 +164,7 @@ class LedgerRecorder
     std::map<std::string, Time> m_lastCommits;    //!< by channel: the first commit of a block
     std::map<std::string, Interruption> m_crashes; //!< by channel: the leader's, until a new block
     std::map<std::string, Interruption> m_elections; //!< likewise
-    std::vector<Unconfirmed> m_unconfirmed;
     std::function<bool(const FabricIdentity& creator)> m_isGuest; //!< null: there are none
-    LossTracker m_losses;
 };
 
 } // namespace iotledger

@@ -385,9 +385,11 @@ MqttPart::Watch(std::size_t number)
     });
     if (m_rateLimit->limits)
     {
-        m_network.load.Watch("throttle", environment.name, "broker", [program = broker.program] {
-            return program->GetRateLimitWait();
-        });
+        const auto getLoad = [program = broker.program, busy = Time()]() mutable {
+            busy = std::max(busy, program->GetRateLimitBusyTime()); // its connection may have ended
+            return ResourceLoad{busy, program->GetRateLimitWait()};
+        };
+        m_network.load.WatchLoad("throttle", environment.name, "broker", getLoad);
     }
 }
 

@@ -8,6 +8,7 @@
 #include "ns3/mqtt-accounts.h"
 #include "ns3/mqtt-broker-profile.h"
 #include "ns3/mqtt-broker.h"
+#include "ns3/mqtt-client.h"
 #include "ns3/node-plan.h"
 #include "ns3/partitioning.h"
 #include "ns3/profile-warnings.h"
@@ -51,6 +52,23 @@ CheckKeepAliveLimit(const ScenarioPoint& point)
     }
     point.Warn(key, "no effect on MQTT 3.1.1 clients with mqtt.mosquitto: 2.0.11");
     return false;
+}
+
+/// Warns of a maximum delay without effect. A resolved scenario spells out the default, too.
+void
+CheckReconnectDelays(const ScenarioPoint& point)
+{
+    const std::string key = "mqtt.maxReconnectDelay";
+    if (!point.FindWritten(key) || point.GetTime(key) >= point.GetTime("mqtt.reconnectDelay"))
+    {
+        return;
+    }
+    TypeId::AttributeInformation attribute;
+    MqttClient::GetTypeId().LookupAttributeByName("MaximumReconnectDelay", &attribute);
+    if (point.GetTime(key) != DynamicCast<const TimeValue>(attribute.originalInitialValue)->Get())
+    {
+        point.Warn(key, "no effect below mqtt.reconnectDelay, which is then the fixed delay");
+    }
 }
 
 /// Checks the keys by which brokers restrict clients. @return one that may lose messages, or empty
@@ -160,11 +178,7 @@ class MqttSection : public Section
             point.GetSettings<BrokerRefusals>().key = CheckRestrictions(point);
             point.GetSettings<ScenarioOutline>().mqtt = OutlineMqtt(point);
         });
-        if (const std::string key = "mqtt.maxReconnectDelay";
-            point.FindWritten(key) && point.GetTime(key) < point.GetTime("mqtt.reconnectDelay"))
-        {
-            point.Warn(key, "no effect below mqtt.reconnectDelay, which is then the fixed delay");
-        }
+        CheckReconnectDelays(point);
         std::string machine;
         point.Attempt({}, [&] {
             point.CheckProfile("mqtt.profile", "a broker profile", [&machine](const auto& name) {

@@ -72,22 +72,6 @@ GetAbsence(const NodeOutages::Hop& hop)
                           : CauseCode::SUBSCRIBER_NOT_SUBSCRIBED;
 }
 
-/// @return the partitions between the ends of @p hop, as outages of a link.
-std::vector<NodeOutages::Outage>
-FindPartitions(const NodeOutages::Hop& hop)
-{
-    std::vector<NodeOutages::Outage> outages;
-    const auto client = NetworkCuts::HasBeenCut() ? Names::Find<Node>(hop.client) : nullptr;
-    if (const auto broker = client ? Names::Find<Node>(hop.broker) : nullptr)
-    {
-        for (const auto* cut : NetworkCuts::FindBetween(client->GetId(), broker->GetId()))
-        {
-            outages.push_back({false, cut->begin, cut->end});
-        }
-    }
-    return outages;
-}
-
 /// @return since when a NAT has blocked @p hop at @p time, or else when one next did; Time::Max()
 /// if none has.
 Time
@@ -111,6 +95,15 @@ FindNatOutage(const NodeOutages::Hop& hop, const Time& time)
     return first;
 }
 
+const std::vector<NodeOutages::Outage>&
+FindOfNode(const std::map<std::string, std::vector<NodeOutages::Outage>>& outages,
+           const std::string& node)
+{
+    static const std::vector<NodeOutages::Outage> none;
+    const auto found = outages.find(node);
+    return found == outages.end() ? none : found->second;
+}
+
 } // namespace
 
 void
@@ -118,11 +111,12 @@ NodeOutages::Watch(FaultSchedule& faults)
 {
     faults.Watch([this](const NodeFault& fault, bool begins) {
         const bool isCrash = fault.EndsPrograms();
-        if (!isCrash && fault.type != "link-down")
+        const bool isFreeze = fault.type == "freeze";
+        if (!isCrash && !isFreeze && fault.type != "link-down")
         {
             return;
         }
-        auto& outages = m_outages[fault.node];
+        auto& outages = (isFreeze ? m_freezes : m_outages)[fault.node];
         const auto open = std::find_if(outages.begin(), outages.end(), [&](const Outage& outage) {
             return outage.isCrash == isCrash && outage.faults > 0;
         });
@@ -144,9 +138,28 @@ NodeOutages::Watch(FaultSchedule& faults)
 const std::vector<NodeOutages::Outage>&
 NodeOutages::Get(const std::string& node) const
 {
-    static const std::vector<Outage> none;
-    const auto found = m_outages.find(node);
-    return found == m_outages.end() ? none : found->second;
+    return FindOfNode(m_outages, node);
+}
+
+const std::vector<NodeOutages::Outage>&
+NodeOutages::GetFreezes(const std::string& node) const
+{
+    return FindOfNode(m_freezes, node);
+}
+
+std::vector<NodeOutages::Outage>
+NodeOutages::FindPartitions(const std::string& client, const std::string& broker)
+{
+    std::vector<Outage> outages;
+    const auto from = NetworkCuts::HasBeenCut() ? Names::Find<Node>(client) : nullptr;
+    if (const auto to = from ? Names::Find<Node>(broker) : nullptr)
+    {
+        for (const auto* cut : NetworkCuts::FindBetween(from->GetId(), to->GetId()))
+        {
+            outages.push_back({false, cut->begin, cut->end});
+        }
+    }
+    return outages;
 }
 
 CauseCode
@@ -168,7 +181,7 @@ NodeOutages::FindObstacle(const Hop& hop, Time time, bool isAbsent) const
             }
         }
     }
-    for (const Outage& outage : FindPartitions(hop))
+    for (const Outage& outage : FindPartitions(hop.client, hop.broker))
     {
         obstacle = outage.begin <= time && time < outage.end ? CauseCode::LINK_DOWN : obstacle;
     }
@@ -197,7 +210,7 @@ NodeOutages::FindCause(const Hop& hop, Time entered, bool wasAbsent, bool waits)
     }
     for (const HopEnd& end : ends)
     {
-        auto outages = FindPartitions(hop);
+        auto outages = FindPartitions(hop.client, hop.broker);
         outages.insert(outages.begin(), Get(end.node).begin(), Get(end.node).end());
         for (const Outage& outage : outages)
         {

@@ -56,6 +56,12 @@ class NodeOutages
 
     const std::vector<Outage>& Get(const std::string& node) const; //!< in order of their begin
 
+    /// @return the times at which @p node was frozen, which explain no loss by themselves.
+    const std::vector<Outage>& GetFreezes(const std::string& node) const;
+
+    /// @return the partitions between two nodes, as outages of a link. One may occur twice.
+    static std::vector<Outage> FindPartitions(const std::string& client, const std::string& broker);
+
     /// @return what blocked @p hop at @p time; NONE if nothing did.
     /// @param isAbsent whether the client was not connected, or not subscribed, at that time
     CauseCode FindObstacle(const Hop& hop, Time time, bool isAbsent) const;
@@ -67,6 +73,7 @@ class NodeOutages
 
   private:
     std::map<std::string, std::vector<Outage>> m_outages; //!< by node
+    std::map<std::string, std::vector<Outage>> m_freezes; //!< by node
 };
 
 } // namespace iotledger

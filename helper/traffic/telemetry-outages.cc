@@ -11,7 +11,6 @@
 #include <algorithm>
 #include <cmath>
 #include <iomanip>
-#include <map>
 #include <sstream>
 #include <tuple>
 
@@ -71,26 +70,56 @@ TelemetryOutages::AddPublisher(const MqttNetwork::Environment& environment)
     m_places.push_back({environment.name, environment.broker});
 }
 
+bool
+TelemetryOutages::Outage::operator<(const Outage& other) const
+{
+    return std::tie(begin, end, kind) < std::tie(other.begin, other.end, other.kind);
+}
+
+std::map<TelemetryOutages::Outage, std::vector<uint32_t>>
+TelemetryOutages::FindOutages(const NodeOutages& outages) const
+{
+    std::map<Outage, std::vector<uint32_t>> together;
+    for (uint32_t place = 0; place < m_places.size(); ++place)
+    {
+        const auto add = [&together, place](const NodeOutages::Outage& outage, Kind kind) {
+            auto& places = together[{outage.begin, outage.end, kind}];
+            if (places.empty() || places.back() != place)
+            {
+                places.push_back(place);
+            }
+        };
+        const auto& [name, broker] = m_places[place];
+        for (const auto& outage : outages.Get(name))
+        {
+            add(outage, outage.isCrash ? Kind::CRASH : Kind::LINK_DOWN);
+        }
+        for (const auto& outage : outages.GetFreezes(name))
+        {
+            add(outage, Kind::FREEZE);
+        }
+        for (const auto& outage : NodeOutages::FindPartitions(name, m_places[broker].name))
+        {
+            add(outage, Kind::PARTITION);
+        }
+    }
+    return together;
+}
+
 void
 TelemetryOutages::Record(const NodeOutages& outages, EventLog& events) const
 {
-    std::map<std::tuple<Time, Time, bool>, std::vector<uint32_t>> together; // places; crashes first
-    for (uint32_t place = 0; place < m_places.size(); ++place)
-    {
-        for (const auto& outage : outages.Get(m_places[place].name))
-        {
-            together[{outage.begin, outage.end, !outage.isCrash}].push_back(place);
-        }
-    }
+    const auto together = FindOutages(outages);
     if (!together.empty() || NetworkCuts::HasBeenCut())
     {
         RecordLosses(events);
     }
     const Routes routes = together.empty() ? Routes() : FindRoutes();
-    for (const auto& [when, places] : together)
+    for (const auto& [outage, places] : together)
     {
-        const auto& [begin, end, isOfLink] = when;
-        if (const auto heard = FindHeard({!isOfLink, begin, end}, places, routes))
+        const Time& begin = outage.begin;
+        const Time& end = outage.end;
+        if (const auto heard = FindHeard(outage, places, routes))
         {
             std::string detail = *heard == Time::Max() ? "never" : InSeconds(*heard - end);
             detail += " after the outage from " + InSeconds(begin);
@@ -190,7 +219,7 @@ TelemetryOutages::FindPublishers(const Routes& routes, const std::vector<uint32_
 }
 
 std::optional<Time>
-TelemetryOutages::FindHeard(const NodeOutages::Outage& outage,
+TelemetryOutages::FindHeard(const Outage& outage,
                             const std::vector<uint32_t>& places,
                             const Routes& routes) const
 {
@@ -206,9 +235,17 @@ TelemetryOutages::FindHeard(const NodeOutages::Outage& outage,
         const uint32_t first = m_places[publisher].broker;
         const auto passes = [&](uint32_t member) {
             const uint32_t broker = m_places[member].broker;
-            return isHit(publisher) || isHit(first) || isHit(broker) || isHit(member) ||
-                   (isHit(0) && broker != first);
+            const bool isBridged = broker != first;
+            const bool isAtBroker = isHit(first) || isHit(broker) || (isBridged && isHit(0));
+            // A partition from the first broker does not stop a broker's own clients.
+            return isHit(publisher) || isHit(member) ||
+                   (isAtBroker && (isBridged || outage.kind != Kind::PARTITION));
         };
+        // Unlike a crashed publisher, a frozen one has no messages that show what is missing.
+        if (outage.kind == Kind::FREEZE && outage.end == Time::Max() && isHit(publisher))
+        {
+            return Time::Max();
+        }
         const auto& sent = sender.sent;
         const std::size_t begin =
             std::lower_bound(sent.begin(), sent.end(), outage.begin) - sent.begin();

@@ -13,6 +13,7 @@
 #include "ns3/telemetry-recorder.h"
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -28,9 +29,10 @@ namespace iotledger
  * @brief Writes to events.csv how much telemetry a run with outages has lost, and how long after
  * each outage all publishers were heard again.
  *
- * An outage is the time for which a node has crashed or its link is down. A publisher is heard
- * again when each of its receivers has got, after the outage, a message that was published after
- * the outage began. Only those count whose messages pass the node.
+ * An outage is the time for which a node has crashed, is frozen, or is cut off from its broker, or
+ * its link is down. A publisher is heard again when each of its receivers has got, after the
+ * outage, a message that was published after the outage began. Only those count whose messages pass
+ * the node, or the partition.
  */
 class TelemetryOutages
 {
@@ -54,6 +56,24 @@ class TelemetryOutages
         uint32_t broker; //!< index of m_places
     };
 
+    enum class Kind
+    {
+        CRASH,
+        LINK_DOWN,
+        FREEZE,
+        PARTITION, //!< between a place and its broker
+    };
+
+    /// What some places have in common.
+    struct Outage
+    {
+        Time begin;
+        Time end; //!< Time::Max(): it lasts
+        Kind kind;
+
+        bool operator<(const Outage& other) const;
+    };
+
     /// Which messages pass which places.
     struct Routes
     {
@@ -61,6 +81,9 @@ class TelemetryOutages
         std::vector<std::vector<std::size_t>> receivers; //!< likewise
         std::vector<std::vector<uint32_t>> senders;      //!< publishers, by receiver
     };
+
+    /// @return the places of each outage, in ascending order
+    std::map<Outage, std::vector<uint32_t>> FindOutages(const NodeOutages& outages) const;
 
     void RecordLosses(EventLog& events) const;
     Routes FindRoutes() const;
@@ -72,7 +95,7 @@ class TelemetryOutages
     /// @param places that have @p outage, in ascending order
     /// @return when the last publisher was heard again; Time::Max(): never; nothing: none whose
     /// messages pass these places published after the outage began
-    std::optional<Time> FindHeard(const NodeOutages::Outage& outage,
+    std::optional<Time> FindHeard(const Outage& outage,
                                   const std::vector<uint32_t>& places,
                                   const Routes& routes) const;
 

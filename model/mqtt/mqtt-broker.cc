@@ -542,6 +542,16 @@ MqttBroker::GetRateLimitWait() const
     return longest;
 }
 
+Time
+MqttBroker::GetRateLimitBusyTime() const
+{
+    Time longest;
+    m_connections.ForEach([&longest](const MqttConnection& connection) {
+        longest = std::max(longest, connection.throttle ? connection.throttle->GetBusyTime() : Time());
+    });
+    return longest;
+}
+
 const MqttBrokerStatistics&
 MqttBroker::GetStatistics() const
 {

@@ -30,9 +30,9 @@ TokenBucket::TokenBucket(double rate, Time burst)
 bool
 TokenBucket::Take(Time now)
 {
-    const int64_t before = m_full;
+    const TokenBucket before = *this;
     const bool isThere = Reserve(now, 1) == now;
-    m_full = isThere ? m_full : before;
+    *this = isThere ? *this : before;
     return isThere;
 }
 
@@ -42,6 +42,7 @@ TokenBucket::Reserve(Time now, uint64_t amount)
     constexpr int64_t LATEST = INT64_MAX / 4; // [ns] 73 years, so that no sum overflows
     const double cost =
         std::min(m_interval * static_cast<double>(amount), static_cast<double>(LATEST));
+    m_idle += std::max<int64_t>(now.GetNanoSeconds() - m_full, 0);
     m_full = std::min<int64_t>(std::max(m_full, now.GetNanoSeconds()) + std::llround(cost), LATEST);
     return m_full > m_depth ? std::max(now, NanoSeconds(m_full - m_depth)) : now;
 }
@@ -50,6 +51,12 @@ bool
 TokenBucket::IsFull(Time now) const
 {
     return m_full <= now.GetNanoSeconds();
+}
+
+Time
+TokenBucket::GetBusyTime(Time now) const
+{
+    return NanoSeconds(std::min(m_full, now.GetNanoSeconds()) - m_idle);
 }
 
 TypeId

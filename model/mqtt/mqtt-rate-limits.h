@@ -40,10 +40,15 @@ class TokenBucket
 
     bool IsFull(Time now) const;
 
+    /// @return for how long it has been refilling until @p now. That is all the time if tokens are
+    /// taken at its rate or faster.
+    Time GetBusyTime(Time now) const;
+
   private:
     double m_interval; //!< [ns] between two tokens
     int64_t m_depth;   //!< [ns] that an empty bucket takes to fill
     int64_t m_full{0}; //!< [ns]
+    int64_t m_idle{0}; //!< [ns] for which it was full before m_full
 };
 
 /**

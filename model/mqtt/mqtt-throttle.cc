@@ -66,6 +66,16 @@ MqttThrottle::GetWait() const
     return std::max(wait(m_in), wait(m_out));
 }
 
+Time
+MqttThrottle::GetBusyTime() const
+{
+    const Time now = GetNow();
+    return std::max({m_in.messages.GetBusyTime(now),
+                     m_in.bytes.GetBusyTime(now),
+                     m_out.messages.GetBusyTime(now),
+                     m_out.bytes.GetBusyTime(now)});
+}
+
 void
 MqttThrottle::Send(const SharedBytes& message)
 {

@@ -46,6 +46,8 @@ class MqttThrottle : public LayeredChannel
     bool AdmitDelivery(); //!< @return false if a PUBLISH to the client is to be dropped
     Time GetWait() const; //!< @return of the oldest delayed packet
 
+    Time GetBusyTime() const; //!< @return of its busiest TokenBucket
+
     void Send(const SharedBytes& message) override;
     uint64_t GetBacklog() const override;
     void Close() override;

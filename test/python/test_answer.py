@@ -166,7 +166,7 @@ def test_where_nothing_succeeded_the_answer_says_so():
         {"design": ["a", "b"]}, lambda design, run: ["lost"] * 2, require="p95 latency < 1s"
     )
 
-    assert found.sentences[0].startswith("No at all 2 points")
+    assert found.sentences[0].startswith("No at both points")
     assert found.sentences[1].startswith("Nothing succeeded at any point")
     assert found.passed == {1: False, 2: False}
     assert strict(json.dumps(found.to_dict()))["points"][0]["checks"][0]["value"] is None

@@ -486,3 +486,39 @@ def test_a_few_messages_on_a_lossy_link_do_not_show_a_small_loss():
 
     small, none = checks(result, "loss < 0.1% and loss = 0")
     assert small.passed and "only 12 messages" in small.caveat and not none.caveat
+
+
+def test_the_steady_max_latency_covers_all_rows_of_a_long_table(monkeypatch):
+    monkeypatch.setattr("iotledger._subjects.tables.MOST_ROWS", 50)
+    result = run(QUIET, traffic_publishers_arrivals="poisson", network_link_jitter="4ms")
+
+    rows = result.telemetry
+    first, last = rows["sent_s"].min(), rows["sent_s"].max()
+    slowest = rows.loc[rows["sent_s"] >= first + (last - first) / 5, "latency_s"].max()
+    assert number(result, "steady max latency") == pytest.approx(slowest)
+    assert result._evaluated.whole("telemetry") and result._evaluated.shares["telemetry"] < 0.2
+
+
+def test_the_utilization_of_a_short_round_is_unreliable_with_long_samples():
+    def control(tps):
+        return {"type": "fixed-rate", "opts": {"tps": tps}}
+
+    rounds = [
+        {"label": label, "operation": "CreateAsset", "txDuration": length, "rateControl": rate}
+        for label, length, rate in (("calm", 30, control(1)), ("burst", 2, control(100)))
+    ]
+    scenario = {"network.fidelity": "message", "fabric.orderers": 1, "workload.rounds": rounds}
+    fine, coarse = (il.run({**scenario, "results.interval": step}) for step in ("100ms", "60s"))
+
+    between = (number(fine, "peer cpu") + number(coarse, "peer cpu")) / 2
+    condition = f"peer cpu < {between:.6f}"
+    (sure,), (unsure,) = checks(fine, condition), checks(coarse, condition)
+    assert sure.passed != unsure.passed
+    assert "results.interval" in unsure.caveat
+
+
+def test_legends_name_a_switch_as_sentences_do(tmp_path):
+    result = sweep(QUIET + "sweep: { mqtt.persistence: [true, false] }", tmp_path)
+
+    tables = result._tables()
+    assert list(tables.labels(tables.telemetry).values()) == ["persistence", "no persistence"]

@@ -76,7 +76,7 @@ def test_messages_wait_in_the_socket_of_a_frozen_broker(fidelity):
     rows = result.telemetry
     waiting = rows[rows["sent_s"].between(11, 14)]
 
-    assert set(result.events["event"]) == {"freeze", "freeze-ended"}
+    assert set(result.events["event"]) == {"freeze", "freeze-ended", "telemetry-heard"}
     assert len(waiting) == 2 * 3 and waiting["received_s"].between(14, 14.001).all()
     assert set(rows["outcome"]) == {"ok"}
 

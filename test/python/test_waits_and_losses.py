@@ -56,7 +56,7 @@ def test_wrong_times_of_faults_are_refused(more: dict[str, Any], error: str) -> 
         il.Scenario.of({**TRAFFIC, "traffic.publishers.interval": "1s", **more})
 
 
-@pytest.mark.parametrize("kind", ["crash", "link-down"])
+@pytest.mark.parametrize("kind", ["crash", "link-down", "freeze", "partition"])
 @pytest.mark.parametrize("node", ["broker", "publisher1", "subscriber1"])
 def test_nothing_is_heard_after_an_outage_that_never_ends(kind: str, node: str) -> None:
     faults = [crash(duration="2s"), crash(type=kind, node=node, at="40s")]
@@ -64,6 +64,18 @@ def test_nothing_is_heard_after_an_outage_that_never_ends(kind: str, node: str) 
 
     heard = result.events.query("event == 'telemetry-heard'")
     assert heard["seconds"].isna().tolist() == [False, True]
+
+
+@pytest.mark.parametrize("kind", ["freeze", "partition"])
+@pytest.mark.parametrize("node", ["broker", "publisher1", "subscriber1"])
+def test_a_freeze_and_a_partition_have_a_recovery_time(kind: str, node: str) -> None:
+    faults = [crash(type=kind, node=node, until="15.3s")]
+    publishers = {"count": 1, "interval": "1s"}
+    result = il.run({**TRAFFIC, "traffic.publishers": publishers, "faults": faults})
+
+    first = result.telemetry.query("sent_s >= 10 and received_s >= 15.3")["received_s"].min()
+    heard = result.events.query("event == 'telemetry-heard'")
+    assert heard["seconds"].tolist() == [pytest.approx(first - 15.3, abs=1e-3)]
 
 
 @pytest.mark.parametrize("patience", ["60s", "3h"])
@@ -165,6 +177,25 @@ def test_transactions_behind_missing_private_data_wait_and_are_not_lost() -> Non
     assert set(result.unconfirmed["outcome"]) == {"pending"}
     use = uses_of(result)["private-data"]
     assert use.wait > 50 and use.name == "the wait for private data at peer1.org1"
+
+
+def test_a_block_that_no_peer_has_is_lost_although_a_peer_is_committing() -> None:
+    collection: dict[str, Any] = {"name": "c", "policy": "OR('Org1MSP.member')"}
+    fabric = {
+        "BatchSize": {"MaxMessageCount": 1},
+        "gossip": {"pvtData": {"transientstoreMaxBlockRetention": 10}},
+        "collections": [{**collection, "requiredPeerCount": 0, "maxPeerCount": 0}],
+    }
+    write = {"function": "PutPrivate", "arguments": ["c", "k${index}"], "transient": {"v": "x"}}
+    control = {"type": "fixed-rate", "opts": {"tps": 2}}
+    scenario = ledger(fabric, write, txNumber=60, txPerTurn=30, rateControl=control)
+    scenario["faults"] = [{"type": "compromise", "node": "orderer*", "lie": "withhold", "at": "8s"}]
+
+    rows = il.run(scenario).unconfirmed
+
+    is_withheld = rows["endorsed_s"] > rows["endorsed_s"].min() + 8
+    assert set(rows.loc[~is_withheld, "outcome"]) == {"committed", "pending"}
+    assert set(rows.loc[is_withheld, "outcome"]) == {"lost"}
 
 
 @pytest.mark.parametrize("rate, is_full", [(10, False), (60, True)])

@@ -19,6 +19,48 @@ LATENCY, LOSS, SUCCESS, THROUGHPUT = "latency", "loss", "success", "throughput"
 MEMORY, BATTERY = "memory", "battery life"
 EVENT_COUNT = "NAME events"
 STAGE, CAUSE, ATTACKS = "slowest stage", "cause of loss", "successful attacks"
+# What answers and plots call the stages of a latency, by the last step of their names.
+STAGE_LABELS = {
+    "keygen": "key generation",
+    "crypto": "cryptography",
+    "network": "network",
+    "broker": "broker",
+    "device": "device",
+    "retry": "earlier attempts",
+    "endorse": "endorse",
+    "submit": "submit",
+    "cut": "wait for the block",
+    "agree": "agree on the block",
+    "validate": "validate and commit",
+    "commit": "wait for the block, agree, validate and commit",
+    "evaluate": "evaluate",
+    "to-broker": "reach the broker",
+    "to-gateway": "reach the gateway",
+    "gateway": "wait at the gateway",
+    "query": "query the registry",
+    "ask": "endorse the request",
+    "ask-order": "order the request",
+    "ask-commit": "commit the request",
+    "ask-notice": "notify the device",
+    "ask-fetch": "fetch the request",
+    "act": "act",
+    "store": "store the data",
+    "retrieve": "retrieve the data",
+    "answer": "endorse the response",
+    "answer-order": "order the response",
+    "answer-commit": "commit the response",
+    "answer-notice": "notify the application",
+    "answer-fetch": "fetch the response",
+    "answer-delivery": "pass the response on",
+    "in-broker": "in the broker",
+    "to-subscriber": "reach the subscriber",
+    "endorsement": "endorse the anchor",
+    "submission": "submit the anchor",
+    "block-commit": "wait for the block and commit",
+    "token": "get the token",
+    "connect": "connect",
+    "buffer": "buffer",
+}
 OF_FLOWS = (LATENCY, LOSS, SUCCESS, THROUGHPUT)
 # The kinds of load.csv that each utilization covers.
 UTILIZATIONS = {
@@ -227,7 +269,15 @@ _TELEMETRY = Family(
     "Telemetry",
     "telemetry",
     "The messages of the section traffic, each counted once per subscriber.",
-    _deliveries("telemetry"),
+    [
+        *_deliveries("telemetry"),
+        *_stages(
+            "telemetry",
+            to_broker="until the broker has the message (not in summary.csv)",
+            in_broker="until the broker forwards it (not in summary.csv)",
+            to_subscriber="until the subscriber has it (not in summary.csv)",
+        ),
+    ],
     ["traffic"],
 )
 
@@ -289,7 +339,7 @@ _OUTAGES = Family(
     "Outages",
     "telemetry",
     "The outages in events.csv. In an outage, a node that carries the messages of the section "
-    "traffic has crashed or stopped, or its link is down.",
+    "traffic has crashed, stopped or frozen, or a partition or link-down cuts it off.",
     [
         _count(
             "outage.lost",
@@ -304,7 +354,13 @@ _OUTAGES = Family(
             "arrive again; infinite if they never do",
             label="recovery time per outage",
         ),
-        Definition("outage.recovered", SHARE, "the share of outages with a recovery", HIGHER),
+        Definition(
+            "outage.recovered",
+            SHARE,
+            "the share of outages with a recovery",
+            HIGHER,
+            "share of outages with a recovery",
+        ),
     ],
     ["traffic"],
     is_occasional=True,
@@ -642,15 +698,16 @@ _FAILOVER = Family(
         Definition(
             "failover.election",
             "s",
-            "the time from the fault until another leader was elected; infinite if none was",
+            "the time from the fault until a leader was elected, or the restarted one resumed; "
+            "infinite if neither happened",
             label="time to a new leader",
         ),
         Definition(
             "failover.resume",
             "s",
-            "the time from the fault until a block of another leader was first committed; "
+            "the time from the fault until a block that was cut after it was first committed; "
             "infinite if none was",
-            label="time until blocks are committed again",
+            label="wait for commits after the fault",
         ),
         _count(
             "failover.lost",

@@ -1165,16 +1165,16 @@ TABLES: dict[str, dict[str, Any]] = {
                 "Kind of resource. Hosts have the kinds cpu (all cores, averaged), thread (a program's busiest "
                 "thread on a multicore host) and disk. Links have the kinds sending and receiving (the directions"
                 " of a node's link) and trunk (one direction of a link between switches). MQTT brokers have the "
-                "kinds inbox (packets not read yet), throttle (packets that mqtt.rateLimit delays) and outbox "
-                "(QoS 1 and 2 messages queued because a connected client's in-flight window is full). CouchDB "
-                "adds two kinds: couchdb (the share of a host's cores that CouchDB uses) and commit (a peer's "
-                "pipeline that validates and commits one block at a time). A Wi-Fi cell adds the kind channel: "
-                "the share of time in which the access point or any station has a packet to send. For the kind "
-                "channel, the columns role and node contain the cell's name. MQTT clients and bridges have the "
-                "kind window (QoS 1 and 2 messages that wait for the client's own in-flight window). Peers have "
-                "the kind private-data (commits that wait for private data from other peers). A BFT leader has "
-                "the kind consensus: the share of time in which it decides blocks, one at a time, where a "
-                "half-full block counts half."),
+                "kinds inbox (packets not read yet), throttle (the share of mqtt.rateLimit that the busiest "
+                "connection uses, and the packets that it delays) and outbox (QoS 1 and 2 messages queued because"
+                " a connected client's in-flight window is full). CouchDB adds two kinds: couchdb (the share of a"
+                " host's cores that CouchDB uses) and commit (a peer's pipeline that validates and commits one "
+                "block at a time). A Wi-Fi cell adds the kind channel: the share of time in which the access "
+                "point or any station has a packet to send. For the kind channel, the columns role and node "
+                "contain the cell's name. MQTT clients and bridges have the kind window (QoS 1 and 2 messages "
+                "that wait for the client's own in-flight window). Peers have the kind private-data (commits that"
+                " wait for private data from other peers). A BFT leader has the kind consensus: the share of time"
+                " in which it decides blocks, one at a time, where a half-full block counts half."),
             "role": ("text", "", "Role of the nodes."),
             "node": (
                 "text", "",

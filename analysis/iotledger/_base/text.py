@@ -227,3 +227,15 @@ def _widths(needs: Sequence[tuple[int, int]], room: int) -> list[int]:
             break
         widths[widest[1]] -= 1
     return widths
+
+
+# Keys that are true or false, and whose names are nouns: "with resumption", "with no resumption".
+FEATURES = ("gopCache", "persistence", "powerSave", "psm", "releaseAssistance", "resumption", "rtsCts", "sleep",
+            "webSocket")
+
+
+def setting(name: str, value: str) -> str:
+    """A swept key with its value, as sentences and legends have it: `delay 5ms`, `no resumption`, `batches of 4`."""
+    if name in FEATURES and value in ("true", "false"):
+        return name if value == "true" else f"no {name}"
+    return f"batches of {value}" if name == "batch" else f"{name} {value}"

@@ -18,7 +18,10 @@ from .pairing import Pair
 
 
 def tell(a: Evaluator, b: Evaluator, pairs: Sequence[Pair]) -> list[str]:
-    """Return a sentence about the failure rate that differs most; none if nothing fails."""
+    """Return a sentence about the failure rate that differs most, and any advice about it.
+
+    There is none if nothing fails.
+    """
     term = conditions.parse_term(LOSS)
     of_a, of_b = (
         {(metric.operations, metric.subject): metric for metric in side.find(term)}
@@ -32,10 +35,10 @@ def tell(a: Evaluator, b: Evaluator, pairs: Sequence[Pair]) -> list[str]:
             first, second = _loss(of_a.get(flow), pair.a), _loss(of_b.get(flow), pair.b)
             if first or second:
                 difference = abs((second or 0.0) - (first or 0.0))
-                found.append((difference, second or 0.0, label, pair, first, second))
+                found.append((difference, second or 0.0, label, flow, pair, first, second))
     if not found:
         return []
-    _, _, label, pair, first, second = max(found, key=lambda entry: entry[:2])
+    _, _, label, flow, pair, first, second = max(found, key=lambda entry: entry[:2])
     place = ", ".join(
         f"{name} {short_labels(other.values[key] for other in pairs)[pair.values[key]]}"
         for key, name in short_names(list(pair.values)).items()
@@ -45,7 +48,12 @@ def tell(a: Evaluator, b: Evaluator, pairs: Sequence[Pair]) -> list[str]:
         for share in (second, first)
     )
     shares = f"{in_b} in both" if in_a == in_b else f"{in_b} in B and {in_a} in A"
-    return [f"The {label}{place and f' with {place}'} is {shares}."]
+    sentences = [f"The {label}{place and f' with {place}'} is {shares}."]
+    for letter, metrics, point in (("A", of_a, pair.a), ("B", of_b, pair.b)):
+        caveats = metrics[flow].evaluate(point, None).caveats if flow in metrics else ()
+        if advice := next((caveat.advice for caveat in caveats if caveat.advice), ""):
+            sentences.append(f"{advice} ({letter}).")
+    return sentences
 
 
 def _loss(metric: Metric | None, point: int) -> float | None:

@@ -161,6 +161,8 @@ def differences(a: Side, b: Side, swept: Mapping[str, str]) -> dict[str, tuple[s
         values = first.get(key, NOT_SET), second.get(key, NOT_SET)
         is_known = key in first and key in second or (a if key in first else b).has_written(key)
         is_setting = not any(f"{key}.".startswith(f"{name}.") for name in (*NO_SETTINGS, *swept))
+        if set(values) == {"[]", NOT_SET}:  # the other's entries have keys of their own
+            continue
         if is_known and is_setting and meaning(values[0]) != meaning(values[1]):
             old, new = (
                 value if value == NOT_SET else passwords.hide(value, key) for value in values

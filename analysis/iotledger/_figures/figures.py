@@ -13,8 +13,9 @@ from typing import Any, Iterable, Sequence
 import numpy as np
 import pandas as pd
 
+from .._base.definitions import STAGE_LABELS as PART_NAMES
 from .._base.points import parse_quantity, short_names
-from .._base.text import scale_for
+from .._base.text import scale_for, setting
 
 # Okabe and Ito's colours, which the colour-blind can tell apart, with grey for their black: they are seen on
 # a dark page too.
@@ -33,25 +34,6 @@ PART_COLOURS = {"keygen": "#CC79A7", "crypto": "#D55E00", "network": "#0072B2",
                 "ask-fetch": "#C6DBEF", "store": "#8C6D31", "retrieve": "#E7BA52", "act": "#D55E00",
                 "answer": "#006D2C", "answer-order": "#31A354", "answer-commit": "#74C476",
                 "answer-notice": "#A1D99B", "answer-fetch": "#C7E9C0", "answer-delivery": "#7B3294"}
-PART_NAMES = {"keygen": "key generation", "crypto": "cryptography", "network": "network",
-              "broker": "broker", "device": "device",
-              "retry": "earlier attempts", "endorse": "endorse", "submit": "submit", "cut": "wait for the block",
-              "agree": "agree on the block", "validate": "validate and commit",
-              "commit": "wait for the block, agree, validate and commit", "evaluate": "evaluate",
-              "to-broker": "reach the broker", "to-gateway": "reach the gateway",
-              "gateway": "wait at the gateway", "query": "query the registry",
-              "ask": "endorse the request", "ask-order": "order the request",
-              "ask-commit": "commit the request",
-              "ask-notice": "notify the device", "ask-fetch": "fetch the request", "act": "act",
-              "store": "store the data", "retrieve": "retrieve the data",
-              "answer": "endorse the response", "answer-order": "order the response",
-              "answer-commit": "commit the response",
-              "answer-notice": "notify the application", "answer-fetch": "fetch the response",
-              "answer-delivery": "pass the response on",
-              "in-broker": "in the broker", "to-subscriber": "reach the subscriber",
-              "endorsement": "endorse the anchor", "submission": "submit the anchor",
-              "block-commit": "wait for the block and commit",
-              "token": "get the token", "connect": "connect", "buffer": "buffer"}
 WIDE = 20  # largest over smallest value from which an axis is logarithmic
 FEW_DECADES = 1e3  # largest over smallest value, below which a logarithmic axis has ticks at 1, 2 and 5
 MAX_TICKS = 8   # values that are written at an axis
@@ -182,7 +164,7 @@ def curves(summary: pd.DataFrame, frame: Frame, quantity: str) -> list[Curve]:
 def label_of(frame: Frame, values: Sequence[str]) -> str:
     """What a curve is called. @param values of the keys that tell curves apart"""
     names = short_names([frame.x_key, *frame.curve_keys])
-    return ", ".join(f"{spoken(names[key])} {value}" for key, value in zip(frame.curve_keys, values))
+    return ", ".join(setting(spoken(names[key]), value) for key, value in zip(frame.curve_keys, values))
 
 
 def colours_in(summary: pd.DataFrame, frame: Frame) -> dict[str, str]:

@@ -19,7 +19,7 @@ from .._results.bottleneck import QUEUE, Bottleneck
 from .._results.conditions import Clause
 from .._results.evaluator import among
 from .._results.outcome import SENT, Outcome
-from .._subjects import failures, offline
+from .._subjects import failures, offline, reconnects
 from .._subjects.load import FAMILIES, FULL, Use
 from .._subjects.outcomes import other_reasons, reasons_of
 from .._subjects.transactions import error_messages
@@ -39,6 +39,7 @@ EVENT_KINDS = {
         ("backlog-overflow", "message-dropped", "pool-full", "rate-limited"), "overload"
     ),
 }
+RECOVERIES = ("heard", "wait", "last")  # the last steps of the names of times after an outage
 NO_PARTS = ("latency", "cpu_time")  # among the times in a summary
 
 
@@ -76,6 +77,9 @@ def find(
         return found
     if under and (cut_off := _of_offline(over, under)):
         return cut_off
+    if broken and all(clause.quantity in RECOVERIES for clause in broken):
+        if retries := _of_retries(over):
+            return retries
     if is_loss and (lost := _of_balance(over, under, broken)):
         # A queue also overflows behind a full window, or under a load that grows it: then that is
         # the cause.
@@ -127,6 +131,18 @@ def _of_offline(over: Outcome, under: Outcome | None) -> Bottleneck | None:
         if (text := tell(over.tables)) and not (under and tell(under.tables)):
             return Bottleneck("time-out", text)
     return None
+
+
+def _of_retries(outcome: Outcome) -> Bottleneck | None:
+    """The wait of clients for their next attempt to reconnect, if all of them came back."""
+    counts = outcome.events["event"].value_counts()
+    if not 0 < counts.get(reconnects.LOST, 0) <= counts.get(reconnects.RESTORED, 0):
+        return None
+    return Bottleneck(
+        "time-out",
+        "the clients' delay between attempts to reconnect",
+        key="mqtt.reconnectDelay and mqtt.maxReconnectDelay",
+    )
 
 
 def _of_batches(outcome: Outcome, outline: _core.Outline) -> Bottleneck | None:

@@ -35,6 +35,7 @@ from .limit_trial import Runner, Trial
 if TYPE_CHECKING:
     import pandas
 
+NOT_MONOTONIC = 2.0  # factor by which a value may improve under more load by chance; our choice
 MOST_TRIES = 10
 TABLE = "limit.csv"
 RATE_LIMIT = "mqtt.rateLimit."
@@ -536,7 +537,23 @@ class Search:
             if trial.holds != (self._load(trial.value) <= self._load(best.value))
             and (self._verdicts[trial.value].checks or not is_refuted)
         ]
-        return [f"the results are not monotonic: {listed(exceptions)} too"] if exceptions else []
+        if exceptions:
+            return [f"the results are not monotonic: {listed(exceptions)} too"]
+        return self._tell_improvement(best)
+
+    def _tell_improvement(self, best: Trial) -> list[str]:
+        """Say if a clause is met far more easily at the limit than on the way to it."""
+        for trial in self._trials:
+            if not trial.holds or trial.variant.changes != best.variant.changes:
+                continue
+            for clause, earlier, last in zip(self.clauses, trial.measured, best.measured):
+                is_near_bound = NOT_MONOTONIC * earlier > clause.bound
+                if clause.is_upper and is_near_bound and earlier > NOT_MONOTONIC * last:
+                    return [
+                        f"the results are not monotonic: {clause.text} is {clause.tell(earlier)} "
+                        f"with {self.key.write(trial.value)}, so an untried value may fail"
+                    ]
+        return []
 
     def _tell_check(self, best: Trial, is_limit: bool, runner: Runner) -> str:
         """@param is_limit whether a failing value encloses it; else there is nothing to confirm"""

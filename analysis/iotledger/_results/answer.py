@@ -93,7 +93,7 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
             if clause_check.error
         ),
         *(f"require: {wrong}" for wrong in map(conditions.without_percent, clauses) if wrong),
-        *_advice(figures),
+        *_advice(figures, places),
         *transactions.tell_of_default_chaincode(tables, scenario),
         *(line for subject in tables.subjects for line in subject.warnings(tables)),
         *offline.notes(tables),
@@ -113,7 +113,11 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
         ]
     if losses:
         entries.insert(0, losses)
-    limit = bottleneck.tell(tables, places)
+    passed = {
+        point: not tables.unfinished and all(clause_check.passed for clause_check in every)
+        for point, every in checks.items()
+    }
+    limit = bottleneck.tell(tables, places, [point for point in passed if not passed[point]])
     return Answer(
         question,
         figures,
@@ -122,10 +126,7 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
         limit.text,
         answer_failures.write(tables, places, limit.text),
         requirement,
-        {
-            point: not tables.unfinished and all(clause_check.passed for clause_check in every)
-            for point, every in checks.items()
-        },
+        passed,
         [*warnings, *filter(None, [tables.tell_shares()])],
         checks,
         answer_table.of_checks(checks, tables) if checks else None,
@@ -197,15 +198,14 @@ def _write(
     return said
 
 
-def _advice(figures: Sequence[Figure]) -> list[str]:
-    """Return the advice about the first figure that has any."""
-    caveats = (
-        caveat
-        for figure in figures
-        for value in figure.evaluated.values()
-        for caveat in value.caveats
-    )
-    return [caveat.advice for caveat in caveats if caveat.advice][:1]
+def _advice(figures: Sequence[Figure], places: Places) -> list[str]:
+    """Return the advice about the first figure that has any, with the first point that it is of."""
+    for figure in figures:
+        for point, value in figure.evaluated.items():
+            if advice := next((caveat.advice for caveat in value.caveats if caveat.advice), ""):
+                place = places.one(point)
+                return [f"With {place}: {advice}." if place else f"{advice}."]
+    return []
 
 
 def _choose(reader: Reader, heading: Heading, tables: Tables) -> list[list[Figure]]:

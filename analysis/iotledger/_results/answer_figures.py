@@ -198,15 +198,6 @@ class Reader:
                 latencies = self._rows[f"{flow.prefix}.latency"].samples[point]
                 share = sample.statistic("count") / latencies.statistic("count")
                 parts.setdefault(point, {})[PART_NAMES[part]] = share * sample.statistic("mean")
-        if not parts:  # the summary has no stages of messages
-            rows = self._tables.rows(flow.activity)
-            rows = rows[
-                flow.activity.is_good(rows)
-                & (rows[flow.activity.group] == flow.group if flow.activity.group else True)
-            ]
-            for part, times in flow.activity.stages(rows).items():
-                for point, mean in times.groupby(rows["point"]).mean().dropna().items():
-                    parts.setdefault(int(point), {})[PART_NAMES[part]] = float(mean)
         parts = {point: stages for point, stages in parts.items() if any(stages.values())}
         is_only_flow = [flow] == self._evaluator.flows.main
         return replace(

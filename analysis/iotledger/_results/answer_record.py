@@ -19,7 +19,7 @@ from . import gate
 from .answer_figures import Figure
 from .answer_table import notes_on
 from .terminal import RULE, draw, trust_lines, wrap
-from .verdict import caveat_of
+from .verdict import find_unreliable
 
 LINES = 22  # without the three of results, report and time
 FEWEST_ROWS = 6  # that a table keeps, however much else there is to say
@@ -239,7 +239,7 @@ def _requirement(answer: Answer) -> list[str]:
     table, failed = answer.verdicts, set(answer.failed)
     passed = [point not in failed for point in answer.checks]
     verdict = answer.verdict.replace("failed", "FAILED")
-    if caveat_of(answer.checks):
+    if find_unreliable(answer.checks):
         verdict += " (unreliable)"
     # Points that fail come first.
     shown = sorted(sorted(range(len(passed)), key=passed.__getitem__)[:MOST_VERDICTS])

@@ -17,7 +17,7 @@ from typing import Callable, Collection, Iterable, Sequence
 from .._base import fault_labels
 from .._base.definitions import ATTACKS, STAGE
 from .._base.points import parse_quantity
-from .._base.text import listed, noun, shortened
+from .._base.text import listed, noun, setting, shortened
 from .._figures.units import amount
 from .._subjects.tables import Tables
 from .answer_figures import ONLY_DELIVERED, Figure
@@ -32,18 +32,6 @@ COUNTED = (
     "cores",
     "bridgedBrokers",
 )  # as in "10 devices"
-# Keys that are true or false, and whose names are nouns: "with resumption", "with no resumption".
-FEATURES = (
-    "gopCache",
-    "persistence",
-    "powerSave",
-    "psm",
-    "releaseAssistance",
-    "resumption",
-    "rtsCts",
-    "sleep",
-    "webSocket",
-)
 TIME_OF_FAULT = re.compile(rf"faults\[[^]]*\]\.({'|'.join(fault_labels.TIMES)})")
 MOST_NAMED = 3  # points, flows or groups of them in one sentence
 MOST_LETTERS = 40  # of a swept value
@@ -87,14 +75,10 @@ class Places:
         if (time := TIME_OF_FAULT.fullmatch(key)) and self._fault_type(axis) in fault_labels.NOUNS:
             start = f"{self._fault_type(axis)} {fault_labels.TIMES[time[1]]}"
             return listed([fault_labels.phrase(f"{start} {label}") for label in labels], "or")
-        if name in FEATURES and value in ("true", "false"):
-            return name if value == "true" else f"no {name}"
-        if name == "batch":
-            return f"batches of {value}"
         counted = name.removesuffix(".count")
         if value.isdecimal() and (name in COUNTED or counted != name):
             return f"{value} {noun(value, counted)}"
-        return f"{name} {value}"
+        return setting(name, value)
 
     def _fault_type(self, axis: int) -> str:
         """Return the type of the fault that a swept key changes; empty if it is not just one.

@@ -12,7 +12,11 @@ import numpy as np
 import pandas as pd
 from numpy.typing import NDArray
 
+from .._base.frames import extended, groups, selected
 from .._store.measures import is_pending
+from .._subjects import flows, periods
+from .._subjects.flows import Flow
+from .._subjects.subject import Tables, once
 
 BRIEF = 1.0  # [s] for which any message may be in flight
 CHANCE = 4  # standard deviations of a Poisson count, by which a backlog has to rise
@@ -32,6 +36,41 @@ class Backlog(NamedTuple):
 
     def __str__(self) -> str:
         return f"{self.waiting:,} of {self.sent:,} messages are still in flight at the end"
+
+
+@once
+def growth_of(
+    tables: Tables, flow: Flow, point: int, run: int, fatal: float = math.inf, tail: float = 0.0
+) -> float:
+    """Return `latency_growth` of the operations of a flow that got an answer in a run."""
+    operations = flows.operations(tables, flow, point)
+    is_answered = np.isfinite(operations.latencies) & ~operations.is_pending
+    wanted = is_answered & (operations.runs == run)
+    if flow.activity.are_sequential or not wanted.any():
+        return 0.0
+    period = flows.period_of(tables, flow, point, run)
+    begins, latencies = selected(operations.begins, wanted), selected(operations.latencies, wanted)
+    return latency_growth(begins, latencies, (period.warm, period.last), fatal, tail)
+
+
+@once
+def of_flow(tables: Tables, flow: Flow, point: int, run: int, tail: float = 0.0) -> Backlog | None:
+    """Return the worst backlog of a flow's publishers in a run, if one grows or is old."""
+    operations = flows.operations(tables, flow, point)
+    has_pending = operations.is_pending[operations.runs == run].any()
+    if not has_pending or flow.activity.name not in ("telemetry", "deliveries"):
+        return None
+    rows = tables.rows(flow.activity)
+    rows = rows[(rows["point"] == point) & (rows["run"] == run)]
+    if flow.group:
+        rows = rows[rows["group"] == flow.group]
+    share = tables.shares.get(flow.activity.name, 1.0)
+    end = periods.run_ends(tables).get((point, run), 0.0)
+    warm = flows.period_of(tables, flow, point, run).warm
+    # Each entry of `traffic.publishers` has a backlog of its own.
+    rows = extended(rows, entry=tables.of_nodes(rows, "key", "publisher"))
+    found = (of_rows(of_entry, share, end, warm, tail) for _, of_entry in groups(rows, "entry"))
+    return max(filter(None, found), default=None)
 
 
 def latency_growth(

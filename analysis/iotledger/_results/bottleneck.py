@@ -5,13 +5,13 @@
 
 from __future__ import annotations
 
-from typing import NamedTuple
+from typing import Collection, NamedTuple
 
 import pandas as pd
 
 from .._base import causes
 from .._base.described import CAUSES, Cause
-from .._base.text import human, noun, percent
+from .._base.text import human, listed, noun, percent
 from .._figures.figures import PART_NAMES
 from .._subjects import private_data, restrictions, transactions, wifi
 from .._subjects.load import FAMILIES, FULL, Use
@@ -84,7 +84,9 @@ def find(outcome: Outcome, counts_losses: bool = True) -> Bottleneck | None:
     @param counts_losses whether a limit counts that only drops or rejects work
     """
     if outcome.uses and outcome.uses[0].busy >= FULL:
-        return of_use(outcome, outcome.uses[0])
+        is_rate_limit = outcome.uses[0].kind == "throttle"
+        exceeded = _of_rate_limit(outcome, counts_losses=True) if is_rate_limit else None
+        return exceeded or of_use(outcome, outcome.uses[0])
     counts_losses = counts_losses or bool(outcome.growth)
     return (
         _of_rate_limit(outcome, counts_losses)
@@ -96,14 +98,17 @@ def find(outcome: Outcome, counts_losses: bool = True) -> Bottleneck | None:
     )
 
 
-def tell(tables: Tables, places: Places) -> Line:
-    """Return the bottleneck of the busiest point that has one, or else the busiest resource."""
+def tell(tables: Tables, places: Places, failing: Collection[int] = ()) -> Line:
+    """Return the bottleneck of the busiest point that has one, or else the busiest resource.
+
+    @param failing the points that do not meet the requirement, which come first
+    """
     outcomes = {point: Outcome(tables, point=point) for point in tables.runs}
     busy = {
         point: outcome.uses[0].busy if outcome.uses else 0.0 for point, outcome in outcomes.items()
     }
     found = {point: limit for point, outcome in outcomes.items() if (limit := find(outcome))}
-    point = max(found or busy, key=busy.__getitem__)
+    point = max(found.keys() & failing or found or busy, key=lambda point: (busy[point], -point))
     if found:
         text = found[point].sentence(places.one(point))
         if others := len(found) - 1:
@@ -243,11 +248,14 @@ def _of_rejections(outcome: Outcome) -> Bottleneck | None:
     counts = rows.groupby("cause_code")["count"].sum()
     code = str(counts.idxmax())
     ends = outcome.of_point(outcome.tables.whole("transactions").ends)
-    share = counts.max() / max(ends["count"].sum(), counts.max())
+    labels = rows.loc[rows["cause_code"] == code, "round"].unique()
+    total = ends.loc[ends["round"].isin(labels), "count"].sum()
+    share = counts.max() / max(total, counts.max())
+    rounds = f" of {listed(list(labels))}" if total < ends["count"].sum() else ""
     return Bottleneck(
         "queue",
         transactions.name_limit(code, outcome.tables.scenario(outcome.point)),
-        predicate=f"rejects {percent(share)} of the transactions",
+        predicate=f"rejects {percent(share)} of the transactions{rounds}",
         key=CAUSES[code]["key"],
         may_be_symptom=True,
     )

@@ -134,6 +134,11 @@ OTHER_FLOWS = (
 )
 OF_EVENTS = "events"  # as in `forked events`: how many a run has
 NAMING = re.compile(rf"(?i)(?:the )?(?:main )?({STAGE}|{CAUSE}|{ATTACKS})(?: of (.+))?")
+STAGES_BY_LABEL = {
+    label: stage for stage, label in definitions.STAGE_LABELS.items() if label != stage
+}
+_LABELS = "|".join(sorted(STAGES_BY_LABEL, key=len, reverse=True))
+STAGE_LABEL = re.compile(rf"(?i)'?(?<![\w.-])({_LABELS})\b'?(?: of ([\w.-]+))?(?= *([<>=≤≥]|$))")
 FILLERS = ("of", "the", "rate", "ratio", "usage")
 EXAMPLE = "such as 'p95 latency < 1s and loss < 1%'"
 BEYOND = (
@@ -243,6 +248,8 @@ class Clause:
         factor, name = scale_of(value, self.unit, self.is_share)
         if self.unit == "d" and self.written.symbol:
             factor, name = self.written.factor, self.written.symbol
+            if name.removesuffix("s") in ("hour", "day", "week", "month", "year"):
+                name = name.removesuffix("s") + ("" if value == factor else "s")
         name = "per second" if name == "1/s" else name
         if value == self.bound:
             return f"{value / factor:,.10g} {name}".strip()
@@ -313,9 +320,20 @@ def _tail(clause: Clause) -> float:
 
 def parse(condition: str) -> list[Clause]:
     """Reads clauses that `and` joins. @throws ValueError that says what was expected"""
+    condition = _name_stages(condition)
     if re.search(r"\bor\b|\|\|", condition, re.IGNORECASE):
         raise _mismatch("clauses joined by 'and'", condition)
     return [_parse_clause(text.strip()) for text in re.split(r"(?i)\band\b|&&?", condition)]
+
+
+def _name_stages(text: str) -> str:
+    """Return a text with `create.validate` in place of `validate and commit of create`."""
+
+    def name(match: re.Match[str]) -> str:
+        stage = STAGES_BY_LABEL[match[1].lower()]
+        return f"{match[2]}.{stage}" if match[2] else stage
+
+    return STAGE_LABEL.sub(name, text)
 
 
 def _mismatch(expected: str, value: str | None, about: str = "", hint: str = "") -> Mismatch:
@@ -480,7 +498,7 @@ def split_variants(subject: str, quantity: str) -> tuple[str, set[str]]:
 
 def parse_term(text: str) -> Term:
     """Reads an entry of `answer`. @throws ValueError that says what was expected"""
-    text = " ".join(text.split())
+    text = _name_stages(" ".join(text.split()))
     if naming := NAMING.fullmatch(text):
         return Term(text, "", naming[2] or "", naming[1].lower())
     term = (

@@ -35,6 +35,7 @@ from .value import INFINITE, Caveat, Metric, Value
 
 LIFE = re.compile(r"battery\.(.+)\.life")
 LIFE_STATISTICS = {"min": "shortest", "max": "longest"}
+FEW_SAMPLES = "its time has too few samples; shorten results.interval"
 
 
 class Evaluator:
@@ -82,7 +83,7 @@ class Evaluator:
         is_implied = statistic == definition.statistic == "mean"
         is_plain = is_implied and (words or definition.is_share or definition.is_count)
         return Metric(
-            partial(self.samples.evaluate, row, statistic),
+            partial(self._evaluate_row, row, statistic),
             words or row.name if is_plain else f"{statistic} {words or row.name}",
             statistic,
             row.unit,
@@ -92,6 +93,16 @@ class Evaluator:
             is_occasional=row.family.is_occasional,
             is_recorded=row.family is definitions.RECORDS,
         )
+
+    def _evaluate_row(self, row: Row, statistic: str, point: int, run: int | None) -> Value:
+        value = self.samples.evaluate(row, statistic, point, run)
+        caveats = list(value.caveats)
+        if value.unended:
+            caveats += flow_caveats.of_unended(self.tables, self.flows.main, point, run)
+        elif row.definition.name == "<role>.cpu" and statistic != "mean" and value.count:
+            mean = self.samples.evaluate(row, "mean", point, run).number
+            caveats.append(flow_caveats.of_peak(self.tables, point, value.number, mean))
+        return replace(value, caveats=caveats)
 
     def choices(self, term: Term) -> list[str]:
         """Return what this result has in place of the subject or the quantity of a term."""
@@ -121,8 +132,9 @@ class Evaluator:
         rows = [
             row
             for row in self.samples.by_table.values()
-            if f".{row.name.lower()}".endswith(f".{ending}") and row.name in self._listed
+            if f".{row.name.lower()}".endswith(f".{ending}")
         ]
+        rows = [row for row in rows if row.name in self._listed] or rows
         if not rows:  # a count of which nothing happened
             names = [
                 ending if definition.is_named(ending) else definition.complete(ending)
@@ -193,13 +205,21 @@ class Evaluator:
                 uses = load.of_points(self.tables).get(point, [])
             else:
                 uses = load.of_runs(self.tables).get((point, run), [])
-            shares = [
-                use.peak if is_peak else use.busy for use in among(uses, term.quantity, subject)
-            ]
-            if not shares:
+            covered = among(uses, term.quantity, subject)
+            if not covered:
                 return Value()
-            caveats = flow_caveats.of_utilization(self.tables, self.flows.main, point, max(shares))
-            return Value(max(shares), 1, caveats=[*_thread_caveats(uses, term), *caveats])
+            number = max(use.peak if is_peak else use.busy for use in covered)
+            caveats = [
+                *_thread_caveats(uses, term),
+                *flow_caveats.of_utilization(self.tables, self.flows.main, point, number),
+            ]
+            if is_peak:
+                mean = max(use.busy for use in covered)
+                caveats.append(flow_caveats.of_peak(self.tables, point, number, mean))
+            else:
+                low, high = max(use.low for use in covered), max(use.high for use in covered)
+                caveats.append(Caveat(FEW_SAMPLES, low, high))
+            return Value(number, 1, caveats=caveats)
 
         subject = term.subject.lower()
         if not any(

@@ -15,7 +15,7 @@ from .._base.described import FAULTS
 from .._base.frames import selected
 from .._base.quantities import Z_975, percentile_interval, percentile_of
 from .._base.text import amount, noun, percent
-from .._subjects import flows, periods
+from .._subjects import flows, load, periods, restrictions
 from .._subjects.flows import Flow, Operations
 from .._subjects.subject import Tables, once
 from . import backlog
@@ -23,7 +23,11 @@ from .samples import share_of
 from .value import WIDE, Caveat
 
 GROWING = "a queue is still growing at the end of the run"
-LONG_TAIL = 0.05  # share of a throughput's time that may pass after the last start
+ON_BURST = "only the burst allowance keeps a client within the rate limit"
+# The following are our choice.
+LONG_TAIL = 0.05  # share of a load's time that may pass after the last start
+ALWAYS = 0.99  # utilization of what is never idle
+SHORTEST_SAMPLE = 0.1  # [s] in which a peak is looked for
 
 
 def statistic_of(values: NDArray[np.float64], statistic: str) -> float:
@@ -46,8 +50,7 @@ def of_latency(
     duration, _ = periods.load_of(tables, point, role)
     if (periods.senders(tables, point, role)["cycle_s"] > duration).any():
         yield Caveat("the run is shorter than one cycle of the traffic", number)
-    if _is_growing(tables, flow, point, operations):
-        yield Caveat(GROWING, number)
+    yield from _of_unsteady(tables, flow, point, operations, number, math.inf)
     if point in _points_with_faults(tables):  # the values are no sample of one distribution
         return
     yield from _of_start(flow, operations, statistic, number)
@@ -75,7 +78,7 @@ def _of_start(
     if WIDE * after < number and len(latencies) >= backlog.FEWEST:
         advice = (
             f"The start of the run raises the {statistic} latency of {flow.spoken}: {said}. "
-            f"'steady {statistic} latency' leaves out the warm-up (results.warmUp)."
+            f"'steady {statistic} latency' leaves out the warm-up (results.warmUp)"
         )
     yield Caveat(said, min(number, after, late), max(number, after, late), advice)
 
@@ -106,8 +109,7 @@ def of_loss(
     """Yield the caveats of a failure rate, the most specific first."""
     if math.isnan(number):
         return
-    if _is_growing(tables, flow, point, operations):
-        yield Caveat(GROWING, number, 1.0)
+    yield from _of_unsteady(tables, flow, point, operations, number, 1.0)
     has_ended = ~operations.is_pending
     if number == 1 or point in _points_with_faults(tables) or not has_ended.any():
         return
@@ -118,6 +120,10 @@ def of_loss(
         after = float((~operations.is_good[steady]).mean())
         said = f"{percent(after)} fail after the warm-up"
         yield Caveat(said, min(number, after), max(number, after))
+        is_late = steady & (operations.begins >= np.quantile(operations.begins[steady], 0.75))
+        late = float((~operations.is_good[is_late]).mean())
+        if is_late.sum() >= backlog.FEWEST and late > WIDE * after:  # as when a queue has filled up
+            yield Caveat(f"{percent(late)} fail near the end", number, max(number, late))
     # Wilson's score interval.
     count = has_ended.sum() / tables.shares.get(flow.activity.name, 1.0)
     weight = Z_975**2 / count
@@ -138,11 +144,20 @@ def of_throughput(
     tail = 1 - sending / period.length if period.length else 0.0
     duration = periods.senders(tables, point, role)["duration_s"].max()
     if period.length < duration / 2:  # as device programs that wait for ever
-        reason = f"nothing was sent after {amount(period.last, 's')} of {amount(duration, 's')}"
+        reason = _tell_last_start(period.last, duration)
         yield Caveat(reason, number * period.length / duration, number)
+    elif reason := _tell_silence(tables, flow, point, operations):
+        yield Caveat(reason, number * min(period.length / duration, 1.0), number)
+    if flow.activity.are_messages and _lives_on_burst(tables, point):
+        yield Caveat(ON_BURST, 0.0, number)
     highest = number
-    if tail > LONG_TAIL and not _is_growing(tables, flow, point, operations):
-        reason = f"{percent(tail)} of its time is the wait for the last {flow.activity.nouns}"
+    reason = f"{percent(tail)} of its time is the wait for the last {flow.activity.nouns}"
+    if tail > LONG_TAIL and _is_growing(tables, flow, point, operations):
+        # The backlog grows with the run. Only the time to fill and drain the pipeline does not.
+        early = operations.latencies[operations.is_good & ~operations.is_steady]
+        tail = min(tail, 2 * float(np.median(early)) / period.length if len(early) else 0.0)
+        reason = f"up to {percent(tail)} of its time is the wait for the first and last results"
+    if tail > LONG_TAIL:
         highest = number / (1 - tail) if tail < 1 else math.inf
         yield Caveat(reason, number, highest)
     for caveat in of_rate(tables, flow, point, operations, number):
@@ -184,6 +199,35 @@ def of_utilization(
         yield Caveat(reason, max(number * (1 - error), 0.0), high)
 
 
+def of_peak(tables: Tables, point: int, peak: float, mean: float) -> Caveat:
+    """Return the range of a peak utilization over the lengths that its samples might have."""
+    rows = tables.load[tables.load["point"] == point]
+    length = float((rows["time_s"] - rows["begin_s"]).median()) if len(rows) else SHORTEST_SAMPLE
+    highest = min(peak * max(length / SHORTEST_SAMPLE, 1.0), 1.0)
+    reason = "a peak depends on the length of the samples (results.interval)"
+    return Caveat(reason, min(mean, peak), max(highest, peak))
+
+
+def of_unended(tables: Tables, main: Sequence[Flow], point: int, run: int | None) -> list[Caveat]:
+    """Return for how long a wait that never ended was observed under load."""
+    faults = tables.faults[tables.faults["point"] == point]
+    observed = []
+    for number, of_run in faults.groupby("run"):
+        ends = [
+            flows.period_of(tables, flow, point, number).last
+            for flow in main
+            if (flows.operations(tables, flow, point).runs == number).any()
+        ]
+        if ends and run in (None, number):
+            changes = of_run[["begin_s", "end_s"]].to_numpy(dtype=float)
+            observed.append(max(ends) - np.nanmax(changes))
+    if not observed:
+        return []
+    seconds = max(*observed, 0.0)
+    when = f"{amount(seconds, 's')} after the last fault" if seconds else "during a fault"
+    return [Caveat(f"the load ends {when}", seconds, math.inf)]
+
+
 def _error_of_count(tables: Tables, flow: Flow, point: int, count: float, runs: int) -> float:
     """Return the share by which the number of a flow's operations in some time may be off."""
     nodes = periods.senders(tables, point, flow.activity.sender(flow.group))
@@ -197,20 +241,62 @@ def _count(count: int, flow: Flow) -> str:
 
 
 def _is_growing(tables: Tables, flow: Flow, point: int, operations: Operations) -> bool:
-    """Return whether latency keeps rising in the first run of some operations."""
-    return bool(len(operations)) and _grows_in_run(tables, flow, point, int(operations.runs[0]))
+    """Return whether latency or the backlog keeps rising in the first run of some operations."""
+    if not len(operations):
+        return False
+    run = int(operations.runs[0])
+    if backlog.growth_of(tables, flow, point, run):
+        return True
+    in_flight = backlog.of_flow(tables, flow, point, run)
+    return bool(in_flight and in_flight.growth)
+
+
+def _of_unsteady(
+    tables: Tables, flow: Flow, point: int, operations: Operations, low: float, high: float
+) -> Iterator[Caveat]:
+    """Yield each sign that a run has not shown the worst, which lies between `low` and `high`."""
+    if _is_growing(tables, flow, point, operations):
+        advice = f"A queue of {flow.spoken} is still growing, so a longer run gives worse figures"
+        yield Caveat(GROWING, low, high, advice)
+    if silence := _tell_silence(tables, flow, point, operations):
+        advice = f"The senders of {flow.spoken} stopped after a failure: {silence}"
+        yield Caveat(silence, low, high, advice)
+    if flow.activity.are_messages and _lives_on_burst(tables, point):
+        yield Caveat(ON_BURST, low, high, f"{ON_BURST.capitalize()} (mqtt.rateLimit.burst)")
+
+
+def _tell_silence(tables: Tables, flow: Flow, point: int, operations: Operations) -> str:
+    """Say when a flow's senders stopped, if its last operation failed and none followed.
+
+    A program that awaits such an operation sends nothing more, so that nothing more can fail.
+    """
+    if not len(operations) or operations.is_good.all():
+        return ""
+    operations = operations[operations.runs == operations.runs[0]]
+    if operations.is_good[operations.begins.argmax()]:
+        return ""
+    begins = np.sort(operations.begins)
+    duration = periods.senders(tables, point, flow.activity.sender(flow.group))["duration_s"].max()
+    longest_pause = np.diff(begins, prepend=0.0).max()
+    if duration - begins[-1] > max(LONG_TAIL * duration, 2 * longest_pause):
+        return _tell_last_start(begins[-1], duration)
+    return ""
+
+
+def _tell_last_start(last: float, duration: float) -> str:
+    return f"nothing was sent after {amount(last, 's')} of {amount(duration, 's')}"
 
 
 @once
-def _grows_in_run(tables: Tables, flow: Flow, point: int, run: int) -> bool:
-    if flow.activity.are_sequential:
+def _lives_on_burst(tables: Tables, point: int) -> bool:
+    """Return whether a connection uses all of its rate limit, which has restricted nothing yet."""
+    events = tables.all_events
+    if ((events["point"] == point) & (events["event"] == restrictions.RATE_LIMITED)).any():
         return False
-    operations = flows.operations(tables, flow, point)
-    period = flows.period_of(tables, flow, point, run)
-    is_timed = np.isfinite(operations.latencies) & ~operations.is_pending
-    wanted = is_timed & (operations.runs == run)
-    begins, latencies = selected(operations.begins, wanted), selected(operations.latencies, wanted)
-    return backlog.latency_growth(begins, latencies, (period.warm, period.last)) > 0
+    if not (tables.load["kind"] == "throttle").any():
+        return False
+    uses = load.of_points(tables).get(point, [])
+    return any(use.kind == "throttle" and use.busy >= ALWAYS for use in uses)
 
 
 @once

@@ -30,7 +30,7 @@ from .value import INFINITE, LeftOut, Metric, Value
 # Above this share of operations without an answer, a mean meets no upper limit, as with a p95.
 UNANSWERED = 0.05
 BALANCE = "balance"  # the table
-ATTACKERS = "attacker"  # the group of the message balance whose loss is wanted
+ATTACKERS = "attacker"  # a group of the message balance; a condition covers it only by name
 
 Evaluate = Callable[[int, int | None], Value]
 
@@ -146,9 +146,8 @@ class FlowMetrics:
         if is_overall or STEADY in variants:
             counted = operations if is_overall else operations[operations.is_good]
             value = _evaluate(counted.latencies, counted.runs, statistic)
-            if statistic == "max" and STEADY not in variants:  # these may be a part of the rows
-                name = f"{flow.prefix}.{LATENCY}"
-                slowest = self._of_row(flow.activity.name, name, statistic, point, run)
+            if statistic == "max" and flow.activity.name in self._tables.shares:
+                slowest = self._slowest_success(flow, STEADY in variants, point, run)
                 value = slowest if slowest.number > value.number else value
         else:
             value = self._of_row(
@@ -173,6 +172,15 @@ class FlowMetrics:
             in_flight=in_flight,
             caveats=list(caveats),
         )
+
+    def _slowest_success(self, flow: Flow, is_steady: bool, point: int, run: int | None) -> Value:
+        """Return the max latency from all rows of a table, of which `_operations` has a sample."""
+        if not is_steady:
+            return self._of_row(flow.activity.name, f"{flow.prefix}.{LATENCY}", "max", point, run)
+        maxima = flows.steady_maxima(self._tables, flow)
+        wanted = self._tables.runs[point] if run is None else [run]
+        runs = {number: maxima[point, number] for number in wanted if (point, number) in maxima}
+        return Value(max(runs.values(), default=math.nan), len(runs), runs=runs)
 
     def _loss(self, flow: Flow, row: str, is_steady: bool, point: int, run: int | None) -> Value:
         """@param row of the summary: the flow's loss in the message balance, or its success rate"""
@@ -237,7 +245,7 @@ class FlowMetrics:
             is_meant = subject == group.lower() if subject else group != ATTACKERS
             if is_meant and group not in covered and not is_steady:
                 losses[group] = partial(self._of_row, BALANCE, f"balance.{group}.{LOSS}", "mean")
-        has_traffic = "publisher" in (*covered, *losses)
+        has_traffic = not subject and "publisher" in (*covered, *losses)
         if has_traffic or subject.startswith(telemetry.PUBLISHERS):
             for entry, samples in _entry_losses(self._tables, is_steady).items():
                 if has_traffic or subject == entry:

@@ -11,9 +11,9 @@ from functools import cached_property
 import numpy as np
 import pandas as pd
 
-from .._base.frames import extended, groups
+from .._base.frames import extended
 from .._store.measures import is_pending
-from .._subjects import flows, load, periods
+from .._subjects import flows, load
 from .._subjects.tables import Tables
 from . import backlog as backlogs
 from . import evaluator, summary
@@ -27,20 +27,13 @@ class Flow:
 
     def __init__(self, tables: Tables, flow: flows.Flow, point: int, run: int):
         self.name, self.activity = flow.name, flow.activity
-        self._tables, self._flow, self._point, self._run = tables, flow, point, run
+        self._tables, self._flow, self._point = tables, flow, point
         of_point = flows.operations(tables, flow, point)
         in_run = of_point.runs == run
-        self.has_pending = bool(of_point.is_pending[in_run].any())
         self._is_kept = in_run & (~of_point.is_pending | of_point.is_overdue)
         self.operations = of_point[self._is_kept]
         # A conflict is an answer too.
         self.is_answered = np.isfinite(self.operations.latencies) & ~self.operations.is_pending
-
-    @property
-    def span(self) -> tuple[float, float]:
-        """From when to when it was steady [s]."""
-        period = flows.period_of(self._tables, self._flow, self._point, self._run)
-        return period.warm, period.last
 
     @cached_property
     def rows(self) -> pd.DataFrame:
@@ -49,14 +42,6 @@ class Flow:
         rows = rows[rows["point"] == self._point]
         rows = dict(self.activity.flows(rows))[self._flow.group][self._is_kept]
         return extended(rows, begin=self.operations.begins, good=self.operations.is_good)
-
-    def growth(self, fatal: float, tail: float) -> float:
-        """Return `backlog.latency_growth` of the operations that got an answer."""
-        if self.activity.are_sequential:
-            return 0.0
-        begins = self.operations.begins[self.is_answered]
-        latencies = self.operations.latencies[self.is_answered]
-        return backlogs.latency_growth(begins, latencies, self.span, fatal, tail)
 
 
 class Outcome:
@@ -134,29 +119,21 @@ class Outcome:
     @cached_property
     def growth(self) -> float:
         """Of the flow whose latency rises fastest, or would if its pending messages had arrived."""
-        growth = max((flow.growth(self._fatal, self._tail) for flow in self.main), default=0.0)
-        return growth or (self.backlog.growth if self.backlog else 0.0)
+        growths = [
+            backlogs.growth_of(self.tables, flow, self.point, self._run, self._fatal, self._tail)
+            for flow in evaluator.of(self.tables).flows.main
+        ]
+        return max(growths, default=0.0) or (self.backlog.growth if self.backlog else 0.0)
 
     @cached_property
     def backlog(self) -> backlogs.Backlog | None:
         """The worst of any group of publishers, if one grows or is old."""
         tables = self.tables
-        found = []
-        for flow, of_run in self._flows.items():
-            table = flow.activity.name
-            if table not in ("telemetry", "deliveries") or flow.group == "attacker":
-                continue
-            if not of_run.has_pending:
-                continue
-            end = periods.run_ends(tables).get((self.point, self._run), 0.0)
-            rows = self.of_run(tables.rows(flow.activity))
-            if flow.group:
-                rows = rows[rows["group"] == flow.group]
-            # Each entry of `traffic.publishers` has a backlog of its own.
-            rows = extended(rows, entry=tables.of_nodes(rows, "key", "publisher"))
-            for _, of_entry in groups(rows, "entry"):
-                share, warm = tables.shares.get(table, 1.0), of_run.span[0]
-                found.append(backlogs.of_rows(of_entry, share, end, warm, self._tail))
+        found = [
+            backlogs.of_flow(tables, flow, self.point, self._run, self._tail)
+            for flow in self._flows
+            if flow.group != "attacker"
+        ]
         balance = self.of_run(tables.balance)
         if is_pending(balance).any():
             found += backlogs.without_subscriber(balance)

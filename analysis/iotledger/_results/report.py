@@ -22,7 +22,7 @@ from .._subjects import SUBJECTS, chaincode_times, events, failures, network
 from .._subjects.subject import WHOLE_RUN
 from .._subjects.tables import Tables
 from . import answer as answers, answer_panels, answer_table, summary
-from .verdict import caveat_of
+from .verdict import find_unreliable
 
 MOST_FAILURES = 2  # kinds that the first screen names
 MOST_OPEN = 40  # rows of a table that is not folded away
@@ -102,7 +102,7 @@ def _split_verdict(answer: answers.Answer) -> tuple[Verdict | None, Sequence[str
     """The badge, and the sentences that follow it. The badge of an unreliable verdict has no color."""
     if not answer.checks:
         return None, answer.sentences
-    is_good = None if caveat_of(answer.checks) else answer.is_met
+    is_good = None if find_unreliable(answer.checks) else answer.is_met
     if answer.unfinished:  # no sentence has the verdict
         said = answer.verdict
         return Verdict(f"{said[0].upper()}{said[1:]}: {answer.requirement}", is_good), answer.sentences

@@ -30,8 +30,13 @@ COMPARED = ("mean latency", BATTERY)  # the terms with which a comparison leads
 def of_answer(
     tables: Tables, figures: Sequence[Figure], checks: Mapping[int, Sequence[Check]] | None = None
 ) -> Trust:
-    """Return how far to trust a verdict, and the figures of the same entry as the first."""
+    """Return how far to trust a verdict, and the figures of the same entry as the first.
+
+    If some flows fail a clause, only their figures count.
+    """
     main = [figure for figure in figures if figure.entry == figures[0].entry]
+    failing = {check.flow for every in (checks or {}).values() for check in every} - {""}
+    main = [figure for figure in main if figure.subject in failing] or main
     return trust.of(tables, [*_of_checks(tables, checks or {}), *_of_figures(tables, main)])
 
 

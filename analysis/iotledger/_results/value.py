@@ -37,7 +37,7 @@ class Caveat(NamedTuple):
     reason: str
     low: float = -math.inf
     high: float = math.inf
-    advice: str = ""  # a sentence for the answer's notes, if no other note covers this
+    advice: str = ""  # for the answer's notes: sentences, the last without its full stop
     is_of_sampling: bool = False  # whether it is only about the number of operations
 
     @property

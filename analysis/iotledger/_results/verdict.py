@@ -11,6 +11,7 @@ from typing import Mapping, Sequence
 from .._base.definitions import LATENCY
 from .answer_sentences import Places
 from .gate import Check
+from .value import NEVER_ENDED
 
 MOST_CLAUSES = 2  # that the sentence names
 
@@ -20,17 +21,19 @@ def write(checks: Mapping[int, Sequence[Check]], places: Places, repetitions: in
     told = told_checks(checks)
     failed = sum(not all(check.passed for check in of_point) for of_point in checks.values())
     opening = "No" if failed else "Yes"
-    if len(checks) > 1:
-        count = f"{failed} of" if 0 < failed < len(checks) else "all"
-        opening += f" at {count} {len(checks)} points"
-    parts = [
-        _tell(check, places.one(point) if len(checks) > 1 else "", repetitions)
-        for point, check in told
-    ]
+    if 0 < failed < len(checks):
+        opening += f" at {failed} of {len(checks)} points"
+    elif len(checks) > 1:
+        opening += " at both points" if len(checks) == 2 else f" at all {len(checks)} points"
+    parts = [_tell(check, places.one(point), repetitions) for point, check in told]
     sentence = f"{opening}: {'; '.join(parts)}."
-    if caveat := caveat_of(checks):
-        subject = "" if [caveat] == [check for _, check in told] else f"for the {caveat.label}, "
-        sentence += f" This verdict is unreliable: {subject}{caveat.caveat}."
+    if unreliable := find_unreliable(checks):
+        point, check = unreliable
+        place = places.one(point)
+        which = f"The verdict with {place}" if place else "This verdict"
+        is_only_label = {check.label} == {other.label for _, other in told}
+        subject = "" if is_only_label else f"for the {check.label}, "
+        sentence += f" {which} is unreliable: {subject}{check.caveat}."
     return sentence
 
 
@@ -43,14 +46,14 @@ def told_checks(checks: Mapping[int, Sequence[Check]]) -> list[tuple[int, Check]
     return ([entry for entry in worst if not entry[1].passed] or worst)[:MOST_CLAUSES]
 
 
-def caveat_of(checks: Mapping[int, Sequence[Check]]) -> Check | None:
-    """Return a check because of which a longer run may change the verdict of a point."""
-    for of_point in checks.values():
+def find_unreliable(checks: Mapping[int, Sequence[Check]]) -> tuple[int, Check] | None:
+    """Return a point whose verdict a longer run may change, and the check that would change it."""
+    for point, of_point in checks.items():
         deciding = [check for check in of_point if not check.passed]
         if deciding and all(check.caveat for check in deciding):
-            return deciding[0]
+            return point, deciding[0]
         if not deciding and (unsure := [check for check in of_point if check.caveat]):
-            return unsure[0]
+            return point, unsure[0]
     return None
 
 
@@ -61,24 +64,21 @@ def _badness(check: Check) -> tuple[bool, float]:
 
 
 def _tell(check: Check, place: str, repetitions: int) -> str:
+    """Return a clause such as `the loss is 3.46 % with qos 0, against the limit of 1 %`."""
     clause = check.clause
+    where = f" with {place}" if place else ""
     if check.error:
-        return f"{clause.text} was not measured{place and f' with {place}'}"
-    where = []
-    if place:
-        where.append(f"with {place}")
+        return f"{clause.text} was not measured{where}"
     if repetitions > 1:
-        where.append(f"in the worst of {repetitions} runs")
+        where += f" in the worst of {repetitions} runs"
     bound = clause.write(clause.bound)
     against = f"against the limit of {bound}" if clause.is_upper else f"against {bound} required"
     if check.left_out and check.fails_by_left_out:
+        reason, worst = check.left_out.reason, clause.write(check.left_out.number)
         if math.isnan(check.value):
-            return " ".join([f"the {check.label} is unknown, as {check.left_out.reason}", *where])
+            return f"the {check.label} is unknown, as {reason}{where}"
         counted = "overall latency" if clause.quantity == LATENCY else "worst case"
-        return (
-            f"{' '.join([check.left_out.reason, *where])}, so the "
-            f"{counted} is {clause.write(check.left_out.number)}, {against}"
-        )
-    if check.unended.startswith("never"):
-        return f"{' '.join([f'the {check.label} {check.unended}', *where])}, {against}"
-    return f"{' '.join([f'the {check.label} is {clause.write(check.value)}', *where])}, {against}"
+        return f"{reason}{where}, so the {counted} is {worst}, {against}"
+    if check.unended.startswith(NEVER_ENDED):
+        return f"the {check.label} {check.unended}{where}, {against}"
+    return f"the {check.label} is {clause.write(check.value)}{where}, {against}"

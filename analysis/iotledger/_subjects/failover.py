@@ -58,6 +58,8 @@ def _of_run(point: int, run: int, events: pd.DataFrame) -> Iterator[dict[str, An
         elif event == "commits-resumed":
             for crashed, row in waiting.pop(channel, []):
                 row["resume"] = time - crashed
+                row.setdefault("election", row["resume"])
+            leaders.setdefault(channel, node)  # a BFT leader that is back in time needs no election
         elif event == "messages-lost":
             lost += int(count)
     for row in rows:

@@ -140,6 +140,26 @@ def operations(tables: Tables, flow: Flow, point: int) -> Operations:
 
 
 @once
+def steady_maxima(tables: Tables, flow: Flow) -> dict[tuple[int, int], float]:
+    """Return the latency of the slowest success after the warm-up, by point and run.
+
+    Unlike `operations`, it covers all rows of a long table.
+    """
+    activity = flow.activity
+    maxima: dict[tuple[int, int], float] = {}
+    for rows in tables.all_rows(activity):
+        is_wanted = activity.is_good(rows)
+        if activity.group:
+            is_wanted = is_wanted & (rows[activity.group] == flow.group)
+        for (point, run), of_run in rows[is_wanted].groupby(periods.RUN):
+            is_steady = of_run[activity.begin] >= period_of(tables, flow, point, run).warm
+            if is_steady.any():
+                slowest = float(of_run.loc[is_steady, "latency_s"].max())
+                maxima[point, run] = max(slowest, maxima.get((point, run), 0.0))
+    return maxima
+
+
+@once
 def _columns(tables: Tables, activity: Activity) -> tuple[NDArray[Any], ...]:
     rows = tables.rows(activity)
     is_answered = activity.is_answered(rows).to_numpy(dtype=bool)

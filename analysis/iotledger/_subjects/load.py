@@ -10,7 +10,7 @@ from typing import Iterator, NamedTuple, Sequence
 import numpy as np
 import pandas as pd
 
-from .._base.text import human, percent
+from .._base.text import human, percent, setting
 from .._figures import figures
 from .._figures.report_figures import Figure, over_time, shortened, step_edges, title
 from .._figures.report_page import Section, Table
@@ -59,9 +59,7 @@ class Load(Subject):
             if found and found[0].busy >= FULL
         ]
         for point, use in full[:MOST_LINES]:
-            place = ", ".join(
-                f"{name} {value}" for name, value in zip(tables.names, tables.values[point])
-            )
+            place = ", ".join(map(setting, tables.names, tables.values[point]))
             where = f" ({place})" if place else ""
             print(f"saturated: {use.name} is busy {percent(use.busy)} of the time{where}")
         if len(full) > MOST_LINES:
@@ -121,6 +119,9 @@ class Use(NamedTuple):
     queue: str  # the node with the longest wait
     wait: float  # [s]
     couchdb: float = 0.0  # the share of a CPU's busy time that CouchDB takes
+    # The range of `busy` that the samples allow, since the first and last reach beyond the period.
+    low: float = 0.0
+    high: float = 0.0
 
     @property
     def name(self) -> str:
@@ -183,7 +184,8 @@ def _combine(first: Use, second: Use) -> Use:
     busier = max(first, second, key=lambda use: (use.busy, use.wait))
     longest = max(first, second, key=lambda use: use.wait)
     peak = max(first.peak, second.peak)
-    return busier._replace(peak=peak, queue=longest.queue, wait=longest.wait)
+    low, high = max(first.low, second.low), max(first.high, second.high)
+    return busier._replace(peak=peak, queue=longest.queue, wait=longest.wait, low=low, high=high)
 
 
 def _rank(found: dict[tuple[str, str], Use]) -> list[Use]:
@@ -237,7 +239,13 @@ def _uses_in(rows: pd.DataFrame, spans: pd.DataFrame) -> Iterator[tuple[int, Use
         working = np.minimum(samples["time_s"], samples["idle"]) - samples["begin_s"]
         stretch = (samples["time_s"] - samples["begin_s"]) / working
         busy = np.minimum(samples["busy"] * stretch, 1.0)
-        times = pd.Series(samples["added"] * samples["weight"] / working)
+        times = pd.DataFrame(
+            {
+                "mean": samples["added"] * samples["weight"] / working,
+                "low": np.maximum(samples["added"] - (working - samples["weight"]), 0.0),
+                "high": np.minimum(samples["added"], samples["weight"]),
+            }
+        )
     peaks = np.where(samples["time_s"] < samples["idle"], busy, 0.0)
     # The sample at the end of the warm-up may overlap a span, but must not name its node.
     of_node = np.minimum(samples["top_busy_s"], samples["time_s"] - samples["begin"])
@@ -245,9 +253,9 @@ def _uses_in(rows: pd.DataFrame, spans: pd.DataFrame) -> Iterator[tuple[int, Use
     # The row of each group with the busiest node, with the highest peak, and with the longest wait.
     tops = (np.lexsort((-order, groups))[firsts] for order in (of_node, peaks, samples["wait_s"]))
     lengths = (spans["end"] - spans["begin"]).groupby(spans["point"]).sum().to_dict()
-    for time, busiest, highest, longest in zip(times.groupby(groups).sum().tolist(), *tops):
+    for sums, busiest, highest, longest in zip(times.groupby(groups).sum().values.tolist(), *tops):
         point = samples["point"][busiest]
-        mean = min(time / lengths[point], 1.0)
+        mean, low, high = (min(time / lengths[point], 1.0) for time in sums)
         yield int(point), Use(
             kind=samples["kind"][busiest],
             role=samples["role"][busiest],
@@ -256,6 +264,8 @@ def _uses_in(rows: pd.DataFrame, spans: pd.DataFrame) -> Iterator[tuple[int, Use
             peak=max(mean, float(peaks[highest])),
             queue=samples["queue"][longest],
             wait=float(samples["wait_s"][longest]),
+            low=min(low, mean),
+            high=max(high, mean),
         )
 
 

@@ -110,6 +110,9 @@ class Tables(Protocol):
 
     # Results from all rows, even if a table is sampled.
 
+    def all_rows(self, subject: Subject) -> Iterable[pd.DataFrame]:
+        ...
+
     def pieces(
         self, name: str, words: Sequence[str], numbers: Sequence[str] = ()
     ) -> Iterator[pd.DataFrame]:

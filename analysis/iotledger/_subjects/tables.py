@@ -20,7 +20,7 @@ from .._base import interrupts
 from .._base.described import FAULTS, TABLES
 from .._base.frames import condensed, extended, joined, places, selected
 from .._base.points import Point, parse_quantity, short_labels, short_names, yaml_value
-from .._base.text import listed
+from .._base.text import listed, setting
 from .._store import description, manifest, old_results, parquet, records
 from .._store.whole import Moments, Whole, measure
 from . import SUBJECTS
@@ -57,6 +57,7 @@ class Tables:
         self.moments: dict[tuple[int, str], Moments] = {}  # of these tables' quantities, by point and name
         self.remembered: dict[tuple[Any, ...], Any] = {}  # by `once`
         self._rows: dict[str, pd.DataFrame] = {}
+        self._columns: dict[str, tuple[Sequence[str], Sequence[str]]] = {}  # of the sampled tables: words, numbers
         self._wholes: dict[str, Whole] = {}
         self._scenarios: dict[int, Mapping[str, Any]] = {}
         self._described: dict[str, pd.DataFrame] = {}
@@ -179,7 +180,7 @@ class Tables:
     def tell_place(self, rows: pd.DataFrame) -> str:
         """` with interval 1h`: the point of the first row; nothing without a sweep."""
         values = self.values[int(rows["point"].iloc[0])]
-        return f" with {listed([' '.join(own) for own in zip(self.names, values)])}" * (len(self.points) > 1)
+        return f" with {listed(list(map(setting, self.names, values)))}" * (len(self.points) > 1)
 
     @property
     def has_devices(self) -> bool:
@@ -319,12 +320,18 @@ class Tables:
             if subject.is_sampled and sum(map(len, kept)) > MOST_ROWS:
                 chunks, kept = itertools.chain(iter(kept), chunks), []  # the first ones are freed once they are sampled
                 kept = self._sample(subject, chunks)
+                self._columns[subject.name] = words, numbers
                 break
         rows = joined(kept)
         if isinstance(subject, Activity) and subject.name not in self.shares:
             # A row's id is its position in the file, even if `prepare` has left out earlier rows.
             rows.index = kept[0].index.append([part.index for part in kept[1:]])
         return rows
+
+    def all_rows(self, subject: Subject) -> Iterable[pd.DataFrame]:
+        """The same as `rows`, but all of them, piece by piece. A sampled table is read again."""
+        rows = self.rows(subject)
+        return self._chunks(subject, *self._columns[subject.name]) if subject.name in self._columns else [rows]
 
     def _chunks(self, subject: Subject, words: Sequence[str], numbers: Sequence[str]) -> Iterator[pd.DataFrame]:
         """The rows for `read`, prepared, piece by piece."""
@@ -392,7 +399,7 @@ class Tables:
         values = self.values[point]
         if len(values) == 1 and parse_quantity(values[0]):
             return values[0]
-        return ", ".join(f"{name} {value}" for name, value in zip(self.names, values))
+        return ", ".join(map(setting, self.names, values))
 
 
 def _below(share: float, parts: Iterable[tuple[pd.DataFrame, np.ndarray]]) -> list[tuple[pd.DataFrame, np.ndarray]]:

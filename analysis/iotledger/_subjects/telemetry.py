@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Iterator, Sequence
 
 import pandas as pd
 
+from .._base.frames import groups
 from .._base.quantities import Quantity
 from .._figures.report_page import Section
 from .._store.measures import OK, is_pending, message_ended
@@ -77,6 +78,12 @@ class Telemetry(Activity):
     def count_work(self, tables: Tables) -> pd.Series:
         counts = tables.count(self.name, ["publisher", "receiver"])
         return counts.groupby(["point", "run", "publisher"]).max().groupby(["point", "run"]).sum()
+
+    def measure(self, tables: Tables, rows: pd.DataFrame) -> Iterator[Quantity]:
+        yield from super().measure(tables, rows)
+        for (point,), of_point in groups(rows, "point"):
+            for stage, times in self.stages(of_point).items():
+                yield Quantity(point, f"telemetry.{stage}", times.where(self.is_good(of_point)), of_point, is_listed=False)
 
     def quantities(self, tables: Tables) -> Iterator[Quantity]:
         yield from super().quantities(tables)

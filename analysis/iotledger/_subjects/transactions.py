@@ -41,6 +41,7 @@ MOST_NAMED = 12  # rounds with further errors
 HINTS = {Cause.NO_RICH_QUERIES: "; set fabric.stateDatabase: CouchDB",
          Cause.UNKNOWN_COLLECTION: "; name the file that defines it in fabric.collections"}
 VAGUE = ("ABORTED", "UNKNOWN")  # statuses with which a gateway ends for all kinds of reasons
+UNAVAILABLE, LATE = "UNAVAILABLE", "DEADLINE_EXCEEDED"  # statuses that do not say what was missing
 # The limits that reject a transaction, each with what its key counts.
 LIMITS = {Cause.CONCURRENCY_LIMIT: ("the gateway's limit", "calls"),
           Cause.ENDORSER_LIMIT: ("the endorser's limit", "calls"),
@@ -125,7 +126,10 @@ class Transactions(Activity):
         """
         events, rows = (own[(own["point"] == point) & ((own["round"] == flow) | (not flow)) & (own["code"] == how)]
                         for own in (tables.events, tables.disagreements))
-        if how not in VAGUE and not events["cause_code"].isin(list(LIMITS)).any():
+        if how == LATE:
+            return _tell_late(tables, point, flow)
+        is_vague = how in VAGUE or events["cause_code"].isin(list(LIMITS)).any()
+        if not is_vague and how != UNAVAILABLE:
             return ""
         reasons: Counter[str] = Counter()
         failed = events[(events["event"] == "failed") & (events["cause"] != "")]
@@ -138,7 +142,8 @@ class Transactions(Activity):
                 reason = "chaincode error" if causes.kind_of(code) == "chaincode" else message
             key = CAUSES[code]["key"] if code in CAUSES else ""
             reasons[shortened(reason, LONGEST // 2) + (key and f" ({key})")] += count
-        return "mostly " * (len(reasons) > 1) + reasons.most_common(1)[0][0] if reasons else ""
+        reason = "mostly " * (len(reasons) > 1) + reasons.most_common(1)[0][0] if reasons else ""
+        return f"{how} ({reason})" if reason and not is_vague else reason
 
     def spoken(self, flow: str) -> str:
         return DEVICES_LABEL if flow == OF_DEVICES else flow
@@ -307,6 +312,16 @@ def _distribution(tables: Tables, found: dict[str, pd.Series], is_swept: bool) -
 
 def _shortened(values: list[float], shares: list[float]) -> tuple[list[float], list[float]]:
     return [float(f"{value:.5g}") for value in values], [round(share, 5) for share in shares]
+
+
+def _tell_late(tables: Tables, point: int, flow: str) -> str:
+    """The status of a timeout, with the answer for which most clients waited. @param flow empty: any round"""
+    rows = tables.transactions
+    rows = rows[(rows["point"] == point) & ((rows["round"] == flow) | (not flow)) & (rows["code"] == LATE)]
+    steps_done = rows["endorsed_s"].notna().astype(int) + rows["ordered_s"].notna()
+    awaited = steps_done.map(dict(enumerate(("the endorsement", "an orderer", "the commit status"))))
+    counts = awaited.mask(rows["kind"] == "read", "the result").value_counts()
+    return f"{LATE} ({'mostly ' if len(counts) > 1 else ''}waiting for {counts.index[0]})" if len(counts) else ""
 
 
 def _blocks_of(tables: Tables, rows: pd.DataFrame) -> pd.DataFrame:

@@ -90,7 +90,7 @@ def of_delay(shares: Shares) -> Remark | None:
     assumed, focus = shares.assumed_delay, shares.focus
     if not assumed or assumed.total < REAL * assumed.latency:
         return None
-    label = focus.label if focus.kind == LATENCY else "mean latency"
+    label = focus.label if focus.kind == LATENCY else f"mean latency behind the {focus.label}"
     total, latency = amount(assumed.total, "s"), amount(assumed.latency, "s")
     delay = human(assumed.delay, "s").replace(".00 ", " ")
     cause = f"the assumed link delay of {delay}; see {assumed.key}."

@@ -56,6 +56,12 @@ BlockIntake::GetWaitingBytes() const
     return bytes;
 }
 
+bool
+BlockIntake::IsBusy() const
+{
+    return m_isBusy;
+}
+
 void
 BlockIntake::TakeNext()
 {

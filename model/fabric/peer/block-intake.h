@@ -52,6 +52,9 @@ class BlockIntake
 
     uint64_t GetWaitingBytes() const; //!< [B] of blocks from orderers that wait to be verified
 
+    /// @return whether it has a block from an orderer, whose stream waits meanwhile.
+    bool IsBusy() const;
+
   private:
     /// Takes the next block that has come from an orderer.
     void TakeNext();

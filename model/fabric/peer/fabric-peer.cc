@@ -500,9 +500,9 @@ FabricPeer::GetPrivateDataLoad() const
 }
 
 bool
-FabricPeer::IsCommitting(const std::string& channel) const
+FabricPeer::IsCommitting(const std::string& channel, uint64_t block) const
 {
-    return m_running && m_running->IsCommitting(channel);
+    return m_running && m_running->IsCommitting(channel, block);
 }
 
 uint64_t

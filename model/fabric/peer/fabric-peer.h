@@ -117,8 +117,9 @@ class FabricPeer : public Application,
     /// present one has; of the channel that has waited longest.
     ResourceLoad GetPrivateDataLoad() const;
 
-    /// @return whether it is running, and has received the block that its ledger needs next.
-    bool IsCommitting(const std::string& channel) const;
+    /// @return whether it is running, and only its own backlog keeps it from committing @p block:
+    /// it has received that block, or has yet to read on in the orderer's stream.
+    bool IsCommitting(const std::string& channel, uint64_t block) const;
 
   protected:
     void DoDispose() override;

@@ -245,10 +245,17 @@ PeerNode::GetPrivateDataLoad() const
 }
 
 bool
-PeerNode::IsCommitting(const std::string& channel) const
+PeerNode::IsCommitting(const std::string& channel, uint64_t block) const
 {
     const auto found = m_channels.find(channel);
-    return found != m_channels.end() && found->second->buffer.Has(found->second->GetHeight());
+    const auto inflow = m_inflows.find(channel);
+    if (found == m_channels.end() || inflow == m_inflows.end())
+    {
+        return false;
+    }
+    const PayloadBuffer& buffer = found->second->buffer;
+    const bool hasNext = buffer.Has(found->second->GetHeight());
+    return (hasNext && buffer.Has(block)) || inflow->second.intake->IsBusy();
 }
 
 uint64_t

@@ -57,7 +57,8 @@ class PeerNode
     void ReportCommits(); //!< see FabricPeer::ReportCommits
 
     ResourceLoad GetPrivateDataLoad() const;             //!< see FabricPeer::GetPrivateDataLoad
-    bool IsCommitting(const std::string& channel) const; //!< see FabricPeer::IsCommitting
+    /// See FabricPeer::IsCommitting.
+    bool IsCommitting(const std::string& channel, uint64_t block) const;
 
     uint64_t GetQueuedBytes() const;     //!< [B] of blocks that wait to be verified or validated
     uint64_t GetConnectionBytes() const; //!< [B] of what connections from others hold

@@ -20,7 +20,7 @@ Settings = dict[str, Any]  # values by key, as Scenario.set takes them; a value 
 MODES = ("network.transport", "network.link.loss", "crypto.execution", "mqtt.qos", "mqtt.webSocket",
          "mqtt.protocolVersion", "keyVerification.registration", "keyVerification.verification.type",
          "results.warmUp")
-REFUSAL = re.compile(r".+: .+: expected .+")  # place, key, what was expected
+REFUSAL = re.compile(r".+: .+: (expected .+|.+; add .+)")  # place, key, what was expected or is to be added
 
 
 def to_yaml(settings: Settings) -> str:

@@ -385,10 +385,13 @@ def _failovers(run: Run, until: str) -> list[float]:
     for index, event in enumerate(events):
         if event["event"] == "leader-elected":
             leaders[event["channel"]] = event["node"]
+        if event["event"] == "commits-resumed":
+            leaders.setdefault(event["channel"], event["node"])
         for channel, leader in list(leaders.items()):
             if event["node"] == leader and event["event"] in ("crash", "stop"):
                 del leaders[channel]
-                later = column(where(events[index:], event=until, channel=channel), "time_s")
+                ends = [row for row in events[index:] if row["event"] in (until, "commits-resumed")]
+                later = column(where(ends, channel=channel), "time_s")
                 waits.append(min(later, default=math.inf) - float(event["time_s"]))
     return waits
 
@@ -663,7 +666,15 @@ SUBJECTS: list[tuple[Callable[[Run], Groups], dict[str, Callable[[Any], list[flo
         _attacks,
         {"<attack>.refused": lambda rows: [float(row["outcome"] == "refused") for row in rows]},
     ),
-    (_telemetry, _of_flow("telemetry", "delivery")),
+    (
+        _telemetry,
+        {
+            **_of_flow("telemetry", "delivery"),
+            "telemetry.to-broker": _of_successes("to_broker_s"),
+            "telemetry.in-broker": _of_successes("in_broker_s"),
+            "telemetry.to-subscriber": _of_successes("to_subscriber_s"),
+        },
+    ),
     (
         _whole,
         {

@@ -44,7 +44,7 @@ def _end_of_warm_up(flow: Flow) -> float:
 
 def _steady(flow: Flow, rows: naive.Rows) -> naive.Rows:
     begin = _end_of_warm_up(flow)
-    return [row for row in rows if float(row[flow.start]) >= begin]
+    return [row for row in rows if float(row[flow.start]) >= begin - 0.5e-9]
 
 
 class Terms:

@@ -1,0 +1,206 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""A verdict that a longer run or another sampling interval reverses says that it is unreliable."""
+
+import pytest
+
+import iotledger as il
+
+MESSAGES = {"network.fidelity": "message"}
+SENSORS = {**MESSAGES, "traffic.publishers": {"count": 10, "interval": "1s"}}
+
+
+async def source(node):
+    await node.sleep(2)
+    while True:
+        await node.sleep(1)
+        await node.publish("readings", "x" * 100, qos=1)
+
+
+async def slow_sink(node):
+    await node.subscribe("readings", qos=1)
+    while True:
+        await node.receive()
+        await node.compute(0.3)
+
+
+def devices(sources, **keys):
+    groups = {"source": {"program": source, "count": sources}, "sink": {"program": slow_sink}}
+    return {**MESSAGES, "devices": groups, **keys}
+
+
+def ledger(seconds, rate, **keys):
+    control = {"type": "fixed-rate", "opts": {"tps": rate}}
+    only = {"label": "a", "operation": "CreateAsset", "txDuration": seconds, "rateControl": control}
+    return {**MESSAGES, "fabric.BatchTimeout": "1s", "workload.rounds": [only], **keys}
+
+
+def rate_limited(seconds, interval="160ms"):
+    return {
+        **MESSAGES,
+        "mqtt.rateLimit": {"publishes": 5, "burst": "20s"},
+        "traffic": {"duration": f"{seconds}s", "publishers": {"count": 3, "interval": interval}},
+    }
+
+
+def crashing(seconds):
+    crash = {"type": "crash", "node": "broker", "at": "170s", "duration": "20s"}
+    return {**SENSORS, "traffic.duration": f"{seconds}s", "faults": [crash]}
+
+
+def bursty(interval):
+    publishers = {"count": 10, "interval": "200ms", "arrivals": "bursts"}
+    return {
+        **MESSAGES,
+        "hosts.broker.speed": 0.002,
+        "results.interval": interval,
+        "traffic.duration": "100s",
+        "traffic.publishers": {**publishers, "burstLength": "2s", "pause": "8s"},
+    }
+
+
+def answer(scenario, condition):
+    return il.run({**scenario, "require": condition}).answer
+
+
+def said(found):
+    return " ".join(str(found).split())
+
+
+@pytest.mark.parametrize(
+    "first, second, condition, reason",
+    [
+        (
+            devices(5, **{"devices.duration": "60s"}),
+            devices(5, **{"devices.duration": "240s"}),
+            "p95 latency < 25s and loss < 1%",
+            "a queue is still growing",
+        ),
+        (rate_limited(60), rate_limited(240), "loss < 1%", "only the burst allowance"),
+        (rate_limited(90), rate_limited(360), "loss < 8%", "fail near the end"),
+        (crashing(200), crashing(260), "max outage.heard < 30s", "the load ends 10."),
+        (bursty("20s"), bursty("100ms"), "max broker cpu < 40%", "results.interval"),
+        (bursty("20s"), bursty("100ms"), "max broker.cpu < 40%", "results.interval"),
+        pytest.param(
+            ledger(10, 76, **{"hosts.peer.speed": 0.2, "workload.clients": 2}),
+            ledger(40, 76, **{"hosts.peer.speed": 0.2, "workload.clients": 2}),
+            "throughput > 65",
+            "the wait for the first and last results",
+            marks=pytest.mark.long,
+        ),
+    ],
+    ids=["backlog", "burst", "late loss", "cut recovery", "peak", "peak of a row", "pipeline"],
+)
+def test_a_verdict_that_changes_was_called_unreliable(first, second, condition, reason):
+    before, after = answer(first, condition), answer(second, condition)
+
+    assert before.is_met != after.is_met
+    assert reason in before.sentences[0].partition("This verdict is unreliable")[2]
+
+
+def test_the_utilization_of_a_rate_limit_is_the_rate_over_the_limit():
+    result = il.run({**rate_limited(60, interval="500ms"), "require": "loss < 1%"})
+
+    rows = result.load.query("kind == 'throttle' and begin_s >= 12 and time_s <= 59")
+    assert rows["busy"].mean() == pytest.approx(2 / 5, rel=0.02)
+    assert result.answer.sentences[0] == "Yes: the loss is 0 %, against the limit of 1 %."
+
+
+def test_senders_that_wait_for_a_dead_broker_do_not_show_a_small_loss():
+    crash = {"type": "crash", "node": "broker", "at": "70s"}
+    healthy = devices(2, **{"devices.duration": "120s"})
+    a, b = il.run(healthy), il.run({**healthy, "faults": [crash], "require": "loss < 5%"})
+
+    assert "unreliable: nothing was sent after 7" in b.answer.sentences[0]
+    assert any("stopped after a failure" in warning for warning in b.answer.warnings)
+    assert "stopped after a failure" in " ".join(il.compare(a, b).answer().sentences)
+
+
+def test_the_verdict_names_its_unreliable_point_and_the_cause_of_its_failing_one(tmp_path):
+    sensors = {"count": 3, "interval": "160ms", "qos": 1}
+    scenario = {
+        **MESSAGES,
+        "mqtt.rateLimit.publishes": 5,
+        "traffic": {"duration": "60s", "publishers": sensors},
+        "sweep": {"mqtt.rateLimit.action": ["delay", "drop"]},
+        "require": "throughput > 14 and mean latency < 10s",
+    }
+
+    found = il.sweep(scenario, out=tmp_path, jobs=1).answer
+
+    assert "The verdict with action delay is unreliable" in found.sentences[0]
+    assert "packets dropped" in found.bottleneck and "with action drop" in found.bottleneck
+
+
+def test_the_loss_of_telemetry_is_the_same_number_in_a_condition():
+    groups = [{"count": 20, "interval": "1s"}, {"count": 1, "name": "alarm", "interval": "5s"}]
+    scenario = {**MESSAGES, "traffic": {"duration": "60s", "publishers": groups}}
+    scenario["faults"] = [{"type": "link-down", "node": "*alarm", "at": "10s"}]
+
+    result = il.run({**scenario, "require": "loss of telemetry < 1% and loss < 1%"})
+
+    pooled, by_entry = result.answer.checks[1]
+    assert pooled.value == pytest.approx((result.telemetry["outcome"] != "ok").mean())
+    assert pooled.passed and not by_entry.passed
+
+
+def test_a_condition_can_name_a_stage_as_it_is_printed():
+    stages = "validate and commit of a < 1s and 'wait for the block' < 2s"
+    fabric = il.run({**ledger(3, 5), "require": stages})
+    mqtt = il.run({**SENSORS, "traffic.duration": "5s", "require": "p95 reach the broker < 1s"})
+
+    means = fabric.summary.set_index("quantity")["mean"]
+    values = [check.value for check in fabric.answer.checks[1]]
+    assert values == pytest.approx([means["a.validate"], means["a.cut"]])
+    assert mqtt.answer.checks[1][0].value == pytest.approx(
+        mqtt.telemetry["to_broker_s"].quantile(0.95)
+    )
+
+
+def test_failures_under_faults_say_what_was_missing():
+    crash = {"type": "crash", "node": "orderer*", "at": "4.5s"}
+
+    failures = " ".join(il.run(ledger(10, 5, faults=[crash])).answer.failures)
+
+    assert "UNAVAILABLE (no orderers could successfully process transaction)" in failures
+    assert "DEADLINE_EXCEEDED (waiting for the commit status)" in failures
+
+
+def test_a_limit_rejects_a_share_of_the_rounds_that_it_affects():
+    scenario = ledger(5, 40, **{"fabric.limits.gatewayService": 10})
+    reads = {
+        "label": "b",
+        "operation": "ReadAsset",
+        "txNumber": 50,
+        "rateControl": {"type": "fixed-rate"},
+    }
+    scenario["workload.rounds"].append(reads)
+
+    result = il.run(scenario)
+
+    share = (result.transactions.query("round == 'a'")["code"] != "VALID").mean()
+    assert f"rejects {100 * share:.1f} % of the transactions of a" in result.answer.bottleneck
+
+
+@pytest.mark.long
+def test_find_blames_the_reconnect_delay_for_a_slow_recovery():
+    scenario = crashing(400)
+
+    limit = il.find(scenario, "faults[0].duration", "max outage.heard < 20s", jobs=1)
+
+    assert "mqtt.maxReconnectDelay" in limit.cause
+    assert "the results are not monotonic" in limit.text
+
+
+def test_a_bft_leader_that_is_back_before_an_election_ends_the_wait():
+    faults = [
+        {"type": "crash", "until": "1.5s"},
+        {"type": "crash", "at": "8s", "duration": "0.5s"},
+    ]
+    result = il.run(ledger(40, 2, **{"fabric": {"OrdererType": "BFT"}, "faults": faults}))
+
+    rows = result.summary.set_index("quantity").loc[["failover.election", "failover.resume"]]
+    resumed = result.events.query("event == 'commits-resumed'")["seconds"]
+    assert rows["count"].tolist() == [2, 2]
+    assert rows["min"].tolist() == pytest.approx([resumed.min()] * 2, abs=1e-5)
