@@ -13,7 +13,7 @@ from typing import Any, Iterable, Sequence
 import numpy as np
 import pandas as pd
 
-from .._base.definitions import STAGE_LABELS as PART_NAMES
+from .._base.definitions import STAGE_LABELS
 from .._base.points import parse_quantity, short_names
 from .._base.text import scale_for, setting
 
@@ -34,6 +34,7 @@ PART_COLOURS = {"keygen": "#CC79A7", "crypto": "#D55E00", "network": "#0072B2",
                 "ask-fetch": "#C6DBEF", "store": "#8C6D31", "retrieve": "#E7BA52", "act": "#D55E00",
                 "answer": "#006D2C", "answer-order": "#31A354", "answer-commit": "#74C476",
                 "answer-notice": "#A1D99B", "answer-fetch": "#C7E9C0", "answer-delivery": "#7B3294"}
+PART_NAMES = STAGE_LABELS
 WIDE = 20  # largest over smallest value from which an axis is logarithmic
 FEW_DECADES = 1e3  # largest over smallest value, below which a logarithmic axis has ticks at 1, 2 and 5
 MAX_TICKS = 8   # values that are written at an axis
