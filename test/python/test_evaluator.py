@@ -496,7 +496,9 @@ def test_the_steady_max_latency_covers_all_rows_of_a_long_table(monkeypatch):
     first, last = rows["sent_s"].min(), rows["sent_s"].max()
     slowest = rows.loc[rows["sent_s"] >= first + (last - first) / 5, "latency_s"].max()
     assert number(result, "steady max latency") == pytest.approx(slowest)
-    assert result._evaluated.whole("telemetry") and result._evaluated.shares["telemetry"] < 0.2
+    tables = result._tables()
+    assert len(tables.telemetry) < len(rows)
+    assert tables.shares["telemetry"] < 0.2
 
 
 def test_the_utilization_of_a_short_round_is_unreliable_with_long_samples():

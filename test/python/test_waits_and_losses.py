@@ -163,7 +163,8 @@ def put(size: int) -> dict[str, Any]:
     return {"function": "Put", "arguments": ["k${index}", f"${{bytes:{size}}}"]}
 
 
-def test_transactions_behind_missing_private_data_wait_and_are_not_lost() -> None:
+def purging_ledger(**round_: Any) -> dict[str, Any]:
+    """Return a scenario whose peer purges private data before it has committed them."""
     collection: dict[str, Any] = {"name": "c", "policy": "OR('Org1MSP.member')"}
     fabric = {
         "BatchSize": {"MaxMessageCount": 1},
@@ -171,8 +172,11 @@ def test_transactions_behind_missing_private_data_wait_and_are_not_lost() -> Non
         "collections": [{**collection, "requiredPeerCount": 0, "maxPeerCount": 0}],
     }
     write = {"function": "PutPrivate", "arguments": ["c", "k${index}"], "transient": {"v": "x"}}
+    return ledger(fabric, write, **round_)
 
-    result = il.run(ledger(fabric, write, txNumber=40, txPerTurn=40))
+
+def test_transactions_behind_missing_private_data_wait_and_are_not_lost() -> None:
+    result = il.run(purging_ledger(txNumber=40, txPerTurn=40))
 
     assert set(result.unconfirmed["outcome"]) == {"pending"}
     use = uses_of(result)["private-data"]
@@ -180,15 +184,8 @@ def test_transactions_behind_missing_private_data_wait_and_are_not_lost() -> Non
 
 
 def test_a_block_that_no_peer_has_is_lost_although_a_peer_is_committing() -> None:
-    collection: dict[str, Any] = {"name": "c", "policy": "OR('Org1MSP.member')"}
-    fabric = {
-        "BatchSize": {"MaxMessageCount": 1},
-        "gossip": {"pvtData": {"transientstoreMaxBlockRetention": 10}},
-        "collections": [{**collection, "requiredPeerCount": 0, "maxPeerCount": 0}],
-    }
-    write = {"function": "PutPrivate", "arguments": ["c", "k${index}"], "transient": {"v": "x"}}
     control = {"type": "fixed-rate", "opts": {"tps": 2}}
-    scenario = ledger(fabric, write, txNumber=60, txPerTurn=30, rateControl=control)
+    scenario = purging_ledger(txNumber=60, txPerTurn=30, rateControl=control)
     scenario["faults"] = [{"type": "compromise", "node": "orderer*", "lie": "withhold", "at": "8s"}]
 
     rows = il.run(scenario).unconfirmed

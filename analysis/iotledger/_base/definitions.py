@@ -357,7 +357,7 @@ _OUTAGES = Family(
         Definition(
             "outage.recovered",
             SHARE,
-            "the share of outages with a recovery",
+            "the share of outages whose recovery time is finite",
             HIGHER,
             "share of outages with a recovery",
         ),

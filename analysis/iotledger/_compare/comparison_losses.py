@@ -50,8 +50,7 @@ def tell(a: Evaluator, b: Evaluator, pairs: Sequence[Pair]) -> list[str]:
     shares = f"{in_b} in both" if in_a == in_b else f"{in_b} in B and {in_a} in A"
     sentences = [f"The {label}{place and f' with {place}'} is {shares}."]
     for letter, metrics, point in (("A", of_a, pair.a), ("B", of_b, pair.b)):
-        caveats = metrics[flow].evaluate(point, None).caveats if flow in metrics else ()
-        if advice := next((caveat.advice for caveat in caveats if caveat.advice), ""):
+        if flow in metrics and (advice := metrics[flow].evaluate(point, None).advice):
             sentences.append(f"{advice} ({letter}).")
     return sentences
 

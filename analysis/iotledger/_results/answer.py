@@ -202,9 +202,9 @@ def _advice(figures: Sequence[Figure], places: Places) -> list[str]:
     """Return the advice about the first figure that has any, with the first point that it is of."""
     for figure in figures:
         for point, value in figure.evaluated.items():
-            if advice := next((caveat.advice for caveat in value.caveats if caveat.advice), ""):
+            if value.advice:
                 place = places.one(point)
-                return [f"With {place}: {advice}." if place else f"{advice}."]
+                return [f"With {place}: {value.advice}." if place else f"{value.advice}."]
     return []
 
 

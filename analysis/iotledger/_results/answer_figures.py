@@ -15,9 +15,8 @@ from typing import Any, Mapping, Sequence
 import pandas as pd
 
 from .._base.definition import HIGHER
-from .._base.definitions import ATTACKS, CAUSE, STAGE
+from .._base.definitions import ATTACKS, CAUSE, STAGE, STAGE_LABELS
 from .._base.described import EVENTS
-from .._figures.figures import PART_NAMES
 from .._subjects import balance, failures
 from .._subjects.flows import Flow
 from .._subjects.operations import CAUGHT, MISSED
@@ -189,7 +188,7 @@ class Reader:
 
     def _stage(self, flow: Flow) -> Figure:
         parts: dict[int, dict[str, float]] = {}
-        stages = [part for part in PART_NAMES if f"{flow.prefix}.{part}" in self._rows]
+        stages = [part for part in STAGE_LABELS if f"{flow.prefix}.{part}" in self._rows]
         if "cut" in stages:
             stages.remove("commit")  # the sum of three others
         for part in stages:
@@ -197,7 +196,7 @@ class Reader:
                 # Queries and transactions have different stages, and a round may have both.
                 latencies = self._rows[f"{flow.prefix}.latency"].samples[point]
                 share = sample.statistic("count") / latencies.statistic("count")
-                parts.setdefault(point, {})[PART_NAMES[part]] = share * sample.statistic("mean")
+                parts.setdefault(point, {})[STAGE_LABELS[part]] = share * sample.statistic("mean")
         parts = {point: stages for point, stages in parts.items() if any(stages.values())}
         is_only_flow = [flow] == self._evaluator.flows.main
         return replace(

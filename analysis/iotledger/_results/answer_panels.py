@@ -12,8 +12,9 @@ from typing import Collection, Iterator, Mapping, Sequence
 
 import pandas as pd
 
+from .._base.definitions import STAGE_LABELS
 from .._figures import figures, panels, report_figures
-from .._figures.figures import CURVE_COLOURS, PART_COLOURS, PART_NAMES, Frame
+from .._figures.figures import CURVE_COLOURS, PART_COLOURS, Frame
 from .._figures.panels import Bound, Series
 from .._figures.report_page import Section
 from .._subjects import course, events
@@ -24,7 +25,7 @@ from .conditions import Clause
 
 MOST_PANELS = 2  # as many as the answer has sentences
 SHORT_STAGE = 0.03  # of the longest bar: stages below it are drawn as one
-COLOURS = {name: PART_COLOURS[part] for part, name in PART_NAMES.items()}  # of stages
+COLOURS = {name: PART_COLOURS[part] for part, name in STAGE_LABELS.items()}  # of stages
 
 
 def draw(answer: Answer, tables: Tables, summary: pd.DataFrame) -> list[Section]:

@@ -10,9 +10,9 @@ from typing import Collection, NamedTuple
 import pandas as pd
 
 from .._base import causes
+from .._base.definitions import STAGE_LABELS
 from .._base.described import CAUSES, Cause
 from .._base.text import human, listed, noun, percent
-from .._figures.figures import PART_NAMES
 from .._subjects import private_data, restrictions, transactions, wifi
 from .._subjects.load import FAMILIES, FULL, Use
 from .._subjects.tables import Tables
@@ -108,7 +108,8 @@ def tell(tables: Tables, places: Places, failing: Collection[int] = ()) -> Line:
         point: outcome.uses[0].busy if outcome.uses else 0.0 for point, outcome in outcomes.items()
     }
     found = {point: limit for point, outcome in outcomes.items() if (limit := find(outcome))}
-    point = max(found.keys() & failing or found or busy, key=lambda point: (busy[point], -point))
+    candidates = [point for point in found if point in failing] or list(found or busy)
+    point = max(candidates, key=busy.__getitem__)
     if found:
         text = found[point].sentence(places.one(point))
         if others := len(found) - 1:
@@ -271,7 +272,7 @@ def _of_growth(outcome: Outcome) -> Bottleneck | None:
         is_late = (rows["begin"] > rows["begin"].median()).to_numpy()
         for stage, times in flow.activity.stages(rows).items():
             if (rise := times[is_late].mean() - times[~is_late].mean()) > 0:
-                rises[f" in the stage '{PART_NAMES[stage]}' of {flow.name}"] = rise
+                rises[f" in the stage '{STAGE_LABELS[stage]}' of {flow.name}"] = rise
     return Bottleneck(
         "queue",
         f"a queue{max(rises, key=rises.__getitem__)}",

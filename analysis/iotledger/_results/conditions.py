@@ -138,6 +138,7 @@ STAGES_BY_LABEL = {
     label: stage for stage, label in definitions.STAGE_LABELS.items() if label != stage
 }
 _LABELS = "|".join(sorted(STAGES_BY_LABEL, key=len, reverse=True))
+# A label, perhaps in quotes and followed by `of FLOW`, at the end of a term.
 STAGE_LABEL = re.compile(rf"(?i)'?(?<![\w.-])({_LABELS})\b'?(?: of ([\w.-]+))?(?= *([<>=≤≥]|$))")
 FILLERS = ("of", "the", "rate", "ratio", "usage")
 EXAMPLE = "such as 'p95 latency < 1s and loss < 1%'"

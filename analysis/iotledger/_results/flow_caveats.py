@@ -26,7 +26,7 @@ GROWING = "a queue is still growing at the end of the run"
 ON_BURST = "only the burst allowance keeps a client within the rate limit"
 # The following are our choice.
 LONG_TAIL = 0.05  # share of a load's time that may pass after the last start
-ALWAYS = 0.99  # utilization of what is never idle
+SATURATED = 0.99  # utilization from which a rate limit counts as fully used
 SHORTEST_SAMPLE = 0.1  # [s] in which a peak is looked for
 
 
@@ -146,9 +146,9 @@ def of_throughput(
     if period.length < duration / 2:  # as device programs that wait for ever
         reason = _tell_last_start(period.last, duration)
         yield Caveat(reason, number * period.length / duration, number)
-    elif reason := _tell_silence(tables, flow, point, operations):
+    elif reason := _tell_stall(tables, flow, point, operations):
         yield Caveat(reason, number * min(period.length / duration, 1.0), number)
-    if flow.activity.are_messages and _lives_on_burst(tables, point):
+    if flow.activity.are_messages and _relies_on_burst_allowance(tables, point):
         yield Caveat(ON_BURST, 0.0, number)
     highest = number
     reason = f"{percent(tail)} of its time is the wait for the last {flow.activity.nouns}"
@@ -258,14 +258,14 @@ def _of_unsteady(
     if _is_growing(tables, flow, point, operations):
         advice = f"A queue of {flow.spoken} is still growing, so a longer run gives worse figures"
         yield Caveat(GROWING, low, high, advice)
-    if silence := _tell_silence(tables, flow, point, operations):
-        advice = f"The senders of {flow.spoken} stopped after a failure: {silence}"
-        yield Caveat(silence, low, high, advice)
-    if flow.activity.are_messages and _lives_on_burst(tables, point):
+    if stall := _tell_stall(tables, flow, point, operations):
+        advice = f"The senders of {flow.spoken} stopped after a failure: {stall}"
+        yield Caveat(stall, low, high, advice)
+    if flow.activity.are_messages and _relies_on_burst_allowance(tables, point):
         yield Caveat(ON_BURST, low, high, f"{ON_BURST.capitalize()} (mqtt.rateLimit.burst)")
 
 
-def _tell_silence(tables: Tables, flow: Flow, point: int, operations: Operations) -> str:
+def _tell_stall(tables: Tables, flow: Flow, point: int, operations: Operations) -> str:
     """Say when a flow's senders stopped, if its last operation failed and none followed.
 
     A program that awaits such an operation sends nothing more, so that nothing more can fail.
@@ -288,7 +288,7 @@ def _tell_last_start(last: float, duration: float) -> str:
 
 
 @once
-def _lives_on_burst(tables: Tables, point: int) -> bool:
+def _relies_on_burst_allowance(tables: Tables, point: int) -> bool:
     """Return whether a connection uses all of its rate limit, which has restricted nothing yet."""
     events = tables.all_events
     if ((events["point"] == point) & (events["event"] == restrictions.RATE_LIMITED)).any():
@@ -296,7 +296,7 @@ def _lives_on_burst(tables: Tables, point: int) -> bool:
     if not (tables.load["kind"] == "throttle").any():
         return False
     uses = load.of_points(tables).get(point, [])
-    return any(use.kind == "throttle" and use.busy >= ALWAYS for use in uses)
+    return any(use.kind == "throttle" and use.busy >= SATURATED for use in uses)
 
 
 @once

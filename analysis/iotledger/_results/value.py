@@ -76,6 +76,11 @@ class Value:
         return next((caveat.reason for caveat in self.caveats if caveat.is_wide), "")
 
     @property
+    def advice(self) -> str:
+        """The advice of the first caveat that has any; empty if none has."""
+        return next((caveat.advice for caveat in self.caveats if caveat.advice), "")
+
+    @property
     def status(self) -> Status:
         """The most important thing to know about the number."""
         if self.unended or self.left_out:

@@ -14,7 +14,7 @@ import pandas as pd
 from .subject import Tables, once
 
 WARM_UP = 0.2  # share of a flow's sending period, unless the scenario sets results.warmUp
-TICK = 1e-9  # [s] the resolution of the simulator's clock
+CLOCK_RESOLUTION = 1e-9  # [s] of the simulator
 RUN = ["point", "run"]
 PROGRAM = "program"  # the pattern of a node that need not send for the whole duration
 
@@ -44,7 +44,7 @@ def of_table(
     busy = np.fmax(last, rows["done"].to_numpy(dtype=float)) - first
     return rows.assign(
         # A periodic message may start at the very end of the warm-up, but for rounding.
-        warm=np.maximum(first + warm_ups - TICK / 2, first) if has_warm_up else first,
+        warm=np.maximum(first + warm_ups - CLOCK_RESOLUTION / 2, first) if has_warm_up else first,
         length=np.fmax(busy, np.minimum(durations, ends)),
     )
 

@@ -17,10 +17,11 @@ import numpy as np
 import numpy.typing as npt
 import pandas as pd
 
+from .._base.definitions import STAGE_LABELS
 from .._base.frames import places, selected
 from .._base.text import human
 from .._figures import report_figures
-from .._figures.figures import PART_NAMES, Bar, spoken, title_of
+from .._figures.figures import Bar, spoken, title_of
 from .._figures.report_page import Section, Table
 from .outcomes import Activity
 from .subject import Tables
@@ -141,7 +142,7 @@ def _table(tables: Tables, activity: Activity, splits: list[Split], parts: list[
     words = [*tables.names, activity.group, "group"] if activity.group else [*tables.names, "group"]
     head = [*words, activity.nouns, "mean latency"]
     if parts:
-        head += ["main cause", *(PART_NAMES[part] for part in parts)]
+        head += ["main cause", *(STAGE_LABELS[part] for part in parts)]
     is_folded = len(rows) > MOST_OPEN
     return Table(head, rows, len(words), "Table" if is_folded else "", is_folded)
 
@@ -173,7 +174,7 @@ def _cause(split: Split) -> str:
     most = max(more, key=more.__getitem__, default="")
     if not most:
         return ""
-    return f"{PART_NAMES[most]} ({100 * more[most] / longer:.0f} % of the extra latency)"
+    return f"{STAGE_LABELS[most]} ({100 * more[most] / longer:.0f} % of the extra latency)"
 
 
 def _bars(tables: Tables, found: list[Split], nouns: str) -> dict[str, list[Bar]]:

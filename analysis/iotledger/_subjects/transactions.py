@@ -41,7 +41,7 @@ MOST_NAMED = 12  # rounds with further errors
 HINTS = {Cause.NO_RICH_QUERIES: "; set fabric.stateDatabase: CouchDB",
          Cause.UNKNOWN_COLLECTION: "; name the file that defines it in fabric.collections"}
 VAGUE = ("ABORTED", "UNKNOWN")  # statuses with which a gateway ends for all kinds of reasons
-UNAVAILABLE, LATE = "UNAVAILABLE", "DEADLINE_EXCEEDED"  # statuses that do not say what was missing
+UNAVAILABLE, DEADLINE_EXCEEDED = "UNAVAILABLE", "DEADLINE_EXCEEDED"  # statuses that do not say what was missing
 # The limits that reject a transaction, each with what its key counts.
 LIMITS = {Cause.CONCURRENCY_LIMIT: ("the gateway's limit", "calls"),
           Cause.ENDORSER_LIMIT: ("the endorser's limit", "calls"),
@@ -126,8 +126,8 @@ class Transactions(Activity):
         """
         events, rows = (own[(own["point"] == point) & ((own["round"] == flow) | (not flow)) & (own["code"] == how)]
                         for own in (tables.events, tables.disagreements))
-        if how == LATE:
-            return _tell_late(tables, point, flow)
+        if how == DEADLINE_EXCEEDED:
+            return _tell_timeout(tables, point, flow)
         is_vague = how in VAGUE or events["cause_code"].isin(list(LIMITS)).any()
         if not is_vague and how != UNAVAILABLE:
             return ""
@@ -314,14 +314,17 @@ def _shortened(values: list[float], shares: list[float]) -> tuple[list[float], l
     return [float(f"{value:.5g}") for value in values], [round(share, 5) for share in shares]
 
 
-def _tell_late(tables: Tables, point: int, flow: str) -> str:
+def _tell_timeout(tables: Tables, point: int, flow: str) -> str:
     """The status of a timeout, with the answer for which most clients waited. @param flow empty: any round"""
     rows = tables.transactions
-    rows = rows[(rows["point"] == point) & ((rows["round"] == flow) | (not flow)) & (rows["code"] == LATE)]
-    steps_done = rows["endorsed_s"].notna().astype(int) + rows["ordered_s"].notna()
-    awaited = steps_done.map(dict(enumerate(("the endorsement", "an orderer", "the commit status"))))
-    counts = awaited.mask(rows["kind"] == "read", "the result").value_counts()
-    return f"{LATE} ({'mostly ' if len(counts) > 1 else ''}waiting for {counts.index[0]})" if len(counts) else ""
+    rows = rows[(rows["point"] == point) & ((rows["round"] == flow) | (not flow)) & (rows["code"] == DEADLINE_EXCEEDED)]
+    if rows.empty:
+        return ""
+    awaited = np.select([rows["kind"] == "read", rows["endorsed_s"].isna(), rows["ordered_s"].isna()],
+                        ["the result", "the endorsement", "an orderer"], default="the commit status")
+    counts = Counter(awaited)
+    mostly = "mostly " if len(counts) > 1 else ""
+    return f"{DEADLINE_EXCEEDED} ({mostly}waiting for {counts.most_common(1)[0][0]})"
 
 
 def _blocks_of(tables: Tables, rows: pd.DataFrame) -> pd.DataFrame:
