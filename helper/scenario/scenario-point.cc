@@ -345,7 +345,16 @@ ScenarioPoint::Print(const ScenarioValue* sweep) const
     }
     const auto axes = sweep ? *printed.Find("sweep") : ScenarioValue(); // whose order counts
     printed.Erase("sweep");
+    auto cells = printed.Find("wifi") ? *printed.Find("wifi") : ScenarioValue();
     printed.Sort();
+    if (!cells.entries.empty()) // their order counts too: a node belongs to the first that has it
+    {
+        for (auto& cell : cells.entries)
+        {
+            cell.value.Sort();
+        }
+        printed.Put("wifi", cells);
+    }
     if (sweep)
     {
         printed.Put("sweep", axes);

@@ -264,6 +264,7 @@ WarnOfReplacedLinks(const ScenarioPoint& point)
             if (link.FindWritten(field))
             {
                 link.Warn(field, reason);
+                break; // the resolved scenario spells out what a profile sets
             }
         }
     }

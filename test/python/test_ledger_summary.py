@@ -183,11 +183,11 @@ def test_resources_are_those_of_the_workload(tmp_path):
     assert [name for name in found.index if name.startswith("chaincode")] == ["chaincode.cpu_time"]
 
 
-def test_without_a_transaction_there_is_a_summary_of_rates(tmp_path):
+def test_without_a_transaction_the_summary_has_only_resources(tmp_path):
     row = [1, "empty", 0, 0, "", "", "", "", "", ""]
     found = summarise(tmp_path, [], [row], [[1, "a", 0, "config", 1, 9, "", "", 1, 1]],
                       [peer_sample(1, 1, 0.5)])
-    assert found.empty
+    assert list(found.index) == ["peer.cpu"]
 
 
 def table_of(folder, rows):

@@ -3,9 +3,13 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """A verdict that a longer run or another sampling interval reverses says that it is unreliable."""
 
+import json
+import math
+
 import pytest
 
 import iotledger as il
+from iotledger import cli
 
 MESSAGES = {"network.fidelity": "message"}
 SENSORS = {**MESSAGES, "traffic.publishers": {"count": 10, "interval": "1s"}}
@@ -204,3 +208,45 @@ def test_a_bft_leader_that_is_back_before_an_election_ends_the_wait():
     resumed = result.events.query("event == 'commits-resumed'")["seconds"]
     assert rows["count"].tolist() == [2, 2]
     assert rows["min"].tolist() == pytest.approx([resumed.min()] * 2, abs=1e-5)
+    assert result.summary.set_index("quantity").loc["failover.lost", "count"] == 1
+
+
+def test_the_utilization_of_a_round_that_is_shorter_than_its_latency_is_unreliable():
+    found = answer(ledger(5, 6, **{"network.link.delay": "200ms"}), "cpu < 20%")
+
+    assert "unreliable: the warm-up ends before the first result" in said(found)
+
+
+def test_a_steady_throughput_of_two_blocks_is_unreliable():
+    found = answer(ledger(5, 6, **{"fabric.BatchTimeout": "2s"}), "steady throughput > 5.9")
+
+    assert "unreliable: latencies differ by" in said(found)
+
+
+def test_the_range_of_a_poisson_rate_covers_the_exact_interval():
+    publishers = {"count": 13, "interval": "10s", "arrivals": "poisson"}
+    scenario = {**MESSAGES, "traffic": {"duration": "10s", "publishers": publishers}}
+    result = il.run(scenario)
+    count = len(result.telemetry)
+    rate = result.summary.set_index("quantity").loc["telemetry.throughput", "mean"]
+
+    def chance_of_so_few(mean):
+        return sum(math.exp(-mean) * mean**k / math.factorial(k) for k in range(count + 1))
+
+    highest = max(n / 10 for n in range(10 * count, 1000) if chance_of_so_few(n / 10) > 0.03)
+    assert "unreliable" in said(answer(scenario, f"throughput > {rate * highest / count:.3f}"))
+
+
+def test_a_ledger_that_nobody_calls_has_a_report_and_its_resources(tmp_path):
+    scenario = {
+        "platform.providers": [{"services": "archive"}],
+        "network.links": [{"nodes": "provider1", "psm": True, "sleepAfter": "28ms"}],
+    }
+    path = tmp_path / "idle.yaml"
+    path.write_text(json.dumps(scenario))
+    cli.main(["run", str(path), "--out", str(tmp_path / "idle")])
+    result = il.Result(tmp_path / "idle")
+
+    assert result.transactions.empty and (result.folder / "report.html").is_file()
+    samples = result.resources.query("role == 'orderer'")["cpu_util"]
+    assert result.summary.set_index("quantity").loc["orderer.cpu", "count"] == len(samples)

@@ -3,6 +3,7 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """A Wi-Fi cell shares its channel as IEEE 802.11 says, and works with the rest of a scenario."""
 
+import json
 import subprocess
 
 import pytest
@@ -492,6 +493,13 @@ def test_a_key_without_effect_is_warned_of(cell, more, key):
     assert [
         warning for warning in il.Scenario.of(scenario(cell, **more)).warnings if key in warning
     ]
+
+
+def test_the_resolved_scenario_keeps_the_order_of_cells_that_share_a_node():
+    cells = {"yard": {"nodes": "publisher1"}, "hall": {"nodes": "publisher*"}}
+    text = il.Scenario.parse(json.dumps({**scenario(), "wifi": cells})).to_yaml()
+
+    assert text.index("yard:") < text.index("hall:")
 
 
 def test_the_library_is_built_and_loaded_only_for_a_cell(tmp_path):

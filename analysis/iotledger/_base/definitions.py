@@ -711,7 +711,8 @@ _FAILOVER = Family(
         ),
         _count(
             "failover.lost",
-            "the number of transactions in the whole run that an orderer acknowledged but lost",
+            "the number of transactions in the whole run that an orderer acknowledged but lost, "
+            "with one value per run",
             "number of transactions lost at the leader",
         ),
     ],
@@ -804,11 +805,12 @@ _RESOURCES = Family(
     "Resources",
     "resources",
     "The nodes of each role, including the warm-up. Without a ledger's workload, there are only "
-    "cpu and memory, with a value for each row of resources.csv. With one, each node has one value "
-    "per run, from the samples that overlap the workload: means weight a sample by its overlap, "
-    "and totals include the whole sample. Time in which the run only waited for a timeout is "
-    "excluded. The workload lasts from the start of the first row of transactions.csv to the end "
-    "of the last. The role system stands for the background load of the machines.",
+    "cpu and memory, with a value for each sample of resources.csv, also if idle samples share a "
+    "row. With one, each node has one value per run, from the samples that overlap the "
+    "workload: means weight a sample by its overlap, and totals include the whole sample. Time in "
+    "which the run only waited for a timeout is excluded. The workload lasts from the start of the "
+    "first row of transactions.csv to the end of the last. The role system stands for the "
+    "background load of the machines.",
     [
         Definition(
             "<role>.cpu",

@@ -34,7 +34,6 @@ PART_COLOURS = {"keygen": "#CC79A7", "crypto": "#D55E00", "network": "#0072B2",
                 "ask-fetch": "#C6DBEF", "store": "#8C6D31", "retrieve": "#E7BA52", "act": "#D55E00",
                 "answer": "#006D2C", "answer-order": "#31A354", "answer-commit": "#74C476",
                 "answer-notice": "#A1D99B", "answer-fetch": "#C7E9C0", "answer-delivery": "#7B3294"}
-PART_NAMES = STAGE_LABELS
 WIDE = 20  # largest over smallest value from which an axis is logarithmic
 FEW_DECADES = 1e3  # largest over smallest value, below which a logarithmic axis has ticks at 1, 2 and 5
 MAX_TICKS = 8   # values that are written at an axis
@@ -214,7 +213,7 @@ def parts_in(summary: pd.DataFrame, operation: str) -> list[str]:
     found = set(summary.loc[summary["max"] > 0, "quantity"])
     if found & {f"{operation}.{part}" for part in ("cut", "agree", "validate")}:
         found.discard(f"{operation}.commit")  # it is their sum
-    return [part for part in PART_NAMES if f"{operation}.{part}" in found]
+    return [part for part in STAGE_LABELS if f"{operation}.{part}" in found]
 
 
 @dataclass(frozen=True)

@@ -12,6 +12,7 @@ from typing import Callable, Iterable, Mapping
 import numpy as np
 import pandas as pd
 
+from .._base.definitions import STAGE_LABELS
 from .._base.text import human, scale_for
 from . import figures, png
 from .figures import Bar, Curve, Frame
@@ -131,7 +132,7 @@ def _parts(summary: pd.DataFrame, frame: Frame, names: list[str]) -> Picture:
                    [(place, human(bar.whole, "s")) for place, bar in enumerate(bars)])
              for column, (title, bars) in enumerate(cells)] for cells in grid if cells]
     return Picture(rows, (680 if max(map(len, rows)) == 1 else 420, 200 if len(rows) > 1 else 260),
-                   {name: shown[part] for part, name in figures.PART_NAMES.items() if part in shown})
+                   {name: shown[part] for part, name in STAGE_LABELS.items() if part in shown})
 
 
 def _grid(summary: pd.DataFrame, frame: Frame,

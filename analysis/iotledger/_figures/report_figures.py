@@ -14,6 +14,7 @@ import numpy as np
 import pandas as pd
 
 from .._base import text
+from .._base.definitions import STAGE_LABELS
 from .._base.points import short_names
 from .._base.text import SCALES, interval, scale_for
 from . import figures
@@ -248,9 +249,9 @@ def parts(bars: list[Bar], heading: str, x_title: str) -> Figure:
     grouped = any(bar.group for bar in bars)
     inner = [literal(figures.tick_text(bar.text)) for bar in bars]
     places: list[Any] = [[literal(bar.group) for bar in bars], inner] if grouped else inner
-    data = [_part(part, bars, places) for part in figures.PART_NAMES
+    data = [_part(part, bars, places) for part in STAGE_LABELS
             if any(bar.parts.get(part) for bar in bars)]
-    seconds = [[bar.parts.get(part, 0.0) for bar in bars] for part in figures.PART_NAMES
+    seconds = [[bar.parts.get(part, 0.0) for bar in bars] for part in STAGE_LABELS
                if any(bar.parts.get(part) for bar in bars)]
     if len(bars) <= MAX_TOTALS:
         data.append({"type": "scatter", "mode": "text", "x": places, "y": [1.0] * len(bars),
@@ -278,8 +279,8 @@ def as_shares() -> Figure:
 def _part(part: str, bars: list[Bar], places: list[Any]) -> Figure:
     values = [bar.parts.get(part, 0.0) for bar in bars]
     shares = [value / bar.whole if bar.whole else 0.0 for value, bar in zip(values, bars)]
-    return {"type": "bar", "x": places, "y": shares, "name": figures.PART_NAMES[part],
-            "legendgroup": figures.PART_NAMES[part],
+    return {"type": "bar", "x": places, "y": shares, "name": STAGE_LABELS[part],
+            "legendgroup": STAGE_LABELS[part],
             "marker": {"color": figures.PART_COLOURS[part]},
             "text": [f"{human(value, 's')} ({share:.0%})" for value, share in zip(values, shares)],
             "textposition": "none", "hovertemplate": "%{fullData.name}: %{text}<extra></extra>"}
@@ -292,7 +293,7 @@ def curve_legend(summary: pd.DataFrame, frame: Frame) -> list[tuple[str, str]]:
 
 def part_legend(bars: list[Bar]) -> list[tuple[str, str]]:
     """Names and colours of the parts that occur."""
-    return [(name, figures.PART_COLOURS[part]) for part, name in figures.PART_NAMES.items()
+    return [(name, figures.PART_COLOURS[part]) for part, name in STAGE_LABELS.items()
             if any(bar.parts.get(part) for bar in bars)]
 
 

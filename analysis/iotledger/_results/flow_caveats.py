@@ -160,43 +160,77 @@ def of_throughput(
     if tail > LONG_TAIL:
         highest = number / (1 - tail) if tail < 1 else math.inf
         yield Caveat(reason, number, highest)
-    for caveat in of_rate(tables, flow, point, operations, number):
+    for caveat in _of_count(tables, flow, point, operations, number):
         yield caveat._replace(high=caveat.high * highest / number)
 
 
-def of_rate(
+def _of_count(
     tables: Tables, flow: Flow, point: int, operations: Operations, number: float
 ) -> Iterator[Caveat]:
     """Yield the range that a rate of successes has because of their small number."""
     if not number > 0 or not len(operations) or flow.activity.are_sequential:
         return
     count = max(operations.is_good.sum() / tables.shares.get(flow.activity.name, 1.0), 1)
-    error = _error_of_count(tables, flow, point, count, len(set(operations.runs)))
-    reason = f"it rests on only {_count(round(count), flow)}"
-    yield Caveat(reason, max(number * (1 - error), 0.0), number * (1 + error))
+    low, high = _range_of_count(tables, flow, point, count, len(set(operations.runs)))
+    yield Caveat(f"it rests on only {_count(round(count), flow)}", number * low, number * high)
+
+
+def of_steady_rate(
+    tables: Tables, flow: Flow, point: int, operations: Operations, number: float
+) -> Iterator[Caveat]:
+    """Yield the caveats of a throughput after the warm-up, the most specific first.
+
+    Its time is shifted by one latency, so results that come in batches may just miss that time.
+
+    @param operations those after the warm-up
+    """
+    latencies = selected(operations.latencies, operations.is_good)
+    if not number > 0 or not len(latencies):
+        return
+    period = flows.period_of(tables, flow, point, int(operations.runs[0]))
+    spread = percentile_of(latencies, 0.95) - percentile_of(latencies, 0.05)
+    length = period.last - period.warm
+    is_explained = point in _points_with_faults(tables) or _is_growing(
+        tables, flow, point, operations
+    )
+    if spread > LONG_TAIL * length and not is_explained:
+        reason = f"latencies differ by {amount(spread, 's')} in only {amount(length, 's')}"
+        rest = max(1 - spread / length, 0.0)
+        yield Caveat(reason, number * rest, number / rest if rest else math.inf)
+    yield from _of_count(tables, flow, point, operations, number)
 
 
 def of_utilization(
     tables: Tables, main: Sequence[Flow], point: int, number: float
 ) -> Iterator[Caveat]:
-    """Yield the caveat of a utilization whose time has few operations of the largest flow."""
+    """Yield the caveats of a utilization whose time is short for the largest flow."""
     counts = {}
+    unfilled = {}  # the share of that time that passes before a flow's first success
     for flow in main:
         operations = flows.operations(tables, flow, point)
-        if len(operations) and not flow.activity.are_sequential:
-            run = int(operations.runs[0])
-            period = flows.period_of(tables, flow, point, run)
-            # The work of the last operations is done after that time.
-            is_inside = operations.is_steady & (operations.begins < period.last)
-            if period.warm < period.last:
-                inside = np.count_nonzero(is_inside & (operations.runs == run))
-                counts[flow] = inside / tables.shares.get(flow.activity.name, 1.0)
-    if counts:
-        flow = max(counts, key=counts.__getitem__)
-        error = _error_of_count(tables, flow, point, max(counts[flow], 1), 1)
-        reason = f"it rests on only {_count(round(counts[flow]), flow)} after the warm-up"
-        high = min(number / (1 - error), 1.0) if error < 1 else 1.0
-        yield Caveat(reason, max(number * (1 - error), 0.0), high)
+        if not len(operations) or flow.activity.are_sequential:
+            continue
+        run = int(operations.runs[0])
+        period = flows.period_of(tables, flow, point, run)
+        if period.warm >= period.last:
+            continue
+        is_of_run = operations.runs == run
+        # The work of the last operations is done after that time.
+        is_inside = is_of_run & operations.is_steady & (operations.begins < period.last)
+        counts[flow] = is_inside.sum() / tables.shares.get(flow.activity.name, 1.0)
+        ends = selected(operations.begins + operations.latencies, is_of_run & operations.is_good)
+        first_end = ends.min() if len(ends) else period.warm
+        unfilled[flow] = (first_end - period.warm) / (period.last - period.warm)
+    if not counts:
+        return
+    flow = max(counts, key=counts.__getitem__)
+    low, high = _range_of_count(tables, flow, point, max(counts[flow], 1), 1)
+    if unfilled[flow] > LONG_TAIL:
+        rest = max(1 - unfilled[flow], 0.0)
+        highest = min(number * high / rest, 1.0) if rest else 1.0
+        yield Caveat("the warm-up ends before the first result", number * low * rest, highest)
+    reason = f"it rests on only {_count(round(counts[flow]), flow)} after the warm-up"
+    yield Caveat(reason, number * low, min(number / low, 1.0) if low else 1.0)
 
 
 def of_peak(tables: Tables, point: int, peak: float, mean: float) -> Caveat:
@@ -228,12 +262,18 @@ def of_unended(tables: Tables, main: Sequence[Flow], point: int, run: int | None
     return [Caveat(f"the load ends {when}", seconds, math.inf)]
 
 
-def _error_of_count(tables: Tables, flow: Flow, point: int, count: float, runs: int) -> float:
-    """Return the share by which the number of a flow's operations in some time may be off."""
+def _range_of_count(
+    tables: Tables, flow: Flow, point: int, count: float, runs: int
+) -> tuple[float, float]:
+    """Return the range of the expected number of a flow's operations, in multiples of a count."""
     nodes = periods.senders(tables, point, flow.activity.sender(flow.group))
     if (nodes["pattern"] == "random").any():
-        return Z_975 / math.sqrt(count)  # of a Poisson count
-    return float(nodes["count"].sum() * runs / count)  # one more for each node
+        # The 95 % interval of a Poisson count, whose square root has a standard deviation of 1/2.
+        low = max(math.sqrt(count) - Z_975 / 2, 0.0) ** 2
+        high = (math.sqrt(count + 1) + Z_975 / 2) ** 2
+        return low / count, high / count
+    error = float(nodes["count"].sum() * runs / count)  # one more for each node
+    return max(1 - error, 0.0), 1 + error
 
 
 def _count(count: int, flow: Flow) -> str:

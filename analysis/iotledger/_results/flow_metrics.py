@@ -275,7 +275,7 @@ class FlowMetrics:
             rates = np.array([self._steady_rate(flow, point, int(number)) for number in runs])
             value = _evaluate(rates[~np.isnan(rates)], runs[~np.isnan(rates)], statistic)
             steady = operations[operations.is_steady]
-            caveats = flow_caveats.of_rate(self._tables, flow, point, steady, value.number)
+            caveats = flow_caveats.of_steady_rate(self._tables, flow, point, steady, value.number)
             return replace(value, caveats=list(caveats))
         value = self._of_row(
             flow.activity.name, f"{flow.prefix}.{THROUGHPUT}", statistic, point, run

@@ -23,7 +23,8 @@ def summarise(tables: Tables) -> pd.DataFrame:
     swept = cells(tables.points)
     rows = [{"point": point, **swept[point], "quantity": row.name, "unit": row.unit, **row.samples[point].statistics}
             for point, row in samples.of(tables).listed]
-    return pd.DataFrame(rows, columns=["point", *swept[tables.points[0].number], "quantity", "unit", *COLUMNS])
+    summary = pd.DataFrame(rows, columns=["point", *swept[tables.points[0].number], "quantity", "unit", *COLUMNS])
+    return summary if rows else summary.astype(dict.fromkeys(COLUMNS, float))
 
 
 def of_runs(tables: Tables) -> pd.DataFrame:

@@ -9,9 +9,9 @@ from typing import TYPE_CHECKING, Iterator
 
 import numpy as np
 
+from .._base.definitions import STAGE_LABELS
 from .._base.text import human
 from .._figures import report_figures
-from .._figures.figures import PART_NAMES
 from .._figures.report_figures import A_THIRD, WHOLE_PAGE, Figure, shortened, title
 from .._figures.report_page import Section, Table
 from . import events, row_ids
@@ -79,7 +79,7 @@ def show_slowest(tables: Tables, activity: Activity, words: list[str], nouns: st
     rows = rows if rows.empty else rows[rows["latency_s"] > 0]  # the others have nothing to trace
     if rows.empty:
         return
-    shown = {PART_NAMES[name]: values.tolist() for name, values in activity.stages(rows).items()
+    shown = {STAGE_LABELS[name]: values.tolist() for name, values in activity.stages(rows).items()
              if (values > 0).any()}
     begun = tables.of_load(rows, activity.begin).tolist()
     cells = [[*tables.values[row["point"]], row["run"], *(row[word] for word in words), f"{begun[place]:.3f}",

@@ -29,14 +29,16 @@ def quantities(tables: Tables) -> Iterator[Quantity]:
 
     `election` and `resume` count from the crash; they are infinite if it never came to that. A leader
     that crashes before it has made a block keeps those waiting who wait since an earlier crash.
-    `lost` is of all the run.
+    `lost` has one value for each run.
     """
     rows = [row for (point, run), events in tables.events.groupby(["point", "run"])
             for row in _of_run(point, run, events)]
     crashes = pd.DataFrame(rows, columns=["point", "run", *NAMES])
     for point, own in crashes.groupby("point"):
-        for name in NAMES:
+        for name in ("election", "resume"):
             yield Quantity(point, f"failover.{name}", own[name].fillna(math.inf), own)
+        runs = own.drop_duplicates("run")
+        yield Quantity(point, "failover.lost", runs["lost"], runs)
 
 
 def _of_run(point: int, run: int, events: pd.DataFrame) -> Iterator[dict[str, Any]]:
@@ -69,8 +71,8 @@ def _of_run(point: int, run: int, events: pd.DataFrame) -> Iterator[dict[str, An
 def _table(tables: Tables, summary: pd.DataFrame) -> Table:
     """A row for each point at which a leader crashed; after several crashes, rows for the mean and the extremes."""
     found = by_quantity(summary)
-    crashes = {point: found[point, "failover.lost"]["count"] for point in points_in(summary)
-               if (point, "failover.lost") in found}
+    crashes = {point: found[point, "failover.resume"]["count"] for point in points_in(summary)
+               if (point, "failover.resume") in found}
     several = max(crashes.values(), default=0) > 1
     rows = [[*tables.values[point], *[f"{statistic} of {count}"] * several,
              *(_cell(found.get((point, f"failover.{name}")), statistic) for name in NAMES)]

@@ -140,7 +140,7 @@ class Activity(Subject):
         return flow if self.are_messages else ""
 
     def stages(self, rows: pd.DataFrame) -> Mapping[str, pd.Series]:
-        """What each latency is made of [s], by the names of PART_NAMES; no number where the result does not tell."""
+        """What each latency is made of [s], by the names of STAGE_LABELS; no number where the result does not tell."""
         return {}
 
     def flows(self, rows: pd.DataFrame) -> list[tuple[str, pd.DataFrame]]:

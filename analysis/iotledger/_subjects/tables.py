@@ -263,8 +263,8 @@ class Tables:
 
     @property
     def has_workload(self) -> bool:
-        """Whether there is a ledger with a workload. Devices that never call it are none, nor are real programs."""
-        return "transactions" in self and not (self.may_leave_ledger_idle and self.transactions.empty)
+        """Whether any client has called a ledger."""
+        return "transactions" in self and not self.transactions.empty
 
     @property
     def may_leave_ledger_idle(self) -> bool:

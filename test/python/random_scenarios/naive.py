@@ -24,6 +24,7 @@ ATTACKS = ("replay", "sybil", "flood", "revoked-certificate")
 PARTS = ("idle", "busy", "radio", "sleep", "wake")
 REFUSAL = "refused by the server"
 DROPPED = "dropped by mqtt.rateLimit.publishes"
+SEPARATE_SAMPLES = 3600  # after which idle samples share a row of resources.csv
 OUTAGES = ("crash", "stop", "link-down", "partition", "freeze")
 WORKERS = {
     "reading": ("publisher", "subscriber", "broker"),
@@ -400,8 +401,14 @@ def _samples(run: Run) -> dict[str, Rows]:
     """Return the measured rows of resources.csv by role, with their overlap with the workload."""
     begin, end = _workload(run)
     previous: dict[tuple[str, str], float] = {}
+    lengths: dict[tuple[str, str], list[float]] = defaultdict(list)
     for row in run["resources"]:
         time = float(row["time_s"])
+        of_node = lengths[row["node"], row["role"]]
+        of_node.append(time - previous.get((row["node"], row["role"]), 0.0))
+        row["samples"] = 1
+        if len(of_node) > SEPARATE_SAMPLES:
+            row["samples"] = max(round(of_node[-1] / percentile(of_node[:100], 50)), 1)
         overlap = min(time, end) - max(previous.get((row["node"], row["role"]), 0.0), begin)
         row["overlap"] = repr(overlap) if overlap > 0 else ""
         previous[row["node"], row["role"]] = time
@@ -461,7 +468,7 @@ def _resources(run: Run) -> Groups:
             nodes = by([row for row in rows if row["overlap"]], "node").values()
             yield {"role": role}, [[(row, float(row["overlap"])) for row in node] for node in nodes]
         else:
-            yield {"role": role}, [[(row, 1.0)] for row in rows]
+            yield {"role": role}, [[(row, 1.0)] for row in rows for _ in range(row["samples"])]
 
 
 def _resources_in_workload(run: Run) -> Groups:

@@ -209,9 +209,8 @@ class Terms:
             if group := self._balance_group(name):
                 rows = naive.failed_messages(where(self.run["balance"], group=group))
             for row in rows:
-                causes[row.get("outcome"), row.get("cause"), row.get("code")] += int(
-                    row.get("count", 1)
-                )
+                cause = row["detail"] if name == "stream" else row.get("cause")
+                causes[row.get("outcome"), cause, row.get("code")] += int(row.get("count", 1))
             if causes:
                 yield _exactly(f"cause of loss of {name}", max(causes.values()) / causes.total())
 

@@ -29,12 +29,13 @@ def find_fault(folder: Path) -> str:
         scenario = il.Scenario.load(folder / "scenario.yaml").at_point({})
         factors = Catalog(scenario).defaults(with_energy=True)
         for factor in factors:
-            factor.change(factor.scaled(0.5))
+            if factor.scaled:  # a flag has no multiple
+                factor.change(factor.scaled(0.5))
     except Exception as error:  # any is a fault, for which the scenario is then made smaller
         return f"a scenario has no factors: {error!r}"
     if draw.random() >= SHARE:
         return ""
-    factor = draw.choice(factors)
+    factor = draw.choice([factor for factor in factors if factor.scaled])
     done = subprocess.run(
         [
             sys.executable,
