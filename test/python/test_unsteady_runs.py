@@ -248,5 +248,5 @@ def test_a_ledger_that_nobody_calls_has_a_report_and_its_resources(tmp_path):
     result = il.Result(tmp_path / "idle")
 
     assert result.transactions.empty and (result.folder / "report.html").is_file()
-    samples = result.resources.query("role == 'orderer'")["cpu_util"]
+    samples = result.resources.query("role == 'orderer' and measured_s > 0")
     assert result.summary.set_index("quantity").loc["orderer.cpu", "count"] == len(samples)
