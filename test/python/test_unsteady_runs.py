@@ -64,6 +64,29 @@ def bursty(interval):
     }
 
 
+def telemetry(seconds, publishers, **keys):
+    return {**MESSAGES, "traffic": {"duration": f"{seconds}s", "publishers": publishers}, **keys}
+
+
+def full_window(seconds):
+    publishers = {"interval": "10.4ms", "payload": "50B"}
+    return telemetry(seconds, publishers, **{"mqtt.qos": 1, "network.link.delay": "105ms"})
+
+
+def one_camera(seconds):
+    camera = {"name": "camera", "interval": "1s", "payload": "140KB"}
+    publishers = [{"count": 40, "interval": "500ms"}, camera]
+    return telemetry(seconds, publishers, **{"network.link.rate": "1Mbps"})
+
+
+def late(seconds, fault):
+    return telemetry(seconds, {"count": 5, "interval": "500ms"}, faults=[{**fault, "at": "97s"}])
+
+
+DELAYED = {"type": "degrade", "node": "publisher*", "delay": "2s"}
+FROZEN = {"type": "freeze", "node": "subscriber1"}
+
+
 def answer(scenario, condition):
     return il.run({**scenario, "require": condition}).answer
 
@@ -86,6 +109,10 @@ def said(found):
         (crashing(200), crashing(260), "max outage.heard < 30s", "the load ends 10."),
         (bursty("20s"), bursty("100ms"), "max broker cpu < 40%", "results.interval"),
         (bursty("20s"), bursty("100ms"), "max broker.cpu < 40%", "results.interval"),
+        (full_window(20), full_window(80), "p95 latency < 500ms", "a queue is still growing"),
+        (one_camera(30), one_camera(120), "max latency < 10s", "a queue is still growing"),
+        (late(100, DELAYED), late(400, DELAYED), "p95 latency < 1s", "a fault lasts beyond"),
+        (late(110, FROZEN), late(400, FROZEN), "loss < 20%", "a fault lasts beyond"),
         pytest.param(
             ledger(10, 76, **{"hosts.peer.speed": 0.2, "workload.clients": 2}),
             ledger(40, 76, **{"hosts.peer.speed": 0.2, "workload.clients": 2}),
@@ -94,7 +121,19 @@ def said(found):
             marks=pytest.mark.long,
         ),
     ],
-    ids=["backlog", "burst", "late loss", "cut recovery", "peak", "peak of a row", "pipeline"],
+    ids=[
+        "backlog",
+        "burst",
+        "late loss",
+        "cut recovery",
+        "peak",
+        "peak of a row",
+        "slow growth",
+        "one publisher",
+        "lasting delay",
+        "lasting loss",
+        "pipeline",
+    ],
 )
 def test_a_verdict_that_changes_was_called_unreliable(first, second, condition, reason):
     before, after = answer(first, condition), answer(second, condition)
@@ -221,6 +260,41 @@ def test_a_steady_throughput_of_two_blocks_is_unreliable():
     found = answer(ledger(5, 6, **{"fabric.BatchTimeout": "2s"}), "steady throughput > 5.9")
 
     assert "unreliable: latencies differ by" in said(found)
+
+
+def test_a_latency_in_a_saturated_wifi_cell_is_unreliable():
+    cell = {"nodes": "publisher*", "rate": "6Mbps"}
+    publishers = {"count": 6, "interval": "100ms", "payload": "10KB"}
+    scenario = {"wifi.hall": cell, "traffic": {"duration": "6s", "publishers": publishers}}
+
+    assert "This verdict is unreliable" in said(answer(scenario, "p95 latency < 5s"))
+
+
+def test_five_caught_keys_do_not_show_a_share_of_95_percent():
+    scenario = {
+        **MESSAGES,
+        "keyVerification": {"devices": 4, "rounds": 5, "pairs": [[1, 2]], "payload": "1KB"},
+        "faults": [{"type": "tamper-key", "device": 1, "target": 2}],
+    }
+
+    assert "it rests on only 5 attempts" in said(answer(scenario, "pubcheck.caught > 95%"))
+    assert "unreliable" not in said(answer(scenario, "pubcheck.caught >= 100%"))
+
+
+def test_a_closed_loop_that_fills_no_block_is_held_back_by_the_batch_timeout():
+    control = {"type": "closed-loop", "opts": {"slots": 5}}
+    only = {"label": "a", "operation": "CreateAsset", "txNumber": 30, "rateControl": control}
+    found = answer({**MESSAGES, "fabric.orderers": 1, "workload.rounds": [only]}, "throughput > 20")
+
+    assert "the batch timeout cuts most blocks, with" in said(found)
+
+
+def test_find_blames_the_cause_in_the_balance_for_the_loss_of_an_outage():
+    crash = {"type": "crash", "node": "broker", "at": "60s", "duration": "20s"}
+    scenario = {**SENSORS, "traffic.duration": "180s", "faults": [crash]}
+    limit = il.find(scenario, "faults[0].duration", "loss < 10%", tries=4, jobs=1)
+
+    assert "failed messages with the cause" in limit.cause
 
 
 def test_the_range_of_a_poisson_rate_covers_the_exact_interval():

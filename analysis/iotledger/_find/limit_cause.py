@@ -94,7 +94,8 @@ def find(
     if cut_off := _of_offline(over, None):
         return cut_off
     if failure and is_loss:
-        return failure
+        is_unexplained = failure.kind == "failure"
+        return (is_unexplained and _of_balance(over, under, broken, None)) or failure
     if over.sent < SENT:
         return Bottleneck(
             "clients",
@@ -160,10 +161,14 @@ def _of_batches(outcome: Outcome, outline: _core.Outline) -> Bottleneck | None:
 
 
 def _of_balance(
-    over: Outcome, under: Outcome | None, broken: Sequence[Clause]
+    over: Outcome,
+    under: Outcome | None,
+    broken: Sequence[Clause],
+    kinds: Sequence[str] | None = PLAIN_KINDS,
 ) -> Bottleneck | None:
-    """The cause in the message balance whose share has risen most, if it needs no further
-    explanation.
+    """The cause in the message balance whose share has risen most.
+
+    @param kinds of the causes that need no further explanation; None: all
     """
 
     def shares(outcome: Outcome) -> dict[str, float]:
@@ -181,7 +186,8 @@ def _of_balance(
         "telemetry"
     }  # other failures do not matter
     if (
-        (code != Cause.MESSAGE_DROPPED and causes.kind_of(code) not in PLAIN_KINDS)
+        not code
+        or (kinds and code != Cause.MESSAGE_DROPPED and causes.kind_of(code) not in kinds)
         or after[cause] <= before.get(cause, 0.0)
         or any(
             not (is_of_telemetry or flow.activity.are_messages or flow.rows["good"].all())

@@ -117,7 +117,14 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
         point: not tables.unfinished and all(clause_check.passed for clause_check in every)
         for point, every in checks.items()
     }
-    limit = bottleneck.tell(tables, places, [point for point in passed if not passed[point]])
+    slow = [
+        point
+        for point, every in checks.items()
+        if any(
+            not check.passed and check.clause.quantity in (LATENCY, THROUGHPUT) for check in every
+        )
+    ]
+    limit = bottleneck.tell(tables, places, [point for point in passed if not passed[point]], slow)
     return Answer(
         question,
         figures,

@@ -23,8 +23,10 @@ CHANCE = 4  # standard deviations of a Poisson count, by which a backlog has to 
 GROWING = 0.01  # [s/s] by which latency rises if a queue gets 1 % more than it serves
 # The percentiles in which that is looked for: a queue may hold up all operations, or only some.
 PERCENTILES = (0.1, 0.5, 0.9)
+LINEAR = 0.7  # the smallest of a line's three rises, as a share of the largest
 ERRORS = 4  # standard errors of the first quarter's mean, by which a rise has to exceed chance
 FEWEST = 40  # operations that show a trend
+FEWEST_OF_ONE = 16  # the same of one publisher, whose messages all wait in one queue
 
 
 class Backlog(NamedTuple):
@@ -49,8 +51,18 @@ def growth_of(
     if flow.activity.are_sequential or not wanted.any():
         return 0.0
     period = flows.period_of(tables, flow, point, run)
+    span = period.warm, period.last
     begins, latencies = selected(operations.begins, wanted), selected(operations.latencies, wanted)
-    return latency_growth(begins, latencies, (period.warm, period.last), fatal, tail)
+    growth = latency_growth(begins, latencies, span, fatal, tail)
+    publishers = flows.publishers(tables, flow, point)
+    if growth or publishers is None:
+        return growth
+    # The other publishers' messages may hide the queue of the slowest one.
+    publishers = publishers[wanted]
+    is_of_slowest = (publishers == publishers.iloc[latencies.argmax()]).to_numpy()
+    return latency_growth(
+        begins[is_of_slowest], latencies[is_of_slowest], span, fatal, tail, FEWEST_OF_ONE
+    )
 
 
 @once
@@ -79,16 +91,18 @@ def latency_growth(
     span: tuple[float, float],
     fatal: float = math.inf,
     tail: float = 0.0,
+    fewest: int = FEWEST,
 ) -> float:
     """Return by how much latency rises [s/s] if it does so from quarter to quarter, and else 0.
 
     @param span the steady time [s]
     @param fatal a growth [s/s] that counts although it is below GROWING, as the run was shortened
     @param tail share of the slowest operations that the condition leaves out
+    @param fewest steady operations that show a trend
     """
     begin, end = span
     is_steady = begins >= begin
-    if is_steady.sum() < FEWEST or end <= begin:
+    if is_steady.sum() < fewest or end <= begin:
         return 0.0
     numbers = np.minimum((4 * (begins - begin) / (end - begin)) // 1, 3)
     quarters = [latencies[is_steady & (numbers == number)] for number in range(4)]
@@ -103,8 +117,9 @@ def latency_growth(
         rise = steps[3] - steps[0]
         if (rises > 0).all() and rises[2] > rises[0] / 3 and rise > max(0.1 * steps[0], chance):
             slope = rise / (0.75 * (end - begin))
-            is_straight = rises.min() > rises.max() / 3  # chance seldom draws a line
-            if (share in PERCENTILES and slope >= GROWING) or (is_straight and slope >= fatal):
+            straightness = rises.min() / rises.max()  # chance seldom draws a line
+            is_steep = share in PERCENTILES and slope >= GROWING
+            if is_steep or straightness > LINEAR or (straightness > 1 / 3 and slope >= fatal):
                 slopes.append(slope)
     return float(max(slopes))
 

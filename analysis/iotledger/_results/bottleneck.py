@@ -98,16 +98,22 @@ def find(outcome: Outcome, counts_losses: bool = True) -> Bottleneck | None:
     )
 
 
-def tell(tables: Tables, places: Places, failing: Collection[int] = ()) -> Line:
+def tell(
+    tables: Tables, places: Places, failing: Collection[int] = (), slow: Collection[int] = ()
+) -> Line:
     """Return the bottleneck of the busiest point that has one, or else the busiest resource.
 
     @param failing the points that do not meet the requirement, which come first
+    @param slow those of them that miss a latency or a throughput, which a timer may explain
     """
     outcomes = {point: Outcome(tables, point=point) for point in tables.runs}
     busy = {
         point: outcome.uses[0].busy if outcome.uses else 0.0 for point, outcome in outcomes.items()
     }
     found = {point: limit for point, outcome in outcomes.items() if (limit := find(outcome))}
+    for point in slow:
+        if point not in found and (timer := _of_batch_timeout(outcomes[point])):
+            found[point] = timer
     candidates = [point for point in found if point in failing] or list(found or busy)
     point = max(candidates, key=busy.__getitem__)
     if found:
@@ -219,6 +225,26 @@ def _of_ledger(outcome: Outcome) -> Bottleneck | None:
     return None
 
 
+def _of_batch_timeout(outcome: Outcome) -> Bottleneck | None:
+    """Return Raft's batch timeout if it cuts most blocks, and that wait is the longest stage."""
+    blocks = outcome.of_point(outcome.tables.blocks)
+    by_timer = blocks["reason"] == "timeout"
+    if not by_timer.mean() > 0.5 or any(use.kind == "consensus" for use in outcome.uses):
+        return None
+    for flow in outcome.main:
+        stages = flow.activity.stages(flow.rows[flow.rows["good"]])
+        means = pd.Series({stage: times.mean() for stage, times in stages.items()}, dtype=float)
+        if means.notna().any() and means.idxmax() == "cut":
+            size = blocks.loc[by_timer, "transactions"].mean()
+            return Bottleneck(
+                "time-out",
+                "the batch timeout",
+                predicate=f"cuts most blocks, with {size:.3g} transactions on average",
+                key=f"fabric.BatchTimeout and {BLOCK}",
+            )
+    return None
+
+
 def _of_window(outcome: Outcome) -> Bottleneck | None:
     """Return the in-flight window for which messages wait longest, if that is no passing wait."""
     windows = [use for use in outcome.uses if use.kind in ("outbox", "window")]
@@ -273,9 +299,12 @@ def _of_growth(outcome: Outcome) -> Bottleneck | None:
         for stage, times in flow.activity.stages(rows).items():
             if (rise := times[is_late].mean() - times[~is_late].mean()) > 0:
                 rises[f" in the stage '{STAGE_LABELS[stage]}' of {flow.name}"] = rise
+    predicate = f"grows by {human(outcome.growth, 's')} per second"
+    if outcome.uses and outcome.uses[0].busy >= NEAR:
+        predicate += f", while {of_use(outcome, outcome.uses[0]).sentence('')}"
     return Bottleneck(
         "queue",
         f"a queue{max(rises, key=rises.__getitem__)}",
-        predicate=f"grows by {human(outcome.growth, 's')} per second",
+        predicate=predicate,
         may_be_symptom=True,
     )

@@ -102,6 +102,8 @@ class Evaluator:
         elif row.definition.name == "<role>.cpu" and statistic != "mean" and value.count:
             mean = self.samples.evaluate(row, "mean", point, run).number
             caveats.append(flow_caveats.of_peak(self.tables, point, value.number, mean))
+        elif row.definition.name == "pubcheck.caught" and statistic == "mean" and value.count:
+            caveats.append(flow_caveats.of_share(value.number, value.count, "attempts"))
         return replace(value, caveats=caveats)
 
     def choices(self, term: Term) -> list[str]:

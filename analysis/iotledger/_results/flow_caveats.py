@@ -23,10 +23,11 @@ from .samples import share_of
 from .value import WIDE, Caveat
 
 GROWING = "a queue is still growing at the end of the run"
+LASTING_FAULT = "a fault lasts beyond the load, and covers only a part of it"
 ON_BURST = "only the burst allowance keeps a client within the rate limit"
 # The following are our choice.
 LONG_TAIL = 0.05  # share of a load's time that may pass after the last start
-SATURATED = 0.99  # utilization from which a rate limit counts as fully used
+SATURATED = 0.99  # utilization from which a resource or a rate limit counts as fully used
 SHORTEST_SAMPLE = 0.1  # [s] in which a peak is looked for
 
 
@@ -52,6 +53,8 @@ def of_latency(
         yield Caveat("the run is shorter than one cycle of the traffic", number)
     yield from _of_unsteady(tables, flow, point, operations, number, math.inf)
     if point in _points_with_faults(tables):  # the values are no sample of one distribution
+        late = _under_lasting_fault(tables, point, operations)
+        yield from _of_lasting_fault(number, statistic_of(late.latencies[late.is_good], statistic))
         return
     yield from _of_start(flow, operations, statistic, number)
     latencies = selected(operations.latencies, operations.is_good)
@@ -110,6 +113,8 @@ def of_loss(
     if math.isnan(number):
         return
     yield from _of_unsteady(tables, flow, point, operations, number, 1.0)
+    late = _under_lasting_fault(tables, point, operations)
+    yield from _of_lasting_fault(number, statistic_of(1.0 - late.is_good[~late.is_pending], "mean"))
     has_ended = ~operations.is_pending
     if number == 1 or point in _points_with_faults(tables) or not has_ended.any():
         return
@@ -121,15 +126,41 @@ def of_loss(
         said = f"{percent(after)} fail after the warm-up"
         yield Caveat(said, min(number, after), max(number, after))
         is_late = steady & (operations.begins >= np.quantile(operations.begins[steady], 0.75))
-        late = float((~operations.is_good[is_late]).mean())
-        if is_late.sum() >= backlog.FEWEST and late > WIDE * after:  # as when a queue has filled up
-            yield Caveat(f"{percent(late)} fail near the end", number, max(number, late))
-    # Wilson's score interval.
+        last = float((~operations.is_good[is_late]).mean())
+        if is_late.sum() >= backlog.FEWEST and last > WIDE * after:  # as when a queue has filled up
+            yield Caveat(f"{percent(last)} fail near the end", number, max(number, last))
     count = has_ended.sum() / tables.shares.get(flow.activity.name, 1.0)
+    yield of_share(number, count, flow.activity.nouns)
+
+
+def of_share(share: float, count: float, nouns: str) -> Caveat:
+    """Return Wilson's 95 % score interval of a share of some independent attempts."""
     weight = Z_975**2 / count
-    half = math.sqrt(weight * number * (1 - number) + weight**2 / 4)
-    low, high = ((number + weight / 2 + side) / (1 + weight) for side in (-half, half))
-    yield Caveat(f"it rests on only {_count(round(count), flow)}", low, high, is_of_sampling=True)
+    half = math.sqrt(weight * share * (1 - share) + weight**2 / 4)
+    low, high = ((share + weight / 2 + side) / (1 + weight) for side in (-half, half))
+    reason = f"it rests on only {round(count):,} {noun(round(count), nouns)}"
+    return Caveat(reason, low, high, is_of_sampling=True)
+
+
+def _under_lasting_fault(tables: Tables, point: int, operations: Operations) -> Operations:
+    """Return the operations that start after the last fault that outlasts the load of their run.
+
+    A longer run has more of these alone. There are none if all operations start under that fault.
+    """
+    is_late = np.zeros(len(operations), dtype=bool)
+    if point in _points_with_faults(tables):
+        for run, faults in tables.faults[tables.faults["point"] == point].groupby("run"):
+            is_of_run = operations.runs == run
+            last = operations.begins[is_of_run].max(initial=0.0)
+            lasts = (faults["begin_s"] <= last) & ~(faults["end_s"] <= last)
+            is_late |= is_of_run & (operations.begins >= faults.loc[lasts, "begin_s"].max())
+    return operations[is_late]
+
+
+def _of_lasting_fault(number: float, under_fault: float) -> Iterator[Caveat]:
+    """@param under_fault the value of the operations under the fault; NaN if there are none"""
+    if math.isfinite(under_fault):
+        yield Caveat(LASTING_FAULT, min(number, under_fault), max(number, under_fault))
 
 
 def of_throughput(
@@ -150,6 +181,11 @@ def of_throughput(
         yield Caveat(reason, number * min(period.length / duration, 1.0), number)
     if flow.activity.are_messages and _relies_on_burst_allowance(tables, point):
         yield Caveat(ON_BURST, 0.0, number)
+    late = _under_lasting_fault(tables, point, operations)
+    success = statistic_of(1.0 * late.is_good[~late.is_pending], "mean")
+    if operations.is_good.any():
+        usual = operations.is_good[~operations.is_pending].mean()
+        yield from _of_lasting_fault(number, number * success / usual)
     highest = number
     reason = f"{percent(tail)} of its time is the wait for the last {flow.activity.nouns}"
     if tail > LONG_TAIL and _is_growing(tables, flow, point, operations):
@@ -298,6 +334,10 @@ def _of_unsteady(
     if _is_growing(tables, flow, point, operations):
         advice = f"A queue of {flow.spoken} is still growing, so a longer run gives worse figures"
         yield Caveat(GROWING, low, high, advice)
+    elif flow.activity.name == "telemetry":  # publishers do not slow down for a saturated resource
+        for use in load.of_points(tables).get(point, [])[:1]:
+            if use.busy >= SATURATED and use.kind != "throttle":
+                yield Caveat(f"{use.name} is saturated, so its queue may grow", low, high)
     if stall := _tell_stall(tables, flow, point, operations):
         advice = f"The senders of {flow.spoken} stopped after a failure: {stall}"
         yield Caveat(stall, low, high, advice)

@@ -132,7 +132,7 @@ def _check(clause: Clause, metric: Metric, value: Value, run: int, is_limited: b
     if check.fails_by_left_out:
         return check
     for caveat in value.caveats:
-        if clause.bound == 0 and caveat.is_of_sampling:  # no number of samples would do
+        if clause.bound in (0, 1) and caveat.is_of_sampling:  # no number of samples would do
             continue
         if clause.holds(caveat.low) != clause.holds(caveat.high):
             return check._replace(caveat=caveat.reason)

@@ -139,6 +139,14 @@ def operations(tables: Tables, flow: Flow, point: int) -> Operations:
     return Operations(runs, begins, latencies, is_good, is_waiting, is_overdue, is_steady)
 
 
+def publishers(tables: Tables, flow: Flow, point: int) -> pd.Series[str] | None:
+    """Return the publisher of each of a flow's `operations`, or None if they are no messages."""
+    rows = tables.rows(flow.activity)
+    if "publisher" not in rows:
+        return None
+    return rows["publisher"].iloc[_positions(tables, flow.activity).get((point, flow.group), [])]
+
+
 @once
 def steady_maxima(tables: Tables, flow: Flow) -> dict[tuple[int, int], float]:
     """Return the latency of the slowest success after the warm-up, by point and run.

@@ -185,6 +185,8 @@ def _of_range(
         verdict = "; the verdict holds across that range"
     if may_change:
         verdict = ", so the verdict could change"
+        if focus.judge and focus.judge(ends[0]) == focus.judge(ends[1]):
+            verdict = "; the verdict is the opposite across that range"
     real = f"The real {focus.label}{focus.place} may be {low} to {high}{verdict}."
     return Remark(
         MAY_CHANGE if may_change else PLAIN, share, [f"{real} {title} {_tell_error(error)}.", real]

@@ -453,7 +453,7 @@ def _energies_per_work(run: Run) -> Groups:
         "transaction": len(run["transactions"]),
     }
     for fields, (rows, name) in _energies(run):
-        messages = len(where(_ended_publishes(run), group=fields["role"]))
+        messages = len(where(run["publishes"], group=fields["role"]))
         yield {**fields, "work": "message"}, ratio(total(rows, name), messages)
         for work, amount in amounts.items():
             if fields["role"] in WORKERS[work]:

@@ -71,8 +71,10 @@ def _check_resources(rows: list[Row], groups: Groups) -> Iterator[str]:
 def _check_delays(rows: list[Row], groups: Groups) -> Iterator[str]:
     """No reading is faster than the links that it crosses."""
     for row in rows:
-        publisher, receiver = groups[row["publisher"]], groups[row["receiver"]]
-        links = (publisher, groups[publisher["broker"]], groups[receiver["broker"]], receiver)
+        links = []
+        for node in (row["publisher"], row["receiver"]):
+            if not node.startswith("$share/"):  # the row does not say which member received it
+                links += [groups[node], groups[groups[node]["broker"]]]
         least = sum(Decimal(link["delay_s"]) for link in links if not Decimal(link["jitter_s"]))
         if row["latency_s"] and Decimal(row["latency_s"]) < least:
             yield f"nodes.csv: a reading is faster than its links, {least} s: {row}"
