@@ -211,16 +211,14 @@ class Evaluator:
             if not covered:
                 return Value()
             number = max(use.peak if is_peak else use.busy for use in covered)
-            caveats = [
-                *_thread_caveats(uses, term),
-                *flow_caveats.of_utilization(self.tables, self.flows.main, point, number),
-            ]
+            caveats = [*_thread_caveats(uses, term)]
             if is_peak:
                 mean = max(use.busy for use in covered)
                 caveats.append(flow_caveats.of_peak(self.tables, point, number, mean))
             else:
                 low, high = max(use.low for use in covered), max(use.high for use in covered)
                 caveats.append(Caveat(FEW_SAMPLES, low, high))
+            caveats += flow_caveats.of_utilization(self.tables, self.flows.main, point, number)
             return Value(number, 1, caveats=caveats)
 
         subject = term.subject.lower()

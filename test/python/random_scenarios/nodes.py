@@ -16,7 +16,7 @@ from iotledger import _core
 
 Row = dict[str, str]
 Groups = Mapping[str, Row]  # the row of nodes.csv, by node
-PROCESSES = ("chaincode", "couchdb", "system")  # roles of resources.csv that are no nodes
+PROCESSES = ("store", "chaincode", "couchdb", "system")  # roles of resources.csv that are no nodes
 
 
 def find_faults(folder: Path, scenario: il.Scenario) -> Iterator[str]:
