@@ -323,8 +323,8 @@ def test_a_ledger_that_took_nothing_says_why(tmp_path):
             ("failed", "b 2 3 UNAVAILABLE: connection refused"))])
     points = [Point(number, {}, f"{number:04}", "") for number in (1, 2, 3)]
     assert failures.find(Tables(tmp_path, points)) == {
-        1: "none of 9 transactions succeeded: 5 MVCC_READ_CONFLICT, 3 UNAVAILABLE, 1 UNKNOWN "
-           "(connection refused)",
+        1: "none of 9 transactions succeeded: 5 MVCC_READ_CONFLICT, 3 UNAVAILABLE "
+           "(connection refused), 1 odd",
         3: "no transaction was sent"}
 
 

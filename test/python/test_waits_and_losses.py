@@ -234,3 +234,16 @@ def test_a_refusal_names_the_key_to_change(fabric: dict[str, Any], key: str) -> 
 
     codes = Tables(result.folder).events.query("event == 'failed'")["cause_code"]
     assert {CAUSES[code]["key"] for code in codes} == {f"fabric.{key}"}
+
+
+def test_statuses_with_the_same_reason_are_one_cause(tmp_path: Path) -> None:
+    """A query of a missing asset ends as UNKNOWN, and a transfer of one as ABORTED."""
+    operations = {"ReadAsset": 2, "TransferAsset": 1}
+    rate = {"type": "fixed-rate"}
+    rounds = [{"label": "missing", "txNumber": 30, "rateControl": rate, "operations": operations}]
+
+    result = il.run(il.Scenario.of({"fabric": {}, "workload.rounds": rounds}), out=tmp_path)
+
+    assert set(result.transactions["code"]) == {"UNKNOWN", "ABORTED"}
+    assert "none of 30 transactions succeeded: 30 chaincode error" in str(result.answer)
+    assert "30 transactions of missing: chaincode error" in str(result.answer)

@@ -58,13 +58,14 @@ def find(tables: Tables) -> dict[int, str]:
         for activity in (own for own in activities_of(tables) if own.succeeded):
             ends = activity.counted(tables.whole(activity.name).ends)
             if (wanted := activity.wanted(tables, point, ends[ends["point"] == point.number])) is not None:
-                lines.append(_of_all(activity, wanted, activity.reasons(events.get(point.number, tables.events[:0]))))
+                reasons = activity.reasons(events.get(point.number, tables.events[:0]))
+                lines.append(_of_all(tables, point.number, activity, wanted, reasons))
         if lines and all(lines):
             found[point.number] = "; ".join(lines)
     return found
 
 
-def _of_all(told: Activity, ends: pd.DataFrame, reasons: Counter[str]) -> str:
+def _of_all(tables: Tables, point: int, told: Activity, ends: pd.DataFrame, reasons: Counter[str]) -> str:
     """A line if all of these failed, else nothing."""
     if ends["is_good"].any():
         return ""
@@ -74,8 +75,8 @@ def _of_all(told: Activity, ends: pd.DataFrame, reasons: Counter[str]) -> str:
     what = (f"none of {count:,} {told.nouns} {told.succeeded}" if count > 1 else
             f"no {noun(count, told.nouns)} {told.succeeded.replace('were', 'was')}")
     counts: Counter[str] = Counter()
-    for how, times in zip(_how(told, ends), ends["count"]):
-        counts[how] += int(times)
+    for cause, times in zip(_causes(tables, point, told, "", ends), ends["count"]):
+        counts[cause] += int(times)
     return _tell(what, counts, reasons)
 
 
@@ -85,13 +86,15 @@ def _tell(what: str, counts: Counter[str], reasons: Counter[str]) -> str:
     reason = " ".join(reasons.most_common(1)[0][0].split()).removesuffix(":") if reasons else ""
     if len(reason) > LONGEST:
         reason = reason[:LONGEST] + "…"
-    return what + (f": {ends}" if ends else "") + (f" ({reason})" if reason else "")
+    return what + (f": {ends}" if ends else "") + ("" if reason in ends else f" ({reason})")
 
 
-def _how(activity: Activity, ends: pd.DataFrame) -> list[str]:
-    """How things ended, in words: their outcome and code."""
+def _causes(tables: Tables, point: int, activity: Activity, flow: str, ends: pd.DataFrame) -> list[str]:
+    """Why things failed at a point, in words: their outcome and code, or the reason behind these."""
     outcome, *codes = (ends[word] for word in activity.words if word != activity.group)
-    return list(map(activity.tell_end, outcome, codes[0] if codes else [""] * len(ends)))
+    statuses = list(map(activity.tell_end, outcome, codes[0] if codes else [""] * len(ends)))
+    causes = {status: explain(tables, point, activity, flow, status) or status for status in set(statuses)}
+    return [causes[status] for status in statuses]
 
 
 @once
@@ -106,9 +109,10 @@ def kinds_of(tables: Tables) -> list[tuple[int, int, str, str, Any]]:
                 continue
             # The balance lacks the messages of an earlier release, and those of a real broker.
             bad = bad.loc[[(*run, told.balance_group(flow)) not in balanced for run in zip(bad["point"], bad["run"])]]
-            for (point, how), own in bad.groupby(["point", pd.Series(_how(told, bad), bad.index, dtype=object)]):
-                how = explain(tables, int(point), told, flow, how) or how
-                found.append((int(own["count"].sum()), int(point), told.label(flow), how, own["whom"].unique()))
+            for point, rows in bad.groupby("point"):
+                causes = pd.Series(_causes(tables, int(point), told, flow, rows), rows.index, dtype=object)
+                for cause, own in rows.groupby(causes):
+                    found.append((int(own["count"].sum()), int(point), told.label(flow), cause, own["whom"].unique()))
     return sorted(found, key=lambda row: (-row[0], *row[1:4]))
 
 

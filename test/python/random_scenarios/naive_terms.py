@@ -212,7 +212,11 @@ class Terms:
                 cause = row["detail"] if name == "stream" else row.get("cause")
                 causes[row.get("outcome"), cause, row.get("code")] += int(row.get("count", 1))
             if causes:
-                yield _exactly(f"cause of loss of {name}", max(causes.values()) / causes.total())
+                # These statuses are named by their reasons, which can be the same.
+                vague = sum(count for key, count in causes.items() if key[2] in VAGUE_STATUSES)
+                most = max(causes.values())
+                total = causes.total()
+                yield Expected(f"cause of loss of {name}", most / total, max(most, vague) / total)
 
     def successful_attacks(self) -> Iterator[Expected]:
         """Yield the number of kinds of attack that succeeded, if any was tried."""
@@ -224,6 +228,7 @@ class Terms:
             yield _exactly("successful attacks", count)
 
 
+VAGUE_STATUSES = ("ABORTED", "UNKNOWN")
 STAGES = """keygen crypto network broker device retry endorse submit cut agree validate evaluate
 token connect buffer to-broker in-broker to-subscriber endorsement submission block-commit
 to-gateway gateway query store ask ask-order ask-commit ask-notice ask-fetch retrieve act answer
