@@ -10,12 +10,18 @@
 #include "ns3/command-line.h"
 #include "ns3/iot-ledger-module.h"
 #include "ns3/simulator.h"
-#include "ns3/string.h"
+#include "ns3/uinteger.h"
 
 #include <iostream>
 
 using namespace ns3;
 using namespace ns3::iotledger;
+
+void
+PrintMessage(std::string site, const MqttPublish& publish, uint32_t /* bytes */, Time arrived)
+{
+    std::cout << arrived.As(Time::MS) << " " << site << " hears " << publish.topic << "\n";
+}
 
 int
 main(int argc, char* argv[])
@@ -28,58 +34,32 @@ main(int argc, char* argv[])
     commandLine.Parse(argc, argv);
 
     const uint32_t count = sites + 1; // number 0 is the centre
-    NodeContainer brokerNodes(count);
-    NodeContainer deviceNodes(count);
+    NodeContainer brokers(count);
+    NodeContainer devices(count);
     const std::vector<std::vector<Time>> delays(count, std::vector<Time>(count, delay));
     auto topology = CreateObject<SitesTopology>();
     topology->SetSites(delays, [&](Ptr<Node> node) { return node->GetId() % count; });
-    topology->Build(brokerNodes, deviceNodes);
-    topology->AssignStreams(0);
-    auto transport = CreateObject<TcpTransport>();
+    topology->Build(brokers, devices);
 
-    std::vector<Ptr<MqttClient>> devices;
+    MqttBrokerHelper().Install(brokers);
+    MqttBridgeHelper bridge(topology->GetAddress(brokers.Get(0)), "topic sensors/# both 1");
     for (uint32_t site = 0; site < count; ++site)
     {
-        const std::string name = "site" + std::to_string(site);
-        auto broker = CreateObject<MqttBroker>();
-        broker->SetTransport(transport);
-        brokerNodes.Get(site)->AddApplication(broker);
         if (site > 0)
         {
-            auto bridge = CreateObject<MqttBridge>();
-            bridge->SetBroker(broker);
-            bridge->AddTopic(*MqttBridgeTopic::Parse("topic sensors/# both 1"));
-            bridge->SetAttribute("LocalName", StringValue(name));
-            bridge->SetAttribute("RemoteName", StringValue("site0"));
-            auto client = bridge->GetClient();
-            client->SetTransport(transport);
-            client->SetAttribute("ClientId", StringValue("bridge-of-" + name));
-            client->SetAttribute(
-                "Remote",
-                AddressValue(topology->GetSocketAddress(brokerNodes.Get(0), 1883)));
-            brokerNodes.Get(site)->AddApplication(bridge);
+            bridge.Install(brokers.Get(site));
         }
-        auto device = CreateObject<MqttClient>();
-        device->SetTransport(transport);
-        device->SetAttribute("ClientId", StringValue("device-of-" + name));
-        device->SetAttribute("Remote",
-                             AddressValue(topology->GetSocketAddress(brokerNodes.Get(site), 1883)));
-        device->SetCallbacks(
-            [device] {
-                device->Subscribe({{"sensors/#", 1}}, nullptr);
-            },
-            [name](const MqttPublish& publish, Time arrived) {
-                std::cout << arrived.As(Time::MS) << " " << name << " hears " << publish.topic
-                          << "\n";
-            },
-            nullptr);
-        deviceNodes.Get(site)->AddApplication(device);
-        devices.push_back(device);
+        MqttSubscriberHelper subscriber(topology->GetAddress(brokers.Get(site)), "sensors/#");
+        auto device = subscriber.Install(devices.Get(site)).Get(0);
+        device->TraceConnect("Received",
+                             "site" + std::to_string(site),
+                             MakeCallback(&PrintMessage));
     }
-    Simulator::Schedule(Seconds(1), [&] {
-        devices.back()->Publish("sensors/oven", SharedBytes("200 C"), 1, nullptr);
-    });
-    Simulator::Stop(Seconds(2));
+    MqttPublisherHelper oven(topology->GetAddress(brokers.Get(sites)), "sensors/oven");
+    oven.SetAttribute("MaxCount", UintegerValue(1));
+    oven.Install(devices.Get(sites)).Start(Seconds(1));
+
+    Simulator::Stop(Seconds(3));
     Simulator::Run();
     Simulator::Destroy();
     return 0;

@@ -6,7 +6,7 @@
 
 // Sensors around a broker, over Wi-Fi (IEEE 802.11g) or over IEEE 802.15.4 with 6LoWPAN: the broker
 // and its clients work on any network of ns-3. Each sensor publishes every second; the first one
-// hears all and prints how long each message took.
+// also subscribes to all.
 
 #include "ns3/command-line.h"
 #include "ns3/internet-stack-helper.h"
@@ -19,7 +19,7 @@
 #include "ns3/simulator.h"
 #include "ns3/sixlowpan-helper.h"
 #include "ns3/ssid.h"
-#include "ns3/string.h"
+#include "ns3/uinteger.h"
 #include "ns3/wifi-helper.h"
 #include "ns3/yans-wifi-helper.h"
 
@@ -28,8 +28,6 @@
 
 using namespace ns3;
 using namespace ns3::iotledger;
-
-constexpr uint16_t PORT = 1883;
 
 /// Connects the nodes; node 0 is the access point. @return its address
 Address
@@ -53,7 +51,7 @@ ConnectByWifi(const NodeContainer& nodes)
     internet.SetIpv6StackInstall(false);
     internet.Install(nodes);
     Ipv4AddressHelper addresses("10.1.0.0", "255.255.0.0");
-    return InetSocketAddress(addresses.Assign(devices).GetAddress(0), PORT);
+    return addresses.Assign(devices).GetAddress(0);
 }
 
 /// Connects the nodes; node 0 is the coordinator. @return its address
@@ -69,7 +67,7 @@ ConnectBy6LoWpan(LrWpanHelper& radio, const NodeContainer& nodes)
     Ipv6AddressHelper addresses;
     addresses.SetBase(Ipv6Address("2001:db8::"), Ipv6Prefix(64));
     const auto interfaces = addresses.Assign(adaptation.Install(devices));
-    return Inet6SocketAddress(interfaces.GetAddress(0, 1), PORT);
+    return interfaces.GetAddress(0, 1);
 }
 
 int
@@ -98,45 +96,22 @@ main(int argc, char* argv[])
     LrWpanHelper lrWpan; // its channel ends with it
     const auto address = radio == "wifi" ? ConnectByWifi(nodes) : ConnectBy6LoWpan(lrWpan, nodes);
 
-    auto transport = CreateObject<TcpTransport>();
-    auto broker = CreateObject<MqttBroker>();
-    broker->SetTransport(transport);
-    nodes.Get(0)->AddApplication(broker);
-    std::vector<Ptr<MqttClient>> clients;
+    MqttBrokerHelper().Install(nodes.Get(0));
+    // The stations have joined and checked their addresses after 2 s.
+    MqttSubscriberHelper(address, "sensors/+").Install(nodes.Get(1)).Start(Seconds(2));
+    MqttPublisherHelper publisher(address, "sensors/{node}");
+    publisher.SetAttribute("Qos", UintegerValue(1));
+    publisher.SetAttribute("MaxCount", UintegerValue(5));
     for (uint32_t i = 1; i <= sensors; ++i)
     {
-        auto client = CreateObject<MqttClient>();
-        client->SetTransport(transport);
-        client->SetAttribute("ClientId", StringValue("sensor" + std::to_string(i)));
-        client->SetAttribute("Remote", AddressValue(address));
-        client->SetStartTime(Seconds(2)); // stations have joined and checked their addresses
-        nodes.Get(i)->AddApplication(client);
-        clients.push_back(client);
+        publisher.Install(nodes.Get(i)).Start(Seconds(4));
     }
-    std::vector<Time> sent(sensors);
-    clients[0]->SetCallbacks(
-        [&] {
-            clients[0]->Subscribe({{"sensors/+", 1}}, nullptr);
-        },
-        [&](const MqttPublish& publish, Time arrived) {
-            const auto sensor = std::stoul(publish.topic.substr(8));
-            std::cout << publish.topic << " took " << (arrived - sent[sensor - 1]).As(Time::MS)
-                      << "\n";
-        },
-        nullptr);
-    for (uint32_t i = 0; i < sensors; ++i)
-    {
-        for (Time at = Seconds(5) + i * MilliSeconds(100); at < Seconds(10); at += Seconds(1))
-        {
-            Simulator::Schedule(at, [&, i] {
-                sent[i] = Simulator::Now();
-                const std::string topic = "sensors/" + std::to_string(i + 1);
-                clients[i]->Publish(topic, SharedBytes("21.5 C"), 1, nullptr);
-            });
-        }
-    }
+
+    IotLedgerResultsHelper results;
+    results.InstallAll();
     Simulator::Stop(Seconds(12));
     Simulator::Run();
+    results.Print(std::cout);
     Simulator::Destroy();
     return 0;
 }

@@ -11,6 +11,7 @@
 #include "ns3/command-line.h"
 #include "ns3/iot-ledger-module.h"
 #include "ns3/simulator.h"
+#include "ns3/uinteger.h"
 
 #include <iostream>
 
@@ -36,7 +37,7 @@ class MeterChaincode : public ContractChaincode
 };
 
 void
-Print(const TransactionResult& result)
+Print(uint64_t /* number */, const TransactionResult& result)
 {
     std::cout << result.payload.ToString() << " " << result.code << " " << result.error << "\n";
 }
@@ -49,37 +50,34 @@ main(int argc, char* argv[])
     commandLine.AddValue("batchTimeout", "How long a block waits for more", batchTimeout);
     commandLine.Parse(argc, argv);
 
-    FabricNetwork::Settings settings;
-    settings.organizations = {{"Utility", 2}, {"Grid", 2}}; // with two peers each
-    settings.clients = 2;
-    settings.channels = {"meters"};
-    settings.chaincode = "meter";
-    settings.makeChaincode = [] { return std::make_shared<MeterChaincode>(); };
-    settings.config.batchTimeout = batchTimeout;
+    NodeContainer orderers(3);
+    NodeContainer utility(2);
+    NodeContainer grid(2);
+    NodeContainer meters(2);
+    CreateObject<StarTopology>()->Build(NodeContainer(orderers, utility, grid), meters);
 
-    HostPlacement servers; // every node has a server of its own
-    servers.nodes = NodeSelection({"*"});
-    servers.profile = "x86-server";
-    servers.cores = 4;
-    HostHelper hosts({servers});
-    FabricNetwork network;
-    network.Build(settings, CreateObject<StarTopology>(), CreateObject<TcpTransport>(), hosts, 0);
+    FabricHelper fabric("meters");
+    fabric.SetAttribute("BatchTimeout", TimeValue(batchTimeout));
+    fabric.SetOrderers(orderers);
+    fabric.AddOrganization("Utility", utility);
+    fabric.AddOrganization("Grid", grid);
+    fabric.AddChaincode<MeterChaincode>("meter");
+    fabric.Install();
 
-    const auto report = [&](Time at, uint32_t client, const std::string& reading) {
-        TransactionRequest request{"meters", "meter", {}, false};
-        request.arguments = {SharedBytes("Report"), SharedBytes("m1"), SharedBytes(reading)};
-        Simulator::Schedule(at, [&network, client, request] {
-            network.GetClients()[client]->Invoke(request, &Print);
-        });
+    const auto report = [&](Time at, uint32_t meter, const std::string& reading) {
+        FabricClientHelper client(fabric, "Utility", OperationSpec{"Report", {"m1", reading}});
+        client.SetAttribute("Interval", TimeValue(MilliSeconds(1)));
+        client.SetAttribute("MaxCount", UintegerValue(1));
+        ApplicationContainer apps = client.Install(meters.Get(meter));
+        apps.Get(0)->TraceConnectWithoutContext("TransactionEnded", MakeCallback(&Print));
+        apps.Start(at);
     };
-    Simulator::Schedule(Seconds(5), [&] { network.Define("meters", [](const auto&) {}); });
     report(Seconds(10), 0, "100");
     report(Seconds(12), 0, "120"); // both read 100, and only the first in the block writes
     report(Seconds(12), 1, "130");
     report(Seconds(14), 1, "90");
     Simulator::Stop(Seconds(20));
     Simulator::Run();
-    network.Dispose();
     Simulator::Destroy();
     return 0;
 }

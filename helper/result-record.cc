@@ -187,6 +187,33 @@ DescribeNewTables(const std::string& folder, const std::map<std::string, TableVe
 
 } // namespace
 
+void
+RecordProgramRun(const std::string& name,
+                 const std::string& folder,
+                 const std::function<RunStatistics()>& writeTables)
+{
+    const auto path = folder + "/iot-ledger-run.json";
+    std::remove(path.c_str());
+    const auto before = FindTableFiles(folder);
+    const auto statistics = writeTables();
+    const auto heading = "name: " + ToJsonString(name) +
+                         "\nseed: " + std::to_string(RngSeedManager::GetSeed()) + "\n";
+    WriteRecordFile(path,
+                    {
+                        {"sweep", ToJsonString("")},
+                        {"scenario", ToJsonString(heading)},
+                        {"hasScenario", "false"},
+                        {"run", std::to_string(RngSeedManager::GetRun())},
+                        {"written", "[]"},
+                        {"profileDigests", ToJsonTexts(statistics.profileDigests)},
+                        {"warnings", "[]"},
+                        {"diagnostics", "[]"},
+                        {"eventsExecuted", std::to_string(statistics.events)},
+                        {"simulatedSeconds", ToJsonNumber(statistics.simulatedSeconds)},
+                        {"files", DescribeNewTables(folder, before)},
+                    });
+}
+
 ResultRecorder::ResultRecorder(const Scenario& sweep)
     : m_yaml(sweep.ToYaml()),
       m_repetitions(sweep.GetRepetitions()),

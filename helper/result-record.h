@@ -12,6 +12,7 @@
 #include "ns3/scenario.h"
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
@@ -28,6 +29,15 @@ struct RecordedPoint
     std::string folder;                        //!< its name in the sweep's folder
     std::map<std::string, std::string> values; //!< YAML texts by swept key
 };
+
+/**
+ * Writes the tables of a program that has no scenario, and then their record. Internal.
+ * @param name of the results @param writeTables writes them into @p folder, which exists
+ * @throws std::runtime_error if a file cannot be written
+ */
+void RecordProgramRun(const std::string& name,
+                      const std::string& folder,
+                      const std::function<RunStatistics()>& writeTables);
 
 /**
  * @brief Makes the runs of a sweep, and writes the records by which Python opens their results.

@@ -5,8 +5,12 @@
 
 # The examples that ns-3's test.py runs: program and arguments, whether to run it, whether under valgrind.
 cpp_examples = [
+    ("fabric-on-csma", "True", "False"),
+    ("first-mqtt", "True", "False"),
     ("iot-ledger-run --PrintHelp", "True", "False"),
+    ("keys-over-wifi", "True", "False"),
     ("mqtt-bridged-sites", "True", "False"),
+    ("mqtt-over-lte", "True", "False"),
     ("mqtt-over-radio", "True", "False"),
     ("mqtt-over-radio --radio=6lowpan", "True", "False"),
     ("mtp-four-devices --tamper=1", "True", "False"),

@@ -36,11 +36,11 @@ link_tree() { # link_tree NS3 TREE
 build_tree() { # build_tree COMPILER_FLAGS [CMAKE_OPTION]...
     if ! is_configured "$PWD" "$PWD/cmake-cache"; then
         rm -rf -- cmake-cache build
-        # The default profile keeps assertions, which Debian's libraries lack. Light
-        # optimization without debugging symbols halves the time to build ns-3.
+        # As in ns-3's debug profile: with assertions, which Debian's libraries lack, and without
+        # optimization. Debugging symbols would double the time to build ns-3.
         "$python" ns3 configure -G Ninja -d default --disable-gtk --enable-tests --enable-examples \
             --enable-modules=iot-ledger --filter-module-examples-and-tests=iot-ledger -- \
-            -DCMAKE_CXX_FLAGS_RELWITHDEBINFO="-Og -D_GLIBCXX_ASSERTIONS $1" "${@:2}" \
+            -DCMAKE_CXX_FLAGS_RELWITHDEBINFO="-O0 -D_GLIBCXX_ASSERTIONS $1" "${@:2}" \
             >configure.log 2>&1 || { cat configure.log && return 1; }
     fi
     echo "iot-ledger: building in the ns-3 tree (minutes the first time)" >&2
@@ -54,7 +54,7 @@ test_contrib() { # test_contrib REPORT (without .xml) [NS3]
         fetch_ns3 || return 1
         ns3=$(dirname -- "$(compgen -G "$contrib/source/ns3-*/ns-3.*/test.py")") || return 1
         # As ns-3.46 is; the other builds are in C++17 and 20. ns-3.37 itself knows C++17 only.
-        options+=(-DIOT_LEDGER_CXX_STANDARD=23)
+        options+=(-DIOT_LEDGER_CXX_STANDARD=23 -DNS3_WARNINGS_AS_ERRORS=ON)
         # The other builds run all other tests with this release of ns-3.
         options+=(-DIOT_LEDGER_TESTS=test/contrib/)
         # These save compile time. The build with sanitizers compiles our logs.
@@ -72,8 +72,8 @@ test_contrib() { # test_contrib REPORT (without .xml) [NS3]
         PATH=/usr/bin:$PATH # ns-3 takes the first python3 there is
         build_tree "$flags" "${options[@]}" || exit 1
         local status=0
-        # An ns-3 that is newer than this module may deprecate what it uses.
-        ! grep --after-context=5 'iot-ledger.*warning:' build.log || [[ -n ${2:-} ]] || status=1
+        # In the user's ns-3, warnings are no errors: a newer one may deprecate what the module uses.
+        grep --after-context=5 'iot-ledger.*warning:' build.log || true
         # test.py keeps to itself what GoogleTest said.
         timeout --foreground 20m "$python" test.py --no-build --xml="$1" || {
             status=1

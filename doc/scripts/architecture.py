@@ -20,6 +20,7 @@ PICTURE = ROOT / "doc" / "images" / "architecture.svg"
 
 # What each folder is for. A file includes files of its own folder and of rows below its row.
 LAYERS = [
+    {"helper/applications": "helpers for a user's nodes"},
     {"helper": "Scenario, the list of sections"},
     {"compatibility": "names of earlier releases"},
     {"helper/storage": "stores, queue, streams", "helper/serve": "real programs"},
@@ -32,6 +33,7 @@ LAYERS = [
     {"helper/run": "a simulation, its faults"},
     {"helper/network": "hosts, links, topologies"},
     {"helper/scenario": "the language of scenarios"},
+    {"model/applications": "what helpers install"},
     {"model/platform": "services of IoT devices", "model/devices": "what a program can do"},
     {"model/fabric/client": "gateway client", "model/fabric/peer": "endorse, validate, gossip",
      "model/fabric/orderer": "order by Raft or BFT", "model/fabric/ca": "enrolment",

@@ -102,6 +102,17 @@ FabricNetwork::SetTlsConfigure(std::function<void(TlsTransport& transport)> conf
 void
 FabricNetwork::Place(const Settings& settings, HostHelper& hosts)
 {
+    Place(settings, [&hosts](const std::string& name) {
+        const auto machine = hosts.Place(name);
+        auto node = CreateObject<Node>();
+        Names::Add(name, node);
+        return std::pair(node, machine);
+    });
+}
+
+void
+FabricNetwork::Place(const Settings& settings, const NodeSource& findNode)
+{
     m_settings = settings;
     if (settings.epoch != DEFAULT_EPOCH) // else the factories keep what they were given
     {
@@ -119,12 +130,10 @@ FabricNetwork::Place(const Settings& settings, HostHelper& hosts)
         m_settings.deployments.push_back(
             {settings.chaincode, settings.makeChaincodeFor ? settings.makeChaincodeFor : makeAny});
     }
-    const auto place = [this, &hosts](const std::string& name,
-                                      const std::string& role,
-                                      const std::string& organization) -> Participant& {
-        const auto machine = hosts.Place(name);
-        auto node = CreateObject<Node>();
-        Names::Add(name, node);
+    const auto place = [this, &findNode](const std::string& name,
+                                         const std::string& role,
+                                         const std::string& organization) -> Participant& {
+        const auto [node, machine] = findNode(name);
         return m_participants.emplace_back(
             MakeParticipant(name, role, organization, node, machine));
     };
@@ -179,7 +188,16 @@ FabricNetwork::Install(Ptr<const NetworkTopology> topology,
                        Ptr<Transport> transport,
                        int64_t stream)
 {
-    m_topology = topology;
+    const auto findAddress = [topology](Ptr<Node> node, uint16_t port) {
+        return topology->GetSocketAddress(node, port);
+    };
+    return Install(findAddress, transport, stream);
+}
+
+int64_t
+FabricNetwork::Install(AddressSource findAddress, Ptr<Transport> transport, int64_t stream)
+{
+    m_findAddress = std::move(findAddress);
     auto random = CreateObject<UniformRandomVariable>();
     int64_t next = stream;
     random->SetStream(next++);
@@ -534,6 +552,12 @@ FabricNetwork::CountWorkers() const
     return m_workers.size();
 }
 
+Ptr<FabricGatewayClient>
+FabricNetwork::GetAdministrator(const std::string& channel) const
+{
+    return m_administrators.at(channel);
+}
+
 const std::string&
 FabricNetwork::GetChaincode() const
 {
@@ -718,7 +742,7 @@ FabricNetwork::GetEndpoints(const std::string& role, uint16_t port) const
         {
             endpoints.push_back({participant.environment.name + ":" + std::to_string(port),
                                  m_consortium->GetMspId(participant.organization),
-                                 m_topology->GetSocketAddress(participant.environment.node, port)});
+                                 m_findAddress(participant.environment.node, port)});
         }
     }
     return endpoints;
@@ -819,44 +843,61 @@ void
 FabricNetwork::InstallAdministrators()
 {
     // An administrator uses the node and the connection of the first client that may use a channel.
-    std::map<std::size_t, Ptr<FabricGatewayClient>> administrators; // by client
+    const auto first = m_clients.empty() ? m_settings.orderers : m_servers;
+    std::map<std::size_t, Ptr<FabricGatewayClient>> administrators; // by participant
     for (const auto& channel : m_settings.channels)
     {
-        std::size_t client = 0;
-        while (client < m_clients.size() &&
-               !m_consortium->IsMember(m_participants[m_servers + client].organization, channel))
+        std::size_t number = first;
+        while (number < m_participants.size() &&
+               !m_consortium->IsMember(m_participants[number].organization, channel))
         {
-            ++client;
+            ++number;
         }
-        NS_ABORT_MSG_IF(client == m_clients.size(), "no client may use the channel " << channel);
-        auto& administrator = administrators[client];
+        NS_ABORT_MSG_IF(number == m_participants.size(),
+                        "no client may use the channel " << channel);
+        auto& administrator = administrators[number];
         if (!administrator)
         {
-            const auto& participant = m_participants[m_servers + client];
-            auto environment = participant.environment;
-            environment.signer = m_consortium->Issue(participant.organization,
-                                                     "Admin",
-                                                     FabricRole::ADMIN,
-                                                     environment.crypto);
-            administrator =
-                MakeClient(environment,
-                           m_settings.hasDirectClients
-                               ? Connect(environment, GetGateway(static_cast<uint32_t>(client)))
-                               : m_connections[client]);
-            // The clients' time limits are the workload's: the chaincode is to be defined even
-            // where no transaction is awaited to its end.
-            const Time patience = Seconds(60);
-            for (const auto* limit : {"EvaluateTimeout", "EndorseTimeout", "SubmitTimeout"})
-            {
-                administrator->SetAttribute(limit, TimeValue(patience));
-            }
-            const auto& config = m_settings.config;
-            const Time timer =
-                config.IsBft() ? config.bft.options.requestBatchMaxInterval : config.batchTimeout;
-            administrator->SetAttribute("CommitStatusTimeout", TimeValue(timer + patience));
+            administrator = MakeDefiner(m_participants[number], number - first);
         }
         m_administrators[channel] = administrator;
     }
+}
+
+/// @return an administrator who defines chaincodes. @param client its number, if it is one
+Ptr<FabricGatewayClient>
+FabricNetwork::MakeDefiner(const Participant& participant, std::size_t client)
+{
+    auto environment = participant.environment;
+    environment.signer = m_consortium->Issue(participant.organization,
+                                             "Admin",
+                                             FabricRole::ADMIN,
+                                             environment.crypto);
+    Ptr<GrpcClient> connection;
+    if (participant.role == "peer")
+    {
+        environment.process = MakeProcess("client", participant.machine.host);
+        connection = Connect(environment, participant);
+    }
+    else
+    {
+        connection = m_settings.hasDirectClients
+                         ? Connect(environment, GetGateway(static_cast<uint32_t>(client)))
+                         : m_connections[client];
+    }
+    auto administrator = MakeClient(environment, connection);
+    // The clients' time limits are the workload's: the chaincode is to be defined even where no
+    // transaction is awaited to its end.
+    const Time patience = Seconds(60);
+    for (const auto* limit : {"EvaluateTimeout", "EndorseTimeout", "SubmitTimeout"})
+    {
+        administrator->SetAttribute(limit, TimeValue(patience));
+    }
+    const auto& config = m_settings.config;
+    const Time timer =
+        config.IsBft() ? config.bft.options.requestBatchMaxInterval : config.batchTimeout;
+    administrator->SetAttribute("CommitStatusTimeout", TimeValue(timer + patience));
+    return administrator;
 }
 
 /// Gives the users of each node their identities, and those of one organisation a connection to one
@@ -865,9 +906,9 @@ int64_t
 FabricNetwork::InstallAddedClients(Ptr<Transport> transport, int64_t stream)
 {
     int64_t next = stream;
-    std::map<std::string, uint32_t> nodes; // how many are connected to an organisation so far
-    for (auto& added : m_addedClients)
+    while (m_installedClients < m_addedClients.size())
     {
+        auto& added = m_addedClients[m_installedClients++];
         auto& participant = added.participant;
         auto& environment = participant.environment;
         next += environment.process->AssignStreams(next);
@@ -886,7 +927,7 @@ FabricNetwork::InstallAddedClients(Ptr<Transport> transport, int64_t stream)
             auto& connection = connections[user.organization];
             if (!connection)
             {
-                const auto number = nodes[user.organization]++;
+                const auto number = m_connected[user.organization]++;
                 connection = Connect(own, user.peer.empty() ? GetPeer(user.organization, number) : GetParticipant(user.peer));
                 next += connection->AssignStreams(next);
             }
@@ -916,7 +957,7 @@ FabricNetwork::Connect(const FabricEnvironment& environment, const Participant& 
     m_connections.push_back(
         CreateObject<GrpcClient>(environment.transport,
                                  environment.node,
-                                 m_topology->GetSocketAddress(peer.node, FabricPeer::PORT),
+                                 m_findAddress(peer.node, FabricPeer::PORT),
                                  peer.name + ":" + std::to_string(FabricPeer::PORT)));
     return m_connections.back();
 }

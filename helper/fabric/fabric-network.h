@@ -142,6 +142,13 @@ class FabricNetwork
     /// Makes the nodes and their machines, without programs.
     void Place(const Settings& settings, HostHelper& hosts);
 
+    /// Returns the node and the machine of a participant, such as peer1.org1.
+    using NodeSource = std::function<std::pair<Ptr<Node>, Machine>(const std::string& name)>;
+
+    /// Does the same on nodes that are there already. Without Settings::clients, the administrator
+    /// of a channel uses the node of its first peer.
+    void Place(const Settings& settings, const NodeSource& findNode);
+
     /**
      * Makes the node of a client that is not one of Settings::clients, such as a device. Call it
      * between Place and Install.
@@ -162,6 +169,16 @@ class FabricNetwork
      * @return how many were taken
      */
     int64_t Install(Ptr<const NetworkTopology> topology, Ptr<Transport> transport, int64_t stream);
+
+    /// Returns the address and port at which others reach a server.
+    using AddressSource = std::function<Address(Ptr<Node> node, uint16_t port)>;
+
+    /// Does the same on nodes that no NetworkTopology has connected.
+    int64_t Install(AddressSource findAddress, Ptr<Transport> transport, int64_t stream);
+
+    /// Installs the clients that AddClient has added since Install, or since the last call. The
+    /// parameters and the result are those of Install.
+    int64_t InstallAddedClients(Ptr<Transport> transport, int64_t stream);
 
     /// Places the nodes, connects them by @p topology and installs the programs, in a simulation
     /// without other nodes. The parameters and the result are those of Place and Install.
@@ -211,6 +228,7 @@ class FabricNetwork
                      std::shared_ptr<const FabricSigner> signer);
     Ptr<Process> GetWorker(uint32_t number) const; //!< @param number from 0
     std::size_t CountWorkers() const;              //!< @return how many workers there are
+    Ptr<FabricGatewayClient> GetAdministrator(const std::string& channel) const;
     const std::string& GetChaincode() const;
     int64_t GetEpoch() const; //!< @return Settings::epoch
 
@@ -264,9 +282,9 @@ class FabricNetwork
     void InstallPeers(const std::vector<SharedBytes>& blocks);
     void InstallClients();
     const Participant& GetPeer(const std::string& organization, uint32_t number) const;
-    int64_t InstallAddedClients(Ptr<Transport> transport, int64_t stream);
     Ptr<GrpcClient> Connect(const FabricEnvironment& environment, const Participant& gateway);
     void InstallAdministrators();
+    Ptr<FabricGatewayClient> MakeDefiner(const Participant& participant, std::size_t client);
     Ptr<FabricGatewayClient> MakeClient(const FabricEnvironment& environment,
                                         Ptr<GrpcClient> connection) const;
 
@@ -278,11 +296,13 @@ class FabricNetwork
     ObjectFactory m_cryptoFactory;
     std::function<void(const std::string& role, Process& process)> m_configureProcess;
     std::function<void(TlsTransport& transport)> m_configureTls;
-    Ptr<const NetworkTopology> m_topology;
+    AddressSource m_findAddress;
     std::unique_ptr<FabricConsortium> m_consortium;
     std::vector<Participant> m_participants;
     std::size_t m_servers{0}; //!< how many of m_participants are not clients
     std::vector<AddedClient> m_addedClients;
+    std::size_t m_installedClients{0};           //!< the first so many of them have their programs
+    std::map<std::string, uint32_t> m_connected; //!< how many of these, by organisation
     std::vector<SharedBytes> m_consenterKeys; //!< PEM certificates of the orderers' TLS
     std::vector<Ptr<Process>> m_workers;
     std::vector<Ptr<FabricOrderer>> m_orderers;

@@ -48,33 +48,13 @@ const PartMaker LEDGER_PART("fabric", [](Simulation& simulation) {
     simulation.Add<LedgerPart>(std::move(settings));
 });
 
-void
-Scale(Disk& disk, const std::string& attribute, double factor)
+/// @throws std::invalid_argument if the profile has changed since the scenario was read
+FabricCostModel
+ReadCostModel(const ScenarioPoint& scenario)
 {
-    TimeValue time;
-    disk.GetAttribute(attribute, time);
-    disk.SetAttribute(attribute, TimeValue(ScaleTime(time.Get(), factor)));
-}
-
-/// Scales a sync's latency, and the kernel's CPU time for it, which belongs to a peer's commit or
-/// else to ordering.
-void
-ScaleDisks(const FabricNetwork& fabric, const FabricCostFactors& factors)
-{
-    std::set<const Disk*> scaled; // nodes may share a machine
-    for (const auto& [role, factor] :
-         {std::pair{"peer", factors.commit}, std::pair{"orderer", factors.ordering}})
-    {
-        for (const auto& participant : fabric.GetParticipants())
-        {
-            const auto& disk = participant.machine.disk;
-            if (participant.role == role && disk && scaled.insert(PeekPointer(disk)).second)
-            {
-                Scale(*disk, "SyncLatency", factors.disk);
-                Scale(*disk, "SyncCost", factor);
-            }
-        }
-    }
+    const auto factors = CreateObject<FabricCostFactors>();
+    scenario.Configure(*factors, "fabric");
+    return {scenario.GetText("fabric.costs"), *factors};
 }
 
 /// @return what @p getLoad does, but with a busy time that a restart does not reset.
@@ -99,6 +79,7 @@ LedgerPart::LedgerPart(SharedNetwork& network)
 LedgerPart::LedgerPart(SharedNetwork& network, FabricNetwork::Settings settings)
     : m_network(network),
       m_settings(std::move(settings)),
+      m_costs(ReadCostModel(network.scenario)),
       m_workload(CreateObject<WorkloadRun>()),
       m_course(CreateObject<LedgerCourse>()),
       m_recorder(network.run, network.events)
@@ -117,17 +98,13 @@ LedgerPart::LedgerPart(SharedNetwork& network, FabricNetwork::Settings settings)
     m_fabric.SetTlsConfigure(
         [&scenario](TlsTransport& transport) { scenario.Configure(transport, "network"); });
     m_fabric.SetProcessConfigure([this, &scenario](const std::string& role, Process& process) {
-        if (m_costs)
-        {
-            m_costs->Configure("process." + role, process);
-        }
-        process.ScaleCosts(m_factors->GetOfProcess(role));
+        m_costs.Configure(role, process);
         if (role == "client")
         {
             scenario.Configure(process, "workload");
         }
     });
-    LoadCosts();
+    m_costs.Configure(m_fabric);
 }
 
 LedgerPart::~LedgerPart() = default;
@@ -135,19 +112,14 @@ LedgerPart::~LedgerPart() = default;
 void
 LedgerPart::AddNodes()
 {
-    if (m_costs)
+    if (m_costs.GetProfile())
     {
-        const auto ofProfile = CreateObject<FabricCostFactors>();
-        m_costs->Configure("factors", *ofProfile);
-        m_network.hosts.SetConfigure([this, ofProfile](Host& host, Disk& disk) {
-            m_costs->Configure("host", host);
-            m_costs->Configure("disk", disk);
-            Scale(disk, "SyncLatency", ofProfile->disk);
-        });
+        m_network.hosts.SetConfigure(
+            [this](Host& host, Disk& disk) { m_costs.Configure(host, disk); });
     }
     m_fabric.Place(m_settings, m_network.hosts);
     m_network.hosts.SetConfigure(nullptr); // the costs are those of the ledger's machines
-    ScaleDisks(m_fabric, *m_factors);
+    m_costs.ScaleDisks(m_fabric);
     for (const auto& participant : m_fabric.GetParticipants())
     {
         m_network.AddNode(participant.environment.node, participant.environment.name);
@@ -176,8 +148,8 @@ LedgerPart::Install(int64_t stream)
     {
         m_couchDb = std::make_shared<CouchDbServers>(m_network);
         stream += m_couchDb->Install(m_fabric,
-                                     m_costs ? &*m_costs : nullptr,
-                                     m_factors->GetOfProcess("couchdb"),
+                                     m_costs.GetProfile(),
+                                     m_costs.GetFactors().GetOfProcess("couchdb"),
                                      stream);
     }
     InstallFaults(stream);
@@ -254,22 +226,11 @@ LedgerPart::Finish()
 void
 LedgerPart::Write(const std::string& folder) const
 {
-    m_recorder.GetTransactions().Write(folder + "/transactions.csv");
+    const bool listsFaults = !m_network.faults.IsEmpty() && !m_network.faults.IsOpen();
+    m_recorder.Write(folder, listsFaults || m_hasHadFault);
     if (m_couchDb)
     {
         m_couchDb->Write(folder);
-    }
-    m_recorder.MakeBlocks().Write(folder + "/blocks.csv");
-    if (m_recorder.GetDecisions().GetRows() > 0)
-    {
-        m_recorder.GetDecisions().Write(folder + "/decisions.csv");
-    }
-    m_recorder.GetConflicts().Write(folder + "/conflicts.csv");
-    m_recorder.GetDisagreements().MakeTable().Write(folder + "/disagreements.csv");
-    const bool listsFaults = !m_network.faults.IsEmpty() && !m_network.faults.IsOpen();
-    if (listsFaults || m_hasHadFault || m_recorder.GetUnconfirmed().HasFailures())
-    {
-        m_recorder.GetUnconfirmed().MakeTable().Write(folder + "/unconfirmed.csv");
     }
     if (!m_network.scenario.Get<LedgerSettings>().workload.rounds.empty())
     {
@@ -303,10 +264,10 @@ LedgerPart::Describe(RunStatistics& statistics) const
         const auto& warnings = m_modules->GetWarnings();
         statistics.diagnostics.insert(statistics.diagnostics.end(), warnings.begin(), warnings.end());
     }
-    if (m_costs)
+    if (const auto* profile = m_costs.GetProfile())
     {
-        statistics.profileDigests.emplace_back("fabric/" + m_costs->GetName(),
-                                               m_costs->GetDigest());
+        statistics.profileDigests.emplace_back("fabric/" + profile->GetName(),
+                                               profile->GetDigest());
     }
 }
 
@@ -346,43 +307,6 @@ const std::vector<OrganizationSpec>&
 LedgerPart::GetOrganizations() const
 {
     return m_settings.organizations;
-}
-
-/// @param profile a name or a file @throws std::invalid_argument if it has changed since the
-/// scenario was read
-void
-LedgerPart::LoadCosts()
-{
-    if (const auto& profile = m_network.scenario.GetText("fabric.costs"); profile != "none")
-    {
-        m_costs.emplace(FabricCostProfile::Load(profile));
-    }
-    const auto configure = [this](const std::string& section, Ptr<Object> costs) {
-        if (m_costs)
-        {
-            m_costs->Configure(section, *costs);
-        }
-        return PointerValue(costs);
-    };
-    m_factors = CreateObject<FabricCostFactors>();
-    configure("factors", m_factors);
-    const auto ofScenario = CreateObject<FabricCostFactors>();
-    m_network.scenario.Configure(*ofScenario, "fabric");
-    m_factors->disk = 1; // AddNodes applies it first, so that hosts.*.disk overrides it
-    m_factors->MultiplyBy(*ofScenario);
-
-    const auto peerCosts = CreateObject<FabricPeerCosts>();
-    // The factor of the peer's process applies to all its work.
-    peerCosts->validationFactor = m_factors->validation / m_factors->GetOfProcess("peer");
-    peerCosts->commitFactor = m_factors->commit / m_factors->GetOfProcess("peer");
-    auto& peers = m_fabric.GetPeerFactory();
-    peers.Set("Costs", configure("peer", peerCosts));
-    peers.Set("ChaincodeCosts", configure("chaincode", CreateObject<ChaincodeCosts>()));
-    m_fabric.GetOrdererFactory().Set("Costs",
-                                     configure("orderer", CreateObject<FabricOrdererCosts>()));
-    const auto clientCosts = configure("client", CreateObject<FabricClientCosts>());
-    m_fabric.GetClientFactory().Set("Costs", clientCosts);
-    m_fabric.GetDirectClientFactory().Set("Costs", clientCosts);
 }
 
 /// @return how many random streams it took.

@@ -8,7 +8,7 @@
 #define LEDGER_PART_H
 
 #include "ns3/consenter-changes.h"
-#include "ns3/fabric-cost-profile.h"
+#include "ns3/fabric-cost-model.h"
 #include "ns3/fabric-network.h"
 #include "ns3/ledger-attacks.h"
 #include "ns3/ledger-course.h"
@@ -29,7 +29,6 @@ namespace iotledger
 {
 
 class CouchDbServers;
-struct FabricCostFactors;
 class ModuleWorkers;
 class PeerLogs;
 
@@ -64,7 +63,6 @@ class LedgerPart : public SimulationPart
     const std::vector<OrganizationSpec>& GetOrganizations() const;
 
   private:
-    void LoadCosts();
     int64_t InstallWorkload(int64_t stream);
     int64_t InstallModules(int64_t stream);
     void InstallFaults(int64_t stream);
@@ -76,8 +74,7 @@ class LedgerPart : public SimulationPart
 
     SharedNetwork& m_network;
     FabricNetwork::Settings m_settings;
-    std::optional<FabricCostProfile> m_costs; //!< none: the attributes' defaults
-    Ptr<FabricCostFactors> m_factors;         //!< the profile's times the scenario's
+    FabricCostModel m_costs;
     FabricNetwork m_fabric;
     std::shared_ptr<CouchDbServers> m_couchDb; //!< null with LevelDB
     Ptr<WorkloadRun> m_workload;

@@ -268,6 +268,23 @@ LedgerRecorder::HandleCrash(const std::string& node, bool isStop)
     }
 }
 
+void
+LedgerRecorder::Write(const std::string& folder, bool hasFaults) const
+{
+    m_transactions.Write(folder + "/transactions.csv");
+    MakeBlocks().Write(folder + "/blocks.csv");
+    if (m_decisions.GetRows() > 0)
+    {
+        m_decisions.Write(folder + "/decisions.csv");
+    }
+    m_conflicts.Write(folder + "/conflicts.csv");
+    m_disagreements.MakeTable().Write(folder + "/disagreements.csv");
+    if (hasFaults || m_unconfirmed.HasFailures())
+    {
+        m_unconfirmed.MakeTable().Write(folder + "/unconfirmed.csv");
+    }
+}
+
 const CsvTable&
 LedgerRecorder::GetTransactions() const
 {

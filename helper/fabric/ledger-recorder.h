@@ -70,6 +70,10 @@ class LedgerRecorder
     void HandleRoundEnded(const std::string& label); //!< writes why its transactions failed
     void HandleCrash(const std::string& node, bool isStop); //!< Fabric ends alike in both
 
+    /// Writes all its tables. @param hasFaults writes unconfirmed.csv even if nothing failed
+    /// @throws std::runtime_error if a file cannot be written
+    void Write(const std::string& folder, bool hasFaults) const;
+
     const CsvTable& GetTransactions() const;
     const CsvTable& GetConflicts() const;
     const CsvTable& GetDecisions() const;

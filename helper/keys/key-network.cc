@@ -8,6 +8,7 @@
 
 #include "ns3/broadcast-verification.h"
 #include "ns3/key-fault-spec.h"
+#include "ns3/key-wiring.h"
 #include "ns3/mtp-topic.h"
 
 namespace ns3
@@ -68,11 +69,8 @@ KeyNetwork::Install()
 {
     const auto broker = m_mqtt->GetBroker();
     const auto& environment = m_mqtt->GetBrokerEnvironment();
-    m_registry = CreateObject<MtpRegistry>();
-    m_registry->Install(broker, m_pool);
     m_proverCrypto = m_mqtt->MakeCrypto(environment.machine);
-    m_prover = CreateObject<DigestProver>();
-    m_prover->Install(broker, m_registry, m_proverCrypto, environment.strand);
+    std::tie(m_registry, m_prover) = WireMtpRegistry(broker, environment, m_proverCrypto, m_pool);
     for (const auto& device : m_deviceEnvironments)
     {
         InstallDevice(device);
@@ -191,22 +189,10 @@ KeyNetwork::Dispose()
 void
 KeyNetwork::InstallDevice(const Environment& environment)
 {
-    auto settings = m_settings.sender;
-    settings.number = static_cast<uint32_t>(m_devices.size()) + 1;
-    auto client = m_mqtt->AddClient(environment, mtptopic::ClientId(settings.number));
-    if (settings.qos > 0)
-    {
-        client->KeepSession();
-    }
-    auto device = CreateObject<MtpDevice>();
-    device->Install(settings,
-                    m_settings.GetKeyType(),
-                    client,
-                    environment.crypto,
-                    environment.strand,
-                    m_pool,
-                    m_makeVerification());
-    m_devices.push_back(device);
+    const auto number = static_cast<uint32_t>(m_devices.size()) + 1;
+    const auto client = m_mqtt->AddClient(environment, mtptopic::ClientId(number));
+    m_devices.push_back(
+        WireMtpDevice(client, environment, number, m_settings, m_pool, m_makeVerification()));
 }
 
 } // namespace iotledger

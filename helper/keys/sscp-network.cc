@@ -6,6 +6,8 @@
 
 #include "sscp-network.h"
 
+#include "ns3/key-wiring.h"
+
 namespace ns3
 {
 namespace iotledger
@@ -14,23 +16,15 @@ namespace iotledger
 void
 SscpNetwork::Build(const KeyNetwork& network)
 {
-    const auto& broker = network.GetMqtt().GetBrokerEnvironment();
-    const auto& settings = network.GetSettings().sender;
-    m_registry = CreateObject<SscpRegistry>();
-    m_registry->Install(network.GetMqtt().GetBroker(),
-                        network.GetRegistry(),
-                        broker.crypto,
-                        broker.machine.host,
-                        settings.aes);
-    m_registry->SetMlKem(network.GetSettings().mlKem);
+    const auto& mqtt = network.GetMqtt();
+    m_registry = WireSscpRegistry(mqtt.GetBroker(),
+                                  mqtt.GetBrokerEnvironment(),
+                                  network.GetRegistry(),
+                                  network.GetSettings());
     for (const auto& device : network.GetDevices())
     {
         const auto& environment = network.GetDeviceEnvironments()[m_devices.size()];
-        m_devices.push_back(CreateObject<SscpDevice>());
-        m_devices.back()->Install({device->GetNumber(), settings.aes, settings.qos},
-                                  device,
-                                  environment.crypto,
-                                  environment.strand);
+        m_devices.push_back(WireSscpDevice(device, environment, network.GetSettings()));
     }
 }
 

@@ -7,6 +7,7 @@
 #include "mqtt-network.h"
 
 #include "ns3/abort.h"
+#include "ns3/mqtt-wiring.h"
 #include "ns3/names.h"
 #include "ns3/string.h"
 #include "ns3/uinteger.h"
@@ -29,17 +30,6 @@ MakeNode(const std::string& name)
     auto node = CreateObject<Node>();
     Names::Add(name, node);
     return node;
-}
-
-/// Has a broker or client pay for reading from and writing to sockets.
-template <typename Program>
-void
-SetCosts(Program& program, Ptr<Crypto> crypto)
-{
-    // The first function keeps it alive, so that the second needs no memory of its own.
-    program.SetCosts(
-        [crypto](uint64_t bytes) { return crypto->SocketRead(bytes); },
-        [own = PeekPointer(crypto)](uint64_t bytes) { return own->SocketWrite(bytes); });
 }
 
 } // namespace
@@ -207,9 +197,7 @@ MqttNetwork::InstallBroker(Ptr<const NetworkTopology> topology)
             continue;
         }
         broker.program = program;
-        broker.program->SetTransport(environment.transport);
-        broker.program->SetStrand(environment.strand);
-        SetCosts(*broker.program, environment.crypto);
+        WireBroker(*broker.program, environment);
         environment.node->AddApplication(broker.program);
         if (broker.program != GetBroker())
         {
@@ -287,14 +275,7 @@ MqttNetwork::Environment
 MqttNetwork::Secure(Environment environment, const std::string& server) const
 {
     environment.crypto = MakeCrypto(environment.machine);
-    if (m_tls)
-    {
-        environment.transport = m_tls->Wrap(environment.name,
-                                            server,
-                                            environment.transport,
-                                            environment.crypto,
-                                            environment.strand);
-    }
+    AddTls(environment, m_tls, environment.name, server);
     return environment;
 }
 
@@ -316,12 +297,12 @@ MqttNetwork::SetUp(Ptr<MqttClient> client,
                    const Environment& environment,
                    const std::string& clientId) const
 {
-    client->SetClientId(clientId);
-    client->SetRemote(m_brokers[environment.broker].remote);
-    client->SetTransport(
-        AddWebSocket(environment.transport, m_brokers[environment.broker].environment.name));
-    client->SetStrand(environment.strand);
-    SetCosts(*client, environment.crypto);
+    const auto& broker = m_brokers[environment.broker];
+    WireClient(*client, environment, broker.remote, clientId);
+    if (m_webSocketPort != 0)
+    {
+        client->SetTransport(AddWebSocket(environment.transport, broker.environment.name));
+    }
 }
 
 /// Has @p broker share all topics with the first.

@@ -10,6 +10,7 @@
 #include "ns3/double.h"
 #include "ns3/inet-socket-address.h"
 #include "ns3/network-cuts.h"
+#include "ns3/node-address.h"
 #include "ns3/simulator.h"
 #include "ns3/uinteger.h"
 
@@ -138,13 +139,13 @@ NetworkTopology::SetLinkUp(Ptr<Node> endNode, bool isUp)
 Address
 NetworkTopology::GetAddress(Ptr<Node> endNode) const
 {
-    return FlowNetwork::GetAddress(endNode->GetId());
+    return m_builder ? FlowNetwork::GetAddress(endNode->GetId()) : FindIpAddress(endNode);
 }
 
 Address
 NetworkTopology::GetSocketAddress(Ptr<Node> endNode, uint16_t port) const
 {
-    return InetSocketAddress(Ipv4Address::ConvertFrom(GetAddress(endNode)), port);
+    return MakeSocketAddress(GetAddress(endNode), port);
 }
 
 const NodeContainer&

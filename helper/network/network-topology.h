@@ -70,7 +70,7 @@ class NetworkTopology : public Object
     /// it after Build.
     void SetLinkUp(Ptr<Node> endNode, bool isUp);
 
-    /// @return the network-layer address of an end node.
+    /// @return the network-layer address of an end node. Before Build, its IP stack is asked.
     Address GetAddress(Ptr<Node> endNode) const;
 
     /// @return address and port, as a socket connects to it.

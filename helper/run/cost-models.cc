@@ -132,6 +132,17 @@ CollectCosts(const ScenarioPoint& point, const NetworkDescription& network)
     return costs;
 }
 
+void
+AddChargeRows(CsvTable& table, ChargeRow row, const std::set<ChargedOperations::Entry>& operations)
+{
+    for (const auto& [operation, bits] : operations)
+    {
+        row.operation = GetCryptoOperationName(operation);
+        row.keyBits = bits > 0 ? std::optional<uint64_t>(bits) : std::nullopt;
+        AddRow(table, row);
+    }
+}
+
 CsvTable
 MakeChargeTable(const HostHelper& hosts, const NetworkDescription& network, uint64_t run)
 {
@@ -152,12 +163,7 @@ MakeChargeTable(const HostHelper& hosts, const NetworkDescription& network, uint
         ChargeRow row;
         row.run = run;
         std::tie(row.role, row.host, row.profile) = user;
-        for (const auto& [operation, bits] : operations)
-        {
-            row.operation = GetCryptoOperationName(operation);
-            row.keyBits = bits > 0 ? std::optional<uint64_t>(bits) : std::nullopt;
-            AddRow(table, row);
-        }
+        AddChargeRows(table, row, operations);
     }
     return table;
 }

@@ -9,6 +9,7 @@
 
 #include "ns3/cost-properties.h"
 #include "ns3/cost-rows.h"
+#include "ns3/crypto-profile.h"
 #include "ns3/profile-file.h"
 
 #include <map>
@@ -96,6 +97,11 @@ CostDescription CollectCosts(const ScenarioPoint& point, const NetworkDescriptio
 
 /// @return the rows of charges.csv, for the nodes that @p hosts has placed. Internal.
 CsvTable MakeChargeTable(const HostHelper& hosts, const NetworkDescription& network, uint64_t run);
+
+/// Adds a row to charges.csv for each operation. @param row has the other cells
+void AddChargeRows(CsvTable& table,
+                   ChargeRow row,
+                   const std::set<ChargedOperations::Entry>& operations);
 
 } // namespace iotledger
 } // namespace ns3

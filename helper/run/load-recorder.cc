@@ -60,11 +60,23 @@ LoadRecorder::WatchLoad(const std::string& kind,
 void
 LoadRecorder::Start(const ResourceRecorder& resources, NetworkTopology& topology, Time interval)
 {
+    Start(resources, interval);
+    WatchLinks(topology);
+}
+
+void
+LoadRecorder::StopSamplingAt(Time end)
+{
+    m_end = end;
+}
+
+void
+LoadRecorder::Start(const ResourceRecorder& resources, Time interval)
+{
     m_interval = interval;
     m_sources = resources.GetSources();
     m_threads.resize(m_sources.size());
     WatchMachines();
-    WatchLinks(topology);
     Simulator::Schedule(m_interval, &LoadRecorder::Sample, this);
 }
 
@@ -255,7 +267,10 @@ LoadRecorder::Sample()
     }
     const int64_t intervals =
         std::max<int64_t>(now.GetTimeStep() / 256 / m_interval.GetTimeStep(), 1);
-    Simulator::Schedule(m_interval * intervals, &LoadRecorder::Sample, this);
+    if (now < m_end)
+    {
+        Simulator::Schedule(m_interval * intervals, &LoadRecorder::Sample, this);
+    }
 }
 
 void

@@ -65,6 +65,8 @@ class LoadRecorder
     /// Watches the machines and links of all that @p resources watches, and the links between
     /// switches. Both must outlive the sampling.
     void Start(const ResourceRecorder& resources, NetworkTopology& topology, Time interval);
+    void Start(const ResourceRecorder& resources, Time interval); //!< the same without links
+    void StopSamplingAt(Time end); //!< so that a simulation can run out of events
 
     void BeginPeriod(); //!< ends the samples of all groups, and counts their busy times from zero
 
@@ -104,6 +106,7 @@ class LoadRecorder
 
     uint64_t m_run;
     Time m_interval;
+    Time m_end{Time::Max()};     //!< of the sampling
     Time m_period;               //!< when it began
     std::set<Time> m_boundaries; //!< the times for which SampleAll is scheduled
     CsvTable m_table;

@@ -8,6 +8,8 @@
 
 #include "ns3/energy-meter.h"
 #include "ns3/host-helper.h"
+#include "ns3/ipv4.h"
+#include "ns3/ipv6.h"
 #include "ns3/net-device.h"
 #include "ns3/packet.h"
 #include "ns3/run-rows.h"
@@ -71,6 +73,24 @@ ResourceRecorder::SetFlowNetwork(Ptr<FlowNetwork> flows)
     m_flows = flows;
 }
 
+/// Adds the packets of a node's Ipv4 or Ipv6 to two counters [B], except those of its loopback.
+template <typename Ip>
+static void
+CountIpBytes(const Node& node, uint64_t& received, uint64_t& sent)
+{
+    const auto count = [](uint64_t* bytes) {
+        return MakeSink<Ptr<const Packet>, Ptr<Ip>, uint32_t>(
+            [bytes](Ptr<const Packet> packet, Ptr<Ip> /* ip */, uint32_t interface) {
+                *bytes += interface > 0 ? packet->GetSize() : 0;
+            });
+    };
+    if (const auto ip = node.GetObject<Ip>())
+    {
+        ip->TraceConnectWithoutContext("Rx", count(&received));
+        ip->TraceConnectWithoutContext("Tx", count(&sent));
+    }
+}
+
 void
 ResourceRecorder::Watch(const Source& source)
 {
@@ -81,7 +101,14 @@ ResourceRecorder::Watch(const Source& source)
         return MakeSink<Ptr<const Packet>>(
             [bytes](Ptr<const Packet> packet) { *bytes += packet->GetSize(); });
     };
-    for (uint32_t i = 0; source.node && !m_flows && i < source.node->GetNDevices(); ++i)
+    if (source.node && source.countsIp)
+    {
+        CountIpBytes<Ipv4>(*source.node, m_nodes.back().received, m_nodes.back().sent);
+        CountIpBytes<Ipv6>(*source.node, m_nodes.back().received, m_nodes.back().sent);
+    }
+    for (uint32_t i = 0;
+         source.node && !m_flows && !source.countsIp && i < source.node->GetNDevices();
+         ++i)
     {
         // A device without these trace sources (the loopback) is no link.
         auto device = source.node->GetDevice(i);
@@ -240,7 +267,16 @@ ResourceRecorder::Sample()
             server.idle = server.sample;
         }
     }
-    Simulator::Schedule(m_interval, &ResourceRecorder::Sample, this);
+    if (Simulator::Now() < m_end)
+    {
+        Simulator::Schedule(m_interval, &ResourceRecorder::Sample, this);
+    }
+}
+
+void
+ResourceRecorder::StopSamplingAt(Time end)
+{
+    m_end = end;
 }
 
 void

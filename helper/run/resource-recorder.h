@@ -69,6 +69,7 @@ class ResourceRecorder : public Object
         DataRate sending{0};                  //!< steadily, beside what the links count
         DataRate writing{0};                  //!< steadily, beside what the disk counts
         std::shared_ptr<BoardSleep> board{};  //!< null: the node never sleeps
+        bool countsIp{false}; //!< its bytes are those of IP packets, whatever its devices are
 
         /// @return a node on a machine that uses no memory, and has one row at the end.
         static Source Of(Ptr<Node> node,
@@ -84,6 +85,7 @@ class ResourceRecorder : public Object
     ResourceRecorder();
 
     void SetRun(uint64_t run);
+    void StopSamplingAt(Time end); //!< so that a simulation can run out of events
 
     /// Gives a node its meter. @return null: it has no figures of energy
     using MeterMaker = std::function<std::shared_ptr<EnergyMeter>(const Source&)>;
@@ -185,6 +187,7 @@ class ResourceRecorder : public Object
 
     uint64_t m_run{0};
     Time m_interval;
+    Time m_end{Time::Max()}; //!< of the sampling
     uint64_t m_samples{0};
     CsvTable m_table;
     MeterMaker m_makeMeter;

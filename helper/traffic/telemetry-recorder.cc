@@ -31,6 +31,18 @@ TelemetryRecorder::TelemetryRecorder(uint64_t run)
 void
 TelemetryRecorder::WatchBrokers(const MqttNetwork& mqtt)
 {
+    for (const auto& broker : mqtt.GetBrokers())
+    {
+        if (broker.program)
+        {
+            WatchBroker(broker.program);
+        }
+    }
+}
+
+void
+TelemetryRecorder::WatchBroker(Ptr<Object> broker)
+{
     using Client = const std::string&;
     using Publish = const MqttPublish&;
     const TraceHandlers handlers({
@@ -47,13 +59,7 @@ TelemetryRecorder::WatchBrokers(const MqttNetwork& mqtt)
              HandleLeft(client, publish, Sighting::DROPPED);
          })},
     });
-    for (const auto& broker : mqtt.GetBrokers())
-    {
-        if (broker.program)
-        {
-            handlers.Connect(broker.program);
-        }
-    }
+    handlers.Connect(broker);
 }
 
 std::size_t
@@ -85,8 +91,14 @@ TelemetryRecorder::AddReceiver(Receiver receiver)
 void
 TelemetryRecorder::AddPublisher(const std::string& name, Ptr<TelemetryPublisher> publisher)
 {
+    AddPublisher(Sender{name, publisher->GetTopic(), publisher->GetPayload(), publisher->GetQos()},
+                 publisher);
+}
+
+void
+TelemetryRecorder::AddPublisher(Sender sender, Ptr<Object> publisher)
+{
     m_handlers.Connect(publisher);
-    Sender sender{name, publisher->GetTopic(), publisher->GetPayload(), publisher->GetQos()};
     for (std::size_t number = 0; number < m_receivers.size(); ++number)
     {
         const auto& topics = m_receivers[number].topics;
@@ -298,7 +310,7 @@ TelemetryRecorder::SetFate(TelemetryId id,
 }
 
 void
-TelemetryRecorder::Finish(MessageBalance& balance, bool isOver, bool isTracked)
+TelemetryRecorder::Finish(MessageBalance& balance, bool isOver, bool isTracked, Time lostBefore)
 {
     const std::string_view group = "publisher";
     std::vector<uint64_t> delivered(m_receivers.size());
@@ -324,6 +336,7 @@ TelemetryRecorder::Finish(MessageBalance& balance, bool isOver, bool isTracked)
                     isHopeless = isHopeless || keepsOrder;
                     continue;
                 }
+                isHopeless = isHopeless || sender.sent[message - 1] < lostBefore;
                 Loss& loss = GetLoss(number, row);
                 if (isHopeless && loss.fate.outcome == MessageFate::IN_FLIGHT)
                 {

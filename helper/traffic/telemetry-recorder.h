@@ -104,12 +104,16 @@ class TelemetryRecorder
     /// Follows messages through the brokers, whose clients have the names of their nodes. Without
     /// it, latencies have no parts.
     void WatchBrokers(const MqttNetwork& mqtt);
+    void WatchBroker(Ptr<Object> broker); //!< does so for one MqttBroker
 
     /// Call it before AddPublisher. @return the receiver's number, from 0
     std::size_t AddReceiver(Receiver receiver);
 
     /// @param name of the node @param publisher has the next number, from 0
     void AddPublisher(const std::string& name, Ptr<TelemetryPublisher> publisher);
+
+    /// The same for any @p publisher with the trace source Published. @param sender without rows
+    void AddPublisher(Sender sender, Ptr<Object> publisher);
 
     /// Adds the next publisher, whose rows another partition has. Its sightings go to the
     /// forwarder.
@@ -142,7 +146,8 @@ class TelemetryRecorder
     /// Decides the fate of each row that has none, and enters all rows into @p balance.
     /// @param isOver whether nothing is awaited any more; else the run was cut short
     /// @param isTracked whether a MessageTracker has called SetFate and counts all other messages
-    void Finish(MessageBalance& balance, bool isOver, bool isTracked);
+    /// @param lostBefore what was sent earlier is not awaited any more, either
+    void Finish(MessageBalance& balance, bool isOver, bool isTracked, Time lostBefore = Time());
 
     MessageFate GetFate(uint32_t publisher, std::size_t row) const; //!< after Finish
 

@@ -25,8 +25,12 @@ inline void
 Prefetch(const T* object, std::size_t size = sizeof(T))
 {
     constexpr std::size_t LINE = 64; // [B] of the caches of x86-64 and of most ARM cores
+    if (!object)
+    {
+        return;
+    }
 #pragma GCC unroll 16
-    for (std::size_t offset = 0; object && offset < size; offset += LINE)
+    for (std::size_t offset = 0; offset < size; offset += LINE)
     {
         __builtin_prefetch(reinterpret_cast<const char*>(object) + offset);
     }

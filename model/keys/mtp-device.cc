@@ -6,6 +6,7 @@
 
 #include "mtp-device.h"
 
+#include "ns3/class-log.h"
 #include "ns3/mtp-topic.h"
 #include "ns3/prefetch.h"
 #include "ns3/simulator.h"
@@ -16,6 +17,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+IOT_LOG_COMPONENT_DEFINE(MtpDevice);
 
 NS_OBJECT_ENSURE_REGISTERED(MtpDevice);
 
@@ -142,6 +145,7 @@ MtpDevice::StorePrivate(const KeyOwner& topic, const SharedBytes& key)
 void
 MtpDevice::Register()
 {
+    IOT_LOG_DEBUG(MtpDevice, "device" << m_settings.number << " generates its key pair");
     m_registrationStarted(m_settings.number);
     m_owesKey = true;
     if (!m_isDown)
@@ -167,6 +171,7 @@ MtpDevice::GenerateKey()
         m_privateKeys.Store(own.owner, keys.privateKey);
         m_keys->StoreOwn(own);
         m_sender->GetVerification()->HandleKeysStored({own});
+        IOT_LOG_INFO(MtpDevice, "device" << m_settings.number << " registers its public key");
         m_keyGenerated(m_settings.number);
         Publish(mtptopic::REGISTER, MtpRegister{own});
     });
@@ -354,6 +359,9 @@ MtpDevice::HandlePublish(const MqttPublish& publish)
     if (const auto batch = m_keys->StoreAll(publish.payload, own))
     {
         m_sender->GetVerification()->HandleKeysStored(batch->keys);
+        IOT_LOG_DEBUG(MtpDevice,
+                      "device" << m_settings.number << " stored " << batch->keys.size()
+                               << " public keys");
         m_keysStored(m_settings.number, batch->keys);
         return;
     }
@@ -430,6 +438,9 @@ MtpDevice::Handle(const MtpData& message)
 void
 MtpDevice::TakeData(const MtpData& message, std::optional<SharedBytes> decrypted)
 {
+    IOT_LOG_INFO(MtpDevice,
+                 "device" << m_settings.number << (decrypted ? " decrypted" : " cannot decrypt")
+                          << " data of device" << message.sender);
     if (decrypted && m_fresh)
     {
         decrypted = m_fresh->Take(*decrypted, Simulator::Now());

@@ -6,6 +6,7 @@
 
 #include "mtp-sender.h"
 
+#include "ns3/class-log.h"
 #include "ns3/fresh-data.h"
 #include "ns3/mtp-topic.h"
 #include "ns3/random-bytes.h"
@@ -15,6 +16,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+IOT_LOG_COMPONENT_DEFINE(MtpSender);
 
 NS_OBJECT_ENSURE_REGISTERED(MtpSender);
 
@@ -97,6 +100,8 @@ MtpSender::Begin(Outgoing outgoing)
     m_verification->Cancel();
     m_isVerifying = true;
     const uint32_t number = ++m_number;
+    IOT_LOG_INFO(MtpSender,
+                 "device" << m_settings.number << " verifies the key of " << recipient.GetName());
     m_started(m_settings.number, number, recipient);
     outgoing.recipient.key = m_keys->Get(recipient);
     if (m_isDown || outgoing.recipient.key.IsEmpty())
@@ -193,6 +198,11 @@ MtpSender::EndVerification(const Outgoing& outgoing, VerificationResult result)
 {
     m_isVerifying = false;
     result.isAlone = !outgoing.payload;
+    IOT_LOG_INFO(MtpSender,
+                 "device" << m_settings.number
+                          << (result.outcome == VerificationOutcome::VERIFIED ? " verified"
+                                                                              : " could not verify")
+                          << " the key");
     m_verified(m_settings.number, m_number, result);
     if (result.outcome == VerificationOutcome::VERIFIED && outgoing.payload)
     {
@@ -224,6 +234,8 @@ MtpSender::Encrypt(const Outgoing& outgoing)
     {
         data = MtpData{m_settings.number, m_number, recipient, *sealed.value};
     }
+    IOT_LOG_DEBUG(MtpSender,
+                  "device" << m_settings.number << " encrypts " << payload.GetSize() << " B");
     m_strand->Submit(sealed.cost,
                      [this, data, topic = outgoing.topic, number = m_number, crashes = m_crashes] {
                          if (crashes != m_crashes)

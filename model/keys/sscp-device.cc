@@ -6,10 +6,14 @@
 
 #include "sscp-device.h"
 
+#include "ns3/class-log.h"
+
 namespace ns3
 {
 namespace iotledger
 {
+
+IOT_LOG_COMPONENT_DEFINE(SscpDevice);
 
 NS_OBJECT_ENSURE_REGISTERED(SscpDevice);
 
@@ -73,6 +77,7 @@ SscpDevice::Join()
 void
 SscpDevice::Register(const std::string& name)
 {
+    IOT_LOG_INFO(SscpDevice, "device" << m_settings.number << " registers the topic " << name);
     m_registrationStarted(m_settings.number, name);
     Publish(sscptopic::REGISTER, SscpRegister{m_settings.number, name});
 }
@@ -85,6 +90,7 @@ SscpDevice::Subscribe(const std::string& name)
     {
         return false;
     }
+    IOT_LOG_INFO(SscpDevice, "device" << m_settings.number << " subscribes to the topic " << name);
     m_subscriptionStarted(m_settings.number, topic);
     m_subscribed.insert(name);
     m_device->GetClient()->Subscribe({{sscptopic::Data(name), m_settings.qos}}, nullptr);
@@ -211,6 +217,8 @@ SscpDevice::StorePrivate(uint32_t topic, const std::optional<SharedBytes>& key)
     {
         m_device->StorePrivate(KeyOwner::Topic(topic), *key);
     }
+    IOT_LOG_DEBUG(SscpDevice,
+                  "device" << m_settings.number << " received the private key of topic " << topic);
     m_privateKeyCame(m_settings.number, topic, usable);
 }
 

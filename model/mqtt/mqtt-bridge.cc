@@ -8,6 +8,7 @@
 
 #include "ns3/abort.h"
 #include "ns3/boolean.h"
+#include "ns3/class-log.h"
 #include "ns3/string.h"
 #include "ns3/uinteger.h"
 
@@ -18,6 +19,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+IOT_LOG_COMPONENT_DEFINE(MqttBridge);
 
 NS_OBJECT_ENSURE_REGISTERED(MqttBridge);
 
@@ -76,7 +79,25 @@ class BridgeClient : public MqttClient
         exited();
     }
 
+    /// Stops the client with its bridge, even if its own start is still to come.
+    void StopApplication() override
+    {
+        m_isStopped = true;
+        MqttClient::StopApplication();
+    }
+
     MqttBroker* broker{nullptr};
+
+  private:
+    void StartApplication() override
+    {
+        if (!m_isStopped)
+        {
+            MqttClient::StartApplication();
+        }
+    }
+
+    bool m_isStopped{false};
 };
 
 } // namespace
@@ -85,8 +106,7 @@ TypeId
 MqttBridge::GetTypeId()
 {
     static TypeId tid =
-        TypeId("ns3::iotledger::MqttBridge")
-            .SetParent<Application>()
+        AddTxAndRx(TypeId("ns3::iotledger::MqttBridge").SetParent<Application>())
             .SetGroupName("IotLedger")
             .AddConstructor<MqttBridge>()
             .AddAttribute("MaximumQueued",
@@ -130,6 +150,7 @@ MqttBridge::MqttBridge()
     : m_client(CreateObject<BridgeClient>()),
       m_delays(CreateObject<UniformRandomVariable>())
 {
+    Repeat(*m_client);
     // mosquitto 2.0.11: cleansession false, keepalive_interval 60 s, restart_timeout from 5 s up to
     // 30 s. After a failed attempt it is drawn, below three times the last one.
     m_client->SetAttribute("ProtocolVersion", UintegerValue(5));
@@ -231,6 +252,8 @@ MqttBridge::StartApplication()
     m_client->SetCallbacks([this] { Subscribe(); },
                            [this](const MqttPublish& publish, Time) { Import(publish); },
                            nullptr);
+    IOT_LOG_DEBUG(MqttBridge,
+                  m_localName << " bridges " << m_topics.size() << " topics to " << m_remoteName);
     m_broker->TraceConnectWithoutContext("Saved", MakeCallback(&MqttClient::SaveSession, m_client));
     GetNode()->AddApplication(m_client);
 }
@@ -239,7 +262,7 @@ void
 MqttBridge::StopApplication()
 {
     m_isRunning = false;
-    m_client->Disconnect();
+    StaticCast<BridgeClient>(m_client)->StopApplication();
 }
 
 void
@@ -283,6 +306,7 @@ MqttBridge::Export(std::size_t index, const MqttPublish& publish)
     const bool isCutOff = qos == 0 && !m_client->IsConnected();
     if (isFull || isCutOff)
     {
+        IOT_LOG_INFO(MqttBridge, "dropped " << publish.topic);
         m_droppedTrace(publish.topic);
         m_discardedTrace(publish,
                          isCutOff ? MqttReasonCode::SERVER_UNAVAILABLE
@@ -292,6 +316,7 @@ MqttBridge::Export(std::size_t index, const MqttPublish& publish)
     MqttPublish copy{std::move(*remote), publish.payload, qos, publish.retain};
     copy.properties = PassOn(publish.properties, m_localName);
     copy.copy = publish.copy;
+    IOT_LOG_INFO(MqttBridge, "forwarded " << publish.topic << " to " << m_remoteName);
     m_exportedTrace(publish.topic, copy);
     m_client->Publish(std::move(copy), nullptr);
 }
@@ -312,6 +337,7 @@ MqttBridge::Import(const MqttPublish& publish)
     MqttPublish copy{std::move(*local), publish.payload, publish.qos, publish.retain};
     copy.properties = PassOn(publish.properties, m_remoteName);
     copy.copy = publish.copy;
+    IOT_LOG_INFO(MqttBridge, "took " << copy.topic << " from " << m_remoteName);
     m_importedTrace(copy);
     m_broker->PublishLocally(std::move(copy));
 }

@@ -9,6 +9,7 @@
 #include "ns3/abort.h"
 #include "ns3/assert.h"
 #include "ns3/boolean.h"
+#include "ns3/class-log.h"
 #include "ns3/direct-simulator.h"
 #include "ns3/mqtt-codec.h"
 #include "ns3/mqtt-connect-rules.h"
@@ -29,6 +30,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+IOT_LOG_COMPONENT_DEFINE(MqttBroker);
 
 namespace
 {
@@ -72,8 +75,7 @@ TypeId
 MqttBroker::GetTypeId()
 {
     static TypeId tid =
-        TypeId("ns3::iotledger::MqttBroker")
-            .SetParent<Application>()
+        AddTxAndRx(TypeId("ns3::iotledger::MqttBroker").SetParent<Application>())
             .SetGroupName("IotLedger")
             .AddConstructor<MqttBroker>()
             .AddAttribute("Port",
@@ -349,7 +351,8 @@ MqttBroker::MqttBroker()
                     m_statistics,
                     m_deliveredTrace,
                     m_droppedTrace,
-                    &m_restrictedTrace},
+                    &m_restrictedTrace,
+                    this},
                    [this](const Inbound& inbound) { Read(inbound); })
 {
 }
@@ -632,6 +635,7 @@ MqttBroker::StopApplication()
 void
 MqttBroker::Launch()
 {
+    IOT_LOG_INFO(MqttBroker, "listening on port " << m_port);
     m_started = GetNow();
     m_database.Load(m_sessions, m_dispatcher.GetRouter());
     PlanSave();
@@ -644,6 +648,7 @@ MqttBroker::Launch()
 void
 MqttBroker::Halt()
 {
+    IOT_LOG_INFO(MqttBroker, "stopped listening");
     m_transport->StopListening(GetNode(), m_port);
     m_sysEvent.Cancel();
     m_saveEvent.Cancel();
@@ -672,12 +677,15 @@ void
 MqttBroker::Save()
 {
     m_database.Save(m_sessions, m_dispatcher.GetRouter());
+    IOT_LOG_DEBUG(MqttBroker, "saved its state to disk");
     m_savedTrace();
 }
 
 void
 MqttBroker::Accept(Ptr<MessageChannel> channel)
 {
+    IOT_LOG_DEBUG(MqttBroker,
+                  "accepted a connection; " << m_connections.GetCount() << " others are open");
     if (m_maxConnections != 0 && m_connections.GetCount() >= m_maxConnections)
     {
         ++m_statistics.refused;
@@ -716,6 +724,10 @@ MqttBroker::TakePacket(MqttSlotId from, const SharedBytes& bytes)
         Prefetch(connection->session, 1); // its first line has the names
         ++m_statistics.packetsReceived;
         m_statistics.bytesReceived += bytes.GetSize();
+        IOT_LOG_DEBUG(MqttBroker,
+                      "packet of type " << (bytes[0] >> 4) << " and " << bytes.GetSize()
+                                        << " B from " << connection->clientId);
+        NoteReceived(bytes);
         m_dispatcher.Receive(*connection, {from, bytes, GetNow(), std::nullopt});
     }
 }
@@ -817,6 +829,7 @@ void
 MqttBroker::HandleFault(MqttConnection& from, const MqttFault& fault)
 {
     ++m_statistics.malformed;
+    IOT_LOG_INFO(MqttBroker, from.clientId << " broke the protocol: " << fault.rule);
     m_malformedTrace(from.clientId, std::string(fault.rule));
     End(from, MqttSessionEnd::PROTOCOL_ERROR, fault.reasonCode);
 }
@@ -903,6 +916,7 @@ MqttBroker::End(MqttConnection& connection, MqttSessionEnd end, MqttReasonCode r
         {
             session->will.reset();
         }
+        IOT_LOG_INFO(MqttBroker, connection.clientId << " disconnected");
         m_disconnectedTrace(connection.clientId, end);
         if (!session->isResumed)
         {
@@ -947,6 +961,7 @@ MqttBroker::Handle(MqttConnection& from, MqttConnect& connect)
     if (reason != MqttReasonCode::SUCCESS)
     {
         ++m_statistics.refused;
+        IOT_LOG_INFO(MqttBroker, "refused " << connect.clientId << ": " << Describe(reason));
         m_refusedTrace(connect.clientId, reason);
         Transmit(from, MqttConnack{false, reason, {}});
         End(from, MqttSessionEnd::REFUSED);
@@ -969,6 +984,7 @@ MqttBroker::Handle(MqttConnection& from, MqttConnect& connect)
     {
         return;
     }
+    IOT_LOG_INFO(MqttBroker, session.clientId << " connected");
     m_connectedTrace(session.clientId);
     for (const uint16_t packetId : m_dispatcher.Resume(from)) // 4.4
     {
@@ -981,6 +997,9 @@ MqttBroker::Handle(MqttConnection& from, MqttConnect& connect)
 void
 MqttBroker::Handle(MqttConnection& from, MqttPublish& publish)
 {
+    IOT_LOG_INFO(MqttBroker,
+                 from.clientId << " published " << publish.payload.GetSize() << " B to "
+                               << publish.topic);
     const uint16_t packetId = publish.packetId;
     if (publish.qos == 2)
     {
@@ -1096,6 +1115,7 @@ MqttBroker::Handle(MqttConnection& from, MqttSubscribe& subscribe)
     m_dispatcher.TakeKept(*from.session);
     for (const auto& subscription : subscribe.subscriptions)
     {
+        IOT_LOG_INFO(MqttBroker, from.clientId << " subscribed to " << subscription.filter);
         m_subscribedTrace(from.clientId, subscription.filter);
     }
 }

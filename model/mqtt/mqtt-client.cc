@@ -10,6 +10,7 @@
 #include "ns3/boolean.h"
 #include "ns3/cause-code.h"
 #include "ns3/cause-observer.h"
+#include "ns3/class-log.h"
 #include "ns3/direct-simulator.h"
 #include "ns3/mqtt-codec.h"
 #include "ns3/mqtt-framing.h"
@@ -27,6 +28,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+IOT_LOG_COMPONENT_DEFINE(MqttClient);
 
 namespace
 {
@@ -50,17 +53,18 @@ NS_OBJECT_ENSURE_REGISTERED(MqttClient);
 TypeId
 MqttClient::GetTypeId()
 {
-    static TypeId tid = AddTraces(AddVersion5(AddConnection(TypeId("ns3::iotledger::MqttClient")
-                                                                .SetParent<Application>()
-                                                                .SetGroupName("IotLedger")
-                                                                .AddConstructor<MqttClient>())));
+    static TypeId tid = AddTraces(AddVersion5(
+        AddConnection(AddTxAndRx(TypeId("ns3::iotledger::MqttClient").SetParent<Application>())
+                          .SetGroupName("IotLedger")
+                          .AddConstructor<MqttClient>())));
     return tid;
 }
 
 MqttClient::MqttClient(const MqttClient& model)
     : Application(model),
       Crashable(model),
-      MqttClientAttributes(model)
+      MqttClientAttributes(model),
+      MessageTraces()
 {
 }
 
@@ -142,6 +146,12 @@ MqttClient::AssignJitterStream(int64_t stream)
         GetJitter().SetStream(stream);
     }
     return 1;
+}
+
+int64_t
+MqttClient::AssignStreams(int64_t stream)
+{
+    return AssignJitterStream(stream);
 }
 
 void
@@ -242,6 +252,9 @@ MqttClient::Publish(MqttPublish publish,
             }
         };
     }
+    IOT_LOG_INFO(MqttClient,
+                 m_clientId << " published " << publish.payload.GetSize() << " B to "
+                            << publish.topic << " at QoS " << +publish.qos);
     m_session.Publish(std::move(publish), std::move(sent), std::move(answered), GetNow());
     SendWaiting();
     if (m_isCutOff)
@@ -515,6 +528,7 @@ MqttClient::StartApplication()
 void
 MqttClient::Launch()
 {
+    m_link.SetTraces(this);
     m_session.SetUsesTopicAliases(m_usesTopicAliases);
     m_session.SetSendMaximum(m_sendMaximum);
     m_state = State::SUSPENDED;
@@ -527,6 +541,7 @@ MqttClient::Launch()
 void
 MqttClient::StopApplication()
 {
+    IOT_LOG_INFO(MqttClient, m_clientId << " stopped");
     m_isStarted = false;
     CancelSuspension();
     SetCallbacks(nullptr, nullptr, nullptr);
@@ -751,6 +766,7 @@ MqttClient::MakeConnect() const
 void
 MqttClient::Connect()
 {
+    IOT_LOG_DEBUG(MqttClient, m_clientId << " connects");
     m_state = State::CONNECTING;
     if (m_extras && m_extras->radio)
     {
@@ -872,6 +888,7 @@ MqttClient::SendWaiting()
 void
 MqttClient::Drop(MqttClientSession::Outgoing refused)
 {
+    IOT_LOG_INFO(MqttClient, m_clientId << " dropped a packet: " << Describe(refused.refusal));
     m_droppedTrace(m_clientId, refused.refusal);
     if (refused.sent)
     {
@@ -901,6 +918,7 @@ MqttClient::HandlePacket(const SharedBytes& bytes, Time arrived)
     }
     Prefetch(this);
     Prefetch(m_observer);
+    NoteReceived(bytes);
     MqttFault fault;
     auto packet = m_session.Read(bytes, fault);
     if (!packet)
@@ -991,6 +1009,10 @@ MqttClient::HandleConnack(const MqttConnack& connack)
     StartKeepAlive(connack.properties.Has(Id::SERVER_KEEP_ALIVE) // [MQTT-3.2.2-21]
                        ? Seconds(connack.properties.GetNumber(Id::SERVER_KEEP_ALIVE, 0))
                        : Seconds(MqttClientSession::ToSeconds(m_keepAlive)));
+    IOT_LOG_INFO(MqttClient,
+                 m_clientId << " connected, "
+                            << (connack.sessionPresent ? "resuming its" : "with a new")
+                            << " session");
     m_connectedTrace(m_clientId);
     if (m_connectedCallback)
     {
@@ -1042,6 +1064,9 @@ MqttClient::Deliver(const MqttPublish& publish, uint32_t bytes, Time arrived)
         causes->End(GetNode()->GetId(), publish.topic);
     }
     MqttCopy::Report(publish.copy, MqttCopy::Step::RECEIVED);
+    IOT_LOG_INFO(MqttClient,
+                 m_clientId << " received " << publish.payload.GetSize() << " B on "
+                            << publish.topic);
     m_receivedTrace(publish, bytes, arrived);
     if (m_publishCallback)
     {
@@ -1101,6 +1126,7 @@ MqttClient::GetLastActivity() const
 void
 MqttClient::Ping()
 {
+    IOT_LOG_DEBUG(MqttClient, m_clientId << " has reached its keep-alive");
     if (m_state == State::CONNECTING || m_isPinging)
     {
         m_link.Abort();
@@ -1131,6 +1157,7 @@ void
 MqttClient::ReportLoss(CauseCode cause, const std::string& detail)
 {
     const std::string why = DescribeCause(cause, detail);
+    IOT_LOG_INFO(MqttClient, m_clientId << " has no connection: " << why);
     m_failedTrace(m_clientId, cause, why);
     m_lostTrace(m_clientId, why);
 }
@@ -1204,6 +1231,8 @@ MqttClient::End(MessageChannel::CloseReason reason, bool mayReturn)
         {
             causes->NameDelay(CauseObserver::Kind::TIMER, "mqtt-reconnect");
         }
+        IOT_LOG_DEBUG(MqttClient,
+                      m_clientId << " reconnects in " << (m_nextDelay + jitter).As(Time::S));
         m_reconnection.Set(m_nextDelay + jitter, [this] { Connect(); });
         m_nextDelay = std::min(drawsDelays ? m_extras->nextDelay(m_nextDelay) : 2 * m_nextDelay,
                                std::max(m_nextDelay, m_maximumReconnectDelay));

@@ -6,6 +6,7 @@
 
 #include "mqtt-dispatcher.h"
 
+#include "ns3/message-traces.h"
 #include "ns3/simulator.h"
 
 #include <utility>
@@ -196,6 +197,10 @@ MqttDispatcher::Send(MqttConnection& to, const SharedBytes& bytes)
 {
     ++m_broker.statistics.packetsSent;
     m_broker.statistics.bytesSent += bytes.GetSize();
+    if (m_broker.traces)
+    {
+        m_broker.traces->NoteSent(bytes);
+    }
     to.channel->Send(bytes);
     to.unsent.Add(bytes.GetSize(), *to.channel);
 }

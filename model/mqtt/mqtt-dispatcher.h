@@ -54,6 +54,7 @@ class MqttDispatcher
         TraceSource<const std::string&, const MqttPublish&>& dropped;
         /// Null: a denied delivery is not reported.
         TraceSource<const std::string&, MqttRestriction, const std::string&>* restricted{nullptr};
+        const MessageTraces* traces{nullptr}; //!< which get the packets that are sent; may be null
     };
 
     using Reader = std::function<void(const MqttEventLoop::Inbound&)>;

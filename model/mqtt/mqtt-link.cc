@@ -7,6 +7,7 @@
 #include "mqtt-link.h"
 
 #include "ns3/direct-simulator.h"
+#include "ns3/message-traces.h"
 #include "ns3/mqtt-codec.h"
 #include "ns3/prefetch.h"
 
@@ -30,6 +31,12 @@ WantsAnswer(uint8_t firstByte)
 }
 
 } // namespace
+
+void
+MqttLink::SetTraces(const MessageTraces* traces)
+{
+    m_traces = traces;
+}
 
 void
 MqttLink::SetStrand(Ptr<Strand> strand)
@@ -115,6 +122,10 @@ MqttLink::SendPaid(const SharedBytes& packet)
     if (m_isOpen)
     {
         m_lastSent = GetNow();
+        if (m_traces)
+        {
+            m_traces->NoteSent(packet);
+        }
         m_channel->Send(packet);
     }
 }

@@ -38,6 +38,7 @@ class MqttLink
     using ReceivedCallback = std::function<void(const SharedBytes& packet, Time arrived)>;
     using ClosedCallback = MessageChannel::ClosedCallback;
 
+    void SetTraces(const MessageTraces* traces); //!< which get the packets that are sent
     void SetStrand(Ptr<Strand> strand);
     void SetCosts(CostFunction read, CostFunction write);
 
@@ -95,6 +96,7 @@ class MqttLink
     std::list<Inbound> m_inbox;
     std::list<Outbound> m_outbox;
     Time m_lastSent;
+    const MessageTraces* m_traces{nullptr};
 };
 
 } // namespace iotledger

@@ -7,6 +7,7 @@
 #include "service-application.h"
 
 #include "ns3/abort.h"
+#include "ns3/class-log.h"
 #include "ns3/default-epoch.h"
 #include "ns3/simulator.h"
 
@@ -17,6 +18,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+IOT_LOG_COMPONENT_DEFINE(ServiceApplication);
 
 NS_OBJECT_ENSURE_REGISTERED(ServiceApplication);
 
@@ -164,6 +167,13 @@ ServiceApplication::DoDispose()
 }
 
 void
+ServiceApplication::StopApplication()
+{
+    m_state.Stop();
+    ServiceApplication::Crash();
+}
+
+void
 ServiceApplication::StartApplication()
 {
     if (!m_state.Start())
@@ -250,6 +260,7 @@ ServiceApplication::Request(Shared pending, const std::vector<std::string>& argu
     request.service.lastUpdateTime = request.time;
     request.method = pending->method;
     request.arguments = arguments;
+    IOT_LOG_INFO(ServiceApplication, "requests " << request.service.name << " of a device");
     m_sdk->Request(request, m_life->Bind([this, pending](const TransactionResult& result) {
         pending->call.requested = result.endorsed;
         result.IsSuccess() ? EndIfDone(pending) : Fail(pending, result);
@@ -331,6 +342,7 @@ ServiceApplication::End(Shared pending, const std::string& outcome, const std::s
     call.code = code;
     call.ended = Simulator::Now();
     const auto isAlive = m_life->Watch();
+    IOT_LOG_INFO(ServiceApplication, "request " << call.id << " ended as " << call.outcome);
     m_ended(call);
     if (!isAlive())
     {

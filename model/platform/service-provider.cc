@@ -6,6 +6,7 @@
 
 #include "service-provider.h"
 
+#include "ns3/class-log.h"
 #include "ns3/default-epoch.h"
 #include "ns3/service-application.h"
 #include "ns3/simulator.h"
@@ -17,6 +18,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+IOT_LOG_COMPONENT_DEFINE(ServiceProvider);
 
 NS_OBJECT_ENSURE_REGISTERED(ServiceProvider);
 
@@ -217,6 +220,7 @@ ServiceProvider::RegisterServices(Ptr<PlatformSdk> sdk, const Names& services)
     {
         if (++m_registered == m_memberships.size())
         {
+            IOT_LOG_INFO(ServiceProvider, "registered its services");
             m_allRegistered();
         }
         return;
@@ -273,6 +277,7 @@ ServiceProvider::Report(HandledRequest& handled, const std::string& code)
 {
     m_handling.erase(handled.id);
     handled.code = code;
+    IOT_LOG_INFO(ServiceProvider, "responded to request " << handled.id << " with " << code);
     m_handled(handled);
 }
 

@@ -8,6 +8,7 @@
 
 #include "ns3/cause-observer.h"
 #include "ns3/message-assembler.h"
+#include "ns3/message-traces.h"
 
 #include <utility>
 
@@ -55,7 +56,33 @@ MessageChannel::SetConnectedCallback(ConnectedCallback callback)
 void
 MessageChannel::SetReceivedCallback(ReceivedCallback callback)
 {
-    m_received = std::move(callback);
+    if (!m_tap || !callback)
+    {
+        m_received = std::move(callback);
+        return;
+    }
+    m_received = [tap = m_tap, callback = std::move(callback)](const SharedBytes& message) {
+        if (tap->traces)
+        {
+            tap->traces->NoteReceived(message);
+        }
+        callback(message);
+    };
+}
+
+void
+MessageChannel::SetTap(Ptr<MessageTap> tap)
+{
+    m_tap = m_tap ? m_tap : tap;
+}
+
+void
+MessageChannel::ReportSent(const SharedBytes& message) const
+{
+    if (m_tap->traces)
+    {
+        m_tap->traces->NoteSent(message);
+    }
 }
 
 void
@@ -163,6 +190,12 @@ Transport::FilterSyns(Ptr<Node> /* node */, uint16_t /* port */, const SynFilter
 void
 Transport::SetThreads(const std::vector<Ptr<Strand>>& /* threads */)
 {
+}
+
+bool
+Transport::IsSecure() const
+{
+    return false;
 }
 
 } // namespace iotledger

@@ -24,7 +24,15 @@ namespace iotledger
 {
 
 class MessageAssembler;
+class MessageTraces;
 class Strand;
+
+/// Leads from channels to the application that uses them, as long as that exists.
+/// @ingroup iot-ledger
+struct MessageTap : SimpleRefCount<MessageTap>
+{
+    const MessageTraces* traces{nullptr}; //!< null: the application is gone
+};
 
 /**
  * @ingroup iot-ledger
@@ -70,6 +78,10 @@ class MessageChannel : public Object
     void SetClosedCallback(ClosedCallback callback);
     void SetDrainedCallback(DrainedCallback callback); //!< the backlog has become empty
 
+    /// Has the channel report its messages, unless it has a tap already. Call it before
+    /// SetReceivedCallback.
+    void SetTap(Ptr<MessageTap> tap);
+
     /// Queues one message. Messages wait until the channel is connected.
     virtual void Send(const SharedBytes& message) = 0;
 
@@ -114,10 +126,24 @@ class MessageChannel : public Object
     /// its owner has a message @return whether more bytes may come
     bool HandOver(MessageAssembler& assembler, const std::function<bool()>& hasEnded);
 
+    /// Reports a message to the tap, if there is one. Send calls it.
+    void NoteSent(const SharedBytes& message) const
+    {
+        if (m_tap)
+        {
+            ReportSent(message);
+        }
+    }
+
     ConnectedCallback m_connected; //!< these four may be empty
     ReceivedCallback m_received;
     ClosedCallback m_closed;
     DrainedCallback m_drained;
+
+  private:
+    void ReportSent(const SharedBytes& message) const;
+
+    Ptr<MessageTap> m_tap; //!< may be null
 };
 
 /**
@@ -161,6 +187,8 @@ class Transport : public Object
     /// Names the threads of a server. They take turns for the transport's work on new connections.
     /// TCP is the kernel's, so it has no such work.
     virtual void SetThreads(const std::vector<Ptr<Strand>>& threads);
+
+    virtual bool IsSecure() const; //!< @return whether its channels use TLS
 };
 
 } // namespace iotledger

@@ -53,7 +53,7 @@ def test_what_is_installed_needs_no_sources(tmp_path):
         run("cmake", "-S", HERE / "installed", "-B", tmp_path / "build", f"-DSOURCE={source}",
             f"-DCMAKE_PREFIX_PATH={prefix}", f"-DCMAKE_CXX_FLAGS={standard[0]}")
         run("cmake", "--build", tmp_path / "build")
-        assert "datasend by device 1" in run(tmp_path / "build" / "user", LD_LIBRARY_PATH=prefix / "lib")
+        assert "datasend: 1 succeeded" in run(tmp_path / "build" / "user", LD_LIBRARY_PATH=prefix / "lib")
     finally:
         hidden.rename(TREE / MODULE)
 

@@ -20,7 +20,7 @@ function(unite_ns3)
     set_target_properties(
       lib${module}-obj PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 70 UNITY_BUILD_CODE_BEFORE_INCLUDE "${own_log}"
     )
-    target_compile_options(lib${module}-obj PRIVATE -w)
+    target_compile_options(lib${module}-obj PRIVATE -w -Og) # the tests spend most of their time here
   endforeach()
   # These do not compile in one unit with the other sources of their module.
   foreach(source network/model/buffer network/utils/mac48-address network/utils/mac64-address stats/model/sqlite-output

@@ -23,28 +23,28 @@ def run(*command: str | Path) -> str:
     return done.stdout
 
 
-def test_four_devices_verify_and_send():
-    lines = run("mtp-four-devices").splitlines()
+def printed(*command):
+    """The number of successes and their mean latency [ms] by flow, as the results helper prints them."""
+    lines = re.findall(r"(\S+): (\d+) succeeded, mean latency ([\d.]+) ms", run(*command))
+    return {flow: (int(count), float(mean)) for flow, count, mean in lines}
 
-    assert sum(line.startswith("register ") for line in lines) == 4
-    assert any(line.startswith("pubcheck by device 1") and "0 of 4" in line for line in lines)
-    assert any(line.startswith("datasend by device 1") and ", ok," in line for line in lines)
+
+def test_four_devices_verify_and_send():
+    assert "device 1: 0 of 4 answers are Error" in run("mtp-four-devices")
+    counts = {flow: count for flow, (count, _) in printed("mtp-four-devices").items()}
+    assert counts == {"register": 4, "pubcheck": 1, "datasend": 1}
 
 
 def test_a_tampered_copy_is_found_by_the_others():
     """The paper, section 4.1 and figure 15: all but the sender answer Error, nothing is sent."""
     output = run("mtp-four-devices", "--tamper")
 
-    assert "mismatch, 3 of 4 answers Error" in output
+    assert "3 of 4 answers are Error" in output
     assert "datasend" not in output
-    assert output.count("key-mismatch") == 3
 
 
 def test_a_strategy_of_ones_own_stops_a_key_it_does_not_know():
-    lines = run("own-verification").splitlines()
-
-    assert lines[:3] == ["pubcheck: ok", "datasend: ok", "pubcheck: mismatch"]
-    assert any("not the key seen first" in line for line in lines)
+    assert run("own-verification").splitlines() == ["device3: ok", "device3: not the key seen first"]
 
 
 def test_every_site_hears_a_bridged_message_once():
@@ -126,12 +126,12 @@ def test_boards_fetch_a_clip_from_each_other():
 
 @pytest.mark.parametrize("radio", ["wifi", "6lowpan"])
 def test_sensors_reach_their_broker_over_radio(radio):
-    took = re.findall(r"sensors/(\d) took \+([\d.]+)ms", run("mqtt-over-radio", f"--radio={radio}"))
+    count, mean = printed("mqtt-over-radio", f"--radio={radio}")["telemetry"]
 
-    assert sorted(number for number, _ in took) == sorted("123" * 5)
-    # IEEE 802.15.4 at 2.4 GHz, section 12: 250 kbit/s. Each message of over 60 B of TCP, IPv6 and MQTT
-    # takes more than 2 ms there; at 54 Mbit/s, IEEE 802.11g's, less than 1 ms.
-    assert all((float(delay) > 2) == (radio == "6lowpan") for _, delay in took)
+    assert count == 3 * 5
+    # IEEE 802.15.4 at 2.4 GHz, section 12: 250 kbit/s. A message of over 160 B of TCP, IPv6 and MQTT takes
+    # more than 5 ms there on each of its two hops; at 54 Mbit/s, IEEE 802.11g's, less than 1 ms.
+    assert (mean > 10) == (radio == "6lowpan")
 
 
 def test_a_scenario_file_runs_without_python_and_gives_the_same(tmp_path):

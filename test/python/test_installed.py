@@ -170,7 +170,7 @@ def test_ones_own_program_by_cmake(prefix, tmp_path):
     )
     run("cmake", "--build", tmp_path / "build", cwd=tmp_path)
 
-    assert "key-mismatch" in run(tmp_path / "build" / "mine", cwd=tmp_path)
+    assert "not the key seen first" in run(tmp_path / "build" / "mine", cwd=tmp_path)
 
 
 def test_cmake_passes_over_another_release_of_ns3(prefix, tmp_path):

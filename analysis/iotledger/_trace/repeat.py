@@ -55,6 +55,10 @@ def steps_of(row: Row, folder: Path, scenario: Scenario) -> list[Step]:
 
 def run_of(result: Result, row: Row, script: ScenarioLike | None) -> tuple[Path, Scenario]:
     """The folder and the scenario of a row's run. @param script has the objects of a script"""
+    if not result.manifest.get("hasScenario", True):
+        raise manifest.ResultError(
+            f"{result.folder}: a result of a C++ program's helpers has no scenario to repeat"
+        )
     given = None if script is None else Scenario.of(script)
     top = folder = result._files.absolute()
     for point in result.manifest.get("points", ()):

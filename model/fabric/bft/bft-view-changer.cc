@@ -6,6 +6,8 @@
 
 #include "bft-view-changer.h"
 
+#include "ns3/class-log.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -13,6 +15,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+IOT_LOG_COMPONENT_DEFINE(BftViewChanger);
 
 namespace
 {
@@ -172,6 +176,7 @@ BftViewChanger::Ask(const BftState::Complaint& complaint)
 void
 BftViewChanger::SendViewChange(uint64_t view)
 {
+    IOT_LOG_INFO(BftViewChanger, "sends a view change to view " << view);
     fabric::BftMessage message;
     message.mutable_view_change()->set_next_view(view);
     m_state.Broadcast(message);
@@ -180,6 +185,7 @@ BftViewChanger::SendViewChange(uint64_t view)
 void
 BftViewChanger::HandleViewChange(uint64_t sender, uint64_t view)
 {
+    IOT_LOG_DEBUG(BftViewChanger, "node " << sender << " asks for view " << view);
     auto& asked = m_asked[sender];
     asked = std::max(asked, view);
     if (view != m_view + 1)
@@ -390,6 +396,7 @@ BftViewChanger::AdvanceCommit()
 void
 BftViewChanger::Enter()
 {
+    IOT_LOG_INFO(BftViewChanger, "enters the new view");
     m_state.Save({BftRecord::Kind::NEW_VIEW, m_view, m_state.GetDecided()});
     m_hooks.enterView(m_view);
     Settle();

@@ -11,6 +11,7 @@
 #include "ns3/abort.h"
 #include "ns3/certificate-fields.h"
 #include "ns3/certificate-request.h"
+#include "ns3/class-log.h"
 #include "ns3/cost-attribute.h"
 #include "ns3/default-epoch.h"
 #include "ns3/fabric-organization.h"
@@ -26,14 +27,15 @@ namespace ns3
 namespace iotledger
 {
 
+IOT_LOG_COMPONENT_DEFINE(FabricCaServer);
+
 NS_OBJECT_ENSURE_REGISTERED(FabricCaServer);
 
 TypeId
 FabricCaServer::GetTypeId()
 {
     static TypeId tid = [] {
-        auto id = TypeId("ns3::iotledger::FabricCaServer")
-                      .SetParent<Application>()
+        auto id = AddTxAndRx(TypeId("ns3::iotledger::FabricCaServer").SetParent<Application>())
                       .SetGroupName("IotLedger")
                       .AddConstructor<FabricCaServer>()
                       .AddAttribute("Port",
@@ -73,6 +75,7 @@ void
 FabricCaServer::SetEnvironment(const NodeEnvironment& environment)
 {
     m_environment = environment;
+    m_environment.transport = Tap(environment.transport);
 }
 
 void
@@ -139,6 +142,7 @@ FabricCaServer::StartApplication()
 {
     NS_ABORT_MSG_IF(!m_environment.transport || !m_organization,
                     "FabricCaServer needs SetEnvironment and SetOrganization");
+    IOT_LOG_INFO(FabricCaServer, m_environment.name << " is listening on port " << m_port);
     m_isListening = true;
     m_environment.transport->Listen(m_environment.node,
                                     m_port,
@@ -176,6 +180,9 @@ FabricCaServer::Serve(uint64_t connection, const SharedBytes& message)
     const auto outcome = Answer(request.value_or(HttpMessage()));
     m_environment.process->Submit(outcome.cost, m_life.Bind([this, connection, outcome] {
         const auto& [id, error, answer, cost, status] = outcome;
+        IOT_LOG_INFO(FabricCaServer,
+                     "answered the enrollment of " << id << " with status "
+                                                   << (error ? error->status : status));
         m_answered(id, error ? error->status : status, error ? error->reason : "");
         const auto channel = m_connections.find(connection);
         if (channel != m_connections.end())

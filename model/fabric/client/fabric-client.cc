@@ -11,6 +11,7 @@
 #include "fabric-transaction.h"
 
 #include "ns3/abort.h"
+#include "ns3/class-log.h"
 #include "ns3/default-epoch.h"
 #include "ns3/fabric-message.h"
 #include "ns3/integer.h"
@@ -24,6 +25,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+IOT_LOG_COMPONENT_DEFINE(FabricClient);
 
 NS_OBJECT_ENSURE_REGISTERED(FabricClient);
 
@@ -57,8 +60,7 @@ TypeId
 FabricClient::GetTypeId()
 {
     static TypeId tid =
-        TypeId("ns3::iotledger::FabricClient")
-            .SetParent<Application>()
+        AddTxAndRx(TypeId("ns3::iotledger::FabricClient").SetParent<Application>())
             .SetGroupName("IotLedger")
             .AddAttribute("Costs",
                           "CPU costs of the client.",
@@ -111,6 +113,7 @@ void
 FabricClient::SetEnvironment(const FabricEnvironment& environment)
 {
     m_environment = environment;
+    m_environment.transport = Tap(environment.transport);
 }
 
 const FabricIdentity&
@@ -180,6 +183,9 @@ FabricClient::Invoke(const TransactionRequest& request, Done done)
                     "a FabricClient needs an environment and a connection");
     const auto number = m_next++;
     const auto transaction = MakeTransaction(number, request, std::move(done));
+    IOT_LOG_INFO(FabricClient,
+                 m_environment.name << (request.isReadOnly ? " evaluates" : " submits")
+                                    << " transaction " << number << " on " << request.chaincode);
     m_transactions[number] = transaction;
     if (m_hasCrashed)
     {
@@ -230,7 +236,13 @@ FabricClient::Crash()
 void
 FabricClient::Restart()
 {
-    m_hasCrashed = false;
+    m_hasCrashed = m_isStopped;
+}
+
+bool
+FabricClient::IsStopped() const
+{
+    return m_isStopped;
 }
 
 bool
@@ -257,7 +269,8 @@ FabricClient::GetCrashStatus()
 void
 FabricClient::Refuse(uint64_t number)
 {
-    const auto status = GetCrashStatus();
+    const auto status =
+        m_isStopped ? GrpcStatus{GrpcCode::CANCELLED, "the client has stopped"} : GetCrashStatus();
     if (const auto found = m_transactions.find(number); found != m_transactions.end())
     {
         const auto transaction = found->second; // it leaves the map when it ends
@@ -280,6 +293,10 @@ FabricClient::End(uint64_t number)
     const auto found = m_transactions.find(number);
     const auto transaction = found->second;
     m_transactions.erase(found);
+    IOT_LOG_INFO(FabricClient,
+                 m_environment.name << ": transaction " << number << " ended as "
+                                    << transaction->GetResult().code << " "
+                                    << transaction->GetResult().error);
     m_ended(number, transaction->GetResult());
 }
 
@@ -414,6 +431,15 @@ FabricClient::Unsubscribe(uint64_t subscription)
 void
 FabricClient::StopApplication()
 {
+    IOT_LOG_INFO(FabricClient, m_environment.name << " stopped");
+    m_isStopped = true;
+    UnsubscribeAll();
+    FabricClient::Crash();
+}
+
+void
+FabricClient::UnsubscribeAll()
+{
     while (!m_subscriptions.empty())
     {
         Unsubscribe(m_subscriptions.begin()->first);
@@ -423,7 +449,7 @@ FabricClient::StopApplication()
 void
 FabricClient::DoDispose()
 {
-    StopApplication();
+    UnsubscribeAll();
     for (const auto& [number, transaction] : m_transactions)
     {
         transaction->Abandon();

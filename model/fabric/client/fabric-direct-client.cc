@@ -12,6 +12,7 @@
 
 #include "ns3/abort.h"
 #include "ns3/boolean.h"
+#include "ns3/class-log.h"
 #include "ns3/seek-request.h"
 #include "ns3/string.h"
 #include "ns3/uinteger.h"
@@ -23,6 +24,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+IOT_LOG_COMPONENT_DEFINE(FabricDirectClient);
 
 NS_OBJECT_ENSURE_REGISTERED(FabricDirectClient);
 
@@ -152,6 +155,7 @@ FabricDirectClient::GetPeer()
 void
 FabricDirectClient::Disconnect()
 {
+    IOT_LOG_INFO(FabricDirectClient, "closes its connections");
     for (const auto& [name, connection] : m_connections)
     {
         connection->Close();
@@ -169,6 +173,7 @@ FabricDirectClient::Disconnect()
 std::shared_ptr<FabricTransaction>
 FabricDirectClient::MakeTransaction(uint64_t number, const TransactionRequest& request, Done done)
 {
+    IOT_LOG_DEBUG(FabricDirectClient, "transaction " << number << " goes to the endorsers");
     return std::make_shared<DirectTransaction>(*this, number, request, std::move(done));
 }
 

@@ -9,6 +9,7 @@
 #include "fabric-gateway.pb.h"
 #include "gateway-transaction.h"
 
+#include "ns3/class-log.h"
 #include "ns3/fabric-message.h"
 #include "ns3/fabric-signer.h"
 #include "ns3/protobuf-coding.h"
@@ -21,6 +22,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+IOT_LOG_COMPONENT_DEFINE(FabricGatewayClient);
 
 NS_OBJECT_ENSURE_REGISTERED(FabricGatewayClient);
 
@@ -92,6 +95,10 @@ void
 FabricGatewayClient::SetConnection(Ptr<GrpcClient> connection)
 {
     m_connection = connection;
+    if (connection)
+    {
+        connection->WrapTransport([this](Ptr<Transport> transport) { return Tap(transport); });
+    }
 }
 
 Ptr<GrpcClient>
@@ -103,6 +110,7 @@ FabricGatewayClient::GetPeer()
 std::shared_ptr<FabricTransaction>
 FabricGatewayClient::MakeTransaction(uint64_t number, const TransactionRequest& request, Done done)
 {
+    IOT_LOG_DEBUG(FabricGatewayClient, "transaction " << number << " goes to the gateway");
     return std::make_shared<GatewayTransaction>(*this, number, request, std::move(done));
 }
 
@@ -128,6 +136,8 @@ FabricGatewayClient::SubscribeEvents(const std::string& channel,
                                      EventsCallback events,
                                      EventsEnded ended)
 {
+    IOT_LOG_INFO(FabricGatewayClient,
+                 "subscribes to the events of " << chaincode << " on " << channel);
     const auto& signer = *GetEnvironment().signer;
     fabric::ChaincodeEventsRequest request;
     request.set_channel_id(channel);

@@ -13,6 +13,7 @@
 #include "ns3/block-causes.h"
 #include "ns3/cause-observer.h"
 #include "ns3/channel-config.h"
+#include "ns3/class-log.h"
 #include "ns3/fabric-message.h"
 #include "ns3/fabric-signer.h"
 #include "ns3/scale-time.h"
@@ -24,6 +25,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+IOT_LOG_COMPONENT_DEFINE(BftChain);
 
 namespace
 {
@@ -437,6 +440,7 @@ BftChain::Verify(uint64_t signer, const std::string& data, const std::string& si
 void
 BftChain::Deliver(const BftDecision& decision)
 {
+    IOT_LOG_INFO(BftChain, "decided a block");
     const auto block = AddVotes(Open(*decision.proposal).value(), decision.signatures);
     if (block.GetPreviousHash() != m_last.GetHash())
     {
@@ -488,6 +492,7 @@ BftChain::Extend(const OrderedBlock& block)
 void
 BftChain::Synchronize()
 {
+    IOT_LOG_DEBUG(BftChain, "fetches missing blocks");
     m_thread.Do([this] {
         m_synchronizer = std::make_unique<BftSynchronizer>(
             m_context,
@@ -521,12 +526,14 @@ BftChain::WriteFetched(const OrderedBlock& block, std::function<void()> next)
 void
 BftChain::NotifyLeading(uint64_t view)
 {
+    IOT_LOG_INFO(BftChain, "leads view " << view);
     m_thread.Do([this, view] { m_observer.elected(view); });
 }
 
 void
 BftChain::NotifyComplaint(uint64_t nextView, const char* cause)
 {
+    IOT_LOG_INFO(BftChain, "asks for view " << nextView << ": " << cause);
     if (m_context.lie != OrdererLie::OMIT)
     {
         m_observer.noticed("complaint", nextView, cause);

@@ -141,8 +141,7 @@ TypeId
 FabricOrderer::GetTypeId()
 {
     static TypeId tid =
-        TypeId("ns3::iotledger::FabricOrderer")
-            .SetParent<Application>()
+        AddTxAndRx(TypeId("ns3::iotledger::FabricOrderer").SetParent<Application>())
             .SetGroupName("IotLedger")
             .AddConstructor<FabricOrderer>()
             .AddAttribute(
@@ -226,6 +225,7 @@ void
 FabricOrderer::SetEnvironment(FabricEnvironment environment)
 {
     m_context->environment = std::move(environment);
+    m_context->environment.transport = Tap(m_context->environment.transport);
 }
 
 void
@@ -308,7 +308,7 @@ FabricOrderer::Crash()
 void
 FabricOrderer::Restart()
 {
-    if (!IsRunning())
+    if (!IsRunning() && !m_isStopped)
     {
         Launch();
     }
@@ -442,12 +442,13 @@ FabricOrderer::StartApplication()
 {
     NS_ABORT_MSG_IF(!m_context->environment.process || !m_context->environment.signer,
                     "FabricOrderer: SetEnvironment must come before the start");
-    Launch();
+    FabricOrderer::Restart();
 }
 
 void
 FabricOrderer::StopApplication()
 {
+    m_isStopped = true;
     Halt();
 }
 
@@ -474,6 +475,7 @@ FabricOrderer::Launch()
                      [this](Ptr<GrpcStream> stream) { ServeStep(std::move(stream), false); });
     m_server->Handle("/orderer.ClusterNodeService/Step",
                      [this](Ptr<GrpcStream> stream) { ServeStep(std::move(stream), true); });
+    NS_LOG_INFO(m_context->environment.name << " is listening on port " << m_port);
     m_server->Listen(m_context->environment.transport, m_context->environment.node, m_port);
     for (const auto& [name, files] : m_files)
     {
@@ -500,6 +502,9 @@ FabricOrderer::StartChannel(const std::string& name)
     OrdererObserver observer;
     observer.cut = [this, name](uint64_t number, const BlockCutter::Batch& batch) {
         const auto transactions = static_cast<uint32_t>(batch.envelopes.size());
+        NS_LOG_INFO(m_context->environment.name << " cut block " << number << " of " << name << ": "
+                                                << transactions << " transactions, "
+                                                << ToString(batch.reason));
         m_blockCut(name, number, ToString(batch.reason), transactions, batch.bytes);
     };
     observer.agreed = [this, name](uint64_t number) { m_blockAgreed(name, number); };
@@ -507,14 +512,18 @@ FabricOrderer::StartChannel(const std::string& name)
         m_proposalDecided(name, number, proposed);
     };
     observer.written = [this, name](const OrderedBlock& block) {
+        NS_LOG_DEBUG(m_context->environment.name << " wrote block " << block.GetNumber());
         m_blockWritten(name, block.GetNumber(), block.GetBytes().GetSize());
     };
     observer.elected = [this, name](uint64_t term) {
+        NS_LOG_INFO(m_context->environment.name << " was elected leader of " << name << " in term "
+                                                << term);
         m_leaderElected(name, m_context->environment.name, term);
     };
     observer.lost = [this, name](uint64_t count) { m_messagesLost(name, count); };
     observer.noticed = [this,
                         name](const std::string& event, uint64_t number, const std::string& cause) {
+        NS_LOG_INFO(m_context->environment.name << ": " << event << " " << number << " " << cause);
         m_consensusEvent(name, event, number, cause);
     };
     observer.handled = [this, name](const SharedBytes& envelope, const char* action) {

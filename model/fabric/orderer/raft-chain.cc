@@ -10,6 +10,7 @@
 
 #include "ns3/block-causes.h"
 #include "ns3/channel-config.h"
+#include "ns3/class-log.h"
 #include "ns3/cluster-link.h"
 #include "ns3/equivocation.h"
 #include "ns3/orderer-ledger.h"
@@ -23,6 +24,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+IOT_LOG_COMPONENT_DEFINE(RaftChain);
 
 namespace
 {
@@ -359,6 +362,7 @@ RaftChain::Forward(uint64_t leader, const Submission& submission)
 void
 RaftChain::BecomeLeader()
 {
+    IOT_LOG_INFO(RaftChain, "starts to cut blocks as the leader");
     ++m_leadership;
     m_inflight = 0;
     m_justElected = true;
@@ -375,6 +379,7 @@ RaftChain::BecomeLeader()
 void
 RaftChain::BecomeFollower()
 {
+    IOT_LOG_INFO(RaftChain, "stops cutting blocks as a follower");
     const auto lost = m_cutter.Clear() + std::exchange(m_unproposed, 0);
     m_hasExpired = false;
     ++m_leadership;

@@ -13,6 +13,7 @@
 #include "peer-runtime.h"
 
 #include "ns3/cause-observer.h"
+#include "ns3/class-log.h"
 #include "ns3/fabric-message.h"
 #include "ns3/scale-time.h"
 #include "ns3/simulator.h"
@@ -23,6 +24,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+IOT_LOG_COMPONENT_DECLARE(FabricPeer);
 
 BlockCommitter::BlockCommitter(const PeerRuntime& runtime,
                                PeerChannel& channel,
@@ -230,6 +233,11 @@ BlockCommitter::Report()
                                 static_cast<uint32_t>(commit.codes.size()),
                                 m_validation,
                                 Simulator::Now() - m_stageBegan);
+    IOT_LOG_INFO(FabricPeer,
+                 m_runtime.environment.name
+                     << " committed block " << commit.number << " of " << m_channel.GetName()
+                     << ": " << commit.validTransactions << " of " << commit.codes.size()
+                     << " transactions are valid");
     m_runtime.traces.blockCommitted(m_channel.GetName(),
                                     commit.number,
                                     static_cast<uint32_t>(commit.codes.size()),

@@ -11,6 +11,7 @@
 #include "peer-runtime.h"
 
 #include "ns3/cause-observer.h"
+#include "ns3/class-log.h"
 #include "ns3/fabric-message.h"
 
 #include <utility>
@@ -19,6 +20,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+IOT_LOG_COMPONENT_DECLARE(FabricPeer);
 
 BlockIntake::BlockIntake(const PeerRuntime& runtime, PeerChannel& channel, Accepted accepted)
     : m_runtime(runtime),
@@ -123,6 +126,9 @@ BlockIntake::Verify(uint64_t claimed,
                                "wait for the block's delivery");
                 causes->Hold({&m_channel, number});
             }
+            IOT_LOG_DEBUG(FabricPeer,
+                          m_runtime.environment.name << " received block " << number << " of "
+                                                     << block.GetSize() << " B");
             m_runtime.traces.blockReceived(m_channel.GetName(),
                                            number,
                                            block.GetSize(),

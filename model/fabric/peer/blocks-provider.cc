@@ -10,6 +10,8 @@
 #include "peer-channel.h"
 #include "peer-runtime.h"
 
+#include "ns3/class-log.h"
+
 #include <algorithm>
 #include <cmath>
 
@@ -17,6 +19,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+IOT_LOG_COMPONENT_DEFINE(BlocksProvider);
 
 namespace
 {
@@ -70,6 +74,9 @@ BlocksProvider::IsBft() const
 void
 BlocksProvider::Connect()
 {
+    IOT_LOG_INFO(BlocksProvider,
+                 m_runtime.environment.name << " asks an orderer for the blocks of "
+                                            << m_channel.GetName());
     const auto selected = m_channel.SelectOrderers(m_orderers);
     m_orderer = selected[m_runtime.Draw(static_cast<uint32_t>(selected.size()))];
     m_stream.Open(m_orderers[m_orderer],
@@ -108,6 +115,8 @@ BlocksProvider::ConnectBft()
 void
 BlocksProvider::HandleBlock(const SharedBytes& block)
 {
+    IOT_LOG_DEBUG(BlocksProvider,
+                  m_runtime.environment.name << " received a block of " << block.GetSize() << " B");
     if (const auto error = IsBft() ? m_streamed.Advance(block) : ""; !error.empty())
     {
         m_runtime.traces.blockRefused(m_channel.GetName(), m_streamed.next, error);
@@ -156,6 +165,7 @@ BlocksProvider::IsOrdererListed() const
 void
 BlocksProvider::Fail()
 {
+    IOT_LOG_INFO(BlocksProvider, m_runtime.environment.name << " has lost its orderer");
     m_stream.Close();
     if (IsBft())
     {

@@ -15,6 +15,7 @@
 #include "peer-runtime.h"
 #include "private-data-distributor.h"
 
+#include "ns3/class-log.h"
 #include "ns3/fabric-message.h"
 #include "ns3/fabric-signer.h"
 #include "ns3/simulator.h"
@@ -23,6 +24,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+IOT_LOG_COMPONENT_DECLARE(FabricPeer);
 
 namespace
 {
@@ -444,6 +447,9 @@ Endorser::Finish(const JobPtr& job)
     }
     if (job->outcome.response.has_endorsement())
     {
+        IOT_LOG_INFO(FabricPeer,
+                     m_runtime.environment.name << " endorsed transaction "
+                                                << job->unpacked.GetTransactionId().substr(0, 8));
         m_runtime.traces.endorsed(job->unpacked.channelHeader.channel_id(),
                                   job->unpacked.GetTransactionId(),
                                   Simulator::Now() - job->begun);

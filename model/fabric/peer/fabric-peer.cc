@@ -13,6 +13,7 @@
 
 #include "ns3/abort.h"
 #include "ns3/boolean.h"
+#include "ns3/class-log.h"
 #include "ns3/default-epoch.h"
 #include "ns3/fabric-message.h"
 #include "ns3/integer.h"
@@ -29,6 +30,8 @@ namespace ns3
 namespace iotledger
 {
 
+IOT_LOG_SHARED_COMPONENT_DEFINE(FabricPeer);
+
 NS_OBJECT_ENSURE_REGISTERED(FabricPeer);
 
 TypeId
@@ -36,8 +39,7 @@ FabricPeer::GetTypeId()
 {
     const Time shortest = MilliSeconds(1); // every peer has an event at each interval of gossip
     static TypeId tid =
-        TypeId("ns3::iotledger::FabricPeer")
-            .SetParent<Application>()
+        AddTxAndRx(TypeId("ns3::iotledger::FabricPeer").SetParent<Application>())
             .SetGroupName("IotLedger")
             .AddConstructor<FabricPeer>()
             .AddAttribute("Version",
@@ -363,6 +365,7 @@ void
 FabricPeer::SetEnvironment(const FabricEnvironment& environment)
 {
     m_environment = environment;
+    m_environment.transport = Tap(environment.transport);
 }
 
 void
@@ -429,6 +432,7 @@ FabricPeer::Crash()
     if (const auto running = std::exchange(m_running, nullptr))
     {
         running->ReportCommits();
+        IOT_LOG_INFO(FabricPeer, m_environment.name << " stopped");
         running->Stop();
         m_environment.process->Kill();
         if (m_chaincodeProcess)
@@ -534,7 +538,7 @@ FabricPeer::DoDispose()
 void
 FabricPeer::StartApplication()
 {
-    if (m_running)
+    if (m_running || m_isStopped)
     {
         return;
     }
@@ -548,6 +552,10 @@ FabricPeer::StartApplication()
     {
         chaincodes = m_environment.process;
     }
+    IOT_LOG_DEBUG(FabricPeer,
+                  m_environment.name << " has " << m_ledgers.size() << " channels, "
+                                     << m_peers.size() << " other peers and " << m_orderers.size()
+                                     << " orderers");
     m_running = std::make_shared<PeerNode>(std::make_unique<PeerRuntime>(m_environment,
                                                                          chaincodes,
                                                                          *m_costs,
@@ -560,12 +568,14 @@ FabricPeer::StartApplication()
                                            m_peers,
                                            m_orderers,
                                            m_incarnation);
+    IOT_LOG_INFO(FabricPeer, m_environment.name << " started");
     m_running->Start();
 }
 
 void
 FabricPeer::StopApplication()
 {
+    m_isStopped = true;
     Crash();
 }
 

@@ -13,6 +13,7 @@
 #include "ns3/fabric-environment.h"
 #include "ns3/fabric-peer-costs.h"
 #include "ns3/fabric-peer-settings.h"
+#include "ns3/message-traces.h"
 #include "ns3/random-variable-stream.h"
 #include "ns3/resource-load.h"
 
@@ -64,7 +65,8 @@ struct InstalledChaincode
 class FabricPeer : public Application,
                    public Crashable,
                    public FabricPeerSettings,
-                   public FabricPeerTraces
+                   public FabricPeerTraces,
+                   public MessageTraces
 {
   public:
     static TypeId GetTypeId();
@@ -142,6 +144,7 @@ class FabricPeer : public Application,
     std::map<std::string, std::shared_ptr<PeerLedger>> m_ledgers; //!< by channel; outlive a crash
     std::shared_ptr<PeerNode> m_running;                          //!< null: not running
     uint64_t m_incarnation{0}; //!< time of its last start [ns] since 1970-01-01 UTC
+    bool m_isStopped{false};   //!< its stop time has come
 };
 
 } // namespace iotledger

@@ -11,6 +11,7 @@
 #include "peer-runtime.h"
 
 #include "ns3/block-hash.h"
+#include "ns3/class-log.h"
 #include "ns3/fabric-message.h"
 #include "ns3/fabric-signer.h"
 #include "ns3/protobuf-coding.h"
@@ -24,6 +25,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+IOT_LOG_COMPONENT_DEFINE(GossipService);
 
 namespace
 {
@@ -112,6 +115,7 @@ GossipService::~GossipService()
 void
 GossipService::Start(GrpcServer& server)
 {
+    IOT_LOG_INFO(GossipService, m_runtime.environment.name << " joins the gossip");
     const auto& settings = m_runtime.settings;
     server.Handle("/gossip.Gossip/GossipStream",
                   m_runtime.Guard([this](Ptr<GrpcStream> stream) { Accept(stream); }));
@@ -504,6 +508,7 @@ GossipService::HandlePull(const fabric::GossipMessage& message, const Origin& or
 void
 GossipService::SendAlive()
 {
+    IOT_LOG_DEBUG(GossipService, m_runtime.environment.name << " sends an alive message");
     fabric::GossipMessage message;
     message.set_tag(fabric::GossipMessage::EMPTY);
     auto& alive = *message.mutable_alive_msg();
@@ -592,6 +597,7 @@ GossipService::Reconnect()
 void
 GossipService::SpreadBlocks(const std::string& channel, const GossipChannel::Burst& burst)
 {
+    IOT_LOG_INFO(GossipService, m_runtime.environment.name << " pushes blocks of " << channel);
     const auto mates = PickPeers([this, &channel](const Peer& peer) {
         return peer.second.mspId == m_mspId &&
                m_membership.FindState(channel, peer.first) != nullptr;

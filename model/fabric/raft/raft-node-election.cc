@@ -6,6 +6,8 @@
 
 #include "raft-node.h"
 
+#include "ns3/class-log.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -13,6 +15,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+IOT_LOG_COMPONENT_DEFINE(RaftNode);
 
 namespace
 {
@@ -55,6 +59,7 @@ RaftNode::Reset(uint64_t term)
 void
 RaftNode::BecomeFollower(uint64_t term, uint64_t leader)
 {
+    IOT_LOG_INFO(RaftNode, "node " << m_settings.id << " became follower at term " << term);
     Reset(term);
     m_leader = leader;
     m_role = RaftRole::FOLLOWER;
@@ -63,6 +68,7 @@ RaftNode::BecomeFollower(uint64_t term, uint64_t leader)
 void
 RaftNode::BecomeLeader()
 {
+    IOT_LOG_INFO(RaftNode, "node " << m_settings.id << " became leader at term " << m_term);
     Reset(m_term);
     m_leader = m_settings.id;
     m_role = RaftRole::LEADER;
@@ -77,6 +83,8 @@ RaftNode::BecomeLeader()
 void
 RaftNode::Campaign()
 {
+    IOT_LOG_DEBUG(RaftNode,
+                  "node " << m_settings.id << " starts an election after term " << m_term);
     StartElection(m_settings.preVote ? RaftElection::PRE : RaftElection::REAL);
 }
 

@@ -9,6 +9,7 @@
 #include "ns3/abort.h"
 #include "ns3/bitswap-exchange.h"
 #include "ns3/boolean.h"
+#include "ns3/class-log.h"
 #include "ns3/content-store.h"
 #include "ns3/file-dag.h"
 #include "ns3/kademlia-service.h"
@@ -24,6 +25,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+IOT_LOG_COMPONENT_DEFINE(ObjectStoreNode);
 
 NS_OBJECT_ENSURE_REGISTERED(ObjectStoreNode);
 
@@ -69,11 +72,10 @@ ObjectStoreNode::Services::Stop()
 TypeId
 ObjectStoreNode::GetTypeId()
 {
-    static TypeId tid =
-        AddTraces(AddStorage(AddExchange(AddTable(TypeId("ns3::iotledger::ObjectStoreNode")
-                                                      .SetParent<Application>()
-                                                      .SetGroupName("IotLedger")
-                                                      .AddConstructor<ObjectStoreNode>()))));
+    static TypeId tid = AddTraces(AddStorage(AddExchange(
+        AddTable(AddTxAndRx(TypeId("ns3::iotledger::ObjectStoreNode").SetParent<Application>())
+                     .SetGroupName("IotLedger")
+                     .AddConstructor<ObjectStoreNode>()))));
     return tid;
 }
 
@@ -272,6 +274,7 @@ void
 ObjectStoreNode::SetEnvironment(const NodeEnvironment& environment)
 {
     m_environment = environment;
+    m_environment.transport = Tap(environment.transport);
 }
 
 void
@@ -343,6 +346,7 @@ ObjectStoreNode::Add(const SharedBytes& content, Added done)
             m_services->exchange.HandleStored(block.id);
         }
         WatchStorage();
+        IOT_LOG_INFO(ObjectStoreNode, m_environment.name << " added an object of " << size << " B");
         m_added(root, size);
         Provide(root);
         if (done)
@@ -471,6 +475,8 @@ ObjectStoreNode::StartApplication()
     owner.malformed = [this](const Address& peer) { m_malformed(peer); };
     BitswapExchange::Observer observer;
     observer.received = [this](const ContentId& id, uint64_t bytes, const PeerId& peer) {
+        IOT_LOG_DEBUG(ObjectStoreNode,
+                      m_environment.name << " received a block of " << bytes << " B");
         m_blockReceived(id, bytes, peer);
     };
     observer.sent = [this](const ContentId& id, uint64_t bytes, const PeerId& peer) {
@@ -558,6 +564,8 @@ ObjectStoreNode::Provide(const ContentId& id)
 {
     m_provided.insert(id);
     m_services->kademlia.Provide(id.digest, [this, id](const std::vector<PeerContact>& nodes) {
+        IOT_LOG_INFO(ObjectStoreNode,
+                     m_environment.name << " announced an object to " << nodes.size() << " nodes");
         m_providedTrace(id, static_cast<uint32_t>(nodes.size()));
     });
 }
@@ -566,6 +574,7 @@ void
 ObjectStoreNode::Finish(Retrieval retrieval, const Retrieved& done)
 {
     retrieval.ended = Simulator::Now();
+    IOT_LOG_INFO(ObjectStoreNode, m_environment.name << " ended a retrieval");
     m_retrieved(retrieval);
     if (done)
     {

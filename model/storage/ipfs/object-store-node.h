@@ -11,6 +11,7 @@
 #include "ns3/content-id.h"
 #include "ns3/crashable.h"
 #include "ns3/event-id.h"
+#include "ns3/message-traces.h"
 #include "ns3/node-environment.h"
 #include "ns3/nstime.h"
 #include "ns3/program-state.h"
@@ -52,7 +53,7 @@ struct PeerContact;
  * Source: Kubo v0.37, the IPFS node in Go: docs/config.md; doc/object-store.rst has the
  * specifications, and says what is left out.
  */
-class ObjectStoreNode : public Application, public Crashable
+class ObjectStoreNode : public Application, public Crashable, public MessageTraces
 {
   public:
     using Added = std::function<void(const ContentId& id)>;

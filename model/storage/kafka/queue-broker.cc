@@ -7,6 +7,7 @@
 #include "queue-broker.h"
 
 #include "ns3/abort.h"
+#include "ns3/class-log.h"
 #include "ns3/integer.h"
 #include "ns3/queue-client.h"
 #include "ns3/simulator.h"
@@ -20,6 +21,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+IOT_LOG_COMPONENT_DEFINE(QueueBroker);
 
 namespace
 {
@@ -52,8 +55,7 @@ TypeId
 QueueBroker::GetTypeId()
 {
     static TypeId tid = AddTraces(AddReplication(AddLog(
-        TypeId("ns3::iotledger::QueueBroker")
-            .SetParent<Application>()
+        AddTxAndRx(TypeId("ns3::iotledger::QueueBroker").SetParent<Application>())
             .SetGroupName("IotLedger")
             .AddConstructor<QueueBroker>()
             .AddAttribute("BrokerId",
@@ -217,6 +219,7 @@ void
 QueueBroker::SetEnvironment(const NodeEnvironment& environment)
 {
     m_environment = environment;
+    m_environment.transport = Tap(environment.transport);
 }
 
 void
@@ -287,6 +290,7 @@ QueueBroker::StartApplication()
     m_server.Start(m_environment, PORT, [this](const auto& frame, const auto& answer) {
         Handle(frame, answer);
     });
+    IOT_LOG_INFO(QueueBroker, "broker " << m_id << " started");
     m_metadataOffset = 0;
     FetchMetadata();
     SendHeartbeat();
@@ -458,6 +462,7 @@ QueueBroker::Apply(const QueuePartitionId& id, const QueuePartitionState& state)
     }
     if (replica.IsLeader() && state.isr.size() != inSync)
     {
+        IOT_LOG_INFO(QueueBroker, "a partition has " << state.isr.size() << " in-sync replicas");
         m_isrChanged(id, static_cast<uint32_t>(state.isr.size()));
     }
     NoteCommitted(id, replica);
@@ -572,6 +577,7 @@ QueueBroker::NoteCommitted(const QueuePartitionId& partition, const QueueReplica
     if (replica.IsLeader() && replica.GetHighWatermark() > last)
     {
         last = replica.GetHighWatermark();
+        IOT_LOG_DEBUG(QueueBroker, "a partition is committed up to offset " << last);
         m_committed(partition, last);
     }
 }

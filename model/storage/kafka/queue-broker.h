@@ -11,6 +11,7 @@
 #include "ns3/application.h"
 #include "ns3/crashable.h"
 #include "ns3/event-id.h"
+#include "ns3/message-traces.h"
 #include "ns3/node-environment.h"
 #include "ns3/program-state.h"
 #include "ns3/queue-connection.h"
@@ -51,7 +52,7 @@ namespace iotledger
  * "Design". Left out: transactions, quotas, access control, compaction
  * and reading from followers.
  */
-class QueueBroker : public Application, public Crashable
+class QueueBroker : public Application, public Crashable, public MessageTraces
 {
   public:
     static constexpr uint16_t PORT = 9092;

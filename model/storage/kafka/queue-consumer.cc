@@ -8,6 +8,7 @@
 
 #include "ns3/abort.h"
 #include "ns3/boolean.h"
+#include "ns3/class-log.h"
 #include "ns3/simulator.h"
 #include "ns3/string.h"
 #include "ns3/uinteger.h"
@@ -19,6 +20,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+IOT_LOG_COMPONENT_DEFINE(QueueConsumer);
 
 namespace
 {
@@ -39,10 +42,10 @@ TypeId
 QueueConsumer::GetTypeId()
 {
     static TypeId tid =
-        AddFetch(AddGroup(TypeId("ns3::iotledger::QueueConsumer")
-                              .SetParent<Application>()
-                              .SetGroupName("IotLedger")
-                              .AddConstructor<QueueConsumer>()))
+        AddFetch(
+            AddGroup(AddTxAndRx(TypeId("ns3::iotledger::QueueConsumer").SetParent<Application>())
+                         .SetGroupName("IotLedger")
+                         .AddConstructor<QueueConsumer>()))
             .AddAttribute("ClientId",
                           "Name that stands in every request; Kafka 3.9, client.id",
                           StringValue("consumer"),
@@ -168,6 +171,7 @@ void
 QueueConsumer::SetEnvironment(const NodeEnvironment& environment)
 {
     m_environment = environment;
+    m_environment.transport = Tap(environment.transport);
 }
 
 void
@@ -463,6 +467,8 @@ QueueConsumer::TakeAssignment(const Maybe<QueueSyncGroupResponse>& response)
         return;
     }
     const auto assignment = DecodeQueueAssignment(response->assignment).value_or(QueueAssignment());
+    IOT_LOG_INFO(QueueConsumer,
+                 m_memberId << " was assigned " << assignment.size() << " partitions");
     m_assigned(m_memberId, m_generation, static_cast<uint32_t>(assignment.size()));
     QueueOffsetFetchRequest request;
     request.group = m_groupId;
@@ -687,6 +693,7 @@ QueueConsumer::TakeRecords(const QueuePartitionId& partition, const SharedBytes&
             continue; // of a batch that begins before the position
         }
         position->second = record.offset + 1;
+        IOT_LOG_INFO(QueueConsumer, m_memberId << " consumed offset " << record.offset);
         m_receivedTrace(partition, record.offset, record.timestamp, record.value.GetSize());
         if (m_received)
         {

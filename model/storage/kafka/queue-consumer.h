@@ -10,6 +10,7 @@
 #include "ns3/application.h"
 #include "ns3/crashable.h"
 #include "ns3/event-id.h"
+#include "ns3/message-traces.h"
 #include "ns3/node-environment.h"
 #include "ns3/program-state.h"
 #include "ns3/queue-assignment.h"
@@ -53,7 +54,7 @@ namespace iotledger
  * classic group protocol with RangeAssignor. Left out: reading without a group, cooperative
  * rebalancing, and the time that the reader takes for a record (max.poll.records).
  */
-class QueueConsumer : public Application, public Crashable
+class QueueConsumer : public Application, public Crashable, public MessageTraces
 {
   public:
     using Received =

@@ -7,6 +7,7 @@
 #include "queue-controller.h"
 
 #include "ns3/abort.h"
+#include "ns3/class-log.h"
 #include "ns3/simulator.h"
 
 #include <algorithm>
@@ -16,14 +17,15 @@ namespace ns3
 namespace iotledger
 {
 
+IOT_LOG_COMPONENT_DEFINE(QueueController);
+
 NS_OBJECT_ENSURE_REGISTERED(QueueController);
 
 TypeId
 QueueController::GetTypeId()
 {
     static TypeId tid =
-        TypeId("ns3::iotledger::QueueController")
-            .SetParent<Application>()
+        AddTxAndRx(TypeId("ns3::iotledger::QueueController").SetParent<Application>())
             .SetGroupName("IotLedger")
             .AddConstructor<QueueController>()
             .AddAttribute("BrokerSessionTimeout",
@@ -47,6 +49,7 @@ void
 QueueController::SetEnvironment(const NodeEnvironment& environment)
 {
     m_environment = environment;
+    m_environment.transport = Tap(environment.transport);
 }
 
 void
@@ -212,6 +215,7 @@ QueueController::HearFrom(const QueueBrokerHeartbeatRequest& request)
     if (m_leadership->IsFenced(request.brokerId) && request.metadataOffset >= m_log.GetEnd())
     {
         const auto changed = m_leadership->Unfence(request.brokerId);
+        IOT_LOG_DEBUG(QueueController, "unfenced broker " << request.brokerId);
         m_brokerFenced(request.brokerId, false);
         Publish(changed);
     }
@@ -275,6 +279,7 @@ QueueController::Fence(int32_t broker)
         return; // it has not come back since its last session ended
     }
     const auto changed = m_leadership->Fence(broker);
+    IOT_LOG_INFO(QueueController, "fenced broker " << broker);
     m_brokerFenced(broker, true);
     Publish(changed);
 }
@@ -298,6 +303,8 @@ QueueController::Publish(const std::vector<QueuePartitionId>& changed)
         if (known == m_leaders.end() || known->second != partition.leader)
         {
             m_leaders[id] = partition.leader;
+            IOT_LOG_INFO(QueueController,
+                         "elected broker " << partition.leader << " as the leader of a partition");
             m_leaderElected(id, partition.leader, partition.leaderEpoch);
         }
     }

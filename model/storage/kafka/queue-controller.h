@@ -10,6 +10,7 @@
 #include "ns3/application.h"
 #include "ns3/crashable.h"
 #include "ns3/event-id.h"
+#include "ns3/message-traces.h"
 #include "ns3/node-environment.h"
 #include "ns3/program-state.h"
 #include "ns3/queue-leadership.h"
@@ -43,7 +44,7 @@ namespace iotledger
  * BrokerHeartbeatManager.java (calculateNextBrokerState) and ReplicationControlManager.java.
  * Simplified: one controller (Kafka has a Raft quorum); brokers and topics are known at the start.
  */
-class QueueController : public Application, public Crashable
+class QueueController : public Application, public Crashable, public MessageTraces
 {
   public:
     static constexpr uint16_t PORT = 9093;

@@ -6,6 +6,7 @@
 
 #include "queue-coordinator.h"
 
+#include "ns3/class-log.h"
 #include "ns3/simulator.h"
 
 #include <algorithm>
@@ -16,6 +17,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+IOT_LOG_COMPONENT_DEFINE(QueueCoordinator);
 
 namespace
 {
@@ -156,6 +159,7 @@ QueueCoordinator::Join(const QueueJoinGroupRequest& request,
                        const std::string& clientId,
                        Answer<QueueJoinGroupResponse> answer)
 {
+    IOT_LOG_INFO(QueueCoordinator, "a member joins its group");
     const auto session = MilliSeconds(request.sessionTimeoutMs);
     QueueJoinGroupResponse refusal;
     if (!Leads(request.group))
@@ -202,6 +206,7 @@ QueueCoordinator::Heartbeat(const QueueHeartbeatRequest& request)
 QueueLeaveGroupResponse
 QueueCoordinator::Leave(const QueueLeaveGroupRequest& request)
 {
+    IOT_LOG_INFO(QueueCoordinator, "a member leaves its group");
     if (!Leads(request.group))
     {
         return {QueueError::NOT_COORDINATOR};
@@ -297,6 +302,7 @@ QueueCoordinator::Plan(const std::string& group)
 void
 QueueCoordinator::Expire(const std::string& group)
 {
+    IOT_LOG_DEBUG(QueueCoordinator, "checks the timeouts of the group " << group);
     GetGroup(group).Expire(Simulator::Now());
     Plan(group);
 }

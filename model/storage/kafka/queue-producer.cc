@@ -8,6 +8,7 @@
 
 #include "ns3/abort.h"
 #include "ns3/boolean.h"
+#include "ns3/class-log.h"
 #include "ns3/simulator.h"
 #include "ns3/string.h"
 #include "ns3/uinteger.h"
@@ -19,6 +20,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+IOT_LOG_COMPONENT_DEFINE(QueueProducer);
 
 namespace
 {
@@ -38,8 +41,7 @@ TypeId
 QueueProducer::GetTypeId()
 {
     static TypeId tid = AddTraces(AddDelivery(
-        TypeId("ns3::iotledger::QueueProducer")
-            .SetParent<Application>()
+        AddTxAndRx(TypeId("ns3::iotledger::QueueProducer").SetParent<Application>())
             .SetGroupName("IotLedger")
             .AddConstructor<QueueProducer>()
             .AddAttribute("ClientId",
@@ -177,6 +179,7 @@ void
 QueueProducer::SetEnvironment(const NodeEnvironment& environment)
 {
     m_environment = environment;
+    m_environment.transport = Tap(environment.transport);
 }
 
 void
@@ -535,6 +538,7 @@ QueueProducer::Transmit(int32_t leader, Batches batches)
         ByteWriter writer(encoded.GetSize());
         encoded.WriteTo(writer);
         request.partitions[id].records = writer.Take();
+        IOT_LOG_INFO(QueueProducer, m_clientId << " produced " << records.size() << " records");
         m_sent(id, static_cast<uint32_t>(records.size()), encoded.GetSize(), batch.attempts);
     }
     auto& broker = m_client->GetBroker(leader);
@@ -602,6 +606,7 @@ QueueProducer::Finish(const QueuePartitionId& partition, const Batch& batch, int
     m_waiting -= batch.records.size();
     for (const auto& pending : batch.records)
     {
+        IOT_LOG_DEBUG(QueueProducer, m_clientId << ": offset " << offset << " is acknowledged");
         m_acknowledged(partition, offset, pending.given);
         if (pending.delivered)
         {

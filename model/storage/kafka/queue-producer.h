@@ -10,6 +10,7 @@
 #include "ns3/application.h"
 #include "ns3/crashable.h"
 #include "ns3/event-id.h"
+#include "ns3/message-traces.h"
 #include "ns3/node-environment.h"
 #include "ns3/program-state.h"
 #include "ns3/queue-client.h"
@@ -51,7 +52,7 @@ namespace iotledger
  * buffer.memory (there is always room), and the splitting of batches that are too large. What waits
  * when the application stops is lost.
  */
-class QueueProducer : public Application, public Crashable
+class QueueProducer : public Application, public Crashable, public MessageTraces
 {
   public:
     /// A record has reached the queue at this offset (-1 with acks "0"), or never will.

@@ -6,6 +6,7 @@
 
 #include "stream-publisher.h"
 
+#include "ns3/class-log.h"
 #include "ns3/double.h"
 #include "ns3/pointer.h"
 #include "ns3/simulator.h"
@@ -20,6 +21,8 @@ namespace ns3
 namespace iotledger
 {
 
+IOT_LOG_COMPONENT_DEFINE(StreamPublisher);
+
 NS_OBJECT_ENSURE_REGISTERED(StreamPublisher);
 
 namespace
@@ -33,8 +36,7 @@ TypeId
 StreamPublisher::GetTypeId()
 {
     static TypeId tid =
-        TypeId("ns3::iotledger::StreamPublisher")
-            .SetParent<Application>()
+        AddTxAndRx(TypeId("ns3::iotledger::StreamPublisher").SetParent<Application>())
             .SetGroupName("IotLedger")
             .AddConstructor<StreamPublisher>()
             .AddAttribute("Remote",
@@ -119,6 +121,7 @@ void
 StreamPublisher::SetEnvironment(const NodeEnvironment& environment)
 {
     m_environment = environment;
+    m_environment.transport = Tap(environment.transport);
 }
 
 int64_t
@@ -173,6 +176,7 @@ StreamPublisher::StopApplication()
 void
 StreamPublisher::Connect()
 {
+    IOT_LOG_INFO(StreamPublisher, m_environment.name << " connects to publish its stream");
     m_client = std::make_unique<RtmpClient>(
         m_environment,
         m_remote,
@@ -197,6 +201,7 @@ StreamPublisher::HandleEnd(const std::string& why)
     }
     if (!std::exchange(m_isReconnecting, isLost) || !isLost)
     {
+        IOT_LOG_INFO(StreamPublisher, "its stream ended: " << why);
         m_endedTrace(why);
     }
 }

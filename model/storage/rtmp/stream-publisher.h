@@ -11,6 +11,7 @@
 #include "ns3/crashable.h"
 #include "ns3/data-rate.h"
 #include "ns3/event-id.h"
+#include "ns3/message-traces.h"
 #include "ns3/program-state.h"
 #include "ns3/random-variable-stream.h"
 #include "ns3/rtmp-client.h"
@@ -44,7 +45,7 @@ namespace iotledger
  * Source of the defaults: nexus-lab/iot-service-blockchain-samples, crystalball/README.md, which
  * has ffmpeg encode 10 pictures a second by x264. Left out: the time that encoding takes.
  */
-class StreamPublisher : public Application, public Crashable
+class StreamPublisher : public Application, public Crashable, public MessageTraces
 {
   public:
     static TypeId GetTypeId();

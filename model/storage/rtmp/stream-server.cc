@@ -7,6 +7,7 @@
 #include "stream-server.h"
 
 #include "ns3/boolean.h"
+#include "ns3/class-log.h"
 #include "ns3/rtmp-command.h"
 #include "ns3/simulator.h"
 #include "ns3/uinteger.h"
@@ -17,6 +18,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+IOT_LOG_COMPONENT_DEFINE(StreamServer);
 
 NS_OBJECT_ENSURE_REGISTERED(StreamServer);
 
@@ -76,8 +79,7 @@ TypeId
 StreamServer::GetTypeId()
 {
     static TypeId tid =
-        TypeId("ns3::iotledger::StreamServer")
-            .SetParent<Application>()
+        AddTxAndRx(TypeId("ns3::iotledger::StreamServer").SetParent<Application>())
             .SetGroupName("IotLedger")
             .AddConstructor<StreamServer>()
             .AddAttribute("Port",
@@ -133,6 +135,7 @@ void
 StreamServer::SetEnvironment(const NodeEnvironment& environment)
 {
     m_environment = environment;
+    m_environment.transport = Tap(environment.transport);
 }
 
 void
@@ -302,6 +305,7 @@ StreamServer::HandleClosed(uint64_t connection)
         }
         else if (stream.viewers.erase(connection) > 0)
         {
+            IOT_LOG_DEBUG(StreamServer, name << " has " << stream.viewers.size() << " viewers");
             m_viewersTrace(name, stream.viewers.size());
         }
     }
@@ -329,6 +333,7 @@ StreamServer::StartPublishing(uint64_t connection, const std::string& name, cons
     m_joined[connection] = name;
     m_connections.at(connection)
         ->Send(MakeStatus("status", "NetStream.Publish.Start", "Start publishing"));
+    IOT_LOG_INFO(StreamServer, "stream " << name << " is published");
     m_publishedTrace(name);
 }
 
@@ -399,6 +404,7 @@ StreamServer::Refuse(uint64_t connection,
                      const std::string& why)
 {
     m_connections.at(connection)->End(MakeStatus("error", code, why));
+    IOT_LOG_INFO(StreamServer, "refused " << stream << ": " << why);
     m_refusedTrace(stream, why);
 }
 
@@ -416,6 +422,7 @@ StreamServer::EndStream(const std::string& name, Stream& stream)
         m_connections.at(viewer)->End(
             MakeStatus("status", "NetStream.Play.UnpublishNotify", "stream ended"));
     }
+    IOT_LOG_INFO(StreamServer, "stream " << name << " ended");
     m_unpublishedTrace(name);
     if (!viewers.empty())
     {

@@ -10,6 +10,7 @@
 #include "ns3/application.h"
 #include "ns3/crashable.h"
 #include "ns3/gop-cache.h"
+#include "ns3/message-traces.h"
 #include "ns3/program-state.h"
 #include "ns3/rtmp-connection.h"
 #include "ns3/stream-tokens.h"
@@ -51,7 +52,7 @@ namespace iotledger
  * Left out: transcoding, recording, passing streams on to other servers, and time limits for
  * clients that say nothing.
  */
-class StreamServer : public Application, public Crashable
+class StreamServer : public Application, public Crashable, public MessageTraces
 {
   public:
     static TypeId GetTypeId();

@@ -6,6 +6,7 @@
 
 #include "stream-viewer.h"
 
+#include "ns3/class-log.h"
 #include "ns3/simulator.h"
 
 #include <algorithm>
@@ -15,6 +16,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+IOT_LOG_COMPONENT_DEFINE(StreamViewer);
 
 NS_OBJECT_ENSURE_REGISTERED(StreamViewer);
 
@@ -29,8 +32,7 @@ TypeId
 StreamViewer::GetTypeId()
 {
     static TypeId tid =
-        TypeId("ns3::iotledger::StreamViewer")
-            .SetParent<Application>()
+        AddTxAndRx(TypeId("ns3::iotledger::StreamViewer").SetParent<Application>())
             .SetGroupName("IotLedger")
             .AddConstructor<StreamViewer>()
             .AddAttribute("Remote",
@@ -86,12 +88,18 @@ void
 StreamViewer::SetEnvironment(const NodeEnvironment& environment)
 {
     m_environment = environment;
+    m_environment.transport = Tap(environment.transport);
 }
 
 void
 StreamViewer::Play(const std::string& stream, const std::string& token)
 {
+    if (m_isStopped)
+    {
+        return;
+    }
     Stop();
+    IOT_LOG_INFO(StreamViewer, "plays " << stream);
     m_asked = Simulator::Now();
     m_isAccepted = false;
     m_hasShown = false;
@@ -150,6 +158,7 @@ StreamViewer::DoDispose()
 void
 StreamViewer::StopApplication()
 {
+    m_isStopped = true;
     Stop();
 }
 
@@ -164,10 +173,12 @@ StreamViewer::Receive(const RtmpMessage& message)
     const auto expected = std::exchange(m_expected, frame->number + 1);
     if (expected && frame->number > *expected)
     {
+        IOT_LOG_DEBUG(StreamViewer, "missed " << frame->number - *expected << " frames");
         m_missedTrace(frame->number - *expected);
     }
     if (const auto stall = m_buffer->Add(*frame, Simulator::Now()))
     {
+        IOT_LOG_INFO(StreamViewer, "stalled for " << stall->As(Time::S));
         m_stalledTrace(*stall);
     }
     Plan();
@@ -190,6 +201,7 @@ StreamViewer::Show()
     const auto frame = m_buffer->Take();
     if (!std::exchange(m_hasShown, true))
     {
+        IOT_LOG_INFO(StreamViewer, "shows the first frame");
         m_startedTrace(Simulator::Now() - m_asked);
     }
     m_shownTrace(frame, Simulator::Now() - frame.captured);

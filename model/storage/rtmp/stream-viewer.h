@@ -10,6 +10,7 @@
 #include "ns3/application.h"
 #include "ns3/crashable.h"
 #include "ns3/event-id.h"
+#include "ns3/message-traces.h"
 #include "ns3/playout-buffer.h"
 #include "ns3/rtmp-client.h"
 #include "ns3/trace-source.h"
@@ -37,7 +38,7 @@ namespace iotledger
  * PlayoutBuffer says when it shows what. Sound is received and not looked at.
  * Left out: the time that decoding takes.
  */
-class StreamViewer : public Application, public Crashable
+class StreamViewer : public Application, public Crashable, public MessageTraces
 {
   public:
     static TypeId GetTypeId();
@@ -96,6 +97,7 @@ class StreamViewer : public Application, public Crashable
     TraceSource<uint32_t> m_missedTrace;
     TraceSource<const std::string&> m_refusedTrace;
     TraceSource<const std::string&> m_endedTrace;
+    bool m_isStopped{false}; //!< its stop time has come
 };
 
 } // namespace iotledger

@@ -151,6 +151,7 @@ FlowChannel::Send(const SharedBytes& message)
     {
         return;
     }
+    NoteSent(message);
     Prefetch(m_flights.data());
     Prefetch(m_other);
     m_settings->network->PrefetchLinks(m_route);

@@ -10,6 +10,7 @@
 
 #include "ns3/boolean.h"
 #include "ns3/cause-observer.h"
+#include "ns3/class-log.h"
 #include "ns3/connection-traces.h"
 #include "ns3/double.h"
 #include "ns3/http2-session.h"
@@ -17,7 +18,6 @@
 #include "ns3/radio.h"
 #include "ns3/simulator.h"
 #include "ns3/string.h"
-#include "ns3/tls-transport.h"
 #include "ns3/uinteger.h"
 
 #include <algorithm>
@@ -28,6 +28,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+IOT_LOG_COMPONENT_DEFINE(GrpcClient);
 
 namespace
 {
@@ -146,6 +148,7 @@ GrpcClient::~GrpcClient()
 Ptr<GrpcStream>
 GrpcClient::Open(const std::string& method, Time timeout)
 {
+    IOT_LOG_DEBUG(GrpcClient, "calls " << method << " of " << m_authority);
     auto stream = Create<GrpcStream>(method, timeout);
     if (timeout.IsStrictlyPositive())
     {
@@ -238,6 +241,12 @@ GrpcClient::AssignStreams(int64_t first)
 }
 
 void
+GrpcClient::WrapTransport(const std::function<Ptr<Transport>(Ptr<Transport>)>& wrap)
+{
+    m_transport = wrap(m_transport);
+}
+
+void
 GrpcClient::DoDispose()
 {
     Close();
@@ -251,7 +260,7 @@ GrpcClient::Start(Ptr<GrpcStream> stream)
 {
     static const std::string HTTP = "http";
     static const std::string HTTPS = "https";
-    const bool isSecure = DynamicCast<TlsTransport>(m_transport) != nullptr;
+    const bool isSecure = m_transport && m_transport->IsSecure();
     m_connection->Start(stream, isSecure ? HTTPS : HTTP, m_authority, m_userAgent);
 }
 
@@ -288,6 +297,7 @@ GrpcClient::Connect()
 void
 GrpcClient::HandleReady()
 {
+    IOT_LOG_INFO(GrpcClient, "connected to " << m_authority);
     m_hasBeenReady = true;
     m_hasConnected = true;
     m_failures = 0;
@@ -315,6 +325,7 @@ GrpcClient::HandleReady()
 void
 GrpcClient::HandleEnded(const std::string& reason)
 {
+    IOT_LOG_INFO(GrpcClient, "the connection to " << m_authority << " ended: " << reason);
     m_connection = nullptr;
     if (!m_hasBeenReady)
     {

@@ -83,6 +83,9 @@ class GrpcClient : public Object
 
     int64_t AssignStreams(int64_t first); //!< @return how many it took
 
+    /// Has later connections use what @p wrap returns for the present transport.
+    void WrapTransport(const std::function<Ptr<Transport>(Ptr<Transport>)>& wrap);
+
   protected:
     void DoDispose() override;
 

@@ -75,6 +75,7 @@ class FreezableTransport::End : public LayeredChannel
 
     void Send(const SharedBytes& message) override
     {
+        NoteSent(message);
         Ask([message](End& end) { end.m_below->Send(message); });
     }
 

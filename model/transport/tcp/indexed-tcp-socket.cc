@@ -7,12 +7,15 @@
 #include "indexed-tcp-socket.h"
 
 #include "ns3/indexed-tcp-l4-protocol.h"
+#include "ns3/inet-socket-address.h"
+#include "ns3/inet6-socket-address.h"
 #include "ns3/ipv4-end-point.h"
 #include "ns3/ipv4-interface.h"
 #include "ns3/linux-cubic.h"
 #include "ns3/linux-recovery.h"
 #include "ns3/node.h"
 #include "ns3/rtt-estimator.h"
+#include "ns3/simulator.h"
 #include "ns3/tcp-cubic.h"
 #include "ns3/tcp-option-ts.h"
 #include "ns3/tcp-prr-recovery.h"
@@ -39,6 +42,35 @@ CreateChosen(const TcpL4Protocol& tcp, const std::string& attribute)
     ObjectFactory factory;
     factory.SetTypeId(type.Get());
     return factory.Create<T>();
+}
+
+TypeId::AttributeInformation
+FindSocketAttribute(const std::string& name)
+{
+    TypeId::AttributeInformation attribute;
+    const bool isFound = IndexedTcpSocket::GetTypeId().LookupAttributeByName(name, &attribute);
+    NS_ABORT_MSG_IF(!isFound, "a TCP socket has no attribute " << name);
+    return attribute;
+}
+
+/// Config::SetDefault replaces the object, even with an equal one, and Config::Reset puts it back.
+bool
+IsSetByUser(const TypeId::AttributeInformation& attribute)
+{
+    return attribute.initialValue != attribute.originalInitialValue;
+}
+
+/// @return whether two socket addresses have the same IP address.
+bool
+IsSameHost(const Address& one, const Address& other)
+{
+    if (InetSocketAddress::IsMatchingType(one))
+    {
+        return InetSocketAddress::ConvertFrom(one).GetIpv4() ==
+               InetSocketAddress::ConvertFrom(other).GetIpv4();
+    }
+    return Inet6SocketAddress::ConvertFrom(one).GetIpv6() ==
+           Inet6SocketAddress::ConvertFrom(other).GetIpv6();
 }
 
 constexpr uint32_t USUAL_HEADER = 32; //!< [B] with the time stamp option and its padding
@@ -120,6 +152,21 @@ IndexedTcpSocket::CreateOn(Ptr<Node> node)
     return socket;
 }
 
+bool
+IndexedTcpSocket::HasUserDefault(const std::string& attribute)
+{
+    return IsSetByUser(FindSocketAttribute(attribute));
+}
+
+void
+IndexedTcpSocket::OverrideDefault(const std::string& attribute, const AttributeValue& value)
+{
+    if (const auto found = FindSocketAttribute(attribute); !IsSetByUser(found))
+    {
+        found.accessor->Set(this, value);
+    }
+}
+
 int
 IndexedTcpSocket::Connect(const Address& address)
 {
@@ -183,9 +230,9 @@ IndexedTcpSocket::Take(Ptr<Packet> packet,
 {
     // Header prediction (Linux, tcp_rcv_established). ForwardUp reads each header twice, and has a
     // factory make its options. The usual segment takes only those of its steps that concern it.
-    const bool expectsUsual = m_state == ESTABLISHED && m_timestampEnabled && m_rWnd > 0U &&
-                              m_persistEvent.IsExpired() &&
-                              header.GetEcn() == Ipv4Header::ECN_NotECT;
+    const bool expectsUsual =
+        m_state == ESTABLISHED && m_timestampEnabled && m_rWnd > 0U && m_persistEvent.IsExpired() &&
+        header.GetEcn() == Ipv4Header::ECN_NotECT && header.GetSource() != header.GetDestination();
     const auto usual = expectsUsual ? PeekUsualHeader(*packet) : std::nullopt;
     if (!usual)
     {
@@ -211,7 +258,25 @@ IndexedTcpSocket::DoForwardUp(Ptr<Packet> packet,
                               const Address& fromAddress,
                               const Address& toAddress)
 {
-    if (m_state == SYN_SENT)
+    if (!IsSameHost(fromAddress, toAddress))
+    {
+        Process(packet, fromAddress, toAddress);
+        return;
+    }
+    Simulator::ScheduleNow([self = Ptr<IndexedTcpSocket>(this), packet, fromAddress, toAddress] {
+        if (self->m_endPoint || self->m_endPoint6)
+        {
+            self->Process(packet, fromAddress, toAddress);
+        }
+    });
+}
+
+void
+IndexedTcpSocket::Process(Ptr<Packet> packet, const Address& fromAddress, const Address& toAddress)
+{
+    const Ptr<IndexedTcpSocket> alive(this); // the segment may end the connection
+    const bool isConnecting = m_state == SYN_SENT;
+    if (isConnecting)
     {
         TcpHeader header;
         packet->PeekHeader(header);
@@ -226,6 +291,11 @@ IndexedTcpSocket::DoForwardUp(Ptr<Packet> packet,
         }
     }
     OrderlyTcpSocket::DoForwardUp(packet, fromAddress, toAddress);
+    if (isConnecting && m_state == ESTABLISHED)
+    {
+        // ns-3 has scheduled ConnectionSucceeded with a plain pointer, and a reset may come first.
+        Simulator::ScheduleNow([alive] {});
+    }
 }
 
 Ptr<TcpSocketBase>

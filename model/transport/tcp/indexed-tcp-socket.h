@@ -39,6 +39,12 @@ class IndexedTcpSocket : public OrderlyTcpSocket
      */
     static Ptr<IndexedTcpSocket> CreateOn(Ptr<Node> node);
 
+    /// @return whether the user has set the default of an attribute, as with Config::SetDefault.
+    static bool HasUserDefault(const std::string& attribute);
+
+    /// Sets an attribute, unless the user has set its default.
+    void OverrideDefault(const std::string& attribute, const AttributeValue& value);
+
     int Connect(const Address& address) override;
     int Listen() override;
     int Close() override;
@@ -60,6 +66,9 @@ class IndexedTcpSocket : public OrderlyTcpSocket
   protected:
     /// ns-3's socket ignores a refusal (RST and ACK in answer to its SYN: RFC 9293, section
     /// 3.10.7.3) and tries again until its retries are used up; this one ends at once.
+    ///
+    /// Up to ns-3.40, a segment to the node's own address arrives before the call that sends it has
+    /// returned. This socket processes it in an event of its own.
     void DoForwardUp(Ptr<Packet> packet,
                      const Address& fromAddress,
                      const Address& toAddress) override;
@@ -71,6 +80,7 @@ class IndexedTcpSocket : public OrderlyTcpSocket
                       const Address& toAddress) override;
 
   private:
+    void Process(Ptr<Packet> packet, const Address& fromAddress, const Address& toAddress);
     void EnterIndex();
     void LeaveIndex();
 

@@ -191,6 +191,10 @@ LinuxTcpSocket::SendDataPacket(SequenceNumber32 seq, uint32_t maxSize, bool with
 void
 LinuxTcpSocket::SendEmptyPacket(uint8_t flags)
 {
+    if (m_node->GetNDevices() == 0)
+    {
+        return; // Simulator::Destroy has disposed of them, and now does so of the applications
+    }
     Ptr<LinuxTcpSocket> alive(this); // the last SYN that nobody answers ends it
     const Time timeout = m_rto;
     TcpSocketBase::SendEmptyPacket(flags);
@@ -202,7 +206,7 @@ LinuxTcpSocket::SendEmptyPacket(uint8_t flags)
     if (opens && !m_retxEvent.IsExpired())
     {
         m_retxEvent.Cancel();
-        m_rto = GetSynTimeout(m_synRetries - m_synCount - 1);
+        m_rto = m_cnTimeout * GetSynTimeout(m_synRetries - m_synCount - 1).ToInteger(Time::S);
         m_retxEvent = Simulator::Schedule(m_rto, &LinuxTcpSocket::SendEmptyPacket, this, flags);
     }
 }

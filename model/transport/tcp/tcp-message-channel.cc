@@ -8,6 +8,8 @@
 
 #include "ns3/boolean.h"
 #include "ns3/cause-observer.h"
+#include "ns3/class-log.h"
+#include "ns3/message-traces.h"
 #include "ns3/packet.h"
 #include "ns3/simulator.h"
 #include "ns3/uinteger.h"
@@ -21,27 +23,14 @@ namespace ns3
 namespace iotledger
 {
 
+IOT_LOG_COMPONENT_DEFINE(TcpMessageChannel);
+
 NS_OBJECT_ENSURE_REGISTERED(TcpMessageChannel);
 
 namespace
 {
 
 constexpr uint32_t READ_SIZE = 16384; //!< [B] taken from the socket at a time
-
-/// @return a packet with the bytes of @p bytes, its zero tail virtual.
-Ptr<Packet>
-MakePacket(const SharedBytes& bytes)
-{
-    auto packet = bytes.GetHeadSize() > 0
-                      ? Create<Packet>(bytes.GetHead(), static_cast<uint32_t>(bytes.GetHeadSize()))
-                      : Create<Packet>(static_cast<uint32_t>(bytes.GetZeroTail()));
-    if (bytes.GetHeadSize() > 0 && bytes.GetZeroTail() > 0)
-    {
-        // ns-3 joins the two without storing the zeros; AddPaddingAtEnd would not even write them.
-        packet->AddAtEnd(Create<Packet>(static_cast<uint32_t>(bytes.GetZeroTail())));
-    }
-    return packet;
-}
 
 void
 Identify(CauseObserver& causes, const TcpMessageChannel* channel, const LinuxTcpSocket& socket)
@@ -93,7 +82,7 @@ TcpMessageChannel::SetNoDelay(bool isSet)
 {
     if (m_socket)
     {
-        m_socket->SetAttribute("TcpNoDelay", BooleanValue(isSet));
+        m_socket->OverrideDefault("TcpNoDelay", BooleanValue(isSet));
     }
 }
 
@@ -102,11 +91,11 @@ TcpMessageChannel::SetBuffers(uint32_t send, uint32_t receive)
 {
     if (m_socket && send > 0)
     {
-        m_socket->SetAttribute("SndBufSize", UintegerValue(send));
+        m_socket->OverrideDefault("SndBufSize", UintegerValue(send));
     }
     if (m_socket && receive > 0)
     {
-        m_socket->SetAttribute("RcvBufSize", UintegerValue(receive));
+        m_socket->OverrideDefault("RcvBufSize", UintegerValue(receive));
     }
 }
 
@@ -132,6 +121,9 @@ TcpMessageChannel::Send(const SharedBytes& message)
     {
         return;
     }
+    IOT_LOG_DEBUG(TcpMessageChannel,
+                  "sends " << message.GetSize() << " B behind a backlog of " << m_backlog << " B");
+    NoteSent(message);
     if (auto* causes = CauseObserver::Get())
     {
         Identify(*causes, this, *m_socket);
@@ -205,6 +197,7 @@ TcpMessageChannel::DoDispose()
 void
 TcpMessageChannel::HandleConnected(Ptr<Socket> /* socket */)
 {
+    IOT_LOG_INFO(TcpMessageChannel, "connected");
     m_isConnected = true;
     m_lastReceived = Simulator::Now(); // the peer has answered
     if (m_connected)
@@ -354,6 +347,7 @@ TcpMessageChannel::End(CloseReason reason)
     {
         return;
     }
+    IOT_LOG_INFO(TcpMessageChannel, "ended: " << Describe(reason));
     auto closed = std::move(m_closed);
     auto socket = m_socket;
     Drop();

@@ -125,7 +125,11 @@ TcpTransport::Connect(Ptr<Node> node,
                       const Address& remote,
                       std::shared_ptr<const MessageFraming> framing)
 {
-    auto socket = CreateSocket(node, Inet6SocketAddress::IsMatchingType(remote));
+    const bool isIpv6 = Inet6SocketAddress::IsMatchingType(remote);
+    NS_ABORT_MSG_IF(!isIpv6 && !InetSocketAddress::IsMatchingType(remote),
+                    "node " << node->GetId() << ": expected the server's address and port (Remote) "
+                            << "as an InetSocketAddress or Inet6SocketAddress");
+    auto socket = CreateSocket(node, isIpv6);
     auto channel = CreateObject<TcpMessageChannel>();
     channel->Open(socket, std::move(framing));
     socket->Connect(remote);
@@ -163,7 +167,9 @@ TcpTransport::Listen(Ptr<Node> node,
     };
     const auto listen = [&](const Address& local) {
         auto socket = CreateSocket(node, Inet6SocketAddress::IsMatchingType(local));
-        socket->Bind(local);
+        const bool isBound = socket->Bind(local) == 0;
+        NS_ABORT_MSG_IF(!isBound,
+                        "port " << port << " of node " << key.first << " is listened at already");
         socket->Listen();
         socket->SetAcceptCallback(Callback<bool, Ptr<Socket>, const Address&>(answers),
                                   Callback<void, Ptr<Socket>, const Address&>(accept));
@@ -210,25 +216,25 @@ TcpTransport::CreateSocket(Ptr<Node> node, bool ipv6) const
     NS_ABORT_MSG_IF(ipv6 ? !ip6 : !ip4,
                     "node " << node->GetId() << " has no IPv" << (ipv6 ? 6 : 4));
     const uint32_t mtu = ipv6 ? GetMtu(*ip6) : GetMtu(*ip4);
-    socket->SetAttribute("SegmentSize", UintegerValue(mtu - headers));
-    socket->SetAttribute("RcvBufSize", UintegerValue(GetReceiveBuffer()));
-    socket->SetAttribute("TcpNoDelay", BooleanValue(m_noDelay));
-    socket->SetAttribute("MinRto", TimeValue(m_minRto));
+    socket->OverrideDefault("SegmentSize", UintegerValue(mtu - headers));
+    socket->OverrideDefault("RcvBufSize", UintegerValue(GetReceiveBuffer()));
+    socket->OverrideDefault("TcpNoDelay", BooleanValue(m_noDelay));
+    socket->OverrideDefault("MinRto", TimeValue(m_minRto));
     // Linux adds at least the shortest time-out to the round trip (tcp_rtt_estimator).
-    socket->SetAttribute("ClockGranularity", TimeValue(m_minRto));
-    socket->SetAttribute("DelAckTimeout", TimeValue(m_delAckTimeout));
-    socket->SetAttribute("InitialCwnd", UintegerValue(m_initialCwnd));
-    socket->SetAttribute("ConnTimeout", TimeValue(Seconds(1))); // RFC 6298, section 2.1
-    socket->SetAttribute("ConnCount",
-                         UintegerValue(m_synRetries + 1 + LinuxTcpSocket::LINEAR_SYNS));
-    socket->SetAttribute("DataRetries", UintegerValue(m_dataRetries));
+    socket->OverrideDefault("ClockGranularity", TimeValue(m_minRto));
+    socket->OverrideDefault("DelAckTimeout", TimeValue(m_delAckTimeout));
+    socket->OverrideDefault("InitialCwnd", UintegerValue(m_initialCwnd));
+    socket->OverrideDefault("ConnTimeout", TimeValue(Seconds(1))); // RFC 6298, section 2.1
+    socket->OverrideDefault("ConnCount",
+                            UintegerValue(m_synRetries + 1 + LinuxTcpSocket::LINEAR_SYNS));
+    socket->OverrideDefault("DataRetries", UintegerValue(m_dataRetries));
     // The socket itself waits until a gap is a loss (RFC 8985, section 6.2).
-    socket->SetAttribute("ReTxThreshold", UintegerValue(1));
+    socket->OverrideDefault("ReTxThreshold", UintegerValue(1));
     if (const uint32_t buffer = GetSendBuffer(); buffer > 0)
     {
-        socket->SetAttribute("SndBufSize", UintegerValue(buffer));
+        socket->OverrideDefault("SndBufSize", UintegerValue(buffer));
     }
-    else
+    else if (!IndexedTcpSocket::HasUserDefault("SndBufSize"))
     {
         socket->TuneSendBuffer();
     }

@@ -9,6 +9,7 @@
 #include "tls-engine.h"
 
 #include "ns3/byte-io.h"
+#include "ns3/class-log.h"
 #include "ns3/prefetch.h"
 #include "ns3/simulator.h"
 #include "ns3/tls-record.h"
@@ -19,6 +20,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+IOT_LOG_COMPONENT_DEFINE(TlsMessageChannel);
 
 NS_OBJECT_ENSURE_REGISTERED(TlsMessageChannel);
 
@@ -114,6 +117,7 @@ TlsMessageChannel::Send(const SharedBytes& message)
     {
         return;
     }
+    NoteSent(message);
     m_backlog += message.GetSize();
     if (m_isOpen)
     {
@@ -182,6 +186,7 @@ TlsMessageChannel::DoDispose()
 void
 TlsMessageChannel::Begin()
 {
+    IOT_LOG_DEBUG(TlsMessageChannel, "begins the handshake");
     m_begun = Simulator::Now();
     m_engine->Start();
     Run();
@@ -312,6 +317,8 @@ TlsMessageChannel::SendRecords(const std::vector<SharedBytes>& records)
 void
 TlsMessageChannel::Complete(bool isResumed)
 {
+    IOT_LOG_INFO(TlsMessageChannel,
+                 "completed a " << (isResumed ? "resumed" : "full") << " handshake");
     m_isOpen = true;
     m_summary.isResumed = isResumed;
     m_summary.duration = Simulator::Now() - m_begun;
@@ -362,6 +369,7 @@ TlsMessageChannel::SendCloseNotify()
 void
 TlsMessageChannel::End(CloseReason reason)
 {
+    IOT_LOG_INFO(TlsMessageChannel, "ended: " << Describe(reason));
     m_hasEnded = true;
     DetachFromBelow();
     auto closed = std::move(m_closed);

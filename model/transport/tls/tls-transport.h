@@ -84,6 +84,11 @@ class TlsTransport : public Transport
     /// An alert, close_notify included, has been sent or received.
     typedef void (*AlertCallback)(const Address& peer, TlsAlert alert);
 
+    bool IsSecure() const override
+    {
+        return true;
+    }
+
   protected:
     void DoDispose() override;
 

@@ -6,6 +6,8 @@
 
 #include "websocket-channel.h"
 
+#include "ns3/class-log.h"
+
 #include <algorithm>
 #include <string_view>
 #include <utility>
@@ -14,6 +16,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+IOT_LOG_COMPONENT_DEFINE(WebSocketChannel);
 
 WebSocketChannel::WebSocketChannel(Ptr<MessageChannel> below,
                                    std::shared_ptr<const Settings> settings,
@@ -182,6 +186,7 @@ WebSocketChannel::Upgrade(const std::string& message)
 void
 WebSocketChannel::Open()
 {
+    IOT_LOG_INFO(WebSocketChannel, "completed the opening handshake");
     const bool closes = std::exchange(m_closesWhenOpen, false);
     const auto waiting = std::exchange(m_waiting, {});
     for (const auto& message : waiting)
@@ -282,6 +287,7 @@ WebSocketChannel::SendClose(const WebSocketFrame& frame)
 void
 WebSocketChannel::End(CloseReason reason)
 {
+    IOT_LOG_INFO(WebSocketChannel, "ended: " << Describe(reason));
     const Ptr<WebSocketChannel> alive(this);
     m_waiting.clear();
     const auto closed = std::exchange(m_closed, nullptr);

@@ -1,0 +1,138 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "fabric-results.h"
+
+#include "ns3/abort.h"
+#include "ns3/caliper-report.h"
+#include "ns3/connection-traces.h"
+#include "ns3/simulator.h"
+#include "ns3/trace-handlers.h"
+
+namespace ns3
+{
+namespace iotledger
+{
+
+FabricResults::FabricResults(ProgramResults& results)
+    : m_results(results),
+      m_recorder(results.run, results.events)
+{
+}
+
+void
+FabricResults::AddServer(InstalledFabric& fabric, Ptr<Installation> installation)
+{
+    auto source = ProgramResults::MakeSource(*installation);
+    source.isSampled = true;
+    if (const auto orderer = installation->GetObject<FabricOrderer>())
+    {
+        source.memory = [orderer] { return orderer->GetMemoryBytes(); };
+    }
+    if (const auto peer = installation->GetObject<FabricPeer>())
+    {
+        source.memory = [peer] { return peer->GetMemoryBytes(); };
+    }
+    Add(fabric, installation, source);
+}
+
+void
+FabricResults::AddClient(InstalledFabric& fabric,
+                         Ptr<Installation> installation,
+                         const std::string& label)
+{
+    Add(fabric, installation, ProgramResults::MakeSource(*installation));
+    const auto client = installation->GetObject<FabricClient>();
+    m_clients.push_back(client);
+    m_results.latencies.try_emplace(label);
+    m_rounds[label].Start(Simulator::Now());
+    const auto ended = [this, label, name = installation->environment.name](
+                           uint64_t /* number */,
+                           const TransactionResult& result) { HandleEnded(label, name, result); };
+    client->TraceConnectWithoutContext("TransactionEnded",
+                                       MakeSink<uint64_t, const TransactionResult&>(ended));
+}
+
+void
+FabricResults::Add(InstalledFabric& fabric,
+                   Ptr<Installation> installation,
+                   ResourceRecorder::Source source)
+{
+    NS_ABORT_MSG_IF(
+        m_fabric && m_fabric != &fabric,
+        "IotLedgerResultsHelper: each Fabric network needs a results helper of its own");
+    m_fabric = &fabric;
+    const auto& participant = fabric.network.GetParticipant(source.name);
+    source.processes = FabricNetwork::GetProcesses(participant);
+    source.disk = participant.environment.disk;
+    m_results.Watch(installation, "fabric", source);
+    if (!source.node->GetObject<ConnectionTraces>()) // the first program of a node stands for all
+    {
+        m_results.connections.Watch(source.node, source.name);
+    }
+}
+
+void
+FabricResults::Start()
+{
+    m_recorder.Watch(m_fabric->network);
+    ProfileRow costs{0, "Fabric", "", "", "", "", ""};
+    if (const auto* profile = m_fabric->costs.GetProfile())
+    {
+        costs.profile = profile->GetName();
+        costs.digest = profile->GetDigest();
+    }
+    m_results.AddCosts(costs, costs.profile.empty() ? "" : "fabric/" + costs.profile);
+    m_fabric->WhenReady([this] {
+        m_results.events.Add("run", "load-began", "");
+        m_results.load.BeginPeriod();
+    });
+}
+
+void
+FabricResults::HandleEnded(const std::string& label,
+                           const std::string& client,
+                           const TransactionResult& result)
+{
+    auto& round = m_rounds.at(label);
+    m_recorder.HandleEnded(label, round.GetFinished(), client, label, result);
+    round.Submit();
+    round.Finish(result.submitted, result.ended, result.IsSuccess());
+    if (result.IsSuccess())
+    {
+        m_results.latencies[label].push_back(result.ended - result.submitted);
+    }
+}
+
+void
+FabricResults::Finish()
+{
+    for (const auto& client : m_clients)
+    {
+        client->FailPending(GrpcCode::DEADLINE_EXCEEDED, "the run has ended");
+    }
+    for (const auto& [label, round] : m_rounds)
+    {
+        m_recorder.HandleRoundEnded(label);
+    }
+}
+
+void
+FabricResults::Write(const std::string& folder) const
+{
+    m_recorder.Write(folder, false);
+    CaliperReport report;
+    for (const auto& [label, round] : m_rounds)
+    {
+        report.Add({label, round, std::nullopt});
+    }
+    auto table = CaliperReport::MakeTable();
+    report.AddTo(table, std::to_string(m_results.run));
+    table.Write(folder + "/caliper.csv");
+}
+
+} // namespace iotledger
+} // namespace ns3

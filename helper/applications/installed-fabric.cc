@@ -1,0 +1,109 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "installed-fabric.h"
+
+#include "ns3/class-log.h"
+#include "ns3/host-profile.h"
+#include "ns3/program-results.h"
+#include "ns3/simulator.h"
+#include "ns3/tcp-transport.h"
+
+#include <utility>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+IOT_LOG_COMPONENT_DEFINE(FabricHelper);
+
+namespace
+{
+
+/// [s] that the administrator waits after its start, between attempts, and for the other peers to
+/// commit the definition. Our choice.
+constexpr int64_t PAUSE = 1;
+
+} // namespace
+
+InstalledFabric::InstalledFabric(FabricNetwork::Settings said, const std::string& costProfile)
+    : settings(std::move(said)),
+      costs(costProfile, *CreateObject<FabricCostFactors>()),
+      transport(CreateObject<TcpTransport>())
+{
+    costs.Configure(network);
+    network.SetProcessConfigure(
+        [this](const std::string& role, Process& process) { costs.Configure(role, process); });
+}
+
+Ptr<Installation>
+InstalledFabric::Prepare(Ptr<Node> node, const std::string& role, const std::string& name)
+{
+    auto installation = Installation::On(node, role, name);
+    if (m_prepared.insert(node->GetId()).second)
+    {
+        const auto& machine = installation->environment.machine;
+        costs.Configure(*machine.host, *machine.disk);
+        node->GetObject<HostProfile>()->Reapply(true);
+    }
+    return installation;
+}
+
+void
+InstalledFabric::PlanDefinition()
+{
+    Simulator::ScheduleNow([this] { // the start time may be set until then
+        const auto administrator = network.GetAdministrator(settings.channels.front());
+        const Time start = ReadAttribute<TimeValue>(*administrator, "StartTime");
+        Simulator::ScheduleWithContext(administrator->GetNode()->GetId(),
+                                       start + Seconds(PAUSE),
+                                       &InstalledFabric::Define,
+                                       this);
+    });
+}
+
+void
+InstalledFabric::WhenReady(std::function<void()> task)
+{
+    if (m_isReady)
+    {
+        task();
+        return;
+    }
+    m_waiting.push_back(std::move(task));
+}
+
+void
+InstalledFabric::Define()
+{
+    const auto& channel = settings.channels.front();
+    if (network.GetAdministrator(channel)->IsStopped())
+    {
+        return;
+    }
+    network.Define(channel, [this](const TransactionResult& result) {
+        IOT_LOG_INFO(FabricHelper,
+                     "defining the chaincode ended as " << result.code << " " << result.error);
+        Simulator::Schedule(Seconds(PAUSE),
+                            result.IsSuccess() ? &InstalledFabric::BecomeReady
+                                               : &InstalledFabric::Define,
+                            this);
+    });
+}
+
+void
+InstalledFabric::BecomeReady()
+{
+    m_isReady = true;
+    for (const auto& task : std::exchange(m_waiting, {}))
+    {
+        task();
+    }
+}
+
+} // namespace iotledger
+} // namespace ns3

@@ -1,0 +1,88 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "key-results.h"
+
+#include "ns3/abort.h"
+
+namespace ns3
+{
+namespace iotledger
+{
+
+KeyResults::KeyResults(ProgramResults& results)
+    : m_results(results)
+{
+}
+
+void
+KeyResults::AddRegistry(Ptr<KeyRegistry> registry, Ptr<Installation> broker, uint32_t devices)
+{
+    NS_ABORT_MSG_IF(m_tracker,
+                    "IotLedgerResultsHelper: each key registry needs a results helper of its own");
+    m_expected = devices;
+    m_tracker.emplace(devices, m_results.events);
+    m_recorder.emplace(m_results.run, *m_tracker);
+    if (const auto tls = broker->tls)
+    {
+        m_tracker->SetWireSize([tls](uint64_t bytes) { return tls->GetWireSize(bytes); });
+    }
+    m_tracker->Watch(broker->GetObject<MqttBroker>());
+    m_tracker->Watch(registry->GetMtp());
+    if (registry->GetSscp())
+    {
+        m_tracker->Watch(registry->GetSscp());
+    }
+    m_tracker->Listen([this](const KeyOperation& operation) {
+        auto& latencies = m_results.latencies[std::string(operation.operation)];
+        if (operation.outcome == "ok" || operation.outcome == "mismatch")
+        {
+            latencies.push_back(operation.end - operation.start);
+        }
+    });
+}
+
+void
+KeyResults::AddDevice(Ptr<Installation> installation)
+{
+    const auto device = installation->GetObject<KeyDevice>();
+    m_devices.push_back(device);
+    m_results.connections.Watch(Ptr<MqttClient>(device), installation->environment.name, "broker");
+    auto source = ProgramResults::MakeSource(*installation);
+    source.memory = [mtp = device->GetMtp()] { return mtp->GetKeys().GetBytes(); };
+    m_results.Watch(installation, "keyVerification", source);
+}
+
+void
+KeyResults::Start()
+{
+    NS_ABORT_MSG_IF(
+        !m_tracker || m_devices.size() != m_expected,
+        "IotLedgerResultsHelper: expected the nodes of a key registry and of all its devices");
+    for (const auto& device : m_devices)
+    {
+        if (device->GetSscp())
+        {
+            m_tracker->Watch(device->GetSscp());
+        }
+        m_tracker->Watch(device->GetMtp());
+    }
+}
+
+void
+KeyResults::Finish()
+{
+    m_tracker->EndUnfinished();
+}
+
+void
+KeyResults::Write(const std::string& folder) const
+{
+    m_recorder->GetTable().Write(folder + "/operations.csv");
+}
+
+} // namespace iotledger
+} // namespace ns3

@@ -1,0 +1,119 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#ifndef PROGRAM_RESULTS_H
+#define PROGRAM_RESULTS_H
+
+#include "ns3/connection-events.h"
+#include "ns3/cost-rows.h"
+#include "ns3/event-log.h"
+#include "ns3/installation.h"
+#include "ns3/load-recorder.h"
+#include "ns3/resource-recorder.h"
+#include "ns3/run-statistics.h"
+
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+/**
+ * @ingroup iot-ledger
+ * @brief The recorders of the applications that helpers have installed. IotLedgerResultsHelper owns
+ * it. Internal.
+ */
+class ProgramResults
+{
+  public:
+    /// The recorders of MQTT, of key verification or of Fabric.
+    struct System
+    {
+        virtual ~System() = default;
+        virtual void Start() = 0;  //!< all applications have been added
+        virtual void Finish() = 0; //!< ends what is under way, and adds the last latencies
+        virtual void Write(const std::string& folder) const = 0;
+    };
+
+    ProgramResults();
+
+    /// @return the recorders of one class, which the first call makes.
+    template <typename Recorders>
+    Recorders& Get()
+    {
+        for (const auto& system : m_systems)
+        {
+            if (auto* own = dynamic_cast<Recorders*>(system.get()))
+            {
+                return *own;
+            }
+        }
+        m_systems.push_back(std::make_unique<Recorders>(*this));
+        return static_cast<Recorders&>(*m_systems.back());
+    }
+
+    /// @return what Watch needs of an application, which its caller may complete.
+    static ResourceRecorder::Source MakeSource(const Installation& installation);
+
+    /// Gives an application its rows in nodes.csv, resources.csv and load.csv.
+    /// @param section of a scenario that has such applications
+    void Watch(Ptr<Installation> installation,
+               const std::string& section,
+               const ResourceRecorder::Source& source);
+
+    /// Lists a profile or a built-in cost model in profiles.csv.
+    /// @param row without a profile for a built-in one @param name under which a run has its digest
+    void AddCosts(ProfileRow row, const std::string& name = "");
+
+    void Start();
+    void Finish(); //!< only the first call has an effect
+    RunStatistics Write(const std::string& folder) const;
+
+    uint64_t run;
+    EventLog events;
+    ConnectionEvents connections{events};
+    Ptr<ResourceRecorder> resources;
+    LoadRecorder load;
+    std::map<std::string, std::vector<Time>> latencies; //!< of the successes, by flow
+
+  private:
+    /// An application that Watch has added.
+    struct Watched
+    {
+        Ptr<Installation> installation;
+        std::string section;
+        bool isServer;
+    };
+
+    void PlanLastSample();
+    CsvTable MakeNodes() const;
+    CsvTable MakeCharges() const;
+
+    std::vector<std::unique_ptr<System>> m_systems;
+    std::vector<Watched> m_watched;
+    std::vector<ProfileRow> m_costs;
+    std::map<std::string, std::string> m_digests; //!< by name
+    const CsvTable* m_load{nullptr};              //!< null until Finish
+};
+
+/// @return the value of an attribute that is a TimeValue, a StringValue or the like. Internal.
+template <typename Value>
+auto
+ReadAttribute(const ObjectBase& object, const std::string& name)
+{
+    Value value;
+    object.GetAttribute(name, value);
+    return value.Get();
+}
+
+} // namespace iotledger
+} // namespace ns3
+
+#endif /* PROGRAM_RESULTS_H */

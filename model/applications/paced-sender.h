@@ -1,0 +1,64 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#ifndef PACED_SENDER_H
+#define PACED_SENDER_H
+
+#include "ns3/alarm.h"
+#include "ns3/arrival-schedule.h"
+
+#include <functional>
+#include <string>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+/**
+ * @ingroup iot-ledger
+ * @brief When an application sends: the attributes Interval, Arrivals, Jitter and MaxCount.
+ *
+ * The application derives from this class. An ArrivalSchedule draws the times, as in a scenario. So
+ * a periodic sender begins at a random time within its first Interval.
+ */
+class PacedSender
+{
+  public:
+    /// Adds the attributes to the TypeId of a derived class. @return @p tid
+    static TypeId AddPacing(TypeId tid);
+
+    virtual ~PacedSender() = default;
+
+    /// @return the schedule, which also has the attributes of bursts and takes recorded times.
+    Ptr<ArrivalSchedule> GetSchedule() const;
+
+  protected:
+    /// Calls @p send at each time of the schedule, counted from now. Its argument counts from 0.
+    /// Only the first call of this method has an effect, and none has after StopSending.
+    void StartSending(std::function<void(uint32_t number)> send);
+
+    void StopSending();
+
+  private:
+    void PlanNext();
+
+    Time m_interval;
+    Time m_jitter;
+    std::string m_arrivals;
+    uint32_t m_maxCount{0}; //!< 0: no limit
+    Ptr<ArrivalSchedule> m_schedule{CreateObject<ArrivalSchedule>()};
+    std::function<void(uint32_t number)> m_send;
+    bool m_mayStart{true};
+    Time m_begin;
+    uint32_t m_count{0}; //!< of calls so far
+    Alarm m_next;
+};
+
+} // namespace iotledger
+} // namespace ns3
+
+#endif /* PACED_SENDER_H */

@@ -1,0 +1,78 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The examples with helpers print the right results, and Python opens the tables they write."""
+
+import re
+
+import pytest
+
+import iotledger as il
+from iotledger import cli
+from test_examples import printed, run
+
+
+def test_the_first_example_takes_the_time_of_its_link():
+    count, mean = printed("first-mqtt")["telemetry"]
+
+    on_link = 2 + (1024 + 17 + 52 + 2) * 8 / 5e3  # [ms] with the headers of MQTT, TCP/IP and PPP
+    assert count == 5
+    assert on_link < mean < on_link + 0.1
+
+
+def test_every_message_over_lte_arrives_after_the_delay_of_the_backbone():
+    count, mean = printed("mqtt-over-lte")["telemetry"]
+
+    assert count == 3 * 3
+    assert mean > 10
+
+
+@pytest.mark.parametrize("protocol, sending", [("mtp", "datasend"), ("sscp", "topic-send")])
+def test_moving_devices_verify_every_key_and_send(protocol, sending):
+    found = printed("keys-over-wifi", f"--protocol={protocol}")
+
+    assert found["register"][0] == 5
+    assert found[sending][0] == 5 * 10
+
+
+def test_flow_monitor_sees_each_transaction_go_to_the_orderers(tmp_path):
+    output = run("fabric-on-csma", f"--results={tmp_path}")
+
+    rows = il.Result(tmp_path).transactions
+    assert rows["code"].tolist() == ["VALID"] * 100
+    # The leader sends each envelope on to two followers.
+    received = int(re.search(r"received (\d+) B", output)[1])
+    assert 3 * rows["envelope_bytes"].sum() < received < 6 * rows["envelope_bytes"].sum()
+
+
+@pytest.mark.parametrize(
+    "example, flow",
+    [
+        ("first-mqtt", "telemetry"),
+        ("keys-over-wifi", "pubcheck"),
+        ("fabric-on-csma", "CreateAsset"),
+    ],
+)
+def test_the_report_has_the_latency_that_the_program_printed(example, flow, tmp_path):
+    count, mean = printed(example, f"--results={tmp_path}")[flow]
+
+    assert cli.main(["report", str(tmp_path)]) == 0
+    assert (tmp_path / "report.html").is_file()
+    row = il.Result(tmp_path).summary.set_index("quantity").loc[f"{flow}.latency"]
+    assert (row["count"], 1000 * row["mean"]) == (count, pytest.approx(mean, rel=1e-5))
+
+
+def test_runs_in_numbered_folders_are_repetitions_that_compare_accepts(tmp_path):
+    for number in (1, 2):
+        run("first-mqtt", f"--RngRun={number}", f"--results={tmp_path}/two/run{number}")
+    run("first-mqtt", f"--results={tmp_path}/one")
+
+    assert il.Result(tmp_path / "two").telemetry["run"].tolist() == [1] * 5 + [2] * 5
+    assert cli.main(["compare", str(tmp_path / "one"), str(tmp_path / "two")]) == 0
+
+
+def test_trace_refuses_results_without_a_scenario(tmp_path, capsys):
+    run("first-mqtt", f"--results={tmp_path}")
+
+    assert cli.main(["trace", str(tmp_path)]) == 2
+    assert "has no scenario" in capsys.readouterr().err
