@@ -190,6 +190,7 @@ DescribeNewTables(const std::string& folder, const std::map<std::string, TableVe
 void
 RecordProgramRun(const std::string& name,
                  const std::string& folder,
+                 const std::map<std::string, std::string>& profiles,
                  const std::function<RunStatistics()>& writeTables)
 {
     const auto path = folder + "/iot-ledger-run.json";
@@ -198,20 +199,23 @@ RecordProgramRun(const std::string& name,
     const auto statistics = writeTables();
     const auto heading = "name: " + ToJsonString(name) +
                          "\nseed: " + std::to_string(RngSeedManager::GetSeed()) + "\n";
-    WriteRecordFile(path,
-                    {
-                        {"sweep", ToJsonString("")},
-                        {"scenario", ToJsonString(heading)},
-                        {"hasScenario", "false"},
-                        {"run", std::to_string(RngSeedManager::GetRun())},
-                        {"written", "[]"},
-                        {"profileDigests", ToJsonTexts(statistics.profileDigests)},
-                        {"warnings", "[]"},
-                        {"diagnostics", "[]"},
-                        {"eventsExecuted", std::to_string(statistics.events)},
-                        {"simulatedSeconds", ToJsonNumber(statistics.simulatedSeconds)},
-                        {"files", DescribeNewTables(folder, before)},
-                    });
+    WriteRecordFile(
+        path,
+        {
+            {"sweep", ToJsonString("")},
+            {"scenario", ToJsonString(heading)},
+            {"hasScenario", "false"},
+            {"profilesByKey",
+             ToJsonTexts(std::vector<std::pair<std::string, std::string>>(profiles.begin(),
+                                                                          profiles.end()))},
+            {"run", std::to_string(RngSeedManager::GetRun())},
+            {"written", "[]"},
+            {"profileDigests", ToJsonTexts(statistics.profileDigests)},
+            {"warnings", ToJsonArray(statistics.warnings, ToJsonString)},
+            {"eventsExecuted", std::to_string(statistics.events)},
+            {"simulatedSeconds", ToJsonNumber(statistics.simulatedSeconds)},
+            {"files", DescribeNewTables(folder, before)},
+        });
 }
 
 ResultRecorder::ResultRecorder(const Scenario& sweep)

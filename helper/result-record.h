@@ -35,8 +35,10 @@ struct RecordedPoint
  * @param name of the results @param writeTables writes them into @p folder, which exists
  * @throws std::runtime_error if a file cannot be written
  */
+/// @param profiles the name or path of each, by a key with which a scenario could name it
 void RecordProgramRun(const std::string& name,
                       const std::string& folder,
+                      const std::map<std::string, std::string>& profiles,
                       const std::function<RunStatistics()>& writeTables);
 
 /**

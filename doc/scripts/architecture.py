@@ -51,6 +51,7 @@ LAYERS = [
     {"model/transport/grpc": "gRPC, HTTP/2", "model/transport/flow": "message level",
      "model/trace": "causes of one operation", "model/transport/wifi": "on ns-3's Wi-Fi"},
     {"model/transport/tcp": "packet level", "model/transport/tls": "TLS"},
+    {"model/transport/traces": "Tx and Rx"},
     {"model/transport": "message channels", "model/transport/radio": "radio links",
      "model/fabric/wire": "messages as bytes", "model/crypto/calibration": "measures OpenSSL"},
     {"model/crypto": "keys, certificates, their cost"},

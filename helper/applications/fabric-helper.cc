@@ -7,7 +7,9 @@
 #include "fabric-helper.h"
 
 #include "ns3/abort.h"
+#include "ns3/boolean.h"
 #include "ns3/client-identity.h"
+#include "ns3/fabric-release.h"
 #include "ns3/fabric-results.h"
 #include "ns3/installed-fabric.h"
 #include "ns3/ledger-operation.h"
@@ -68,7 +70,7 @@ FabricOptions::GetTypeId()
                           MakeUintegerAccessor(&FabricOptions::maxMessageCount),
                           MakeUintegerChecker<uint32_t>(1))
             .AddAttribute("OrdererType",
-                          "The consensus: etcdraft, or BFT, which needs Version 3.1.",
+                          "The consensus: etcdraft, or BFT, with which Version is 3.1.",
                           StringValue(ChannelConfig().ordererType),
                           MakeStringAccessor(&FabricOptions::ordererType),
                           MakeStringChecker())
@@ -212,12 +214,36 @@ FabricHelper::GetChannelConfig()
     return m_settings.config;
 }
 
+/// Sets the defaults that depend on the consensus and on the version, as a scenario does.
+void
+FabricHelper::ChooseDefaults()
+{
+    if (Make<FabricOptions>()->ordererType == "BFT")
+    {
+        if (!IsSet("Version"))
+        {
+            SetAttribute("Version", StringValue("3.1"));
+        }
+        NS_ABORT_MSG_IF(ReadAttribute<StringValue>(*Make<FabricPeer>(), "Version") != "3.1",
+                        "FabricHelper: BFT needs Version 3.1");
+    }
+    if (!IsSet("BlockGossip"))
+    {
+        const auto version = ReadAttribute<StringValue>(*Make<FabricPeer>(), "Version");
+        SetAttribute("BlockGossip", BooleanValue(FabricRelease::Get(version).gossipsBlocks));
+    }
+}
+
 ApplicationContainer
 FabricHelper::Install()
 {
     NS_ABORT_MSG_IF(!m_fabric.expired(), "FabricHelper: call Install only once");
     NS_ABORT_MSG_IF(m_settings.orderers == 0 || m_settings.organizations.empty(),
                     "FabricHelper: call SetOrderers and AddOrganization before Install");
+    NS_ABORT_MSG_IF(
+        IsSet("Port") || IsSet("Costs"),
+        "FabricHelper: the ports are Fabric's usual ones, and CostProfile sets the costs");
+    ChooseDefaults();
     if (m_settings.deployments.empty())
     {
         AddChaincode("asset-transfer-basic");
@@ -320,7 +346,7 @@ FabricClientHelper::DoInstall(const NodeContainer& nodes)
 {
     NS_ABORT_MSG_IF(m_fabric.expired(), "FabricClientHelper: its network has been destroyed");
     auto& fabric = *m_fabric.lock();
-    NS_ABORT_MSG_IF(IsSet("Tls") && UsesTls() != fabric.settings.hasTls,
+    NS_ABORT_MSG_IF(UsesTls() && !fabric.settings.hasTls,
                     "FabricClientHelper: set Tls on the FabricHelper, before its Install");
     const LedgerOperation operation(m_operation);
     ApplicationContainer clients;

@@ -77,6 +77,8 @@ class FabricHelper : public IotLedgerHelper
   private:
     friend class FabricClientHelper;
 
+    void ChooseDefaults();
+
     FabricNetwork::Settings m_settings;
     std::map<std::string, Ptr<Node>> m_nodes; //!< by name, such as peer1.org1
     std::map<uint32_t, Address> m_addresses;  //!< by the id of a node

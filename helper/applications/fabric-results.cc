@@ -46,8 +46,8 @@ FabricResults::AddClient(InstalledFabric& fabric,
 {
     Add(fabric, installation, ProgramResults::MakeSource(*installation));
     const auto client = installation->GetObject<FabricClient>();
-    m_clients.push_back(client);
-    m_results.latencies.try_emplace(label);
+    m_clients.push_back({client, installation->environment.name, label});
+    m_flows.try_emplace(label);
     m_rounds[label].Start(Simulator::Now());
     const auto ended = [this, label, name = installation->environment.name](
                            uint64_t /* number */,
@@ -61,9 +61,9 @@ FabricResults::Add(InstalledFabric& fabric,
                    Ptr<Installation> installation,
                    ResourceRecorder::Source source)
 {
-    NS_ABORT_MSG_IF(
-        m_fabric && m_fabric != &fabric,
-        "IotLedgerResultsHelper: each Fabric network needs a results helper of its own");
+    NS_ABORT_MSG_IF(m_fabric && m_fabric != &fabric,
+                    "IotLedgerResultsHelper: it records one Fabric network; give each its own "
+                    "helper, with Install(nodes)");
     m_fabric = &fabric;
     const auto& participant = fabric.network.GetParticipant(source.name);
     source.processes = FabricNetwork::GetProcesses(participant);
@@ -84,6 +84,7 @@ FabricResults::Start()
     {
         costs.profile = profile->GetName();
         costs.digest = profile->GetDigest();
+        m_results.NameProfile("fabric.costs", m_fabric->costProfile);
     }
     m_results.AddCosts(costs, costs.profile.empty() ? "" : "fabric/" + costs.profile);
     m_fabric->WhenReady([this] {
@@ -97,27 +98,64 @@ FabricResults::HandleEnded(const std::string& label,
                            const std::string& client,
                            const TransactionResult& result)
 {
+    if (m_isFinished)
+    {
+        return;
+    }
     auto& round = m_rounds.at(label);
     m_recorder.HandleEnded(label, round.GetFinished(), client, label, result);
     round.Submit();
     round.Finish(result.submitted, result.ended, result.IsSuccess());
     if (result.IsSuccess())
     {
-        m_results.latencies[label].push_back(result.ended - result.submitted);
+        m_flows[label].latencies.push_back(result.ended - result.submitted);
+    }
+    else
+    {
+        ++m_flows[label].others[result.code];
     }
 }
 
 void
-FabricResults::Finish()
+FabricResults::AddTo(ProgramResults::Flows& flows) const
 {
+    flows.insert(m_flows.begin(), m_flows.end());
     for (const auto& client : m_clients)
     {
-        client->FailPending(GrpcCode::DEADLINE_EXCEEDED, "the run has ended");
+        const auto pending = m_isFinished ? client.underWay : client.application->GetPending();
+        if (pending > 0)
+        {
+            flows[client.label].others["under way"] += pending;
+        }
+    }
+}
+
+uint64_t
+FabricResults::Finish(Time lostBefore)
+{
+    uint64_t underWay = 0;
+    for (auto& client : m_clients)
+    {
+        for (auto& result : client.application->ListPending())
+        {
+            if (result.submitted >= lostBefore)
+            {
+                ++client.underWay;
+                continue;
+            }
+            result.code = GetGrpcCodeName(GrpcCode::DEADLINE_EXCEEDED);
+            result.error = "the run has ended";
+            result.ended = Simulator::Now();
+            HandleEnded(client.label, client.name, result);
+        }
+        underWay += client.underWay;
     }
     for (const auto& [label, round] : m_rounds)
     {
         m_recorder.HandleRoundEnded(label);
     }
+    m_isFinished = true;
+    return underWay;
 }
 
 void

@@ -37,10 +37,19 @@ class FabricResults : public ProgramResults::System
                    const std::string& label);
 
     void Start() override;
-    void Finish() override;
+    void AddTo(ProgramResults::Flows& flows) const override;
+    uint64_t Finish(Time lostBefore) override;
     void Write(const std::string& folder) const override;
 
   private:
+    struct Client
+    {
+        Ptr<FabricClient> application;
+        std::string name;
+        std::string label;    //!< of its operation
+        uint64_t underWay{0}; //!< transactions when the recording ended
+    };
+
     /// Watches a participant's connections and resources. @param source has its memory
     void Add(InstalledFabric& fabric,
              Ptr<Installation> installation,
@@ -52,7 +61,9 @@ class FabricResults : public ProgramResults::System
     ProgramResults& m_results;
     InstalledFabric* m_fabric{nullptr}; //!< it lasts until Simulator::Destroy
     LedgerRecorder m_recorder;
-    std::vector<Ptr<FabricClient>> m_clients;
+    std::vector<Client> m_clients;
+    ProgramResults::Flows m_flows;
+    bool m_isFinished{false};
     std::map<std::string, TransactionStatistics> m_rounds; //!< by label
 };
 

@@ -30,8 +30,9 @@ constexpr int64_t PAUSE = 1;
 
 } // namespace
 
-InstalledFabric::InstalledFabric(FabricNetwork::Settings said, const std::string& costProfile)
+InstalledFabric::InstalledFabric(FabricNetwork::Settings said, std::string profile)
     : settings(std::move(said)),
+      costProfile(std::move(profile)),
       costs(costProfile, *CreateObject<FabricCostFactors>()),
       transport(CreateObject<TcpTransport>())
 {

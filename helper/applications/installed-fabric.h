@@ -32,8 +32,8 @@ namespace iotledger
 class InstalledFabric
 {
   public:
-    /// @param costProfile as FabricCostModel takes it
-    InstalledFabric(FabricNetwork::Settings said, const std::string& costProfile);
+    /// @param profile as FabricCostModel takes it
+    InstalledFabric(FabricNetwork::Settings said, std::string profile);
 
     /// @return the installation of a participant, whose machine has the costs of the profile.
     Ptr<Installation> Prepare(Ptr<Node> node, const std::string& role, const std::string& name);
@@ -44,6 +44,7 @@ class InstalledFabric
     void WhenReady(std::function<void()> task);
 
     FabricNetwork::Settings settings;
+    std::string costProfile;
     FabricCostModel costs;
     FabricNetwork network;
     Ptr<Transport> transport;

@@ -120,9 +120,15 @@ IotLedgerHelper::Configure(ObjectFactory& factory) const
 bool
 IotLedgerHelper::IsSet(const std::string& attribute) const
 {
-    return std::any_of(m_attributes.begin(), m_attributes.end(), [&attribute](const auto& set) {
-        return set.first == attribute;
-    });
+    const auto isNamed = [&attribute](const auto& set) { return set.first == attribute; };
+    // Config::SetDefault replaces the object, even with an equal one.
+    const auto hasDefault = [&attribute](const Configurable& owner) {
+        TypeId::AttributeInformation found;
+        return owner.type.LookupAttributeByName(attribute, &found) &&
+               found.initialValue != found.originalInitialValue;
+    };
+    return std::any_of(m_attributes.begin(), m_attributes.end(), isNamed) ||
+           std::any_of(m_classes.begin(), m_classes.end(), hasDefault);
 }
 
 bool

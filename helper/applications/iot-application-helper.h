@@ -53,7 +53,7 @@ class IotLedgerHelper
 
     void Configure(Object& object) const; //!< sets those of the attributes that it has
     void Configure(ObjectFactory& factory) const;
-    bool IsSet(const std::string& attribute) const;
+    bool IsSet(const std::string& attribute) const; //!< by SetAttribute or Config::SetDefault
     bool UsesTls() const;
 
     /// @return a new object with those of the attributes that it has.

@@ -49,24 +49,27 @@ IotLedgerResultsHelper::Install(const NodeContainer& nodes)
 }
 
 std::vector<Time>
-IotLedgerResultsHelper::GetLatencies(const std::string& flow)
+IotLedgerResultsHelper::GetLatencies(const std::string& flow) const
 {
-    const auto& latencies = Finish().latencies;
-    const auto found = latencies.find(flow);
-    return found == latencies.end() ? std::vector<Time>() : found->second;
+    return GetResults().GetFlows()[flow].latencies;
 }
 
 void
-IotLedgerResultsHelper::Print(std::ostream& stream)
+IotLedgerResultsHelper::Print(std::ostream& stream) const
 {
-    for (const auto& [flow, latencies] : Finish().latencies)
+    for (const auto& [name, flow] : GetResults().GetFlows())
     {
-        stream << flow << ": " << latencies.size() << " succeeded";
+        const auto& latencies = flow.latencies;
+        stream << name << ": " << latencies.size() << " succeeded";
         if (!latencies.empty())
         {
             const Time sum = std::accumulate(latencies.begin(), latencies.end(), Time());
             stream << ", mean latency "
                    << 1000 * sum.GetSeconds() / static_cast<double>(latencies.size()) << " ms";
+        }
+        for (const auto& [outcome, count] : flow.others)
+        {
+            stream << "; " << count << " " << outcome;
         }
         stream << "\n";
     }
@@ -75,7 +78,7 @@ IotLedgerResultsHelper::Print(std::ostream& stream)
 void
 IotLedgerResultsHelper::Write(const std::string& folder)
 {
-    const auto& results = Finish();
+    auto& results = GetResults();
     std::filesystem::create_directories(folder);
     // The folders run1, run2 and so on are repetitions, and have their parent's name.
     auto path = std::filesystem::canonical(folder);
@@ -83,17 +86,18 @@ IotLedgerResultsHelper::Write(const std::string& folder)
     {
         path = path.parent_path();
     }
-    RecordProgramRun(path.filename().string(), folder, [&] { return results.Write(folder); });
+    RecordProgramRun(path.filename().string(), folder, results.GetProfiles(), [&] {
+        return results.Write(folder);
+    });
 }
 
 ProgramResults&
-IotLedgerResultsHelper::Finish()
+IotLedgerResultsHelper::GetResults() const
 {
     const auto results = m_results.lock();
     NS_ABORT_MSG_IF(
         !results,
         "IotLedgerResultsHelper: ask for the results between InstallAll and Simulator::Destroy");
-    results->Finish();
     return *results;
 }
 

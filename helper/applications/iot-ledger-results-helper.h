@@ -32,8 +32,8 @@ class ProgramResults;
  *     results.Write("results/mine"); // for `iot-ledger report` and `il.Result`
  *     Simulator::Destroy();
  *
- * It records one key registry and one Fabric network at most. It samples the servers until the last
- * stop time of its applications.
+ * It records one key registry and one Fabric network at most. The recording ends with Write, or
+ * with the last stop time of its applications.
  */
 class IotLedgerResultsHelper
 {
@@ -44,21 +44,21 @@ class IotLedgerResultsHelper
     void Install(const NodeContainer& nodes);
 
     /**
-     * Ends the recording, and returns the latency of each success.
+     * Returns the latency of each success so far.
      * @param flow telemetry, an operation of key verification such as pubcheck, or an operation of
      * a FabricClientHelper such as CreateAsset
      */
-    std::vector<Time> GetLatencies(const std::string& flow);
+    std::vector<Time> GetLatencies(const std::string& flow) const;
 
-    /// Ends the recording, and prints the number of successes and their mean latency for each flow.
-    void Print(std::ostream& stream);
+    /// Prints each flow's successes so far, their mean latency, and what has become of the others.
+    void Print(std::ostream& stream) const;
 
     /// Ends the recording, and writes the tables. It makes @p folder if need be.
     /// @throws std::runtime_error if a file cannot be written
     void Write(const std::string& folder);
 
   private:
-    ProgramResults& Finish();
+    ProgramResults& GetResults() const;
 
     std::weak_ptr<ProgramResults> m_results; //!< they last until Simulator::Destroy
 };

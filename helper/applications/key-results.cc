@@ -22,7 +22,8 @@ void
 KeyResults::AddRegistry(Ptr<KeyRegistry> registry, Ptr<Installation> broker, uint32_t devices)
 {
     NS_ABORT_MSG_IF(m_tracker,
-                    "IotLedgerResultsHelper: each key registry needs a results helper of its own");
+                    "IotLedgerResultsHelper: it records one key registry; give each its own "
+                    "helper, with Install(nodes)");
     m_expected = devices;
     m_tracker.emplace(devices, m_results.events);
     m_recorder.emplace(m_results.run, *m_tracker);
@@ -36,11 +37,16 @@ KeyResults::AddRegistry(Ptr<KeyRegistry> registry, Ptr<Installation> broker, uin
     {
         m_tracker->Watch(registry->GetSscp());
     }
+    m_flows.try_emplace("register");
     m_tracker->Listen([this](const KeyOperation& operation) {
-        auto& latencies = m_results.latencies[std::string(operation.operation)];
+        auto& flow = m_flows[operation.operation];
         if (operation.outcome == "ok" || operation.outcome == "mismatch")
         {
-            latencies.push_back(operation.end - operation.start);
+            flow.latencies.push_back(operation.end - operation.start);
+        }
+        else
+        {
+            ++flow.others[operation.outcome];
         }
     });
 }
@@ -73,9 +79,20 @@ KeyResults::Start()
 }
 
 void
-KeyResults::Finish()
+KeyResults::AddTo(ProgramResults::Flows& flows) const
 {
-    m_tracker->EndUnfinished();
+    flows.insert(m_flows.begin(), m_flows.end());
+    auto& registrations = flows.at("register");
+    if (registrations.others.empty() && registrations.latencies.size() < m_devices.size())
+    {
+        registrations.others["not registered"] = m_devices.size() - registrations.latencies.size();
+    }
+}
+
+uint64_t
+KeyResults::Finish(Time lostBefore)
+{
+    return m_tracker->EndUnfinished(UINT32_MAX, lostBefore);
 }
 
 void

@@ -36,12 +36,14 @@ class KeyResults : public ProgramResults::System
     void AddDevice(Ptr<Installation> installation);
 
     void Start() override;
-    void Finish() override;
+    void AddTo(ProgramResults::Flows& flows) const override;
+    uint64_t Finish(Time lostBefore) override;
     void Write(const std::string& folder) const override;
 
   private:
     ProgramResults& m_results;
     std::vector<Ptr<KeyDevice>> m_devices;
+    ProgramResults::Flows m_flows;
     uint32_t m_expected{0};                       //!< devices
     std::optional<KeyOperationTracker> m_tracker; //!< none before AddRegistry
     std::optional<KeyOperationRecorder> m_recorder;

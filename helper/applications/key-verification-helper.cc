@@ -13,6 +13,7 @@
 #include "ns3/key-results.h"
 #include "ns3/key-wiring.h"
 #include "ns3/mqtt-wiring.h"
+#include "ns3/simulator.h"
 #include "ns3/string.h"
 
 #include <set>
@@ -49,6 +50,19 @@ KeyVerificationOptions::GetTypeId()
     return tid;
 }
 
+/// Ends the program if a device starts before its registry: it would register in vain, and only
+/// once.
+void
+CheckStartTimes(Ptr<KeyRegistry> registry, const ApplicationContainer& devices)
+{
+    const Time start = ReadAttribute<TimeValue>(*registry, "StartTime");
+    for (auto device = devices.Begin(); device != devices.End(); ++device)
+    {
+        NS_ABORT_MSG_IF(ReadAttribute<TimeValue>(**device, "StartTime") < start,
+                        "KeyVerificationHelper: start the registry no later than its devices");
+    }
+}
+
 } // namespace
 
 NS_OBJECT_ENSURE_REGISTERED(KeyVerificationOptions);
@@ -61,6 +75,7 @@ struct KeyVerificationHelper::Group
     std::shared_ptr<uint32_t> devices{std::make_shared<uint32_t>(0)};
     SharedBytes brokerKey;        //!< public; it signs the broker's proofs
     std::set<std::string> topics; //!< that a device registers
+    Ptr<KeyRegistry> registry;
 };
 
 KeyVerificationHelper::KeyVerificationHelper(const Address& broker)
@@ -105,6 +120,7 @@ KeyVerificationHelper::InstallRegistry(const ApplicationContainer& brokers)
     }
     const auto registry = CreateObject<KeyRegistry>();
     registry->SetPlugIns(plugIns);
+    m_group->registry = registry;
 
     const auto installation = Installation::On(environment.node, "registry");
     installation->assignStreams = [crypto](int64_t stream) {
@@ -163,6 +179,8 @@ KeyVerificationHelper::DoInstall(const NodeContainer& nodes)
         devices.Add(device);
     }
     equipment.Certify();
+    // Start times may be set until the simulation runs.
+    Simulator::ScheduleNow(&CheckStartTimes, m_group->registry, devices);
     return devices;
 }
 

@@ -73,6 +73,7 @@ FindBroker(Ptr<Node> node)
         }
     }
     NS_ABORT_MSG("MqttBridgeHelper: install a broker on node " << node->GetId() << " first");
+    return nullptr;
 }
 
 } // namespace
@@ -237,8 +238,12 @@ MqttBridgeHelper::DoInstall(const NodeContainer& nodes)
             const int64_t taken = crypto->AssignStreams(stream);
             return taken + bridge->AssignStreams(stream + taken);
         };
-        installation->record = [installation, bridge](ProgramResults& results) {
-            results.Get<MqttResults>().AddClient(installation, bridge->GetClient(), "mqtt");
+        installation->record = [installation,
+                                bridge,
+                                local = broker->GetObject<MqttBroker>(),
+                                topics = m_topics](ProgramResults& results) {
+            results.Get<MqttResults>().AddBridge(installation,
+                                                 {local, bridge->GetClient(), topics});
         };
         bridge->AggregateObject(installation);
         (*node)->AddApplication(bridge);

@@ -7,6 +7,7 @@
 #include "mqtt-results.h"
 
 #include "ns3/cause-code.h"
+#include "ns3/mqtt-topic-levels.h"
 #include "ns3/simulator.h"
 #include "ns3/string.h"
 #include "ns3/uinteger.h"
@@ -27,6 +28,7 @@ MqttResults::AddBroker(Ptr<Installation> installation)
 {
     const auto broker = installation->GetObject<MqttBroker>();
     const auto& name = installation->environment.name;
+    m_routes.AddBroker(broker);
     m_recorder.WatchBroker(broker);
     broker->TraceConnectWithoutContext(
         "Received",
@@ -43,6 +45,13 @@ MqttResults::AddBroker(Ptr<Installation> installation)
     m_results.AddCosts({0, "broker", "", "", "", "", ""});
     m_results.load.Watch("inbox", name, "broker", [broker] { return broker->GetInboxWait(); });
     m_results.load.Watch("outbox", name, "broker", [broker] { return broker->GetOutboxWait(); });
+}
+
+void
+MqttResults::AddBridge(Ptr<Installation> installation, const MqttRoutes::Bridge& bridge)
+{
+    m_routes.AddBridge(bridge);
+    AddClient(installation, bridge.client, "mqtt");
 }
 
 void
@@ -69,39 +78,74 @@ MqttResults::AddClient(Ptr<Installation> installation,
 void
 MqttResults::Start()
 {
-    const auto readQos = [](const MqttClient& client) {
-        return static_cast<uint8_t>(ReadAttribute<UintegerValue>(client, "Qos"));
-    };
     for (const auto& subscriber : m_subscribers)
     {
-        const auto filter = ReadAttribute<StringValue>(*subscriber, "Filter");
-        const auto number =
-            m_recorder.AddReceiver({subscriber->GetClientId(), {filter}, readQos(*subscriber)});
-        const auto receive = [this, number](const MqttPublish& publish, uint32_t, const Time&) {
-            // Other clients may send any bytes.
-            const auto id = TelemetryId::FromPayload(publish.payload);
-            const auto& senders = m_recorder.GetSenders();
-            if (id && id->publisher < senders.size() &&
-                senders[id->publisher].topic == publish.topic)
-            {
-                m_recorder.HandleReceived(number, publish.payload);
-            }
-        };
-        subscriber->TraceConnectWithoutContext(
-            "Received",
-            MakeSink<const MqttPublish&, uint32_t, Time>(receive));
+        WatchSubscriber(*PeekPointer(subscriber));
     }
     for (const auto& publisher : m_publishers)
     {
-        publisher->SetNumber(static_cast<uint32_t>(m_recorder.GetSenders().size()));
-        m_recorder.AddPublisher(
-            TelemetryRecorder::Sender{publisher->GetClientId(),
-                                      ReadAttribute<StringValue>(*publisher, "Topic"),
-                                      ReadAttribute<UintegerValue>(*publisher, "PayloadSize"),
-                                      readQos(*publisher)},
-            publisher);
-        m_results.latencies.try_emplace("telemetry");
+        WatchPublisher(publisher);
     }
+}
+
+void
+MqttResults::WatchSubscriber(MqttSubscriber& subscriber)
+{
+    const auto filter = ReadAttribute<StringValue>(subscriber, "Filter");
+    const auto qos = static_cast<uint8_t>(ReadAttribute<UintegerValue>(subscriber, "Qos"));
+    const auto number = m_recorder.AddReceiver({subscriber.GetClientId(), {filter}, qos});
+    const auto receive = [this, number](const MqttPublish& publish, uint32_t, const Time&) {
+        if (Identify(publish))
+        {
+            m_recorder.HandleReceived(number, publish.payload);
+        }
+    };
+    subscriber.TraceConnectWithoutContext("Received",
+                                          MakeSink<const MqttPublish&, uint32_t, Time>(receive));
+}
+
+void
+MqttResults::WatchPublisher(Ptr<MqttPublisher> publisher)
+{
+    TelemetryRecorder::Sender sender{
+        publisher->GetClientId(),
+        ReadAttribute<StringValue>(*publisher, "Topic"),
+        ReadAttribute<UintegerValue>(*publisher, "PayloadSize"),
+        static_cast<uint8_t>(ReadAttribute<UintegerValue>(*publisher, "Qos"))};
+    std::set<std::size_t> receivers;
+    auto& topics = m_topics.emplace_back();
+    for (const auto& [broker, topic] : m_routes.Follow(*publisher, sender.topic))
+    {
+        topics.insert(topic);
+        for (std::size_t number = 0; number < m_subscribers.size(); ++number)
+        {
+            if (MqttTopicMatches(m_recorder.GetReceivers()[number].topics.front(), topic) &&
+                m_routes.FindBroker(*m_subscribers[number]) == broker)
+            {
+                receivers.insert(number);
+            }
+        }
+    }
+    sender.receivers.assign(receivers.begin(), receivers.end());
+
+    const auto number = static_cast<uint32_t>(m_recorder.GetSenders().size());
+    publisher->SetNumber(number);
+    m_recorder.AddPublisher(std::move(sender), publisher);
+    m_dropped.emplace_back();
+    const auto drop = [this, number](const auto& /* client */, auto /* code */) {
+        NoteDropped(number);
+    };
+    publisher->TraceConnectWithoutContext("Dropped",
+                                          MakeSink<const std::string&, MqttReasonCode>(drop));
+}
+
+std::optional<TelemetryId>
+MqttResults::Identify(const MqttPublish& publish) const
+{
+    const auto id = TelemetryId::FromPayload(publish.payload);
+    const bool isKnown =
+        id && id->publisher < m_topics.size() && m_topics[id->publisher].count(publish.topic) > 0;
+    return isKnown ? id : std::nullopt;
 }
 
 /// Notes that a message is lost for the subscribers that have no subscription now. If one receives
@@ -109,17 +153,16 @@ MqttResults::Start()
 void
 MqttResults::NoteUnsubscribed(const MqttPublish& publish)
 {
-    const auto id = TelemetryId::FromPayload(publish.payload);
-    const auto& senders = m_recorder.GetSenders();
-    if (!id || id->publisher >= senders.size() || senders[id->publisher].topic != publish.topic)
+    const auto id = Identify(publish);
+    if (!id)
     {
         return;
     }
-    for (const auto& subscriber : m_subscribers)
+    for (const auto receiver : m_recorder.GetSenders()[id->publisher].receivers)
     {
-        if (!subscriber->IsSubscribed())
+        if (!m_subscribers[receiver]->IsSubscribed())
         {
-            const auto& name = subscriber->GetClientId();
+            const auto& name = m_subscribers[receiver]->GetClientId();
             m_recorder.SetFate(*id,
                                name,
                                {MessageFate::LOST, CauseCode::SUBSCRIBER_NOT_SUBSCRIBED},
@@ -128,25 +171,59 @@ MqttResults::NoteUnsubscribed(const MqttPublish& publish)
     }
 }
 
+/// Notes that a publisher has dropped a message. The messages that wait in it are its latest ones.
 void
-MqttResults::Finish()
+MqttResults::NoteDropped(uint32_t publisher)
+{
+    const auto& sender = m_recorder.GetSenders()[publisher];
+    auto message = static_cast<uint32_t>(sender.sent.size());
+    do
+    {
+        if (message == 0)
+        {
+            return;
+        }
+        --message;
+    } while (!m_dropped[publisher].insert(message).second);
+    const auto cause = m_publishers[publisher]->IsConnected() ? CauseCode::NOT_RECEIVED
+                                                              : CauseCode::PUBLISHER_NOT_CONNECTED;
+    for (const auto receiver : sender.receivers)
+    {
+        m_recorder.SetFate({publisher, message},
+                           m_subscribers[receiver]->GetClientId(),
+                           {MessageFate::LOST, cause},
+                           sender.name);
+    }
+}
+
+void
+MqttResults::AddTo(ProgramResults::Flows& flows) const
+{
+    for (const auto& sender : m_recorder.GetSenders())
+    {
+        auto& flow = flows["telemetry"];
+        for (std::size_t row = 0; row < sender.received.size(); ++row)
+        {
+            if (sender.received[row].IsNegative())
+            {
+                ++flow.others["not arrived"];
+                continue;
+            }
+            const Time sent = sender.sent[row / sender.receivers.size()];
+            flow.latencies.push_back(sender.received[row] - sent);
+        }
+    }
+}
+
+uint64_t
+MqttResults::Finish(Time lostBefore)
 {
     for (auto& events : m_events)
     {
         events.Finish();
     }
-    m_recorder.Finish(m_balance, false, false, Simulator::Now() - Seconds(LOST_AFTER));
-    for (const auto& sender : m_recorder.GetSenders())
-    {
-        for (std::size_t row = 0; row < sender.received.size(); ++row)
-        {
-            if (!sender.received[row].IsNegative())
-            {
-                const Time sent = sender.sent[row / sender.receivers.size()];
-                m_results.latencies["telemetry"].push_back(sender.received[row] - sent);
-            }
-        }
-    }
+    m_recorder.Finish(m_balance, false, false, lostBefore);
+    return 0; // a message in flight has its row
 }
 
 void

@@ -11,6 +11,7 @@
 #include "ns3/message-balance.h"
 #include "ns3/mqtt-broker.h"
 #include "ns3/mqtt-publisher.h"
+#include "ns3/mqtt-routes.h"
 #include "ns3/mqtt-subscriber.h"
 #include "ns3/program-results.h"
 #include "ns3/telemetry-recorder.h"
@@ -31,13 +32,10 @@ namespace iotledger
 class MqttResults : public ProgramResults::System
 {
   public:
-    /// A message that has not arrived after so long is lost [s]. Source: the default of
-    /// MaxPerHopDelay in ns-3's FlowMonitor.
-    static constexpr int64_t LOST_AFTER = 10;
-
     explicit MqttResults(ProgramResults& results);
 
     void AddBroker(Ptr<Installation> installation);
+    void AddBridge(Ptr<Installation> installation, const MqttRoutes::Bridge& bridge);
 
     /// @param client the application itself, or that of a bridge @param section as in nodes.csv
     void AddClient(Ptr<Installation> installation,
@@ -45,18 +43,29 @@ class MqttResults : public ProgramResults::System
                    const std::string& section);
 
     void Start() override;
-    void Finish() override;
+    void AddTo(ProgramResults::Flows& flows) const override;
+    uint64_t Finish(Time lostBefore) override;
     void Write(const std::string& folder) const override;
 
   private:
+    void WatchSubscriber(MqttSubscriber& subscriber);
+    void WatchPublisher(Ptr<MqttPublisher> publisher);
+
+    /// @return the id of a message, if it is of a recorded publisher: others may send any bytes.
+    std::optional<TelemetryId> Identify(const MqttPublish& publish) const;
+
     void NoteUnsubscribed(const MqttPublish& publish);
+    void NoteDropped(uint32_t publisher);
 
     ProgramResults& m_results;
+    MqttRoutes m_routes;
     TelemetryRecorder m_recorder;
     MessageBalance m_balance;
     std::list<BrokerEvents> m_events;
     std::vector<Ptr<MqttPublisher>> m_publishers;
     std::vector<Ptr<MqttSubscriber>> m_subscribers;
+    std::vector<std::set<std::string>> m_topics; //!< by publisher: its topic's names at any broker
+    std::vector<std::set<uint32_t>> m_dropped;   //!< by publisher: messages that it did not send
 };
 
 } // namespace iotledger

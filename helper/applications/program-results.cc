@@ -8,6 +8,7 @@
 
 #include "ns3/cost-models.h"
 #include "ns3/double.h"
+#include "ns3/host-profile.h"
 #include "ns3/network-rows.h"
 #include "ns3/paced-sender.h"
 #include "ns3/rng-seed-manager.h"
@@ -17,6 +18,7 @@
 #include "ns3/work-rhythm.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <set>
 #include <tuple>
 
@@ -36,9 +38,9 @@ FindStopTime(const Application& application)
     return stop.IsZero() ? Time::Max() : stop;
 }
 
-/// Sets the cells of nodes.csv that say when a PacedSender sends.
+/// Sets the cells of nodes.csv that say when a PacedSender sends. @param end of the recording
 void
-SetPacingCells(NodeGroupRow& row, const Application& sender)
+SetPacingCells(NodeGroupRow& row, const Application& sender, Time end)
 {
     const Time interval = ReadAttribute<TimeValue>(sender, "Interval");
     const auto arrivals = ReadAttribute<StringValue>(sender, "Arrivals");
@@ -50,10 +52,12 @@ SetPacingCells(NodeGroupRow& row, const Application& sender)
     row.cycle = interval;
     row.pattern = arrivals == "periodic" ? WorkRhythm::PERIODIC : WorkRhythm::RANDOM;
     // The others wait for keys or for the chaincode, and so send for less than their time.
-    if (row.role == "publisher" && ReadAttribute<UintegerValue>(sender, "MaxCount") == 0)
+    const auto count = static_cast<int64_t>(ReadAttribute<UintegerValue>(sender, "MaxCount"));
+    if (row.role == "publisher" && (count == 0 || arrivals == "periodic"))
     {
-        row.duration = std::min(FindStopTime(sender), Simulator::Now()) -
-                       ReadAttribute<TimeValue>(sender, "StartTime");
+        const Time start = ReadAttribute<TimeValue>(sender, "StartTime");
+        const Time running = std::max(std::min(FindStopTime(sender), end) - start, Time());
+        row.duration = count > 0 ? std::min(running, interval * count) : running;
     }
 }
 
@@ -85,6 +89,9 @@ ProgramResults::Watch(Ptr<Installation> installation,
                       const std::string& section,
                       const ResourceRecorder::Source& source)
 {
+    NS_ABORT_MSG_IF(!m_names.insert(source.name).second,
+                    "IotLedgerResultsHelper: two applications are named "
+                        << source.name << "; give each client a ClientId of its own");
     resources->Watch(source);
     m_watched.push_back({installation, section, source.isSampled});
     const auto& profile = *installation->environment.machine.profile;
@@ -96,6 +103,22 @@ ProgramResults::Watch(Ptr<Installation> installation,
               profile.GetName(),
               profile.GetDigest()},
              profile.GetName());
+    const auto host = installation->environment.node->GetObject<HostProfile>();
+    NameProfile("hosts." + profile.GetDigest() + ".profile",
+                ReadAttribute<StringValue>(*host, "Profile"));
+}
+
+void
+ProgramResults::NameProfile(const std::string& key, const std::string& profile)
+{
+    const bool isFile = std::filesystem::is_regular_file(profile);
+    m_profiles[key] = isFile ? std::filesystem::absolute(profile).string() : profile;
+}
+
+const std::map<std::string, std::string>&
+ProgramResults::GetProfiles() const
+{
+    return m_profiles;
 }
 
 void
@@ -124,19 +147,26 @@ ProgramResults::Start()
         system->Start();
     }
     load.Start(*resources, ReadAttribute<TimeValue>(*resources, "Interval"));
-    Simulator::ScheduleNow(&ProgramResults::PlanLastSample, this); // stop times may be set later
+    Simulator::ScheduleNow(&ProgramResults::PlanEnd, this); // stop times may be set later
 }
 
+/// The recording ends just before the last application stops: TCP's timers go on for hours.
 void
-ProgramResults::PlanLastSample()
+ProgramResults::PlanEnd()
 {
     Time end;
     for (const auto& watched : m_watched)
     {
         end = std::max(end, FindStopTime(*watched.installation->GetApplication()));
     }
+    if (end == Time::Max())
+    {
+        return;
+    }
+    end = std::max(end - TimeStep(1), Simulator::Now());
     resources->StopSamplingAt(end);
     load.StopSamplingAt(end);
+    Simulator::Schedule(end - Simulator::Now(), &ProgramResults::Finish, this);
 }
 
 void
@@ -146,18 +176,41 @@ ProgramResults::Finish()
     {
         return;
     }
+    m_end = Simulator::Now();
     for (const auto& system : m_systems)
     {
-        system->Finish();
+        m_underWay += system->Finish(m_end - Seconds(LOST_AFTER));
     }
     resources->Finish();
     m_load = &load.Finish();
     connections.Finish();
 }
 
-RunStatistics
-ProgramResults::Write(const std::string& folder) const
+void
+ProgramResults::CheckIsRecorded() const
 {
+    NS_ABORT_MSG_IF(m_isCutShort && Simulator::Now() > m_end,
+                    "IotLedgerResultsHelper: Write ends the recording; call it after the last Run");
+}
+
+ProgramResults::Flows
+ProgramResults::GetFlows() const
+{
+    CheckIsRecorded();
+    Flows flows;
+    for (const auto& system : m_systems)
+    {
+        system->AddTo(flows);
+    }
+    return flows;
+}
+
+RunStatistics
+ProgramResults::Write(const std::string& folder)
+{
+    CheckIsRecorded();
+    m_isCutShort = m_isCutShort || !m_load;
+    Finish();
     for (const auto& system : m_systems)
     {
         system->Write(folder);
@@ -176,7 +229,13 @@ ProgramResults::Write(const std::string& folder) const
 
     RunStatistics statistics;
     statistics.events = Simulator::GetEventCount();
-    statistics.simulatedSeconds = Simulator::Now().GetSeconds();
+    statistics.simulatedSeconds = m_end.GetSeconds();
+    if (m_underWay > 0)
+    {
+        statistics.warnings.push_back(
+            "operations that were under way at the end, and have no row: " +
+            std::to_string(m_underWay));
+    }
     statistics.profileDigests.assign(m_digests.begin(), m_digests.end());
     return statistics;
 }
@@ -204,7 +263,7 @@ ProgramResults::MakeNodes() const
         const auto application = installation->GetApplication();
         if (dynamic_cast<const PacedSender*>(PeekPointer(application)))
         {
-            SetPacingCells(row, *application);
+            SetPacingCells(row, *application, m_end);
         }
         AddRow(table, row);
     }

@@ -17,6 +17,7 @@
 
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -33,12 +34,31 @@ namespace iotledger
 class ProgramResults
 {
   public:
+    /// What has not ended after so long has failed [s]. Source: the default of MaxPerHopDelay in
+    /// ns-3's FlowMonitor.
+    static constexpr int64_t LOST_AFTER = 10;
+
+    /// The messages, operations or transactions of one kind.
+    struct Flow
+    {
+        std::vector<Time> latencies;            //!< of the successes
+        std::map<std::string, uint64_t> others; //!< counts, by what has become of them
+    };
+
+    using Flows = std::map<std::string, Flow>; //!< by name
+
     /// The recorders of MQTT, of key verification or of Fabric.
     struct System
     {
         virtual ~System() = default;
-        virtual void Start() = 0;  //!< all applications have been added
-        virtual void Finish() = 0; //!< ends what is under way, and adds the last latencies
+        virtual void Start() = 0;                   //!< all applications have been added
+        virtual void AddTo(Flows& flows) const = 0; //!< what has happened so far
+
+        /// Ends the recording, and leaves the simulation as it is.
+        /// @param lostBefore what began earlier and has not ended has failed
+        /// @return how many operations are under way, and so have no row
+        virtual uint64_t Finish(Time lostBefore) = 0;
+
         virtual void Write(const std::string& folder) const = 0;
     };
 
@@ -72,16 +92,24 @@ class ProgramResults
     /// @param row without a profile for a built-in one @param name under which a run has its digest
     void AddCosts(ProfileRow row, const std::string& name = "");
 
+    /// Notes where a profile comes from. @param key of a scenario that would name it
+    /// @param profile the name of a bundled one, or a path
+    void NameProfile(const std::string& key, const std::string& profile);
+
+    /// @return the profiles that NameProfile has noted, by key.
+    const std::map<std::string, std::string>& GetProfiles() const;
+
     void Start();
-    void Finish(); //!< only the first call has an effect
-    RunStatistics Write(const std::string& folder) const;
+    Flows GetFlows() const;
+
+    /// Ends the recording. It ends the program if the simulation has gone on since the last call.
+    RunStatistics Write(const std::string& folder);
 
     uint64_t run;
     EventLog events;
     ConnectionEvents connections{events};
     Ptr<ResourceRecorder> resources;
     LoadRecorder load;
-    std::map<std::string, std::vector<Time>> latencies; //!< of the successes, by flow
 
   private:
     /// An application that Watch has added.
@@ -92,15 +120,22 @@ class ProgramResults
         bool isServer;
     };
 
-    void PlanLastSample();
+    void PlanEnd();
+    void CheckIsRecorded() const;
+    void Finish(); //!< only the first call has an effect
     CsvTable MakeNodes() const;
     CsvTable MakeCharges() const;
 
     std::vector<std::unique_ptr<System>> m_systems;
     std::vector<Watched> m_watched;
+    std::set<std::string> m_names; //!< of these
     std::vector<ProfileRow> m_costs;
     std::map<std::string, std::string> m_digests; //!< by name
     const CsvTable* m_load{nullptr};              //!< null until Finish
+    std::map<std::string, std::string> m_profiles;
+    Time m_end;               //!< of the recording, after Finish
+    uint64_t m_underWay{0};   //!< operations at that time
+    bool m_isCutShort{false}; //!< Write has ended it, and no stop time
 };
 
 /// @return the value of an attribute that is a TimeValue, a StringValue or the like. Internal.

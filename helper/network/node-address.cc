@@ -43,6 +43,7 @@ FindIpAddress(Ptr<Node> node)
     }
     NS_ABORT_MSG("node " << node->GetId()
                          << " has no IP address: assign one before you install its applications");
+    return {};
 }
 
 Address

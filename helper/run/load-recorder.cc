@@ -251,6 +251,10 @@ LoadRecorder::ReadThreads(std::size_t source)
 void
 LoadRecorder::Sample()
 {
+    if (Simulator::Now() >= m_end)
+    {
+        return;
+    }
     const Time now = Simulator::Now();
     // Next to a boundary, a sample would be so short that any work made it a peak.
     const Time shortest = m_interval / 2;
@@ -267,10 +271,7 @@ LoadRecorder::Sample()
     }
     const int64_t intervals =
         std::max<int64_t>(now.GetTimeStep() / 256 / m_interval.GetTimeStep(), 1);
-    if (now < m_end)
-    {
-        Simulator::Schedule(m_interval * intervals, &LoadRecorder::Sample, this);
-    }
+    Simulator::Schedule(m_interval * intervals, &LoadRecorder::Sample, this);
 }
 
 void

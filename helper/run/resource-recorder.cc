@@ -241,6 +241,10 @@ ResourceRecorder::DoDispose()
 void
 ResourceRecorder::Sample()
 {
+    if (Simulator::Now() >= m_end)
+    {
+        return;
+    }
     bool isIdle = ++m_samples > SEPARATE_SAMPLES;
     for (auto& server : m_servers)
     {
@@ -267,10 +271,7 @@ ResourceRecorder::Sample()
             server.idle = server.sample;
         }
     }
-    if (Simulator::Now() < m_end)
-    {
-        Simulator::Schedule(m_interval, &ResourceRecorder::Sample, this);
-    }
+    Simulator::Schedule(m_interval, &ResourceRecorder::Sample, this);
 }
 
 void

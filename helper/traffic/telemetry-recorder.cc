@@ -91,14 +91,7 @@ TelemetryRecorder::AddReceiver(Receiver receiver)
 void
 TelemetryRecorder::AddPublisher(const std::string& name, Ptr<TelemetryPublisher> publisher)
 {
-    AddPublisher(Sender{name, publisher->GetTopic(), publisher->GetPayload(), publisher->GetQos()},
-                 publisher);
-}
-
-void
-TelemetryRecorder::AddPublisher(Sender sender, Ptr<Object> publisher)
-{
-    m_handlers.Connect(publisher);
+    Sender sender{name, publisher->GetTopic(), publisher->GetPayload(), publisher->GetQos()};
     for (std::size_t number = 0; number < m_receivers.size(); ++number)
     {
         const auto& topics = m_receivers[number].topics;
@@ -109,6 +102,13 @@ TelemetryRecorder::AddPublisher(Sender sender, Ptr<Object> publisher)
             sender.receivers.push_back(number);
         }
     }
+    AddPublisher(std::move(sender), publisher);
+}
+
+void
+TelemetryRecorder::AddPublisher(Sender sender, Ptr<Object> publisher)
+{
+    m_handlers.Connect(publisher);
     sender.awaited = sender.receivers.size();
     m_senders.push_back(std::move(sender));
 }

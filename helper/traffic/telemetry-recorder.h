@@ -112,7 +112,8 @@ class TelemetryRecorder
     /// @param name of the node @param publisher has the next number, from 0
     void AddPublisher(const std::string& name, Ptr<TelemetryPublisher> publisher);
 
-    /// The same for any @p publisher with the trace source Published. @param sender without rows
+    /// The same for any @p publisher with the trace source Published.
+    /// @param sender with its receivers in ascending order, and without rows
     void AddPublisher(Sender sender, Ptr<Object> publisher);
 
     /// Adds the next publisher, whose rows another partition has. Its sightings go to the

@@ -10,6 +10,7 @@
 #include "ns3/class-log.h"
 #include "ns3/mqtt-string.h"
 #include "ns3/string.h"
+#include "ns3/trace-handlers.h"
 #include "ns3/uinteger.h"
 
 namespace ns3
@@ -56,16 +57,21 @@ MqttSubscriber::StartApplication()
     {
         KeepSession();
     }
-    const auto receive = [this](const MqttPublish& publish, Time /* arrived */) {
-        IOT_LOG_INFO(MqttSubscriber,
-                     GetClientId()
-                         << " received " << publish.payload.GetSize() << " B on " << publish.topic);
-    };
-    const auto close = [this](MessageChannel::CloseReason /* reason */) {
+    // SetCallbacks is left to the user.
+    const auto subscribe = [this](const std::string& /* client */) { SubscribeToFilter(); };
+    const auto lose = [this](const std::string& /* client */, const std::string& /* why */) {
         m_isSubscribed = m_isSubscribed && m_qos > 0;
     };
-    SetCallbacks([this] { SubscribeToFilter(); }, receive, close);
+    TraceConnectWithoutContext("Connected", MakeSink<const std::string&>(subscribe));
+    TraceConnectWithoutContext("Lost", MakeSink<const std::string&, const std::string&>(lose));
     MqttClient::StartApplication();
+}
+
+void
+MqttSubscriber::StopApplication()
+{
+    m_isSubscribed = false;
+    MqttClient::StopApplication();
 }
 
 void

@@ -34,6 +34,7 @@ class MqttSubscriber : public MqttClient
 
   protected:
     void StartApplication() override;
+    void StopApplication() override;
 
   private:
     void SubscribeToFilter();

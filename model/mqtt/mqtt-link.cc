@@ -190,6 +190,7 @@ MqttLink::Close()
     if (m_isOpen)
     {
         End();
+        m_channel->SetConnectedCallback(nullptr);
         m_channel->Close();
     }
 }

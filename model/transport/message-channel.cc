@@ -8,7 +8,6 @@
 
 #include "ns3/cause-observer.h"
 #include "ns3/message-assembler.h"
-#include "ns3/message-traces.h"
 
 #include <utility>
 
@@ -62,10 +61,7 @@ MessageChannel::SetReceivedCallback(ReceivedCallback callback)
         return;
     }
     m_received = [tap = m_tap, callback = std::move(callback)](const SharedBytes& message) {
-        if (tap->traces)
-        {
-            tap->traces->NoteReceived(message);
-        }
+        tap->NoteReceived(message);
         callback(message);
     };
 }
@@ -74,15 +70,6 @@ void
 MessageChannel::SetTap(Ptr<MessageTap> tap)
 {
     m_tap = m_tap ? m_tap : tap;
-}
-
-void
-MessageChannel::ReportSent(const SharedBytes& message) const
-{
-    if (m_tap->traces)
-    {
-        m_tap->traces->NoteSent(message);
-    }
 }
 
 void

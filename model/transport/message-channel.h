@@ -24,14 +24,15 @@ namespace iotledger
 {
 
 class MessageAssembler;
-class MessageTraces;
 class Strand;
 
-/// Leads from channels to the application that uses them, as long as that exists.
+/// Is told of the messages that an application writes to its channels and reads from them.
 /// @ingroup iot-ledger
 struct MessageTap : SimpleRefCount<MessageTap>
 {
-    const MessageTraces* traces{nullptr}; //!< null: the application is gone
+    virtual ~MessageTap() = default;
+    virtual void NoteSent(const SharedBytes& message) const = 0;
+    virtual void NoteReceived(const SharedBytes& message) const = 0;
 };
 
 /**
@@ -131,7 +132,7 @@ class MessageChannel : public Object
     {
         if (m_tap)
         {
-            ReportSent(message);
+            m_tap->NoteSent(message);
         }
     }
 
@@ -141,8 +142,6 @@ class MessageChannel : public Object
     DrainedCallback m_drained;
 
   private:
-    void ReportSent(const SharedBytes& message) const;
-
     Ptr<MessageTap> m_tap; //!< may be null
 };
 

@@ -4,12 +4,15 @@
 """The examples with helpers print the right results, and Python opens the tables they write."""
 
 import re
+from pathlib import Path
 
 import pytest
 
 import iotledger as il
 from iotledger import cli
 from test_examples import printed, run
+
+ROOT = Path(__file__).parents[2]
 
 
 def test_the_first_example_takes_the_time_of_its_link():
@@ -57,7 +60,7 @@ def test_the_report_has_the_latency_that_the_program_printed(example, flow, tmp_
     count, mean = printed(example, f"--results={tmp_path}")[flow]
 
     assert cli.main(["report", str(tmp_path)]) == 0
-    assert (tmp_path / "report.html").is_file()
+    assert "changed or is gone" not in (tmp_path / "report.html").read_text(encoding="utf-8")
     row = il.Result(tmp_path).summary.set_index("quantity").loc[f"{flow}.latency"]
     assert (row["count"], 1000 * row["mean"]) == (count, pytest.approx(mean, rel=1e-5))
 
@@ -76,3 +79,20 @@ def test_trace_refuses_results_without_a_scenario(tmp_path, capsys):
 
     assert cli.main(["trace", str(tmp_path)]) == 2
     assert "has no scenario" in capsys.readouterr().err
+
+
+@pytest.mark.parametrize(
+    "page, example, first_line",
+    [
+        ("ns-3", "first-mqtt", "ApplicationContainer apps"),
+        ("ns-3-helpers", "keys-over-wifi", "HostProfileHelper("),
+        ("ns-3-helpers", "fabric-on-csma", "FabricHelper fabric"),
+    ],
+)
+def test_the_manual_quotes_the_examples(page, example, first_line):
+    text = (ROOT / "doc" / f"{page}.rst").read_text(encoding="utf-8")
+    quoted = re.search(rf"   {re.escape(first_line)}.*?\n\n(?=\S)", text, re.DOTALL)[0]
+
+    source = (ROOT / "examples" / f"{example}.cc").read_text(encoding="utf-8")
+    assert " ".join(quoted.split()) in " ".join(source.split())
+    assert len(quoted.split("\n\n")[0].splitlines()) <= 12

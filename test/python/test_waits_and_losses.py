@@ -247,3 +247,23 @@ def test_statuses_with_the_same_reason_are_one_cause(tmp_path: Path) -> None:
     assert set(result.transactions["code"]) == {"UNKNOWN", "ABORTED"}
     assert "none of 30 transactions succeeded: 30 chaincode error" in str(result.answer)
     assert "30 transactions of missing: chaincode error" in str(result.answer)
+
+
+async def publish_in_vain(node):
+    await node.sleep(5)
+    await node.publish("t", b"x", qos=1)
+
+
+def test_a_message_that_is_still_under_way_has_taken_energy() -> None:
+    result = il.run(
+        {
+            "devices": {"duration": "6s", "meter": {"program": publish_in_vain}},
+            "hosts.meter.profile": "esp32",
+            "faults": [crash(at="4s")],
+            "timeLimit": "8s",
+        }
+    )
+
+    means = result.summary.set_index("quantity")["mean"]
+    assert result.publishes["outcome"].tolist() == ["unfinished"]
+    assert means["energy.meter.message"] == pytest.approx(means["energy.meter"])

@@ -118,7 +118,13 @@ def of_manifest(facts: Mapping[str, Any], scenario: Mapping[str, Any], folder: P
     """
     if FIELD in facts:
         return RunFacts(facts[FIELD])
-    profiles = list(named_in(mentions.json_text(scenario), folder))
+    # A C++ program's helpers have no scenario, and list their profiles under the keys of one.
+    texts = [mentions.json_text(scenario)]
+    for key, value in facts.get("profilesByKey", {}).items():
+        for name in reversed(key.split(".")):
+            value = {name: value}
+        texts.append(mentions.json_text(value))
+    profiles = [profile for text in texts for profile in named_in(text, folder)]
     return RunFacts(of_run(profiles, set(facts.get("profileDigests", {}).values())))
 
 

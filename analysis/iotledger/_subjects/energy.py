@@ -62,7 +62,8 @@ def _work(tables: Tables, roles: set[str]) -> Iterator[tuple[str, str, pd.Series
     # In the order of summary.csv.
     activities.sort(key=lambda activity: (activity.work != "reading", activity.work == "message"))
     for activity in activities:
-        if roles and len(tables.rows(activity)):
+        # `rows` lacks unfinished publishes, which took energy too.
+        if roles and (len(tables.rows(activity)) or len(tables.count(activity.name))):
             for role, counts in activity.work_of(tables, roles).items():
                 yield activity.work, role, counts
 

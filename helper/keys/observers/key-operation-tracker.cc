@@ -123,9 +123,10 @@ KeyOperationTracker::SetSendsEndWithAll(bool all)
     m_sendsEndWithAll = all;
 }
 
-void
-KeyOperationTracker::EndUnfinished(uint32_t last)
+uint64_t
+KeyOperationTracker::EndUnfinished(uint32_t last, Time begunBefore)
 {
+    uint64_t forgotten = 0;
     // A listener may start the next operation, so the open ones are collected first.
     const auto sendings = m_sendings.GetOpen().CloseAll(last);
     for (const auto& rows : {m_registrations.GetOpen().CloseAll(),
@@ -134,16 +135,27 @@ KeyOperationTracker::EndUnfinished(uint32_t last)
     {
         for (const auto& row : rows)
         {
+            if (row.start >= begunBefore)
+            {
+                ++forgotten;
+                continue;
+            }
             m_feed.CutShort(row, "timeout");
         }
     }
     for (const auto& row : sendings)
     {
+        if (row.start >= begunBefore)
+        {
+            ++forgotten;
+            continue;
+        }
         m_events.Add(mtptopic::ClientId(row.source),
                      "undeliverable",
                      "data to " + m_feed.Describe(row.target) + " did not arrive");
         m_feed.CutShort(row, "undeliverable");
     }
+    return forgotten;
 }
 
 void

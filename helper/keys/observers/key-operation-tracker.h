@@ -76,7 +76,9 @@ class KeyOperationTracker
 
     /// Ends all open operations: sends as undeliverable, all others as timeout.
     /// @param last number of the last device whose verifications and sends end
-    void EndUnfinished(uint32_t last = UINT32_MAX);
+    /// @param begunBefore an operation that began later is forgotten instead
+    /// @return how many were forgotten
+    uint64_t EndUnfinished(uint32_t last = UINT32_MAX, Time begunBefore = Time::Max());
 
     /// Reports how an attack ended, also as an event of @p target.
     /// @param type replay, sybil … @param attacker and @param target names of nodes

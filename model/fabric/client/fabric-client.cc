@@ -239,6 +239,17 @@ FabricClient::Restart()
     m_hasCrashed = m_isStopped;
 }
 
+std::vector<TransactionResult>
+FabricClient::ListPending() const
+{
+    std::vector<TransactionResult> pending;
+    for (const auto& [number, transaction] : m_transactions)
+    {
+        pending.push_back(transaction->GetResult());
+    }
+    return pending;
+}
+
 bool
 FabricClient::IsStopped() const
 {

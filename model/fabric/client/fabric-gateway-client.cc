@@ -98,6 +98,26 @@ FabricGatewayClient::SetConnection(Ptr<GrpcClient> connection)
     if (connection)
     {
         connection->WrapTransport([this](Ptr<Transport> transport) { return Tap(transport); });
+        connection->AddUser();
+    }
+}
+
+void
+FabricGatewayClient::StopApplication()
+{
+    FabricClient::StopApplication();
+    if (m_connection)
+    {
+        m_connection->RemoveUser();
+    }
+}
+
+void
+FabricGatewayClient::Disconnect()
+{
+    if (!IsStopped())
+    {
+        FabricClient::Disconnect();
     }
 }
 

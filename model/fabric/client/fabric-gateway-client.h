@@ -59,6 +59,8 @@ class FabricGatewayClient : public FabricClient
     void Resubmit(const std::string& channel, const SharedBytes& envelope) override;
 
   protected:
+    void StopApplication() override;
+    void Disconnect() override; //!< a stop leaves the connection to the clients that share it
     void DoDispose() override;
 
   private:

@@ -241,6 +241,21 @@ GrpcClient::AssignStreams(int64_t first)
 }
 
 void
+GrpcClient::AddUser()
+{
+    ++m_users;
+}
+
+void
+GrpcClient::RemoveUser()
+{
+    if (--m_users == 0)
+    {
+        Close();
+    }
+}
+
+void
 GrpcClient::WrapTransport(const std::function<Ptr<Transport>(Ptr<Transport>)>& wrap)
 {
     m_transport = wrap(m_transport);

@@ -83,6 +83,9 @@ class GrpcClient : public Object
 
     int64_t AssignStreams(int64_t first); //!< @return how many it took
 
+    void AddUser();    //!< notes a further application that shares this client
+    void RemoveUser(); //!< closes the connection when the last one has stopped
+
     /// Has later connections use what @p wrap returns for the present transport.
     void WrapTransport(const std::function<Ptr<Transport>(Ptr<Transport>)>& wrap);
 
@@ -121,6 +124,7 @@ class GrpcClient : public Object
     Time m_backoffLimit;
     Ptr<RandomVariableStream> m_backoffJitter;
 
+    uint32_t m_users{0};
     Ptr<GrpcConnection> m_connection;       //!< null: none
     std::vector<Ptr<GrpcStream>> m_waiting; //!< calls, until the connection is ready
     std::vector<Ptr<GrpcStream>> m_doomed;  //!< calls opened during the back-off, which will fail

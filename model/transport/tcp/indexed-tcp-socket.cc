@@ -11,6 +11,8 @@
 #include "ns3/inet6-socket-address.h"
 #include "ns3/ipv4-end-point.h"
 #include "ns3/ipv4-interface.h"
+#include "ns3/ipv4.h"
+#include "ns3/ipv6.h"
 #include "ns3/linux-cubic.h"
 #include "ns3/linux-recovery.h"
 #include "ns3/node.h"
@@ -20,7 +22,9 @@
 #include "ns3/tcp-option-ts.h"
 #include "ns3/tcp-prr-recovery.h"
 
+#include <cstdlib>
 #include <optional>
+#include <string_view>
 
 namespace ns3
 {
@@ -57,20 +61,26 @@ FindSocketAttribute(const std::string& name)
 bool
 IsSetByUser(const TypeId::AttributeInformation& attribute)
 {
-    return attribute.initialValue != attribute.originalInitialValue;
+    const char* variable = std::getenv("NS_ATTRIBUTE_DEFAULT");
+    const auto isInVariable = [&](const std::string& type) {
+        return std::string_view(variable).find(type + "::" + attribute.name + "=") !=
+               std::string_view::npos;
+    };
+    return attribute.initialValue != attribute.originalInitialValue ||
+           (variable && (isInVariable("ns3::TcpSocket") || isInVariable("ns3::TcpSocketBase")));
 }
 
-/// @return whether two socket addresses have the same IP address.
+/// @return whether the IP address of a socket address is one of @p node.
 bool
-IsSameHost(const Address& one, const Address& other)
+IsOwnAddress(const Node& node, const Address& address)
 {
-    if (InetSocketAddress::IsMatchingType(one))
+    if (InetSocketAddress::IsMatchingType(address))
     {
-        return InetSocketAddress::ConvertFrom(one).GetIpv4() ==
-               InetSocketAddress::ConvertFrom(other).GetIpv4();
+        const auto ip = InetSocketAddress::ConvertFrom(address).GetIpv4();
+        return node.GetObject<Ipv4>()->GetInterfaceForAddress(ip) >= 0;
     }
-    return Inet6SocketAddress::ConvertFrom(one).GetIpv6() ==
-           Inet6SocketAddress::ConvertFrom(other).GetIpv6();
+    const auto ip = Inet6SocketAddress::ConvertFrom(address).GetIpv6();
+    return node.GetObject<Ipv6>()->GetInterfaceForAddress(ip) >= 0;
 }
 
 constexpr uint32_t USUAL_HEADER = 32; //!< [B] with the time stamp option and its padding
@@ -230,9 +240,9 @@ IndexedTcpSocket::Take(Ptr<Packet> packet,
 {
     // Header prediction (Linux, tcp_rcv_established). ForwardUp reads each header twice, and has a
     // factory make its options. The usual segment takes only those of its steps that concern it.
-    const bool expectsUsual =
-        m_state == ESTABLISHED && m_timestampEnabled && m_rWnd > 0U && m_persistEvent.IsExpired() &&
-        header.GetEcn() == Ipv4Header::ECN_NotECT && header.GetSource() != header.GetDestination();
+    const bool expectsUsual = m_state == ESTABLISHED && m_timestampEnabled && m_rWnd > 0U &&
+                              m_persistEvent.IsExpired() &&
+                              header.GetEcn() == Ipv4Header::ECN_NotECT && !m_hasLocalPeer;
     const auto usual = expectsUsual ? PeekUsualHeader(*packet) : std::nullopt;
     if (!usual)
     {
@@ -258,7 +268,11 @@ IndexedTcpSocket::DoForwardUp(Ptr<Packet> packet,
                               const Address& fromAddress,
                               const Address& toAddress)
 {
-    if (!IsSameHost(fromAddress, toAddress))
+    if (m_state < ESTABLISHED)
+    {
+        m_hasLocalPeer = IsOwnAddress(*m_node, fromAddress);
+    }
+    if (!m_hasLocalPeer)
     {
         Process(packet, fromAddress, toAddress);
         return;

@@ -85,6 +85,8 @@ class IndexedTcpSocket : public OrderlyTcpSocket
     void LeaveIndex();
 
     uint64_t m_key{0}; //!< where the index holds this socket; 0: nowhere
+
+    bool m_hasLocalPeer{false}; //!< the other end is on the same node
 };
 
 } // namespace iotledger

@@ -323,7 +323,7 @@ TlsMessageChannel::Complete(bool isResumed)
     m_summary.isResumed = isResumed;
     m_summary.duration = Simulator::Now() - m_begun;
     m_observer.completed(m_summary);
-    if (m_connected && !m_hasEnded)
+    if (m_connected && !m_hasEnded && !m_isClosing)
     {
         m_connected();
     }

@@ -197,7 +197,7 @@ WebSocketChannel::Open()
     {
         Close();
     }
-    if (m_keys && m_connected)
+    if (m_keys && m_connected && !closes)
     {
         m_connected();
     }

@@ -10,6 +10,7 @@
 #include "ns3/boolean.h"
 #include "ns3/fabric-helper.h"
 #include "ns3/iot-ledger-results-helper.h"
+#include "ns3/key-registry.h"
 #include "ns3/key-verification-helper.h"
 #include "ns3/mqtt-helper.h"
 #include "ns3/object-store-helper.h"
@@ -60,6 +61,12 @@ class RandomLifetimes
         return Seconds(Toss() ? std::floor(seconds) : seconds);
     }
 
+    /// @return how long an application runs. Some stop in the middle of their handshakes.
+    Time DrawLifetime()
+    {
+        return MilliSeconds(1) + (m_random() % 4 == 0 ? Draw(15) / 1000 : Draw(20));
+    }
+
     bool Toss()
     {
         return m_random() % 2 == 0;
@@ -82,8 +89,8 @@ class RandomLifetimes
     void Plan(Ptr<Application> app, bool setsStart)
     {
         const Time start = setsStart ? Draw(3) : Seconds(3);
-        const Time stop = Toss() ? Seconds(LAST_STOP) : start + MilliSeconds(1) + Draw(20);
-        if (setsStart)
+        const Time stop = Toss() ? Seconds(LAST_STOP) : start + DrawLifetime();
+        if (setsStart && !DynamicCast<KeyRegistry>(app)) // it has to start before its devices
         {
             app->SetStartTime(start);
         }
@@ -228,6 +235,42 @@ platform: {duration: 15s, providers: [{services: [lock]}], applications: [{servi
         simulation.Advance(Seconds(10) + random.Draw(LAST_STOP));
 
         EXPECT_GT(Simulator::GetEventCount(), 100U);
+    }
+}
+
+TEST(Lifetimes, AClientMayReachItsOwnNodeAtAnotherAddress)
+{
+    const OwnLan lan(1);
+    const Ipv4Address second("192.168.7.200");
+    lan.nodes.Get(0)->GetObject<Ipv4>()->AddAddress(1, {second, "255.255.255.0"});
+    auto applications = MqttBrokerHelper().Install(lan.nodes);
+    applications.Add(MqttSubscriberHelper(second, "t").Install(lan.nodes));
+    applications.Add(MqttPublisherHelper(second, "t").Install(lan.nodes));
+    applications.Stop(Seconds(10));
+    IotLedgerResultsHelper results;
+    results.InstallAll();
+
+    Simulator::Run();
+
+    EXPECT_EQ(results.GetLatencies("telemetry").size(), 10U);
+}
+
+TEST(Lifetimes, AClientThatStopsDuringItsHandshakeDoesNothingMore)
+{
+    for (int stop = 1; stop < 30; ++stop)
+    {
+        const OwnLan lan(2);
+        Config::SetDefault("ns3::iotledger::TransportSecurity::Tls", BooleanValue(true));
+        MqttBrokerHelper().Install(lan.nodes.Get(0)).Stop(Seconds(1));
+        MqttClientHelper(lan.addresses[0]).Install(lan.nodes.Get(1)).Stop(MilliSeconds(stop));
+        Simulator::Stop(Hours(10));
+        Simulator::Run();
+        const uint64_t events = Simulator::GetEventCount();
+
+        Simulator::Stop(Hours(10));
+        Simulator::Run();
+
+        EXPECT_EQ(Simulator::GetEventCount(), events + 1) << stop;
     }
 }
 

@@ -111,6 +111,24 @@ MessageTraces::AddTxAndRx(TypeId tid)
                         "ns3::Packet::TracedCallback");
 }
 
+void
+MessageTraces::OwnTap::NoteSent(const SharedBytes& message) const
+{
+    if (traces)
+    {
+        traces->NoteSent(message);
+    }
+}
+
+void
+MessageTraces::OwnTap::NoteReceived(const SharedBytes& message) const
+{
+    if (traces)
+    {
+        traces->NoteReceived(message);
+    }
+}
+
 MessageTraces::~MessageTraces()
 {
     if (m_tap)
@@ -128,7 +146,7 @@ MessageTraces::Tap(Ptr<Transport> below)
     }
     if (!m_tap)
     {
-        m_tap = Create<MessageTap>();
+        m_tap = Create<OwnTap>();
         m_tap->traces = this;
     }
     return CreateObject<TappingTransport>(below, m_tap);

@@ -64,9 +64,18 @@ class MessageTraces
     void Repeat(MessageTraces& part); //!< fires Tx and Rx whenever @p part does
 
   private:
+    /// Leads from channels to the application, as long as that exists.
+    struct OwnTap : MessageTap
+    {
+        void NoteSent(const SharedBytes& message) const override;
+        void NoteReceived(const SharedBytes& message) const override;
+
+        const MessageTraces* traces{nullptr}; //!< null: the application is gone
+    };
+
     TraceSource<Ptr<const Packet>> m_tx;
     TraceSource<Ptr<const Packet>> m_rx;
-    Ptr<MessageTap> m_tap; //!< null until Tap is called
+    Ptr<OwnTap> m_tap; //!< null until Tap is called
 };
 
 } // namespace iotledger
