@@ -83,6 +83,42 @@ IsOwnAddress(const Node& node, const Address& address)
     return node.GetObject<Ipv6>()->GetInterfaceForAddress(ip) >= 0;
 }
 
+/// Keeps a socket alive for the rest of this instant if its connection ends in a scope. ns-3
+/// schedules ConnectionSucceeded and NotifyDataSent for the present instant, with a plain pointer.
+class SocketKeeper
+{
+  public:
+    SocketKeeper(Ptr<Socket> socket, Ipv4EndPoint*& endPoint, Ipv6EndPoint*& endPoint6)
+        : m_socket(socket),
+          m_endPoint(endPoint),
+          m_endPoint6(endPoint6),
+          m_wasOpen(IsOpen())
+    {
+    }
+
+    SocketKeeper(const SocketKeeper&) = delete;
+    SocketKeeper& operator=(const SocketKeeper&) = delete;
+
+    ~SocketKeeper()
+    {
+        if (m_wasOpen && !IsOpen())
+        {
+            Simulator::ScheduleNow([socket = m_socket] {});
+        }
+    }
+
+  private:
+    bool IsOpen() const
+    {
+        return m_endPoint || m_endPoint6;
+    }
+
+    Ptr<Socket> m_socket;
+    Ipv4EndPoint*& m_endPoint;
+    Ipv6EndPoint*& m_endPoint6;
+    bool m_wasOpen;
+};
+
 constexpr uint32_t USUAL_HEADER = 32; //!< [B] with the time stamp option and its padding
 
 /// @return the header of @p segment if it is the usual one: ACK is its only flag, the time stamp
@@ -202,7 +238,7 @@ IndexedTcpSocket::Listen()
 int
 IndexedTcpSocket::Close()
 {
-    Ptr<IndexedTcpSocket> alive(this); // a callback may drop the last reference
+    const SocketKeeper keeper(this, m_endPoint, m_endPoint6);
     return OrderlyTcpSocket::Close();
 }
 
@@ -211,6 +247,7 @@ IndexedTcpSocket::Reset()
 {
     if (m_endPoint || m_endPoint6)
     {
+        const SocketKeeper keeper(this, m_endPoint, m_endPoint6);
         SendRST();
     }
 }
@@ -288,9 +325,8 @@ IndexedTcpSocket::DoForwardUp(Ptr<Packet> packet,
 void
 IndexedTcpSocket::Process(Ptr<Packet> packet, const Address& fromAddress, const Address& toAddress)
 {
-    const Ptr<IndexedTcpSocket> alive(this); // the segment may end the connection
-    const bool isConnecting = m_state == SYN_SENT;
-    if (isConnecting)
+    const SocketKeeper keeper(this, m_endPoint, m_endPoint6);
+    if (m_state == SYN_SENT)
     {
         TcpHeader header;
         packet->PeekHeader(header);
@@ -305,11 +341,6 @@ IndexedTcpSocket::Process(Ptr<Packet> packet, const Address& fromAddress, const 
         }
     }
     OrderlyTcpSocket::DoForwardUp(packet, fromAddress, toAddress);
-    if (isConnecting && m_state == ESTABLISHED)
-    {
-        // ns-3 has scheduled ConnectionSucceeded with a plain pointer, and a reset may come first.
-        Simulator::ScheduleNow([alive] {});
-    }
 }
 
 Ptr<TcpSocketBase>

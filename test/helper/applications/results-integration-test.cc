@@ -26,7 +26,7 @@ namespace iotledger
 namespace
 {
 
-using Count = std::map<std::string, int>;
+using BalanceCounts = std::map<std::string, int>;
 
 class HelperResults : public testing::Test
 {
@@ -53,9 +53,9 @@ class HelperResults : public testing::Test
     }
 
     /// @return the counts of balance.csv, by "subscriber,outcome,cause".
-    Count ReadBalance()
+    BalanceCounts ReadBalance()
     {
-        Count counts;
+        BalanceCounts counts;
         std::istringstream text(Read("balance.csv"));
         std::string line;
         std::getline(text, line);
@@ -108,8 +108,9 @@ TEST_F(HelperResults, ASubscriberLosesWhatIsPublishedBeforeItsStartAndAfterItsSt
 
     RunFor(Seconds(11));
 
-    EXPECT_EQ(ReadBalance(),
-              (Count{{"subscriber0,ok,", 5}, {"subscriber0,lost,subscriber not subscribed", 5}}));
+    EXPECT_EQ(
+        ReadBalance(),
+        (BalanceCounts{{"subscriber0,ok,", 5}, {"subscriber0,lost,subscriber not subscribed", 5}}));
 }
 
 TEST_F(HelperResults, WhatAPublisherDropsIsLostAtOnce)
@@ -120,8 +121,9 @@ TEST_F(HelperResults, WhatAPublisherDropsIsLostAtOnce)
 
     RunFor(Seconds(11));
 
-    EXPECT_EQ(ReadBalance(),
-              (Count{{"subscriber2,ok,", 6}, {"subscriber2,lost,publisher not connected", 4}}));
+    EXPECT_EQ(
+        ReadBalance(),
+        (BalanceCounts{{"subscriber2,ok,", 6}, {"subscriber2,lost,publisher not connected", 4}}));
 }
 
 TEST_F(HelperResults, AMessageIsAwaitedOnlyWhereBridgesTakeIt)
@@ -137,8 +139,9 @@ TEST_F(HelperResults, AMessageIsAwaitedOnlyWhereBridgesTakeIt)
 
     RunFor(Seconds(30));
 
-    EXPECT_EQ(ReadBalance(),
-              (Count{{"subscriber0,ok,", 20}, {"subscriber1,ok,", 10}, {"subscriber2,ok,", 10}}));
+    EXPECT_EQ(
+        ReadBalance(),
+        (BalanceCounts{{"subscriber0,ok,", 20}, {"subscriber1,ok,", 10}, {"subscriber2,ok,", 10}}));
 }
 
 TEST_F(HelperResults, TheRecordingEndsWithTheLastApplication)
@@ -172,7 +175,8 @@ TEST_F(HelperResults, ReadingChangesNothingAndWhatIsUnderWayHasNotFailed)
     const auto earlier = results.GetLatencies("CreateAsset").size();
     RunFor(Seconds(4));
 
-    EXPECT_EQ(results.GetLatencies("CreateAsset").size(), earlier + 40); // two blocks of 2 s
+    // Two blocks, each with its first transaction and those of the next 2 s.
+    EXPECT_EQ(results.GetLatencies("CreateAsset").size(), earlier + 21 + 21);
     EXPECT_EQ(Read("transactions.csv").find("DEADLINE_EXCEEDED"), std::string::npos);
     for (const auto* failure : {"timeout", "undeliverable"})
     {
