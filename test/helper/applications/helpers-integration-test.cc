@@ -16,6 +16,7 @@
 #include "ns3/iot-ledger-results-helper.h"
 #include "ns3/key-device.h"
 #include "ns3/key-verification-helper.h"
+#include "ns3/ledger-settings.h"
 #include "ns3/log.h"
 #include "ns3/mqtt-helper.h"
 #include "ns3/mqtt-publisher.h"
@@ -421,6 +422,51 @@ TEST(FabricClient, CancelsWhatItIsGivenAfterItsStop)
     RunUntil(Seconds(30));
 
     EXPECT_EQ(codes, (std::vector<std::string>{"VALID", "CANCELLED"}));
+}
+
+TEST(FabricClient, LeavesASharedConnectionToTheOthersWhenItStops)
+{
+    FabricNetwork network;
+    FabricNetwork::Settings settings;
+    settings.organizations = {{"Org1", 1}};
+    settings.channels = {"mychannel"};
+    settings.chaincode = "key-value";
+    settings.makeChaincode = [] { return MakeChaincode("key-value"); };
+    HostPlacement everywhere;
+    everywhere.nodes = NodeSelection({"*"});
+    everywhere.profile = "x86-server";
+    HostHelper hosts({everywhere});
+    network.Build(settings, CreateObject<StarTopology>(), CreateObject<TcpTransport>(), hosts, 0);
+    network.GetClients().front()->SetStopTime(MilliSeconds(5500));
+    std::string code;
+    Simulator::Schedule(Seconds(5), [&] { // the administrator has the first client's connection
+        network.Define(settings.channels.front(),
+                       [&](const TransactionResult& result) { code = result.code; });
+    });
+
+    RunUntil(Seconds(20));
+
+    EXPECT_EQ(code, "VALID");
+    network.Dispose();
+    Simulator::Destroy();
+    Names::Clear();
+}
+
+TEST(FabricHelper, ChoosesTheDefaultsOfBftAsAScenarioDoes)
+{
+    const OwnLan lan(4);
+    FabricHelper fabric;
+    fabric.SetAttribute("OrdererType", StringValue("BFT"));
+    fabric.SetOrderers(lan.nodes);
+    fabric.AddOrganization("Org1", lan.nodes.Get(0));
+
+    const auto peer = fabric.Install().Get(4);
+
+    StringValue value;
+    peer->GetAttribute("Version", value);
+    EXPECT_EQ(value.Get(), "3.1");
+    peer->GetAttribute("BlockGossip", value);
+    EXPECT_EQ(value.Get(), "false");
 }
 
 } // namespace

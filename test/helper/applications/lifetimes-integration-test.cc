@@ -284,6 +284,15 @@ timeLimit: 200s)");
     EXPECT_NE(run.GetText("events.csv").find("connection-lost"), std::string::npos);
 }
 
+TEST(Lifetimes, AResetMayArriveWithTheAcknowledgementThatReleasesData)
+{
+    const ScenarioRunFiles run(R"(fabric: {chaincode: iot-service-platform}
+workload: {workers: 4, clients: 4, rounds: [{label: request, operation: request, txNumber: 20, rateControl: {type: fixed-feedback-rate}}]}
+network.links: [{nodes: [client1], profile: lorawan-backhaul, jitter: 220ms, wakeTime: 150ms, sleepAfter: 440ms, natTimeout: 340ms, natAction: reset}])");
+
+    EXPECT_NE(run.GetText("events.csv").find("nat-timeout"), std::string::npos);
+}
+
 } // namespace
 
 } // namespace iotledger
