@@ -125,7 +125,7 @@ FabricResults::AddTo(ProgramResults::Flows& flows) const
         const auto pending = m_isFinished ? client.underWay : client.application->GetPending();
         if (pending > 0)
         {
-            flows[client.label].others["under way"] += pending;
+            flows[client.label].others["pending"] += pending;
         }
     }
 }

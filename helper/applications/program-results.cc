@@ -232,9 +232,8 @@ ProgramResults::Write(const std::string& folder)
     statistics.simulatedSeconds = m_end.GetSeconds();
     if (m_underWay > 0)
     {
-        statistics.warnings.push_back(
-            "operations that were under way at the end, and have no row: " +
-            std::to_string(m_underWay));
+        statistics.warnings.push_back("operations that were pending at the end, and have no row: " +
+                                      std::to_string(m_underWay));
     }
     statistics.profileDigests.assign(m_digests.begin(), m_digests.end());
     return statistics;

@@ -182,7 +182,7 @@ TEST_F(HelperResults, ReadingChangesNothingAndWhatIsUnderWayHasNotFailed)
     {
         EXPECT_EQ(Read("operations.csv").find(failure), std::string::npos);
     }
-    EXPECT_NE(Read("iot-ledger-run.json").find("under way at the end"), std::string::npos);
+    EXPECT_NE(Read("iot-ledger-run.json").find("pending at the end"), std::string::npos);
 }
 
 TEST_F(HelperResults, PrintSaysWhatHasNotSucceeded)
