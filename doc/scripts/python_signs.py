@@ -44,6 +44,7 @@ NOT_FROM_CPP = (
     "failure rate",
     "fault schedule",
     "Max Latency",
+    "mean latency",
     "Min Latency",
     "number of",
     "per second",

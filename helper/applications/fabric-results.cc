@@ -24,7 +24,7 @@ FabricResults::FabricResults(ProgramResults& results)
 }
 
 void
-FabricResults::AddServer(InstalledFabric& fabric, Ptr<Installation> installation)
+FabricResults::AddServer(InstalledFabric& fabric, const Ptr<Installation>& installation)
 {
     auto source = ProgramResults::MakeSource(*installation);
     source.isSampled = true;
@@ -41,7 +41,7 @@ FabricResults::AddServer(InstalledFabric& fabric, Ptr<Installation> installation
 
 void
 FabricResults::AddClient(InstalledFabric& fabric,
-                         Ptr<Installation> installation,
+                         const Ptr<Installation>& installation,
                          const std::string& label)
 {
     Add(fabric, installation, ProgramResults::MakeSource(*installation));
@@ -58,7 +58,7 @@ FabricResults::AddClient(InstalledFabric& fabric,
 
 void
 FabricResults::Add(InstalledFabric& fabric,
-                   Ptr<Installation> installation,
+                   const Ptr<Installation>& installation,
                    ResourceRecorder::Source source)
 {
     NS_ABORT_MSG_IF(m_fabric && m_fabric != &fabric,

@@ -31,9 +31,9 @@ class FabricResults : public ProgramResults::System
   public:
     explicit FabricResults(ProgramResults& results);
 
-    void AddServer(InstalledFabric& fabric, Ptr<Installation> installation);
+    void AddServer(InstalledFabric& fabric, const Ptr<Installation>& installation);
     void AddClient(InstalledFabric& fabric,
-                   Ptr<Installation> installation,
+                   const Ptr<Installation>& installation,
                    const std::string& label);
 
     void Start() override;
@@ -52,7 +52,7 @@ class FabricResults : public ProgramResults::System
 
     /// Watches a participant's connections and resources. @param source has its memory
     void Add(InstalledFabric& fabric,
-             Ptr<Installation> installation,
+             const Ptr<Installation>& installation,
              ResourceRecorder::Source source);
     void HandleEnded(const std::string& label,
                      const std::string& client,

@@ -52,7 +52,7 @@ KeyResults::AddRegistry(Ptr<KeyRegistry> registry, Ptr<Installation> broker, uin
 }
 
 void
-KeyResults::AddDevice(Ptr<Installation> installation)
+KeyResults::AddDevice(const Ptr<Installation>& installation)
 {
     const auto device = installation->GetObject<KeyDevice>();
     m_devices.push_back(device);

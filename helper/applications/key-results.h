@@ -33,7 +33,7 @@ class KeyResults : public ProgramResults::System
 
     /// @param broker at which it is installed @param devices how many it has
     void AddRegistry(Ptr<KeyRegistry> registry, Ptr<Installation> broker, uint32_t devices);
-    void AddDevice(Ptr<Installation> installation);
+    void AddDevice(const Ptr<Installation>& installation);
 
     void Start() override;
     void AddTo(ProgramResults::Flows& flows) const override;

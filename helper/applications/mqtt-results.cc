@@ -24,7 +24,7 @@ MqttResults::MqttResults(ProgramResults& results)
 }
 
 void
-MqttResults::AddBroker(Ptr<Installation> installation)
+MqttResults::AddBroker(const Ptr<Installation>& installation)
 {
     const auto broker = installation->GetObject<MqttBroker>();
     const auto& name = installation->environment.name;
@@ -48,14 +48,14 @@ MqttResults::AddBroker(Ptr<Installation> installation)
 }
 
 void
-MqttResults::AddBridge(Ptr<Installation> installation, const MqttRoutes::Bridge& bridge)
+MqttResults::AddBridge(const Ptr<Installation>& installation, const MqttRoutes::Bridge& bridge)
 {
     m_routes.AddBridge(bridge);
     AddClient(installation, bridge.client, "mqtt");
 }
 
 void
-MqttResults::AddClient(Ptr<Installation> installation,
+MqttResults::AddClient(const Ptr<Installation>& installation,
                        Ptr<MqttClient> client,
                        const std::string& section)
 {

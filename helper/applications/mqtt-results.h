@@ -34,11 +34,11 @@ class MqttResults : public ProgramResults::System
   public:
     explicit MqttResults(ProgramResults& results);
 
-    void AddBroker(Ptr<Installation> installation);
-    void AddBridge(Ptr<Installation> installation, const MqttRoutes::Bridge& bridge);
+    void AddBroker(const Ptr<Installation>& installation);
+    void AddBridge(const Ptr<Installation>& installation, const MqttRoutes::Bridge& bridge);
 
     /// @param client the application itself, or that of a bridge @param section as in nodes.csv
-    void AddClient(Ptr<Installation> installation,
+    void AddClient(const Ptr<Installation>& installation,
                    Ptr<MqttClient> client,
                    const std::string& section);
 

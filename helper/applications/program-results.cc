@@ -85,7 +85,7 @@ ProgramResults::MakeSource(const Installation& installation)
 }
 
 void
-ProgramResults::Watch(Ptr<Installation> installation,
+ProgramResults::Watch(const Ptr<Installation>& installation,
                       const std::string& section,
                       const ResourceRecorder::Source& source)
 {

@@ -84,7 +84,7 @@ class ProgramResults
 
     /// Gives an application its rows in nodes.csv, resources.csv and load.csv.
     /// @param section of a scenario that has such applications
-    void Watch(Ptr<Installation> installation,
+    void Watch(const Ptr<Installation>& installation,
                const std::string& section,
                const ResourceRecorder::Source& source);
 
