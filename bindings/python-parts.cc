@@ -6,6 +6,7 @@
 
 #include "python-run.h"
 
+#include "ns3/block-cut-rule.h"
 #include "ns3/device-node.h"
 #include "ns3/fabric-client.h"
 #include "ns3/mtp-topic.h"
@@ -395,6 +396,57 @@ class PythonRateController : public RateController
     std::shared_ptr<TransactionStatistics> m_statistics;
 };
 
+/// Passes on only what has changed, so that a call takes no longer for a large batch.
+class PythonCutRule : public BlockCutRule
+{
+  public:
+    explicit PythonCutRule(py::object decide)
+        : m_decide(std::move(decide))
+    {
+    }
+
+    CutDecision Decide(const PendingBatch& batch) override
+    {
+        py::list newBlocks;
+        const auto unseen = std::min<uint64_t>(batch.blocksCut - m_seen, batch.blocks.size());
+        for (auto block = batch.blocks.end() - static_cast<std::ptrdiff_t>(unseen);
+             block != batch.blocks.end();
+             ++block)
+        {
+            newBlocks.append(py::make_tuple(block->transactions,
+                                            block->bytes,
+                                            PythonRun::ToPython(block->cut),
+                                            block->reason));
+        }
+        m_seen = batch.blocksCut;
+        const bool hasArrived = batch.event == PendingBatch::Event::ARRIVAL;
+        const auto answer = Call(m_decide,
+                                 batch.now,
+                                 hasArrived ? py::cast(batch.envelopes.back().size) : py::none(),
+                                 batch.event == PendingBatch::Event::TIMER,
+                                 batch.envelopes.size(),
+                                 batch.bytes,
+                                 py::object(newBlocks),
+                                 batch.maxMessageCount,
+                                 batch.preferredMaxBytes,
+                                 batch.batchTimeout);
+        if (!answer || answer.is_none())
+        {
+            return {};
+        }
+        if (py::isinstance<py::tuple>(answer))
+        {
+            const auto [reason, count] = answer.cast<std::pair<std::string, std::size_t>>();
+            return CutDecision::Cut(reason, count);
+        }
+        return CutDecision::SetTimer(PythonRun::ToTime(answer.cast<double>()));
+    }
+
+  private:
+    py::object m_decide;
+    uint64_t m_seen{0}; //!< blocks that Python has been told of
+};
+
 /// Has the run make the parts of this kind and name by @p make.
 void
 Register(PythonRun& run, const std::string& kind, const std::string& name, const py::object& make)
@@ -451,6 +503,12 @@ Register(PythonRun& run, const std::string& kind, const std::string& name, const
                     Call(make, parameters, context.worker, context.workers, context.round),
                     context.statistics);
             });
+    }
+    else if (kind == OWN_CUT_RULES.kind)
+    {
+        OWN_CUT_RULES.Register(name, [make](Parameters parameters, const std::string& orderer) {
+            return std::make_shared<PythonCutRule>(Call(make, parameters, orderer));
+        });
     }
     else
     {

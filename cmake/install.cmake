@@ -62,7 +62,15 @@ set_target_properties(
 install(TARGETS iot-ledger-python LIBRARY DESTINATION "${iot_ledger_package}")
 install(DIRECTORY analysis/iotledger/ DESTINATION "${iot_ledger_package}" PATTERN __pycache__ EXCLUDE)
 iot_ledger_find_way(iot_ledger_way_to_data "${iot_ledger_package}" "${iot_ledger_data_folder}")
-configure_file(cmake/installed.py.in installed.py @ONLY)
+set(iot_ledger_commit "@iot_ledger_commit@") # filled in when installing: a commit does not configure again
+configure_file(cmake/installed.py.in installed.py.in @ONLY)
+install(
+  CODE "if(EXISTS [[${CMAKE_SOURCE_DIR}/.git]])
+          execute_process(COMMAND git -C [[${CMAKE_SOURCE_DIR}]] describe --always --dirty --abbrev=40 --exclude=*
+                          OUTPUT_VARIABLE iot_ledger_commit OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)
+        endif()
+        configure_file([[${CMAKE_BINARY_DIR}/installed.py.in]] [[${CMAKE_BINARY_DIR}/installed.py]] @ONLY)"
+)
 install(FILES "${CMAKE_BINARY_DIR}/installed.py" DESTINATION "${iot_ledger_package}")
 
 # A user who may not write there would compile the Python files anew for every run.

@@ -133,7 +133,8 @@ GetLoadTime(const ScenarioPoint& point)
             seconds += std::max(read("txDuration"), rate > 0 ? read("txNumber") / rate : 0);
         }
     }
-    for (const char* key : {"platform.duration", "devices.duration", "serve.duration"})
+    for (const char* key :
+         {"platform.duration", "devices.duration", "serve.duration", "keyVerification.duration"})
     {
         seconds = std::max(seconds, point.Find(key) ? point.GetTime(key).GetSeconds() : 0);
     }

@@ -16,6 +16,7 @@ cpp_examples = [
     ("mtp-four-devices --tamper=1", "True", "False"),
     ("own-chaincode", "True", "False"),
     ("own-consensus", "True", "False"),
+    ("own-cut-rule", "True", "False"),
     ("own-load", "True", "False"),
     ("own-parts", "True", "False"),
     ("own-service", "True", "False"),

@@ -43,12 +43,12 @@ acknowledgement.
 """
 OF_WARM_UP = """\
 The *warm-up* begins with a flow's first operation. It lasts a fifth of the time until the last one
-starts, or ``results.warmUp`` if you set that key. Key verification has none, and a recording of
-arrivals has none by default.
+starts, but at most a fifth of the section's duration; or ``results.warmUp`` if you set that key.
+Key verification in rounds has none, and a recording of arrivals has none by default.
 
 Utilization is averaged from the end of the warm-up until the last start, or until the last success
-for key verification and for operations that all start at once. With several flows, the highest
-mean applies. A sample of ``load.csv`` that lies partly in that time counts in proportion.
+for key verification in rounds and for operations that all start at once. With several flows, the
+highest mean applies. A sample of ``load.csv`` that lies partly in that time counts in proportion.
 
 Battery life excludes the warm-up too. Latency, loss and throughput include it, unless you write
 ``steady``. These words select another definition, as in ``steady p95 latency``:

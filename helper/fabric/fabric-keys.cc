@@ -172,6 +172,13 @@ DescribeFabric()
         Own("fabric.BatchSize.PreferredMaxBytes", Form::SIZE, "2MB",
             "Preferred maximum size of a block. A transaction that exceeds this size gets a block "
             "of its own. The BFT ordering service ignores this size."),
+        Own("fabric.cutRule", Form::CHOICE, "fabric",
+            "Rule by which the leading orderer cuts blocks. fabric: Fabric's own rule, by "
+            "fabric.BatchSize and fabric.BatchTimeout. The value can also name a plug-in, which "
+            "sees the pending transactions and the recent blocks. BFT has a fixed rule.")
+            .WithChoices({"fabric"}).OrOwn(OWN_CUT_RULES.kind, "cutRuleParameters")
+            .OnlyWith({{"fabric.OrdererType", "BFT", true}}),
+        OwnParameters("fabric.cutRuleParameters", "the cutting rule plug-in"),
         Own("fabric.EtcdRaft.TickInterval", Form::TIME, "500ms",
             "Duration of a tick, which is Raft's unit of time.")
             .OnlyWith(withRaft)
@@ -692,7 +699,8 @@ BlockRow::Describe()
             "Why the block was cut: count (it reached MaxMessageCount), bytes (the next "
             "transaction would exceed the block size limit), timeout (the batch timeout expired), "
             "oversize (a transaction exceeded PreferredMaxBytes) or config (a configuration update "
-            "needed its own block)."),
+            "needed its own block). A plug-in (fabric.cutRule) gives reasons of its own, or timer "
+            "if the timer that it set expired."),
         Column("transactions", &Row::transactions, "",
             "Number of transactions in the block, including invalid ones and those of real "
             "programs (iot-ledger serve)."),

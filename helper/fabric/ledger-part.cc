@@ -132,12 +132,20 @@ LedgerPart::Install(int64_t stream)
     stream += m_fabric.Install(m_network.topology, m_network.transport, stream);
     for (const auto& use : m_network.scenario.GetOwnParts())
     {
+        auto participant = m_fabric.GetParticipants().begin();
         for (const auto& orderer : m_fabric.GetOrderers())
         {
+            const auto& name = (participant++)->environment.name;
             if (use.kind == OWN_CONSENSUS.kind)
             {
                 orderer->SetConsensus(use.name, [use](ConsenterSupport& support) {
                     return OWN_CONSENSUS.Make(use.name, use.parameters, support);
+                });
+            }
+            else if (use.kind == OWN_CUT_RULES.kind)
+            {
+                orderer->SetCutRule([use, name] {
+                    return OWN_CUT_RULES.Make(use.name, use.parameters, name);
                 });
             }
         }
@@ -202,7 +210,10 @@ LedgerPart::Finish()
     }
     if (!m_course->GetFailure().empty())
     {
-        throw RunError(DiagnosticCode::LEDGER_NOT_STARTED, m_course->GetFailure());
+        const bool hasOwnRule = m_network.scenario.GetText("fabric.cutRule") != "fabric";
+        throw RunError(DiagnosticCode::LEDGER_NOT_STARTED,
+                       m_course->GetFailure() +
+                           (hasOwnRule ? "; check that fabric.cutRule cuts a single transaction" : ""));
     }
     if (!m_course->HasBegun())
     {

@@ -133,9 +133,9 @@ ShareDefaults(ScenarioPoint& point,
     {
         warn("all points use " + chosen + ", as BFT does by default, so that they are comparable");
     }
-    if (IsGiven(point, BATCH_TIMEOUT) && !IsGiven(point, BFT_INTERVAL) &&
-        (FindAxis(point, BATCH_TIMEOUT) ||
-         point.GetTime(BATCH_TIMEOUT) != point.GetTime(BFT_INTERVAL)))
+    if (point.FindWritten(BATCH_TIMEOUT) && !FindAxis(point, BATCH_TIMEOUT) &&
+        !IsGiven(point, BFT_INTERVAL) &&
+        point.GetTime(BATCH_TIMEOUT) != point.GetTime(BFT_INTERVAL))
     {
         warn("BFT does not read " + BATCH_TIMEOUT + ", and cuts a block after " +
                  point.GetText(BFT_INTERVAL),

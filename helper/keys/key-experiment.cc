@@ -93,6 +93,15 @@ KeyExperiment::GetTypeId()
                           UintegerValue(20),
                           MakeUintegerAccessor(&KeyExperiment::m_rounds),
                           MakeUintegerChecker<uint32_t>(0, 1'000'000))
+            .AddAttribute("Duration",
+                          "How long the devices send under load. Each device then verifies a key "
+                          "and sends data at the times that keyVerification.rate, or "
+                          "keyVerification.interval, and keyVerification.arrivals give, whether or "
+                          "not earlier operations have ended. 0s: the devices take turns in "
+                          "keyVerification.rounds.",
+                          TimeValue(Time()),
+                          MakeTimeAccessor(&KeyExperiment::m_duration),
+                          MakeTimeChecker(Time()))
             .AddAttribute("VerificationTimeout",
                           "How long a sender that verifies a public key waits for the answers of "
                           "devices, the broker or the ledger.",
@@ -276,8 +285,13 @@ KeyExperiment::EndUnfinished(uint32_t lastDevice)
 void
 KeyExperiment::Finish()
 {
+    m_loadEnd.Cancel();
     m_watchdog.Stop();
     m_phase = Phase::FINISHED;
+    if (m_tracker && !m_duration.IsZero())
+    {
+        m_tracker->LeaveInFlight(m_count);
+    }
     EndUnfinished(UINT32_MAX);
 }
 
@@ -310,6 +324,10 @@ KeyExperiment::GetAwaited() const
     {
         return "topics to be registered and subscribed to";
     }
+    if (m_phase == Phase::ROUNDS && !m_duration.IsZero())
+    {
+        return "the operations of key verification to end";
+    }
     if (m_phase == Phase::ROUNDS)
     {
         return "round " + std::to_string(m_round) + " of " + std::to_string(m_rounds) + " to end";
@@ -334,6 +352,7 @@ KeyExperiment::SetPhaseCallbacks(std::function<void()> roundsBegin, std::functio
 void
 KeyExperiment::DoDispose()
 {
+    m_loadEnd.Cancel();
     m_watchdog.Stop();
     m_course.reset();
     m_devices.clear();
@@ -461,7 +480,7 @@ KeyExperiment::StartRounds()
 void
 KeyExperiment::StartRound()
 {
-    if (m_round == m_rounds)
+    if (m_round == (m_duration.IsZero() ? m_rounds : 1))
     {
         m_watchdog.Stop();
         m_phase = Phase::FINISHED;
@@ -470,6 +489,12 @@ KeyExperiment::StartRound()
         return;
     }
     m_watchdog.ReportProgress();
+    if (!m_duration.IsZero()) // a load may have pauses of any length
+    {
+        m_watchdog.Stop();
+        m_loadEnd.Set(m_duration,
+                      [this] { m_watchdog.Start(m_operationTimeout, [this] { HandleStalled(); }); });
+    }
     m_course->StartRound(m_round++, SharedBytes::Zeros(m_payload), [this] {
         const Freezer::Scope ofRun;
         Simulator::ScheduleNow(&KeyExperiment::StartRound, this);

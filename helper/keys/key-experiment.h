@@ -7,6 +7,8 @@
 #ifndef KEY_EXPERIMENT_H
 #define KEY_EXPERIMENT_H
 
+#include "ns3/abort.h"
+#include "ns3/alarm.h"
 #include "ns3/crypto.h"
 #include "ns3/key-network.h"
 #include "ns3/key-operation-tracker.h"
@@ -48,6 +50,12 @@ class ExperimentCourse
     /// Has a device send @p payload in round @p round, counted from 0.
     virtual void StartRound(uint32_t round, const SharedBytes& payload, DoneCallback done) = 0;
 
+    /// Has device @p sender offer @p payload to its MtpSender, for a recipient that is drawn now.
+    virtual void Offer(uint32_t /* sender */, const SharedBytes& /* payload */)
+    {
+        NS_ABORT_MSG("ExperimentCourse: this course has only rounds");
+    }
+
     /// Called for every operation that has ended, except for the registrations of devices.
     virtual void HandleEnded(const KeyOperation& operation) = 0;
 
@@ -67,7 +75,7 @@ class ExperimentCourse
  * soon as it has joined; "sequential", one after another, once all have joined; "provisioned", not
  * at all, all keys being in place from the start. Then come the rounds, one after another; the
  * ExperimentCourse knows what the protocol does in them and before them. The run stops after the
- * last round.
+ * last round. With a Duration, there is a single round, in which the course sends a load.
  *
  * After OperationTimeout without progress, the run goes on without what is missing. Progress is
  * what happens only once: a device joins for the first time, an operation ends, a round begins, a
@@ -185,6 +193,8 @@ class KeyExperiment : public Object
     uint32_t m_registered{0};
     uint64_t m_ended{0}; //!< operations that the run waited for
     uint32_t m_round{0}; //!< rounds started
+    Time m_duration;     //!< of the load; zero: there is none
+    Alarm m_loadEnd;     //!< starts the watchdog again
 };
 
 using MtpExperiment [[deprecated("its name is KeyExperiment")]] = KeyExperiment;

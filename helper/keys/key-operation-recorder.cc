@@ -50,6 +50,7 @@ KeyOperationRecorder::Write(const KeyOperation& operation)
     row.replies = operation.replies;
     row.mismatches = operation.mismatches;
     row.bytes = operation.bytes;
+    row.queue = parts.queue;
     AddRow(m_table, row);
 }
 

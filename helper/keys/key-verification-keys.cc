@@ -4,7 +4,9 @@
  * SPDX-License-Identifier: GPL-2.0-only
  */
 
+#include "ns3/factor-rules.h"
 #include "ns3/key-verification-rows.h"
+#include "ns3/node-group.h"
 #include "ns3/own-parts.h"
 #include "ns3/section-description.h"
 
@@ -23,6 +25,11 @@ DescribeKeyVerification()
     const KeyCondition quorum{"keyVerification.verification.type", "quorum"};
     const KeyCondition cached{"keyVerification.verification.type", "cached"};
     const KeyCondition delayed{"keyVerification.scheduling.delayProbability", "0", true};
+    const KeyCondition inRounds{"keyVerification.duration", "0s"};
+    const KeyCondition underLoad{"keyVerification.duration", "0s", true};
+    const FactorRule ifRated = [](const FactorContext& context) {
+        return UseIf(context.GetText("keyVerification.rate") != "0");
+    };
     // clang-format off
     section.keys = {
         Own("keyVerification.protocol", Form::CHOICE, "mtp",
@@ -37,7 +44,14 @@ DescribeKeyVerification()
             .AsSetting("number of devices"),
         Attribute("keyVerification.payload", "MtpExperiment", "Payload").InBytes()
             .AsSetting("payload"),
-        Attribute("keyVerification.rounds", "MtpExperiment", "Rounds"),
+        Attribute("keyVerification.rounds", "MtpExperiment", "Rounds").OnlyWith({inRounds}),
+        Attribute("keyVerification.duration", "MtpExperiment", "Duration"),
+        Own("keyVerification.rate", Form::NUMBER, "0",
+            "Offered load: the operations per second of all sending devices together. It overrides "
+            "keyVerification.interval, and needs periodic or poisson arrivals. 0: "
+            "keyVerification.interval applies.")
+            .OnlyWith({underLoad}).AsSetting("offered load of key verification", ifRated),
+        Attribute("keyVerification.queueLimit", "MtpSender", "QueueLimit").OnlyWith({underLoad}),
         Attribute("keyVerification.verificationTimeout", "MtpExperiment", "VerificationTimeout")
             .OnlyWith({{"keyVerification.verification.type", "none", true}}),
         Attribute("keyVerification.operationTimeout", "MtpExperiment", "OperationTimeout"),
@@ -82,7 +96,8 @@ DescribeKeyVerification()
             "List of pairs, each with a sending device and its recipient. Each round (one key "
             "verification and the data sent after it) uses the next pair in the list; after the "
             "last pair, the list starts again. With the protocol sscp, each pair is a sender and a "
-            "topic. Default: random pairs."),
+            "topic. Under load (keyVerification.duration), only the listed senders send, each to a "
+            "random one of its recipients. Default: random pairs."),
         Structure("keyVerification.topics", Shape::LIST,
             "a list of topics such as [{ name: A, subscribers: [1, 2] }], or count and "
             "subscribersPerTopic",
@@ -225,6 +240,13 @@ DescribeKeyVerification()
             "admitted the attacker, because of the certificate or for any other reason."},
     };
     // clang-format on
+    for (const auto& key : ListSectionArrivalKeys(section.name, "operations"))
+    {
+        const bool isInterval = key.GetName() == "keyVerification.interval";
+        const auto ofLoad = key.OnlyWith({underLoad});
+        section.keys.push_back(isInterval ? ofLoad.OnlyWith({{"keyVerification.rate", "0"}})
+                                          : ofLoad);
+    }
     section.tables = {OperationRow::Describe(), MessageRow::Describe()};
     section.brings = {"mqtt"};
     for (const char* key :
@@ -242,9 +264,9 @@ OperationRow::Describe()
     // clang-format off
     static const auto table = DescribeTable("operations", ResultTable::Join::APPEND,
         "One row per operation of the key verification protocols, and one per attack attempt that "
-        "was accepted or refused. The five stages (keygen_s, crypto_s, network_s, broker_s and "
-        "device_s) add up to the latency exactly. The stages are measured along the operation's "
-        "critical path, which is the chain of messages that finished last.", {
+        "was accepted or refused. The six stages (queue_s, keygen_s, crypto_s, network_s, broker_s "
+        "and device_s) add up to the latency exactly. The stages are measured along the "
+        "operation's critical path, which is the chain of messages that finished last.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("protocol", &Row::protocol, "", "Key verification protocol: sscp if the operation "
             "concerns a topic, and mtp otherwise, including for attacks."),
@@ -263,13 +285,17 @@ OperationRow::Describe()
             "operations pubcheck and datasend, this column counts all devices, even if the sender "
             "asks only some of them. For the operation topic-register, this column counts the "
             "devices to which the broker announces the topic's key."),
-        Column("start_s", &Row::start, "s", "When the operation started."),
+        Column("start_s", &Row::start, "s",
+            "When the operation started. Under load (keyVerification.duration), a pubcheck starts "
+            "when it is due, even if it then waits in the sender's queue."),
         Column("end_s", &Row::end, "s", "When the operation ended."),
         Column("latency_s", &Row::latency, "s", "Time from start_s to end_s; 0 for an attack."),
         Column("outcome", &Row::outcome, "",
-            "How the operation ended: ok, mismatch (verification found a different key), timeout "
-            "or undeliverable (the data could not be sent, delivered or decrypted). The outcome of "
-            "an attack is accepted or refused."),
+            "How the operation ended: ok, mismatch (verification found a different key), timeout, "
+            "undeliverable (the data could not be sent, delivered or decrypted), dropped (the "
+            "sender's queue was full), sender-down (the sender had crashed, or crashed while the "
+            "operation was in its queue) or in-flight (timeLimit ended a run under load before the "
+            "operation had ended). The outcome of an attack is accepted or refused."),
         Column("keygen_s", &Row::keygen, "s",
             "Part of the latency spent generating key pairs, on devices and, with the protocol "
             "SSCP, on the broker."),
@@ -292,6 +318,10 @@ OperationRow::Describe()
             "Bytes of the operation's PUBLISH packets (or their TLS records) to and from the "
             "broker. If the broker announces several public keys in one message, that message "
             "counts toward the operation that registered the first key."),
+        Column("queue_s", &Row::queue, "s",
+            "Part of the latency spent in the sender's queue, until the sender has verified the "
+            "keys and encrypted the data of its earlier operations. Only a pubcheck under load has "
+            "this stage."),
     });
     // clang-format on
     return table;

@@ -8,6 +8,8 @@
 
 #include "ns3/device-scheduling.h"
 #include "ns3/key-verification-section.h"
+#include "ns3/load-course.h"
+#include "ns3/message-tracker.h"
 #include "ns3/mqtt-part.h"
 #include "ns3/mtp-course.h"
 #include "ns3/pointer.h"
@@ -15,6 +17,9 @@
 #include "ns3/simulation.h"
 #include "ns3/sscp-course.h"
 #include "ns3/timeout-waits.h"
+#include "ns3/uinteger.h"
+
+#include <numeric>
 
 namespace ns3
 {
@@ -26,9 +31,24 @@ namespace
 
 const std::string SECTION = "keyVerification.verification";
 
+CauseCode
+GetCause(MtpSender::Drop why)
+{
+    switch (why)
+    {
+    case MtpSender::Drop::QUEUE_FULL:
+        return CauseCode::SENDER_QUEUE_FULL;
+    case MtpSender::Drop::DOWN:
+        return CauseCode::PUBLISHER_DOWN;
+    default:
+        return CauseCode::IN_CRASHED_PUBLISHER;
+    }
+}
+
 const PartMaker KEY_VERIFICATION_PART("keyVerification", [](Simulation& simulation) {
-    simulation.Add<KeyVerificationPart>(simulation.Find<MqttPart>()->GetMqtt(),
-                                        simulation.Find<KeyLedger>());
+    const auto& mqtt = *simulation.Find<MqttPart>();
+    simulation.Add<KeyVerificationPart>(mqtt.GetMqtt(), simulation.Find<KeyLedger>());
+    simulation.Find<KeyVerificationPart>()->SetBalance(mqtt);
 });
 
 } // namespace
@@ -46,6 +66,12 @@ KeyVerificationPart::KeyVerificationPart(SharedNetwork& network,
     scenario.Configure(*m_experiment, "");
     m_devices.SetVerificationMaker([this] { return MakeVerification(); });
     m_devices.SetAttackers(CountAttackers(scenario.Get<KeySettings>().faults));
+}
+
+void
+KeyVerificationPart::SetBalance(const MqttPart& mqtt)
+{
+    m_mqttPart = &mqtt;
 }
 
 SecuredEndpoints&
@@ -87,9 +113,10 @@ KeyVerificationPart::Install(int64_t stream)
     }
     m_faults = std::make_unique<KeyFaults>(m_devices, m_network.events);
     scenario.Configure(*m_devices.GetRegistry(), "keyVerification");
-    m_experiment->SetCourse(scenario.GetText("keyVerification.protocol") == "sscp"
-                                ? MakeTopicCourse()
-                                : MakeDeviceCourse());
+    auto course = scenario.GetText("keyVerification.protocol") == "sscp" ? MakeTopicCourse()
+                                                                         : MakeDeviceCourse();
+    m_experiment->SetCourse(scenario.Get<KeySettings>().load ? MakeLoadCourse(std::move(course))
+                                                             : std::move(course));
     m_members.Install();
     AssignStreams(stream);
     MakeRecorders();
@@ -118,11 +145,24 @@ KeyVerificationPart::Start(std::function<void()> ended)
                                            "keyVerification.operationTimeout",
                                            patience);
         });
-    m_experiment->SetPhaseCallbacks([this] { m_members.Open(); },
+    m_experiment->SetPhaseCallbacks([this] { BeginRounds(); },
                                     [this, ended = std::move(ended)] {
                                         m_network.waits->End(this);
                                         m_ledger ? m_ledger->HandleEnded() : ended();
                                     });
+}
+
+void
+KeyVerificationPart::BeginRounds()
+{
+    m_members.Open();
+    if (m_network.scenario.Get<KeySettings>().load)
+    {
+        m_network.BeginLoad("keyVerification");
+        m_network.waits->End(this); // the pauses of a load are no waits for a timeout
+        Simulator::Schedule(m_network.scenario.GetTime("keyVerification.duration"),
+                            [this] { m_network.waits->Begin(this, Seconds(1)); });
+    }
 }
 
 /// A ledger that keys are verified by tells what it waits for of this part.
@@ -312,6 +352,50 @@ KeyVerificationPart::MakeTopicCourse()
         }
     }
     m_members.AddTopics(*course);
+    return course;
+}
+
+std::unique_ptr<ExperimentCourse>
+KeyVerificationPart::MakeLoadCourse(std::unique_ptr<ExperimentCourse> protocol)
+{
+    const auto& scenario = m_network.scenario;
+    const auto& settings = scenario.Get<KeySettings>();
+    auto course = std::make_unique<LoadCourse>(std::move(protocol),
+                                               scenario.GetTime("keyVerification.duration"));
+    auto numbers = settings.ListPairedSenders();
+    if (numbers.empty())
+    {
+        numbers.resize(m_devices.GetSettings().devices);
+        std::iota(numbers.begin(), numbers.end(), 1u);
+    }
+    const UintegerValue queueLimit(scenario.GetCount("keyVerification.queueLimit"));
+    for (const uint32_t number : numbers)
+    {
+        const auto device = m_devices.GetDevices()[number - 1];
+        const auto& name = m_devices.GetDeviceEnvironments()[number - 1].name;
+        auto schedule = CreateObject<ArrivalSchedule>();
+        settings.load.value().ConfigureArrivals(*schedule, name);
+        course->AddSender(device, schedule);
+
+        const auto sender = device->GetSender();
+        sender->SetAttribute("QueueLimit", queueLimit);
+        m_network.load.Watch("verification", name, "device", [sender] {
+            return sender->GetQueueWait();
+        });
+        const auto enterDropped = [this, client = PeekPointer(device->GetClient())](
+                                      uint32_t /* sender */,
+                                      uint32_t /* operation */,
+                                      const std::string& topic,
+                                      MtpSender::Drop why) {
+            if (auto* tracker = m_mqttPart ? m_mqttPart->GetTracker() : nullptr)
+            {
+                tracker->AddUnsent(*client, topic, GetCause(why));
+            }
+        };
+        sender->TraceConnectWithoutContext(
+            "Dropped",
+            MakeSink<uint32_t, uint32_t, const std::string&, MtpSender::Drop>(enterDropped));
+    }
     return course;
 }
 

@@ -29,6 +29,8 @@ namespace ns3
 namespace iotledger
 {
 
+class MqttPart;
+
 /**
  * @ingroup iot-ledger
  * @brief Devices that verify each other's keys by MTP or SSCP, as `keyVerification:` describes, and
@@ -44,6 +46,9 @@ class KeyVerificationPart : public SimulationPart
     KeyVerificationPart(SharedNetwork& network,
                         std::shared_ptr<MqttNetwork> mqtt,
                         KeyLedger* ledger);
+
+    /// Has data that a sender drops entered in the balance of @p mqtt, which outlives this.
+    void SetBalance(const MqttPart& mqtt);
 
     /// @return what nodes of other parts speak the protocol by.
     SecuredEndpoints& GetEndpoints();
@@ -67,6 +72,8 @@ class KeyVerificationPart : public SimulationPart
     std::vector<Device> TakeOwn(const std::vector<Device>& devices) const;
     std::unique_ptr<ExperimentCourse> MakeDeviceCourse();
     std::unique_ptr<ExperimentCourse> MakeTopicCourse();
+    std::unique_ptr<ExperimentCourse> MakeLoadCourse(std::unique_ptr<ExperimentCourse> protocol);
+    void BeginRounds();
     void MakeRecorders();
     void WatchOperations();
     void WatchMessages();
@@ -84,6 +91,7 @@ class KeyVerificationPart : public SimulationPart
     std::unique_ptr<KeyAttacks> m_attacks;
     std::unique_ptr<VerificationAudit> m_audit;
     std::unique_ptr<KeyMessageRecorder> m_messages; //!< null: nobody asks for them
+    const MqttPart* m_mqttPart{nullptr}; //!< null: drops enter no balance
 };
 
 } // namespace iotledger

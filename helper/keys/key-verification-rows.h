@@ -38,6 +38,7 @@ struct OperationRow
     uint64_t replies{0};
     uint64_t mismatches{0};
     uint64_t bytes{0};
+    TimeCell queue;
 };
 
 /// A row of messages.csv. @ingroup iot-ledger

@@ -13,6 +13,7 @@
 #include "ns3/node-plan.h"
 #include "ns3/post-quantum-checks.h"
 #include "ns3/run-length.h"
+#include "ns3/scenario-outline.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/section.h"
@@ -85,22 +86,64 @@ ForEachPair(ScenarioFields& scenario,
     }
 }
 
+/// @return when the senders send; nothing in a scenario with rounds. @throws ScenarioError
+std::optional<NodeGroup>
+ReadLoad(ScenarioPoint& point, const KeySettings& settings)
+{
+    if (point.GetTime(KEYS + "duration").IsZero())
+    {
+        return std::nullopt;
+    }
+    const auto paired = settings.ListPairedSenders().size();
+    const auto senders = static_cast<uint32_t>(paired ? paired : point.GetCount(KEYS + "devices"));
+    Time interval;
+    if (const double rate = point.GetNumber(KEYS + "rate"); rate != 0)
+    {
+        constexpr double SHORTEST = 1e-6; // [s], as for ArrivalSchedule's Interval
+        constexpr double LONGEST = 1e6;   // [s]
+        const auto& arrivals = point.GetText(KEYS + "arrivals");
+        if ((arrivals != "periodic" && arrivals != "poisson") || point.Find(KEYS + "times"))
+        {
+            point.Refuse(KEYS + "rate", "0 unless the arrivals are periodic or poisson");
+        }
+        if (senders / rate < SHORTEST || senders / rate > LONGEST)
+        {
+            point.Refuse(KEYS + "rate", "0, or from 1e-6 to 1e6 per second for each sender");
+        }
+        interval = Seconds(senders / rate);
+    }
+    NodeGroup load;
+    load.ReadSection(point, "keyVerification", senders, interval);
+    return load;
+}
+
+/// @return how many times a key is verified and data is sent; under load, in the mean.
+double
+CountExchanges(const ScenarioPoint& point, const KeySettings& settings)
+{
+    return settings.load ? settings.load->CountMessages(point.GetLength(KEYS + "duration"))
+                         : point.GetNumber(KEYS + "rounds");
+}
+
 /// Refuses too many messages. @return how many there are @throws ScenarioError
 double
 CountKeyMessages(const ScenarioPoint& point, const KeySettings& settings)
 {
     const double devices = point.GetNumber(KEYS + "devices");
-    const double rounds = point.GetNumber(KEYS + "rounds");
+    const double rounds = CountExchanges(point, settings);
     const bool asksAll = point.GetText(KEYS + "verification.type") == "broadcast";
     // What is sent goes to all, as does a question, which all answer by way of the broker.
     double messages = rounds * devices * (asksAll ? 4 : 1);
     if (asksAll || point.GetText(KEYS + "protocol") == "mtp") // else a round may reach a few only
     {
-        point.CheckAmount(KEYS + "rounds",
+        point.CheckAmount(KEYS + (settings.load ? "duration" : "rounds"),
                           devices * rounds,
                           MOST_MESSAGES,
-                          "messages of all rounds, because each goes to all devices");
+                          std::string("messages of all ") +
+                              (settings.load ? "operations" : "rounds") +
+                              ", because each goes to all devices");
     }
+    point.CheckAmount(KEYS + "duration", rounds, MOST_MESSAGES, "operations");
     point.CheckAmount(KEYS + "topics",
                       devices * static_cast<double>(settings.topics.GetNames().size()),
                       MOST_MESSAGES,
@@ -143,7 +186,7 @@ CountKeyWork(const ScenarioPoint& point, const KeySettings& settings)
     }
     ScenarioWork work;
     work.messages = CountKeyMessages(point, settings);
-    work.bytes = point.GetNumber(KEYS + "rounds") * receivers *
+    work.bytes = CountExchanges(point, settings) * receivers *
                  static_cast<double>(point.GetSize(KEYS + "payload"));
     if (point.GetText(KEYS + "registration") != "provisioned")
     {
@@ -248,24 +291,41 @@ class KeyVerificationSection : public Section
             settings.rsaUses.clear();
         }
         settings.faults = ReadFaults(point, devices, settings.topics.GetNames());
-        NodePlan::Declare(
-            point,
-            {"device", KEYS + "devices", {"device", point.MayBeIncomplete() ? 0 : devices}});
+        settings.load = ReadLoad(point, settings);
+        NodeSet nodes{"device",
+                      KEYS + "devices",
+                      {"device", point.MayBeIncomplete() ? 0 : devices}};
+        if (settings.load)
+        {
+            nodes.rhythm = WorkRhythm::OfArrivals("keyVerification", *settings.load);
+            nodes.rhythm.keepAlive = point.GetTime("mqtt.keepAlive");
+            point.GetSettings<ScenarioOutline>().durations["keyVerification"] =
+                GetSecondsOf(point, KEYS + "duration");
+        }
+        NodePlan::Declare(point, std::move(nodes));
         NodePlan::Declare(point,
                           {"attacker", "faults", {"attacker", CountAttackers(settings.faults)}});
         RunLength::Add(point,
                        KEYS + "startSpread",
                        {KEYS + "announceInterval", KEYS + "operationTimeout"});
+        if (settings.load)
+        {
+            RunLength::Add(point, KEYS + "duration", {});
+        }
         // Only timeouts tell how long registrations and rounds can take.
         const bool isSequential = point.GetText(KEYS + "registration") == "sequential";
         const auto getSeconds = [&point](const char* field) {
             return point.GetTime(KEYS + field).GetSeconds();
         };
+        // After a load, each device may have a full queue of verifications that all time out.
+        const double inTurn = !settings.load ? point.GetNumber(KEYS + "rounds")
+                                             : 1 + std::min(point.GetNumber(KEYS + "queueLimit"),
+                                                            CountExchanges(point, settings));
         point.GetSettings<RunLength>().AddLoad(
-            KEYS + "rounds",
+            KEYS + (settings.load ? "duration" : "rounds"),
             getSeconds("startSpread") +
                 (isSequential ? devices : 1) * getSeconds("operationTimeout") +
-                point.GetNumber(KEYS + "rounds") * getSeconds("verificationTimeout"));
+                getSeconds("duration") + inTurn * getSeconds("verificationTimeout"));
     }
 
     void Check(ScenarioPoint& point) const override
@@ -278,8 +338,16 @@ class KeyVerificationSection : public Section
                              point.GetText(KEYS + "protocol") == "sscp" ||
                                  !settings.faults.empty());
         CheckBridges(point, settings);
+        if (settings.load && point.GetText(KEYS + "arrivals") != "recorded" &&
+            settings.load->CountMessages(point.GetTime(KEYS + "duration")) < 1)
+        {
+            point.Warn(DiagnosticCode::SHORT_RUN,
+                       KEYS + "duration",
+                       "less than one operation is due in this time",
+                       "raise it, or set a higher " + KEYS + "rate");
+        }
         const auto pairs = std::max(settings.pairs.size(), settings.topicPairs.size());
-        if (pairs > point.GetCount(KEYS + "rounds"))
+        if (!settings.load && pairs > point.GetCount(KEYS + "rounds"))
         {
             point.Warn(DiagnosticCode::UNUSED_ENTRIES,
                        KEYS + "pairs",
@@ -318,6 +386,21 @@ TopicSettings::GetNames() const
         names.push_back("T" + std::to_string(number));
     }
     return names;
+}
+
+std::vector<uint32_t>
+KeySettings::ListPairedSenders() const
+{
+    std::set<uint32_t> senders;
+    for (const auto& pair : pairs)
+    {
+        senders.insert(pair.sender);
+    }
+    for (const auto& pair : topicPairs)
+    {
+        senders.insert(pair.sender);
+    }
+    return {senders.begin(), senders.end()};
 }
 
 TopicSettings

@@ -9,7 +9,9 @@
 
 #include "ns3/host-placement.h"
 #include "ns3/key-fault-spec.h"
+#include "ns3/node-group.h"
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -60,6 +62,10 @@ struct KeySettings
     std::vector<TopicPair> topicPairs; //!< of SSCP
     std::vector<Fault> faults;
     std::vector<RsaUse> rsaUses; //!< the sizes of the keys that devices and broker work with
+    std::optional<NodeGroup> load{}; //!< when the senders send; nothing: they do so in rounds
+
+    /// @return the devices that the pairs name as senders, in ascending order; none without pairs.
+    std::vector<uint32_t> ListPairedSenders() const;
 };
 
 // These read `keyVerification.topics:` and `keyVerification.pairs:`, and throw ScenarioError.

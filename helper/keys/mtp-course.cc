@@ -50,6 +50,13 @@ MtpCourse::StartRound(uint32_t round, const SharedBytes& payload, DoneCallback d
 }
 
 void
+MtpCourse::Offer(uint32_t sender, const SharedBytes& payload)
+{
+    const auto recipient = KeyOwner::Device(DrawRecipient(sender));
+    m_devices[sender - 1]->GetSender()->Offer(recipient, payload, mtptopic::DATA);
+}
+
+void
 MtpCourse::HandleEnded(const KeyOperation& operation)
 {
     // When its recipient has the data, even encrypted with a wrong key, other devices still try it.
@@ -94,15 +101,27 @@ MtpCourse::End()
 MtpCourse::Pair
 MtpCourse::DrawPair()
 {
-    const auto count = static_cast<uint32_t>(m_devices.size());
-    const uint32_t sender = m_draw->GetInteger(1, count);
-    if (!m_recipients.empty())
+    const uint32_t sender = m_draw->GetInteger(1, static_cast<uint32_t>(m_devices.size()));
+    return {sender, DrawRecipient(sender)};
+}
+
+uint32_t
+MtpCourse::DrawRecipient(uint32_t sender)
+{
+    std::vector<uint32_t> paired;
+    for (const auto& [first, recipient] : m_pairs)
     {
-        const auto last = static_cast<uint32_t>(m_recipients.size()) - 1;
-        return {sender, m_recipients[m_draw->GetInteger(0, last)]};
+        if (first == sender)
+        {
+            paired.push_back(recipient);
+        }
     }
-    const uint32_t other = m_draw->GetInteger(1, count - 1);
-    return {sender, other < sender ? other : other + 1};
+    if (const auto& recipients = paired.empty() ? m_recipients : paired; !recipients.empty())
+    {
+        return recipients[m_draw->GetInteger(0, static_cast<uint32_t>(recipients.size()) - 1)];
+    }
+    const uint32_t other = m_draw->GetInteger(1, static_cast<uint32_t>(m_devices.size()) - 1);
+    return other < sender ? other : other + 1;
 }
 
 } // namespace iotledger

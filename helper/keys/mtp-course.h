@@ -39,6 +39,7 @@ class MtpCourse : public ExperimentCourse
     int64_t AssignStreams(int64_t stream) override;
     void Prepare(DoneCallback done) override;
     void StartRound(uint32_t round, const SharedBytes& payload, DoneCallback done) override;
+    void Offer(uint32_t sender, const SharedBytes& payload) override;
     void HandleEnded(const KeyOperation& operation) override;
     bool HandleTried(uint32_t device, uint32_t sender, uint32_t operation) override;
     void HandleStalled() override;
@@ -46,6 +47,7 @@ class MtpCourse : public ExperimentCourse
   private:
     void End();
     Pair DrawPair();
+    uint32_t DrawRecipient(uint32_t sender); //!< among those of its pairs, if there are pairs
 
     std::vector<Ptr<MtpDevice>> m_devices;
     std::vector<Pair> m_pairs;

@@ -96,6 +96,16 @@ SscpCourse::StartRound(uint32_t round, const SharedBytes& payload, DoneCallback 
 }
 
 void
+SscpCourse::Offer(uint32_t sender, const SharedBytes& payload)
+{
+    const auto& device = m_devices[sender - 1];
+    const auto topic = DrawTopic(sender);
+    device->GetMtp()->GetSender()->Offer(KeyOwner::Topic(device->GetTopics().Find(topic)),
+                                         payload,
+                                         sscptopic::Data(topic));
+}
+
+void
 SscpCourse::HandleEnded(const KeyOperation& operation)
 {
     if (operation.operation == "topic-register" || operation.operation == "topic-subscribe")
@@ -179,10 +189,26 @@ SscpCourse::End()
 TopicPair
 SscpCourse::DrawPair()
 {
-    const auto names = m_topics.GetNames();
     const uint32_t sender = m_pairDraw->GetInteger(1, static_cast<uint32_t>(m_devices.size()));
-    const uint32_t topic = m_pairDraw->GetInteger(0, static_cast<uint32_t>(names.size()) - 1);
-    return {sender, names[topic]};
+    return {sender, DrawTopic(sender)};
+}
+
+std::string
+SscpCourse::DrawTopic(uint32_t sender)
+{
+    std::vector<std::string> names;
+    for (const auto& pair : m_pairs)
+    {
+        if (pair.sender == sender)
+        {
+            names.push_back(pair.topic);
+        }
+    }
+    if (names.empty())
+    {
+        names = m_topics.GetNames();
+    }
+    return names[m_pairDraw->GetInteger(0, static_cast<uint32_t>(names.size()) - 1)];
 }
 
 } // namespace iotledger

@@ -56,6 +56,7 @@ class SscpCourse : public ExperimentCourse
     int64_t AssignStreams(int64_t stream) override;
     void Prepare(DoneCallback done) override;
     void StartRound(uint32_t round, const SharedBytes& payload, DoneCallback done) override;
+    void Offer(uint32_t sender, const SharedBytes& payload) override;
     void HandleEnded(const KeyOperation& operation) override;
     bool HandleTried(uint32_t device, uint32_t sender, uint32_t operation) override;
     void HandleStalled() override;
@@ -73,6 +74,7 @@ class SscpCourse : public ExperimentCourse
     void Advance(); //!< takes the next steps, up to one that takes time
     void End();
     TopicPair DrawPair();
+    std::string DrawTopic(uint32_t sender); //!< among those of its pairs, if there are pairs
 
     std::vector<Ptr<SscpDevice>> m_devices;
     TopicSettings m_topics;

@@ -462,6 +462,15 @@ MessageTracker::GiveUpTelemetry()
 }
 
 void
+MessageTracker::AddUnsent(const MqttClient& client, const std::string& topic, CauseCode cause)
+{
+    MqttPublish publish;
+    publish.topic = topic;
+    publish.copy = GetClient(client).HandlePublished(publish, true);
+    Copy::Of(publish).fate = {MessageFate::LOST, cause}; // it is counted when its handle is gone
+}
+
+void
 MessageTracker::Finish(MessageBalance& balance)
 {
     std::vector<Message*> open;

@@ -69,6 +69,9 @@ class MessageTracker : public SimpleRefCount<MessageTracker>
     void SetListener(Listener listener);
     void GiveUpTelemetry(); //!< has such messages count as lost if they are in flight at the end
 
+    /// Counts a message that a watched client drops before it has published it.
+    void AddUnsent(const MqttClient& client, const std::string& topic, CauseCode cause);
+
     void Finish(MessageBalance& balance); //!< enters all messages; the run is over
     void Stop(); //!< observes no more. Call it before letting go: handles may outlive the run
 

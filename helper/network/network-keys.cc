@@ -440,7 +440,7 @@ NodeGroupRow::Describe()
             "saving mode."),
         Column("arrivals", &Row::arrivals, "",
             "Arrival process of each node's messages or requests, such as periodic. Empty except "
-            "for publishers and applications."),
+            "for publishers, applications and key verification under load."),
         Column("interval_s", &Row::interval, "s",
             "Mean time between two arrivals; with bursts, within a burst. Empty if it is unknown."),
         Column("batch", &Row::batch, "",

@@ -6,7 +6,9 @@
 
 #include "work-rhythm.h"
 
+#include "ns3/node-group.h"
 #include "ns3/scenario-fields.h"
+#include "ns3/scenario-quantity.h"
 
 #include <algorithm>
 
@@ -14,6 +16,38 @@ namespace ns3
 {
 namespace iotledger
 {
+namespace
+{
+
+/// @param getTime returns a field of the arrivals
+template <typename GetTime>
+WorkRhythm
+MakeRhythm(std::string_view section, const std::string& arrivals, GetTime getTime, uint64_t batch)
+{
+    WorkRhythm rhythm{section};
+    rhythm.arrivals = arrivals;
+    rhythm.batch = batch;
+    rhythm.isRecorded = rhythm.arrivals == "recorded";
+    if (rhythm.arrivals == "bursts")
+    {
+        rhythm.pattern = WorkRhythm::RANDOM;
+        rhythm.interval = getTime("interval");
+        rhythm.cycle = getTime("burstLength") + getTime("pause");
+    }
+    else if (rhythm.arrivals == "periodic" || rhythm.arrivals == "poisson")
+    {
+        rhythm.pattern = rhythm.arrivals == "poisson" ? WorkRhythm::RANDOM
+                         : getTime("jitter").IsZero() ? WorkRhythm::PERIODIC
+                                                      : WorkRhythm::IRREGULAR;
+        rhythm.interval = getTime("interval");
+        const auto factor = static_cast<int64_t>(batch);
+        const bool fits = rhythm.interval.GetTimeStep() <= Time::Max().GetTimeStep() / factor;
+        rhythm.cycle = fits ? rhythm.interval * factor : Time::Max();
+    }
+    return rhythm;
+}
+
+} // namespace
 
 std::optional<Time>
 WorkRhythm::FindWarmUp(const ScenarioFields& scenario) const
@@ -36,27 +70,17 @@ WorkRhythm::AreRecorded(const std::vector<ScenarioFields>& groups)
 WorkRhythm
 WorkRhythm::OfArrivals(std::string_view section, const ScenarioFields& group, uint64_t batch)
 {
-    WorkRhythm rhythm{section};
-    rhythm.arrivals = group.GetText("arrivals");
-    rhythm.batch = batch;
-    rhythm.isRecorded = rhythm.arrivals == "recorded";
-    if (rhythm.arrivals == "bursts")
-    {
-        rhythm.pattern = RANDOM;
-        rhythm.interval = group.GetTime("interval");
-        rhythm.cycle = group.GetTime("burstLength") + group.GetTime("pause");
-    }
-    else if (rhythm.arrivals == "periodic" || rhythm.arrivals == "poisson")
-    {
-        rhythm.pattern = rhythm.arrivals == "poisson"       ? RANDOM
-                         : group.GetTime("jitter").IsZero() ? PERIODIC
-                                                            : IRREGULAR;
-        rhythm.interval = group.GetTime("interval");
-        const auto factor = static_cast<int64_t>(batch);
-        const bool fits = rhythm.interval.GetTimeStep() <= Time::Max().GetTimeStep() / factor;
-        rhythm.cycle = fits ? rhythm.interval * factor : Time::Max();
-    }
-    return rhythm;
+    const auto getTime = [&group](const char* field) { return group.GetTime(field); };
+    return MakeRhythm(section, group.GetText("arrivals"), getTime, batch);
+}
+
+WorkRhythm
+WorkRhythm::OfArrivals(std::string_view section, const NodeGroup& group)
+{
+    const auto getTime = [&group](const char* field) {
+        return quantity::ParseTime(group.fields.at(field)).value_or(Time());
+    };
+    return MakeRhythm(section, group.fields.at("arrivals"), getTime, 1);
 }
 
 } // namespace iotledger

@@ -21,6 +21,7 @@ namespace iotledger
 {
 
 class ScenarioFields;
+struct NodeGroup;
 
 /// When a node works, which decides over what time its battery's life is measured.
 /// @ingroup iot-ledger
@@ -58,6 +59,9 @@ struct WorkRhythm
     static WorkRhythm OfArrivals(std::string_view section,
                                  const ScenarioFields& group,
                                  uint64_t batch = 1);
+
+    /// @return the same of a group that has been read.
+    static WorkRhythm OfArrivals(std::string_view section, const NodeGroup& group);
 };
 
 } // namespace iotledger

@@ -251,7 +251,9 @@ LoadRow::Describe()
             "bridges have the kind window (QoS 1 and 2 messages that wait for the client's own "
             "in-flight window). Peers have the kind private-data (commits that wait for private "
             "data from other peers). A BFT leader has the kind consensus: the share of time in "
-            "which it decides blocks, one at a time, where a half-full block counts half."),
+            "which it decides blocks, one at a time, where a half-full block counts half. "
+            "Under load, devices have the kind verification (operations that wait until the device "
+            "has verified the keys of earlier ones)."),
         Column("role", &Row::role, "", "Role of the nodes."),
         Column("node", &Row::node, "",
             "The node of this role with the highest utilization during the sampling interval. For "

@@ -103,7 +103,7 @@ struct ServeOutline
  */
 struct ScenarioOutline
 {
-    std::map<std::string, double> durations; //!< [s] of traffic, devices and platform, if present
+    std::map<std::string, double> durations; //!< [s] of the sections' loads, by section
     double timeLimit{0};                     //!< [s]
     std::vector<PublisherLoad> publishers;   //!< none before a sweep has set its keys
     double publisherStartSpread{0};          //!< [s] in which the publishers connect

@@ -42,7 +42,96 @@ ReadTimes(const std::string& path, const ScenarioLocation& location, const std::
     }
 }
 
+/// Checks that the fields of arrivals fit each other. @return the recorded times, if any
+/// @param prefix of these fields in @p map @param interval overrides that field unless it is zero
+std::vector<Time>
+ReadArrivalFields(ScenarioFields& map, const std::string& prefix, Time interval = Time())
+{
+    const auto arrivals = map.FindText(prefix + "arrivals");
+    const auto times = prefix + "times";
+    if (map.Find(times))
+    {
+        if (map.FindWritten(prefix + "arrivals") && arrivals != "recorded")
+        {
+            map.Refuse(prefix + "arrivals", "recorded, because times names a file");
+        }
+        map.Set(prefix + "arrivals", "recorded");
+        return ReadTimes(map.GetText(times), map.GetLocation(times), map.GetName(times));
+    }
+    if (arrivals == "recorded")
+    {
+        map.Refuse(times, "a string");
+    }
+    if (arrivals == "periodic")
+    {
+        map.Attempt({}, [&] {
+            const Time most = interval.IsZero() ? map.GetTime(prefix + "interval") : interval;
+            if (map.GetTime(prefix + "jitter") > most)
+            {
+                map.Refuse(prefix + "jitter",
+                           "at most the interval, " + quantity::FormatTime(most));
+            }
+        });
+    }
+    return {};
+}
+
+/// @return the key of a field of a list of groups, or of a section.
+const ScenarioKey&
+GetFieldKey(const std::string& section, const std::string& field)
+{
+    const auto* ofGroup = ScenarioSchema::Find(section + "[]." + field);
+    return ofGroup ? *ofGroup : ScenarioSchema::Get(section + "." + field);
+}
+
+/// @param prefix of the keys' names @param arrivals what their conditions call the first of them
+std::vector<ScenarioKey>
+MakeArrivalKeys(const std::string& prefix, const std::string& arrivals, const std::string& what)
+{
+    using namespace keytable;
+    const std::string type = "ArrivalSchedule";
+    return {
+        Attribute(prefix + "arrivals", type, "Arrivals")
+            .WithChoices({"periodic", "poisson", "bursts", "recorded"})
+            .OrOwn(OWN_ARRIVALS.kind),
+        Attribute(prefix + "interval", type, "Interval")
+            .OnlyWith({{arrivals, "recorded", true}})
+            .AsSetting("time between " + what),
+        Attribute(prefix + "jitter", type, "Jitter").OnlyWith({{arrivals, "periodic"}}),
+        Attribute(prefix + "burstLength", type, "BurstLength").OnlyWith({{arrivals, "bursts"}}),
+        Attribute(prefix + "pause", type, "Pause").OnlyWith({{arrivals, "bursts"}}),
+        Own(prefix + "times",
+            Form::TEXT,
+            "",
+            "A file with the times of the " + what +
+                " in seconds, one per line. This key applies only with `arrivals: recorded`.")
+            .As(Shape::FILE),
+        OwnParameters(prefix + "parameters", "the arrival process plug-in"),
+    };
+}
+
 } // namespace
+
+void
+NodeGroup::ReadSection(ScenarioFields& scenario,
+                       const std::string& name,
+                       uint32_t nodes,
+                       Time interval)
+{
+    const auto prefix = name + ".";
+    section = name;
+    count = nodes;
+    parameters = GetField(scenario.GetValue(), prefix + "parameters");
+    times = ReadArrivalFields(scenario, prefix, interval);
+    for (const char* field : {"arrivals", "interval", "jitter", "burstLength", "pause"})
+    {
+        fields[field] = scenario.GetText(prefix + field);
+    }
+    if (!interval.IsZero())
+    {
+        fields["interval"] = quantity::FormatTime(interval);
+    }
+}
 
 void
 NodeGroup::Read(ScenarioFields& entry)
@@ -50,30 +139,7 @@ NodeGroup::Read(ScenarioFields& entry)
     section = entry.GetName("").substr(0, entry.GetName("").rfind('['));
     count = static_cast<uint32_t>(entry.GetCount("count"));
     parameters = GetField(entry.GetValue(), "parameters");
-    const auto arrivals = entry.FindText("arrivals");
-    if (entry.Find("times"))
-    {
-        if (entry.FindWritten("arrivals") && arrivals != "recorded")
-        {
-            entry.Refuse("arrivals", "recorded, because times names a file");
-        }
-        entry.Set("arrivals", "recorded");
-        times =
-            ReadTimes(entry.GetText("times"), entry.GetLocation("times"), entry.GetName("times"));
-    }
-    else if (arrivals == "recorded")
-    {
-        entry.Refuse("times", "a string");
-    }
-    else if (arrivals == "periodic")
-    {
-        entry.Attempt({}, [&entry] {
-            if (entry.GetTime("jitter") > entry.GetTime("interval"))
-            {
-                entry.Refuse("jitter", "at most the interval, " + entry.GetText("interval"));
-            }
-        });
-    }
+    times = ReadArrivalFields(entry, "");
     for (const auto& [field, location, value] : entry.GetValue().entries)
     {
         if (value.IsScalar())
@@ -92,7 +158,7 @@ NodeGroup::Configure(ObjectBase& object) const
     {
         for (const auto& [field, text] : fields)
         {
-            const auto& key = ScenarioSchema::Get(section + "[]." + field);
+            const auto& key = GetFieldKey(section, field);
             TypeId::AttributeInformation attribute;
             if (key.GetTypeName() == type.GetName() &&
                 type.LookupAttributeByName(key.GetAttribute(), &attribute))
@@ -114,7 +180,7 @@ NodeGroup::ConfigureArrivals(ArrivalSchedule& schedule, const std::string& node)
     Configure(schedule);
     schedule.SetTimes(times);
     const auto& arrivals = fields.at("arrivals");
-    if (!IsAmong(arrivals, ScenarioSchema::Get(section + "[].arrivals").GetChoices()))
+    if (!IsAmong(arrivals, GetFieldKey(section, "arrivals").GetChoices()))
     {
         schedule.SetSource(OWN_ARRIVALS.Make(arrivals, parameters, node));
     }
@@ -140,27 +206,13 @@ NodeGroup::CountMessages(Time duration) const
 std::vector<ScenarioKey>
 ListArrivalKeys(const std::string& groups, const std::string& what)
 {
-    using namespace keytable;
-    const std::string type = "ArrivalSchedule";
-    return {
-        Attribute(groups + "[].arrivals", type, "Arrivals")
-            .WithChoices({"periodic", "poisson", "bursts", "recorded"})
-            .OrOwn(OWN_ARRIVALS.kind),
-        Attribute(groups + "[].interval", type, "Interval")
-            .OnlyWith({{"arrivals", "recorded", true}})
-            .AsSetting("time between " + what),
-        Attribute(groups + "[].jitter", type, "Jitter").OnlyWith({{"arrivals", "periodic"}}),
-        Attribute(groups + "[].burstLength", type, "BurstLength")
-            .OnlyWith({{"arrivals", "bursts"}}),
-        Attribute(groups + "[].pause", type, "Pause").OnlyWith({{"arrivals", "bursts"}}),
-        Own(groups + "[].times",
-            Form::TEXT,
-            "",
-            "A file with the times of the " + what +
-                " in seconds, one per line. This key applies only with `arrivals: recorded`.")
-            .As(Shape::FILE),
-        OwnParameters(groups + "[].parameters", "the arrival process plug-in"),
-    };
+    return MakeArrivalKeys(groups + "[].", "arrivals", what);
+}
+
+std::vector<ScenarioKey>
+ListSectionArrivalKeys(const std::string& section, const std::string& what)
+{
+    return MakeArrivalKeys(section + ".", section + ".arrivals", what);
 }
 
 std::vector<std::string>

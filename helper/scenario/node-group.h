@@ -53,6 +53,11 @@ struct NodeGroup
     /// @throws ScenarioError if its arrivals do not fit each other
     void Read(ScenarioFields& entry);
 
+    /// Takes the fields of ListSectionArrivalKeys, for @p nodes that all follow them.
+    /// @param name of the section @param interval overrides the field of that name unless it is 0
+    /// @throws ScenarioError if its arrivals do not fit each other
+    void ReadSection(ScenarioFields& scenario, const std::string& name, uint32_t nodes, Time interval);
+
     /// Sets those attributes of an object that fields stand for. The fields must not change later.
     void Configure(ObjectBase& object) const;
 
@@ -77,6 +82,9 @@ struct NodeGroup
 /// @return the fields that say when the nodes of a list of groups send.
 /// @param groups its dotted name @param what they send, such as messages
 std::vector<ScenarioKey> ListArrivalKeys(const std::string& groups, const std::string& what);
+
+/// @return the same as keys directly in a section, all of whose nodes send alike.
+std::vector<ScenarioKey> ListSectionArrivalKeys(const std::string& section, const std::string& what);
 
 /// @return how many nodes all groups have.
 template <typename Group>

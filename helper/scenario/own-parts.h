@@ -21,6 +21,7 @@ namespace ns3
 namespace iotledger
 {
 
+class BlockCutRule;
 class Chaincode;
 class DeviceNode;
 class DeviceProgram;
@@ -119,6 +120,10 @@ inline constexpr OwnKind<std::function<Time()>, const std::string&> OWN_ARRIVALS
 /// Made for each worker and round.
 inline constexpr OwnKind<std::unique_ptr<RateController>, const RateContext&> OWN_RATE_CONTROLLERS{
     "rate controller"};
+
+/// Made for each orderer and channel, each time the orderer starts, with the orderer's name.
+inline constexpr OwnKind<std::shared_ptr<BlockCutRule>, const std::string&> OWN_CUT_RULES{
+    "cutting rule"};
 
 /// Called when the times of faults begin to count. It may call SharedNetwork::AddFault from then
 /// on.

@@ -294,7 +294,16 @@ ScenarioSweep::Diagnose(const ScenarioValue& scenario,
 {
     const auto relations = m_lacksAxis ? ScenarioRelations::IGNORED : ScenarioRelations::CHECKED;
     ValuesByType cache;
-    SweepWarnings warnings;
+    std::map<std::string, ScenarioLocation> axes;
+    const auto sweep = GetField(scenario, "sweep");
+    for (const auto& axis : sweep.entries)
+    {
+        if (axis.value.items.size() > 1)
+        {
+            axes[axis.key] = axis.value.location;
+        }
+    }
+    SweepWarnings warnings(std::move(axes));
     const auto check = [&](const ScenarioValue& point) {
         const ScenarioPoint checked(point, relations, cache, &errors);
         visit(checked);

@@ -36,6 +36,12 @@ ExplainNoEffect(const ScenarioKey& key,
         const auto& field = conditions->front().key;
         return "no effect with " + field + ": " + map.FindPath(field)->text;
     }
+    // A number whose zero leaves the choice to other keys.
+    if (const auto& [other, value, isExcluded] = conditions->front();
+        !isExcluded && (value == "0" || value == "0s") && map.FindPath(other))
+    {
+        return "no effect with " + other + ": " + map.FindPath(other)->text;
+    }
     std::string reason;
     for (const auto& [other, value, isExcluded] : *conditions)
     {

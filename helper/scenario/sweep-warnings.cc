@@ -39,13 +39,45 @@ GetMostDoubts(DiagnosticCode code)
     }
 }
 
+const std::string SWEEP = "sweep.";
+
 } // namespace
+
+SweepWarnings::SweepWarnings(std::map<std::string, ScenarioLocation> axes)
+    : m_axes(std::move(axes))
+{
+}
+
+std::vector<Diagnostic>
+SweepWarnings::NameAxes(const std::vector<Diagnostic>& warnings) const
+{
+    std::vector<Diagnostic> named;
+    for (const auto& warning : warnings)
+    {
+        const std::size_t before = named.size();
+        for (const auto& [key, location] : m_axes)
+        {
+            const bool isOfAxis = key == warning.key || key.rfind(warning.key + ".", 0) == 0;
+            if (isOfAxis && warning.code == DiagnosticCode::NO_EFFECT)
+            {
+                named.push_back(warning);
+                named.back().key = SWEEP + key;
+                named.back().location = location;
+            }
+        }
+        if (named.size() == before)
+        {
+            named.push_back(warning);
+        }
+    }
+    return named;
+}
 
 void
 SweepWarnings::AddPoint(const std::vector<Diagnostic>& warnings)
 {
     ++m_points;
-    for (const auto& warning : warnings)
+    for (const auto& warning : NameAxes(warnings))
     {
         // Each value of an axis may have its own line, but a doubt about the key is said once.
         const bool isOfKey =
@@ -88,6 +120,13 @@ SweepWarnings::Get() const
             if (++counts[{warning.code, warning.key}] <= GetMostDoubts(warning.code) || ofAll)
             {
                 chosen.push_back(warning);
+            }
+            else if (warning.code == DiagnosticCode::NO_EFFECT &&
+                     warning.key.rfind(SWEEP, 0) == 0 &&
+                     m_axes.count(warning.key.substr(SWEEP.size())) > 0)
+            {
+                chosen.push_back(warning);
+                chosen.back().reason = "at some points, " + warning.reason;
             }
         }
     }

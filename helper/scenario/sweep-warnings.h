@@ -29,10 +29,13 @@ namespace iotledger
 class SweepWarnings
 {
   public:
+    /// @param axes where each key that has several values is written in the sweep
+    explicit SweepWarnings(std::map<std::string, ScenarioLocation> axes);
+
     void AddPoint(const std::vector<Diagnostic>& warnings);
 
-    /// @return the warnings of all points, then the doubts about some. A warning has no value if
-    /// its points differ in that.
+    /// @return the warnings of all points, then the doubts about some, and the swept keys that have
+    /// no effect at some. A warning has no value if its points differ in that.
     std::vector<Diagnostic> Get() const;
 
   private:
@@ -48,6 +51,11 @@ class SweepWarnings
     using Identity =
         std::tuple<DiagnosticCode, std::string, int, std::string, std::string, std::string>;
 
+    /// @return the warnings, where one of a swept key, or a map of them, without effect names the
+    /// axis.
+    std::vector<Diagnostic> NameAxes(const std::vector<Diagnostic>& warnings) const;
+
+    std::map<std::string, ScenarioLocation> m_axes;
     std::size_t m_points{0};
     std::vector<Seen> m_seen;
     std::map<Identity, std::size_t> m_indices; //!< in m_seen

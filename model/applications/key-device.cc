@@ -252,9 +252,9 @@ KeyDevice::Send()
     IOT_LOG_INFO(KeyDevice,
                  GetClientId() << " has " << m_payloadSize << " B for "
                                << (sscp ? m_topic : recipient.GetName()));
-    GetSender()->Enqueue(recipient,
-                         SharedBytes::Zeros(m_payloadSize),
-                         sscp ? sscptopic::Data(m_topic) : mtptopic::DATA);
+    GetSender()->Offer(recipient,
+                       SharedBytes::Zeros(m_payloadSize),
+                       sscp ? sscptopic::Data(m_topic) : mtptopic::DATA);
 }
 
 } // namespace iotledger

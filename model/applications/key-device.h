@@ -27,8 +27,8 @@ namespace iotledger
  *
  * With MTP, it begins to send when it has registered and knows a recipient's key. With SSCP, it
  * begins when it has registered and knows the key of its Topic. It verifies one key at a time, and
- * later operations wait for their turn. The attributes Mtp, Sender and Sscp lead to the trace
- * sources of the protocols.
+ * later operations wait in its MtpSender's queue. The attributes Mtp, Sender and Sscp lead to the
+ * trace sources of the protocols.
  */
 class KeyDevice : public MqttClient, public PacedSender
 {

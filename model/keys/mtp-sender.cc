@@ -6,11 +6,13 @@
 
 #include "mtp-sender.h"
 
+#include "ns3/cause-observer.h"
 #include "ns3/class-log.h"
 #include "ns3/fresh-data.h"
 #include "ns3/mtp-topic.h"
 #include "ns3/random-bytes.h"
 #include "ns3/simulator.h"
+#include "ns3/uinteger.h"
 
 namespace ns3
 {
@@ -28,6 +30,23 @@ MtpSender::GetTypeId()
                             .SetParent<Object>()
                             .SetGroupName("IotLedger")
                             .AddConstructor<MtpSender>()
+                            .AddAttribute("QueueLimit",
+                                          "Maximum number of operations that wait in a device's "
+                                          "queue while the device verifies a key and encrypts the "
+                                          "data of an earlier one. Further operations are dropped. "
+                                          "The default has no source, because Hsu and Lu describe "
+                                          "no queue.",
+                                          UintegerValue(100),
+                                          MakeUintegerAccessor(&MtpSender::m_queueLimit),
+                                          MakeUintegerChecker<uint32_t>())
+                            .AddTraceSource("Offered",
+                                            "An operation of a load is due",
+                                            MakeTraceSourceAccessor(&MtpSender::m_offered),
+                                            "ns3::iotledger::MtpSender::StartedCallback")
+                            .AddTraceSource("Dropped",
+                                            "An operation of a load will never start",
+                                            MakeTraceSourceAccessor(&MtpSender::m_dropped),
+                                            "ns3::iotledger::MtpSender::DroppedCallback")
                             .AddTraceSource("Started",
                                             "A verification has started",
                                             MakeTraceSourceAccessor(&MtpSender::m_started),
@@ -99,7 +118,8 @@ MtpSender::Begin(Outgoing outgoing)
     const KeyOwner recipient = outgoing.recipient.owner;
     m_verification->Cancel();
     m_isVerifying = true;
-    const uint32_t number = ++m_number;
+    m_number = outgoing.offered > 0 ? outgoing.offered : ++m_numbered;
+    const uint32_t number = m_number;
     IOT_LOG_INFO(MtpSender,
                  "device" << m_settings.number << " verifies the key of " << recipient.GetName());
     m_started(m_settings.number, number, recipient);
@@ -131,7 +151,8 @@ MtpSender::Enqueue(const KeyOwner& recipient,
                    const std::string& topic,
                    VerificationStrategy::EndedCallback verified)
 {
-    m_waiting.push_back({{recipient, SharedBytes()}, payload, topic, std::move(verified)});
+    m_waiting.push_back(
+        {{recipient, SharedBytes()}, payload, topic, std::move(verified), 0, Simulator::Now()});
     if (!m_next.IsSet())
     {
         SendNext();
@@ -139,12 +160,58 @@ MtpSender::Enqueue(const KeyOwner& recipient,
 }
 
 void
+MtpSender::Offer(const KeyOwner& recipient, const SharedBytes& payload, const std::string& topic)
+{
+    const uint32_t number = ++m_numbered;
+    m_offered(m_settings.number, number, recipient);
+    const bool isBusy = m_isVerifying || m_isEncrypting;
+    const uint64_t room = uint64_t{m_queueLimit} + (isBusy ? 0 : 1); // the first one starts now
+    if (m_isDown || m_waiting.size() >= room)
+    {
+        IOT_LOG_INFO(MtpSender, "device" << m_settings.number << " drops an operation");
+        m_dropped(m_settings.number, number, topic, m_isDown ? Drop::DOWN : Drop::QUEUE_FULL);
+        return;
+    }
+    if (auto* causes = CauseObserver::Get())
+    {
+        causes->Begin(m_client->GetNode()->GetId(), "key verification");
+        causes->Hold({this, number});
+    }
+    m_waiting.push_back(
+        {{recipient, SharedBytes()}, payload, topic, nullptr, number, Simulator::Now()});
+    if (!isBusy && !m_next.IsSet())
+    {
+        PlanNext();
+    }
+}
+
+Time
+MtpSender::GetQueueWait() const
+{
+    return m_waiting.empty() ? Time() : Simulator::Now() - m_waiting.front().due;
+}
+
+void
+MtpSender::ClearQueue()
+{
+    m_waiting.clear();
+    m_next.Cancel();
+}
+
+void
 MtpSender::Crash()
 {
     ++m_crashes;
     m_isDown = true;
-    m_waiting.clear();
+    m_isEncrypting = false;
     m_next.Cancel();
+    for (const auto& lost : std::exchange(m_waiting, {}))
+    {
+        if (lost.offered > 0)
+        {
+            m_dropped(m_settings.number, lost.offered, lost.topic, Drop::CRASHED);
+        }
+    }
     m_verification->Forget();
     if (m_isVerifying)
     {
@@ -184,13 +251,28 @@ MtpSender::DoDispose()
 void
 MtpSender::SendNext()
 {
-    if (m_isVerifying)
+    if (m_isVerifying || m_isEncrypting)
     {
         return; // its end calls this again
     }
     auto next = std::move(m_waiting.front());
     m_waiting.pop_front();
+    if (auto* causes = CauseObserver::Get(); causes && next.offered > 0)
+    {
+        causes->Resume({this, next.offered},
+                       CauseObserver::Kind::QUEUE,
+                       "wait in the sender's queue");
+    }
     Begin(std::move(next));
+}
+
+void
+MtpSender::PlanNext()
+{
+    if (!m_waiting.empty())
+    {
+        m_next.Set(Time(), [this] { SendNext(); });
+    }
 }
 
 void
@@ -212,10 +294,7 @@ MtpSender::EndVerification(const Outgoing& outgoing, VerificationResult result)
     {
         Simulator::ScheduleNow([verified = outgoing.verified, result] { verified(result); });
     }
-    if (!m_waiting.empty())
-    {
-        m_next.Set(Time(), [this] { SendNext(); });
-    }
+    PlanNext();
 }
 
 void
@@ -236,6 +315,7 @@ MtpSender::Encrypt(const Outgoing& outgoing)
     }
     IOT_LOG_DEBUG(MtpSender,
                   "device" << m_settings.number << " encrypts " << payload.GetSize() << " B");
+    m_isEncrypting = outgoing.offered > 0;
     m_strand->Submit(sealed.cost,
                      [this, data, topic = outgoing.topic, number = m_number, crashes = m_crashes] {
                          if (crashes != m_crashes)
@@ -246,6 +326,10 @@ MtpSender::Encrypt(const Outgoing& outgoing)
                          if (data)
                          {
                              Publish(topic, *data);
+                         }
+                         if (std::exchange(m_isEncrypting, false))
+                         {
+                             PlanNext();
                          }
                      });
 }

@@ -106,6 +106,16 @@ def test_the_required_quantity_is_plotted_first_and_no_line_hides_another(tmp_pa
     assert [line["y0"] for line in plot["layout"]["shapes"]] == pytest.approx([30])
 
 
+def test_a_logarithmic_axis_shows_the_points_beyond_the_required_value(tmp_path: Path) -> None:
+    scenario = {**TRAFFIC, "require": "p95 latency < 30ms"}
+
+    il.sweep(scenario, {"network.link.delay": ["5ms", "400ms"]}, out=tmp_path, jobs=1)
+
+    _, plot = first_screen(tmp_path)
+    low, high = plot["layout"]["yaxis"]["range"]
+    assert 10**low < min(plot["data"][0]["y"]) < 30 < max(plot["data"][0]["y"]) < 10**high
+
+
 def test_a_report_has_its_name_one_verdict_and_failures_first(tmp_path: Path) -> None:
     faults = [crash(5, duration="5s")]
     scenario = {**TRAFFIC, "answer": ["loss"], "require": "loss < 1%", "faults": faults}

@@ -130,7 +130,11 @@ def test_the_points_of_a_sweep_over_the_type_differ_only_in_it():
     "fabric, more, keys",
     [
         ("OrdererType: BFT, BatchTimeout: 2s", "", ["fabric.BatchTimeout"]),
-        ("OrdererType: BFT", "sweep: { fabric.BatchTimeout: [1s, 2s] }", ["fabric.BatchTimeout"]),
+        (
+            "OrdererType: BFT",
+            "sweep: { fabric.BatchTimeout: [1s, 2s] }",
+            ["sweep.fabric.BatchTimeout"],
+        ),
         (
             "OrdererType: BFT, BatchSize: { PreferredMaxBytes: 1MB }",
             "",

@@ -81,3 +81,31 @@ def test_the_table_of_trace_sources_is_that_of_the_program():
     assert {name: values.split(", ") for name, values in rows} == {
         name: list(values) for name, values in il.trace_sources().items()
     }
+
+
+@pytest.mark.long
+def test_the_rule_of_the_page_on_cutting_rules_lowers_the_latency(tmp_path):
+    (tmp_path / "rules.py").write_text(blocks_in("cutting-rules.rst", "python")[0])
+    (tmp_path / "rules.yaml").write_text(blocks_in("cutting-rules.rst", "yaml")[0])
+
+    said = call("run", "rules.yaml", "--set", "sweep.repetitions=1", cwd=tmp_path)
+
+    assert said[2] == 0, said
+    study = il.Result(tmp_path / "results" / "rules")
+    built_in, after_pause = study.transactions.groupby("point")["latency_s"].mean()
+    assert after_pause < built_in / 2 and "pause" in set(study.blocks["reason"])
+
+
+@pytest.mark.long
+def test_the_load_of_the_page_on_the_protocols_saturates_and_is_plotted(tmp_path):
+    (tmp_path / "load.yaml").write_text(blocks_in("protocols.rst", "yaml")[0])
+    (tmp_path / "page.py").write_text(blocks_in("protocols.rst", "python")[0])
+
+    said = call("run", "load.yaml", "--set", "sweep.repetitions=2", cwd=tmp_path)
+    python("page.py", cwd=tmp_path).communicate()
+
+    assert said[2] == 0, said
+    summary = il.Result(tmp_path / "results" / "load").summary
+    rates = summary.loc[summary["quantity"] == "pubcheck.throughput", "mean"]
+    assert rates.iloc[0] == pytest.approx(200, rel=0.05) and rates.iloc[-1] < 1000
+    assert (tmp_path / "load.pdf").stat().st_size > 5000

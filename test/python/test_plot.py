@@ -87,12 +87,8 @@ def test_the_line_is_the_percentile_of_the_summary_and_the_band_is_of_the_runs(s
 
 def test_the_end_of_a_name_gives_panels_of_one_column_with_one_legend(study):
     figure = study.plot(["latency", "valve.publish.success"], x="qos")
-    assert [axes.get_title() for axes in figure.axes] == [
-        "sensor.publish",
-        "valve.publish",
-        "valve.publish",
-    ]
-    assert figure.axes[2].get_ylabel() == "mean success [%]"
+    assert [axes.get_title() for axes in figure.axes] == ["sensor", "valve", ""]
+    assert figure.axes[2].get_ylabel() == "delivery rate [%]"
     assert list(figure.axes[2].lines[0].get_ydata()) == [50, 50]
     assert [text for text in texts(figure) if text.endswith("0ms")] == ["0ms", "10ms", "20ms"]
     assert figure.get_figwidth() <= 3.5
@@ -157,7 +153,7 @@ def test_a_single_run_has_a_bar_for_each_quantity(tmp_path):
     )
     figure = result.plot("latency", "max")
     assert [bar.get_height() for bar in figure.axes[0].patches] == pytest.approx([30, 50])
-    assert texts(figure)[:2] == ["sensor.publish", "valve.publish"]
+    assert texts(figure)[:2] == ["sensor", "valve"]
 
 
 def test_text_is_text_in_files_also_of_the_callers_figure(study):

@@ -65,7 +65,8 @@ def test_the_column_of_ten_devices_is_a_prediction():
 
     limits = {(row.condition, row.role, row.limit_percent) for row in rows}
     assert limits == {("3 devices", "fitted", 10.0), ("10 devices", "predicted", 20.0),
-                      ("100 devices", "fitted", 10.0)}
+                      ("100 devices", "fitted", 10.0),
+                      ("3 devices", "not fitted", 20.0), ("100 devices", "not fitted", 20.0)}
 
 
 @pytest.mark.parametrize("simulated, holds", [(1.1, True), (0.9, True), (1.11, False),

@@ -36,8 +36,10 @@ COMPILE = (
     "-fno-diagnostics-show-caret",
 )
 INCLUDE = re.compile(r"^#include .*\n", re.MULTILINE)
-# These show the eight kinds of plug-ins, which must need no private header.
-PROGRAMS = tuple(ROOT / "examples" / f"own-{name}.cc" for name in ("parts", "load", "consensus"))
+# These show the nine kinds of plug-ins, which must need no private header.
+PROGRAMS = tuple(
+    ROOT / "examples" / f"own-{name}.cc" for name in ("parts", "load", "consensus", "cut-rule")
+)
 PRELUDE = """\
 #include "ns3/iot-ledger-module.h"
 #include "ns3/ipv4-interface.h"

@@ -21,6 +21,7 @@ EVENT_COUNT = "NAME events"
 STAGE, CAUSE, ATTACKS = "slowest stage", "cause of loss", "successful attacks"
 # What answers and plots call the stages of a latency, by the last step of their names.
 STAGE_LABELS = {
+    "queue": "wait in the sender's queue",
     "keygen": "key generation",
     "crypto": "cryptography",
     "network": "network",
@@ -72,9 +73,9 @@ UTILIZATIONS = {
 
 _THROUGHPUT = (
     "the number of successes, divided by the time from the first start to the last start or "
-    "success. For the messages of traffic and the requests of platform, that time is at least the "
-    "section's duration, unless the run is shorter. A message counts once for each subscriber that "
-    "receives it"
+    "success. For the messages of traffic, the requests of platform and key verification under "
+    "load, that time is at least the section's duration, or lasts until timeLimit if that is "
+    "earlier. A message counts once for each subscriber that receives it"
 )
 _BUSIEST = "the mean utilization of the busiest {} after the warm-up; max gives the highest sample"
 
@@ -233,7 +234,7 @@ _KEY_VERIFICATION = Family(
         ),
         *(
             Definition(f"<operation>.{part}", "s", TABLES["operations"]["columns"][f"{part}_s"][2])
-            for part in ("keygen", "crypto", "network", "broker", "device")
+            for part in ("queue", "keygen", "crypto", "network", "broker", "device")
         ),
         Definition(
             "pubcheck.bytes",
@@ -667,7 +668,13 @@ _BLOCKS = Family(
     "The blocks with transactions that peers committed during the workload. Blocks that configure "
     "a channel or deploy a chaincode are excluded.",
     [
-        Definition("block.transactions", "1", "the number of transactions in a block", ""),
+        Definition(
+            "block.transactions",
+            "1",
+            "the number of transactions in a block",
+            "",
+            "number of transactions in a block",
+        ),
         Definition("block.bytes", "B", "the size of the encoded block", label="size of a block"),
         Definition(
             "block.interval",

@@ -47,10 +47,13 @@ INPUT_KEYS: dict[str, str] = {
     "fabric.collections": "contents",
     "fabric.configtx": "contents",
     "fabric.costs": "profile",
+    "fabric.cutRule": "code",
     "fabric.indexes": "contents",
     "faultSchedule.program": "code",
     "hosts.*.profile": "profile",
     "include": "contents",
+    "keyVerification.arrivals": "code",
+    "keyVerification.times": "file",
     "keyVerification.verification.type": "code",
     "keyVerification.verification.underlying": "code",
     "mqtt.profile": "profile",
@@ -453,6 +456,12 @@ CAUSES: dict[str, dict[str, Any]] = {
         "key": "fabric.BatchSize.AbsoluteMaxBytes",
         "meaning": "The transaction is larger than the orderers accept.",
     },
+    "sender-queue-full": {
+        "kind": "overload",
+        "text": "dropped by the sender",
+        "key": "keyVerification.queueLimit",
+        "meaning": "The data was due while its sender's queue for key verification was full.",
+    },
 }
 
 # What each type of fault does, by the section that it needs.
@@ -780,7 +789,8 @@ TABLES: dict[str, dict[str, Any]] = {
                 "text", "",
                 "Why the block was cut: count (it reached MaxMessageCount), bytes (the next transaction would "
                 "exceed the block size limit), timeout (the batch timeout expired), oversize (a transaction "
-                "exceeded PreferredMaxBytes) or config (a configuration update needed its own block)."),
+                "exceeded PreferredMaxBytes) or config (a configuration update needed its own block). A plug-in "
+                "(fabric.cutRule) gives reasons of its own, or timer if the timer that it set expired."),
             "transactions": (
                 "integer", "",
                 "Number of transactions in the block, including invalid ones and those of real programs "
@@ -1174,7 +1184,9 @@ TABLES: dict[str, dict[str, Any]] = {
                 "contain the cell's name. MQTT clients and bridges have the kind window (QoS 1 and 2 messages "
                 "that wait for the client's own in-flight window). Peers have the kind private-data (commits that"
                 " wait for private data from other peers). A BFT leader has the kind consensus: the share of time"
-                " in which it decides blocks, one at a time, where a half-full block counts half."),
+                " in which it decides blocks, one at a time, where a half-full block counts half. Under load, "
+                "devices have the kind verification (operations that wait until the device has verified the keys "
+                "of earlier ones)."),
             "role": ("text", "", "Role of the nodes."),
             "node": (
                 "text", "",
@@ -1355,7 +1367,7 @@ TABLES: dict[str, dict[str, Any]] = {
             "arrivals": (
                 "text", "",
                 "Arrival process of each node's messages or requests, such as periodic. Empty except for "
-                "publishers and applications."),
+                "publishers, applications and key verification under load."),
             "interval_s": (
                 "real", "s",
                 "Mean time between two arrivals; with bursts, within a burst. Empty if it is unknown."),
@@ -1391,9 +1403,9 @@ TABLES: dict[str, dict[str, Any]] = {
     "operations": {
         "row": (
             "One row per operation of the key verification protocols, and one per attack attempt that was "
-            "accepted or refused. The five stages (keygen_s, crypto_s, network_s, broker_s and device_s) add up "
-            "to the latency exactly. The stages are measured along the operation's critical path, which is the "
-            "chain of messages that finished last."),
+            "accepted or refused. The six stages (queue_s, keygen_s, crypto_s, network_s, broker_s and device_s) "
+            "add up to the latency exactly. The stages are measured along the operation's critical path, which is"
+            " the chain of messages that finished last."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -1418,14 +1430,19 @@ TABLES: dict[str, dict[str, Any]] = {
                 "pubcheck and datasend, this column counts all devices, even if the sender asks only some of "
                 "them. For the operation topic-register, this column counts the devices to which the broker "
                 "announces the topic's key."),
-            "start_s": ("real", "s", "When the operation started."),
+            "start_s": (
+                "real", "s",
+                "When the operation started. Under load (keyVerification.duration), a pubcheck starts when it is "
+                "due, even if it then waits in the sender's queue."),
             "end_s": ("real", "s", "When the operation ended."),
             "latency_s": ("real", "s", "Time from start_s to end_s; 0 for an attack."),
             "outcome": (
                 "text", "",
-                "How the operation ended: ok, mismatch (verification found a different key), timeout or "
-                "undeliverable (the data could not be sent, delivered or decrypted). The outcome of an attack is "
-                "accepted or refused."),
+                "How the operation ended: ok, mismatch (verification found a different key), timeout, "
+                "undeliverable (the data could not be sent, delivered or decrypted), dropped (the sender's queue "
+                "was full), sender-down (the sender had crashed, or crashed while the operation was in its queue)"
+                " or in-flight (timeLimit ended a run under load before the operation had ended). The outcome of "
+                "an attack is accepted or refused."),
             "keygen_s": (
                 "real", "s",
                 "Part of the latency spent generating key pairs, on devices and, with the protocol SSCP, on the "
@@ -1450,6 +1467,10 @@ TABLES: dict[str, dict[str, Any]] = {
                 "Bytes of the operation's PUBLISH packets (or their TLS records) to and from the broker. If the "
                 "broker announces several public keys in one message, that message counts toward the operation "
                 "that registered the first key."),
+            "queue_s": (
+                "real", "s",
+                "Part of the latency spent in the sender's queue, until the sender has verified the keys and "
+                "encrypted the data of its earlier operations. Only a pubcheck under load has this stage."),
         },
     },
     "parameters": {
@@ -2744,3 +2765,4 @@ class Cause:
     DELIVER_LIMIT = "deliver-limit"
     REQUEST_TOO_LARGE = "request-too-large"
     ENVELOPE_TOO_LARGE = "envelope-too-large"
+    SENDER_QUEUE_FULL = "sender-queue-full"

@@ -5,14 +5,16 @@
 
 from __future__ import annotations
 
+import functools
 import os
 import re
 from pathlib import Path
 
 PACKAGE = Path(__file__).resolve().parents[1]
 try:
-    from ..installed import DATA, VERSION
+    from ..installed import COMMIT, DATA, VERSION
 except ImportError:
+    COMMIT = None  # `find_commit` asks git
     DATA = PACKAGE.parents[1]
     _citation = (DATA / "CITATION.cff").read_text(encoding="utf-8")
     VERSION = re.findall("^version: (.+)$", _citation, re.MULTILINE)[0]
@@ -23,6 +25,32 @@ PROFILES = DATA / "profiles"
 OWN_PROFILES = "IOT_LEDGER_PROFILES"
 SCENARIOS = DATA / "scenarios"
 SCHEMA = DATA / "schema" / "scenario.schema.json"
+
+
+@functools.cache
+def find_commit() -> str:
+    """Return the commit of the program's sources; empty if it is not known.
+
+    It ends in `-dirty` if a tracked file has changes that are not committed.
+    """
+    if COMMIT is not None:
+        return str(COMMIT)
+    if not (DATA / ".git").exists():  # a surrounding repository, such as ns-3's, is another's
+        return ""
+    import subprocess
+
+    status = ["status", "--porcelain=v2", "--branch", "--untracked-files=no"]
+    try:
+        lines = subprocess.run(
+            ["git", "--no-optional-locks", "-C", str(DATA), *status],
+            capture_output=True,
+            check=True,
+        ).stdout
+    except (OSError, subprocess.CalledProcessError):
+        return ""
+    commit = re.search(rb"^# branch\.oid ([0-9a-f]+)$", lines, re.MULTILINE)
+    is_dirty = re.search(rb"^[^#]", lines.rstrip(), re.MULTILINE)
+    return commit[1].decode() + ("-dirty" if is_dirty else "") if commit else ""
 
 
 def find_scenario(given: Path) -> Path:

@@ -21,6 +21,12 @@ def add_parser(commands: Commands) -> None:
     )
     report.add_argument("folder", metavar="DIR", type=to_path)
     add_all(report)
+    report.add_argument(
+        "--methods",
+        action="store_true",
+        help="print only a paragraph for the methods section of a paper: the versions, fidelity, "
+        "seeds, confidence intervals, origin of the costs, and citation",
+    )
     report.set_defaults(command=execute)
 
 
@@ -31,6 +37,11 @@ def execute(options: argparse.Namespace) -> int:
 
     printer = Printer(options.prints_all)
     try:
+        if options.methods:
+            from .._results.result import Result
+
+            print(Result(options.folder).methods)
+            return DONE
         if result := cpp_results.find(options.folder):
             tables = cpp_report.publish(result, printer)
         else:
@@ -40,6 +51,8 @@ def execute(options: argparse.Namespace) -> int:
     except BrokenPipeError:
         raise
     except OSError as error:
+        if options.methods and not error.strerror:  # its text names the folder
+            raise BadInput(error) from None
         raise BadInput(f"{error.filename or options.folder}: {error.strerror or error}") from None
     print(f"report:  {tables.folder / 'report.html'}")
     return DONE

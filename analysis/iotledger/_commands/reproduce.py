@@ -42,6 +42,13 @@ def add_parser(commands: Commands) -> None:
         "a summary.csv (default: the bundled measurements)",
     )
     reproduce.add_argument(
+        "--figure",
+        metavar="N",
+        type=to_count,
+        help="for 'reproduce fabric': simulate and compare only this figure of the paper, from 9 "
+        "to 20 (default: all)",
+    )
+    reproduce.add_argument(
         "--jobs", metavar="N", type=to_count, help="number of parallel runs (default: one per core)"
     )
     reproduce.add_argument(
@@ -62,6 +69,7 @@ def execute(options: argparse.Namespace) -> int:
         fabric_3,
         fabric_3_faults,
         fabric_3_runs,
+        fabric_runs,
         fidelity,
         key_level,
         mqtt,
@@ -73,6 +81,10 @@ def execute(options: argparse.Namespace) -> int:
 
     if options.runs is not None and options.what != "validation":
         raise BadInput("reproduce: --runs applies only to 'validation'")
+    if options.figure is not None and options.what != "fabric":
+        raise BadInput("reproduce: --figure applies only to 'fabric'")
+    if options.figure not in (None, *fabric_runs.VARIED):
+        raise BadInput(f"--figure: expected a figure from 9 to 20, got '{options.figure}'")
     has_tcp = options.what in ("tcp", "all")
     if has_tcp and not places.DRIVER.is_file():
         if options.what == "tcp":
@@ -85,8 +97,8 @@ def execute(options: argparse.Namespace) -> int:
         out = options.out / "mqtt"
         code = _reproduce(out, lambda: mqtt.run(out, options.jobs))
     if code == DONE and options.what in ("fabric", "all"):
-        out = options.out / "fabric"
-        code = _reproduce(out, lambda: fabric.run(out, options.jobs))
+        out = options.out / (f"fabric-figure-{options.figure}" if options.figure else "fabric")
+        code = _reproduce(out, lambda: fabric.run(out, options.jobs, figure=options.figure))
     if code == DONE and options.what in ("validation", "all"):
         out = options.out / "validation"
         runs = options.runs or validation.MEASURED

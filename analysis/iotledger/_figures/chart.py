@@ -15,7 +15,7 @@ from typing import Iterable, Mapping, NamedTuple, Protocol, Sequence
 
 import pandas as pd
 
-from .._base.points import parse_quantity, short_labels, short_names, yaml_value
+from .._base.points import parse_quantity, short_labels, yaml_value
 from .._base.quantities import COLUMNS
 from . import figures
 
@@ -42,6 +42,9 @@ class Quantities(Protocol):
 
     def unit(self, name: str) -> str:
         """Return a quantity's unit, which is PERCENT for a share."""
+
+    def words(self, name: str) -> tuple[str, str]:
+        """Return what the report calls a quantity's subject, and what it measures of that."""
 
     def estimates(self, name: str, statistic: str) -> dict[int, Estimate]:
         """Return a quantity's statistic at each point that has it."""
@@ -98,6 +101,7 @@ def make(
         raise ValueError(f"statistic: expected one of {', '.join(STATISTICS)}, got {statistic!r}")
     estimates = {name: quantities.estimates(name, statistic) for name in names}
     units = {name: "1" if statistic == "count" else quantities.unit(name) for name in names}
+    words = {name: quantities.words(name) for name in names}
     swept = pd.DataFrame(list(points.values()))
     x, lines, is_line = _arrange(swept, _listed(by), x)
     if x is None:
@@ -109,14 +113,10 @@ def make(
                 for name in names
                 if units[name] == unit
             }
-            panels.append(_beside(of_unit, statistic, unit))
+            panels.append(_beside(of_unit, words, statistic, unit))
         return Chart(panels, "", [""])
 
-    spoken = {}
-    for key, name in short_names(list(swept)).items():
-        if name == "type":  # say what it is the type of
-            name = ".".join(key.split(".")[-2:])
-        spoken[key] = figures.spoken(name)
+    spoken = {key: figures.axis_name(key, list(swept)) for key in swept}
     shown = {key: _shown(swept[key].unique()) for key in swept}
     point_at = {
         tuple(values[key] for key in (*lines, x)): point for point, values in points.items()
@@ -126,16 +126,19 @@ def make(
         {place[:-1] for place in point_at},
         key=lambda values: [order[key][value] for key, value in zip(lines, values)],
     )
-    across = _across(spoken[x], shown[x], is_line)
+    across = _across(spoken[x], shown[x], is_line, figures.UNITS.get(x, ""))
     panels = []
     for name in names:
         curves = []
         for values in series:
             curve_points = [point_at.get((*values, value), 0) for value in shown[x]]
             curves.append([estimates[name].get(point, Estimate()) for point in curve_points])
-        title = name.rpartition(".")[0]
-        panels.append(Panel(title, _name([name], statistic), units[name], across, curves))
-    legend = ", ".join(spoken[key] for key in lines)
+        title, measure = words[name]
+        panels.append(Panel(title, _name([measure], statistic), units[name], across, curves))
+    legend = ", ".join(
+        f"{spoken[key]} [{figures.UNITS[key]}]" if key in figures.UNITS else spoken[key]
+        for key in lines
+    )
     labels = [
         ", ".join(shown[key][value] for key, value in zip(lines, values)) for values in series
     ]
@@ -191,20 +194,29 @@ def _arrange(
     return x, lines + [key for key in rest if key != x], True
 
 
-def _name(quantities: Iterable[str], statistic: str) -> str:
-    """Return a name like `p95 latency`, or only the statistic if the quantities end differently."""
-    ends = {name.rpartition(".")[2] for name in quantities}
-    if len(ends) > 1:
+def _name(measures: Iterable[str], statistic: str) -> str:
+    """Return a name like `p95 latency`, or only the statistic if the measures differ."""
+    measure, *others = set(measures)
+    if others:
         return statistic
-    return f"count of {ends.pop()} values" if statistic == "count" else f"{statistic} {ends.pop()}"
+    if statistic == "count":
+        return f"count of {measure} values"
+    is_implied = statistic == "mean" and measure.endswith(("throughput", " rate", "loss"))
+    return measure if is_implied else f"{statistic} {measure}"
 
 
-def _beside(estimates: Mapping[str, Estimate], statistic: str, unit: str) -> Panel:
+def _beside(
+    estimates: Mapping[str, Estimate],
+    words: Mapping[str, tuple[str, str]],
+    statistic: str,
+    unit: str,
+) -> Panel:
     """Return a panel with quantities of one unit side by side."""
-    name = _name(estimates, statistic)
-    texts = [
-        quantity if name == statistic else quantity.rpartition(".")[0] for quantity in estimates
-    ]
+    name = _name((words[quantity][1] for quantity in estimates), statistic)
+    texts = []
+    for quantity in estimates:
+        subject, measure = words[quantity]
+        texts.append(f"{subject} {measure}".strip() if name == statistic else subject)
     return Panel("", name, unit, Across("", texts), [list(estimates.values())])
 
 
@@ -233,7 +245,7 @@ def _without_module(text: str) -> str:
     return match[1] if match else text
 
 
-def _across(name: str, shown: Mapping[str, str], is_line: bool) -> Across:
+def _across(name: str, shown: Mapping[str, str], is_line: bool, implied_unit: str) -> Across:
     quantities = [quantity for quantity in map(parse_quantity, shown) if quantity]
     units = {unit for _, unit in quantities} - {""}
     if not is_line or len(quantities) < max(len(shown), 2) or len(units) > 1:
@@ -242,5 +254,5 @@ def _across(name: str, shown: Mapping[str, str], is_line: bool) -> Across:
     if units:
         unit = units.pop()
     else:
-        unit = PERCENT if is_share else ""
+        unit = PERCENT if is_share else implied_unit
     return Across(name, list(shown.values()), [number for number, _ in quantities], unit)

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import io
 import math
+import textwrap
 from functools import partial
 from typing import Any, Iterable, Sequence
 
@@ -29,6 +30,9 @@ MORE_HEIGHT = 1.45  # of each panel below it [in]
 MOST_ROWS = 4  # of panels in one column; more stand in two
 LETTERS = 44  # about as many fit below a panel
 LEAST_GAP = 0.09  # between ticks at the swept values, as a share of the axis
+TICK_GAP = 3  # between the numbers of two ticks [pt]
+LETTERS_UP = 24  # about as many fit beside a panel
+MOST_SLANTED = 12  # texts below a panel; more stand upright
 MARKERS = "os^Dv<>PXh*"
 DASHES = ("-", "--", ":", "-.", (0, (5, 1, 1, 1, 1, 1)), (0, (8, 2)), (0, (1, 3)))
 HATCHES = ("", "////", "....", "xxxx", "\\\\\\\\", "----", "oo")
@@ -72,8 +76,39 @@ def draw(chart: Chart, ax: Axes | Iterable[Axes] | None) -> Figure:
         if chart.legend:
             _legend(given[0], handles[0], chart)
         figure = given[0].figure.figure  # also of axes in a subfigure
+    _thin_out_ticks(figure, figure.axes if ax is None else given, chart)
     figure.savefig = partial(_save, figure)
     return figure
+
+
+def _thin_out_ticks(figure: Figure, panel_axes: Sequence[Axes], chart: Chart) -> None:
+    """Remove the numbers below the panels that would touch their neighbours, but keep both ends."""
+    if not any(panel.across.numbers for panel in chart.panels):
+        return
+    figure.draw_without_rendering()
+    gap = TICK_GAP * figure.dpi / 72
+    for axes, panel in zip(panel_axes, chart.panels):
+        low, high = axes.get_xlim()
+        ticks = [
+            (place, label.get_window_extent())
+            for place, label in zip(axes.get_xticks(), axes.get_xticklabels())
+            if low <= place <= high
+        ]
+        if not panel.across.numbers or len(ticks) < 2:
+            continue
+        kept = ticks[:1]
+        for place, box in ticks[1:-1]:
+            if kept[-1][1].x1 + gap <= box.x0 and box.x1 + gap <= ticks[-1][1].x0:
+                kept.append((place, box))
+        kept.append(ticks[-1])
+        if len(kept) < len(ticks):
+            for other, of_other in zip(
+                panel_axes, chart.panels
+            ):  # some have no numbers of their own
+                if other is axes or (
+                    of_other.across == panel.across and not other.get_xticklabels()
+                ):
+                    other.set_xticks([place for place, _ in kept])
 
 
 def _save(figure: Figure, fname: Any, *arguments: Any, **options: Any) -> None:
@@ -111,6 +146,8 @@ def _new_figure(chart: Chart) -> Figure:
     for place, panel in enumerate(chart.panels):
         axes = figure.add_subplot(rows, columns, place + 1)
         handles = _draw_panel(axes, panel)
+        if place >= columns and chart.panels[place - columns].title == panel.title:
+            axes.set_title("")
         if place + columns < count and chart.panels[place + columns].across == panel.across:
             axes.set_xlabel("")
             axes.tick_params(labelbottom=False)
@@ -163,6 +200,8 @@ def _scale(name: str, values: Sequence[float], unit: str) -> tuple[float, str]:
     suited = math.sqrt(min(sizes) * max(sizes)) if figures.wide(sizes) else max(sizes)
     if unit == PERCENT:
         factor, shown = 0.01, unit
+    elif unit == "1/s":
+        factor, shown = 1.0, unit
     else:
         factor, shown = scale_for(suited, "B" if unit == "B/s" else unit)
     if not shown:
@@ -238,7 +277,7 @@ def _draw_panel(axes: Axes, panel: Panel) -> list[Any]:
                 capthick=0.8,
             )
     axes.set_title(plain(panel.title))
-    axes.set_ylabel(title)
+    axes.set_ylabel(textwrap.fill(title, LETTERS_UP, break_long_words=False))
     if known:
         _limit(axes, means, np.nan_to_num(halves), is_log, panel.unit == PERCENT)
     return handles
@@ -258,11 +297,17 @@ def _limit(axes: Axes, means: Any, halves: Any, is_log: bool, is_percent: bool) 
     _write_numbers(axes.yaxis)
 
 
-def _write_numbers(axis: Any) -> None:
-    """Label the ticks with plain numbers, also on a logarithmic axis."""
-    axis.set_major_formatter(
-        ticker.FuncFormatter(lambda value, _: f"{value:.9g}".replace("-", "\N{MINUS SIGN}"))
-    )
+def _write_numbers(axis: Any, shortens: bool = False) -> None:
+    """Label the ticks with plain numbers, also on a logarithmic axis.
+
+    @param shortens whether 2000 is written as 2k
+    """
+
+    def write(value: float, _position: int) -> str:
+        text = f"{value:.9g}".replace("-", "\N{MINUS SIGN}")
+        return figures.tick_text(text) if shortens else text
+
+    axis.set_major_formatter(ticker.FuncFormatter(write))
     axis.set_minor_formatter(ticker.NullFormatter())
 
 
@@ -272,7 +317,8 @@ def _draw_across(axes: Axes, across: Across) -> Sequence[float]:
     axes.set_xlabel(title)
     if not across.numbers:
         is_crowded = len(across.texts) * (max(map(len, across.texts)) + 1) > LETTERS
-        slant = {"rotation": 30, "ha": "right", "rotation_mode": "anchor"} if is_crowded else {}
+        angle = 30 if len(across.texts) <= MOST_SLANTED else 90
+        slant = {"rotation": angle, "ha": "right", "rotation_mode": "anchor"} if is_crowded else {}
         axes.set_xticks(range(len(across.texts)), [plain(text) for text in across.texts], **slant)
         axes.set_xlim(-0.6, len(across.texts) - 0.4)
         axes.xaxis.grid(False)
@@ -289,8 +335,13 @@ def _draw_across(axes: Axes, across: Across) -> Sequence[float]:
     if min(np.diff(spots)) >= LEAST_GAP * (spots[-1] - spots[0]):
         axes.set_xticks(places)
         axes.xaxis.set_minor_locator(ticker.NullLocator())
+        if factor != 1 and any(float(f"{place:.4g}") != round(place, 9) for place in places):
+            # No single unit suits them all, as with 100B and 1MB.
+            axes.set_xticks(places, [plain(text) for text in across.texts])
+            axes.set_xlabel(plain(across.name))
+            return places
     elif axes.get_xscale() == "linear":
         are_whole = all(place.is_integer() for place in places)
         axes.xaxis.set_major_locator(ticker.MaxNLocator(6, steps=(1, 2, 5, 10), integer=are_whole))
-    _write_numbers(axes.xaxis)
+    _write_numbers(axes.xaxis, shortens=axes.get_xscale() != "linear")
     return places

@@ -21,7 +21,7 @@ from .._base.text import scale_for, setting
 # a dark page too.
 CURVE_COLOURS = ("#0072B2", "#D55E00", "#009E73", "#CC79A7", "#E69F00", "#56B4E9", "#7F7F7F",
                  "#8C6D31", "#9467BD", "#E15759")
-PART_COLOURS = {"keygen": "#CC79A7", "crypto": "#D55E00", "network": "#0072B2",
+PART_COLOURS = {"queue": "#969696", "keygen": "#CC79A7", "crypto": "#D55E00", "network": "#0072B2",
                 "broker": "#E69F00", "device": "#009E73",
                 "endorse": "#0072B2", "submit": "#E69F00", "validate": "#009E73", "commit": "#009E73",
                 "evaluate": "#56B4E9", "retry": "#D55E00", "cut": "#CC79A7", "agree": "#8C6D31",
@@ -40,6 +40,9 @@ MAX_TICKS = 8   # values that are written at an axis
 AXIS_CHARACTERS = 30  # about as many fit below an axis
 # Ends of keys whose numbers name alternatives, so that nothing lies between two of them.
 CATEGORIES = ("qos", "version", "protocolVersion", "mosquitto", "acks", "seed", "profile")
+NAMES = {"keyVerification.devices": "number of devices", "keyVerification.rate": "offered load",
+         "fabric.cutRule": "cutting rule"}  # of keys
+UNITS = {"keyVerification.rate": "1/s"}  # of keys whose values are written without one
 MAX_STEPS = 400  # of a drawn distribution
 
 Row = dict[str, Any]  # of a summary, by column
@@ -100,15 +103,23 @@ def layout(summary: pd.DataFrame, keys: Sequence[str]) -> Frame:
     numeric = is_scale(x_key, values)
     units = {parse_quantity(value)[1] for value in values} - {""} if numeric else set()
     unit = units.pop() if len(units) == 1 else ""
-    name = short_names(list(keys))[x_key]
+    name = axis_name(x_key, keys)
     written = len(values) <= MAX_TICKS or not numeric  # each value at its tick
-    name = f"number of {name}" if name == "devices" else spoken(name)
     ordered = sorted(values, key=number_of) if numeric else values
     shown = scale_for(number_of(ordered[-1]), unit)[1] if written else unit
-    title = f"{name} [{shown}]" if unit else name
+    shown = shown if unit else UNITS.get(x_key, "")
+    title = f"{name} [{shown}]" if shown else name
     log = numeric and wide([number_of(text) for text in values])
     return Frame(x_key, [key for key in swept if key != x_key], unit, numeric, title, log, ordered,
                  written)
+
+
+def axis_name(key: str, keys: Sequence[str]) -> str:
+    """What an axis or a legend calls one of the swept keys."""
+    name = short_names(list(keys))[key]
+    if name == "type":  # say what it is the type of
+        name = ".".join(key.split(".")[-2:])
+    return NAMES.get(key) or spoken(name)
 
 
 def number_of(text: str) -> float:

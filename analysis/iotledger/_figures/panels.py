@@ -267,7 +267,11 @@ def lines(
     spanned = [value / factor for value in all_values]
     widen_hidden(data, spanned)
     vertical: Figure = {**AXIS, **plain_scale(spanned)}
-    if bounds:  # plotly.js would put a bound at the very edge
+    # plotly.js would put a bound at the very edge. On a logarithmic axis, its option to include a
+    # value cuts off all that is higher.
+    if bounds and is_log:
+        vertical["range"] = [math.log10(min(spanned) / 1.5), math.log10(max(spanned) * 1.5)]
+    elif bounds:
         vertical["autorangeoptions"] = {
             "include": [times * bound.value / factor for bound in bounds for times in (0.9, 1.1)]
         }

@@ -40,7 +40,7 @@ LONG_TIMES = ((86400.0, "d"), (3600.0, "h"), (60.0, "min"), *UNITS["s"])
 BASES = {"time": "s", "size": "B", "rate": "bit/s", "count": "", "number": ""}  # by type of a key
 # Keys of which more makes things easier, so that one asks for the least that will do.
 RELIEVING = re.compile(
-    r".*\.(interval|period|pause|(?<!background\.)rate|downRate|cores|speed|threads|workers"
+    r".*\.(interval|period|pause|cores|speed|threads|workers|queueLimit"
     r"|\w+Bandwidth|queue|\w+Buffer|max(Inflight|Queued|Connections)\w*|bridgedBrokers"
     r"|rateLimit\.\w+|battery\.(capacity|usable)|natTimeout|activeTimer|awakeTimeout"
     r"|maxKeepAlive|txPower|anchorEvery)"
@@ -220,7 +220,8 @@ class Key:
     @property
     def is_relieving(self) -> bool:
         """Whether a greater value makes things easier, as of a link's rate."""
-        return bool(RELIEVING.fullmatch(self.name) or CAPACITY.fullmatch(self.name))
+        is_link_rate = self.unit == BASES["rate"] and not self.name.endswith("background.rate")
+        return is_link_rate or bool(RELIEVING.fullmatch(self.name) or CAPACITY.fullmatch(self.name))
 
     @property
     def is_moment(self) -> bool:

@@ -13,6 +13,7 @@ from typing import Any, Callable, Iterator, Mapping, NamedTuple
 from .. import _core
 from . import chaincode, mistakes
 from .answers import Refused
+from .cut_rule import CutRule
 from .node import Firmware, Node
 from .tasks import MOST_AT_ONCE, Crashed, Participant, Stage
 from .values import seconds, to_bytes
@@ -64,6 +65,7 @@ KINDS = {  # by the names of the simulator's OwnKind
     "handler": Kind("handle", ("request",)),
     "source of arrivals": Kind("__iter__", (), may_await=False),
     "rate controller": Kind("decide", ("load",), may_await=False),
+    "cutting rule": Kind("decide", ("batch",), may_await=False),
     "fault schedule": Kind("run", ("world",)),
 }
 
@@ -237,6 +239,7 @@ class Cast:
             "handler": self._handler,
             "source of arrivals": self._arrivals,
             "rate controller": self._controller,
+            "cutting rule": self._cut_rule,
             "fault schedule": self._schedule,
         }
         make = makers[kind]
@@ -321,6 +324,11 @@ class Cast:
             return None if wait is None else _checked(max(seconds(wait), 0.0))
 
         return _guarded(node, decide)
+
+    def _cut_rule(self, recipe: Recipe, parameters: Parameters, orderer: str) -> Callable[..., Any]:
+        node = self._participant("cutting rule", orderer)
+        function = _guarded(node, self._lazily(recipe, parameters, node))()
+        return _guarded(node, CutRule(function).decide)
 
     def _schedule(self, recipe: Recipe, parameters: Parameters) -> None:
         world = World(self.stage, self.scenario, self.devices)

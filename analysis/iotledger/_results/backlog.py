@@ -48,7 +48,7 @@ def growth_of(
     operations = flows.operations(tables, flow, point)
     is_answered = np.isfinite(operations.latencies) & ~operations.is_pending
     wanted = is_answered & (operations.runs == run)
-    if flow.activity.are_sequential or not wanted.any():
+    if flow.is_sequential(tables, point) or not wanted.any():
         return 0.0
     period = flows.period_of(tables, flow, point, run)
     span = period.warm, period.last

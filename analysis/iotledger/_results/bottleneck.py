@@ -14,7 +14,8 @@ from .._base.definitions import STAGE_LABELS
 from .._base.described import CAUSES, Cause
 from .._base.text import human, listed, noun, percent
 from .._subjects import private_data, restrictions, transactions, wifi
-from .._subjects.load import FAMILIES, FULL, Use
+from .._subjects.load import FAMILIES, FULL, NAMES, Use
+from .._subjects.operations import DROPPED
 from .._subjects.tables import Tables
 from .answer_sentences import Places
 from .outcome import Outcome
@@ -40,6 +41,7 @@ REMEDIES = {
     "outbox": ("mqtt.maxInflightMessages", "twice mqtt.maxInflightMessages"),
     "window": ("mqtt.sendMaximum", ""),  # the broker's Receive Maximum may be lower
     "consensus": (BLOCK, f"twice {BLOCK}"),
+    "verification": ("keyVerification.verification", ""),
     "private-data": ("fabric.gossip.pvtData.pullRetryThreshold", ""),
 }
 
@@ -93,6 +95,7 @@ def find(outcome: Outcome, counts_losses: bool = True) -> Bottleneck | None:
         or _of_wifi(outcome, counts_losses)
         or _of_ledger(outcome)
         or _of_window(outcome)
+        or _of_senders(outcome, counts_losses)
         or (overflow(outcome) or _of_rejections(outcome) if counts_losses else None)
         or _of_growth(outcome)
     )
@@ -264,6 +267,34 @@ def _of_window(outcome: Outcome) -> Bottleneck | None:
         predicate = f"{found.predicate}, and a broker's queue overflows"
         return found._replace(predicate=predicate, key=f"{found.key} and {QUEUE}")
     return found
+
+
+def _of_senders(outcome: Outcome, counts_losses: bool) -> Bottleneck | None:
+    """Return a sender's queue for key verification, if it overflows or explains the latency."""
+    flow = next((flow for flow in outcome.main if flow.name == "pubcheck"), None)
+    if not flow:
+        return None
+    rows = flow.rows
+    waits = rows["queue_s"].fillna(0.0)
+    dropped = rows.loc[rows["outcome"] == DROPPED, "source"]
+    overflows = counts_losses and len(dropped) > 0
+    if not overflows and not waits.sum() > SHARE_OF_LATENCY * rows["latency_s"].sum():
+        return None
+    if overflows:
+        node, predicate = dropped.mode()[0], "overflows"
+    else:
+        node = rows["source"].iloc[waits.argmax()]
+        predicate = f"holds operations for up to {human(waits.max(), 's')}"
+    reason, key = "a device verifies one key at a time", "keyVerification.verification"
+    of_node = rows[rows["source"] == node]
+    verifying = of_node["latency_s"] - of_node["queue_s"]
+    if verifying[of_node["outcome"] == "timeout"].sum() > SHARE_OF_LATENCY * verifying.sum():
+        reason = "an unanswered verification blocks it until its timeout"
+        key = "keyVerification.verificationTimeout"
+    elif overflows:
+        key += f" and {CAUSES[Cause.SENDER_QUEUE_FULL]['key']}"
+    subject = NAMES["verification"].format(node)
+    return Bottleneck("queue", subject, predicate=f"{predicate} ({reason})", key=key)
 
 
 def _of_rejections(outcome: Outcome) -> Bottleneck | None:

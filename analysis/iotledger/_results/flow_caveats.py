@@ -167,7 +167,7 @@ def of_throughput(
     tables: Tables, flow: Flow, point: int, operations: Operations, number: float
 ) -> Iterator[Caveat]:
     """Yield the caveats of a throughput, the most specific first."""
-    if not number > 0 or not len(operations) or flow.activity.are_sequential:
+    if not number > 0 or not len(operations) or flow.is_sequential(tables, point):
         return
     period = flows.period_of(tables, flow, point, int(operations.runs[0]))
     role = flow.activity.sender(flow.group)
@@ -204,7 +204,7 @@ def _of_count(
     tables: Tables, flow: Flow, point: int, operations: Operations, number: float
 ) -> Iterator[Caveat]:
     """Yield the range that a rate of successes has because of their small number."""
-    if not number > 0 or not len(operations) or flow.activity.are_sequential:
+    if not number > 0 or not len(operations) or flow.is_sequential(tables, point):
         return
     count = max(operations.is_good.sum() / tables.shares.get(flow.activity.name, 1.0), 1)
     low, high = _range_of_count(tables, flow, point, count, len(set(operations.runs)))
@@ -244,7 +244,7 @@ def of_utilization(
     unfilled = {}  # the share of that time that passes before a flow's first success
     for flow in main:
         operations = flows.operations(tables, flow, point)
-        if not len(operations) or flow.activity.are_sequential:
+        if not len(operations) or flow.is_sequential(tables, point):
             continue
         run = int(operations.runs[0])
         period = flows.period_of(tables, flow, point, run)
@@ -357,6 +357,7 @@ def _tell_stall(tables: Tables, flow: Flow, point: int, operations: Operations) 
         return ""
     begins = np.sort(operations.begins)
     duration = periods.senders(tables, point, flow.activity.sender(flow.group))["duration_s"].max()
+    duration = min(duration, periods.run_ends(tables).get((point, operations.runs[0]), math.inf))
     longest_pause = np.diff(begins, prepend=0.0).max()
     if duration - begins[-1] > max(LONG_TAIL * duration, 2 * longest_pause):
         return _tell_last_start(begins[-1], duration)

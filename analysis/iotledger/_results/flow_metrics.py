@@ -125,7 +125,9 @@ class FlowMetrics:
             subject=flow.spoken,
             operations=flow.balance_group or f"{flow.activity.name} {flow.name}",
             is_steady=is_steady,
-            is_sequential=flow.activity.are_sequential,
+            is_sequential=all(
+                flow.is_sequential(self._tables, point) for point in self._tables.runs
+            ),
         )
 
     def _operations(self, flow: Flow, point: int, run: int | None, is_steady: bool) -> Operations:
@@ -217,7 +219,8 @@ class FlowMetrics:
     def _tell_count(self, flow: Flow, kept: int) -> str:
         """Return words such as `3 messages are`. @param kept of the rows in memory"""
         count = round(kept / self._tables.shares.get(flow.activity.name, 1.0))
-        return f"{count:,} {noun(count, 'messages')} {'is' if count == 1 else 'are'}"
+        nouns = "messages" if flow.activity.are_messages else flow.activity.nouns
+        return f"{count:,} {noun(count, nouns)} {'is' if count == 1 else 'are'}"
 
     @staticmethod
     def _success(loss: Evaluate, point: int, run: int | None) -> Value:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import math
 
+from .._base.definitions import GENERAL, STAGE_LABELS, UTILIZATIONS
 from .._base.quantities import half_width, mean_of
 from .._figures.chart import PERCENT, Estimate
 from .evaluator import Evaluator
@@ -19,12 +20,27 @@ class Plotted:
 
     def __init__(self, evaluator: Evaluator):
         self._samples, self._runs = evaluator.samples, evaluator.tables.runs
+        self._evaluator = evaluator
         self.names = list(dict.fromkeys(row.name for _, row in self._samples.listed))
 
     def unit(self, name: str) -> str:
         """Return a quantity's unit, which is PERCENT for a share."""
         row = self._samples.rows[name]
         return PERCENT if row.definition.is_share else row.unit
+
+    def words(self, name: str) -> tuple[str, str]:
+        """Return what the report calls a quantity's subject, and what it measures of that."""
+        row = self._samples.rows[name]
+        metric = self._evaluator.of_row(row, "mean")
+        if metric.subject and metric.measure:
+            return metric.subject, metric.measure.removeprefix("mean ")
+        if label := row.definition.label_of(name):
+            return "", label
+        prefix, _, last = name.rpartition(".")
+        subjects = {flow.prefix: flow.spoken for flow in self._evaluator.flows.flows}
+        if prefix in subjects and last in STAGE_LABELS:
+            return f"{subjects[prefix]}: {STAGE_LABELS[last]}", "time"
+        return subjects.get(prefix, prefix), GENERAL[last].label if last in UTILIZATIONS else last
 
     def estimates(self, name: str, statistic: str) -> dict[int, Estimate]:
         """Return a quantity's statistic at each point at which it is finite."""

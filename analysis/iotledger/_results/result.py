@@ -155,6 +155,17 @@ class Result:
         tables = self._tables()
         return answer.of(tables, summary.summarise(tables), self.manifest["scenario"])
 
+    @cached_property
+    def methods(self) -> str:
+        """A paragraph for the methods section of a paper, followed by the citation.
+
+        It names the versions and the commit, the fidelity, the seed and the repetitions, the kind of
+        confidence interval, and the origin of each cost. `iot-ledger report DIR --methods` prints it.
+        """
+        from . import methods
+
+        return methods.of(self._evaluated, self.manifest)
+
     def plot(self, quantity: str | Iterable[str], statistic: str = "mean", *,
              by: str | Iterable[str] = (), x: str | None = None,
              ax: Axes | Iterable[Axes] | None = None) -> Figure:

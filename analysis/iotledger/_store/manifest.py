@@ -26,7 +26,7 @@ from pathlib import Path, PurePath
 from typing import TYPE_CHECKING, Any, Callable, Iterable, Mapping, Sequence
 
 from .._base.files import replacing
-from .._base.places import VERSION
+from .._base.places import VERSION, find_commit
 
 if TYPE_CHECKING:
     from .._base.traces import Traces
@@ -153,7 +153,7 @@ def of_scenario(scenario_yaml: str, folder: Path) -> dict[str, Any]:
 
     scenario = yaml_value(scenario_yaml) or {}
     profiles = list(profile_facts.named_in(scenario_yaml, folder))
-    return {"seed": Heading.of(scenario).seed, "scenario": scenario,
+    return {"seed": Heading.of(scenario).seed, "scenario": scenario, "commit": find_commit(),
             profile_facts.FIELD: profile_facts.of_run(profiles),
             "shippedProfiles": [[profile.key, profile.value] for profile in profiles if profile.place.is_shipped]}
 
@@ -236,6 +236,7 @@ def of_sweep(scenario_yaml: str, points: Sequence[Any], repetitions: int,
         "seed": Heading.of(scenario).seed,
         "scenario": scenario,
         "versions": runs[0]["versions"] if runs else versions(),
+        "commit": ", ".join(dict.fromkeys(filter(None, (run.get("commit") for run in runs)))),
         "profileDigests": profiles,
         **({"codeDigests": {path: digest for (_, path), digest in code.items()}} if code else {}),
         **({"origins": origins} if origins else {}),

@@ -23,8 +23,10 @@ ATTACKED = ("accepted", "refused")  # outcomes of attacks, which take no time
 
 
 def is_pending(rows: pd.DataFrame) -> pd.Series:
-    """Whether each is a message that has neither arrived nor failed: it is in flight, and nothing blocks its way."""
-    return (rows["outcome"] == IN_FLIGHT) & (rows["cause"] == "") if "cause" in rows else pd.Series(False, rows.index)
+    """Whether each is a message or key operation that is in flight at the end, with nothing blocking its way."""
+    if "cause" in rows:
+        return (rows["outcome"] == IN_FLIGHT) & (rows["cause"] == "")
+    return rows["outcome"] == IN_FLIGHT if "queue_s" in rows else pd.Series(False, rows.index)
 
 
 def of_ends(rows: pd.DataFrame, name: str, ratio: str) -> Iterator[Quantity]:

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import itertools
 import math
 from typing import TYPE_CHECKING, Any, Iterator, Sequence
 
@@ -57,6 +58,7 @@ class Blocks(Subject):
         if blocks.empty:
             return
         found, counts, is_wide = by_quantity(summary), blocks.groupby("point").size(), len(tables.keys) > 1
+        colours = _colours(blocks["reason"])
         rows = [[*tables.values[point], f"{counts[point]:,}",
                  *(_mean(found.get((point, f"block.{quantity}"))) for quantity in
                    ("transactions", "bytes", "interval", "consensus", "commit"))]
@@ -65,10 +67,11 @@ class Blocks(Subject):
             "Blocks", f"{name_first_run(tables, blocks)}This section covers blocks with workload "
             "transactions, on all channels. Blocks that configure a channel or deploy a chaincode are excluded. The "
             "table shows the number of blocks, summed over all repetitions, and means per block.",
-            {"cut-reasons": _cut_reasons(blocks, *_places(tables, blocks, figures.layout(summary, tables.keys))),
-             "block-sizes": _sizes(tables.of_first_run(blocks, "cut_s"), events.faults(tables),
+            {"cut-reasons": _cut_reasons(blocks, colours,
+                                         *_places(tables, blocks, figures.layout(summary, tables.keys))),
+             "block-sizes": _sizes(tables.of_first_run(blocks, "cut_s"), colours, events.faults(tables),
                                    WHOLE_PAGE if is_wide else HALF_PAGE)},
-            [(name, colour) for name, colour in REASONS.items() if (blocks["reason"] == name).any()], is_wide=is_wide,
+            list(colours.items()), is_wide=is_wide,
             tables=[Table([*tables.names, "blocks", "transactions per block", "block size", "block interval",
                            "consensus time", "commit time on all peers"], rows, len(tables.keys))])
 
@@ -101,7 +104,16 @@ def _places(tables: Tables, blocks: pd.DataFrame, frame: Frame) -> tuple[list[in
     return points, [[literal(groups[point]) for point in points], inner] if frame.curve_keys else inner, frame.title
 
 
-def _cut_reasons(blocks: pd.DataFrame, points: list[int], places: list[Any], below: str) -> Figure:
+def _colours(reasons: pd.Series) -> dict[str, str]:
+    """A colour for each of the reasons that occur: Fabric's first, then those of a plug-in."""
+    found = set(reasons) - {""}
+    spare = [colour for colour in figures.CURVE_COLOURS if colour not in REASONS.values()]
+    return {**{reason: colour for reason, colour in REASONS.items() if reason in found},
+            **dict(zip(sorted(found - set(REASONS)), itertools.cycle(spare)))}
+
+
+def _cut_reasons(blocks: pd.DataFrame, colours: dict[str, str], points: list[int], places: list[Any],
+                 below: str) -> Figure:
     """How many blocks were cut why, at each point. @param places of their bars @param below title of the axis"""
     counts = blocks.groupby(["point", "reason"]).size().unstack(fill_value=0).reindex(points, fill_value=0)
     is_one = places == [""]  # point: its reasons stand beside each other
@@ -109,7 +121,7 @@ def _cut_reasons(blocks: pd.DataFrame, points: list[int], places: list[Any], bel
              "legendgroup": reason, "marker": {"color": colour},
              "text": [f"{count} {noun(count, 'blocks')}" for count in counts[reason]], "textposition": "none",
              "hovertemplate": "%{text} by %{fullData.name}<extra></extra>"}
-            for reason, colour in REASONS.items() if reason in counts]
+            for reason, colour in colours.items()]
     return {"data": data, "layout": {
         **layout("Blocks by cut reason"), "barmode": "stack", "bargap": 0.4,
         "xaxis": {**AXIS, "type": "multicategory" if len(points) > 1 and isinstance(places[0], list) else "category",
@@ -117,13 +129,13 @@ def _cut_reasons(blocks: pd.DataFrame, points: list[int], places: list[Any], bel
         "yaxis": {**AXIS, "title": title("blocks")}}}
 
 
-def _sizes(blocks: pd.DataFrame, faults: Sequence[tuple[float, str]], letters: int) -> Figure:
+def _sizes(blocks: pd.DataFrame, colours: dict[str, str], faults: Sequence[tuple[float, str]], letters: int) -> Figure:
     """Transactions per block over time, by why it was cut. @param blocks of one run @param letters as over_time has"""
     blocks = blocks.dropna(subset=["time"])  # of some nobody is left who cut them
     step = math.ceil(len(blocks) / (4 * MAX_POINTS)) or 1
     shown = blocks.iloc[::step]
     data = []
-    for reason, colour in REASONS.items():
+    for reason, colour in colours.items():
         rows = shown[shown["reason"] == reason]
         if len(rows):
             data.append({

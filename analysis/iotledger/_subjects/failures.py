@@ -104,7 +104,7 @@ def kinds_of(tables: Tables) -> list[tuple[int, int, str, str, Any]]:
     balanced = set(tables.balance[["point", "run", "group"]].itertuples(index=False, name=None))
     for told in (activity for activity in activities_of(tables) if activity.succeeded):
         ends = told.counted(tables.whole(told.name).ends)
-        for flow, bad in told.flows(ends[~ends["is_good"]]):
+        for flow, bad in told.flows(ends[told.has_failed(ends)]):
             if not told.is_listed(tables, flow):
                 continue
             # The balance lacks the messages of an earlier release, and those of a real broker.

@@ -46,6 +46,10 @@ class Flow(NamedTuple):
         """The group of the message balance that has its messages; empty if there is none."""
         return self.activity.balance_group(self.name)
 
+    def is_sequential(self, tables: Tables, point: int) -> bool:
+        """Return whether each of its operations at a point waits for the one before it to end."""
+        return self.activity.is_sequential(tables, point, self.group)
+
     @property
     def is_preparing(self) -> bool:
         """Whether it only prepares other flows, or repeats one from the sender's side."""

@@ -35,6 +35,7 @@ NAMES = {
     "window": "the in-flight window of {}",
     "private-data": "the wait for private data at {}",
     "consensus": "BFT ordering at {}",
+    "verification": "the verification queue of {}",
 }
 FAMILIES = {
     "core": ("cpu", "thread"),

@@ -10,21 +10,23 @@ from typing import TYPE_CHECKING, Any, Iterable, Iterator, Sequence
 import pandas as pd
 
 from .._base.definitions import OPERATION_LABELS
+from .._base.described import CAUSES, Cause
 from .._base.frames import groups, selected
 from .._base.points import Point, yaml_value
 from .._base.quantities import Quantity, has_intervals
-from .._base.text import human, print_table
+from .._base.text import human, print_table, rounded
 from .._figures import figures, report_figures
 from .._figures.report_page import Card, Section, Table
-from .._store.measures import ANSWERED, ATTACKED
-from . import course, sequence, slowest
+from .._store.measures import ANSWERED, ATTACKED, IN_FLIGHT, is_pending
+from . import course, periods, sequence, slowest
 from .outcomes import Activity
-from .subject import by_quantity, confidence, latency_cells, latency_head, points_in
+from .subject import by_quantity, confidence, latency_cells, latency_head, once, points_in
 
 if TYPE_CHECKING:
     from .subject import Tables
 
 CAUGHT, MISSED = "tampered-send-caught", "tampered-send-missed"  # events of wrong keys
+DROPPED = "dropped"  # the outcome of an operation for which its sender's queue had no room
 MEANINGS = {  # of operations, below the terminal's table; doc/protocols.rst has more
     "register": "a device generates a key pair, and the broker distributes the public key",
     "topic-register": "the broker generates a key pair for a topic, and distributes the public key",
@@ -35,7 +37,7 @@ MEANINGS = {  # of operations, below the terminal's table; doc/protocols.rst has
 }
 # In the order in which tables show them, and the stages of their latency.
 OPERATIONS = ("register", "topic-register", "topic-subscribe", "pubcheck", "datasend", "topic-send")
-PARTS = ("keygen", "crypto", "network", "broker", "device")
+PARTS = ("queue", "keygen", "crypto", "network", "broker", "device")
 
 
 class Operations(Activity):
@@ -46,23 +48,32 @@ class Operations(Activity):
                *(f"{part}_s" for part in PARTS))
     nouns, group, prefix, words, whom = "operations", "operation", "{}", ("operation", "outcome"), "source"
     succeeded, none_began = "completed", "no verification began"
-    are_sequential, preparing = True, ("register", "topic-register", "topic-subscribe")
+    preparing = ("register", "topic-register", "topic-subscribe")
     work, workers = "operation", ("device", "broker")
 
     def ended(self, rows: pd.DataFrame) -> pd.Series:
-        return rows["end_s"].mask(rows["outcome"].isin(ATTACKED))
+        return rows["end_s"].mask(rows["outcome"].isin((*ATTACKED, IN_FLIGHT)))
 
     def is_good(self, rows: pd.DataFrame) -> pd.Series:
         return rows["outcome"].isin(ANSWERED)
+
+    def is_sequential(self, tables: Tables, point: int, flow: str) -> bool:
+        return flow in self.preparing or not _has_load(tables, point)
+
+    def explain(self, tables: Tables, point: int, flow: str, how: str) -> str:
+        return CAUSES[Cause.SENDER_QUEUE_FULL]["text"] if how == DROPPED else ""
 
     def counted(self, rows: pd.DataFrame) -> pd.DataFrame:
         return rows[~rows["outcome"].isin(ATTACKED)]
 
     def wanted(self, tables: Tables, point: Point, ends: pd.DataFrame) -> pd.DataFrame | None:
         meant = ends[~ends["operation"].isin(self.preparing)]
-        if meant.empty and _rounds(tables, point) == 0:  # only preparing was wanted
+        if meant.empty and _rounds(tables, point) == 0 and not _has_load(tables, point.number):  # only preparing was wanted
             return None if ends.empty or ends["is_good"].any() else ends
         return meant
+
+    def has_failed(self, ends: pd.DataFrame) -> pd.Series:
+        return ~ends["is_good"] & (ends["outcome"] != IN_FLIGHT)
 
     def label(self, flow: str) -> str:
         return flow
@@ -71,7 +82,8 @@ class Operations(Activity):
         return OPERATION_LABELS.get(flow, flow)
 
     def stages(self, rows: pd.DataFrame) -> dict[str, pd.Series]:
-        return {part: rows[f"{part}_s"] for part in PARTS}
+        stages = {part: rows[f"{part}_s"] for part in PARTS}
+        return stages | {"queue": stages["queue"].fillna(0.0)}  # earlier releases had no such column
 
     def measure(self, tables: Tables, rows: pd.DataFrame) -> Iterator[Quantity]:
         """Latency, its parts, size and success of each kind of operation; of an attack whether it was refused."""
@@ -83,10 +95,13 @@ class Operations(Activity):
                     yield Quantity(point, f"{name}.refused", meant["outcome"] == "refused", meant)
                     continue
                 answered = selected(meant, self.is_good(meant))
-                for quantity, times in {"latency": answered["latency_s"], **self.stages(answered)}.items():
+                stages = self.stages(answered)
+                if name != "pubcheck" or not _has_load(tables, point):
+                    del stages["queue"]
+                for quantity, times in {"latency": answered["latency_s"], **stages}.items():
                     yield Quantity(point, f"{name}.{quantity}", times, answered)
                 yield Quantity(point, f"{name}.bytes", meant["bytes"], meant)
-                yield Quantity(point, f"{name}.success", self.is_good(meant), meant)
+                yield Quantity(point, f"{name}.success", self.is_good(meant).astype(float).mask(is_pending(meant)), meant)
 
     def quantities(self, tables: Tables) -> Iterator[Quantity]:
         wrong_sends = tables.events[tables.events["event"].isin((CAUGHT, MISSED))]
@@ -104,7 +119,7 @@ class Operations(Activity):
     def cards(self, tables: Tables) -> Iterator[Card]:
         """How many operations there were, and how many failed: that a key was found to be wrong is an answer."""
         ends = tables.whole("operations").ends
-        failed = self.counted(ends).query("not is_good")["count"].sum()
+        failed = self.counted(ends[self.has_failed(ends)])["count"].sum()
         yield Card("operations", f"{ends['count'].sum():,}")
         yield Card("failed", f"{failed:,}", failed > 0)
 
@@ -132,11 +147,20 @@ class Operations(Activity):
 
     def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
         yield from _show_latency(self.latencies(tables), tables, summary)
+        yield from _show_throughput(tables, summary)
         yield from slowest.show(tables, self, tables.operations)
         yield from course.over_time(tables, self)
         yield from course.show_slowest(tables, self, ["operation", "source", "target"])
         yield from _show_numbers(tables, summary)
         yield from sequence.show(tables, summary)
+
+
+@once
+def _has_load(tables: Tables, point: int) -> bool:
+    """Whether the devices of key verification send by a schedule at a point, and not in rounds."""
+    devices = periods.senders(tables, point, "device")
+    devices = devices[devices["section"] == "keyVerification"]
+    return bool(devices[["duration_s", "interval_s"]].notna().any(axis=None))
 
 
 def _rounds(tables: Tables, point: Point) -> int | None:
@@ -192,6 +216,27 @@ def _show_latency(found: dict[str, pd.Series], tables: Tables, summary: pd.DataF
                   "Mean time that completed operations spend in each stage. The stages add up to the mean latency, "
                   "shown above each bar.", parts,
                   report_figures.part_legend(every_bar), has_switch=True, is_wide=bool(frame.curve_keys))
+
+
+def _show_throughput(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
+    """The throughput and the success rate of the points that have a load."""
+    found = by_quantity(summary)
+    kinds = [kind for kind in OPERATIONS if kind not in Operations.preparing
+             and (summary["quantity"] == f"{kind}.throughput").any()]
+    rows = [[*tables.values[point], *(cell for kind in kinds for cell in _rates(found, point, kind))]
+            for point in points_in(summary) if _has_load(tables, point)]
+    if rows and kinds:
+        head = [f"{measure} of {OPERATION_LABELS[kind]}" for kind in kinds
+                for measure in ("throughput [1/s]", "success rate")]
+        yield Section("Throughput", "Completed operations per second. Data is sent only after its key is verified, so "
+                      "an operation that a sender drops counts only as a failed key verification.",
+                      tables=[Table([*tables.names, *head], rows, len(tables.keys))])
+
+
+def _rates(found: dict[tuple[int, str], dict[str, Any]], point: int, kind: str) -> list[str]:
+    """Cells of throughput and success."""
+    rate, success = (found.get((point, f"{kind}.{quantity}")) for quantity in ("throughput", "success"))
+    return [rounded(rate["mean"]) if rate else "", f"{100 * success['mean']:.4g} %" if success else ""]
 
 
 def _show_numbers(tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from collections import Counter
+from functools import partial
 from typing import TYPE_CHECKING, Iterator, Mapping, Sequence
 
 import numpy as np
@@ -61,7 +62,6 @@ class Activity(Subject):
     workers: Sequence[str] = ()  # the roles that work for it
 
     are_messages = False  # whether the message balance has the causes of their failures
-    are_sequential = False  # whether each begins when the one before it has ended, so that no queue can grow
     preparing: Sequence[str] = ()  # flows that only prepare the others
 
     def ended(self, rows: pd.DataFrame) -> pd.Series:
@@ -79,6 +79,10 @@ class Activity(Subject):
     def sender(self, flow: str) -> str:
         """The role of the nodes that send a flow. @param flow its value of `group`"""
         return self.workers[0] if self.workers else flow
+
+    def is_sequential(self, tables: Tables, point: int, flow: str) -> bool:
+        """Whether each operation of a flow begins when the one before it has ended, so that no queue can grow."""
+        return False
 
     def periods(self, tables: Tables) -> pd.DataFrame:
         """When each flow of each run was under load, as `periods.of_table` has it."""
@@ -102,6 +106,10 @@ class Activity(Subject):
     def counted(self, rows: pd.DataFrame) -> pd.DataFrame:
         """The rows, or the `ends`, that can succeed or fail."""
         return rows
+
+    def has_failed(self, ends: pd.DataFrame) -> pd.Series:
+        """Whether each of the `ends` belongs in the list of failures."""
+        return ~ends["is_good"]
 
     def wanted(self, tables: Tables, point: Point, ends: pd.DataFrame) -> pd.DataFrame | None:
         """Those of a point's `ends` of which at least one must succeed; None if the point needs none."""
@@ -223,7 +231,7 @@ def activities_of(tables: Tables) -> list[Activity]:
 
 @once
 def _periods(tables: Tables, activity: Activity) -> pd.DataFrame:
-    return periods.of_table(tables, activity.name, activity.sender, has_warm_up=not activity.are_sequential)
+    return periods.of_table(tables, activity.name, activity.sender, partial(activity.is_sequential, tables))
 
 
 @once

@@ -11,6 +11,7 @@ from typing import Callable
 import numpy as np
 import pandas as pd
 
+from .._base.points import parse_quantity
 from .subject import Tables, once
 
 WARM_UP = 0.2  # share of a flow's sending period, unless the scenario sets results.warmUp
@@ -20,7 +21,10 @@ PROGRAM = "program"  # the pattern of a node that need not send for the whole du
 
 
 def of_table(
-    tables: Tables, name: str, sender: Callable[[str], str], has_warm_up: bool
+    tables: Tables,
+    name: str,
+    sender: Callable[[str], str],
+    is_sequential: Callable[[int, str], bool],
 ) -> pd.DataFrame:
     """Return a row for each `point`, `run` and `flow` of an activity's table.
 
@@ -29,24 +33,33 @@ def of_table(
     the throughput.
 
     @param sender returns the role of the nodes that send a flow
+    @param is_sequential returns whether a flow of a point is no load, so that it has neither a
+        duration nor a warm-up
     """
     rows = tables.whole(name).periods
     if rows.empty:
         return rows.assign(warm=0.0, length=0.0)
     loads = [
-        load_of(tables, point, sender(flow)) for point, flow in zip(rows["point"], rows["flow"])
+        (math.nan, 0.0) if is_sequential(point, flow) else load_of(tables, point, sender(flow))
+        for point, flow in zip(rows["point"], rows["flow"])
     ]
     durations, warm_ups = np.array(loads, dtype=float).T
     first, last = rows["first"].to_numpy(dtype=float), rows["last"].to_numpy(dtype=float)
-    warm_ups = np.where(np.isnan(warm_ups), WARM_UP * (last - first), warm_ups)
-    # A run that reaches its time limit is shorter than its duration.
-    ends = [run_ends(tables).get(run, math.inf) for run in zip(rows["point"], rows["run"])]
+    warm_ups = np.where(np.isnan(warm_ups), WARM_UP * np.fmin(last - first, durations), warm_ups)
+    ends = [_cut_off_at(tables, *run) for run in zip(rows["point"], rows["run"])]
     busy = np.fmax(last, rows["done"].to_numpy(dtype=float)) - first
     return rows.assign(
         # A periodic message may start at the very end of the warm-up, but for rounding.
-        warm=np.maximum(first + warm_ups - CLOCK_RESOLUTION / 2, first) if has_warm_up else first,
-        length=np.fmax(busy, np.minimum(durations, ends)),
+        warm=np.maximum(first + warm_ups - CLOCK_RESOLUTION / 2, first),
+        length=np.fmax(busy, np.minimum(durations, ends - first)),
     )
+
+
+def _cut_off_at(tables: Tables, point: int, run: int) -> float:
+    """Return when a run ended [s] if its time limit ended it, and else infinity."""
+    end = run_ends(tables).get((point, run), math.inf)
+    limit, _ = parse_quantity(str(tables.scenario(point).get("timeLimit"))) or (math.inf, "s")
+    return end if end >= limit - CLOCK_RESOLUTION else math.inf
 
 
 @once

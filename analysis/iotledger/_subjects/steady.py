@@ -64,7 +64,8 @@ def _of_table(tables: Tables, kind: Activity) -> pd.DataFrame:
     flows = {flow.group: flow for flow in all_flows.of(tables) if flow.activity is kind}
     rows = kind.periods(tables)
     rows = rows[rows["flow"].isin(list(flows))]
-    is_sending = (rows["warm"] < rows["last"]) & (not kind.are_sequential)
+    is_load = [not kind.is_sequential(tables, *flow) for flow in zip(rows["point"], rows["flow"])]
+    is_sending = (rows["warm"] < rows["last"]) & pd.Series(is_load, rows.index, dtype=bool)
     return rows.assign(
         begin=rows["warm"].where(is_sending, rows["first"]),
         end=rows["last"].where(is_sending, rows[["last", "done"]].max(axis=1)),

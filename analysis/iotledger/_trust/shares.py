@@ -163,7 +163,7 @@ class Shares:
     def _is_closed_loop(self) -> bool:
         assert self._flow
         if self._table != "transactions":
-            return self._flow.activity.are_sequential
+            return self._flow.is_sequential(self._tables, self.focus.point)
         rounds = self._at_point(self._tables.caliper)
         rates = rounds.loc[rounds["Name"] == self._flow.group, "Asked Rate (TPS)"]
         return bool(rates.isna().any())

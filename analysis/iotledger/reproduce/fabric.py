@@ -21,19 +21,20 @@ from .comparison import Finding, write_csv
 from .fabric_rules import compare, read_published
 
 
-def run(out: Path, jobs: int | None, stream: IO[str] | None = None) -> None:
+def run(out: Path, jobs: int | None, stream: IO[str] | None = None, figure: int | None = None) -> None:
     """Simulates the testbed, prints the comparison, writes comparison.csv and report.html.
 
+    @param figure of the paper, which alone is simulated and compared; None: all
     @throws SweepError if a run failed, SweepInterrupted
     """
-    points = fabric_runs.make_points()
+    points = fabric_runs.make_points(figure)
     plan = sweeps.plan_points(points, 1, out)
     with sweeps.locked(out):
         sweeps.make_runs(plan, sweeps.prepare(plan), jobs, progress=for_stream())
     measured = fabric_runs.read({out / point.folder / "run1": point.values for point in points})
-    findings = compare(read_published(), measured)
+    findings = compare(read_published(figure), measured)
     write_csv(findings, out / "comparison.csv")
-    fabric_page.write(out, findings, measured)
+    fabric_page.write(out, findings, measured, figure)
     print_findings(findings, stream)
     print(f"results: {out / 'comparison.csv'}, {out / 'report.html'}")
 

@@ -26,33 +26,35 @@ USAGE = (("cpu", "CPU", "%"), ("memory", "Memory", "MB"), ("sent", "Network, sen
          ("received", "Network, received", "MB"), ("written", "Disk, written", "MB"))
 
 
-def write(out: Path, findings: Sequence[Finding], measured: Measured) -> None:
-    """Writes the page."""
-    report_page.write(out, **page(findings, measured))
+def write(out: Path, findings: Sequence[Finding], measured: Measured, figure: int | None = None) -> None:
+    """Writes the page of one figure, or of all."""
+    report_page.write(out, **page(findings, measured, figure))
 
 
-def page(findings: Sequence[Finding], measured: Measured) -> dict[str, Any]:
+def page(findings: Sequence[Finding], measured: Measured, figure: int | None = None) -> dict[str, Any]:
     """What the template shows."""
     batches = measured.select(CONDITIONS["128KB to 8MB"])
     timeouts = measured.select(CONDITIONS["0.5s to 8s"])
     base = measured.select(CONDITIONS["2MB"])
     both = measured.select(CONDITIONS["2000 beside 10 connections"])
-    sections = [
-        _performance("9", READS, batches, "batch", findings),
-        _performance("10", WRITES, batches, "batch", findings),
-        _machines("11", READS, base),
-        _machines("12", WRITES, base),
-        _usage("13", READ, batches, "batch"),
-        _usage("14", WRITE, batches, "batch"),
-        _performance("15", READS, timeouts, "timeout", findings),
-        _performance("16", WRITES, timeouts, "timeout", findings),
-        _usage("17", READ, timeouts, "timeout"),
-        _usage("18", WRITE, timeouts, "timeout"),
-        _connections(both.of((*SINGLE_READS, *WRITES))),
-        _connections_usage(both),
-        Section("Every number and statement", tables=[_table(findings)]),
-    ]
-    return {"name": "Figures 9 to 20", "swept": "Secure Decentralized IoT Service Platform using "
+    makers = {
+        9: lambda: _performance("9", READS, batches, "batch", findings),
+        10: lambda: _performance("10", WRITES, batches, "batch", findings),
+        11: lambda: _machines("11", READS, base),
+        12: lambda: _machines("12", WRITES, base),
+        13: lambda: _usage("13", READ, batches, "batch"),
+        14: lambda: _usage("14", WRITE, batches, "batch"),
+        15: lambda: _performance("15", READS, timeouts, "timeout", findings),
+        16: lambda: _performance("16", WRITES, timeouts, "timeout", findings),
+        17: lambda: _usage("17", READ, timeouts, "timeout"),
+        18: lambda: _usage("18", WRITE, timeouts, "timeout"),
+        19: lambda: _connections(both.of((*SINGLE_READS, *WRITES))),
+        20: lambda: _connections_usage(both),
+    }
+    sections = [make() for number, make in makers.items() if figure in (None, number)]
+    sections.append(Section("Every number and statement", tables=[_table(findings)]))
+    return {"name": f"Figure {figure}" if figure else "Figures 9 to 20",
+            "swept": "Secure Decentralized IoT Service Platform using "
             "Consortium Blockchain: as published, and as simulated",
             "cards": [Card("comparisons", len(findings)), Card("agree", sum(row.holds for row in findings)),
                       Card("differ", sum(not row.holds for row in findings))],

@@ -226,9 +226,12 @@ WORDS: dict[str, Judge] = {
 }
 
 
-def read_published() -> pd.DataFrame:
-    """The lines: columns figure, item, condition, unit, published, basis."""
-    return pd.read_csv(PUBLISHED, comment="#", dtype=str, keep_default_na=False)
+def read_published(figure: int | None = None) -> pd.DataFrame:
+    """The lines of one figure, or all: columns figure, item, condition, unit, published, basis."""
+    lines = pd.read_csv(PUBLISHED, comment="#", dtype=str, keep_default_na=False)
+    if figure is None:
+        return lines
+    return lines[[str(figure) in figures.split() for figures in lines["figure"]]]
 
 
 def compare(published: pd.DataFrame, measured: Measured) -> list[Finding]:

@@ -26,6 +26,9 @@ BASE = {"batch": "2MB", "timeout": "2s", "connections": 10}
 BATCHES = ("128KB", "256KB", "512KB", "1MB", "2MB", "4MB", "8MB")
 TIMEOUTS = ("500ms", "1s", "2s", "4s", "8s")
 MANY = 2000
+# What each figure varies; None: it shows only the base.
+VARIED = {9: "batch", 10: "batch", 11: None, 12: None, 13: "batch", 14: "batch",
+          15: "timeout", 16: "timeout", 17: "timeout", 18: "timeout", 19: "connections", 20: "connections"}
 
 SINGLE_READS = ("query device", "query service", "query request")
 LONG_LISTS = ("query all services", "query all requests")  # of 200 entries
@@ -67,12 +70,13 @@ class Measured:
         return self.select({"round": [name for name in names if counts.get(name) == points]})
 
 
-def make_points() -> list[Point]:
-    """Each combination that a figure shows, once. @throws ScenarioError"""
+def make_points(figure: int | None = None) -> list[Point]:
+    """Each combination that one figure or any shows, once, numbered as among all. @throws ScenarioError"""
     settings = [{**BASE, "batch": batch} for batch in BATCHES]
     settings += [{**BASE, "timeout": timeout} for timeout in TIMEOUTS if timeout != BASE["timeout"]]
     settings.append({**BASE, "connections": MANY})
-    return [_make_point(number, values) for number, values in enumerate(settings, 1)]
+    return [_make_point(number, values) for number, values in enumerate(settings, 1)
+            if figure is None or all(values[name] == BASE[name] for name in KEYS if name != VARIED[figure])]
 
 
 def _make_point(number: int, values: Mapping[str, Any]) -> Point:

@@ -47,6 +47,8 @@ OWN_SMALL = {"bft-cost": {"fabric.OrdererType": "BFT", "network.trunk.delay": "2
                              "keyVerification.payload": "1KB", "keyVerification.rounds": 100},
              "stay-or-sleep": {"traffic.publishers.sleep": True},
              "sscp-devices": {"keyVerification.topics.subscribersPerTopic": 10},
+             **dict.fromkeys(("mtp-capacity", "mtp-load", "mtp-payload"),
+                             {"keyVerification.payload": "1KB", "keyVerification.rate": 40}),
              "mtp-tamper": {"keyVerification.rounds": 1},
              "sscp-tamper": {"keyVerification.rounds": 1, "keyVerification.devices": 4}}
 

@@ -27,7 +27,9 @@ PUBLISHED = Path(__file__).with_name("paper-mqtt-tables.csv")
 DEVICES = "keyVerification.devices"
 PROTOCOL = "keyVerification.protocol"
 FITTED = (3, 100)  # devices; the other columns are predictions
-LIMIT_PERCENT = {"fitted": 10.0, "predicted": 20.0}
+LEFT_OUT = "L_TopicSubscribe"  # of the fit
+NOT_FITTED = "not fitted"
+LIMIT_PERCENT = {"fitted": 10.0, "predicted": 20.0, NOT_FITTED: 20.0}
 
 # What the paper calls them, and the operation of which protocol they are here.
 OPERATIONS = {
@@ -50,6 +52,8 @@ def run(out: Path, jobs: int | None, stream=None) -> None:
     write_csv(rows, out / "comparison.csv")
     mqtt_plot.draw(rows, quartiles(latencies), out / "paper-mqtt-tables.png")
     print_table(rows, stream)
+    print(f"{LEFT_OUT} is not fitted, because its published value is too short for a round trip to the broker; "
+          "see 'Largest differences' in doc/paper-mqtt.rst", file=stream)
     print(f"results: {out / 'comparison.csv'}, {out / 'paper-mqtt-tables.png'}")
 
 
@@ -78,6 +82,8 @@ def compare(published: pd.DataFrame, operations: pd.DataFrame) -> list[Compariso
     rows = []
     for cell in published.itertuples():
         role = "fitted" if cell.devices in FITTED else "predicted"
+        if role == "fitted" and cell.quantity == LEFT_OUT:
+            role = NOT_FITTED
         key = (*OPERATIONS[cell.quantity], cell.devices)
         rows.append(Comparison(f"table {cell.table}", cell.quantity, f"{cell.devices} devices", "s",
                                cell.seconds, float(simulated.get(key, float("nan"))),

@@ -55,6 +55,13 @@ KeyOperationTracker::MakeSenderHandlers()
     const auto start = [this](auto sender, auto operation, const auto& recipient) {
         m_verifications.Start({sender, operation}, recipient, m_devices);
     };
+    const auto offer = [this](auto sender, auto operation, const auto& recipient) {
+        m_verifications.Offer({sender, operation}, recipient, m_devices);
+    };
+    const auto drop = [this](auto sender, auto operation, const auto& /* topic */, auto why) {
+        m_verifications.Drop({sender, operation},
+                             why == MtpSender::Drop::QUEUE_FULL ? "dropped" : "sender-down");
+    };
     const auto compile = [this](auto sender, auto operation, auto responder) {
         m_verifications.Compile({sender, operation}, responder, m_handled[sender - 1].hop);
     };
@@ -62,6 +69,8 @@ KeyOperationTracker::MakeSenderHandlers()
         m_sendings.Encrypt({sender, operation}, ok);
     };
     return {{{"Sent", MakeSink(&Self::HandleSent, this)},
+             {"Offered", MakeSink<uint32_t, uint32_t, const KeyOwner&>(offer)},
+             {"Dropped", MakeSink<uint32_t, uint32_t, const std::string&, MtpSender::Drop>(drop)},
              {"Started", MakeSink<uint32_t, uint32_t, const KeyOwner&>(start)},
              {"Compiled", MakeSink<uint32_t, uint32_t, uint32_t>(compile)},
              {"Verified", MakeSink(&Self::HandleVerified, this)},
@@ -156,6 +165,19 @@ KeyOperationTracker::EndUnfinished(uint32_t last, Time begunBefore)
         m_feed.CutShort(row, "undeliverable");
     }
     return forgotten;
+}
+
+void
+KeyOperationTracker::LeaveInFlight(uint32_t last)
+{
+    for (const auto& rows :
+         {m_verifications.GetOpen().CloseAll(last), m_sendings.GetOpen().CloseAll(last)})
+    {
+        for (const auto& row : rows)
+        {
+            m_feed.CutShort(row, "in-flight");
+        }
+    }
 }
 
 void

@@ -80,6 +80,10 @@ class KeyOperationTracker
     /// @return how many were forgotten
     uint64_t EndUnfinished(uint32_t last = UINT32_MAX, Time begunBefore = Time::Max());
 
+    /// Ends the open verifications and sends of the devices up to number @p last as in-flight: the
+    /// run is over, although they might still have succeeded.
+    void LeaveInFlight(uint32_t last);
+
     /// Reports how an attack ended, also as an event of @p target.
     /// @param type replay, sybil … @param attacker and @param target names of nodes
     void AddAttack(const std::string& type,

@@ -23,7 +23,7 @@ KeyOperation::IsAttack() const
 LatencyParts
 KeyOperation::GetParts() const
 {
-    LatencyParts parts{keygen, crypto, Time(), Time(), Time()};
+    LatencyParts parts{keygen, crypto, Time(), Time(), Time(), queue.value_or(end - start)};
     for (std::size_t i = 0; i < hops.size(); ++i)
     {
         parts.network += hops[i].came - hops[i].left;
@@ -32,7 +32,7 @@ KeyOperation::GetParts() const
             parts.broker += hops[i].left - hops[i - 1].came - (i == 1 ? brokerWork : Time());
         }
     }
-    const Time rest = end - start - keygen - crypto - parts.network - parts.broker;
+    const Time rest = end - start - parts.queue - keygen - crypto - parts.network - parts.broker;
     // An odd number of hops ends in the broker, and a wait for what never came is the network's.
     (cutShort ? parts.network : hops.size() % 2 == 1 ? parts.broker : parts.device) += rest;
     return parts;

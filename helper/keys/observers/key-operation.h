@@ -13,6 +13,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -36,6 +37,7 @@ struct LatencyParts
     Time network; //!< messages under way, their wait in the connections included
     Time broker;  //!< in the broker: its queue and its processing
     Time device;  //!< in devices: their queues and the rest of their processing
+    Time queue{}; //!< in the sender's queue, before the verification began
 };
 
 /**
@@ -58,7 +60,7 @@ struct KeyOperation
     uint32_t devices{0};    //!< that take part, the source included
     Time start;
     Time end;
-    std::string outcome;          //!< ok, mismatch, timeout or undeliverable; accepted or refused
+    std::string outcome;          //!< as operations.csv has it
     Time keygen;                  //!< see LatencyParts
     Time crypto;                  //!< see LatencyParts
     Time brokerWork;              //!< how much of these two was done in the broker
@@ -69,6 +71,8 @@ struct KeyOperation
     /// [B] of the MQTT packets to and from the broker that belong to it; an announcement of several
     /// keys counts with the first of them.
     uint64_t bytes{0};
+    /// How long it waited in the sender's queue; nothing: it has never left that queue.
+    std::optional<Time> queue{Time()};
 
     bool IsAttack() const; //!< @return whether this is an attack
 

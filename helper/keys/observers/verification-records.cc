@@ -6,6 +6,8 @@
 
 #include "verification-records.h"
 
+#include "ns3/simulator.h"
+
 #include <algorithm>
 
 namespace ns3
@@ -20,8 +22,28 @@ VerificationRecords::VerificationRecords(KeyOperationFeed& feed, EventLog& event
 }
 
 void
+VerificationRecords::Offer(const Key& key, const KeyOwner& target, uint32_t devices)
+{
+    m_open.Open(key, m_feed.Start("pubcheck", key.first, target, devices)).row.queue.reset();
+}
+
+void
+VerificationRecords::Drop(const Key& key, const char* outcome)
+{
+    if (m_open.Find(key))
+    {
+        m_feed.End(m_open.Close(key).row, outcome);
+    }
+}
+
+void
 VerificationRecords::Start(const Key& key, const KeyOwner& target, uint32_t devices)
 {
+    if (auto* offered = m_open.Find(key))
+    {
+        offered->row.queue = Simulator::Now() - offered->row.start;
+        return;
+    }
     m_open.Open(key, m_feed.Start("pubcheck", key.first, target, devices));
 }
 

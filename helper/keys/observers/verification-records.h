@@ -35,6 +35,8 @@ class VerificationRecords
 
     VerificationRecords(KeyOperationFeed& feed, EventLog& events);
 
+    void Offer(const Key& key, const KeyOwner& target, uint32_t devices); //!< it is due, and waits
+    void Drop(const Key& key, const char* outcome); //!< one that was offered will never start
     void Start(const Key& key, const KeyOwner& target, uint32_t devices);
 
     // These follow a question to the broker (for one @p witness, or for all: 0), on to a witness,

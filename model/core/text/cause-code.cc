@@ -183,6 +183,9 @@ GetCauseTypes()
         {C::ENVELOPE_TOO_LARGE, "envelope-too-large", K::REFUSAL, "",
             "The transaction is larger than the orderers accept.",
             "fabric.BatchSize.AbsoluteMaxBytes"},
+        {C::SENDER_QUEUE_FULL, "sender-queue-full", K::OVERLOAD, "dropped by the sender",
+            "The data was due while its sender's queue for key verification was full.",
+            "keyVerification.queueLimit"},
     };
     // clang-format on
     return types;

@@ -92,6 +92,9 @@ enum class CauseCode : uint8_t
     DELIVER_LIMIT,
     REQUEST_TOO_LARGE,
     ENVELOPE_TOO_LARGE,
+
+    // Of data that waits for the verification of a key.
+    SENDER_QUEUE_FULL,
 };
 
 /// What the manual and Python know of a CauseCode. @ingroup iot-ledger

@@ -64,9 +64,17 @@ GatherEnvelopes(const std::vector<BlockCutter::Batch>& batches,
             keys.push_back(CauseObserver::Key::Of(envelope.ToString()));
         }
     }
-    batches.front().reason == BlockCutReason::TIMEOUT
-        ? causes->Gather(keys, CauseObserver::Kind::TIMER, "batch-timeout")
-        : causes->Gather(keys, CauseObserver::Kind::QUEUE, "wait for the block to fill");
+    switch (batches.front().reason)
+    {
+    case BlockCutReason::TIMEOUT:
+        causes->Gather(keys, CauseObserver::Kind::TIMER, "batch-timeout");
+        break;
+    case BlockCutReason::RULE:
+        causes->Gather(keys, CauseObserver::Kind::QUEUE, "wait for the cutting rule");
+        break;
+    default:
+        causes->Gather(keys, CauseObserver::Kind::QUEUE, "wait for the block to fill");
+    }
     causes->NameSubject("block " + std::to_string(first));
     for (std::size_t i = 0; i < batches.size(); ++i)
     {

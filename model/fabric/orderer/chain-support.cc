@@ -28,10 +28,12 @@ ChainSupport::ChainSupport(const OrdererContext& context,
       m_ledger(ledger),
       m_blocks(blocks),
       m_sender(CreateObject<Strand>(context.environment.process)),
-      m_cutter([this] {
-          m_ordering->hasExpired = true;
-          OrderNext();
-      }),
+      m_cutter(
+          [this] {
+              m_ordering->hasExpired = true;
+              OrderNext();
+          },
+          context.makeCutRule),
       m_ordering(std::make_unique<Ordering>()),
       m_lastAgreed(ledger.GetLast())
 {
@@ -190,9 +192,9 @@ ChainSupport::OrderNext()
     }
     if (std::exchange(ordering.hasExpired, false))
     {
-        if (auto batch = m_cutter.CutExpired(); !batch.envelopes.empty())
+        if (const auto batches = m_cutter.CutExpired(); !batches.empty())
         {
-            Propose({std::move(batch)}, Time());
+            Propose(batches, Time());
             return;
         }
     }

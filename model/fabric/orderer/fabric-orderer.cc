@@ -235,6 +235,12 @@ FabricOrderer::AddOrderer(const std::string& name, const Address& address)
 }
 
 void
+FabricOrderer::SetCutRule(BlockCutRule::Maker make)
+{
+    m_context->makeCutRule = std::move(make);
+}
+
+void
 FabricOrderer::SetConsensus(const std::string& type, ConsenterSupport::Maker make)
 {
     m_context->consensuses[type] = std::move(make);
@@ -504,8 +510,8 @@ FabricOrderer::StartChannel(const std::string& name)
         const auto transactions = static_cast<uint32_t>(batch.envelopes.size());
         NS_LOG_INFO(m_context->environment.name << " cut block " << number << " of " << name << ": "
                                                 << transactions << " transactions, "
-                                                << ToString(batch.reason));
-        m_blockCut(name, number, ToString(batch.reason), transactions, batch.bytes);
+                                                << batch.GetReason());
+        m_blockCut(name, number, batch.GetReason(), transactions, batch.bytes);
     };
     observer.agreed = [this, name](uint64_t number) { m_blockAgreed(name, number); };
     observer.decided = [this, name](uint64_t number, Time proposed) {

@@ -7,6 +7,7 @@
 #ifndef ORDERER_CONTEXT_H
 #define ORDERER_CONTEXT_H
 
+#include "ns3/block-cut-rule.h"
 #include "ns3/consenter-support.h"
 #include "ns3/default-epoch.h"
 #include "ns3/fabric-environment.h"
@@ -37,6 +38,7 @@ struct OrdererContext
     int64_t epoch{DEFAULT_EPOCH};     //!< simulated time zero [s] since 1970-01-01 UTC
     OrdererLie lie{OrdererLie::NONE}; //!< that it tells at present
     std::map<std::string, ConsenterSupport::Maker> consensuses{}; //!< the user's, by orderer type
+    BlockCutRule::Maker makeCutRule{}; //!< null: Fabric's rule applies
     /// The keys of other compromised orderers, by their names.
     std::map<std::string, std::shared_ptr<const FabricSigner>> accomplices{};
 

@@ -56,7 +56,7 @@ RaftChain::RaftChain(const OrdererContext& context,
       m_cutter([this] {
           m_hasExpired = true;
           Next();
-      }),
+      }, context.makeCutRule),
       m_intake(CreateObject<Strand>(context.environment.process)),
       m_proposer(CreateObject<Strand>(context.environment.process)),
       m_applied(m_consenters.GetState().raftIndex)
@@ -442,13 +442,7 @@ RaftChain::Order(const Submission& submission)
 void
 RaftChain::HandleExpiry()
 {
-    auto batch = m_cutter.CutExpired();
-    if (batch.envelopes.empty())
-    {
-        Done();
-        return;
-    }
-    Propose({std::move(batch)});
+    Propose(m_cutter.CutExpired());
 }
 
 void

@@ -26,7 +26,7 @@ namespace iotledger
  * A message that stays pending starts the timer, unless it runs already. So a cut by bytes does not
  * restart the timer, and when it expires, it cuts whatever is pending, however young. A message
  * that leaves nothing pending stops the timer: one that completes the count, an oversized one, or a
- * configuration transaction.
+ * configuration transaction. BlockCutRule says how another rule than Fabric's sets the timer.
  *
  * Source: Hyperledger Fabric v2.4.3, orderer/consensus/etcdraft/chain.go, run and ordered.
  */
@@ -36,7 +36,9 @@ class TimedBlockCutter
     using Batches = std::vector<BlockCutter::Batch>;
 
     /// @param expired called from the event loop when BatchTimeout has gone by
-    explicit TimedBlockCutter(std::function<void()> expired);
+    /// @param makeRule null: Fabric's rule applies
+    explicit TimedBlockCutter(std::function<void()> expired,
+                              const BlockCutRule::Maker& makeRule = nullptr);
     ~TimedBlockCutter();
 
     TimedBlockCutter(const TimedBlockCutter&) = delete;
@@ -53,9 +55,9 @@ class TimedBlockCutter
     /// transaction alone.
     Batches OrderConfig(BlockCutter::Message message);
 
-    /// The owner calls this when it handles the expired timer. @return the pending batch; an empty
-    /// one if the timer was stopped in the meantime.
-    BlockCutter::Batch CutExpired();
+    /// The owner calls this when it handles the expired timer. @return the completed batches; none
+    /// if the timer was stopped or set again in the meantime.
+    Batches CutExpired();
 
     /// Drops the pending batch, as an orderer does that no longer leads. @return how many envelopes
     /// it held.
@@ -66,6 +68,7 @@ class TimedBlockCutter
     uint64_t GetPendingBytes() const;    //!< [B]
 
   private:
+    Batches Ask(PendingBatch::Event event); //!< asks the rule, and sets the timer
     void Stop();
     void Expire();
 
@@ -74,6 +77,7 @@ class TimedBlockCutter
     std::function<void()> m_expired;
     EventId m_timer;
     bool m_isExpired{false}; //!< and CutExpired() has not been called yet
+    bool m_isRulesTimer{false}; //!< the rule set the timer last, in place of BatchTimeout
 };
 
 } // namespace iotledger

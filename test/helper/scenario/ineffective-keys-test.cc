@@ -136,7 +136,7 @@ TEST(IneffectiveKeys, AreNodesThatAreNotThere)
               Lines{"f.yaml:3: network.links[].nodes: there is no orderer4, no effect"});
 }
 
-TEST(IneffectiveKeys, AreThoseWithoutAnEffectAtAnyPointOfASweep)
+TEST(IneffectiveKeys, AreThoseWithoutAnEffectAtAnyPointAndSweptOnesWithoutAtSome)
 {
     const std::string sweep = DEVICES + "hosts: { old: { nodes: device9 } }\nsweep:\n  ";
     EXPECT_EQ(WarningsOf(sweep + "keyVerification.devices: [3, 10]\n"), Lines{});
@@ -147,9 +147,11 @@ TEST(IneffectiveKeys, AreThoseWithoutAnEffectAtAnyPointOfASweep)
                     "tls"});
     EXPECT_EQ(WarningsOf(DEVICES + "sweep:\n  network.tls.mutual: [false, true]\n"
                                    "  network.transport: [tcp, tls]\n"),
-              Lines{});
+              Lines{"f.yaml:3: sweep.network.tls.mutual: at some points, no effect without "
+                    "network.transport: tls"});
     EXPECT_EQ(WarningsOf("keyVerification: { verification: { witnesses: 3 } }\nsweep:\n"
                          "  keyVerification.verification.type: [broadcast, cached]\n"
                          "  keyVerification.verification.underlying: [broadcast, quorum]\n"),
-              Lines{});
+              Lines{"f.yaml:4: sweep.keyVerification.verification.underlying: at some points, no "
+                    "effect without keyVerification.verification.type: cached"});
 }

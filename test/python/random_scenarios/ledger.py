@@ -72,6 +72,9 @@ class LedgerDraw(Draw):
                 last.pop(key, None)
             last.update(module="workloads/transfer.js", arguments={"assets": 3})
             base["workload.workspace"] = str(WORKSPACE)
+        if self.chance(0.25):
+            base["fabric.cutRule"] = "random_programs:cutter"
+            base["fabric.cutRuleParameters"] = {"most": source.choice((1, 4, 50))}
         super().__init__(source, base)
         self.peers = [f"peer{peer}.{organization['name'].lower()}"
                       for organization in self.organizations

@@ -126,6 +126,7 @@ class Flow:
 
     def __init__(self, run: Run, rows: Rows, start: str, succeeded: Rows, senders: Rows):
         """@param start the column in which each starts @param senders rows of nodes.csv"""
+        self.is_sequential = False
         self.rows = rows
         self.start = start
         self.succeeded = succeeded
@@ -133,12 +134,16 @@ class Flow:
         self.first = min(column(rows, start))
         self.last = max(column(rows, start))
         durations = column([row for row in senders if row["pattern"] != "program"], "duration_s")
-        self.duration = min(max(durations, default=0), run.end())
+        self.planned = max(durations, default=math.inf)
+        is_cut = any("timeLimit" in row["detail"] for row in run.events("given-up"))
+        self.duration = min(
+            max(durations, default=0), run.end() - self.first if is_cut else math.inf
+        )
         self.warm_up = min(column(senders, "warm_up_s"), default=None)
         successes = set(map(id, succeeded))
         others = [row for row in rows if id(row) not in successes]
         self.in_flight = [
-            row for row in others if row.get("outcome") == "in-flight" and not row["cause"]
+            row for row in others if row.get("outcome") == "in-flight" and not row.get("cause")
         ]
         waiting = set(map(id, self.in_flight))
         self.failed = [row for row in others if id(row) not in waiting]
@@ -177,9 +182,18 @@ def _flow(run: Run, rows: Rows, start: str, sender: str) -> Flow:
 def _operations(run: Run) -> Groups:
     for name, rows in by(run["operations"], "operation").items():
         if name not in ATTACKS:
-            flow = _flow(run, rows, "start_s", "")
-            flow.warm_up = 0.0
+            has_load = any(column(where(run["nodes"], section="keyVerification"), "duration_s"))
+            is_load = has_load and name in ("pubcheck", "datasend", "topic-send")
+            flow = _flow(run, rows, "start_s", "device" if is_load else "")
+            if not is_load:
+                flow.warm_up = 0.0
+                flow.is_sequential = True
             yield {"operation": name}, flow
+
+
+def _queue_times(flow: Flow) -> list[float]:
+    is_queued = flow.rows[0]["operation"] == "pubcheck" and not flow.is_sequential
+    return column(flow.succeeded, "queue_s") if is_queued else []
 
 
 def _attacks(run: Run) -> Groups:
@@ -666,6 +680,7 @@ SUBJECTS: list[tuple[Callable[[Run], Groups], dict[str, Callable[[Any], list[flo
                 f"<operation>.{stage}": _of_successes(f"{stage}_s")
                 for stage in ("keygen", "crypto", "network", "broker", "device")
             },
+            "<operation>.queue": _queue_times,
             "<operation>.bytes": lambda flow: column(flow.rows, "bytes"),
         },
     ),

@@ -38,7 +38,7 @@ def _exactly(term: str, value: float) -> Expected:
 
 
 def _end_of_warm_up(flow: Flow) -> float:
-    default = (max(column(flow.rows, flow.start)) - flow.first) / 5
+    default = min(flow.last - flow.first, flow.planned) / 5
     return flow.first + (default if flow.warm_up is None else flow.warm_up)
 
 
@@ -130,7 +130,7 @@ class Terms:
             for name in group:
                 flow = self.flows[name]
                 begin, end = _end_of_warm_up(flow), flow.last
-                if begin >= end or "operation" in flow.rows[0] and "round" not in flow.rows[0]:
+                if begin >= end or flow.is_sequential:
                     begin, end = flow.first, max([flow.last, *flow.ends()])
                 if end > begin:
                     times.append((begin, end))
@@ -229,8 +229,8 @@ class Terms:
 
 
 VAGUE_STATUSES = ("ABORTED", "UNKNOWN")
-STAGES = """keygen crypto network broker device retry endorse submit cut agree validate evaluate
-token connect buffer to-broker in-broker to-subscriber endorsement submission block-commit
+STAGES = """queue keygen crypto network broker device retry endorse submit cut agree validate
+evaluate token connect buffer to-broker in-broker to-subscriber endorsement submission block-commit
 to-gateway gateway query store ask ask-order ask-commit ask-notice ask-fetch retrieve act answer
 answer-order answer-commit answer-notice answer-fetch answer-delivery""".split()
 

@@ -1,9 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The programs of the devices in random scenarios. A copy of this file lies beside each such
-scenario.
-"""
+"""The plug-ins of random scenarios. A copy of this file lies beside each such scenario."""
+
+import iotledger as il
 
 
 async def talker(node, topic, qos, interval, burst, retain, is_numbered):
@@ -41,3 +41,11 @@ async def writer(node):
     while True:
         await node.sleep(3)
         await node.submit("CreateAsset", f"{node.name}-{node.now}", "blue", 5, node.name, 300)
+
+
+def cutter(batch, node, most):
+    """A block-cutting rule that does anything a rule may do, within MaxMessageCount."""
+    assert batch.bytes == sum(envelope.size for envelope in batch.envelopes)
+    if len(batch.envelopes) >= min(most, batch.max_message_count):
+        return il.Cut("some", int(node.random.integers(1, len(batch.envelopes) + 1)))
+    return (None, None, 0, 0.05, 1.5, il.Cut("whim"))[node.random.integers(6)]

@@ -22,9 +22,9 @@ from iotledger._subjects.streams import STEPS as STREAM_STEPS
 from . import balance, consensus, costs, descriptions, nodes
 
 Row = dict[str, str]
-OUTCOMES = {"ok", "mismatch", "timeout", "undeliverable"}
+OUTCOMES = {"ok", "mismatch", "timeout", "undeliverable", "dropped", "sender-down", "in-flight"}
 ATTACKS = {"replay", "sybil", "flood", "revoked-certificate"}
-PARTS = ("keygen_s", "crypto_s", "network_s", "broker_s", "device_s")
+PARTS = ("queue_s", "keygen_s", "crypto_s", "network_s", "broker_s", "device_s")
 STAGES = ("submit_s", "endorsed_s", "ordered_s", "committed_s", "end_s")
 # fabric-network listens for the commit before it submits, so the event may overtake the orderer's acknowledgement.
 RACING_STAGES = [tuple(stage for stage in STAGES if stage != other) for other in ("ordered_s", "committed_s")]
@@ -109,7 +109,7 @@ def _check_times(folder: Path, end: Decimal, settings: Collection[str]) -> Itera
             times = {column: Decimal(value) for column, value in row.items()
                      if column.endswith("_s") and value}
             # At a core, a disk or a link, the wait is that of work which arrives now: it may end after the run.
-            ahead = "wait_s" if path.stem == "load" and row["kind"] not in ("inbox", "outbox", "window") else ""
+            ahead = "wait_s" if path.stem == "load" and row["kind"] not in ("inbox", "outbox", "window", "verification") else ""
             wrong = [column for column, time in times.items() if time < 0 or (time > end and column != ahead)]
             if wrong and path.stem != "resources":  # core-time adds up over cores
                 yield f"{path.name}: {wrong[0]} is {times[wrong[0]]} in a run of {end} s: {row}"
@@ -160,12 +160,29 @@ def _check_rounds(rows: list[Row], scenario: il.Scenario) -> Iterator[str]:
     rows = [row for row in rows if int(re.sub(r"\D", "", row["source"]) or 0) <= devices]
     count = Counter(row["operation"] for row in rows)
     rounds = scenario.get("keyVerification.rounds")
-    if count["pubcheck"] != rounds:
+    if scenario.get("keyVerification.duration") != "0s":
+        yield from _check_load([row for row in rows if row["operation"] == "pubcheck"], scenario)
+    elif count["pubcheck"] != rounds:
         yield f"operations.csv: {count['pubcheck']} verifications in {rounds} rounds"
     verified = sum(row["operation"] == "pubcheck" and row["outcome"] == "ok" for row in rows)
     sent = count["datasend"] + count["topic-send"]
     if sent != verified:
         yield f"operations.csv: {sent} sends of {verified} that were verified"
+
+
+def _check_load(checks: list[Row], scenario: il.Scenario) -> Iterator[str]:
+    """Operations are due within the duration, and each sender verifies its keys one after another."""
+    duration, _ = parse_quantity(scenario.get("keyVerification.duration"))
+    starts = [float(row["start_s"]) for row in checks]
+    if starts and max(starts) - min(starts) > duration:
+        yield f"operations.csv: operations are due from {min(starts)} s to {max(starts)} s"
+    free: dict[str, Decimal] = {}
+    for row in sorted(checks, key=lambda row: int(row["id"])):
+        begin, end = Decimal(row["start_s"]) + Decimal(row["queue_s"]), Decimal(row["end_s"])
+        if begin < end:
+            if begin < free.get(row["source"], 0):
+                yield f"operations.csv: a sender verifies two keys at once: {row}"
+            free[row["source"]] = end
 
 
 def _check_telemetry(rows: list[Row], scenario: il.Scenario) -> Iterator[str]:

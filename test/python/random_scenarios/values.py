@@ -49,6 +49,10 @@ BOUNDS = {
     "keyVerification.devices": ("2", "12"),
     "keyVerification.payload": ("1B", "300KB"),
     "keyVerification.rounds": ("0", "5"),
+    "keyVerification.duration": ("0s", "0s"),  # VerificationDraw sets it, together with the size of the load
+    "keyVerification.rate": ("0", "50"),
+    "keyVerification.interval": ("100ms", "1000s"),
+    "keyVerification.queueLimit": ("0", "100"),
     "keyVerification.topics.count": ("1", "4"),
     "fabric.organizations[].peers": ("1", "3"),
     "fabric.orderers": ("1", "5"),

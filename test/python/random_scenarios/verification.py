@@ -25,10 +25,24 @@ class VerificationDraw(Draw):
             self.topics = [f"T{number}" for number in range(1, source.randint(1, 4) + 1)]
             base["keyVerification.protocol"] = "sscp"
             base["keyVerification.topics"] = self._topics(source)
+        if source.random() < 0.5:
+            base |= self._load(source)
         super().__init__(source, base)
         nodes = ["broker", *(f"device{number}" for number in self.devices)]
         self.set_some({**self.structures(["broker", "device"], nodes),
                        "keyVerification.pairs": self._pairs, "faults": self._faults})
+
+    def _load(self, source: random.Random) -> dict[str, Any]:
+        """Up to about 150 operations, from a trickle to an overload."""
+        duration = source.choice((0.2, 2, 20))
+        rate = source.uniform(2, 150) / duration
+        pace = ({"rate": round(rate, 2)} if source.random() < 0.5 else
+                {"rate": 0, "interval": f"{max(1, round(1000 * len(self.devices) / rate))}ms"})
+        load = {"duration": f"{duration}s", **pace, "queueLimit": source.choice((0, 1, 3, 100)),
+                "arrivals": source.choice(("periodic", "poisson"))}
+        if not pace["rate"] and source.random() < 0.3:
+            load |= {"arrivals": "bursts", "burstLength": f"{duration / 4}s", "pause": f"{duration / 4}s"}
+        return {f"keyVerification.{name}": value for name, value in load.items()}
 
     def _topics(self, source: random.Random) -> Any:
         if source.random() < 0.5:

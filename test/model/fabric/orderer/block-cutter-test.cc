@@ -225,7 +225,7 @@ class TimedBlockCutterTest : public testing::Test
     TimedBlockCutter m_cutter{[this] {
         if (!m_isBusy)
         {
-            Note({m_cutter.CutExpired()});
+            Note(m_cutter.CutExpired());
         }
     }};
     Cuts m_cuts;
@@ -301,7 +301,7 @@ TEST_F(TimedBlockCutterTest, AnExpiryThatTheOwnerHasNotGotToIsUndoneByACutByCoun
     Simulator::Run();
 
     EXPECT_EQ(m_cuts, (Cuts{{Seconds(3.5), "count:10+11"}}));
-    EXPECT_TRUE(m_cutter.CutExpired().envelopes.empty());
+    EXPECT_TRUE(m_cutter.CutExpired().empty());
 }
 
 TEST_F(TimedBlockCutterTest, ANewLeaderBeginsEmpty)

@@ -1,0 +1,120 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The paragraph that describes a result in the methods section of a paper."""
+
+from __future__ import annotations
+
+from typing import Any, Mapping
+
+from .._base.text import listed, noun
+from .._subjects.tables import Tables
+from .._trust import trust
+from .._trust.remarks import Cost, capital
+
+# As CITATION.cff has them.
+AUTHORS = "The iot-ledger authors"
+TITLE = "iot-ledger: an ns-3 module that simulates secured IoT messaging"
+LEVELS = {
+    "packet": "at packet level (ns-3's TCP/IP stack)",
+    "message": "at message level (without individual packets)",
+}
+DIRTY = "-dirty"  # ends the commit of sources that had uncommitted changes
+COMMIT_DIGITS = 12  # enough to be unique in any repository
+
+
+def of(tables: Tables, facts: Mapping[str, Any]) -> str:
+    """Return the paragraph of a result. @param facts its manifest"""
+    version = facts.get("versions", {}).get("iot-ledger", "")
+    sentences = [
+        _tell_program(facts),
+        _tell_fidelity(tables),
+        _tell_cryptography(facts),
+        _tell_runs(tables, facts),
+        _tell_intervals(tables),
+        *_tell_costs(tables),
+    ]
+    citation = f"[1] {AUTHORS}. {TITLE}{version and f', version {version}'}."
+    return " ".join(filter(None, sentences)) + f"\n\n{citation}"
+
+
+def _tell_program(facts: Mapping[str, Any]) -> str:
+    versions = facts.get("versions", {})
+    program = f"iot-ledger {versions.get('iot-ledger', '')}".strip()
+    commits = [
+        commit[:COMMIT_DIGITS] + (" with local changes" if commit.endswith(DIRTY) else "")
+        for commit in facts.get("commit", "").split(", ")
+        if commit
+    ]
+    if commits:
+        program += f" ({noun(len(commits), 'commits')} {' and '.join(commits)})"
+    simulator = f"ns-{versions['ns3']}" if versions.get("ns3") else "ns-3"
+    return f"The results were obtained with {program} [1], a module for the {simulator} simulator."
+
+
+def _tell_fidelity(tables: Tables) -> str:
+    used = set(tables.nodes["fidelity"])
+    levels = [words for level, words in LEVELS.items() if level in used]
+    if len(levels) > 1:
+        return f"Each link was simulated either {' or '.join(levels)}."
+    return f"The network was simulated {levels[0]}." if levels else ""
+
+
+def _tell_cryptography(facts: Mapping[str, Any]) -> str:
+    execution = facts["scenario"].get("crypto", {}).get("execution")
+    if not execution or "crypto.execution" in facts["scenario"].get("sweep", {}):
+        return ""
+    done = "executed" if execution == "real" else "not executed"
+    return f"Cryptographic operations were {done}, and took the times of the host profiles."
+
+
+def _tell_runs(tables: Tables, facts: Mapping[str, Any]) -> str:
+    numbers = sorted({run for runs in tables.runs.values() for run in runs})
+    counts = sorted({len(runs) for runs in tables.runs.values()})
+    if counts == [1]:
+        times = "once"
+    else:
+        times = f"{' to '.join(map(str, dict.fromkeys([counts[0], counts[-1]])))} times"
+    subject = "The scenario"
+    if len(tables.runs) > 1:
+        subject = f"Each of the {len(tables.runs)} configurations"
+    seeds = list(
+        dict.fromkeys(point.values.get("seed", facts.get("seed")) for point in tables.points)
+    )
+    seed = f"{noun(len(seeds), 'seeds')} {listed(list(map(str, seeds)))}"
+    if len(numbers) == 1:
+        return f"{subject} was run {times}, with {seed} and run number {numbers[0]}."
+    return (
+        f"{subject} was run {times}, with {seed} and the run numbers {numbers[0]} to "
+        f"{numbers[-1]}, which select independent random streams."
+    )
+
+
+def _tell_intervals(tables: Tables) -> str:
+    if all(len(runs) == 1 for runs in tables.runs.values()):
+        return "A single run gives no confidence interval."
+    return (
+        "Statistics pool the samples of all runs of a configuration. The 95 % confidence interval "
+        "of a mean uses Student's t distribution and the jackknife standard error over the runs. "
+        "That of a percentile is the wider of Student's t interval of the runs' percentiles and "
+        "the distribution-free interval from the ranks of all samples."
+    )
+
+
+def _tell_costs(tables: Tables) -> list[str]:
+    sentences = [_tell_cost(cost) for cost in trust.of(tables).costs]
+    return list(dict.fromkeys(sentences))
+
+
+def _tell_cost(cost: Cost) -> str:
+    sentence = capital(cost.title)
+    if cost.roles:
+        sentence += f" (used for: {', '.join(cost.roles)})"
+    sentence += f" was {cost.basis}" if cost.basis else " is an assumption without a measurement"
+    if cost.estimated:
+        sentence += f", except for estimates of {listed(list(cost.estimated))}"
+    if cost.outside:
+        sentence += f", and was extrapolated to {listed(list(cost.outside))}"
+    if cost.basis.startswith("estimated") and not cost.error:
+        sentence += "; it is not validated"
+    return f"{sentence}."
