@@ -121,10 +121,8 @@ def test_a_single_run_claims_no_interval():
 def test_the_methods_of_a_missing_result_are_a_line_of_error(tmp_path):
     printed, said, code = call("report", ".", "--methods", cwd=tmp_path)
 
-    assert (printed, code) == (
-        "",
-        2,
-    ) and said == ".: expected a finished result, found no manifest.json\n"
+    assert (printed, code) == ("", 2)
+    assert said == ".: expected a finished result, found no manifest.json\n"
 
 
 @pytest.mark.parametrize("figure", range(9, 21))

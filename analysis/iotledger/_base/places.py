@@ -25,6 +25,7 @@ PROFILES = DATA / "profiles"
 OWN_PROFILES = "IOT_LEDGER_PROFILES"
 SCENARIOS = DATA / "scenarios"
 SCHEMA = DATA / "schema" / "scenario.schema.json"
+DIRTY = "-dirty"  # ends the commit of sources that had uncommitted changes
 
 
 @functools.cache
@@ -39,18 +40,20 @@ def find_commit() -> str:
         return ""
     import subprocess
 
-    status = ["status", "--porcelain=v2", "--branch", "--untracked-files=no"]
+    arguments = ["status", "--porcelain=v2", "--branch", "--untracked-files=no"]
     try:
-        lines = subprocess.run(
-            ["git", "--no-optional-locks", "-C", str(DATA), *status],
+        status = subprocess.run(
+            ["git", "--no-optional-locks", "-C", str(DATA), *arguments],
             capture_output=True,
             check=True,
         ).stdout
     except (OSError, subprocess.CalledProcessError):
         return ""
-    commit = re.search(rb"^# branch\.oid ([0-9a-f]+)$", lines, re.MULTILINE)
-    is_dirty = re.search(rb"^[^#]", lines.rstrip(), re.MULTILINE)
-    return commit[1].decode() + ("-dirty" if is_dirty else "") if commit else ""
+    commit = re.search(rb"^# branch\.oid ([0-9a-f]+)$", status, re.MULTILINE)
+    if not commit:
+        return ""
+    is_dirty = re.search(rb"^[^#]", status.rstrip(), re.MULTILINE)
+    return commit[1].decode() + (DIRTY if is_dirty else "")
 
 
 def find_scenario(given: Path) -> Path:

@@ -102,13 +102,10 @@ def _thin_out_ticks(figure: Figure, panel_axes: Sequence[Axes], chart: Chart) ->
                 kept.append((place, box))
         kept.append(ticks[-1])
         if len(kept) < len(ticks):
-            for other, of_other in zip(
-                panel_axes, chart.panels
-            ):  # some have no numbers of their own
-                if other is axes or (
-                    of_other.across == panel.across and not other.get_xticklabels()
-                ):
-                    other.set_xticks([place for place, _ in kept])
+            for other_axes, other_panel in zip(panel_axes, chart.panels):
+                is_alike = other_panel.across == panel.across
+                if other_axes is axes or (is_alike and not other_axes.get_xticklabels()):
+                    other_axes.set_xticks([place for place, _ in kept])
 
 
 def _save(figure: Figure, fname: Any, *arguments: Any, **options: Any) -> None:

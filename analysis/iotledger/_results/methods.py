@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from typing import Any, Mapping
 
+from .._base.places import DIRTY
 from .._base.text import listed, noun
 from .._subjects.tables import Tables
 from .._trust import trust
@@ -19,7 +20,6 @@ LEVELS = {
     "packet": "at packet level (ns-3's TCP/IP stack)",
     "message": "at message level (without individual packets)",
 }
-DIRTY = "-dirty"  # ends the commit of sources that had uncommitted changes
 COMMIT_DIGITS = 12  # enough to be unique in any repository
 
 
@@ -34,7 +34,8 @@ def of(tables: Tables, facts: Mapping[str, Any]) -> str:
         _tell_intervals(tables),
         *_tell_costs(tables),
     ]
-    citation = f"[1] {AUTHORS}. {TITLE}{version and f', version {version}'}."
+    title = f"{TITLE}, version {version}" if version else TITLE
+    citation = f"[1] {AUTHORS}. {title}."
     return " ".join(filter(None, sentences)) + f"\n\n{citation}"
 
 
@@ -73,8 +74,10 @@ def _tell_runs(tables: Tables, facts: Mapping[str, Any]) -> str:
     counts = sorted({len(runs) for runs in tables.runs.values()})
     if counts == [1]:
         times = "once"
+    elif len(counts) == 1:
+        times = f"{counts[0]} times"
     else:
-        times = f"{' to '.join(map(str, dict.fromkeys([counts[0], counts[-1]])))} times"
+        times = f"{counts[0]} to {counts[-1]} times"
     subject = "The scenario"
     if len(tables.runs) > 1:
         subject = f"Each of the {len(tables.runs)} configurations"
