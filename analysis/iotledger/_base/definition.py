@@ -65,7 +65,7 @@ class Definition:
 
     def matches(self, name: str) -> bool:
         """Return whether a full name is one of this quantity's."""
-        return any(re.fullmatch(_pattern(template), name) for template in self.names)
+        return any(_match(template, name) for template in self.names)
 
     def is_named(self, name: str) -> bool:
         """Return whether a full name is one of this quantity's, with declared words only."""
@@ -86,14 +86,14 @@ class Definition:
 
     def label_of(self, name: str) -> str:
         """Return what sentences call the quantity with this full name; empty: by that name."""
-        match = re.fullmatch(_pattern(self.names[0]), name)
+        match = _match(self.names[0], name)
         if not match:
             return ""
         return _fill(self.label, match)
 
     def name_of(self, label: str) -> str:
         """Return the full name of the quantity that has this label; empty if it is another's."""
-        match = re.fullmatch(_pattern(self.label), label, re.IGNORECASE) if self.label else None
+        match = _match(self.label, label, re.IGNORECASE) if self.label else None
         if not match:
             return ""
         return _fill(self.names[0], match)
@@ -112,6 +112,21 @@ class Family:
     is_occasional: bool = False
     # The table with which a result can have its counts, if that is not `table`.
     counted_with: str = ""
+
+
+def _match(template: str, text: str, flags: int = 0) -> re.Match[str] | None:
+    """Return the match of a text with a template, whose groups are the placeholders."""
+    # Most texts lack one of the fixed words, and compiling a pattern takes far longer.
+    lower_case = text.lower()
+    if not all(word in lower_case for word in _fixed_words(template)):
+        return None
+    return re.fullmatch(_pattern(template), text, flags)
+
+
+@cache
+def _fixed_words(template: str) -> list[str]:
+    """Return the words of a template apart from its placeholders, in lower case."""
+    return PLACEHOLDER.sub(" ", template).lower().split()
 
 
 @cache

@@ -23,6 +23,7 @@ CHANCE = 4  # standard deviations of a Poisson count, by which a backlog has to 
 GROWING = 0.01  # [s/s] by which latency rises if a queue gets 1 % more than it serves
 # The percentiles in which that is looked for: a queue may hold up all operations, or only some.
 PERCENTILES = (0.1, 0.5, 0.9)
+SMALLEST_RISE = 0.1  # from the first quarter to the last, as a share of the first
 LINEAR = 0.7  # the smallest of a line's three rises, as a share of the largest
 ERRORS = 4  # standard errors of the first quarter's mean, by which a rise has to exceed chance
 FEWEST = 40  # operations that show a trend
@@ -53,6 +54,8 @@ def growth_of(
     period = flows.period_of(tables, flow, point, run)
     span = period.warm, period.last
     begins, latencies = selected(operations.begins, wanted), selected(operations.latencies, wanted)
+    if np.ptp(latencies) <= SMALLEST_RISE * latencies.min():  # so no part of them rises more
+        return 0.0
     growth = latency_growth(begins, latencies, span, fatal, tail)
     publishers = flows.publishers(tables, flow, point)
     if growth or publishers is None:
@@ -115,7 +118,8 @@ def latency_growth(
     for share, steps in zip(shares, np.array([np.quantile(part, shares) for part in quarters]).T):
         rises = np.diff(steps)  # a queue that only settles rises less and less
         rise = steps[3] - steps[0]
-        if (rises > 0).all() and rises[2] > rises[0] / 3 and rise > max(0.1 * steps[0], chance):
+        is_large = rise > max(SMALLEST_RISE * steps[0], chance)
+        if (rises > 0).all() and rises[2] > rises[0] / 3 and is_large:
             slope = rise / (0.75 * (end - begin))
             straightness = rises.min() / rises.max()  # chance seldom draws a line
             is_steep = share in PERCENTILES and slope >= GROWING

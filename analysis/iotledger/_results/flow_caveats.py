@@ -12,7 +12,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from .._base.described import FAULTS
-from .._base.frames import selected
+from .._base.frames import places, selected
 from .._base.quantities import Z_975, percentile_interval, percentile_of
 from .._base.text import amount, noun, percent
 from .._subjects import flows, load, periods, restrictions
@@ -207,7 +207,7 @@ def _of_count(
     if not number > 0 or not len(operations) or flow.is_sequential(tables, point):
         return
     count = max(operations.is_good.sum() / tables.shares.get(flow.activity.name, 1.0), 1)
-    low, high = _range_of_count(tables, flow, point, count, len(set(operations.runs)))
+    low, high = _range_of_count(tables, flow, point, count, len(places(operations.runs)))
     yield Caveat(f"it rests on only {_count(round(count), flow)}", number * low, number * high)
 
 

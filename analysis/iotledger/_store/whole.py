@@ -33,9 +33,12 @@ class Moments:
     def add(self, values: np.ndarray, runs: np.ndarray) -> None:
         """@param runs the repetition of each value"""
         for run, own in by_run(values, runs).items():
-            mean = sum_of(own) / len(own)
-            self._pieces.setdefault(run, []).append((len(own), mean * len(own), sum_of((own - mean) ** 2)))
-            self._extremes.setdefault(run, []).extend((float(own.min()), float(own.max())))
+            least, greatest = float(own.min()), float(own.max())
+            mean = least if least == greatest else sum_of(own) / len(own)
+            # Squares do not cancel, so that numpy's pairwise sum is good to 15 digits.
+            squares = float(np.square(own - mean).sum())
+            self._pieces.setdefault(run, []).append((len(own), mean * len(own), squares))
+            self._extremes.setdefault(run, []).extend((least, greatest))
         self.count += len(values)
         self._first_runs += runs[:FEW - len(self._first)].tolist()
         self._first += values[:FEW - len(self._first)].tolist()

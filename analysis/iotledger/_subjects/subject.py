@@ -21,9 +21,11 @@ from typing import (
     TypeVar,
 )
 
+import numpy as np
 import pandas as pd
 
 from .._base.described import TABLES
+from .._base.frames import condensed
 from .._base.points import Point
 from .._base.quantities import Quantity
 from .._base.text import human, rounded, scale_for
@@ -206,7 +208,11 @@ class Subject:
 
     def is_needed(self, rows: pd.DataFrame) -> pd.Series[bool]:
         """Mark the rows that sampling always keeps: one per value of the first of `columns`."""
-        return ~rows.duplicated(["point", *self.columns[:1]])
+        heads = condensed({name: rows[name] for name in ("point", *self.columns[:1])})
+        starts = heads["count"].cumsum() - heads["count"]
+        is_first = np.zeros(len(rows), dtype=bool)
+        is_first[starts[~heads.drop(columns="count").duplicated()]] = True
+        return pd.Series(is_first, rows.index)
 
     def measure(self, tables: Tables, rows: pd.DataFrame) -> Iterator[Quantity]:
         """Yield the quantities that any part of the rows gives without the other parts."""

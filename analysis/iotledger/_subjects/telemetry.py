@@ -82,8 +82,9 @@ class Telemetry(Activity):
     def measure(self, tables: Tables, rows: pd.DataFrame) -> Iterator[Quantity]:
         yield from super().measure(tables, rows)
         for (point,), of_point in groups(rows, "point"):
+            is_good = self.is_good(of_point)
             for stage, times in self.stages(of_point).items():
-                yield Quantity(point, f"telemetry.{stage}", times.where(self.is_good(of_point)), of_point, is_listed=False)
+                yield Quantity(point, f"telemetry.{stage}", times.where(is_good), of_point, is_listed=False)
 
     def quantities(self, tables: Tables) -> Iterator[Quantity]:
         yield from super().quantities(tables)
