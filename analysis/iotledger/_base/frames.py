@@ -34,6 +34,13 @@ def extended(rows: pd.DataFrame, **columns: Any) -> pd.DataFrame:
     return rows
 
 
+def records(rows: pd.DataFrame) -> list[dict[str, Any]]:
+    """Return `rows.to_dict("records")`, without converting each cell by itself."""
+    names = rows.columns.tolist()
+    columns = [column.tolist() for _, column in rows.items()]
+    return [dict(zip(names, cells)) for cells in zip(*columns)]
+
+
 def joined(parts: Sequence[pd.DataFrame]) -> pd.DataFrame:
     """Return `pd.concat(parts, ignore_index=True)`.
 

@@ -14,6 +14,7 @@ import math
 import operator
 import re
 from dataclasses import dataclass, replace
+from functools import cache
 from typing import TYPE_CHECKING, Any, Iterable, NamedTuple, Sequence
 
 from .._base import definitions
@@ -472,6 +473,7 @@ def _parse_term(text: str) -> Term | None:
     return Term(text, statistic, " ".join([*variants, subject]).strip(), quantity, row)
 
 
+@cache
 def _name_of_label(label: str) -> str:
     """Return the name of the quantity that sentences call by a label; empty if there is none."""
     if match := re.fullmatch(r"number of '(\S+)' events", label):

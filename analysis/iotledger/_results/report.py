@@ -11,6 +11,7 @@ from typing import Any, Callable, Collection, Iterator, Sequence
 
 import pandas as pd
 
+from .._base.frames import records
 from .._base.heading import Heading
 from .._base.points import Point, yaml_value
 from .._base.text import noun
@@ -143,7 +144,7 @@ def _all_quantities(tables: Tables, summary: pd.DataFrame) -> Table:
     columns = ("mean", "ci95", "p50", "p95", "p99", "max")
     rows = [[row["point"], *tables.values[row["point"]], row["quantity"],
              *(human(row[column], row["unit"]) for column in columns), row["count"]]
-            for row in summary.head(MAX_ROWS).to_dict("records")]
+            for row in records(summary.head(MAX_ROWS))]
     more = "" if len(rows) == len(summary) else f" (first {MAX_ROWS}; all are in summary.csv)"
     return Table(["point", *tables.names, "quantity", "mean", "± ci95", *columns[2:], "count"], rows,
                  heading=f"All quantities{more}", is_folded=True)

@@ -204,7 +204,7 @@ class Samples:
         point = int(quantity.point)
         whole: Moments | Repeated | None = self._tables.moments.get((point, quantity.name))
         rows = quantity.rows
-        is_known = quantity.values.notna().to_numpy()
+        is_known = ~np.isnan(quantity.values.to_numpy(dtype=float))
         if INFIX not in quantity.name and SAMPLES in rows and (rows[SAMPLES] > 1).any():
             whole = Repeated(values, rows[SAMPLES].to_numpy()[is_known], runs)
         if not len(values) and not whole:

@@ -171,8 +171,11 @@ def _align_with_periods(spans: pd.DataFrame, rows: pd.DataFrame) -> pd.DataFrame
     A span counts from a flow's first message, and a period from the start of the load. The busiest
     node is known exactly only from the start of a period.
     """
-    periods = rows.loc[rows["since_s"] > 0, [*RUN, "since_s"]].drop_duplicates()
     spans = spans.reset_index(drop=True)
+    is_in_period = rows["since_s"] > 0
+    if not is_in_period.any():
+        return spans
+    periods = rows.loc[is_in_period, [*RUN, "since_s"]].drop_duplicates()
     pairs = spans.reset_index().merge(periods, on=RUN)
     offsets = (pairs["begin"] - pairs["since_s"]).abs() / (pairs["end"] - pairs["begin"])
     close = pairs.loc[offsets[offsets <= CLOSE].sort_values().index]

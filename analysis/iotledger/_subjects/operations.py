@@ -159,8 +159,8 @@ class Operations(Activity):
 def _has_load(tables: Tables, point: int) -> bool:
     """Whether the devices of key verification send by a schedule at a point, and not in rounds."""
     devices = periods.senders(tables, point, "device")
-    devices = devices[devices["section"] == "keyVerification"]
-    return bool(devices[["duration_s", "interval_s"]].notna().any(axis=None))
+    is_scheduled = devices["duration_s"].notna() | devices["interval_s"].notna()
+    return bool((is_scheduled & (devices["section"] == "keyVerification")).any())
 
 
 def _rounds(tables: Tables, point: Point) -> int | None:

@@ -25,7 +25,7 @@ import numpy as np
 import pandas as pd
 
 from .._base.described import TABLES
-from .._base.frames import condensed
+from .._base.frames import condensed, records
 from .._base.points import Point
 from .._base.quantities import Quantity
 from .._base.text import human, rounded, scale_for
@@ -261,7 +261,7 @@ def once(
 
 def by_quantity(summary: pd.DataFrame) -> dict[tuple[int, str], dict[str, Any]]:
     """The rows of a summary by point and quantity."""
-    return {(row["point"], row["quantity"]): row for row in summary.to_dict("records")}
+    return {(row["point"], row["quantity"]): row for row in records(summary)}
 
 
 def latency_head(has_interval: bool) -> list[str]:

@@ -55,6 +55,8 @@ def of_energy(samples: pd.DataFrame) -> Iterator[Quantity]:
     """
     columns = [column for _, column in JOULES]
     known = samples.dropna(subset=columns, how="all")
+    if known.empty:
+        return
     groups = known.groupby(["point", "run", "node", "role"], sort=False)
     used = groups[columns].sum(min_count=1).assign(length=groups["measured_s"].sum()).reset_index()
     for (point, role), nodes in used.groupby(["point", "role"]):

@@ -13,6 +13,7 @@ from collections import defaultdict
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any, Iterator, Mapping, Sequence
 
+from .._base.frames import records
 from .._base.points import Point
 from .._base.text import shortened
 from .._store import manifest, profile_facts
@@ -97,17 +98,17 @@ def by_point(tables: Tables) -> Iterator[tuple[int, Use]]:
 
 def _describe_points(tables: Tables) -> dict[int, _Point]:
     points: defaultdict[int, _Point] = defaultdict(_Point)
-    for row in tables.described("profiles").to_dict("records"):
+    for row in records(tables.described("profiles")):
         points[row["point"]].rows.append(row)
 
     parameters = tables.described("parameters")
-    for row in parameters[parameters["figure"] != ""].to_dict("records"):
+    for row in records(parameters[parameters["figure"] != ""]):
         state = row["figure"].rpartition(".")[2]
         points[row["point"]].powers[row["host"]].add(f"{state} power")
 
     if "charges" in tables:
         for rows in tables.pieces("charges", ["role", "host", "operation", "key_bits"]):
-            for row in rows.drop(columns="run").drop_duplicates().to_dict("records"):
+            for row in records(rows.drop(columns="run").drop_duplicates()):
                 point = points[row["point"]]
                 if point.charged is None:
                     point.charged = defaultdict(set)

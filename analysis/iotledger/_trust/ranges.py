@@ -14,6 +14,7 @@ from collections import defaultdict
 from dataclasses import dataclass, field
 from typing import Any, Iterable, Iterator, Mapping, NamedTuple
 
+from .._base.frames import records
 from .._base.text import human, listed, shortened
 from .._store.accuracy import PROPERTIES
 from .._subjects import blocks
@@ -67,7 +68,7 @@ AllConditions = defaultdict[tuple[int, str, str], Conditions]
 def conditions_of(tables: Tables) -> AllConditions:
     """Return what properties.csv says, together with the load that the runs had."""
     found: AllConditions = defaultdict(Conditions)
-    for row in tables.described("properties").to_dict("records"):
+    for row in records(tables.described("properties")):
         conditions = found[row["point"], row["kind"], row["host"]]
         name = row["property"]
         text = row["value"]

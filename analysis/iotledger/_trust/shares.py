@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING, Any, Callable, Mapping, NamedTuple, Sequence
 import pandas as pd
 
 from .._base.definitions import BATTERY, LATENCY, LOSS, THROUGHPUT, UTILIZATIONS
+from .._base.frames import records
 from .._subjects import flows, load, restrictions
 from .._subjects.flows import Flow
 from .._subjects.transactions import Transactions
@@ -129,7 +130,7 @@ class Shares:
 
     @cached_property
     def _nodes(self) -> list[Node]:
-        return list(self._at_point(self._tables.nodes).to_dict("records"))
+        return list(records(self._at_point(self._tables.nodes)))
 
     @cached_property
     def _rows(self) -> pd.DataFrame:
