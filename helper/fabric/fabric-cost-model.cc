@@ -7,6 +7,7 @@
 #include "fabric-cost-model.h"
 
 #include "ns3/scale-time.h"
+#include "ns3/uinteger.h"
 
 #include <set>
 #include <utility>
@@ -29,13 +30,19 @@ Scale(Disk& disk, const std::string& attribute, double factor)
 
 } // namespace
 
-FabricCostModel::FabricCostModel(const std::string& profile, const FabricCostFactors& factors)
+FabricCostModel::FabricCostModel(const std::string& profile,
+                                 const FabricCostFactors& factors,
+                                 const std::string& nodeSdk)
     : m_factors(CreateObject<FabricCostFactors>())
 {
     if (profile != "none")
     {
         m_profile.emplace(FabricCostProfile::Load(profile));
         m_profile->Configure("factors", *m_factors);
+        if (m_profile->Has(nodeSdk))
+        {
+            m_nodeSdk = nodeSdk;
+        }
     }
     m_diskFactor = std::exchange(m_factors->disk, 1);
     m_factors->MultiplyBy(factors);
@@ -65,7 +72,8 @@ FabricCostModel::Configure(FabricNetwork& fabric) const
     peers.Set("ChaincodeCosts", MakeCosts("chaincode", CreateObject<ChaincodeCosts>()));
     fabric.GetOrdererFactory().Set("Costs",
                                    MakeCosts("orderer", CreateObject<FabricOrdererCosts>()));
-    const auto clientCosts = MakeCosts("client", CreateObject<FabricClientCosts>());
+    const auto clientCosts =
+        MakeCosts(m_nodeSdk.value_or("client"), CreateObject<FabricClientCosts>());
     fabric.GetClientFactory().Set("Costs", clientCosts);
     fabric.GetDirectClientFactory().Set("Costs", clientCosts);
 }
@@ -76,6 +84,10 @@ FabricCostModel::Configure(const std::string& role, Process& process) const
     if (m_profile)
     {
         m_profile->Configure("process." + role, process);
+    }
+    if (m_nodeSdk && role == "client")
+    {
+        process.SetAttribute("Threads", UintegerValue(1)); // its event loop
     }
     process.ScaleCosts(m_factors->GetOfProcess(role));
 }

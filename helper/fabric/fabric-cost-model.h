@@ -30,8 +30,12 @@ class FabricCostModel
   public:
     /// @param profile a name, a file, or none for the attributes' defaults
     /// @param factors multiply the profile's
+    /// @param nodeSdk the profile's section for the SDK of Node.js that the clients use; empty:
+    /// they are written in Go. If the profile has it, a client has these costs and one thread.
     /// @throws std::invalid_argument if the profile cannot be read
-    FabricCostModel(const std::string& profile, const FabricCostFactors& factors);
+    FabricCostModel(const std::string& profile,
+                    const FabricCostFactors& factors,
+                    const std::string& nodeSdk = "");
 
     const FabricCostProfile* GetProfile() const; //!< @return null: there is none
     const FabricCostFactors& GetFactors() const; //!< @return the profile's times the given ones
@@ -48,6 +52,7 @@ class FabricCostModel
     PointerValue MakeCosts(const std::string& section, Ptr<Object> costs) const;
 
     std::optional<FabricCostProfile> m_profile;
+    std::optional<std::string> m_nodeSdk; //!< the section, if the profile has it
     Ptr<FabricCostFactors> m_factors;
     double m_diskFactor{1}; //!< the profile's, which a host's own disk overrides
 };

@@ -96,6 +96,8 @@ FabricCostProfile::FabricCostProfile(const ProfileFile& file)
                                     "couchdb",
                                     "orderer",
                                     "client",
+                                    "fabric-gateway-node",
+                                    "fabric-network",
                                     "factors",
                                     "network"});
     m_name = root.Get("name").GetText();
@@ -108,6 +110,8 @@ FabricCostProfile::FabricCostProfile(const ProfileFile& file)
                                         std::pair{"couchdb", CouchDbCosts::GetTypeId()},
                                         std::pair{"orderer", FabricOrdererCosts::GetTypeId()},
                                         std::pair{"client", FabricClientCosts::GetTypeId()},
+std::pair{"fabric-gateway-node", FabricClientCosts::GetTypeId()},
+std::pair{"fabric-network", FabricClientCosts::GetTypeId()},
                                         std::pair{"factors", FabricCostFactors::GetTypeId()}})
     {
         for (const auto& value : GetAttributes(root, section))
@@ -191,6 +195,12 @@ Time
 FabricCostProfile::GetAddedDelay() const
 {
     return m_addedDelay;
+}
+
+bool
+FabricCostProfile::Has(const std::string& section) const
+{
+    return m_sections.count(section) > 0;
 }
 
 void

@@ -42,6 +42,8 @@ struct ProfileValue;
  *     peer, chaincode               attributes of FabricPeerCosts and ChaincodeCosts
  *     couchdb                       attributes of CouchDbCosts
  *     orderer, client               attributes of FabricOrdererCosts and FabricClientCosts
+ *     fabric-gateway-node,          attributes of FabricClientCosts for the clients of these SDKs
+ *     fabric-network                for Node.js; without such a section, client applies to them
  *     factors                       multiply groups of these costs: Validation, Commit, Disk,
  *                                   Endorsement, Chaincode, Ordering, Client, CouchDb
  *     network
@@ -60,10 +62,11 @@ class FabricCostProfile
     const std::string& GetDescription() const; //!< @return the machine
     const std::string& GetDigest() const;      //!< @return hexadecimal SHA-256 of the file
     Time GetAddedDelay() const;
+    bool Has(const std::string& section) const; //!< whether it sets an attribute there
 
     /// Sets the attributes of @p object that a section has.
-    /// @param section host, disk, peer, chaincode, couchdb, orderer, client, factors, or
-    /// process.ROLE
+    /// @param section host, disk, peer, chaincode, couchdb, orderer, client, that of an SDK,
+    /// factors, or process.ROLE
     void Configure(const std::string& section, ObjectBase& object) const;
 
   private:

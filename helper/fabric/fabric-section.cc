@@ -116,6 +116,7 @@ ConnectAsCaliper(ScenarioPoint& point, LedgerSettings& ledger)
     point.SetDefault("workload.clients",
                      std::to_string(std::max(ledger.workload.workers, gateways)));
     point.SetDefault("workload.connections", "caliper");
+    point.SetDefault("workload.language", "node");
 }
 
 /// Gives the ledger the platform's chaincode. @throws ScenarioError

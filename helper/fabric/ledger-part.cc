@@ -48,13 +48,24 @@ const PartMaker LEDGER_PART("fabric", [](Simulation& simulation) {
     simulation.Add<LedgerPart>(std::move(settings));
 });
 
+/// @return the section of a cost profile for the clients' SDK, if that is one for Node.js.
+std::string
+NameNodeSdk(const ScenarioPoint& scenario)
+{
+    if (scenario.GetText("workload.sdk") == "fabric-network")
+    {
+        return "fabric-network";
+    }
+    return scenario.GetText("workload.language") == "node" ? "fabric-gateway-node" : "";
+}
+
 /// @throws std::invalid_argument if the profile has changed since the scenario was read
 FabricCostModel
 ReadCostModel(const ScenarioPoint& scenario)
 {
     const auto factors = CreateObject<FabricCostFactors>();
     scenario.Configure(*factors, "fabric");
-    return {scenario.GetText("fabric.costs"), *factors};
+    return {scenario.GetText("fabric.costs"), *factors, NameNodeSdk(scenario)};
 }
 
 /// @return what @p getLoad does, but with a busy time that a restart does not reset.

@@ -63,6 +63,13 @@ DescribeWorkload()
             "contacts the endorsers and orderers itself. To detect commits, a fabric-network "
             "client streams blocks from the peers that workload.eventStrategy selects.")
             .WithChoices({"fabric-gateway", "fabric-network"}),
+        Own("workload.language", Form::CHOICE, "go",
+            "Language of the SDK fabric-gateway, which selects the clients' CPU costs in the cost "
+            "profile (fabric.costs). A Node.js client needs several times the CPU time of a Go "
+            "client, and uses one core. Default with a Caliper benchmark file or workload module: "
+            "node.")
+            .WithChoices({"go", "node"})
+            .OnlyWith({{"workload.sdk", "fabric-gateway"}}),
         Attribute("workload.eventStrategy", "FabricDirectClient", "EventStrategy")
             .WithChoices({"msp_all", "msp_any", "network_all", "network_any"})
             .OnlyWith({{"workload.sdk", "fabric-network"}}),

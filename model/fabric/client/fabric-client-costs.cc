@@ -40,12 +40,16 @@ FabricClientCosts::GetTypeId()
                                                MicroSeconds(150));
         AddCostAttribute<&Costs::event>(id,
                                         "Event",
-                                        "Taking the events of a block, whatever its size",
+                                        "Taking the events of a block, without their bytes",
                                         MicroSeconds(50));
         AddCostAttribute<&Costs::byte>(id,
                                        "Byte",
                                        "Each byte of a request or response",
                                        NanoSeconds(5));
+        AddCostAttribute<&Costs::eventByte>(id,
+                                            "EventByte",
+                                            "Each byte of the events of a block",
+                                            Time());
         return id;
     }();
     return tid;

@@ -33,8 +33,9 @@ struct FabricClientCosts : public Object
     Time endorse;      //!< an Endorse call, and reading the transaction it returns
     Time submit;       //!< a Submit call
     Time commitStatus; //!< a CommitStatus call
-    Time event;        //!< taking the events of a block, whatever its size
+    Time event;        //!< taking the events of a block, without their bytes
     Time byte;         //!< each byte of a request or response
+    Time eventByte;    //!< each byte of the events of a block
 };
 
 } // namespace iotledger

@@ -396,7 +396,8 @@ FabricClient::Subscribe(const Subscription& subscription, ReadResponse read, Eve
         m_subscriptions[number].stream = stream;
         stream->SetMessageCallback([this, stream, read, refusal](const SharedBytes& message) {
             stream->SetReading(false);
-            Run(m_costs->event, [stream, message, read, refusal] {
+            const auto ofBytes = m_costs->eventByte * static_cast<int64_t>(message.GetSize());
+            Run(m_costs->event + ofBytes, [stream, message, read, refusal] {
                 if (stream->HasEnded())
                 {
                     return;
