@@ -88,11 +88,13 @@ CheckReads(const ConfigElements& current, const ConfigElements& reads)
 }
 
 /// @return why the elements must not be written; empty if they may.
+/// @param cost is increased by the CPU time of verifying the signatures again
 std::string
 CheckWrites(const ConfigElements& current,
             const ConfigElements& writes,
             const ChannelPolicies& policies,
-            const Policy::Signers& signers)
+            const VerifiedSignatures& signatures,
+            Time& cost)
 {
     if (writes.empty())
     {
@@ -120,7 +122,7 @@ CheckWrites(const ConfigElements& current,
             return "attempted to set " + key + " to version " + version +
                    ", but it is at version " + std::to_string(existing->second.GetVersion());
         }
-        if (!policies.Evaluate(existing->second.GetModPolicyPath(), signers))
+        if (!signatures.Meet(policies.Find(existing->second.GetModPolicyPath()).get(), cost))
         {
             return "policy " + existing->second.GetModPolicyPath() + " for " + key +
                    " not satisfied";
@@ -187,10 +189,8 @@ ConfigValidator::Impl::Authorize(const fabric::ConfigUpdateEnvelope& envelope,
             writes->erase(written); // the update names it without changing it
         }
     }
-    outcome.error = CheckWrites(*current,
-                                *writes,
-                                policies,
-                                FindSigners(ListSignatures(envelope), msps, crypto, outcome.cost));
+    const auto signatures = VerifySignatures(ListSignatures(envelope), msps, crypto, outcome.cost);
+    outcome.error = CheckWrites(*current, *writes, policies, signatures, outcome.cost);
     for (const auto& [key, element] : *writes)
     {
         (*current)[key] = element;

@@ -39,6 +39,20 @@ class Policy
     /// @return an equivalent signature policy (common/policies/convert.go), by which gateways plan
     /// endorsements.
     virtual SignaturePolicy ToSignaturePolicy() const = 0;
+
+    /// Whether a policy is met, and the work that Fabric does to find that out.
+    struct Evaluation
+    {
+        bool isMet{false};
+        double verifications{0}; //!< of each signature, on average
+    };
+
+    /// Evaluates the policy as Fabric's EvaluateSignedData does. Unless this is overridden, it
+    /// verifies each signature once (common/cauthdsl/policy.go).
+    virtual Evaluation EvaluateSignedData(const Signers& signers) const
+    {
+        return {Evaluate(signers), 1};
+    }
 };
 
 } // namespace iotledger

@@ -111,6 +111,28 @@ ImplicitMetaPolicy::Evaluate(const Signers& signers) const
     return met >= m_threshold;
 }
 
+Policy::Evaluation
+ImplicitMetaPolicy::EvaluateSignedData(const Signers& signers) const
+{
+    std::size_t met = 0;
+    double ofMet = 0; // verifications of the groups that agree
+    double ofUnmet = 0;
+    for (const auto& policy : m_subPolicies)
+    {
+        const auto evaluation = policy ? policy->EvaluateSignedData(signers) : Evaluation();
+        met += evaluation.isMet ? 1 : 0;
+        (evaluation.isMet ? ofMet : ofUnmet) += evaluation.verifications;
+    }
+    if (met < m_threshold || m_threshold == 0)
+    {
+        return {m_threshold == 0, ofMet + ofUnmet};
+    }
+    // A group is asked if fewer than the threshold of the agreeing ones come before it.
+    const auto threshold = static_cast<double>(m_threshold);
+    const auto agreeing = static_cast<double>(met);
+    return {true, ofMet * threshold / agreeing + ofUnmet * threshold / (agreeing + 1)};
+}
+
 SignaturePolicy
 ImplicitMetaPolicy::ToSignaturePolicy() const
 {

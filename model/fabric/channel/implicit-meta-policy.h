@@ -62,6 +62,15 @@ class ImplicitMetaPolicy : public Policy
     bool Evaluate(const Signers& signers) const override;
     SignaturePolicy ToSignaturePolicy() const override;
 
+    /**
+     * Fabric asks one group after the other until enough agree, and each group's policy verifies
+     * all signatures again. The order is that of a Go map, so it differs from node to node.
+     *
+     * @return the mean over all orders. With k signers of n organizations, MAJORITY asks
+     * k (n + 1) / (k + 1) of them.
+     */
+    Evaluation EvaluateSignedData(const Signers& signers) const override;
+
   private:
     std::vector<std::shared_ptr<const Policy>> m_subPolicies;
     std::size_t m_threshold;

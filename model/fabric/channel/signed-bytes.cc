@@ -6,6 +6,8 @@
 
 #include "signed-bytes.h"
 
+#include "ns3/scale-time.h"
+
 #include <algorithm>
 
 namespace ns3
@@ -13,13 +15,22 @@ namespace ns3
 namespace iotledger
 {
 
-Policy::Signers
-FindSigners(const std::vector<SignedBytes>& signatures,
-            MspManager& msps,
-            Crypto& crypto,
-            Time& cost)
+bool
+VerifiedSignatures::Meet(const Policy* policy, Time& total) const
 {
-    Policy::Signers signers;
+    const auto evaluation = policy ? policy->EvaluateSignedData(signers) : Policy::Evaluation();
+    total += ScaleTime(cost, std::max(evaluation.verifications - 1, 0.0));
+    return evaluation.isMet;
+}
+
+VerifiedSignatures
+VerifySignatures(const std::vector<SignedBytes>& signatures,
+                 MspManager& msps,
+                 Crypto& crypto,
+                 Time& cost)
+{
+    VerifiedSignatures found;
+    auto& signers = found.signers;
     for (const auto& claimed : signatures)
     {
         MspJudgement judgement;
@@ -32,13 +43,14 @@ FindSigners(const std::vector<SignedBytes>& signatures,
         }
         const auto verified =
             MspManager::Verify(*identity, claimed.data, claimed.signature, crypto);
-        cost += verified.cost;
+        found.cost += verified.cost;
         if (verified.value)
         {
             signers.push_back(identity);
         }
     }
-    return signers;
+    cost += found.cost;
+    return found;
 }
 
 } // namespace iotledger

@@ -25,6 +25,18 @@ struct SignedBytes
     SharedBytes signature;
 };
 
+/// Signatures that have been verified once. Internal.
+struct VerifiedSignatures
+{
+    Policy::Signers signers; //!< the valid identities whose signatures verify, in order
+    Time cost;               //!< CPU time of verifying the signatures, without the certificates
+
+    /// @param policy null: one that is never met
+    /// @param total is increased by the CPU time of the verifications after the first
+    /// @return whether the signers meet @p policy
+    bool Meet(const Policy* policy, Time& total) const;
+};
+
 /**
  * Finds out whose signatures are right. Internal.
  *
@@ -32,13 +44,13 @@ struct SignedBytes
  * are ignored. After the first right signature of a certificate, its further ones are not verified.
  *
  * @param cost is increased by the CPU time that it took
- * @return the valid identities whose signatures verify, in order
+ *
  * Source: Hyperledger Fabric v2.4.3, common/policies/policy.go (SignatureSetToValidIdentities).
  */
-Policy::Signers FindSigners(const std::vector<SignedBytes>& signatures,
-                            MspManager& msps,
-                            Crypto& crypto,
-                            Time& cost);
+VerifiedSignatures VerifySignatures(const std::vector<SignedBytes>& signatures,
+                                    MspManager& msps,
+                                    Crypto& crypto,
+                                    Time& cost);
 
 } // namespace iotledger
 } // namespace ns3

@@ -14,6 +14,7 @@
 #include "ns3/fabric-policy.h"
 #include "ns3/fabric-signer.h"
 #include "ns3/msp-manager.h"
+#include "ns3/signed-bytes.h"
 
 #include <algorithm>
 #include <utility>
@@ -112,18 +113,19 @@ EnvelopeFilter::Judge(const OrderedEnvelope& envelope, int64_t epoch, EnvelopeVe
     {
         return "broadcast client identity expired";
     }
-    Policy::Signers signers;
+    VerifiedSignatures signature;
     if (identity)
     {
         const auto verified =
             MspManager::Verify(*identity, envelope.payload, envelope.signature, crypto);
         verdict.cost += verified.cost;
+        signature.cost = verified.cost;
         if (verified.value)
         {
-            signers.push_back(identity);
+            signature.signers.push_back(identity);
         }
     }
-    if (!m_config.GetPolicies().Evaluate(CHANNEL_WRITERS, signers))
+    if (!signature.Meet(m_config.GetPolicies().Find(CHANNEL_WRITERS).get(), verdict.cost))
     {
         verdict.status = fabric::FORBIDDEN;
         return "SigFilter evaluation failed: implicit policy evaluation failed: permission denied";

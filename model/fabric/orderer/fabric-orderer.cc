@@ -22,6 +22,7 @@
 #include "ns3/ordered-envelope.h"
 #include "ns3/orderer-channel.h"
 #include "ns3/pointer.h"
+#include "ns3/signed-bytes.h"
 #include "ns3/string.h"
 #include "ns3/trace-source-accessor.h"
 #include "ns3/uinteger.h"
@@ -77,8 +78,10 @@ class OrdererDelivery : public DeliverSession
             MspManager::Verify(*identity, request.payload, request.signature, crypto);
         cost += verified.cost;
         const auto& policies = m_channel->GetLedger().GetValidator().GetPolicies();
-        return verified.value && policies.Evaluate(CHANNEL_READERS, {identity}) ? identity
-                                                                                : nullptr;
+        const VerifiedSignatures signature{{identity}, verified.cost};
+        const bool mayRead =
+            verified.value && signature.Meet(policies.Find(CHANNEL_READERS).get(), cost);
+        return mayRead ? identity : nullptr;
     }
 
     int64_t GetEpoch() const override

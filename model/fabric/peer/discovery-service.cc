@@ -173,8 +173,7 @@ DiscoveryService::Discover(const SharedBytes& bytes, const std::shared_ptr<Serve
             cost += verdict.cost;
             const auto& policies = channel->second->kept.config->GetPolicies();
             areAllowed[query.channel()] =
-                verdict.identity &&
-                policies.Evaluate("/Channel/Application/Writers", {verdict.identity});
+                verdict.Meets(policies.Find("/Channel/Application/Writers").get(), cost);
         }
         *response.add_results() =
             areAllowed[query.channel()] ? Answer(query) : Refuse("access denied");

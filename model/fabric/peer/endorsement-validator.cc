@@ -73,8 +73,7 @@ EndorsementValidator::JudgeWrites(const CheckedTransaction& transaction,
                                   Time& cost)
 {
     const auto isMet = [&](const Policy* policy) {
-        const auto signers = m_channel.FindSigners(transaction.endorsements, cost);
-        return policy && policy->Evaluate(signers);
+        return m_channel.IsMet(policy, transaction.endorsements, cost);
     };
     const auto ofChaincode = m_channel.FindEndorsementPolicy(chaincode);
     if (!ofChaincode || writes.empty())

@@ -211,9 +211,13 @@ Endorser::Admit(Job& job, Time& cost) const
     {
         return "duplicate transaction found [" + up.GetTransactionId() + "]";
     }
-    if (up.chaincode != QSCC && !job.channel->IsAllowed(verdict.identity, RESOURCE))
+    if (up.chaincode != QSCC)
     {
-        return job.channel->DescribeRefusal(RESOURCE);
+        cost += verdict.signatureCost; // access control does not reuse the verification above
+        if (!verdict.Meets(job.channel->FindGuard(RESOURCE), cost))
+        {
+            return job.channel->DescribeRefusal(RESOURCE);
+        }
     }
     job.creator = verdict.identity;
     return "";
@@ -263,8 +267,9 @@ Endorser::Simulate(const JobPtr& job)
         m_runtime.traces.chaincodeExecuted(call.chaincode, call.arguments.front(), work);
     }
     job->chaincodeSide = NanoSeconds(work.GetNanoSeconds() / job->exchangesLeft);
-    const auto own =
-        membershipCost + costs.simulate + costs.stateRoundTrip * counts.GetRoundTrips();
+    const auto own = membershipCost + costs.simulate +
+                     costs.stateRoundTrip * counts.GetRoundTrips() +
+                     costs.rangeResult * counts.rangeResults;
     job->peerSide = NanoSeconds(own.GetNanoSeconds() / job->exchangesLeft);
     job->execution = m_executions++;
     job->invoked = Simulator::Now();

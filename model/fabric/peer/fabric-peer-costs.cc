@@ -190,6 +190,11 @@ FabricPeerCosts::GetTypeId()
             "ReadBlock",
             "Reading a block back for those who listen to blocks or events",
             MicroSeconds(200));
+        AddCostAttribute<&Costs::rangeResult>(
+            id,
+            "RangeResult",
+            "Reading one result of a range or history query, and sending it to the chaincode",
+            Time());
         return id;
     }();
     return tid;

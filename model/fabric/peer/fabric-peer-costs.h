@@ -75,6 +75,8 @@ struct FabricPeerCosts : public Object
     /// Multiplies the CPU time of validating a block, with that of its signatures.
     double validationFactor{1};
     double commitFactor{1}; //!< multiplies the CPU time of committing a block
+
+    Time rangeResult; //!< reading one result of a range or history query, and sending it on
 };
 
 } // namespace iotledger

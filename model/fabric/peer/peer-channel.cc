@@ -147,6 +147,7 @@ PeerChannel::Verify(const SignedBytes& claimed, int64_t epoch)
     const auto signature =
         MspManager::Verify(*verdict.identity, claimed.data, claimed.signature, crypto);
     verdict.cost += signature.cost;
+    verdict.signatureCost = signature.cost;
     if (!signature.value)
     {
         verdict.identity = nullptr;
@@ -155,17 +156,31 @@ PeerChannel::Verify(const SignedBytes& claimed, int64_t epoch)
     return verdict;
 }
 
-Policy::Signers
-PeerChannel::FindSigners(const std::vector<SignedBytes>& signatures, Time& cost)
+bool
+PeerChannel::Verdict::Meets(const Policy* policy, Time& total) const
 {
-    return iotledger::FindSigners(signatures, m_msps, *m_runtime.environment.crypto, cost);
+    return identity && VerifiedSignatures{{identity}, signatureCost}.Meet(policy, total);
+}
+
+bool
+PeerChannel::IsMet(const Policy* policy, const std::vector<SignedBytes>& signatures, Time& cost)
+{
+    auto& crypto = *m_runtime.environment.crypto;
+    return iotledger::VerifySignatures(signatures, m_msps, crypto, cost).Meet(policy, cost);
+}
+
+const Policy*
+PeerChannel::FindGuard(const std::string& resource) const
+{
+    const auto& policies = kept.config->GetPolicies();
+    return policies.Find(policies.GetGuard(resource)).get();
 }
 
 PeerChannel::Verdict
 PeerChannel::Authorize(const SignedBytes& claimed, const std::string& resource)
 {
     auto verdict = Verify(claimed, MspManager::NO_TIME);
-    if (!verdict.identity || !IsAllowed(verdict.identity, resource))
+    if (!verdict.Meets(FindGuard(resource), verdict.cost))
     {
         verdict.identity = nullptr;
         verdict.error = DescribeRefusal(resource);
@@ -284,8 +299,7 @@ PeerChannel::VerifySignatures(const fabric::Block& block, Time& cost)
                                   SharedBytes(std::string_view(signature.signature()))});
         }
     }
-    const auto signers = FindSigners(signatures, cost);
-    return kept.config->GetPolicies().Evaluate(BLOCK_VALIDATION, signers)
+    return IsMet(kept.config->GetPolicies().Find(BLOCK_VALIDATION).get(), signatures, cost)
                ? std::string()
                : "its signatures do not meet the policy BlockValidation";
 }

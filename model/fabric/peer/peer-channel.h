@@ -72,17 +72,24 @@ class PeerChannel : public DeliverChain
         MspManager::Identity identity; //!< null if it is invalid, or the signature is wrong
         std::string error;             //!< why identity is null, in Fabric's words
         Time cost;
+        Time signatureCost; //!< the part of `cost` that each further verification takes again
+
+        /// As VerifiedSignatures::Meet. Without an identity, no policy is met.
+        bool Meets(const Policy* policy, Time& total) const;
     };
 
     /// @param epoch [s] since 1970 at which the certificate must be valid, or MspManager::NO_TIME
     Verdict Verify(const SignedBytes& claimed, int64_t epoch);
 
-    /// @return who has signed, each once; the time it took is added to @p cost
-    Policy::Signers FindSigners(const std::vector<SignedBytes>& signatures, Time& cost);
+    /// @return whether @p signatures meet @p policy; the time it took is added to @p cost
+    /// @param policy null: one that is never met
+    bool IsMet(const Policy* policy, const std::vector<SignedBytes>& signatures, Time& cost);
 
     /// Verifies a signature, and that its signer may use @p resource, such as "event/Block". An
     /// expired certificate will do (core/aclmgmt).
     Verdict Authorize(const SignedBytes& claimed, const std::string& resource);
+
+    const Policy* FindGuard(const std::string& resource) const; //!< @return null: there is none
 
     /// @return whether @p identity may use @p resource
     bool IsAllowed(const MspManager::Identity& identity, const std::string& resource) const;

@@ -369,6 +369,82 @@ TEST(ImplicitMetaPolicy, AsksForAsManyGroupsAsItsRuleSays)
     }
 }
 
+/// @return a policy for each of @p groups, of which the first @p met are met.
+std::vector<std::shared_ptr<const Policy>>
+MakeGroups(int groups, int met)
+{
+    std::vector<std::shared_ptr<const Policy>> policies;
+    policies.reserve(groups);
+    for (int group = 0; group < groups; group++)
+    {
+        policies.push_back(std::make_shared<ConstantPolicy>(group < met));
+    }
+    return policies;
+}
+
+// Counted with the packages of Fabric v3.1.4, for a transaction with just enough endorsements.
+TEST(ImplicitMetaPolicy, MajorityVerifiesAsManySignaturesAsFabric)
+{
+    const std::map<int, double> counted{{2, 4}, {4, 11}, {8, 37}, {10, 57}, {16, 137}, {20, 212}};
+    for (const auto& [organizations, verifications] : counted)
+    {
+        const int endorsements = organizations / 2 + 1;
+        const ImplicitMetaPolicy policy(ImplicitMetaRule::MAJORITY,
+                                        MakeGroups(organizations, endorsements));
+
+        const auto evaluation = policy.EvaluateSignedData({});
+
+        EXPECT_TRUE(evaluation.isMet);
+        EXPECT_NEAR(evaluation.verifications * endorsements, verifications, 1) << organizations;
+    }
+}
+
+// The same for /Channel/Writers and a client of one organization.
+TEST(ImplicitMetaPolicy, WritersVerifiesAboutAsOftenAsFabric)
+{
+    const std::map<int, double> counted{{2, 1.7}, {4, 2.9}, {10, 6.1}, {16, 8.6}, {20, 11.2}};
+    const auto any = [](std::vector<std::shared_ptr<const Policy>> groups) {
+        return std::make_shared<ImplicitMetaPolicy>(ImplicitMetaRule::ANY, std::move(groups));
+    };
+    for (const auto& [organizations, verifications] : counted)
+    {
+        const auto writers = any({any(MakeGroups(organizations, 1)), any(MakeGroups(1, 0))});
+
+        EXPECT_NEAR(writers->EvaluateSignedData({}).verifications, verifications, 0.5);
+    }
+}
+
+TEST(ImplicitMetaPolicy, VerificationsAreTheMeanOverAllOrdersOfTheGroups)
+{
+    constexpr int GROUPS = 5;
+    for (const auto rule :
+         {ImplicitMetaRule::ANY, ImplicitMetaRule::ALL, ImplicitMetaRule::MAJORITY})
+    {
+        for (int met = 0; met <= GROUPS; met++)
+        {
+            const ImplicitMetaPolicy policy(rule, MakeGroups(GROUPS, met));
+            std::vector<int> order{0, 1, 2, 3, 4};
+            double asked = 0;
+            double orders = 0;
+            do
+            {
+                std::size_t agreeing = 0;
+                for (int place = 0; place < GROUPS && agreeing < policy.GetThreshold(); place++)
+                {
+                    agreeing += order[place] < met ? 1 : 0;
+                    asked++;
+                }
+                orders++;
+            } while (std::next_permutation(order.begin(), order.end()));
+
+            const auto evaluation = policy.EvaluateSignedData({});
+
+            EXPECT_NEAR(evaluation.verifications, asked / orders, 1e-9);
+            EXPECT_EQ(evaluation.isMet, policy.Evaluate({}));
+        }
+    }
+}
+
 TEST(ImplicitMetaPolicy, GroupsWithoutThePolicyCountAsNotMet)
 {
     const auto met = std::make_shared<ConstantPolicy>(true);

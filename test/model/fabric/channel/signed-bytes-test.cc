@@ -20,7 +20,7 @@ namespace iotledger
 namespace
 {
 
-class FindSignersTest : public testing::Test
+class VerifySignaturesTest : public testing::Test
 {
   protected:
     SignedBytes Sign(const FabricSigner& signer, const SharedBytes& identity) const
@@ -45,7 +45,8 @@ class FindSignersTest : public testing::Test
     std::vector<std::string> Find(const std::vector<SignedBytes>& signatures)
     {
         std::vector<std::string> names;
-        for (const auto& signer : FindSigners(signatures, m_msps, *m_consortium.crypto, m_cost))
+        const auto verified = VerifySignatures(signatures, m_msps, *m_consortium.crypto, m_cost);
+        for (const auto& signer : verified.signers)
         {
             names.push_back(signer->GetMspId());
         }
@@ -62,14 +63,14 @@ class FindSignersTest : public testing::Test
     Time m_cost;
 };
 
-TEST_F(FindSignersTest, NamesThoseWhoseSignaturesVerifyInOrder)
+TEST_F(VerifySignaturesTest, NamesThoseWhoseSignaturesVerifyInOrder)
 {
     EXPECT_EQ(Find({Sign(m_peer2), Sign(m_peer1)}), (Names{"Org2MSP", "Org1MSP"}));
     EXPECT_EQ(Find({Spoil(Sign(m_peer2)), Sign(m_peer1)}), Names{"Org1MSP"});
     EXPECT_GT(m_cost, Time(0));
 }
 
-TEST_F(FindSignersTest, TakesACertificateOnceHoweverItIsWrapped)
+TEST_F(VerifySignaturesTest, TakesACertificateOnceHoweverItIsWrapped)
 {
     fabric::SerializedIdentity identity;
     identity.ParseFromString(m_peer1.GetIdentity().Serialize().ToString());
@@ -80,12 +81,12 @@ TEST_F(FindSignersTest, TakesACertificateOnceHoweverItIsWrapped)
     EXPECT_EQ(Find({Sign(m_peer1), Sign(m_peer1, wrapped)}), Names{"Org1MSP"});
 }
 
-TEST_F(FindSignersTest, PassesOverAWrongSignatureBeforeARightOne)
+TEST_F(VerifySignaturesTest, PassesOverAWrongSignatureBeforeARightOne)
 {
     EXPECT_EQ(Find({Spoil(Sign(m_peer1)), Sign(m_peer1)}), Names{"Org1MSP"});
 }
 
-TEST_F(FindSignersTest, VerifiesNoFurtherSignatureOfASigner)
+TEST_F(VerifySignaturesTest, VerifiesNoFurtherSignatureOfASigner)
 {
     Find({Sign(m_peer1)}); // the certificate is in the cache from here on
     m_cost = Time(0);
