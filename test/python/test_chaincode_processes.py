@@ -26,6 +26,7 @@ from iotledger._subjects import chaincode_times
 pytestmark = pytest.mark.long
 
 FAKE = Path(__file__).with_name("fake_chaincode.py")
+GO = f'test $1 = env || {{ test -f go.mod && cp "{FAKE}" "$5"; }}'  # stands for the go command
 
 
 @pytest.fixture(autouse=True)
@@ -537,12 +538,35 @@ def test_a_build_that_fails_shows_its_output_and_is_tried_again(tmp_path, monkey
 
 @pytest.mark.parametrize("mode", ["readonly", "vendor"])
 def test_a_folder_with_go_mod_is_built_by_go(tmp_path, monkeypatch, mode):
-    calls = tool(tmp_path, monkeypatch, "go", f'test -f go.mod && cp "{FAKE}" "$5"')
+    calls = tool(tmp_path, monkeypatch, "go", GO)
     (tmp_path / "cc" / mode).mkdir(parents=True)
     (tmp_path / "cc" / "go.mod").write_text("module cc\n")
 
     assert answers(ledger(tmp_path / "cc"), "variable CHAINCODE_ID") == ["cc:1.0"]
     assert calls.read_text().startswith(f"build -mod={mode} ")
+
+
+def test_a_go_package_is_built_in_its_module_and_the_result_keeps_the_module(tmp_path, monkeypatch):
+    calls = tool(tmp_path, monkeypatch, "go", GO)
+    module = tmp_path / "project"
+    for name in ("go.mod", "cmd/cc/main.go", "contract/rules.go", "vendor/modules.txt"):
+        script(module / name, "")
+    result = il.run(load("any", chaincode=module / "cmd" / "cc"))
+
+    assert calls.read_text().endswith(" ./cmd/cc\n") and "-mod=vendor" in calls.read_text()
+    (copy,) = result.folder.glob("inputs/*/project")
+    assert (copy / "contract" / "rules.go").exists() and not (copy / "vendor").exists()
+    shutil.rmtree(module)
+    assert set(il.run(result.folder / "scenario.yaml").transactions["code"]) == {"VALID"}
+
+
+@pytest.mark.parametrize("bad", ["./absent", "./below", "nonsense"])
+def test_set_overrides_a_chaincode_that_the_file_names_wrongly(tmp_path, bad):
+    script(tmp_path / "below" / "main.go", "")
+    (tmp_path / "s.yaml").write_text(json.dumps(load("any", chaincode=bad)))
+
+    assert call("check", "s.yaml", cwd=tmp_path)[2] == 2
+    assert call("check", "s.yaml", "--set", f"fabric.chaincode={FAKE}", cwd=tmp_path)[2] == 0
 
 
 def test_a_jar_is_started_by_java(tmp_path, monkeypatch):

@@ -242,7 +242,7 @@ class Inputs:
             for file in self._all()
             if file.kind is Kind.PROGRAM
             and not (folder / file.stored).exists()
-            and any(folder.glob(f"{FOLDER}/*/{glob.escape(file.source.name)}"))
+            and any(folder.glob(f"{FOLDER}/*/{glob.escape(programs.name_of(file.source))}"))
         ]
 
     def remove_older(self, folder: Path) -> None:
@@ -342,8 +342,11 @@ class Inputs:
                 mention.kind, mention.value, RECORDING, source, digest, {RECORDING: source}
             )
         part = f"{FOLDER}/{digest[:12]}"
-        is_template = mention.kind is Kind.TEMPLATE
-        name = source.relative_to(_base_of(source)) if is_template else source.name
+        name = source.name
+        if mention.kind is Kind.TEMPLATE:
+            name = str(source.relative_to(_base_of(source)))
+        elif mention.kind is Kind.PROGRAM:
+            name = programs.name_of(source)
         return Input(
             mention.kind,
             mention.value,

@@ -265,13 +265,14 @@ ChaincodeBuilder::Build() const
 ProgramCommand
 ChaincodeBuilder::BuildGo() const
 {
+    const auto& package = m_folder.GetMainPackage();
     const auto entry =
-        FindChaincodeCache() / ("go-" + m_folder.GetFingerprint(m_folder.GetFiles(), ""));
+        FindChaincodeCache() / ("go-" + m_folder.GetFingerprint(m_folder.GetFiles(), package));
     const auto lock = Lock(entry);
     fs::create_directories(entry);
     const auto program = (entry / "chaincode").string();
     const auto* mode = m_folder.Has("vendor") ? "-mod=vendor" : "-mod=readonly";
-    Run({{"go", "build", mode, "-buildvcs=false", "-o", program, "."}, m_folder.GetPath()});
+    Run({{"go", "build", mode, "-buildvcs=false", "-o", program, package}, m_folder.GetPath()});
     return {{program}, entry};
 }
 

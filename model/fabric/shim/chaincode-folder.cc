@@ -46,23 +46,40 @@ IsResultFolder(const fs::path& path)
            (has("scenario.yaml") && std::any_of(fs::directory_iterator(path), {}, IsPointFolder));
 }
 
+/// @return the folder with the package.json or the go.mod of the chaincode in @p path
+fs::path
+FindProjectRoot(const fs::path& path)
+{
+    std::error_code ignored;
+    const auto has = [&](const char* name) { return fs::exists(path / name, ignored); };
+    if (has("package.json") || has("go.mod"))
+    {
+        return path;
+    }
+    const auto isGo = [](const auto& entry) { return entry.path().extension() == ".go"; };
+    if (std::none_of(fs::directory_iterator(path, ignored), {}, isGo))
+    {
+        throw std::invalid_argument(has("build.gradle") || has("build.gradle.kts") || has("pom.xml")
+                                        ? "build a Java chaincode yourself, and name its .jar file"
+                                        : "the folder has neither package.json nor go.mod");
+    }
+    for (auto folder = path; folder.has_relative_path(); folder = folder.parent_path())
+    {
+        if (fs::exists(folder / "go.mod", ignored))
+        {
+            return folder;
+        }
+    }
+    throw std::invalid_argument("there is no go.mod in the folder or above it; run `go build` in "
+                                "it, and name the executable");
+}
+
 } // namespace
 
-ChaincodeFolder::ChaincodeFolder(fs::path path)
-    : m_path(std::move(path))
+ChaincodeFolder::ChaincodeFolder(const fs::path& path)
+    : m_path(FindProjectRoot(path)),
+      m_mainPackage(m_path == path ? "." : "./" + path.lexically_relative(m_path).string())
 {
-    if (!Has("package.json") && !Has("go.mod"))
-    {
-        std::error_code ignored;
-        const bool hasGo = std::any_of(fs::directory_iterator(m_path, ignored), {}, [](auto& own) {
-            return own.path().extension() == ".go";
-        });
-        throw std::invalid_argument(
-            Has("build.gradle") || Has("build.gradle.kts") || Has("pom.xml")
-                ? "build a Java chaincode yourself, and name its .jar file"
-            : hasGo ? "the folder has no go.mod; run `go build` in it, and name the executable"
-                    : "the folder has neither package.json nor go.mod");
-    }
     if (!IsGo())
     {
         const auto package = Read("package.json");
@@ -108,8 +125,9 @@ ChaincodeFolder::AddFiles(const fs::path& below, uintmax_t& bytes)
         }
         if (m_files.size() > MOST_FILES || bytes > MOST_BYTES)
         {
-            throw std::invalid_argument("the folder may have at most 5,000 files and 100 MB, not "
-                                        "counting node_modules and vendor");
+            throw std::invalid_argument(
+                (m_mainPackage == "." ? "the folder" : "its module " + m_path.string()) +
+                " may have at most 5,000 files and 100 MB, not counting node_modules and vendor");
         }
     }
 }
@@ -118,6 +136,12 @@ const fs::path&
 ChaincodeFolder::GetPath() const
 {
     return m_path;
+}
+
+const std::string&
+ChaincodeFolder::GetMainPackage() const
+{
+    return m_mainPackage;
 }
 
 bool

@@ -20,6 +20,8 @@ namespace iotledger
 /**
  * @brief The sources of a real chaincode: a folder with a package.json or a go.mod. Internal.
  *
+ * A Go package below its module's root stands for the whole module, from which it may import.
+ *
  * Its files are all but those in hidden folders, node_modules, Go's vendor, and results. In Python,
  * programs.py has the same rule.
  */
@@ -30,10 +32,11 @@ class ChaincodeFolder
     static constexpr uintmax_t MOST_BYTES{100 << 20}; //!< [B], also the most that a peer installs
 
     /// @throws std::invalid_argument that says why it is no chaincode's folder, or too large
-    explicit ChaincodeFolder(std::filesystem::path path);
+    explicit ChaincodeFolder(const std::filesystem::path& path);
 
-    const std::filesystem::path& GetPath() const;
-    bool IsGo() const; //!< otherwise it is for Node.js
+    const std::filesystem::path& GetPath() const; //!< of the package.json or the go.mod
+    const std::string& GetMainPackage() const;    //!< for Go, such as . or ./chaincode
+    bool IsGo() const;                            //!< otherwise it is for Node.js
     bool Has(const std::string& name) const;
 
     const std::vector<std::string>& GetFiles() const; //!< relative to the folder, sorted
@@ -50,6 +53,7 @@ class ChaincodeFolder
     void AddFiles(const std::filesystem::path& below, uintmax_t& bytes);
 
     std::filesystem::path m_path;
+    std::string m_mainPackage;
     std::vector<std::string> m_files;
 };
 
