@@ -43,17 +43,16 @@ SpellReadVersion(const Read& read)
                               : "(absent)";
 }
 
-std::string
-SpellHash(const std::string& hash)
-{
-    return "SHA-256 " + SharedBytes(hash).ToHex();
-}
-
 /// A decoded execution, with everything that can differ as text.
 struct ExecutionContents
 {
     explicit ExecutionContents(const ProposalExecution& execution)
     {
+        for (const auto& bytes : execution.preimages)
+        {
+            const auto text = bytes.ToString();
+            preimages[Sha256({text})] = text;
+        }
         const auto action =
             DecodeChaincodeAction(execution.payload.ToString()).value_or(fabric::ChaincodeAction());
         response = action.response();
@@ -66,34 +65,19 @@ struct ExecutionContents
             AddPublic(set);
             for (const auto& collection : set.collection_hashed_rwset())
             {
-                AddPrivate(set.namespace_(), collection, execution.arguments);
+                AddPrivate(set.namespace_(), collection);
             }
             for (const auto& write : ListWrittenKeys(set))
             {
                 if (write.policy)
                 {
                     const auto policy = SignaturePolicy::Decode(SharedBytes(*write.policy));
-                    const auto key = write.collection.empty()
-                                         ? write.key
-                                         : NameKey(write.key, execution.arguments);
+                    const auto key = write.collection.empty() ? write.key : preimages[write.key];
                     policies[{set.namespace_(), write.collection, key}] =
                         policy ? policy->ToString() : *write.policy;
                 }
             }
         }
-    }
-
-    /// @return the argument that has this hash, as private keys often are one; else the hash
-    static std::string NameKey(const std::string& hash, const std::vector<std::string>& arguments)
-    {
-        for (const auto& argument : arguments)
-        {
-            if (Sha256({argument}) == hash)
-            {
-                return argument;
-            }
-        }
-        return SpellHash(hash);
     }
 
     void AddPublic(const fabric::NsReadWriteSet& sets)
@@ -116,22 +100,21 @@ struct ExecutionContents
     }
 
     void AddPrivate(const std::string& chaincode,
-                    const fabric::CollectionHashedReadWriteSet& collection,
-                    const std::vector<std::string>& arguments)
+                    const fabric::CollectionHashedReadWriteSet& collection)
     {
         const auto& name = collection.collection_name();
         fabric::HashedRWSet set;
         set.ParseFromString(collection.hashed_rwset());
         for (const auto& read : set.hashed_reads())
         {
-            reads[{chaincode, name, NameKey(read.key_hash(), arguments)}] = SpellReadVersion(read);
+            reads[{chaincode, name, preimages[read.key_hash()]}] = SpellReadVersion(read);
         }
         for (const auto& write : set.hashed_writes())
         {
-            writes[{chaincode, name, NameKey(write.key_hash(), arguments)}] =
+            writes[{chaincode, name, preimages[write.key_hash()]}] =
                 write.is_purge()    ? "(purged)"
                 : write.is_delete() ? "(deleted)"
-                                    : SpellHash(write.value_hash());
+                                    : preimages[write.value_hash()];
         }
     }
 
@@ -141,6 +124,7 @@ struct ExecutionContents
                response.message();
     }
 
+    std::map<std::string, std::string> preimages; //!< private keys and values, by their hashes
     fabric::Response response;
     fabric::ChaincodeEvent event;
     std::string version; //!< of the chaincode

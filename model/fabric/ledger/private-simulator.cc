@@ -113,6 +113,10 @@ PrivateSimulator::Finish(SharedBytes& readWriteSet) const
     }
     fabric::TxReadWriteSet sets;
     DecodeMessage(sets, readWriteSet);
+    const auto hash = [&results](const std::string& text) {
+        results.preimages.emplace_back(std::string_view(text));
+        return Sha256({text});
+    };
     for (const auto& [name, recorded] : m_collections)
     {
         fabric::HashedRWSet hashed;
@@ -120,7 +124,7 @@ PrivateSimulator::Finish(SharedBytes& readWriteSet) const
         for (const auto& [key, version] : recorded.reads)
         {
             auto& read = *hashed.add_hashed_reads();
-            read.set_key_hash(Sha256({key}));
+            read.set_key_hash(hash(key));
             if (version)
             {
                 read.mutable_version()->set_block_num(version->block);
@@ -134,16 +138,16 @@ PrivateSimulator::Finish(SharedBytes& readWriteSet) const
             write.set_is_delete(written.value.empty());
             write.set_value(written.value);
             auto& hashes = *hashed.add_hashed_writes();
-            hashes.set_key_hash(Sha256({key}));
+            hashes.set_key_hash(hash(key));
             hashes.set_is_delete(write.is_delete());
-            hashes.set_value_hash(write.is_delete() ? "" : Sha256({written.value}));
+            hashes.set_value_hash(write.is_delete() ? "" : hash(written.value));
             hashes.set_is_purge(written.isPurge);
         }
         for (const auto& [key, policy] : recorded.policies)
         {
             clear.add_metadata_writes()->set_key(key); // tells members of the value's new version
             auto& write = *hashed.add_metadata_writes();
-            write.set_key_hash(Sha256({key}));
+            write.set_key_hash(hash(key));
             auto& parameter = *write.add_entries();
             parameter.set_name(VALIDATION_PARAMETER);
             parameter.set_value(policy);

@@ -38,7 +38,8 @@ class PrivateSimulator
     struct Results
     {
         std::vector<PrivateWriteSet> writeSets;
-        std::set<Name> valuesRead; //!< collections that only their members can endorse for
+        std::set<Name> valuesRead;          //!< collections that only their members can endorse for
+        std::vector<SharedBytes> preimages; //!< the keys and values that were hashed
     };
 
     explicit PrivateSimulator(const StateDatabase& state);

@@ -415,7 +415,8 @@ Endorser::Endorse(const JobPtr& job)
                                        job->height,
                                        payload,
                                        result.hasUnrecordedReads,
-                                       job->hasUsedOtherChannel});
+                                       job->hasUsedOtherChannel,
+                                       result.privateData.preimages});
     auto cost = m_runtime.costs.endorseResult +
                 CostOfBytes(m_runtime.costs.proposalByte, payload.GetSize());
     if (result.status < ChaincodeResponse::ERROR_THRESHOLD)
