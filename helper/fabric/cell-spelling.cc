@@ -62,5 +62,31 @@ SpellExcerpt(std::string_view bytes, std::size_t start, std::size_t most)
     return text;
 }
 
+std::string
+SpellCell(std::string_view bytes)
+{
+    return SpellExcerpt(bytes, 0, bytes.size());
+}
+
+std::string
+SpellList(const std::vector<std::string>& items)
+{
+    std::string text = "[";
+    for (const auto& item : items)
+    {
+        text += text.size() > 1 ? ",\"" : "\"";
+        for (const char byte : SpellKey(item))
+        {
+            if (byte == '"' || byte == '\\')
+            {
+                text += '\\';
+            }
+            text += byte;
+        }
+        text += '"';
+    }
+    return text + "]";
+}
+
 } // namespace iotledger
 } // namespace ns3

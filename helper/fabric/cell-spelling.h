@@ -9,6 +9,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace ns3
 {
@@ -25,6 +26,13 @@ std::string SpellKey(std::string_view key);
  * take the text for a formula is escaped. Internal.
  */
 std::string SpellExcerpt(std::string_view bytes, std::size_t start, std::size_t most);
+
+/// @return all of @p bytes, spelled as an excerpt is. Replacing each \xNN by its byte restores
+/// them. Internal.
+std::string SpellCell(std::string_view bytes);
+
+/// @return a JSON array of the @p items, each spelled as a key is. Internal.
+std::string SpellList(const std::vector<std::string>& items);
 
 } // namespace iotledger
 } // namespace ns3

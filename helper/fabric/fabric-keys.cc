@@ -369,6 +369,15 @@ DescribeFabric()
             "has the lines of a real peer's log that report the durations of validation, commit, "
             "chaincode execution and gRPC calls.")
             .NotSwept(),
+        Own("results.ledgerContents", Form::FLAG, "false",
+            "Whether the results show what the chaincodes did: each peer's final world state with "
+            "its private data (state.csv), the response to each call (responses.csv), and the "
+            "committed events (chaincode_events.csv).")
+            .NotSwept(),
+        Own("results.ledgerContentsLimit", Form::SIZE, "100MB",
+            "Maximum size of each of the files state.csv, responses.csv and chaincode_events.csv "
+            "of one run. A larger table is not written, and the run gives a warning.")
+            .OnlyWith({{"results.ledgerContents", "true"}}).NotSwept(),
         Own("faults[].lie", Form::CHOICE, "alter",
             "Behavior of a compromised orderer. alter: the orderer changes a transaction in the "
             "blocks that it delivers. rehash: the orderer changes a transaction and recomputes the "
@@ -554,7 +563,10 @@ DescribeFabric()
                       DisagreementRow::Describe(),
                       QueryRow::Describe(),
                       UnconfirmedRow::Describe(),
-                      DecisionRow::Describe()};
+                      DecisionRow::Describe(),
+                      StateRow::Describe(),
+                      ResponseRow::Describe(),
+                      ChaincodeEventRow::Describe()};
     section.brings = {"workload"};
     section.checkParts = [](const ScenarioValue& scenario, const ScenarioParts& parts) {
         if (!NeedsPlatformChaincode(parts) && !scenario.Find("workload") && !parts.Has("devices") &&
@@ -869,8 +881,8 @@ DisagreementRow::Describe()
         Column("key", &Row::key, "",
             "Where the results differ: the key, the start key of the range query, or the name of "
             "the chaincode event. The text is escaped as in conflicts.csv and clipped to 200 "
-            "bytes. A key in a private data collection appears as its hash, unless the client "
-            "passed the key as an argument to the chaincode."),
+            "bytes. Private keys and values appear in clear, also for the difference "
+            "private-hash."),
         Column("peer", &Row::peer, "", "The peer that executed the proposal first."),
         Column("height", &Row::height, "", "Ledger height of the first endorser (the column peer) "
                                            "when it executed the proposal."),
@@ -886,6 +898,101 @@ DisagreementRow::Describe()
         Column("differences", &Row::differences, "",
             "Number of items, such as read versions, written values or the response, that differ "
             "between the two endorsers' results."),
+    });
+    // clang-format on
+    return table;
+}
+
+const ResultTable&
+StateRow::Describe()
+{
+    using Row = StateRow;
+    // clang-format off
+    static const auto table = DescribeTable("state", ResultTable::Join::APPEND,
+        "One row per key in each peer's world state at the end of the run, including private data "
+        "and the state of crashed peers. The table is written with results.ledgerContents. In the "
+        "file, \\xNN stands for an unprintable byte, a backslash, or a first character that would "
+        "start a spreadsheet formula. Python restores the bytes: a value or payload is a str if it "
+        "is UTF-8 without NUL, and bytes otherwise.", {
+        Column("run", &Row::run, "", "Number of the run."),
+        Column("channel", &Row::channel, "", "Channel of the ledger."),
+        Column("peer", &Row::peer, "", "The peer that stores the key."),
+        Column("chaincode", &Row::chaincode, "", "The chaincode that owns the key."),
+        Column("collection", &Row::collection, "",
+            "The key's private data collection. Empty for the public state. A peer that has only "
+            "the hash of a private key has no row for it."),
+        Column("key", &Row::key, "",
+            "The key. In Python, it is a str that keeps the NULs of a composite key. The column is "
+            "categorical, because pandas groups plain strings only up to their first NUL."),
+        Column("value", &Row::value, "",
+            "The value. With CouchDB, JSON has the form in which CouchDB returns it."),
+        Column("object_type", &Row::objectType, "",
+            "The object type of a composite key. Empty for other keys."),
+        Column("attributes", &Row::attributes, "",
+            "The attributes of a composite key: a JSON array in the file, a tuple in Python."),
+        Column("policy", &Row::policy, "",
+            "The key-level endorsement policy. Empty if the key has none."),
+        Column("block", &Row::block, "", "Number of the block that last wrote the key."),
+        Column("transaction", &Row::transaction, "",
+            "ID of the transaction that last wrote the key."),
+        Column("blocks_behind", &Row::blocksBehind, "",
+            "Number of blocks by which this peer's ledger is shorter than the channel's longest. 0 "
+            "selects the peers that are up to date."),
+    });
+    // clang-format on
+    return table;
+}
+
+const ResultTable&
+ResponseRow::Describe()
+{
+    using Row = ResponseRow;
+    // clang-format off
+    static const auto table = DescribeTable("responses", ResultTable::Join::APPEND,
+        "One row per row of transactions.csv, in the same order: what a simulated client asked, "
+        "and the answer to its last attempt. The table is written with results.ledgerContents, and "
+        "escaped as state.csv is.", {
+        Column("run", &Row::run, "", "Number of the run."),
+        Column("round", &Row::round, "", "Round of the call, as in transactions.csv."),
+        Column("id", &Row::id, "",
+            "Index of the call within its round. Join with transactions.csv on run, round and id."),
+        Column("client", &Row::client, "", "The client that sent the call."),
+        Column("channel", &Row::channel, "", "Channel of the call."),
+        Column("chaincode", &Row::chaincode, "", "The chaincode that was called."),
+        Column("function", &Row::function, "", "The function that was called."),
+        Column("arguments", &Row::arguments, "",
+            "The function's arguments, without transient data: a JSON array in the file, a tuple "
+            "in Python."),
+        Column("code", &Row::code, "", "Result code, as in transactions.csv."),
+        Column("payload", &Row::payload, "",
+            "What the function returned. A transaction that was endorsed has its payload even if "
+            "it failed later."),
+        Column("error", &Row::error, "",
+            "The error message that the client received. Empty if the code is OK or a "
+            "TxValidationCode."),
+        Column("transaction", &Row::transaction, "",
+            "The transaction ID. Empty if the call ended before the client had made its proposal."),
+    });
+    // clang-format on
+    return table;
+}
+
+const ResultTable&
+ChaincodeEventRow::Describe()
+{
+    using Row = ChaincodeEventRow;
+    // clang-format off
+    static const auto table = DescribeTable("chaincode_events", ResultTable::Join::APPEND,
+        "One row per chaincode event of a valid transaction, in the order of the channel's longest "
+        "ledger. The table is written with results.ledgerContents, and escaped as state.csv is.", {
+        Column("run", &Row::run, "", "Number of the run."),
+        Column("channel", &Row::channel, "", "Channel of the transaction."),
+        Column("chaincode", &Row::chaincode, "", "The chaincode that set the event."),
+        Column("event", &Row::event, "", "Name of the event."),
+        Column("payload", &Row::payload, "", "Payload of the event."),
+        Column("block", &Row::block, "", "Number of the transaction's block."),
+        Column("transaction", &Row::transaction, "",
+            "The transaction ID. Join with responses.csv on run and transaction."),
     });
     // clang-format on
     return table;

@@ -166,6 +166,59 @@ struct DisagreementRow
     uint64_t differences{0};
 };
 
+/// A row of state.csv. @ingroup iot-ledger
+struct StateRow
+{
+    static const ResultTable& Describe(); //!< in fabric-keys.cc
+
+    uint64_t run{0};
+    std::string_view channel;
+    std::string_view peer;
+    std::string_view chaincode;
+    std::string_view collection;
+    std::string key;
+    std::string value;
+    std::string objectType;
+    std::string attributes;
+    std::string policy;
+    uint64_t block{0};
+    std::string_view transaction;
+    uint64_t blocksBehind{0};
+};
+
+/// A row of responses.csv. @ingroup iot-ledger
+struct ResponseRow
+{
+    static const ResultTable& Describe(); //!< in fabric-keys.cc
+
+    uint64_t run{0};
+    std::string_view round;
+    uint64_t id{0};
+    std::string_view client;
+    std::string_view channel;
+    std::string chaincode;
+    std::string function;
+    std::string arguments;
+    std::string_view code;
+    std::string payload;
+    std::string error;
+    std::string_view transaction;
+};
+
+/// A row of chaincode_events.csv. @ingroup iot-ledger
+struct ChaincodeEventRow
+{
+    static const ResultTable& Describe(); //!< in fabric-keys.cc
+
+    uint64_t run{0};
+    std::string_view channel;
+    std::string_view chaincode;
+    std::string event;
+    std::string payload;
+    uint64_t block{0};
+    std::string_view transaction;
+};
+
 } // namespace iotledger
 } // namespace ns3
 

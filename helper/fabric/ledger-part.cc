@@ -6,6 +6,8 @@
 
 #include "ledger-part.h"
 
+#include "contents-recorder.h"
+
 #include "ns3/block-export.h"
 #include "ns3/boolean.h"
 #include "ns3/chaincode-costs.h"
@@ -177,6 +179,11 @@ LedgerPart::Install(int64_t stream)
     {
         m_logs = std::make_unique<PeerLogs>(m_fabric);
     }
+    if (m_network.scenario.GetFlag("results.ledgerContents"))
+    {
+        const auto limit = m_network.scenario.GetSize("results.ledgerContentsLimit");
+        m_contents = std::make_unique<ContentsRecorder>(m_network.run, limit);
+    }
     for (const auto& participant : m_fabric.GetParticipants())
     {
         m_network.connections.Watch(participant.environment.node, participant.environment.name);
@@ -243,6 +250,13 @@ LedgerPart::Finish()
     {
         m_network.missed.RecordMissed(fault.node, fault.type, fault.at);
     }
+    if (m_contents)
+    {
+        for (const auto& channel : m_settings.channels)
+        {
+            m_contents->ReadLedgers(m_fabric, channel);
+        }
+    }
 }
 
 void
@@ -269,6 +283,10 @@ LedgerPart::Write(const std::string& folder) const
     {
         m_logs->Write(folder + "/peer-logs");
     }
+    if (m_contents)
+    {
+        m_contents->Write(folder);
+    }
     if (m_network.traces.exportBlocks)
     {
         for (const auto& channel : m_settings.channels)
@@ -285,6 +303,10 @@ LedgerPart::Describe(RunStatistics& statistics) const
     {
         const auto& warnings = m_modules->GetWarnings();
         statistics.diagnostics.insert(statistics.diagnostics.end(), warnings.begin(), warnings.end());
+    }
+    if (m_contents)
+    {
+        m_contents->AddWarnings(statistics.diagnostics);
     }
     if (const auto* profile = m_costs.GetProfile())
     {
@@ -325,6 +347,20 @@ LedgerPart::GetRecorder()
     return m_recorder;
 }
 
+void
+LedgerPart::RecordEnded(const std::string& round,
+                        uint64_t number,
+                        const std::string& client,
+                        const std::string& operation,
+                        const TransactionResult& result)
+{
+    m_recorder.HandleEnded(round, number, client, operation, result);
+    if (m_contents)
+    {
+        m_contents->HandleEnded(round, number, client, result);
+    }
+}
+
 const std::vector<OrganizationSpec>&
 LedgerPart::GetOrganizations() const
 {
@@ -341,21 +377,21 @@ LedgerPart::InstallWorkload(int64_t stream)
                                                     ledger.workload.workers,
                                                     m_network.scenario.GetSeed());
     const int64_t taken = m_submitter->AssignStreams(stream);
-    const auto record = [this](auto handle) {
-        return [this, handle](const RoundSpec& round,
-                              const std::string& operation,
-                              const WorkloadTransaction& transaction,
-                              uint32_t client,
-                              const TransactionResult& result) {
+    const auto record = [](auto* recorder, auto handle) {
+        return [recorder, handle](const RoundSpec& round,
+                                  const std::string& operation,
+                                  const WorkloadTransaction& transaction,
+                                  uint32_t client,
+                                  const TransactionResult& result) {
             const std::string name = "client" + std::to_string(client + 1);
-            (m_recorder.*handle)(round.label, transaction.indexInRound, name, operation, result);
+            (recorder->*handle)(round.label, transaction.indexInRound, name, operation, result);
         };
     };
-    m_submitter->SetEndedCallback(record(&LedgerRecorder::HandleEnded));
+    m_submitter->SetEndedCallback(record(this, &LedgerPart::RecordEnded));
     m_submitter->SetRetries(
         static_cast<uint32_t>(m_network.scenario.GetCount("workload.conflictRetries")),
         m_network.scenario.GetTime("workload.conflictBackoff"),
-        record(&LedgerRecorder::HandleRetried));
+        record(&m_recorder, &LedgerRecorder::HandleRetried));
     m_workload->Configure(ledger.workload, m_submitter.get(), "");
     m_workload->SetEventLoop([this](uint32_t worker, Time work, std::function<void()> done) {
         // An owner that is no node: a worker, and the process that it shares with its clients, keep

@@ -28,6 +28,7 @@ namespace ns3
 namespace iotledger
 {
 
+class ContentsRecorder;
 class CouchDbServers;
 class ModuleWorkers;
 class PeerLogs;
@@ -37,7 +38,7 @@ class PeerLogs;
  * @brief A ledger as `fabric:` describes it, under the load of `workload:` and of other parts.
  *
  * It writes transactions.csv, blocks.csv, conflicts.csv, caliper.csv and the recordings of rounds,
- * and the blocks themselves and the peers' logs if they are asked for.
+ * and the blocks themselves, their contents and the peers' logs if they are asked for.
  */
 class LedgerPart : public SimulationPart
 {
@@ -59,6 +60,13 @@ class LedgerPart : public SimulationPart
     FabricNetwork& GetNetwork();
     LedgerCourse& GetCourse();
     LedgerRecorder& GetRecorder();
+
+    /// Tells all recorders of a call that has ended. The parameters are those of LedgerRecorder.
+    void RecordEnded(const std::string& round,
+                     uint64_t number,
+                     const std::string& client,
+                     const std::string& operation,
+                     const TransactionResult& result);
 
     const std::vector<OrganizationSpec>& GetOrganizations() const;
 
@@ -88,6 +96,7 @@ class LedgerPart : public SimulationPart
     bool m_isOver{false};
     std::unique_ptr<ModuleWorkers> m_modules; //!< null if no round runs a workload module
     std::unique_ptr<PeerLogs> m_logs;         //!< null unless they are asked for
+    std::unique_ptr<ContentsRecorder> m_contents; //!< likewise
 };
 
 } // namespace iotledger

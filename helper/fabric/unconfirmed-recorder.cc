@@ -48,6 +48,7 @@ UnconfirmedRecorder::HandleEnded(const std::string& round,
     {
         m_transactions.push_back({round, number, client, result});
         m_transactions.back().result.payload = {};
+        m_transactions.back().result.arguments.clear();
     }
 }
 

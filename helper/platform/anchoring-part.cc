@@ -149,7 +149,7 @@ class AnchoringPart : public SimulationPart
                                              context),
             [this, &name, &operation = subscriber.group.operationName, index = *number](
                 const TransactionResult& result) {
-                m_ledger.GetRecorder().HandleEnded(ANCHORING_ROUND, index, name, operation, result);
+                m_ledger.RecordEnded(ANCHORING_ROUND, index, name, operation, result);
                 m_recorder.HandleEnded(index, result);
                 --m_pending;
                 EndIfAnswered();

@@ -112,34 +112,33 @@ class DeviceLedgerPart : public SimulationPart
     void Equip(DeviceNode& node, std::size_t number)
     {
         const auto& name = node.GetName();
-        node.GetAccess().transact = [this,
-                                     &name,
-                                     client = m_nodes.GetClient(name),
-                                     channel = m_nodes.GetChannels(name).front()](
-                                        const DeviceNode::Invocation& invocation,
-                                        const auto& done) {
-            const auto& arguments = invocation.arguments;
-            const auto& chaincode = invocation.chaincode;
-            const TransactionRequest request{
-                channel,
-                chaincode.empty() ? m_ledger.GetNetwork().GetChaincode() : chaincode,
-                std::vector<SharedBytes>(arguments.begin(), arguments.end()),
-                invocation.isReadOnly,
-                invocation.endorsers,
-                invocation.transient};
-            ++m_pending;
-            client->Invoke(
-                request,
-                [this,
-                 &name,
-                 done,
-                 index = m_transactions++,
-                 function =
-                     arguments.empty() ? "" : arguments.front()](const TransactionResult& result) {
-                    m_ledger.GetRecorder().HandleEnded(ROUND, index, name, function, result);
-                    Answer([done, result] { done(result); });
-                });
-        };
+        node.GetAccess().transact =
+            [this,
+             &name,
+             client = m_nodes.GetClient(name),
+             channel = m_nodes.GetChannels(name).front()](const DeviceNode::Invocation& invocation,
+                                                          const auto& done) {
+                const auto& arguments = invocation.arguments;
+                const auto& chaincode = invocation.chaincode;
+                const TransactionRequest request{
+                    channel,
+                    chaincode.empty() ? m_ledger.GetNetwork().GetChaincode() : chaincode,
+                    std::vector<SharedBytes>(arguments.begin(), arguments.end()),
+                    invocation.isReadOnly,
+                    invocation.endorsers,
+                    invocation.transient};
+                ++m_pending;
+                client->Invoke(request,
+                               [this,
+                                &name,
+                                done,
+                                index = m_transactions++,
+                                function = arguments.empty() ? "" : arguments.front()](
+                                   const TransactionResult& result) {
+                                   m_ledger.RecordEnded(ROUND, index, name, function, result);
+                                   Answer([done, result] { done(result); });
+                               });
+            };
         if (!m_platform)
         {
             return;

@@ -58,11 +58,11 @@ FabricKeyLedger::Connect(std::function<std::string()> getAwaited)
             MakeSink<const std::string&, const TransactionResult&>(
                 [this, name = m_names[i]](const std::string& function,
                                           const TransactionResult& result) {
-                    m_ledger.GetRecorder().HandleEnded("keyVerification",
-                                                       m_transactions++,
-                                                       name,
-                                                       function,
-                                                       result);
+                    m_ledger.RecordEnded("keyVerification",
+                                         m_transactions++,
+                                         name,
+                                         function,
+                                         result);
                 }));
         m_sdks.push_back(sdk);
         m_strategies[i]->Connect(sdk, [this, i](const KeyOwner& owner) -> const ClientIdentity& {

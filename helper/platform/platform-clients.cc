@@ -162,7 +162,7 @@ PlatformClients::HandleEnded(const std::string& node,
                              const std::string& operation,
                              const TransactionResult& result)
 {
-    m_ledger.GetRecorder().HandleEnded(ROUND, m_transactions++, node, operation, result);
+    m_ledger.RecordEnded(ROUND, m_transactions++, node, operation, result);
 }
 
 uint64_t

@@ -31,6 +31,8 @@ FabricTransaction::FabricTransaction(FabricClient& client,
       m_done(std::move(done))
 {
     m_result.channel = m_request.channel;
+    m_result.chaincode = m_request.chaincode;
+    m_result.arguments = m_request.arguments;
     m_result.isReadOnly = m_request.isReadOnly;
     m_result.submitted = Simulator::Now();
     if (auto* causes = CauseObserver::Get())

@@ -9,6 +9,7 @@
 
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace ns3
 {
@@ -23,12 +24,23 @@ struct PrivateWriteSet
     std::string writes; //!< an encoded KVRWSet, whose SHA-256 is in the transaction
 };
 
+constexpr std::string_view PRIVATE_NAMESPACE_MARK = "$$p";
+
 /// @return the namespace of a StateDatabase that has a collection's keys and values. Only its
 /// members' peers have it. Source: Hyperledger Fabric v3.1.4, privacyenabledstate/db.go.
 inline std::string
 GetPrivateNamespace(const std::string& chaincode, const std::string& collection)
 {
-    return chaincode + "$$p" + collection;
+    return chaincode + std::string(PRIVATE_NAMESPACE_MARK) + collection;
+}
+
+/// @return the chaincode and the collection of such a namespace; of any other, @p name and nothing
+inline std::pair<std::string, std::string>
+SplitPrivateNamespace(const std::string& name)
+{
+    const auto mark = name.find(PRIVATE_NAMESPACE_MARK);
+    return {name.substr(0, mark),
+            mark == std::string::npos ? "" : name.substr(mark + PRIVATE_NAMESPACE_MARK.size())};
 }
 
 constexpr std::string_view HASHED_NAMESPACE_MARK = "$$h";

@@ -116,6 +116,17 @@ StateDatabase::HasPolicies() const
     return !m_policies.empty();
 }
 
+std::vector<std::string>
+StateDatabase::ListNamespaces() const
+{
+    std::vector<std::string> names;
+    for (const auto& [name, entries] : m_namespaces)
+    {
+        names.push_back(name);
+    }
+    return names;
+}
+
 void
 StateDatabase::SetPolicy(const std::string& name, const std::string& key, std::string policy)
 {

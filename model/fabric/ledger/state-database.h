@@ -93,6 +93,8 @@ class StateDatabase
     const std::string* FindPolicy(const std::string& name, const std::string& key) const;
     bool HasPolicies() const; //!< whether any key has one
 
+    std::vector<std::string> ListNamespaces() const; //!< in the order of their bytes
+
     /// Applies the changes of a block's transactions.
     void Apply(StateUpdates updates);
 
