@@ -667,7 +667,10 @@ FabricNetwork::IssueClients()
     {
         const auto& organization = m_participants[i].organization;
         auto& environment = m_participants[i].environment;
-        const auto first = m_servers + (i - m_servers) % m_settings.identities; // with its identity
+        const auto client = i - m_servers;
+        const auto& owners = m_settings.identityOwners;
+        const auto first =
+            m_servers + (owners.empty() ? client % m_settings.identities : owners.at(client));
         // A client signs on its own machine, with the identity that it may share.
         environment.signer =
             i == first

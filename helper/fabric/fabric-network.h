@@ -98,6 +98,9 @@ class FabricNetwork
         std::vector<std::string> discoveredCollections{};
 
         int64_t epoch{DEFAULT_EPOCH}; //!< simulated time zero [s] since 1970-01-01 UTC
+
+        /// For each client, the first client that has its identity, from 0. Empty: by `identities`.
+        std::vector<uint32_t> identityOwners{};
     };
 
     /// A node of the network with its machine and programs.
