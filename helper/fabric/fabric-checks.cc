@@ -14,6 +14,7 @@
 #include "ns3/run-length.h"
 #include "ns3/scenario-point.h"
 #include "ns3/text-pattern.h"
+#include "ns3/workload-clients.h"
 
 #include <algorithm>
 #include <cmath>
@@ -69,36 +70,6 @@ CheckPolicies(const ScenarioPoint& point)
         for (const auto& [name, rule] : organization.policies)
         {
             check(rule, "fabric.organizations[].policies." + name);
-        }
-    }
-}
-
-/// Checks that clients with one identity connect to peers of one organisation, which issues it.
-void
-CheckIdentities(const ScenarioPoint& point)
-{
-    const auto& ledger = point.Get<LedgerSettings>();
-    const uint64_t identities = point.GetCount("workload.identities");
-    const uint64_t period =
-        ledger.gateways.empty() ? ledger.organizations.size() : ledger.gateways.size();
-    const uint64_t clients =
-        std::min<uint64_t>(point.GetCount("workload.clients"),
-                           identities * (period + 1)); // the pattern repeats after these
-    std::vector<std::string> organizations;            // of the gateways, in turn
-    for (uint32_t client = 0; client < period; ++client)
-    {
-        const auto gateway = FindGateway(ledger.organizations, ledger.gateways, client);
-        organizations.push_back(gateway.substr(gateway.find('.')));
-    }
-    for (uint64_t client = identities; client < clients; ++client)
-    {
-        const uint64_t first = client % identities;
-        if (organizations[client % period] != organizations[first % period])
-        {
-            point.Refuse(
-                "workload.identities",
-                "identities whose clients connect to one organization's peers, unlike client" +
-                    std::to_string(first + 1) + " and client" + std::to_string(client + 1));
         }
     }
 }
@@ -300,6 +271,7 @@ CheckLedger(ScenarioPoint& point)
             point.GetCount("workload.clients"));
     });
     point.Attempt({organizations, gateways}, [&] { CheckIdentities(point); });
+    point.Attempt({organizations, gateways}, [&] { CheckCallers(point); });
     point.Attempt({}, [&] { CheckOrdering(point); });
     point.Attempt({}, [&] { CheckGossip(point); });
     point.Attempt(

@@ -31,6 +31,7 @@
 #include "ns3/scenario-yaml.h"
 #include "ns3/section.h"
 #include "ns3/start-date.h"
+#include "ns3/workload-clients.h"
 
 #include <algorithm>
 #include <limits>
@@ -43,81 +44,6 @@ namespace iotledger
 {
 namespace
 {
-
-/// @return the first peer of the first organisation, and of others for channels without it.
-std::vector<std::string>
-FindCaliperGateways(const ScenarioPoint& point, const LedgerSettings& ledger)
-{
-    auto channels =
-        MakeChannelNames(point.GetText("fabric.channel"), point.GetCount("fabric.channels"));
-    std::vector<std::string> gateways;
-    for (const auto& organization : ledger.organizations)
-    {
-        const auto own =
-            std::remove_if(channels.begin(), channels.end(), [&organization](const auto& channel) {
-                return organization.IsMember(channel);
-            });
-        if (gateways.empty() || own != channels.end())
-        {
-            gateways.push_back(organization.GetNodeName(1));
-            channels.erase(own, channels.end());
-        }
-    }
-    return gateways;
-}
-
-/// @return gateways that give each worker a client for each identity of `workload.network`, at the
-/// first peer of its organization. @throws ScenarioError
-std::vector<std::string>
-FindInvokerGateways(const ScenarioPoint& point,
-                    const LedgerSettings& ledger,
-                    const std::vector<CaliperNetwork::Invoker>& invokers)
-{
-    std::vector<std::string> gateways;
-    // Client c belongs to worker c mod workers, so each identity takes a row of them.
-    const uint32_t row = invokers.size() == 1 ? 1 : ledger.workload.workers;
-    for (const auto& invoker : invokers)
-    {
-        const auto organization =
-            std::find_if(ledger.organizations.begin(),
-                         ledger.organizations.end(),
-                         [&invoker](const auto& own) { return own.GetMspId() == invoker.msp; });
-        if (organization == ledger.organizations.end())
-        {
-            point.Refuse("workload.network",
-                         "only MSPs that fabric.organizations has",
-                         invoker.msp);
-        }
-        gateways.insert(gateways.end(), row, organization->GetNodeName(1));
-    }
-    return gateways;
-}
-
-/// Has the clients connect as Caliper's workers do, but for what the scenario says of it. Each
-/// worker has a connection to the first peer of each organisation, and uses that of the first, with
-/// one identity. Source: Caliper 0.5, PeerGateway.js.
-void
-ConnectAsCaliper(ScenarioPoint& point, LedgerSettings& ledger)
-{
-    const auto invokers = CaliperNetwork::Read(point.Find("workload.network")).invokers;
-    if (ledger.gateways.empty())
-    {
-        ledger.gateways = invokers.empty() ? FindCaliperGateways(point, ledger)
-                                           : FindInvokerGateways(point, ledger, invokers);
-    }
-    std::set<std::string> organizations; // an identity is of one
-    for (const auto& peer : ledger.gateways)
-    {
-        organizations.insert(peer.substr(std::min(peer.find('.'), peer.size())));
-    }
-    const auto gateways = static_cast<uint32_t>(ledger.gateways.size());
-    const bool isOne = organizations.size() == 1 && invokers.size() < 2;
-    point.SetDefault("workload.identities", std::to_string(isOne ? 1 : gateways));
-    point.SetDefault("workload.clients",
-                     std::to_string(std::max(ledger.workload.workers, gateways)));
-    point.SetDefault("workload.connections", "caliper");
-    point.SetDefault("workload.language", "node");
-}
 
 /// Gives the ledger the platform's chaincode. @throws ScenarioError
 void
@@ -227,13 +153,12 @@ AddRoundLengths(ScenarioPoint& point, const WorkloadSpec& workload)
         seconds += loads.back().duration;
         if (round.txNumber > 0 && loads.back().duration == 0)
         {
-            length.AddWait(FindReplayLength(round.rateControl, workload.workers));
+            length.AddWait(FindReplayLength(round.rateControl, workload.CountWorkers(round)));
             isKnown = false;
         }
         length.AddWait(pause);
     }
-    const bool isCaliper = point.GetText("workload.caliper") != "none";
-    const std::string key = isCaliper ? "workload.caliper" : "workload.rounds";
+    const std::string key = "workload.rounds"; // has those of Caliper files by now
     length.AddDuration(key, seconds);
     const double pauses = pause * static_cast<double>(workload.rounds.size());
     length.AddLoad(key, isKnown ? seconds + pauses : std::numeric_limits<double>::infinity());

@@ -14,6 +14,7 @@
 #include "ns3/ordering-settings.h"
 #include "ns3/platform-chaincode.h"
 #include "ns3/start-date.h"
+#include "ns3/workload-clients.h"
 
 namespace ns3
 {
@@ -73,6 +74,7 @@ MakeLedgerSettings(const ScenarioPoint& scenario)
     settings.clients = static_cast<uint32_t>(scenario.GetCount("workload.clients"));
     settings.workers = ledger.workload.workers;
     settings.identities = static_cast<uint32_t>(scenario.GetCount("workload.identities"));
+    settings.identityOwners = AssignIdentityOwners(scenario);
     settings.hasDirectClients = HasDirectClients(scenario);
     settings.hasNodeClients = scenario.GetText("workload.connections") == "caliper";
     settings.gateways = ledger.gateways;

@@ -13,6 +13,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <set>
 #include <utility>
 
 namespace ns3
@@ -47,12 +48,17 @@ LedgerSubmitter::LedgerSubmitter(const FabricNetwork& network,
     for (const auto& [name, spec] : operations)
     {
         m_operations.emplace(name, spec);
+        m_callers[name] = spec.organization;
     }
     for (const auto& participant : network.GetParticipants())
     {
         if (participant.role == "client")
         {
             const auto& identity = participant.environment.signer->GetIdentity();
+            for (const auto& name : std::set{participant.organization, identity.GetMspId()})
+            {
+                m_members[name].push_back(m_names.size());
+            }
             m_names.push_back(participant.environment.name);
             m_channels.push_back(network.GetChannels(identity));
             m_mspIds.push_back(identity.GetMspId());
@@ -92,9 +98,9 @@ LedgerSubmitter::Submit(const RoundSpec& round,
                         std::function<void(bool isSuccess)> ended)
 {
     const std::string& name = ChooseOperation(round);
-    const uint32_t client = FindClient(transaction);
+    const uint32_t client = FindClient(round, name, transaction);
     auto context = MakeContext(round, transaction, client);
-    context.number = TakeNumber(name, transaction);
+    context.number = TakeNumber(name, transaction.round, context.index);
     const auto& channels = m_channels[client];
     auto request =
         m_operations.at(name).MakeRequest(channels[transaction.indexInRound % channels.size()],
@@ -183,29 +189,38 @@ LedgerSubmitter::ChooseOperation(const RoundSpec& round) const
 }
 
 uint64_t
-LedgerSubmitter::TakeNumber(const std::string& operation, const WorkloadTransaction& transaction)
+LedgerSubmitter::TakeNumber(const std::string& operation, uint32_t round, uint64_t index)
 {
     auto& numbering = m_numberings[operation];
-    if (numbering.round != transaction.round)
+    if (numbering.round != round)
     {
-        numbering.round = transaction.round;
+        numbering.round = round;
         numbering.first = numbering.next;
     }
-    const uint64_t number = numbering.first + GetIndex(transaction);
+    const uint64_t number = numbering.first + index;
     numbering.next = std::max(numbering.next, number + 1);
     return number;
 }
 
 uint64_t
-LedgerSubmitter::GetIndex(const WorkloadTransaction& transaction) const
+LedgerSubmitter::GetIndex(const RoundSpec& round, const WorkloadTransaction& transaction) const
 {
-    // In every round, the same client sends the transaction with this index.
-    return transaction.indexInWorker * m_workers + transaction.worker;
+    // In rounds with the same workers and caller, the same client sends the transaction with this
+    // index.
+    return transaction.indexInWorker * round.workers.value_or(m_workers) + transaction.worker;
 }
 
 uint32_t
-LedgerSubmitter::FindClient(const WorkloadTransaction& transaction) const
+LedgerSubmitter::FindClient(const RoundSpec& round,
+                            const std::string& operation,
+                            const WorkloadTransaction& transaction) const
 {
+    const auto& caller = round.organization.empty() ? m_callers.at(operation) : round.organization;
+    if (!caller.empty())
+    {
+        const auto& members = m_members.at(caller);
+        return members[GetIndex(round, transaction) % members.size()];
+    }
     // Client c belongs to worker c mod workers.
     const auto clients = static_cast<uint32_t>(m_names.size());
     const uint32_t own = (clients - transaction.worker + m_workers - 1) / m_workers;
@@ -219,7 +234,7 @@ LedgerSubmitter::MakeContext(const RoundSpec& round,
 {
     ArgumentContext context;
     context.round = round.label;
-    context.index = GetIndex(transaction);
+    context.index = GetIndex(round, transaction);
     context.client = m_names[client];
     context.mspId = m_mspIds[client];
     context.identityId = m_identityIds.at(context.client);

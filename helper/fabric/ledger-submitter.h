@@ -30,7 +30,8 @@ namespace iotledger
  * @brief Turns a workload's transactions into calls of the chaincode by the network's clients.
  *
  * The clients of a worker take its transactions in turn, and so do the channels that a client may
- * use. After a conflict the same client may send the same call again. The workload sees one
+ * use. If the round or the operation names an organization, all clients of that organization take
+ * turns instead. After a conflict the same client may send the same call again. The workload sees one
  * transaction then, which ends with its last attempt.
  */
 class LedgerSubmitter : public TransactionSubmitter
@@ -113,9 +114,11 @@ class LedgerSubmitter : public TransactionSubmitter
 
     /// @return an operation of the round, at random by the weights.
     const std::string& ChooseOperation(const RoundSpec& round) const;
-    uint64_t TakeNumber(const std::string& operation, const WorkloadTransaction& transaction);
-    uint64_t GetIndex(const WorkloadTransaction& transaction) const;
-    uint32_t FindClient(const WorkloadTransaction& transaction) const;
+    uint64_t TakeNumber(const std::string& operation, uint32_t round, uint64_t index);
+    uint64_t GetIndex(const RoundSpec& round, const WorkloadTransaction& transaction) const;
+    uint32_t FindClient(const RoundSpec& round,
+                        const std::string& operation,
+                        const WorkloadTransaction& transaction) const;
     ArgumentContext MakeContext(const RoundSpec& round,
                                 const WorkloadTransaction& transaction,
                                 uint32_t client) const;
@@ -130,6 +133,9 @@ class LedgerSubmitter : public TransactionSubmitter
     std::vector<std::vector<std::string>> m_channels; //!< by client
     std::vector<std::string> m_mspIds;                //!< of the clients' organisations
     std::map<std::string, std::string> m_identityIds; //!< what the chaincode knows clients by
+    std::map<std::string, std::string> m_callers;     //!< by operation: its organization, if any
+    /// The clients of each organization, by its name and by its MSP ID.
+    std::map<std::string, std::vector<uint32_t>> m_members;
     Ended m_ended;
     Ended m_retried;
     uint32_t m_mostRetries{0};

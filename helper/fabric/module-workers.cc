@@ -14,6 +14,7 @@
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/simulator.h"
+#include "ns3/workload-clients.h"
 #include "ns3/write-error.h"
 
 #include <algorithm>
@@ -121,6 +122,7 @@ GetLastLogLines(const std::string& log)
 struct ModuleWorkers::Batch
 {
     uint32_t worker;
+    uint32_t processes;   //!< started when it was sent
     nlohmann::json event; //!< that hands the results to the module
     std::size_t unfinished;
     std::function<void(bool isSuccess)> counted; //!< null: they do not count for the round
@@ -139,10 +141,6 @@ ModuleWorkers::ModuleWorkers(const ScenarioPoint& scenario,
       m_names(CaliperNetwork::Read(scenario.Find("workload.network"))),
       m_seeds(CreateObject<UniformRandomVariable>())
 {
-    if (m_names.invokers.size() > 1)
-    {
-        ShareIdentities();
-    }
 }
 
 ModuleWorkers::~ModuleWorkers()
@@ -171,22 +169,29 @@ ModuleWorkers::AssignStreams(int64_t stream)
 void
 ModuleWorkers::Initialize(uint32_t round, std::function<void()> done)
 {
-    const auto& rounds = m_scenario.Get<LedgerSettings>().workload.rounds;
+    const auto& workload = m_scenario.Get<LedgerSettings>().workload;
+    const auto& rounds = workload.rounds;
+    auto first = round; // of its benchmark
+    while (first > 0 && rounds[first - 1].benchmark == rounds[round].benchmark)
+    {
+        --first;
+    }
+    const uint32_t workers = workload.CountWorkers(rounds[round]);
+    const bool needsProcesses = m_workers.size() != workers || m_round < first;
     m_round = round;
     m_counted = AddPhase("");
     m_uncounted = AddPhase("-prepare");
     m_isInitializing = true;
-    if (m_workers.empty())
+    if (needsProcesses)
     {
-        StartProcesses();
+        StartProcesses(workers);
     }
     // Caliper does not know the rounds that workload.modules inserts to prepare others.
-    const auto index = std::count_if(rounds.begin(), rounds.begin() + round, [](const auto& own) {
-        return own.isReported || !own.module.empty();
-    });
+    const auto isCalipers = [](const auto& own) { return own.isReported || !own.module.empty(); };
     RunStep({{"type", "initialize"},
              {"module", rounds[round].module},
-             {"round", index},
+             {"round", std::count_if(rounds.begin() + first, rounds.begin() + round, isCalipers)},
+             {"organization", rounds[round].organization},
              {"arguments", rounds[round].arguments}},
             std::move(done));
 }
@@ -275,28 +280,6 @@ ModuleWorkers::Write(const std::string& folder) const
     }
 }
 
-/// Gives the n-th client that each worker has in an organization the same identity, because all
-/// of Caliper's workers share the identities of the network file.
-void
-ModuleWorkers::ShareIdentities() const
-{
-    std::map<std::pair<uint32_t, std::string>, uint32_t> counts; // by worker and MSP
-    std::map<std::pair<uint32_t, std::string>, std::shared_ptr<const FabricSigner>> signers;
-    std::size_t client = 0;
-    for (const auto& participant : m_network.GetParticipants())
-    {
-        if (participant.role != "client")
-        {
-            continue;
-        }
-        const auto& own = participant.environment.signer;
-        const auto& msp = own->GetIdentity().GetMspId();
-        const uint32_t place = counts[{client % m_settings.workers, msp}]++;
-        m_network.GetClients()[client++]->SetSigner(
-            *signers.try_emplace({place, msp}, own).first->second);
-    }
-}
-
 /// @return the fields of the event `start` that are the same for all workers.
 nlohmann::json
 ModuleWorkers::DescribeNetwork() const
@@ -306,7 +289,9 @@ ModuleWorkers::DescribeNetwork() const
                          {"scratch", m_scratch},
                          {"isNamed", m_scenario.GetText("fabric.chaincodeName") != "none"},
                          {"epoch", m_settings.epoch},
-                         {"workers", m_settings.workers},
+                         {"workers", m_workers.size()},
+                         {"hasDirectClients", m_settings.hasDirectClients},
+                         {"hasMutualTls", m_settings.hasMutualTls},
                          {"channels", m_settings.channels},
                          {"namedChannels", m_names.channels},
                          {"contracts", nlohmann::json::array()},
@@ -327,28 +312,37 @@ ModuleWorkers::DescribeNetwork() const
     {
         start["organizations"].push_back({{"name", own.name}, {"msp", own.GetMspId()}});
     }
-    std::size_t number = 0;
-    for (const auto& client : m_network.GetClients())
+    const auto invokers = AssignInvokers(m_scenario);
+    for (std::size_t number = 0; number < invokers.size(); ++number)
     {
-        start["clients"].push_back(
-            {{"number", number},
-             {"worker", number % m_settings.workers},
-             {"msp", client->GetIdentity().GetMspId()},
-             {"name", client->GetIdentity().GetCommonName()},
-             {"channel", m_network.GetChannels(client->GetIdentity()).at(0)}});
-        ++number;
+        const auto& identity = m_network.GetClients()[number]->GetIdentity();
+        start["clients"].push_back({{"number", number},
+                                    {"worker", number % m_settings.workers},
+                                    {"msp", identity.GetMspId()},
+                                    {"name", identity.GetCommonName()},
+                                    {"channel", m_network.GetChannels(identity).at(0)}});
+        if (invokers[number])
+        {
+            auto& client = start["clients"].back();
+            client["invoker"] = *invokers[number];
+            client["certificate"] = EncodePem(PEM_CERTIFICATE, identity.GetCertificate());
+        }
     }
     return start;
 }
 
 void
-ModuleWorkers::StartProcesses()
+ModuleWorkers::StartProcesses(uint32_t count)
 {
     const std::string key = "workload.moduleTimeout";
     const Time timeout = m_scenario.Find(key)
                              ? m_scenario.GetTime(key)
                              : *quantity::ParseTime(ScenarioSchema::Get(key).GetDefault());
-    m_workers.resize(m_settings.workers);
+    for (auto& worker : m_workers)
+    {
+        worker.timer.Cancel();
+    }
+    m_workers = std::vector<Worker>(count);
     for (uint32_t worker = 0; worker < m_workers.size() && !m_isStopped; ++worker)
     {
         try
@@ -373,6 +367,7 @@ ModuleWorkers::StartProcesses()
     {
         constexpr uint32_t MOST = std::numeric_limits<int32_t>::max();
         start["worker"] = worker;
+        start["process"] = m_processes++;
         start["seed"] = {m_seeds->GetInteger(0, MOST), m_seeds->GetInteger(0, MOST)};
         Tell(worker, start);
     }
@@ -495,6 +490,7 @@ ModuleWorkers::SendBatch(uint32_t worker, const nlohmann::json& asked)
     const auto count = static_cast<uint32_t>(requests.size());
     const auto batch = std::make_shared<Batch>(
         Batch{worker,
+              m_processes,
               nlohmann::json{{"type", "results"}, {"number", asked.at("number")}},
               count,
               m_workload.CountTransactions(worker, count)});
@@ -527,7 +523,7 @@ ModuleWorkers::HandleResult(Batch& batch, std::size_t index, const TransactionRe
                                      {"code", result.code},
                                      {"error", result.error}};
     // The module hears first: what it sends in response keeps its round from ending.
-    if (--batch.unfinished == 0)
+    if (--batch.unfinished == 0 && batch.processes == m_processes)
     {
         Tell(batch.worker, std::move(batch.event));
     }

@@ -33,6 +33,7 @@ class ScenarioPoint;
  * @brief Runs Caliper workload modules, in one Node.js process per worker, and has the ledger's
  * clients send their requests.
  *
+ * Each benchmark of the rounds has processes of its own, as each Caliper command has.
  * Simulated time stands still while a module runs; caliper-worker.js describes the messages.
  * Requests count for a round while its worker is active, as in Caliper. The others get the round's
  * label with `-prepare` or `-cleanup`. The first failure of a module stops the simulator.
@@ -91,9 +92,8 @@ class ModuleWorkers : public ModuleRunner
 
     struct Batch;
 
-    void ShareIdentities() const;
     nlohmann::json DescribeNetwork() const;
-    void StartProcesses();
+    void StartProcesses(uint32_t count); //!< in the place of those that run
     Phase* AddPhase(const std::string& suffix);
     void RunStep(const nlohmann::json& event, std::function<void()> done);
 
@@ -121,6 +121,7 @@ class ModuleWorkers : public ModuleRunner
     std::string m_workspace; //!< that copy; empty if they use the original
     std::string m_shared;    //!< what all workers have to agree on, as the last one has left it
     std::vector<Worker> m_workers;
+    uint32_t m_processes{0}; //!< started so far
     uint32_t m_round{0};
     std::deque<Phase> m_phases;  //!< all so far, since transactions refer to them
     Phase* m_counted{nullptr};   //!< of the round

@@ -83,6 +83,11 @@ ReadAnchoringGroup(const ScenarioPoint& point, const ScenarioFields& entry)
                      name,
                      name.empty() ? "only asset-transfer-basic and key-value have a default" : "");
     }
+    if (!found->second.organization.empty() && organization.empty())
+    {
+        entry.Warn("operation",
+                   "its organization applies only to rounds; set the subscribers' organization");
+    }
     return {static_cast<uint32_t>(entry.GetCount("anchorEvery")),
             organization,
             name.empty() ? found->second.function : name,

@@ -13,6 +13,12 @@
 #include "ns3/scenario-schema.h"
 #include "ns3/scenario-yaml.h"
 
+#include <algorithm>
+#include <filesystem>
+#include <map>
+#include <set>
+#include <tuple>
+
 namespace ns3
 {
 namespace iotledger
@@ -32,10 +38,17 @@ GetMap(const ScenarioValue& map, const std::string& field, const std::string& na
     return value;
 }
 
+/// @return the field of `test` that describes the workers.
+std::string
+NameWorkers(const ScenarioValue& test)
+{
+    return !test.Find("workers") && test.Find("clients") ? "clients" : "workers";
+}
+
 uint32_t
 ReadWorkers(const ScenarioValue& test)
 {
-    const std::string field = !test.Find("workers") && test.Find("clients") ? "clients" : "workers";
+    const auto field = NameWorkers(test);
     const auto workers = test.Find(field) ? GetMap(test, field, "test." + field) : ScenarioValue();
     const auto* number = workers.Find("number");
     const auto& key = ScenarioSchema::Get("workload.workers");
@@ -59,6 +72,155 @@ TypeArguments(const ScenarioValue& typed, std::vector<RoundSpec>& rounds, ErrorR
             });
         }
         written += round.isReported ? 1 : 0; // the others are inserted to prepare a round
+    }
+}
+
+/// Adds the lines of a value, and of all within it. An alias has the lines of its anchor.
+void
+AddLines(const ScenarioValue& value, std::set<int>& lines)
+{
+    lines.insert(value.location.line);
+    for (const auto& item : value.items)
+    {
+        AddLines(item, lines);
+    }
+    for (const auto& entry : value.entries)
+    {
+        AddLines(entry.value, lines);
+    }
+}
+
+/// @return a warning of each key around the rounds that has no effect.
+std::vector<Diagnostic>
+FindIgnoredKeys(const ScenarioValue& root, const ScenarioValue& test)
+{
+    const auto workersField = NameWorkers(test);
+    const auto workers = GetField(test, workersField);
+    std::set<int> used;
+    AddLines(workers, used);
+    AddLines(GetField(test, "rounds"), used);
+    const auto hasUsedAnchor = [&used](const ScenarioValue& value) {
+        std::set<int> lines;
+        AddLines(value, lines);
+        return std::any_of(lines.begin(), lines.end(), [&](int line) { return used.count(line); });
+    };
+    std::vector<Diagnostic> warnings;
+    const auto warn = [&warnings](const ScenarioEntry& entry,
+                                  const std::string& map,
+                                  const std::string& hint = "") {
+        warnings.push_back(Diagnostic::Because(DiagnosticCode::IGNORED,
+                                               entry.location,
+                                               JoinKey(map, entry.key),
+                                               "not read, no effect",
+                                               hint));
+    };
+    for (const auto& entry : test.entries)
+    {
+        if (!IsAmong(entry.key, {"name", "description", "rounds", workersField}) &&
+            !hasUsedAnchor(entry.value))
+        {
+            warn(entry, "test");
+        }
+    }
+    for (const auto& entry : workers.entries)
+    {
+        if (entry.key == "type" && entry.value.text != "local")
+        {
+            warn(entry,
+                 "test." + workersField,
+                 "if each worker has its own identities, set workload.identities to their total");
+        }
+        else if (entry.key != "type" && entry.key != "number")
+        {
+            warn(entry, "test." + workersField);
+        }
+    }
+    for (const auto& entry : root.entries)
+    {
+        if (IsAmong(entry.key, {"monitor", "monitors", "observer"}))
+        {
+            warn(entry, "", "resources.csv has the simulated nodes' resource usage");
+        }
+        else if (entry.key != "test" && !hasUsedAnchor(entry.value))
+        {
+            warn(entry, "");
+        }
+    }
+    return warnings;
+}
+
+/// @return @p name, with a number if it is taken already; it is taken then.
+std::string
+TakeUniqueName(const std::string& name, std::set<std::string>& taken)
+{
+    auto unique = name;
+    for (uint32_t number = 2; !taken.insert(unique).second; ++number)
+    {
+        unique = name + "-" + std::to_string(number);
+    }
+    return unique;
+}
+
+/// @return a different name for each of these absolute paths of benchmark files.
+std::vector<std::string>
+NameBenchmarks(const std::vector<std::string>& paths)
+{
+    std::size_t start = paths.front().rfind('/') + 1; // after the folder that all share
+    for (const auto& path : paths)
+    {
+        while (path.compare(0, start, paths.front(), 0, start) != 0)
+        {
+            start = paths.front().rfind('/', start - 2) + 1;
+        }
+    }
+    std::vector<std::string> names;
+    std::set<std::string> taken;
+    for (const auto& path : paths)
+    {
+        auto name = std::filesystem::path(path.substr(start)).replace_extension().string();
+        std::replace(name.begin(), name.end(), '/', '-');
+        names.push_back(TakeUniqueName(name, taken));
+    }
+    return names;
+}
+
+/// Adds the warnings of a file. One that an earlier file has too is counted there.
+void
+MergeWarnings(const std::vector<Diagnostic>& added, std::vector<Diagnostic>& all)
+{
+    for (const auto& warning : added)
+    {
+        const auto earlier = std::find_if(all.begin(), all.end(), [&warning](const auto& other) {
+            return std::tie(other.code, other.key, other.reason, other.hint) ==
+                   std::tie(warning.code, warning.key, warning.reason, warning.hint);
+        });
+        if (earlier == all.end())
+        {
+            all.push_back(warning);
+        }
+        else
+        {
+            earlier->more += 1 + warning.more;
+        }
+    }
+}
+
+/// Adds the settings within an entry of caliper.yaml, by their dotted keys, unless the simulator
+/// behaves as they say.
+void
+AddIgnoredSettings(const ScenarioEntry& entry,
+                   const std::string& key,
+                   std::vector<ScenarioEntry>& settings)
+{
+    for (const auto& inner : entry.value.entries)
+    {
+        AddIgnoredSettings(inner, JoinKey(key, inner.key), settings);
+    }
+    const bool isImplied =
+        IsAmong(key, {"flow.only.test", "fabric.gateway.enabled"}) && entry.value.text == "true";
+    if (!entry.value.IsMap() && !isImplied)
+    {
+        settings.push_back({key, entry.location, {}});
     }
 }
 
@@ -106,8 +268,100 @@ ParseCaliper(const std::string& text,
         throw ScenarioError(recovery.GetErrors());
     }
     spec.diagnostics = reader.GetDiagnostics();
+    MergeWarnings(FindIgnoredKeys(root, test), spec.diagnostics);
+    spec.warnings = ToLines(spec.diagnostics);
     read.locations = reader.GetLocations();
     return read;
+}
+
+CaliperFile
+JoinCaliperFiles(std::vector<CaliperFile> files, const std::vector<std::string>& paths)
+{
+    if (files.size() == 1)
+    {
+        return std::move(files.front());
+    }
+    CaliperFile joined;
+    auto& workload = joined.workload;
+    std::map<std::string, uint32_t> uses; // of each label
+    for (const auto& file : files)
+    {
+        workload.workers = std::max(workload.workers, file.workload.workers);
+        for (const auto& round : file.workload.rounds)
+        {
+            ++uses[round.label];
+        }
+    }
+    const auto names = NameBenchmarks(paths);
+    std::set<std::string> labels;
+    for (std::size_t place = 0; place < files.size(); ++place)
+    {
+        const auto& [own, locations] = files[place];
+        for (auto round : own.rounds)
+        {
+            const auto prefix = uses[round.label] > 1 ? names[place] + "-" : "";
+            round.label = TakeUniqueName(prefix + round.label, labels);
+            round.benchmark = names[place];
+            if (own.workers < workload.workers && !round.workers)
+            {
+                round.workers = own.workers;
+            }
+            workload.rounds.push_back(std::move(round));
+        }
+        joined.locations.insert(joined.locations.end(), locations.begin(), locations.end());
+        MergeWarnings(own.diagnostics, workload.diagnostics);
+    }
+    workload.warnings = ToLines(workload.diagnostics);
+    return joined;
+}
+
+std::vector<Diagnostic>
+CheckCaliperSettings(const std::string& workspace)
+{
+    // Other sections are the modules' own, or name the files that the command line finds by them.
+    const std::vector<std::string> sections{"auth", "bind", "fabric", "flow", "logging", "monitor",
+        "monitorconfig", "observer", "progress", "rateControl", "report", "worker"};
+    const auto path = (std::filesystem::path(workspace) / "caliper.yaml").string();
+    if (std::error_code ignored; !std::filesystem::is_regular_file(path, ignored))
+    {
+        return {};
+    }
+    ScenarioValue root;
+    try
+    {
+        root = ReadYaml(ReadNamedFile(path, {path, 1}, ""), {path, 1});
+    }
+    catch (const ScenarioError& error) // its text may quote a password
+    {
+        const auto& location = error.GetDiagnostics().front().location;
+        return {Diagnostic::Because(DiagnosticCode::IGNORED, location, "", "not valid, no effect")};
+    }
+    std::vector<ScenarioEntry> settings;
+    for (const auto& entry : GetField(root, "caliper").entries)
+    {
+        const bool isElsewhere =
+            entry.key == "workspace" && !IsAmong(entry.value.text, {".", "./", workspace});
+        if (IsAmong(entry.key, sections) || isElsewhere)
+        {
+            AddIgnoredSettings(entry, entry.key, settings);
+        }
+    }
+    if (settings.empty())
+    {
+        return {};
+    }
+    std::vector<std::string> keys;
+    std::string hint;
+    for (const auto& setting : settings)
+    {
+        keys.push_back(setting.key);
+        hint = setting.key.rfind("fabric.timeout.", 0) == 0 ? "set workload.timeouts" : hint;
+    }
+    return {Diagnostic::Because(DiagnosticCode::IGNORED,
+                                settings.front().location,
+                                "caliper",
+                                "no effect on the simulated Caliper: " + ListNames(keys),
+                                hint)};
 }
 
 } // namespace iotledger

@@ -28,7 +28,7 @@ struct CaliperFile
 /**
  * Reads a Hyperledger Caliper benchmark file, anchors and merge keys included: `test.workers`
  * (`clients` in old files) and `test.rounds`. Its other keys (monitors, observers, `trim`) have no
- * effect here; the warnings name those of rounds and rate controllers.
+ * effect here, and the warnings name them, unless they only describe the test or hold an anchor.
  *
  * Source: Hyperledger Caliper 0.5, packages/caliper-core/lib/manager/orchestrators/
  * round-orchestrator.js (_validateRoundConfig).
@@ -52,6 +52,21 @@ CaliperFile ParseCaliper(const std::string& text,
                          const WorkloadModules& modules,
                          const RoundLimits& limits = {},
                          const std::string& workspace = "");
+
+/**
+ * Joins benchmark files that run one after another on one ledger.
+ *
+ * Each round gets the name of its benchmark: the file's path below the folder that all files share,
+ * as in `orders-create` for orders/create.yaml. That name also goes before a label that several
+ * files have. The workload has as many workers as the file that has most.
+ *
+ * @param paths absolute, one for each of @p files
+ */
+CaliperFile JoinCaliperFiles(std::vector<CaliperFile> files, const std::vector<std::string>& paths);
+
+/// @return a warning of the settings in a workspace's caliper.yaml that have no effect, if any.
+/// Source: Hyperledger Caliper 0.7.1, caliper-core, lib/common/config/Config.js.
+std::vector<Diagnostic> CheckCaliperSettings(const std::string& workspace);
 
 } // namespace iotledger
 } // namespace ns3

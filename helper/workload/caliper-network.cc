@@ -8,11 +8,13 @@
 
 #include "ns3/scenario-fields.h"
 #include "ns3/scenario-file.h"
-#include "ns3/scenario-tree.h"
+#include "ns3/scenario-point.h"
 #include "ns3/scenario-yaml.h"
 
 #include <algorithm>
 #include <filesystem>
+#include <fstream>
+#include <nlohmann/json.hpp>
 #include <set>
 
 namespace ns3
@@ -23,6 +25,7 @@ namespace
 {
 
 constexpr const char* CALIPER_NETWORK = "workload.network";
+constexpr const char* LEFT_OUT_KEYS = "ignored"; // the field of a reduced network that lists them
 
 /// @return a field of a network file's entry that has to be a name. @throws ScenarioError
 ScenarioValue
@@ -45,7 +48,20 @@ GetNetworkList(const ScenarioValue& map, const std::string& field, const std::st
                 : std::vector<ScenarioValue>();
 }
 
-/// @return the names of an organization's identities: those listed, else those in its wallet.
+/// @return whether a file of a wallet has an identity of this MSP, or does not name one.
+bool
+HasIdentityOf(const std::filesystem::directory_entry& file, const std::string& msp)
+{
+    std::error_code unreadable;
+    if (file.path().extension() != ".id" || !file.is_regular_file(unreadable))
+    {
+        return false;
+    }
+    const auto identity = nlohmann::json::parse(std::ifstream(file.path()), nullptr, false);
+    return !identity.contains("mspId") || identity.at("mspId") == msp;
+}
+
+/// @return the names of an organization's identities: those listed, then those in its wallet.
 std::vector<ScenarioValue>
 ListIdentities(const ScenarioValue& organization, const std::filesystem::path& workspace)
 {
@@ -62,7 +78,7 @@ ListIdentities(const ScenarioValue& organization, const std::filesystem::path& w
         for (const auto& file :
              std::filesystem::directory_iterator(workspace / wallet->text, unreadable))
         {
-            if (file.path().extension() == ".id")
+            if (HasIdentityOf(file, GetField(organization, "mspid").text))
             {
                 stored.insert(file.path().stem().string());
             }
@@ -102,6 +118,45 @@ ReduceChannel(const ScenarioValue& channel)
     return reduced;
 }
 
+/// Adds the dotted keys within a value of a network file that have no effect, each once.
+void
+AddIgnoredKeys(const ScenarioValue& value, const std::string& name, ScenarioValue& ignored)
+{
+    static const std::vector<std::string> read{"name",
+                                               "version",
+                                               "description",
+                                               "info",
+                                               "caliper.blockchain",
+                                               "channels[].channelName",
+                                               "channels[].contracts[].id",
+                                               "channels[].contracts[].contractID",
+                                               "organizations[].mspid",
+                                               "organizations[].identities.certificates[].name",
+                                               "organizations[].identities.wallet.path",
+                                               LEFT_OUT_KEYS};
+    for (const auto& item : value.items)
+    {
+        AddIgnoredKeys(item, name + "[]", ignored);
+    }
+    for (const auto& entry : value.entries)
+    {
+        const auto key = JoinKey(name, entry.key);
+        const auto isWithin = [&key](const std::string& other) {
+            return other.rfind(key + ".", 0) == 0 || other.rfind(key + "[]", 0) == 0;
+        };
+        const auto isListed = [&key](const ScenarioValue& other) { return other.text == key; };
+        if (std::any_of(read.begin(), read.end(), isWithin) || key == "caliper.sutOptions")
+        {
+            AddIgnoredKeys(entry.value, key, ignored);
+        }
+        else if (!IsAmong(key, read) && entry.value.text != "false" &&
+                 std::none_of(ignored.items.begin(), ignored.items.end(), isListed))
+        {
+            ignored.items.emplace_back(ScenarioValue::MakeScalar(key)).location = entry.location;
+        }
+    }
+}
+
 /// @return a network file with only the names, so that no private key gets into results.
 ScenarioValue
 ReduceNetwork(const ScenarioValue& network, const std::filesystem::path& workspace)
@@ -136,6 +191,13 @@ ReduceNetwork(const ScenarioValue& network, const std::filesystem::path& workspa
         }
         organization = MakeNamed("mspid", GetEntryName(organization, "organizations", "mspid"));
         organization.PutPath("identities.certificates", ScenarioValue::MakeList(identities));
+    }
+    // It may have been reduced before.
+    auto ignored = ScenarioValue::MakeList(GetField(network, LEFT_OUT_KEYS).items);
+    AddIgnoredKeys(network, "", ignored);
+    if (!ignored.items.empty())
+    {
+        reduced.Put(LEFT_OUT_KEYS, std::move(ignored));
     }
     reduced.location = network.location;
     return reduced;
@@ -258,6 +320,24 @@ ExpandCaliperNetwork(ScenarioValue& written)
         putDefault("fabric.channel", *channels.front().Find("channelName"));
     }
     putDefault("fabric.channels", ScenarioValue::MakeScalar(std::to_string(channels.size())));
+}
+
+void
+WarnOfIgnoredNetworkKeys(ScenarioPoint& point)
+{
+    const auto key = JoinKey(CALIPER_NETWORK, LEFT_OUT_KEYS);
+    const auto keys = point.GetTexts(key);
+    if (keys.empty())
+    {
+        return;
+    }
+    point.AddDiagnostics({Diagnostic::Because(
+        DiagnosticCode::IGNORED,
+        point.Find(key)->items.front().location,
+        CALIPER_NETWORK,
+        "no effect on the simulated network: " + ListNames(keys),
+        IsAmong("caliper.sutOptions.mutualTls", keys) ? "set network.tls.mutual" : "")});
+    point.Erase(key);
 }
 
 } // namespace iotledger

@@ -17,6 +17,8 @@ namespace ns3
 namespace iotledger
 {
 
+class ScenarioPoint;
+
 /**
  * @ingroup iot-ledger
  * @brief `workload.network`: the names by which workload modules address a Fabric network.
@@ -52,6 +54,9 @@ struct CaliperNetwork
 /// Replaces the path in `workload.network` by the names in that file, and lets them define the
 /// organizations and channels of `fabric` unless the scenario does. @throws ScenarioError
 void ExpandCaliperNetwork(ScenarioValue& written);
+
+/// Warns of the keys that ExpandCaliperNetwork has left out, and removes its note of them.
+void WarnOfIgnoredNetworkKeys(ScenarioPoint& point);
 
 } // namespace iotledger
 } // namespace ns3

@@ -17,7 +17,8 @@
 //     both     shared    JSON text of what all workers agree on; in an answer only if it has changed
 //
 // Source of the interfaces: Hyperledger Caliper 0.6.0, caliper-core (caliper-worker.js, connector-base.js,
-// transaction-status.js) and caliper-fabric (PeerGateway.js, v2/FabricGateway.js).
+// transaction-status.js) and caliper-fabric (PeerGateway.js, v2/FabricGateway.js, ConnectorConfiguration.js,
+// IdentityManager.js).
 // Left out: key pairs and signatures from `crypto` are really random.
 'use strict';
 
@@ -176,7 +177,7 @@
         });
         Object.assign(crypto.webcrypto, { getRandomValues: (target) => fill(target), randomUUID: uuid });
         // Modules put it into keys. No real process has such a number.
-        Object.defineProperty(process, 'pid', { value: 5000000 + setup.worker });
+        Object.defineProperty(process, 'pid', { value: 5000000 + setup.process });
     }
 
     // Output and errors
@@ -331,6 +332,27 @@
     // The connector
 
     let turn = 0;
+    let roundMsp; // of requests that name no invoker, if the round has an organization
+    let invokers; // those of the network file, by alias, each with the clients that stand for it
+
+    const defaultMsp = () => (setup.invokers[0] ?? setup.clients[0]).msp;
+    const toAlias = (msp, name) => (!msp || msp === defaultMsp() ? name : `_${msp}_${name}`);
+
+    function listInvokers() {
+        const all = setup.invokers.map((invoker) => ({ ...invoker, own: [], others: [] }));
+        for (const client of setup.clients) {
+            all[client.invoker]?.[client.worker === setup.worker ? 'own' : 'others'].push(client);
+        }
+        return new Map(all.map(({ msp, name, own, others }) => [
+            toAlias(msp, name), { msp, clients: own.length > 0 ? own : others },
+        ]));
+    }
+
+    /** The alias of an identity of the network file. The default is the first one of the MSP. */
+    function findAlias(msp, name) {
+        const wanted = name || setup.invokers.find((invoker) => invoker.msp === (msp || defaultMsp()))?.name;
+        return wanted && toAlias(msp, wanted);
+    }
 
     /** Without a network file, the n-th name that any worker uses in an MSP stands for its n-th identity. */
     function findUnlistedClient(msp, name, own) {
@@ -346,21 +368,26 @@
 
     /** The client that has the identity of a request. */
     function findClient({ invokerMspId, invokerIdentity }) {
-        const { clients, invokers, worker } = setup;
-        const own = clients.filter((client) => client.worker === worker);
-        if (!invokerMspId && !invokerIdentity && invokers.length < 2) {
-            return own[turn++ % own.length];
+        const named = invokerMspId || (invokerIdentity ? undefined : roundMsp);
+        const own = () => setup.clients.filter((client) => client.worker === setup.worker);
+        const inTurn = (clients) => clients[turn++ % clients.length];
+        if (!named && !invokerIdentity && invokers.size < 2) {
+            return inTurn(own());
         }
-        const msp = invokerMspId || invokers[0]?.msp || clients[0].msp;
-        const names = invokers.filter((invoker) => invoker.msp === msp).map((invoker) => invoker.name);
-        if (invokers.length > 0 && !(invokerIdentity ? names.includes(invokerIdentity) : names.length > 0)) {
-            const name = invokerIdentity ? `${invokerIdentity} ` : '';
-            throw new Error(`the network file has no identity ${name}in ${msp}`);
+        const msp = named || defaultMsp();
+        let client;
+        if (invokers.size > 0) {
+            const invoker = invokers.get(findAlias(msp, invokerIdentity));
+            if (!invoker) {
+                const name = invokerIdentity ? `${invokerIdentity} ` : '';
+                throw new Error(`the network file has no identity ${name}in ${msp}`);
+            }
+            client = inTurn(invoker.clients);
+        } else {
+            const aliased = setup.organizations.find((one) => invokerIdentity?.startsWith(`_${one.msp}_`))?.msp;
+            client = aliased ? findUnlistedClient(aliased, invokerIdentity.slice(aliased.length + 2), own())
+                : findUnlistedClient(msp, invokerIdentity, own());
         }
-        const ofMsp = (some) => some.filter((client) => client.msp === msp);
-        const candidates = ofMsp(ofMsp(own).length > 0 ? own : clients);
-        const client = invokers.length === 0 ? findUnlistedClient(msp, invokerIdentity, own)
-            : candidates[invokerIdentity ? names.indexOf(invokerIdentity) : 0];
         if (!client) {
             throw new Error(`no client is left for ${invokerIdentity ?? 'an invoker'} in ${msp}: name Caliper's `
                 + 'network file in workload.network, or add to workload.gateways, clients and identities');
@@ -417,12 +444,32 @@
         return [...new Set(targetPeers ? list(targetPeers).map(ofPeer) : list(targetOrganizations).map(ofMsp))];
     }
 
-    function encode(request) {
+    const ignoredFields = new Set(); // of requests, so far
+
+    /** A request without the fields that Caliper's connector would not read. The log names each of these once. */
+    function withoutIgnoredFields(request) {
+        const queryTargets = setup.hasDirectClients ? [] : ['targetOrganizations'];
+        const read = new Set([
+            'channel', 'contractId', 'contractFunction', 'contractArguments', 'transientMap', 'readOnly',
+            'invokerMspId', 'invokerIdentity',
+            ...(request.readOnly ? queryTargets : ['targetPeers', 'targetOrganizations']),
+        ]);
+        for (const [field, value] of Object.entries(request)) {
+            if (!read.has(field) && value !== undefined && !ignoredFields.has(field)) {
+                ignoredFields.add(field);
+                getLogger('connector').warn('the field %s of %s has no effect', field, request.contractFunction);
+            }
+        }
+        return Object.fromEntries([...read].map((field) => [field, request[field]]));
+    }
+
+    function encode(given) {
         for (const field of ['contractId', 'contractFunction']) {
-            if (!request?.[field]) {
+            if (!given?.[field]) {
                 throw new Error(`the request has no ${field}`);
             }
         }
+        const request = withoutIgnoredFields(given);
         const base64 = (value) => Buffer.from(value instanceof Uint8Array ? value : String(value)).toString('base64');
         const client = findClient(request);
         return {
@@ -432,7 +479,7 @@
             arguments: Array.from(request.contractArguments ?? [], base64),
             isReadOnly: Boolean(request.readOnly),
             transient: Object.entries(request.transientMap ?? {}).map((entry) => entry.map(base64)),
-            endorsers: request.readOnly ? [] : findEndorsers(request),
+            endorsers: findEndorsers(request),
         };
     }
 
@@ -452,11 +499,66 @@
         return status;
     }
 
+    /** An object whose other members in Caliper are errors, instead of being undefined. */
+    function withoutMembers(name, absent, own) {
+        for (const member of absent) {
+            Object.defineProperty(own, member, {
+                get() { throw new Error(`the simulated Caliper has no ${name}.${member}`); },
+            });
+        }
+        return own;
+    }
+
+    function needNetworkFile(member) {
+        if (invokers.size === 0) {
+            throw new Error(`sutAdapter.${member} needs Caliper's network file, in workload.network`);
+        }
+    }
+
+    function makeConfiguration() {
+        needNetworkFile('connectorConfiguration');
+        const absent = [
+            'getWallet', 'getWalletFacade', 'getAdminAliasNamesForOrganization',
+            'getConnectionProfileDefinitionForOrganization', 'getEndorsingPeersInChannelByOrganizationMap',
+        ];
+        return withoutMembers('connectorConfiguration', absent, {
+            isMutualTLS: () => setup.hasMutualTls,
+            getOrganizations: () => [...new Set(setup.invokers.map((invoker) => invoker.msp))],
+            getAllChannelNames: () => [...setup.namedChannels],
+            getContractDefinitionsForChannelName: (name) => setup.contracts
+                .filter(({ channel }) => channel === name).map(({ id, alias }) => ({ id, contractID: alias })),
+            getContractDetailsForContractId(contractId) {
+                const contract = setup.contracts.find(({ alias }) => alias === contractId);
+                return contract && { channel: contract.channel, id: contract.id };
+            },
+            getAliasNameForOrganizationAndIdentityName: findAlias,
+            getAliasNamesForOrganization: async (msp) => [...invokers.keys()]
+                .filter((alias) => invokers.get(alias).msp === (msp || defaultMsp())),
+        });
+    }
+
+    /** The SDK's gateway of each identity, by alias. It only tells the identity. */
+    function makeGateways() {
+        needNetworkFile('gatewayInstanceByIdentity');
+        const served = [...invokers].filter(([, { clients }]) => clients.length > 0);
+        return new Map(served.map(([alias, { msp, clients: [{ certificate }] }]) => {
+            const credentials = withoutMembers('credentials', ['privateKey'], { certificate });
+            const identity = { type: 'X.509', mspId: msp, credentials }; // as in fabric-network
+            const getIdentity = () => (
+                setup.hasDirectClients ? identity : { mspId: msp, credentials: Buffer.from(certificate) });
+            return [alias, withoutMembers('gateway', ['getNetwork'], { identity, getIdentity })];
+        }));
+    }
+
     const pendingBatches = new Map(); // by number
     let batchCount = 0;
 
     class Connector extends EventEmitter {
+        #configuration;
+        #gateways;
         bcType = 'fabric';
+        get connectorConfiguration() { return this.#configuration ??= makeConfiguration(); }
+        get gatewayInstanceByIdentity() { return this.#gateways ??= makeGateways(); }
         get workerIndex() { return setup.worker; }
         getType() { return 'fabric'; }
         getWorkerIndex() { return setup.worker; }
@@ -481,14 +583,15 @@
 
     // The worker
 
-    const connector = new Connector();
+    const connector = withoutMembers('sutAdapter', ['contractInstancesByIdentity'], new Connector());
     let workload;
     let isAwaited = false; // the simulator waits for initialize or cleanup to end
 
     /**
      * Gives the run a workspace of its own, so that the files that modules write reach neither the inputs nor other
-     * runs. Its path is that of the original, below setup.scratch. It has copies of the files that the results keep,
-     * with the time 0, and links to all else in the original, such as the packages.
+     * runs. Its path is that of the original, below setup.scratch. The files that the results keep are copied from
+     * there, and the others from the original, all with the time 0. Packages, hidden folders, results, what is outside
+     * the workspace and what exceeds the limits are links to the original.
      *
      * @param stored the workspace in the results
      * @return undefined if `stored` is an original
@@ -501,40 +604,62 @@
         const original = path.resolve(fs.realpathSync(stored), origin);
         const base = fs.existsSync(original) ? original : path.resolve(stored);
         const inScratch = (file) => path.join(setup.scratch, file);
-        const link = (file) => {
-            if (!fs.lstatSync(inScratch(file), { throwIfNoEntry: false })) {
-                fs.symlinkSync(file, inScratch(file));
-            }
+        const isInside = (file) => `${file}/`.startsWith(path.join(base, '/'));
+        const isThere = (file) => fs.lstatSync(inScratch(file), { throwIfNoEntry: false });
+        const link = (file, target = file) => isThere(file) || fs.symlinkSync(target, inScratch(file));
+        const copy = (from, file) => {
+            fs.copyFileSync(from, inScratch(file), fs.constants.COPYFILE_FICLONE);
+            fs.utimesSync(inScratch(file), 0, 0);
         };
         const list = (folder) => {
             try {
-                return fs.readdirSync(folder, { withFileTypes: true });
+                return fs.readdirSync(folder).sort().map((name) => path.join(folder, name));
             } catch {
                 return []; // it is gone, or not ours to read
             }
         };
-        const used = new Set([base]); // the folders with copies, and those between them and the workspace
+        const used = new Set([base]); // the folders with stored files, and those between them and the workspace
         fs.mkdirSync(inScratch(base), { recursive: true });
         for (const name of files) {
             const file = path.resolve(base, name);
             fs.mkdirSync(inScratch(path.dirname(file)), { recursive: true });
-            fs.writeFileSync(inScratch(file), fs.readFileSync(path.join(stored, name)));
-            fs.utimesSync(inScratch(file), 0, 0);
+            copy(path.join(stored, name), file);
             for (let part = path.dirname(name); part !== path.dirname(part); part = path.dirname(part)) {
                 used.add(path.resolve(base, part));
             }
         }
-        const linked = new Set([...used, path.dirname(base)]);
-        for (const folder of [...used].filter((own) => `${own}/`.startsWith(`${base}/`))) {
-            // A module may write into a folder from which it reads nothing.
-            const isOrdinary = (entry) => entry.isDirectory() && !/^\.|^node_modules$/.test(entry.name);
-            for (const entry of list(folder).filter(isOrdinary)) {
-                fs.mkdirSync(inScratch(path.join(folder, entry.name)), { recursive: true });
-                linked.add(path.join(folder, entry.name));
+
+        const left = { entries: 10_000, bytes: 100e6 }; // about a second of copying
+        const folders = new Set([...used].filter(isInside)); // grows while it is walked, so upper ones come first
+        const isShared = (folder) => /^\.|^node_modules$/.test(path.basename(folder))
+            || ['manifest.json', 'scenario.yaml'].every((name) => fs.existsSync(path.join(folder, name)));
+        const take = (file) => {
+            const status = fs.lstatSync(file);
+            if (status.isSymbolicLink() && isInside(fs.realpathSync(file))) {
+                link(file, inScratch(fs.realpathSync(file)));
+            } else if (status.isDirectory() && !isShared(file)) {
+                fs.mkdirSync(inScratch(file));
+                folders.add(file);
+            } else if (status.isFile() && status.size <= left.bytes) {
+                left.bytes -= status.size;
+                copy(file, file);
+            }
+        };
+        for (const folder of folders) {
+            for (const file of list(folder).filter((own) => !isThere(own))) {
+                try {
+                    if (--left.entries >= 0) {
+                        take(file);
+                    }
+                } catch {
+                    // It is gone, or not ours to read.
+                }
+                link(file);
             }
         }
-        linked.forEach((folder) => list(folder).forEach((entry) => link(path.join(folder, entry.name))));
-        Module._nodeModulePaths(base).filter((folder) => fs.existsSync(folder)).forEach(link);
+        const outside = [...used, path.dirname(base)].filter((folder) => !isInside(folder));
+        const packages = Module._nodeModulePaths(base).filter((folder) => fs.existsSync(folder));
+        [...outside.flatMap(list), ...packages].forEach((file) => link(file));
         return inScratch(base);
     }
 
@@ -569,6 +694,7 @@
     const handlers = {
         start(event) {
             setup = event;
+            invokers = listInvokers();
             if (!shared.workspace) {
                 answer.workspace = copyWorkspace(setup.workspace);
                 share({ workspace: answer.workspace ?? setup.workspace });
@@ -591,6 +717,7 @@
 
         initialize: (event) => runStep(() => {
             const values = Object.entries(event.arguments).map(([name, text]) => [name, toValue(text)]);
+            roundMsp = setup.organizations.find(({ name, msp }) => [name, msp].includes(event.organization))?.msp;
             workload = createModule(event.module);
             return workload.initializeWorkloadModule(setup.worker, setup.workers, event.round,
                 Object.fromEntries(values), connector, { clientIndex: setup.worker });

@@ -36,9 +36,8 @@ FindPlainValue(std::string text)
 {
     static const TextPattern yes("true|True|TRUE");
     static const TextPattern no("false|False|FALSE");
-    static const TextPattern based("[-+]?(0x[0-9a-fA-F]+|0[0-7]+)");
-    static const TextPattern decimal(
-        "[-+]?((0|[1-9][0-9]*)(\\.[0-9]*)?|\\.[0-9]+)([eE][-+]?[0-9]+)?");
+    static const TextPattern based("[-+]?0(b[01]+|o[0-7]+|x[0-9a-fA-F]+)");
+    static const TextPattern decimal("([-+]?[0-9]+(\\.[0-9]*)?|\\.[0-9]+)([eE][-+]?[0-9]+)?");
     if (yes.Matches(text) || no.Matches(text))
     {
         return yes.Matches(text) ? "true" : "false";
@@ -50,7 +49,9 @@ FindPlainValue(std::string text)
     text.erase(std::remove(text.begin(), text.end(), '_'), text.end());
     if (based.Matches(text))
     {
-        return std::to_string(std::strtoll(text.c_str(), nullptr, 0));
+        const auto letter = text.find_first_of("box");
+        const int base = text[letter] == 'b' ? 2 : text[letter] == 'o' ? 8 : 16;
+        return std::to_string(std::strtoll(text.erase(letter, 1).c_str(), nullptr, base));
     }
     if (!decimal.Matches(text))
     {

@@ -20,8 +20,9 @@ namespace iotledger
 // argument is one text: if it is valid JSON, it stands for that value, and otherwise for itself.
 
 /**
- * Reads YAML so that its scalars follow this rule: `5` and `"5"` differ, and `0x10` is 16.
- * Source of the types: js-yaml 3, which Caliper 0.6 uses. Left out: tags, dates and base 60.
+ * Reads YAML so that its scalars follow this rule: `5` and `"5"` differ, `0x10` is 16, and
+ * `010` is 10. Source of the types: js-yaml 4.1, which Caliper 0.7 uses (lib/type/int.js and
+ * float.js). Left out: tags, dates, `.inf` and `.nan`.
  * @throws ScenarioError
  */
 ScenarioValue ReadTypedYaml(const std::string& text, const ScenarioLocation& location);

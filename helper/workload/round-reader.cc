@@ -239,7 +239,8 @@ ResolveRecordings(ScenarioValue& rounds, uint32_t workers)
     {
         if (ScenarioValue* control = FindField(round, "rateControl"))
         {
-            ResolveControl(*control, number, workers, recorded);
+            const auto own = quantity::ParseCount(GetField(round, "workers").text).value_or(workers);
+            ResolveControl(*control, number, std::min<uint64_t>(own, workers), recorded);
         }
         ++number;
     }
@@ -299,7 +300,7 @@ RoundReader::Read(const ScenarioValue& rounds, const std::string& name)
         if (control)
         {
             Attempt([&] {
-                recordings.Resolve(spec.rateControl, *control, name + "[].rateControl", number);
+                recordings.Resolve(spec.rateControl, *control, name + "[].rateControl", number, spec.workers);
             });
         }
         ++number;
@@ -338,6 +339,7 @@ RoundReader::ReadRound(const ScenarioValue& round,
         return spec;
     }
     Attempt([&] { spec.label = FindText(round, name, "label", "the name of the round").text; });
+    Attempt([&] { ReadBenchmark(round, name, spec); });
     const bool hasLength = Attempt([&] { ReadLength(round, name, spec); });
     if (!Attempt([&] { ReadWork(round, name, spec); }))
     {
@@ -348,7 +350,7 @@ RoundReader::ReadRound(const ScenarioValue& round,
     Attempt([&] { spec.isReported = m_modules || ReadRoundField(round, name, "report") == "true"; });
     Attempt([&] {
         const Time duration = hasLength ? spec.txDuration : Days(1); // fits any controller
-        RateControlReader reader(m_workers, duration, m_ineffective);
+        RateControlReader reader(spec.workers.value_or(m_workers), duration, m_ineffective);
         spec.rateControl = reader.Read(GetField(round, "rateControl"), name + ".rateControl");
         control = round.Find("rateControl");
         // A slot stays free until it has a request, so a module that waits would be called
@@ -371,14 +373,12 @@ RoundReader::CheckKeys(const ScenarioValue& round, const std::string& name)
     {
         RefuseValue(round, name, "a round");
     }
-    const std::vector<std::string> calipers = {"label",
-                                               "description",
-                                               "workload",
-                                               "callback",
-                                               "arguments",
-                                               "txNumber",
-                                               "txDuration",
-                                               "rateControl"};
+    std::vector<std::string> calipers =
+        {"label", "description", "workload", "txNumber", "txDuration", "rateControl"};
+    if (!round.Find("workload")) // the form of old files
+    {
+        calipers.insert(calipers.end(), {"callback", "arguments"});
+    }
     const auto& known = m_modules ? calipers : ScenarioSchema::GetFields("workload.rounds[]");
     for (const auto& entry : round.entries)
     {
@@ -386,6 +386,43 @@ RoundReader::CheckKeys(const ScenarioValue& round, const std::string& name)
         {
             m_ineffective.ReportUnknown(entry, name, "not read, no effect", known);
         }
+    }
+}
+
+/// Reads what a scenario's round has in place of the benchmark file around it.
+void
+RoundReader::ReadBenchmark(const ScenarioValue& round, const std::string& name, RoundSpec& spec) const
+{
+    if (m_modules)
+    {
+        return;
+    }
+    if (round.Find("benchmark"))
+    {
+        spec.benchmark = FindText(round, name, "benchmark", "the name of a benchmark").text;
+    }
+    if (const auto* written = round.Find("workers"))
+    {
+        const auto workers = std::stoul(ReadRoundField(round, name, "workers"));
+        if (workers > m_workers)
+        {
+            RefuseValue(*written,
+                        name + ".workers",
+                        "at most workload.workers, " + std::to_string(m_workers));
+        }
+        spec.workers = workers;
+    }
+}
+
+void
+RoundReader::ReadOrganization(const ScenarioValue& work, const std::string& name, RoundSpec& spec)
+{
+    if (work.Find("organization"))
+    {
+        const auto& value = FindText(work, name, "organization", "the name of an organization");
+        spec.organization = value.text;
+        m_locations.back().organization = value.location;
+        m_locations.back().organizationKey = name + ".organization";
     }
 }
 
@@ -440,6 +477,14 @@ RoundReader::ReadWork(const ScenarioValue& round, const std::string& name, Round
         RefuseValue(work, key, "a map of module and arguments");
     }
     const ScenarioValue& module = FindText(work, key, "module", expected);
+    const std::vector<std::string> known{"module", "arguments"};
+    for (const auto& entry : work.entries)
+    {
+        if (!IsAmong(entry.key, known))
+        {
+            m_ineffective.ReportUnknown(entry, key, "not read, no effect", known);
+        }
+    }
     ReadArguments(work, key, spec);
     if (!m_workspace.empty() && !m_modules->Has(module.text))
     {
@@ -476,6 +521,7 @@ RoundReader::ReadOperations(const ScenarioValue& work, const std::string& name, 
     locations.operationKey = name + (mix->IsScalar() ? ".operation" : ".operations");
     spec.isReadOnly = quantity::ParseFlag(ReadRoundField(work, name, "readOnly"));
     spec.txPerTurn = static_cast<uint32_t>(std::stoul(ReadRoundField(work, name, "txPerTurn")));
+    ReadOrganization(work, name, spec);
 }
 
 void
@@ -523,6 +569,7 @@ RoundReader::ReadOwnModule(const ScenarioValue& round, const std::string& name, 
     }
     const auto& module = FindText(round, name, "module", "the path of a workload module");
     spec.module = FindModuleFile(module, name + ".module");
+    ReadOrganization(round, name, spec);
     ReadArguments(round, name, spec);
     spec.arguments = ReadModuleArguments(GetField(round, "arguments"), name + ".arguments");
 }
@@ -582,15 +629,17 @@ void
 ReplayedRecordings::Resolve(RateControlSpec& spec,
                             const ScenarioValue& control,
                             const std::string& name,
-                            uint32_t round)
+                            uint32_t round,
+                            std::optional<uint32_t> workers)
 {
+    const uint32_t senders = workers.value_or(m_workers);
     const bool hasOne = spec.type == "record-rate";
     for (std::size_t i = 0; i < spec.controllers.size(); ++i)
     {
         const auto& inner = hasOne ? *control.FindPath("opts.rateController")
                                    : control.FindPath("opts.rateControllers")->items[i];
         const std::string option = hasOne ? "rateController" : "rateControllers[]";
-        Resolve(spec.controllers[i], inner, name + ".opts." + option, round);
+        Resolve(spec.controllers[i], inner, name + ".opts." + option, round, workers);
     }
     const auto written = raterecording::FillRound(spec.GetText("pathTemplate"), round);
     if (!written.empty())
@@ -606,13 +655,13 @@ ReplayedRecordings::Resolve(RateControlSpec& spec,
                                 "a path that ends in the name of a file",
                                 written);
         }
-        m_recorded.merge(NameRecordings(written, round, m_workers));
+        m_recorded.merge(NameRecordings(written, round, senders));
     }
     if (spec.type != "replay-rate")
     {
         return;
     }
-    const auto names = NameRecordings(written, round, m_workers);
+    const auto names = NameRecordings(written, round, senders);
     if (std::includes(m_recorded.begin(), m_recorded.end(), names.begin(), names.end()))
     {
         return;
@@ -620,7 +669,7 @@ ReplayedRecordings::Resolve(RateControlSpec& spec,
     const auto& location = control.FindPath("opts.pathTemplate")->location;
     const auto path = ResolvePath(written, location);
     std::set<std::string> checked; // workers may share one
-    for (uint32_t worker = 0; worker < m_workers; ++worker)
+    for (uint32_t worker = 0; worker < senders; ++worker)
     {
         const auto file = raterecording::FillTemplate(path, round, worker);
         if (checked.insert(file).second)

@@ -15,6 +15,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -42,12 +43,14 @@ class ReplayedRecordings
      * @param spec what was read of @p control
      * @param name its dotted key
      * @param round its number, from 0; rounds come in their order
+     * @param workers that take part in it; by default, all
      * @throws ScenarioError for a recording that is not there or not of its format
      */
     void Resolve(RateControlSpec& spec,
                  const ScenarioValue& control,
                  const std::string& name,
-                 uint32_t round);
+                 uint32_t round,
+                 std::optional<uint32_t> workers = {});
 
   private:
     uint32_t m_workers;
@@ -76,6 +79,8 @@ struct RoundLocations
     ScenarioLocation arguments;
     std::string argumentsKey;       //!< likewise
     std::set<std::string> choosing; //!< arguments by which the table of modules chose
+    ScenarioLocation organization{};
+    std::string organizationKey{}; //!< dotted key at that location
 };
 
 /**
@@ -125,6 +130,8 @@ class RoundReader
     /// @param control gets the round's rate controller; stays null if that has an error
     RoundSpec ReadRound(const ScenarioValue& round, const std::string& name, const ScenarioValue*& control);
     void CheckKeys(const ScenarioValue& round, const std::string& name);
+    void ReadBenchmark(const ScenarioValue& round, const std::string& name, RoundSpec& spec) const;
+    void ReadOrganization(const ScenarioValue& work, const std::string& name, RoundSpec& spec);
     void ReadLength(const ScenarioValue& round, const std::string& name, RoundSpec& spec) const;
     void ReadWork(const ScenarioValue& round, const std::string& name, RoundSpec& spec);
     void ReadOperations(const ScenarioValue& work, const std::string& name, RoundSpec& spec);

@@ -89,6 +89,9 @@ WriteRound(const RoundSpec& round)
     put(round.txPerTurn > 1, "txPerTurn", text(std::to_string(round.txPerTurn)));
     put(true, "rateControl", WriteRateControl(round.rateControl));
     put(!round.isReported, "report", text("false"));
+    put(!round.organization.empty(), "organization", text(round.organization));
+    put(!round.benchmark.empty(), "benchmark", text(round.benchmark));
+    put(round.workers.has_value(), "workers", text(std::to_string(round.workers.value_or(0))));
     return value;
 }
 

@@ -48,8 +48,10 @@ DescribeWorkload()
             "Maximum number of client identities. If there are more clients than identities, the "
             "clients share the identities round-robin. With a Caliper benchmark file or workload "
             "module, the default is 1, or one per entry of workload.gateways if the gateways "
-            "belong to several organizations or workload.network lists several "
-            "identities.").UpTo(MOST_CLIENTS),
+            "belong to several organizations. If workload.network lists several identities, the "
+            "default is their number, and all workers share them. Multiply it by the number of "
+            "workers to give each worker its own certificates for those "
+            "names.").UpTo(MOST_CLIENTS),
         Own("workload.connections", Form::CHOICE, "lasting",
             "How clients with the SDK fabric-gateway connect to the gateway peers. lasting: each "
             "client keeps a persistent connection, as a Go application does. caliper: each client "
@@ -146,6 +148,18 @@ DescribeWorkload()
         Own("workload.rounds[].report", Form::FLAG, "true",
             "Whether the round appears in caliper.csv. Use false for a round that only prepares "
             "data."),
+        Own("workload.rounds[].organization", Form::TEXT, "",
+            "Name or MSP ID of the organization whose clients send the round's transactions. This "
+            "key overrides the operations' own organization. With a workload module, it applies "
+            "to requests that name no invoker. Default: all clients send."),
+        Own("workload.rounds[].benchmark", Form::TEXT, "",
+            "Name of the Caliper benchmark that the round belongs to. When the name changes from "
+            "one round to the next, workload modules get new worker processes, and their "
+            "roundIndex starts at 0 again. A list of files in workload.caliper sets this key."),
+        Own("workload.rounds[].workers", Form::COUNT, "",
+            "Number of workers that take part in the round, at most workload.workers. When the "
+            "number changes, workload modules get new worker processes. Default: all "
+            "workers.").UpTo(MOST_WORKERS),
         Own("workload.maxTxNumber", Form::COUNT, "0",
             "Upper limit on the txNumber of each round; larger values are reduced. Rounds that set "
             "txDuration are not affected. 0: no limit.").FromZero(),
@@ -153,9 +167,10 @@ DescribeWorkload()
             "Upper limit on the txDuration of each round; longer rounds are shortened. 0: no "
             "limit."),
         Own("workload.caliper", Form::TEXT, "none",
-            "Path of a Caliper benchmark file. The file defines the workers and rounds, so the "
-            "scenario must not set workload.workers or workload.rounds. none: no file is "
-            "read.").NotSwept(),
+            "Path of a Caliper benchmark file, or a list of files that run in order on one ledger. "
+            "The files define the workers and rounds, so the scenario must not set "
+            "workload.workers or workload.rounds. none: no file is "
+            "read.").As(Shape::NAMES).NotSwept(),
         Own("workload.workspace", Form::TEXT, "",
             "Caliper's workspace: the working directory of workload modules, and the folder to "
             "which their paths are relative. Default: the scenario's "
@@ -175,7 +190,8 @@ DescribeWorkload()
             "invokes the chaincode operations that the replacement names, so Node.js is not "
             "needed. A replacement is an operation's name, a map, or a list of maps. A replacement "
             "map must have the field 'operation' or 'operations', and may have 'readOnly', "
-            "'txPerTurn', 'prepare' and 'when'. The field 'prepare' defines a round that runs "
+            "'txPerTurn', 'organization', 'prepare' and 'when'. The field 'prepare' defines a "
+            "round that runs "
             "first, to prepare data. The field 'when' restricts a replacement to rounds with the "
             "given arguments; in a list, the first match applies."),
         Structure("workload.operations", Shape::NAMED, "a map of operations by name",
@@ -202,6 +218,9 @@ DescribeWorkload()
         Own("workload.operations.*.chaincode", Form::TEXT, "",
             "Name of the chaincode that the operation calls (see fabric.chaincodes), or the system "
             "chaincode qscc. Default: fabric.chaincode."),
+        Own("workload.operations.*.organization", Form::TEXT, "",
+            "Name or MSP ID of the organization whose clients call the operation in the "
+            "workload's rounds. Default: all clients call it."),
     };
     // clang-format on
     section.tables = {CaliperRow::Describe()};

@@ -28,7 +28,7 @@ void
 CheckEntry(const ScenarioValue& entry, const std::string& name)
 {
     const std::vector<std::string> known =
-        {"when", "operation", "operations", "readOnly", "txPerTurn", "prepare"};
+        {"when", "operation", "operations", "readOnly", "txPerTurn", "prepare", "organization"};
     if (entry.kind != ScenarioValue::Kind::MAP)
     {
         RefuseValue(

@@ -172,7 +172,8 @@ ReadOperations(const ScenarioFields& scenario, const std::string& chaincode)
             entry.GetFlag("readOnly"),
             ReadTransient(GetField(entry.GetValue(), "transient"), entry.GetName("transient")),
             entry.GetTexts("endorsers"),
-            entry.FindText("chaincode")};
+            entry.FindText("chaincode"),
+            entry.FindText("organization")};
     }
     return table;
 }
@@ -198,6 +199,10 @@ WriteOperations(const OperationTable& operations)
         if (!operation.chaincode.empty())
         {
             entry.Put("chaincode", ScenarioValue::MakeScalar(operation.chaincode));
+        }
+        if (!operation.organization.empty())
+        {
+            entry.Put("organization", ScenarioValue::MakeScalar(operation.organization));
         }
     }
     return map;

@@ -29,6 +29,8 @@ struct OperationSpec
     std::map<std::string, std::string> transient{}; //!< texts of ArgumentTemplates, by name
     std::vector<std::string> endorsers{};           //!< MSP IDs; empty: whom the policy needs
     std::string chaincode{};                        //!< name; empty: that of `fabric.chaincode`
+    /// Name or MSP ID of the organization whose clients call it in a workload's rounds; empty: all.
+    std::string organization{};
 
     std::vector<std::string> GetTemplates() const; //!< @return arguments and transient values
 };

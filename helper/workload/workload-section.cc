@@ -8,6 +8,7 @@
 
 #include "ns3/argument-template.h"
 #include "ns3/caliper-file.h"
+#include "ns3/caliper-network.h"
 #include "ns3/error-recovery.h"
 #include "ns3/key-places.h"
 #include "ns3/round-writer.h"
@@ -141,16 +142,34 @@ AddOwnControllers(const RateControlSpec& spec, ScenarioPoint& point)
     }
 }
 
+/// @return the absolute paths of the benchmark files in `workload.caliper`. That key is left as
+/// none, because the other keys will have their contents.
+std::vector<std::string>
+TakeBenchmarkPaths(ScenarioPoint& point)
+{
+    const auto& given = *point.Find("workload.caliper");
+    const auto names = given.IsScalar() ? std::vector{given} : given.items;
+    std::vector<std::string> paths;
+    for (const auto& name : names)
+    {
+        if (name.text != "none" || names.size() > 1)
+        {
+            paths.push_back(ResolvePath(name.text, point.GetLocation("workload.caliper")));
+        }
+    }
+    point.Set("workload.caliper", "none");
+    return paths;
+}
+
 /// @return the absolute path of the folder with the workload modules, without a final slash.
+/// @param roundsKey the key that gives the rounds
 std::string
-FindWorkspace(const ScenarioPoint& point)
+FindWorkspace(const ScenarioPoint& point, const std::string& roundsKey)
 {
     std::filesystem::path folder = point.FindText("workload.workspace");
     if (folder.empty())
     {
-        const bool isCaliper = point.GetText("workload.caliper") != "none";
-        folder =
-            ResolvePath(".", point.GetLocation(isCaliper ? "workload.caliper" : "workload.rounds"));
+        folder = ResolvePath(".", point.GetLocation(roundsKey));
     }
     return (folder.has_filename() ? folder : folder.parent_path()).string();
 }
@@ -199,6 +218,8 @@ ReadWorkload(ScenarioPoint& point,
              bool mayBeIdle,
              WorkloadSettings& settings)
 {
+    const auto benchmarks = TakeBenchmarkPaths(point);
+    WarnOfIgnoredNetworkKeys(point);
     settings.gateways = point.GetTexts("workload.gateways");
     settings.operations = ReadOperations(point, chaincode);
     const WorkloadModules modules(*point.Find("workload.modules"));
@@ -206,9 +227,9 @@ ReadWorkload(ScenarioPoint& point,
                              point.GetTime("workload.maxTxDuration")};
     auto rounds = *point.Find("workload.rounds");
     rounds.location = point.GetLocation("workload.rounds");
-    const std::string caliper = point.GetText("workload.caliper");
     auto& workload = settings.workload;
-    const auto workspace = FindWorkspace(point);
+    const auto workspace =
+        FindWorkspace(point, benchmarks.empty() ? "workload.rounds" : "workload.caliper");
     const auto addOwn = [&] {
         SettleModules(point, workload, workspace);
         for (const auto& round : workload.rounds)
@@ -216,7 +237,7 @@ ReadWorkload(ScenarioPoint& point,
             AddOwnControllers(round.rateControl, point);
         }
     };
-    if (caliper == "none")
+    if (benchmarks.empty())
     {
         workload.workers = static_cast<uint32_t>(point.GetCount("workload.workers"));
         RoundReader reader(workload.workers, nullptr, limits, workload.warnings);
@@ -253,15 +274,19 @@ ReadWorkload(ScenarioPoint& point,
         }
     });
     const auto& location = point.GetLocation("workload.caliper");
-    CaliperFile file;
-    const auto readFile = [&] {
-        file =
-            ReadCaliperFile(ResolvePath(caliper, location), location, modules, limits, workspace);
-    };
-    if (!point.Attempt({"workload.modules", "workload.workspace"}, readFile))
+    std::vector<CaliperFile> files;
+    for (const auto& path : benchmarks)
+    {
+        point.Attempt({"workload.modules", "workload.workspace"}, [&] {
+            files.push_back(ReadCaliperFile(path, location, modules, limits, workspace));
+        });
+    }
+    if (files.size() < benchmarks.size())
     {
         point.GetRecovery().Abandon();
     }
+    auto file = JoinCaliperFiles(std::move(files), benchmarks);
+    point.AddDiagnostics(CheckCaliperSettings(workspace));
     workload = std::move(file.workload);
     settings.locations = std::move(file.locations);
     DropUnusedArguments(settings);
@@ -275,7 +300,6 @@ ReadWorkload(ScenarioPoint& point,
     }
     addOwn();
     point.Set("workload.workers", std::to_string(workload.workers));
-    point.Set("workload.caliper", "none"); // the other keys have its contents now
     return true;
 }
 

@@ -31,7 +31,7 @@ struct WorkloadSettings
     std::vector<RoundLocations> locations; //!< of the rounds
 };
 
-/// Reads `workload:`, and the Caliper file that it names, for the ledger that it loads.
+/// Reads `workload:`, and the Caliper files that it names, for the ledger that it loads.
 /// @param chaincode of that ledger @param mayBeIdle whether there need be no rounds
 /// @return whether the rounds are a Caliper file's @throws ScenarioError
 bool ReadWorkload(ScenarioPoint& point,

@@ -201,7 +201,7 @@ RateRecordings::Load(const WorkloadSpec& spec, const std::string& folder)
 {
     for (uint32_t round = 0; round < spec.rounds.size(); ++round)
     {
-        for (uint32_t worker = 0; worker < spec.workers; ++worker)
+        for (uint32_t worker = 0; worker < spec.CountWorkers(spec.rounds[round]); ++worker)
         {
             LoadFor(spec.rounds[round].rateControl, folder, round, worker);
         }

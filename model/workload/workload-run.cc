@@ -115,7 +115,9 @@ WorkloadRun::SetModuleRunner(ModuleRunner* runner)
 std::function<void(bool)>
 WorkloadRun::CountTransactions(uint32_t worker, uint32_t count)
 {
-    if (m_rounds.empty() || m_spec.rounds[m_rounds.size() - 1].module.empty())
+    // While a module initializes, the last round is the previous one, which may have fewer workers.
+    if (m_rounds.empty() || m_spec.rounds[m_rounds.size() - 1].module.empty() ||
+        worker >= m_rounds.back().size())
     {
         return nullptr;
     }
@@ -260,9 +262,9 @@ WorkloadRun::StartWorkers()
     m_moduleStep.clear();
     NS_LOG_INFO("round " << round << ", " << m_spec.rounds[round].label);
     m_sent = 0;
-    m_workersSending = m_spec.workers;
+    m_workersSending = m_spec.CountWorkers(m_spec.rounds[round]);
     m_rounds.emplace_back();
-    for (uint32_t worker = 0; worker < m_spec.workers; ++worker)
+    for (uint32_t worker = 0; worker < m_workersSending; ++worker)
     {
         m_rounds.back().push_back(MakeWorker(worker));
     }
@@ -280,10 +282,10 @@ WorkloadRun::MakeWorker(uint32_t worker)
     const auto number = static_cast<uint32_t>(m_rounds.size() - 1);
     const RoundSpec& round = m_spec.rounds[number];
     RateContext context;
-    context.workers = m_spec.workers;
+    context.workers = m_spec.CountWorkers(round);
     context.worker = worker;
     context.round = number;
-    context.txNumber = round.GetTxNumberOf(m_spec.workers);
+    context.txNumber = round.GetTxNumberOf(context.workers);
     context.txDuration = round.txDuration;
     context.statistics = std::make_shared<TransactionStatistics>();
     context.statistics->Start(Simulator::Now());

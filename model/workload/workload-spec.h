@@ -39,6 +39,11 @@ struct RoundSpec
     /// Caliper workload module that sends the transactions instead of the operations: a path in the
     /// workspace. For it, an argument that is valid JSON stands for that value.
     std::string module{};
+    /// Name or MSP ID of the organization whose clients send, whatever the operations say.
+    std::string organization{};
+    /// Name of the Caliper benchmark that it is part of. Each benchmark has new worker processes.
+    std::string benchmark{};
+    std::optional<uint32_t> workers{}; //!< that take part; by default, all of the workload
 
     /// @return what one of @p workers sends: an equal share, rounded down, at least one. So a round
     /// may send less than it was asked for. Source: Caliper 0.5, worker-orchestrator.js.
@@ -48,13 +53,19 @@ struct RoundSpec
     }
 };
 
-/// Rounds that run one after the other, each on all workers. @ingroup iot-ledger
+/// Rounds that run one after the other, on all workers or on some. @ingroup iot-ledger
 struct WorkloadSpec
 {
     uint32_t workers{1};
     std::vector<RoundSpec> rounds;
     std::vector<std::string> warnings; //!< a line for each of the diagnostics
     std::vector<Diagnostic> diagnostics{}; //!< warnings of settings without effect
+
+    /// @return how many workers take part in a round: those from number 0.
+    uint32_t CountWorkers(const RoundSpec& round) const
+    {
+        return round.workers.value_or(workers);
+    }
 
     bool RunsModules() const
     {

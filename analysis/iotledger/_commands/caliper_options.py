@@ -14,7 +14,7 @@ import json
 import os
 import re
 from pathlib import Path
-from typing import Any, Iterator, Sequence
+from typing import Any, Sequence
 
 from .arguments import to_path
 from .errors import BadInput, warn
@@ -27,14 +27,20 @@ FLAGS = ("--caliper-workspace", "--caliper-networkconfig", "--caliper-benchconfi
 NAMES_CHAINCODE = re.compile(r"(sweep\.)?fabric\.(chaincodes\..+\.)?chaincode")  # keys
 # The flags of Caliper's usual commands.
 IMPLIED = ("--caliper-flow-only-test", "--caliper-fabric-gateway-enabled")
-# The sections of caliper.yaml that change what real Caliper measures.
-MEASURING = ("fabric", "rateControl", "worker", "flow")
+# The environment variables that change what real Caliper measures.
+MEASURING = re.compile(r"CALIPER_(FABRIC|FLOW|RATECONTROL|WORKER|WORKSPACE|\w+CONFIG)(_.*)?")
+OPTIONS = {  # by the key that they set
+    "fabric.chaincode": "--chaincode",
+    "workload.caliper": "--caliper-benchconfig",
+    "workload.network": "--caliper-networkconfig",
+    "workload.workspace": "--caliper-workspace",
+}
 
 
 def add(command: argparse.ArgumentParser, has_benchconfig: bool = False) -> None:
     """Adds the arguments.
 
-    @param has_benchconfig whether the benchmark file may be named as Caliper does
+    @param has_benchconfig whether benchmark files may be named as Caliper does, and several of them
     """
     group = command.add_argument_group(
         "Caliper", "A Caliper benchmark file can take the place of the scenario (doc/caliper.rst)."
@@ -50,6 +56,7 @@ def add(command: argparse.ArgumentParser, has_benchconfig: bool = False) -> None
     group.add_argument(
         "--caliper-workspace",
         metavar="DIR",
+        action="append",
         type=to_path,
         help="base folder for the paths of workload modules, the network file and the benchmark "
         "file (default: the current folder if it contains the workload modules; otherwise the "
@@ -58,6 +65,7 @@ def add(command: argparse.ArgumentParser, has_benchconfig: bool = False) -> None
     group.add_argument(
         "--caliper-networkconfig",
         metavar="FILE",
+        action="append",
         type=to_path,
         help="Caliper network configuration file with the channels, contracts and identities "
         "(default: the file named in the workspace's caliper.yaml, or the only Fabric network file "
@@ -65,11 +73,20 @@ def add(command: argparse.ArgumentParser, has_benchconfig: bool = False) -> None
     )
     if has_benchconfig:
         group.add_argument(
+            "further_benchmarks",
+            metavar="BENCHMARK.yaml",
+            nargs="*",
+            default=[],
+            type=to_path,
+            help="further Caliper benchmark files, which run in this order on one ledger",
+        )
+        group.add_argument(
             "--caliper-benchconfig",
             metavar="FILE",
+            action="append",
             type=to_path,
-            help="Caliper benchmark file to run; if you also give a scenario, the scenario "
-            "describes the simulated network",
+            help="Caliper benchmark file to run; repeat the option to run several in order on one "
+            "ledger; if you also give a scenario, the scenario describes the simulated network",
         )
         for flag in IMPLIED:
             group.add_argument(flag, action="store_true", help=argparse.SUPPRESS)
@@ -82,7 +99,7 @@ def without_other_flags(arguments: Sequence[str]) -> list[str]:
     As in Caliper, a value may follow each flag.
     """
     kept = []
-    dropped = []
+    dropped: list[str] = []
     may_be_value = False
     for text in arguments:
         flag = text.partition("=")[0]
@@ -92,6 +109,8 @@ def without_other_flags(arguments: Sequence[str]) -> list[str]:
             dropped.append(flag)
         elif text.startswith("-") or not may_be_value:
             kept.append(text)
+        else:
+            dropped[-1] += f" {text}"
         may_be_value = is_other and flag == text
     if dropped:
         warn([f"{', '.join(dropped)}: no effect on the simulated Caliper"])
@@ -106,40 +125,41 @@ def load(core: Any, options: argparse.Namespace, overrides: Sequence[Any] = ()) 
     @param core the module `iotledger._core`
     @param overrides those of --set, which win over the arguments
     """
-    scenario = options.scenario
-    benchmark = getattr(options, "caliper_benchconfig", None)
-    workspace = getattr(options, "caliper_workspace", None)
-    network = getattr(options, "caliper_networkconfig", None)
+    workspace = _last(options, "--caliper-workspace")
+    network = _last(
+        options,
+        "--caliper-networkconfig",
+        "; if each worker has its own identities, set workload.identities to their total",
+    )
     if workspace and not workspace.is_dir():
         raise BadInput(f"--caliper-workspace: expected a folder, got '{workspace}'")
     home = workspace or Path()
-    if benchmark:
-        benchmark = home / benchmark
-    elif scenario and _is_benchmark(scenario):
-        benchmark = scenario
-        scenario = None
-    elif not scenario:
-        benchmark = _configured(home, "benchconfig")
-        if not benchmark:
-            required = "SCENARIO.yaml"
-            if workspace or network or options.chaincode:
-                required += " or --caliper-benchconfig"
-            raise BadInput(f"{options.program}: the following arguments are required: {required}")
-    options.is_benchmark = bool(benchmark)
-    options.benchmark = benchmark
-    if benchmark:
-        workspace = workspace or _find_workspace(benchmark)
-        _warn_of_settings(workspace / "caliper.yaml")
+    given = {
+        "fabric.chaincode": getattr(options, "chaincode", []),
+        "workload.caliper": getattr(options, "caliper_benchconfig", None),
+        "workload.network": network,
+        "workload.workspace": workspace,
+    }
+    scenario, benchmarks = _sort_files(options, home)
+    if not scenario and not benchmarks:
+        required = "SCENARIO.yaml" + (" or --caliper-benchconfig" if any(given.values()) else "")
+        raise BadInput(f"{options.program}: the following arguments are required: {required}")
+    options.is_benchmark = bool(benchmarks)
+    options.benchmark = ", ".join(map(str, benchmarks))
+    if benchmarks:
+        workspace = workspace or _find_workspace(benchmarks[0])
+        if variables := sorted(filter(MEASURING.fullmatch, os.environ)):
+            warn([f"{', '.join(variables)}: no effect on the simulated Caliper"])
     if network:
         network = (workspace or home) / network
-    elif benchmark:
+    elif benchmarks:
         network = _find_network(workspace or home)
-    files = {
-        "workload.caliper": benchmark,
-        "workload.workspace": workspace,
-        "workload.network": network,
-    }
-    keys = {key: os.path.abspath(path) for key, path in files.items() if path}
+    keys: dict[str, Any] = {}
+    if benchmarks:
+        keys["workload.caliper"] = [os.path.abspath(path) for path in benchmarks]
+    for key, path in (("workload.workspace", workspace), ("workload.network", network)):
+        if path:
+            keys[key] = os.path.abspath(path)
     keys.update(_chaincode_keys(getattr(options, "chaincode", [])))
     if not keys:
         return None
@@ -150,14 +170,51 @@ def load(core: Any, options: argparse.Namespace, overrides: Sequence[Any] = ()) 
         first = [core.Override(key, text, SOURCE) for key, text in texts.items()]
         loaded = core.Scenario.load(str(scenario), [*first, *overrides, *kept])
     else:
-        written = {"name": benchmark.stem, "network": NETWORK, "fabric": {}, **_nested(keys)}
+        first_and_last = benchmarks[:1] + benchmarks[1:][-1:]
+        name = "-to-".join(path.stem for path in first_and_last)
+        written = {"name": name, "network": NETWORK, "fabric": {}, **_nested(keys)}
         text = json.dumps(written, ensure_ascii=False)
         loaded = core.Scenario.parse(text, SOURCE, [*overrides, *kept])
         if not any(map(NAMES_CHAINCODE.fullmatch, loaded.written)):
             warn(["no --chaincode: the modules call the built-in asset-transfer-basic"])
-    if "fabric.chaincode" in keys and loaded.locate("fabric.chaincode") == "--set":
-        warn(["--chaincode: no effect on fabric.chaincode, because --set overrides it"])
+    warn(
+        f"{OPTIONS[key]}: no effect on {key}, because --set overrides it"
+        for key, value in given.items()
+        if value and loaded.locate(key) == "--set"
+    )
     return loaded
+
+
+def _last(options: argparse.Namespace, flag: str, advice: str = "") -> Path | None:
+    """Return the last value of a flag that takes only one, and warn if it had others."""
+    values: list[Path] = getattr(options, flag[2:].replace("-", "_"), None) or []
+    if len(set(values)) > 1:
+        warn([f"{flag}: only the last one has an effect, {values[-1]}{advice}"])
+    return values[-1] if values else None
+
+
+def _sort_files(options: argparse.Namespace, workspace: Path) -> tuple[Path | None, list[Path]]:
+    """Return the scenario, if there is one, and the benchmark files in their order."""
+    scenario = options.scenario
+    listed = list(getattr(options, "further_benchmarks", []))
+    flagged = [workspace / path for path in getattr(options, "caliper_benchconfig", None) or []]
+    for path in listed:
+        if not _is_benchmark(path):
+            raise BadInput(
+                f"{options.program}: expected only Caliper benchmark files after the first file, "
+                f"got '{path}'"
+            )
+    if scenario and _is_benchmark(scenario):
+        listed.insert(0, scenario)
+        scenario = None
+    if listed and flagged:  # the order between them is not known
+        raise BadInput(
+            f"--caliper-benchconfig: expected before every benchmark file, got '{listed[0]}' alone"
+        )
+    if scenario or listed or flagged:
+        return scenario, listed or flagged
+    configured = _configured(workspace, "benchconfig")
+    return None, [configured] if configured else []
 
 
 def _chaincode_keys(values: list[str]) -> dict[str, str]:
@@ -170,6 +227,10 @@ def _chaincode_keys(values: list[str]) -> dict[str, str]:
             keys["fabric.chaincode"] = source
             if name:
                 keys["fabric.chaincodeName"] = name
+        elif name == keys.get("fabric.chaincodeName") or (
+            f"fabric.chaincodes.{name}.chaincode" in keys
+        ):
+            raise BadInput(f"--chaincode: expected an ID that no other chaincode has, got '{name}'")
         elif name:
             keys[f"fabric.chaincodes.{name}.chaincode"] = source
         else:
@@ -179,7 +240,7 @@ def _chaincode_keys(values: list[str]) -> dict[str, str]:
     return keys
 
 
-def _nested(keys: dict[str, str]) -> dict[str, Any]:
+def _nested(keys: dict[str, Any]) -> dict[str, Any]:
     top: dict[str, Any] = {}
     for key, value in keys.items():
         *steps, last = key.split(".")
@@ -222,22 +283,6 @@ def _configured(workspace: Path, name: str) -> Path | None:
     """A file that Caliper's runtime configuration names."""
     path = _peek(workspace / "caliper.yaml", name.encode(), "caliper", name)
     return workspace / path if isinstance(path, str) else None
-
-
-def _warn_of_settings(path: Path) -> None:
-    def leaves(key: str, value: Any, depth: int = 3) -> Iterator[str]:
-        if isinstance(value, dict) and depth:
-            for name, inner in value.items():
-                yield from leaves(f"{key}.{name}", inner, depth - 1)
-        elif value is not None and f"--caliper-{key.replace('.', '-')}" not in IMPLIED:
-            yield key
-
-    keys: list[str] = []
-    for section in MEASURING:
-        keys += leaves(section, _peek(path, section.encode(), "caliper", section))
-    if keys:
-        advice = "; set workload.timeouts" if any(".timeout." in key for key in keys) else ""
-        warn([f"{path}: {', '.join(keys)}: no effect on the simulated Caliper{advice}"])
 
 
 def _find_workspace(benchmark: Path) -> Path:

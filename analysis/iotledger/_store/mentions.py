@@ -181,7 +181,7 @@ def _in_value(
             yield Mention(place, dotted, Kind.CODE, node.value, node)
         elif key.kind:
             yield Mention(place, dotted, key.kind, node.value, node)
-    elif key.below:
+    elif key.below or key.kind is Kind.CONTENTS:  # the latter may be a list of files
         for number, item in enumerate(_items(node)):
             yield from _in_value(item, (*place, number), dotted, key, recorded)
         for name, value in _entries(node):

@@ -91,6 +91,7 @@ WRITTEN = {
     "rounds[].label": "create",
     "rounds[].description": "Creates the assets",
     "rounds[].operation": "CreateAsset",
+    "rounds[].benchmark": "assets",
     "rounds[].operations": "{ CreateAsset: 1, ReadAsset: 4 }",
     "rounds[].arguments": "{ assets: 100 }",
     "txNumber": "100",

@@ -174,6 +174,8 @@ TEST(CaliperFile, WarnsOfWhatHasNoEffect)
                   "it, no effect (it reads transactionLoad, startTps)",
                   "b.yaml:8: test.rounds[].rateControl.opts.rateControllers[].opts.transactionLoad:"
                   " linear-rate does not read it, no effect (it reads startingTps, finishingTps)",
+                  "b.yaml:49: monitors: not read, no effect; resources.csv has the simulated "
+                  "nodes' resource usage",
               }));
 }
 

@@ -97,6 +97,8 @@ class LedgerDraw(Draw):
                                    {"chaincode": "front", "function": "Call", "arguments": ["store", "PutT", "k"]}))
         endorsers = self.some([f"{own['name']}MSP" for own in self.organizations]) if self.chance(0.5) else []
         base["workload.operations"] = {"secret": {**call, "transient": {"v": "${uuid}"}, "endorsers": endorsers}}
+        if self.chance(0.3):
+            base["workload.operations"]["secret"]["organization"] = "Org1"
         base["workload.rounds"].append(self._round("secret"))
 
     def _add_key_policies(self, base: dict[str, Any]) -> None:
@@ -116,6 +118,7 @@ class LedgerDraw(Draw):
             rounds[0]["rateControl"] = {"type": "record-rate", "opts": {
                 "rateController": self._control("txDuration" in rounds[0], True),
                 "pathTemplate": RECORDING}}
+            rounds[0].pop("workers", None)  # each needs a recording
             replay = {"type": "replay-rate", "opts": {"pathTemplate": RECORDING}}
             rounds.append({**self._round(known[-1]), "label": "again", "rateControl": replay})
         return rounds
@@ -130,6 +133,11 @@ class LedgerDraw(Draw):
             made["rateControl"] = self._control(False)
         if self.source.random() < 0.2:
             made["txPerTurn"] = 3
+        if self.source.random() < 0.2:
+            name = self.source.choice(self.organizations[:self.workers])["name"]  # these have clients
+            made["organization"] = self.source.choice((name, f"{name}MSP"))
+        if self.source.random() < 0.2:
+            made.update(benchmark=operation, workers=self.source.randint(1, self.workers))
         if self.source.random() < 0.2:
             made["readOnly"] = self.source.choice((True, False))
         if self.source.random() < 0.2:
