@@ -35,12 +35,22 @@ REPORT = {
     + 30 * max(200 * c["validation"] / 500 - 1, 0),
 }
 
+# Two equal rounds. A stall in the second grows faster than a peer's costs.
+ROUNDS = {
+    "first": lambda c: 80 + 25 * of_peer(c) + 13 * c["ordering"] + 12 * c["delay"],
+    "second": lambda c: ROUNDS["first"](c) + 13 * of_peer(c) ** 2,
+}
+
+
+def of_peer(costs):
+    return np.dot([0.4, 0.3, 0.25, 0.05], [costs[cost.name] for cost in COSTS if cost.is_of_peer])
+
 
 class Formulas:
     repetitions = 4
 
-    def __init__(self, formulas, noise=0.0):
-        self._formulas, self._noise, self._random = formulas, noise, np.random.default_rng(1)
+    def __init__(self, formulas, noise=0.0, seed=1):
+        self._formulas, self._noise, self._random = formulas, noise, np.random.default_rng(seed)
 
     def at(self, costs):
         costs = {**dict.fromkeys(NAMES, 1.0), "delay": 0.0, **costs}
@@ -105,6 +115,41 @@ def test_a_network_that_is_saturated_only_in_reality_is_found(factor):
     costs, _ = fit(REPORT, {"validation": factor})
 
     assert costs["validation"] == pytest.approx(factor, rel=0.05)
+
+
+@pytest.mark.long
+@pytest.mark.newest
+@pytest.mark.parametrize("seed", range(4))
+def test_rough_slopes_do_not_lead_to_costs_that_stall_one_of_two_equal_rounds(seed):
+    measured = [230, 210]
+    figures = [Figure(name, Use.FITTED, value, "s", 0.05) for name, value in zip(ROUNDS, measured)]
+
+    found = fabric_fit.fit(figures, Formulas(ROUNDS, [0.005, 0.02], seed), 0, lambda _: None)
+
+    assert Formulas(ROUNDS).simulate(found.changes) == pytest.approx(measured, rel=0.25)
+
+
+def test_a_short_step_that_makes_the_fit_worse_is_taken_back(monkeypatch):
+    monkeypatch.setattr(fabric_fit, "STEPS", 1)
+    # The slopes show neither the step at 1.1 nor anything behind it.
+    formulas = {"latency": lambda c: c["validation"] + (0.4 if c["validation"] > 1.1 else 0)}
+    figures = [Figure("latency", Use.FITTED, 1.25, "s", 0.05)]
+
+    assert not fabric_fit.fit(figures, Formulas(formulas), 0, lambda _: None).changes.any()
+
+
+@pytest.mark.parametrize("loads", ["aaaa", "aabb", "abcd"])
+@pytest.mark.parametrize("timeout", [0, 1])
+def test_only_more_measurements_average_out_the_drift_of_the_networks_speed(loads, timeout):
+    """The variance of a mean under one-way random effects. A timeout does not drift."""
+    formulas = {place: lambda c: timeout + c["ordering"] for place in range(len(loads))}
+    figures = [Figure("latency", Use.FITTED, timeout + 1, "s", 0.04, load) for load in loads]
+
+    found = fabric_fit.fit(figures, Formulas(formulas), 0, lambda _: None)
+
+    of_figure = (0.04 * (timeout + 1)) ** 2 * (1 + 1 / Formulas.repetitions)
+    variance = of_figure / len(loads) + 0.1**2 / len(set(loads))
+    assert found.deviations[NAMES.index("ordering")] == pytest.approx(variance**0.5, rel=0.01)
 
 
 def test_a_fit_that_runs_out_of_steps_determines_nothing(monkeypatch):

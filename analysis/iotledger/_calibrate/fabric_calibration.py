@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import tempfile
 from collections import Counter
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any, Callable, Sequence
 
@@ -110,7 +110,7 @@ def calibrate(
     @param progress is told of each step, and of the share of the work that is done
     @throws ValueError if nothing can be fitted; SweepError, SweepInterrupted
     """
-    figures = [figure for load in loads for figure in load.figures]
+    figures = [replace(figure, load=load.name) for load in loads for figure in load.figures]
     if not any(load.has(Use.FITTED) for load in loads):
         raise ValueError("expected a measurement that can be fitted, got only held-out ones")
     shares = np.linspace(0, 1, fabric_fit.STEPS + 3)
@@ -131,15 +131,14 @@ def calibrate(
     table = pd.DataFrame(
         [
             (
-                load.name,
+                figure.load,
                 figure.name,
                 figure.use.value,
                 figure.unit,
                 figure.value,
                 figure.uncertainty,
             )
-            for load in loads
-            for figure in load.figures
+            for figure in figures
         ],
         columns=["load", "figure", "use", "unit", "measured", "uncertainty"],
     )

@@ -5,9 +5,11 @@
 
 Durations are nearly linear in the costs until something saturates. So short simulations give each
 figure's slopes, SciPy's least_squares solves that linear model, and a full simulation of the
-solution corrects it; after a long step, the slopes are found again. A cost changes only if that
-improves the fit by more than chance would (Akaike's criterion) or repairs a figure, because a
-change that merely follows noise makes predictions for other loads worse.
+solution checks it. If that simulation is worse than the best so far, the step is taken back and
+corrects the slopes (Broyden's update); after a long step that is kept, the slopes are found again.
+A cost changes only if that improves the fit by more than chance would (Akaike's criterion) or
+repairs a figure, because a change that merely follows noise makes predictions for other loads
+worse.
 """
 
 from __future__ import annotations
@@ -34,6 +36,12 @@ LONGEST_STEP = math.log(12)  # of a factor
 FAR = math.log(1.35)  # change of a figure after which the slopes are found again
 # [standard deviations] The fit ends when it has simulated figures so close to the solution's.
 NEAR = 0.5
+# The largest ratio of a simulated and a predicted duration that corrects the slopes. A larger one
+# comes from saturation, and says only that the step was too long.
+SURPRISE = 2.0
+# A step that changes the costs by this share corrects the slopes by half of what it shows. The
+# error of a shorter one is mostly chance.
+SHORT_STEP = 0.3
 GAIN = 2.0  # of the sum of squares, that a cost must bring in order to change (Akaike)
 REPAIR = 0.1  # or else the share by which it must bring a figure closer to its measurement
 OUTLIER = 2.0  # standard deviations, beyond which an error counts less than its square
@@ -42,6 +50,9 @@ OUTLIER = 2.0  # standard deviations, beyond which an error counts less than its
 DETERMINED = 0.35
 # It is also at most this share of the standard deviation that the cost had without measurements.
 NARROWED = 0.5
+# The standard deviation of a network's speed from one measurement to the next, as a share. Two
+# repetitions then typically differ by 10 %, as real ones do (doc/fabric-3-validation.rst).
+DRIFT = 0.1
 Z = 1.96  # standard deviations of a 95 % interval
 LEAST_TIME = 0.1  # share of a simulated duration below which the linear model does not go
 
@@ -66,7 +77,7 @@ class Fit:
 
     parameters: Vector  # see TIES; 0 if the measurements did not need one
     centers: Vector  # the best changes of COSTS if all parameters are free
-    deviations: Vector  # the standard deviations of those
+    deviations: Vector  # the standard deviations of those, including DRIFT
     has_converged: bool = True  # false: the steps ran out on the way to the best parameters
 
     @property
@@ -107,6 +118,8 @@ class _Model:
         self._measured = np.array([figure.value for figure in fitted]) ** self._powers
         uncertainties = np.array([figure.uncertainty for figure in fitted])
         self._deviations = uncertainties * math.sqrt(1 + 1 / repetitions)
+        loads = [figure.load for figure in fitted]
+        self._is_of_load = np.array(loads)[:, np.newaxis] == np.unique(loads)
         self.origin = np.zeros(len(COSTS))
         self._slopes = np.zeros((len(fitted), len(COSTS)))
         self._levels: list[Vector] = []
@@ -127,13 +140,29 @@ class _Model:
         """
         self._levels.append(self._to_times(simulated) / self._get_growth(changes))
 
+    def correct_slopes(self, changes: Vector, trial: Vector, simulated: Vector) -> None:
+        """Bend the model toward the simulation of a trial, without moving it at `changes`."""
+        predicted = self._get_growth(trial)
+        ratios = self._to_times(simulated) / np.mean(self._levels, axis=0) / predicted
+        ratios = np.clip(np.nan_to_num(ratios, nan=SURPRISE), 1 / SURPRISE, SURPRISE)
+        step = self._to_linear(trial) - self._to_linear(changes)
+        before = self._get_growth(changes)
+        self._slopes += np.outer(predicted * (ratios - 1), step) / (step @ step + SHORT_STEP**2)
+        self._levels = [level * before / self._get_growth(changes) for level in self._levels]
+
     def is_far(self, changes: Vector, others: Vector) -> bool:
         """Whether the slopes at one set of costs may not hold at the other."""
         return bool(np.any(self._get_differences(changes, others) > FAR))
 
     def is_near(self, changes: Vector, others: Vector) -> bool:
-        """Whether the measurements could not tell two sets of costs apart."""
-        return bool(np.all(self._get_differences(changes, others) < NEAR * self._deviations))
+        """Whether the measurements could not tell two sets of costs apart.
+
+        The slopes are too rough to say so of large changes that cancel each other.
+        """
+        step = self._to_linear(others) - self._to_linear(changes)
+        effects = np.log1p(np.abs(self._slopes) @ np.abs(step) / self._get_growth(changes))
+        is_equal = self._get_differences(changes, others) < NEAR * self._deviations
+        return bool(np.all(is_equal & (effects <= FAR)))
 
     def get_misfit(self, parameters: Vector, simulated: Vector) -> float:
         """Return what the fit minimizes, for a simulation; infinite if that lacks a figure."""
@@ -146,10 +175,6 @@ class _Model:
         parameters = full = self._solve(is_free, start, lowest_delay)
         # Errors larger than the figures' uncertainties mean that these are too small.
         doubt = max(1.0, _sum_up(self._weigh(full)) / count)
-        slopes = approx_fprime(full, self._weigh)[:count]
-        covariance = (
-            TIES @ np.linalg.inv(slopes.T @ slopes / doubt + np.diag(SPREADS**-2)) @ TIES.T
-        )
         allowed = np.abs(self._weigh(full)[:count]) + REPAIR / self._deviations
         while True:
             choices = []
@@ -161,8 +186,22 @@ class _Model:
                     choices.append((_sum_up(errors), fewer, reduced))
             best = min(choices, key=lambda choice: choice[0], default=None)
             if not best or best[0] > _sum_up(self._weigh(parameters)) + GAIN * doubt:
-                return Fit(parameters, TIES @ full, np.sqrt(np.diag(covariance)))
+                return Fit(parameters, TIES @ full, self._get_deviations(full, doubt))
             _, is_free, parameters = best
+
+    def _get_deviations(self, parameters: Vector, doubt: float) -> Vector:
+        """The standard deviation of each cost, if these are the best parameters.
+
+        Each figure has an error of its own. In addition, all costs were higher or lower by the same
+        share while one load was measured, which more figures of that load do not average out.
+
+        @param doubt the factor of the figures' own variances
+        """
+        slopes = approx_fprime(parameters, self._weigh)[: len(self._places)] / math.sqrt(doubt)
+        covariance = np.linalg.inv(slopes.T @ slopes + np.diag(SPREADS**-2))
+        drifts = slopes[:, : len(COSTS)] @ (DRIFT * IS_FACTOR)  # of the figures
+        shifts = covariance @ (slopes.T * drifts) @ self._is_of_load  # of the parameters, by load
+        return np.array(np.sqrt(np.diag(TIES @ (covariance + shifts @ shifts.T) @ TIES.T)))
 
     def _solve(self, is_free: Mask, start: Vector, lowest_delay: float) -> Vector:
         """The best parameters if only some of them may differ from 0."""
@@ -225,32 +264,32 @@ def fit(
     parameters = np.zeros(len(SPREADS))
     simulated = simulator.simulate(TIES @ parameters)
     model = _Model(figures, simulated, simulator.repetitions)
-    misfit = model.get_misfit(parameters, simulated)
-    reach = 1.0  # the share of the way to the solution that a step takes
+    least_misfit = model.get_misfit(parameters, simulated)
+    is_kept = True  # whether the last simulation is that of `parameters`
     for step in range(1, STEPS + 1):
         report(step)
         changes = TIES @ parameters
-        if reach == 1:
+        if is_kept:
             if step == 1 or model.is_far(model.origin, changes):
                 model.linearize(changes, simulator)
                 visited = []
             visited.append(changes)
             model.correct(changes, simulated)
-            solution = model.solve(parameters, lowest_delay)
-            if any(model.is_near(earlier, solution.changes) for earlier in visited):
-                return solution
+        solution = model.solve(parameters, lowest_delay)
+        if any(model.is_near(earlier, solution.changes) for earlier in visited):
+            return solution
         length = np.abs(solution.changes - changes)[IS_FACTOR].max()
-        stride = (solution.parameters - parameters) * reach / max(1.0, length / LONGEST_STEP)
-        trial = parameters + stride
-        found = simulator.simulate(TIES @ trial)
-        trial_misfit = model.get_misfit(trial, found)
-        # After a short step, a slightly worse misfit is chance.
-        tolerated = misfit if model.is_far(changes, TIES @ trial) else 2 * misfit + GAIN
-        if trial_misfit > tolerated:
-            reach /= 2  # the linear model does not hold that far
+        trial = parameters + (solution.parameters - parameters) / max(1.0, length / LONGEST_STEP)
+        simulated = simulator.simulate(TIES @ trial)
+        misfit = model.get_misfit(trial, simulated)
+        # The standard deviation that the noise of a simulation gives a sum of squares.
+        chance = 2 * math.sqrt(least_misfit / (simulator.repetitions + 1))
+        is_kept = misfit <= least_misfit + max(chance, GAIN)
+        if is_kept:
+            parameters = trial
+            least_misfit = min(least_misfit, misfit)
         else:
-            parameters, simulated, misfit = trial, found, trial_misfit
-            reach = 1.0
+            model.correct_slopes(changes, TIES @ trial, simulated)
     return replace(
         solution,
         parameters=parameters,

@@ -33,6 +33,9 @@ class Figure:
     # Standard deviation of the logarithm of value / simulated value, if the costs were right. Only
     # fitted ones have it.
     uncertainty: float = math.nan
+    # The name of its Load, once the figures of all loads are in one list. Figures of the same load
+    # were measured at the same time, and share a part of their error.
+    load: str = ""
 
     @property
     def key(self) -> tuple[str, Use]:
