@@ -120,6 +120,14 @@ FORMS = {
     "the frame alone": framed([HEAD, *ROWS]),
     "Markdown": separated(" | ", [HEAD, [":--"] * 8, *ROWS]).replace("a|b", r"a\|b"),
     "pasted": separated("\t"),
+    "no-break spaces": console().replace(" ", "\N{NO-BREAK SPACE}"),
+    "line breaks in cells": separated(
+        ",", [[f'"{cell}"'.replace(" ", "\n") for cell in row] for row in (HEAD, *ROWS)]
+    ),
+    "a quote that is not closed": '"My benchmark\n' + separated(","),
+    "a title between the rows": separated(
+        ",", [HEAD, ROWS[0], ["Performance metrics for queries"], *ROWS[1:]]
+    ),
     "pasted with spaces": separated(" "),
     "the whole page pasted": "Caliper report\nSummary of performance metrics\n"
     + separated("\t")
@@ -191,10 +199,121 @@ def test_units_resolution_and_missing_columns(read):
     assert all(map(math.isnan, (round_.fail, round_.send_rate, round_.throughput)))
 
 
+def test_units_may_have_a_row_of_their_own(read):
+    text = "Name,Succ,Send Rate,Avg Latency\n,-,1/s,[ms]\nget,1,2,6.5\n"
+
+    assert [round_.avg_latency for round_ in read(text).rounds] == pytest.approx([0.0065])
+
+
 def test_a_cut_row_is_ignored_with_a_note(read):
     found = read(framed([HEAD, *ROWS[:2]]).partition("0.01")[0] + "0.0")
 
-    assert (len(found.rounds), found.notes) == (1, ["Ignored an incomplete row: line 6."])
+    assert (len(found.rounds), found.notes) == (1, ["Ignored line 6: the row is incomplete."])
+
+
+FIRST = ["first", "20", "0", "10.5", "0.32", "0.08", "0.21", "9.2"]
+THIRD = ["third", "25", "1", "10.5", "9.00", "3.00", "6.00", "2.5"]
+LAYOUTS = {
+    "CSV": lambda rows: separated(",", rows),
+    "tabs": lambda rows: separated("\t", rows),
+    "frame": framed,
+    "page": lambda rows: "<html>" + table(rows),
+}
+
+
+def latencies(found):
+    return {round_.name: round_.avg_latency for round_ in found.rounds if round_.avg_latency >= 0}
+
+
+@pytest.mark.parametrize("layout", LAYOUTS)
+@pytest.mark.parametrize(
+    "row, note",
+    [
+        (["second", *["n/a"] * 7], "no numbers for the round second"),
+        (["second", *["ERROR"] * 7], "no numbers for the round second"),
+        (["second", *[""] * 7], "expected a round with numbers"),
+        (["second", "failed", "see the log", *[""] * 5], "expected a round with numbers"),
+    ],
+    ids=str,
+)
+def test_a_row_without_numbers_is_noted_and_does_not_end_the_table(read, layout, row, note):
+    found = read(LAYOUTS[layout]([HEAD, FIRST, row, THIRD]))
+
+    assert latencies(found) == {"first": 0.21, "third": 6}
+    assert [note in text for text in found.notes] == [True]
+    # A round that failed keeps its position.
+    assert len(found.rounds) == 2 + ("second" in note)
+
+
+@pytest.mark.parametrize(
+    "text, notes",
+    [
+        (separated(",", [HEAD, FIRST, [], ["# a comment", "of two cells"], *RESOURCES]), []),
+        (separated(" ", [HEAD, FIRST, RESOURCES[0], ["/peer0", *"12345678"]]), []),
+        (
+            separated(",", [HEAD, FIRST, ["Host", "Cores", "RAM"], *[["vm", "2", "8"]] * 2]),
+            [
+                "Ignored line 3: expected a round with numbers.",
+                "Ignored lines 4 and 5: line 3 seems to begin another table.",
+            ],
+        ),
+        (
+            separated(",", [HEAD, FIRST]) + separated("\t", [THIRD]),
+            ["Ignored line 3: the cells do not match the header."],
+        ),
+        (
+            separated(" ", [HEAD, FIRST, [*THIRD[:7], "ERROR"]]),
+            ["Ignored line 3: the cells do not match the header."],
+        ),
+    ],
+    ids=["resources", "resources with spaces", "another table", "another separator", "spaces"],
+)
+def test_only_comments_and_resources_are_ignored_without_a_note(read, text, notes):
+    found = read(text)
+
+    assert ([round_.name for round_ in found.rounds], found.notes) == (["first"], notes)
+
+
+@pytest.mark.parametrize("layout", [*LAYOUTS.values(), lambda rows: separated(" ", rows)])
+@pytest.mark.parametrize("heading", ["Round", "Test", "Funktion"])
+def test_the_only_column_of_text_has_the_labels(read, layout, heading):
+    found = read(layout([[heading, *HEAD[1:]], THIRD, FIRST]))
+
+    assert (latencies(found), found.notes) == ({"third": 6, "first": 0.21}, [])
+
+
+@pytest.mark.parametrize(
+    "heading, label, notes",
+    [("Round", "first", []), ("Funktion", "round 1", ["The table has no column Name."])],
+)
+def test_of_two_columns_of_text_the_heading_decides(read, heading, label, notes):
+    found = read(separated(",", [["Host", heading, *HEAD[1:]], ["vm", *FIRST]]))
+
+    assert (list(latencies(found)), found.notes) == ([label], notes)
+
+
+@pytest.mark.parametrize(
+    "row",
+    [
+        "Average,22.5,0.5,10.5,4.66,1.54,3.105,5.85",
+        "Summe,45,1,21,9.32,3.08,6.21,11.7",
+        "Total:,45,1,,9.00,0.08,3.4267,",
+        "Max,25,1,10.5,9,3,6,9.2",
+    ],
+)
+def test_a_summary_row_changes_nothing(read, row):
+    clean = separated(",", [HEAD, FIRST, THIRD])
+
+    found = read(clean + row)
+
+    assert found.rounds == read(clean).rounds
+    assert [row.split(",")[0] in note for note in found.notes] == [True]
+
+
+def test_a_round_may_be_called_average(read):
+    found = read(separated(",", [HEAD, FIRST, ["average", *FIRST[1:6], "0.25", "9.2"]]))
+
+    assert (latencies(found), found.notes) == ({"first": 0.21, "average": 0.25}, [])
 
 
 def test_the_simulators_table_is_averaged_over_runs_but_not_over_points(read):
@@ -311,6 +430,10 @@ def test_rounds_are_matched_by_label_or_else_by_position(simulated):
         [["get", 1.5, 1], ["get-2", 2.5, 3]],
         ["Only the report has the round scan.", "Only the simulation has the round put."],
     )
+    assert matched("Put", "\N{FULLWIDTH LATIN SMALL LETTER G}et")[0] == [
+        ["put", 0.5, 2],
+        ["get", 1.5, 1],
+    ]
     rows, notes = matched("x", "y")
     assert rows == [["get", 0.5, 1], ["put", 1.5, 2]]
     assert "by position: x (measured) with get and y" in notes[0]
@@ -420,6 +543,26 @@ def test_a_log_is_compared_with_the_blocks(simulated, monkeypatch, has_columns):
     )
     assert any("earlier release" in note for note in found.notes) != has_columns
     assert found.answer().verdict == ("differs" if has_columns else "unclear")
+
+
+@pytest.mark.parametrize("prefix", ["[{:>16}] ", "{} | ", "unknown {} ", ""])
+def test_the_commit_rate_is_that_of_one_peer_whatever_the_prefix(simulated, prefix):
+    blocks = [f"a,{n},timeout,1,1,{10 + n},{10 + n},{10 + n},{10 + n}" for n in (1, 2, 3)]
+    result = write_run(
+        Path("mine"), transactions=["r,1,c,op,write,10,10,10,14,14,4,1,VALID,1,1,1"], blocks=blocks
+    )
+    Path("peers.log").write_text(
+        "".join(
+            map_lines(lambda line: prefix.format(peer) + line, block(number + lag, number))
+            for number in range(1, 6)
+            for peer, lag in (("org1peer", 0), ("org2peer", 0.002))
+        ),
+        encoding="utf-8",
+    )
+
+    rows = il.compare(result, "peers.log").select("commit_rate")
+
+    assert list(rows["measured"]) == pytest.approx([1])
 
 
 def test_a_simulation_agrees_with_its_own_log_and_table(tmp_path):

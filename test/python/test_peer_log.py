@@ -179,6 +179,8 @@ FORMS = {
         "",
     ),
     "kubectl": (map_lines(f"[pod/peer0-7d9/peer] {WHEN} {{}}".format), "peer0-7d9"),
+    "Microfab": (map_lines("[        org1peer] {}".format), "org1peer"),
+    "Microfab in compose": (map_lines(f"microfab | {WHEN} [ org1peer] {{}}".format), "org1peer"),
     "CRI": (map_lines(f"{WHEN} stderr F {{}}".format), ""),
     "CRI in parts": (
         map_lines(

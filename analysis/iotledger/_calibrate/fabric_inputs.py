@@ -10,10 +10,12 @@ from typing import Collection, Sequence
 
 from .. import _core
 from .._base.node_names import NodeNames
+from .._base.text import noun
 from .._measured.caliper_report import CaliperReport, Round
 from .._measured.files import read_measurement
 from .._measured.peer_log import PeerLog
 from .._measured.rounds import pair_rounds
+from .._measured.text_file import list_some
 from .._runs.scenario import Scenario
 from .._store import description
 from .._subjects import peer_hosts
@@ -123,5 +125,10 @@ def _pair(
     if not labels:
         raise ValueError(f"{name}: workload.rounds: expected the rounds of {report.path}, got none")
     pairs, pairing_notes = pair_rounds(report, labels)
+    if unused := [real.name for real in pairs.values() if not real.succ > 0]:
+        pairing_notes.append(
+            f"The fit leaves out the {noun(len(unused), 'rounds')} {list_some(unused)}, for which "
+            "the column Succ has no transactions."
+        )
     notes += [f"{report.path}: {note}" for note in pairing_notes]
     return pairs

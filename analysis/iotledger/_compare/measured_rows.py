@@ -14,7 +14,8 @@ from .._base.quantities import half_width, mean_of
 from .._base.text import amount, noun
 from .._measured.caliper_report import CaliperReport, Round
 from .._measured.peer_log import TICK, PeerLog
-from .._measured.rounds import list_some, pair_rounds
+from .._measured.rounds import pair_rounds
+from .._measured.text_file import list_some
 
 TOLERANCE = 0.1  # the error up to which a figure is close, as on the pages about accuracy
 FAILURE_TOLERANCE = (
@@ -229,7 +230,9 @@ def _rows_of_channel(name: str, measured: pd.DataFrame, blocks: pd.DataFrame) ->
     runs = [run_blocks for _, run_blocks in blocks.groupby("run")]
     for quantity, kind in OF_BLOCKS.items():
         if not kind.column:
-            rates = [_rate(peer_blocks, "time_s") for _, peer_blocks in measured.groupby("peer")]
+            # Peers that the log does not name apart each commit the same block.
+            copies = measured.groupby(["peer", "channel", "number"]).cumcount()
+            rates = [_rate(chain, "time_s") for _, chain in measured.groupby(["peer", copies])]
             yield row_of(
                 name,
                 quantity,

@@ -14,9 +14,9 @@ from pathlib import Path
 from typing import Iterator, Sequence
 
 from .._base.saved_table import COUNT, RATE, Row, SavedTable, TableError
-from .._base.text import listed
+from .._base.text import listed, noun
 from . import caliper_tables
-from .text_file import MeasurementError, TextFile, opened
+from .text_file import MeasurementError, TextFile, list_some, opened
 
 LATENCIES = ("max_latency", "min_latency", "avg_latency")
 KINDS = {
@@ -27,8 +27,15 @@ KINDS = {
     "throughput": RATE,
 }
 LATENCY_STEP = 0.01  # [s]: Caliper writes latencies with two decimals
-# The names of a last row that somebody added in a spreadsheet.
-TOTALS = ("total", "totals", "sum", "grand total")
+# The labels of rows that somebody added in a spreadsheet, in some of its languages.
+SUMMARIES = re.compile(
+    r"(?:(?:grand|overall) )?(?:totals?|sum|overall|all(?: rounds)?|average|avg|mean|median"
+    r"|min(?:imum)?|max(?:imum)?|summe|gesamt(?:summe|ergebnis)?|mittelwert|durchschnitt|somme"
+    r"|moyenne|suma|promedio|media|soma|média|totale|somma|totaal|gemiddelde|итого|сумма|среднее"
+    r"|合计|总计|合計|平均值?|합계|평균)[.:]?",
+    re.IGNORECASE,
+)
+ROUNDING = 0.02  # the share by which a sum or a mean may differ from that of the written numbers
 
 
 @dataclass(frozen=True)
@@ -68,13 +75,14 @@ def parse(file: TextFile) -> CaliperReport:
     """Return the report in an open file. @throws MeasurementError"""
     try:
         tables = caliper_tables.find(file)
-        found = [pair for table in tables for pair in _rounds(file.path, table)]
+        found = [pair for table in tables for pair in _rounds(file, table)]
     except TableError as error:
         raise MeasurementError(str(error)) from None
     if not found:
         raise file.error(_why_empty(file.head))
-    present = {name for table in tables for name in _known(table)}
-    if missing := [name.replace("_", " ").title() for name in KINDS if name not in present]:
+    present = {caliper_tables.name_of(heading) for table in tables for heading in table.headings}
+    columns = caliper_tables.SPELLINGS
+    if missing := [name.replace("_", " ").title() for name in columns if name not in present]:
         file.notes.append(f"The table has no column {listed(missing, 'or')}.")
     if len(points := {row.cells.get("point") for row, _ in found}) > 1:
         raise file.error(
@@ -87,26 +95,18 @@ def parse(file: TextFile) -> CaliperReport:
     rounds = _mean(list(runs.values()))
     if len(runs) > 1:
         file.notes.append(f"The values are the means of {len(runs)} runs.")
-    if _ends_with_total(rounds):
-        total = rounds.pop()
-        file.notes.append(f"Ignored the row {total.name}, which is the sum of the others.")
+    if empty := [round_.name for round_ in rounds if _is_empty(round_)]:
+        file.notes.append(
+            f"The table has no numbers for the {noun(len(empty), 'rounds')} {list_some(empty)}."
+        )
     return CaliperReport(file.path, file.notes, rounds)
 
 
-def _ends_with_total(rounds: Sequence[Round]) -> bool:
-    """Return whether the last row is not a round, but the sum of the others."""
-    if len(rounds) < 2 or rounds[-1].name.lower() not in TOTALS:
-        return False
-    return rounds[-1].succ == sum(round_.succ for round_ in rounds[:-1])
+def _is_empty(round_: Round) -> bool:
+    return all(math.isnan(getattr(round_, name)) for name in KINDS)
 
 
-def _known(table: caliper_tables.Table) -> list[str]:
-    """The columns of numbers that a table has."""
-    names = {re.split(r" ?[(\[]", heading)[0] for heading in table.headings}
-    return [name for name in KINDS if name in names]
-
-
-def _rounds(path: Path, found: caliper_tables.Table) -> Iterator[tuple[Row, Round]]:
+def _rounds(file: TextFile, found: caliper_tables.Table) -> Iterator[tuple[Row, Round]]:
     separator = found.separator.replace(" ", "\t")
     lines = []
     for number, written in [(found.line, found.headings), *found.rows]:
@@ -114,12 +114,20 @@ def _rounds(path: Path, found: caliper_tables.Table) -> Iterator[tuple[Row, Roun
         cells = ["-" if cell == "Infinity" else cell for cell in written]
         # The empty first cell keeps a name that begins with # from being a comment.
         lines.append((number, caliper_tables.quoted(["", *cells], separator)))
-    table = SavedTable(path, _known(found), KINDS, lines)
-    steps = {name: _finest_step(table, name) for name in LATENCIES}
+    known = [name for name in map(caliper_tables.name_of, found.headings) if name in KINDS]
+    table = SavedTable(file.path, known, KINDS, lines)
+    summaries = _find_summaries(table)
+    if summaries:
+        names = list_some([row.cells["name"] for row in summaries])
+        file.notes.append(
+            f"Ignored the {noun(len(summaries), 'rows')} {names}, as a summary of the others."
+        )
+    rows = [row for row in table.rows if row not in summaries]
+    steps = {name: _finest_step(table, rows, name) for name in LATENCIES}
     # A spreadsheet drops the zeros at the end of a number, so the other cells show better how it
     # was rounded.
     step = min(steps["avg_latency"], max(min(steps.values()), LATENCY_STEP))
-    for place, row in enumerate(table.rows, 1):
+    for place, row in enumerate(rows, 1):
         values = {name: table.number(row, name) for name in KINDS}
         if values["succ"] == 0:  # Caliper 0.4 writes the initial values of its minimum and maximum
             values.update(dict.fromkeys(LATENCIES, math.nan))
@@ -133,9 +141,40 @@ def _rounds(path: Path, found: caliper_tables.Table) -> Iterator[tuple[Row, Roun
         )
 
 
-def _finest_step(table: SavedTable, column: str) -> float:
+def _find_summaries(table: SavedTable) -> list[Row]:
+    """Return the rows such as Total or Average. A round may have such a label too, so their numbers
+    must be sums of the rounds' numbers, or lie between them.
+    """
+    named = []
+    rounds = []
+    for row in table.rows:
+        if SUMMARIES.fullmatch(row.cells.get("name", "")):
+            named.append(row)
+        else:
+            rounds.append(row)
+    if not rounds:
+        return []
+    for column in KINDS:
+        values = [table.number(row, column) for row in rounds]
+        values = [value for value in values if not math.isnan(value)]
+        named = [row for row in named if _may_summarize(table, row, column, values)]
+    return named
+
+
+def _may_summarize(table: SavedTable, row: Row, column: str, values: Sequence[float]) -> bool:
+    try:
+        value = table.number(row, column)
+    except TableError:  # such as a count of 33.3, which no round has
+        return True
+    if math.isnan(value) or not values:
+        return True
+    is_between = (1 - ROUNDING) * min(values) <= value <= (1 + ROUNDING) * max(values)
+    return is_between or math.isclose(value, sum(values), rel_tol=ROUNDING)
+
+
+def _finest_step(table: SavedTable, rows: Sequence[Row], column: str) -> float:
     """Return the finest resolution of the numbers in a column, or infinity if it has none."""
-    steps = (table.step(row, column) for row in table.rows)
+    steps = (table.step(row, column) for row in rows)
     return min((step for step in steps if step > 0), default=math.inf)
 
 

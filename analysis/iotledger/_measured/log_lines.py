@@ -5,6 +5,7 @@
 
     peer0.org1  | LINE                                     docker compose logs
     peer0.org1|LINE                                        logspout
+    [        org1peer] LINE                                Microfab
     [pod/peer0-7d9/peer] 2026-12-26T17:51:39.38Z LINE      kubectl logs --prefix --timestamps
     2026-12-26T17:51:39.38Z stderr F LINE                  CRI; P instead of F marks a partial line
     Dec 26 17:51:39 host peer0[812]: LINE                  journalctl, syslog
@@ -65,6 +66,8 @@ ZONES = {
 SOURCES = tuple(
     re.compile(pattern)
     for pattern in (
+        # Microfab, which runs all nodes in one container. Fabric's modules have brackets too.
+        r"\[(?: +|(?=[\w.-]*peer))(?P<name>[\w.-]+)\] +$",
         r"\[pod/(?P<name>[^/\s]+)/[^\]\s]+\] ",  # kubectl
         r"(?<!\S)(?P<name>[^\s|]+) *\|",  # docker compose, docker service, logspout
         r"^<\d+>1 \S+ (?P<host>\S+) (?P<name>\S+) ",  # syslog, RFC 5424

@@ -5,19 +5,25 @@
 
 from __future__ import annotations
 
+import unicodedata
 from collections import Counter
 from typing import Sequence
 
-from .._base.text import clipped, listed, noun
+from .._base.text import noun
 from .caliper_report import CaliperReport, Round
-
-MOST_NAMES = 8  # in a note
+from .text_file import list_some
 
 
 def pair_rounds(report: CaliperReport, labels: Sequence[str]) -> tuple[dict[str, Round], list[str]]:
     """Return the measured rounds by their simulated labels, and notes on rounds that differ."""
     measured = _by_label(report.rounds)
-    pairs = {label: label for label in measured if label in labels}
+    unmatched = {_normalize(label): label for label in labels if label not in measured}
+    pairs = {}
+    for label in measured:
+        if label in labels:
+            pairs[label] = label
+        elif _normalize(label) in unmatched:
+            pairs[label] = unmatched.pop(_normalize(label))
     notes = []
     if not pairs:
         pairs = dict(zip(measured, labels))
@@ -37,12 +43,9 @@ def pair_rounds(report: CaliperReport, labels: Sequence[str]) -> tuple[dict[str,
     return {simulated: measured[label] for label, simulated in pairs.items()}, notes
 
 
-def list_some(names: Sequence[str]) -> str:
-    """The first few of some names from a user's file, without control characters."""
-    shown = [clipped("".join(filter(str.isprintable, name))) for name in names[:MOST_NAMES]]
-    if len(names) > MOST_NAMES:
-        shown.append(f"{len(names) - MOST_NAMES} more")
-    return listed(shown)
+def _normalize(label: str) -> str:
+    """A label without what typing and saving may change: case, spaces and the form of accents."""
+    return " ".join(unicodedata.normalize("NFKC", label).casefold().split())
 
 
 def _by_label(rounds: Sequence[Round]) -> dict[str, Round]:

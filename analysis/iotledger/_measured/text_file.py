@@ -14,8 +14,9 @@ import re
 import zlib
 from contextlib import contextmanager
 from pathlib import Path
-from typing import Iterator
+from typing import Iterator, Sequence
 
+from .._base.text import clipped, listed
 from .._base.text_encoding import encoding_of
 
 CHUNK = 2**20  # [B] that are read at a time, and by which the kind of a file is recognized
@@ -23,6 +24,7 @@ SAMPLE = 2**16  # characters by which text is told from binary data
 MOST_BYTES = 4 * 2**30  # of text: about 16 million lines of a log, which take minutes to read
 # A share of the characters of a text; random bytes have about a half, or a ninth in cp1252.
 MOST_UNPRINTABLE = 0.2
+MOST_NAMES = 8  # in a note
 GZIP = b"\x1f\x8b"
 ARCHIVES = {
     b"PK\x03\x04": "a zip archive or a workbook; unpack it, or save the sheet as CSV",
@@ -79,11 +81,13 @@ class TextFile:
     def lines(self) -> Iterator[str]:
         """Yield all lines, each with its newline if it has one.
 
-        Of a line longer than a megabyte, the middle is omitted.
+        Of a line longer than a megabyte, the middle is omitted. The no-break spaces of text from a
+        web page become spaces.
         """
         rest = ""
         for chunk in self.chunks():
-            lines = io.StringIO(rest + chunk.replace("\0", "")).readlines()
+            text = chunk.replace("\0", "").replace("\N{NO-BREAK SPACE}", " ")
+            lines = io.StringIO(rest + text).readlines()
             rest = lines.pop()[:CHUNK] if lines and not lines[-1].endswith("\n") else ""
             yield from lines
         if rest:
@@ -126,6 +130,14 @@ def opened(path: str | os.PathLike[str]) -> Iterator[TextFile]:
             yield TextFile(path, gzip.GzipFile(fileobj=stream) if is_compressed else stream)
     except OSError as error:
         raise MeasurementError(f"{path}: {error.strerror or error}") from None
+
+
+def list_some(names: Sequence[str]) -> str:
+    """The first few of some names from a user's file, without control characters."""
+    shown = [clipped("".join(filter(str.isprintable, name))) for name in names[:MOST_NAMES]]
+    if len(names) > MOST_NAMES:
+        shown.append(f"{len(names) - MOST_NAMES} more")
+    return listed(shown)
 
 
 def _too_large(path: Path) -> MeasurementError:
