@@ -104,3 +104,13 @@ def test_with_the_module_wifi_the_library_has_the_cells(tmp_path):
     linked = " ".join(part["fragment"] for part in library["link"]["commandFragments"])
     for module in ("wifi", "mobility", "propagation"):
         assert re.search(rf"libns3[^/ ]*-{module}\b", linked), linked
+
+
+def test_the_library_names_only_libraries_that_it_links():
+    """ns-3's bindings/python/ns__init__.py finds dependencies with this pattern, and loads them."""
+    (library,) = [path for path in Path("build/lib").glob("*-iot-ledger-*.so") if "-test" not in path.name]
+
+    named = re.findall(rb"\x00(lib[^\x00]*?\.so)(?![\w.])", library.read_bytes())
+
+    linked = re.findall(r"\[(.*?)\]", run("readelf", "--dynamic", library))
+    assert named and {name.decode() for name in named} <= set(linked)

@@ -32,6 +32,14 @@ GetComponentRegistry()
     return registry;
 }
 
+/// @return the file name of a library. It must not be a literal: ns-3's Python bindings take each
+/// text lib….so in a module for a dependency, and cannot be imported if that is missing.
+std::string
+NameLibrary(const std::string& name)
+{
+    return "lib" + name + ".so";
+}
+
 /// @return whether the component is loaded now. Its library is beside this one.
 bool
 OpenComponent(const std::string& component)
@@ -45,15 +53,15 @@ OpenComponent(const std::string& component)
 std::string
 FindComponentLibrary(const std::string& component)
 {
-    if (dlopen("libiot-ledger-base.so", RTLD_NOW | RTLD_NOLOAD))
+    if (dlopen(NameLibrary("iot-ledger-base").c_str(), RTLD_NOW | RTLD_NOLOAD))
     {
-        return "libiot-ledger-" + component + ".so";
+        return NameLibrary("iot-ledger-" + component);
     }
     if (component == "mqtt" || component == "tools" || component == "python")
     {
         return "";
     }
-    return component == "wifi" ? "libns3-iot-ledger-wifi.so" : "libns3-iot-ledger-fabric.so";
+    return NameLibrary(component == "wifi" ? "ns3-iot-ledger-wifi" : "ns3-iot-ledger-fabric");
 }
 
 void

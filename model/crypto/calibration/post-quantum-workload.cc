@@ -153,8 +153,9 @@ class LoadedAlgorithm
 std::filesystem::path
 FindLibcrypto(const std::filesystem::path& path)
 {
-    for (const char* name : {"lib/libcrypto.so", "lib64/libcrypto.so", "libcrypto.so"})
+    for (const char* stem : {"lib/libcrypto", "lib64/libcrypto", "libcrypto"})
     {
+        const auto name = std::string(stem) + ".so"; // no literal: see library-component.cc
         std::error_code unreadable;
         if (std::filesystem::exists(path / name, unreadable))
         {
