@@ -7,6 +7,7 @@
 #include "ns3/boolean.h"
 #include "ns3/external-client.h"
 #include "ns3/fabric-ca-server.h"
+#include "ns3/freezable-transport.h"
 #include "ns3/guest-http-channel.h"
 #include "ns3/guest-listener.h"
 #include "ns3/inet-socket-address.h"
@@ -180,7 +181,8 @@ class GuestLedgerPart : public SimulationPart
         }
     }
 
-    /// Starts a certificate authority as a process of its own on the node to which @p peer leads.
+    /// Starts a certificate authority on the machine to which @p peer leads. It is a server of its
+    /// own, and so no application of that node, which would crash, stop and freeze with the peer.
     void ServeAuthority(const ServePart::Way& peer)
     {
         const auto& participant = m_fabric.GetParticipant(peer.port.server);
@@ -194,12 +196,14 @@ class GuestLedgerPart : public SimulationPart
         environment.crypto->SetProfile(participant.machine.profile);
         m_stream += environment.process->AssignStreams(m_stream);
         m_stream += environment.crypto->AssignStreams(m_stream);
-        auto transport = m_network.transport;
+        const auto kernel = FreezableTransport::Bypass(m_network.transport);
+        auto transport = kernel;
         auto roots = EncodePem(PEM_CERTIFICATE, organization->GetRoot());
         if (m_hasTls)
         {
-            const auto tls = MakeTls(participant, "ca", ServePart::GetLocalHosts());
+            const auto tls = MakeTls(kernel, participant, "ca", ServePart::GetLocalHosts());
             tls->SetAttribute("ClientAuthentication", BooleanValue(false));
+            tls->SetStrand(CreateObject<Strand>(environment.process)); // not the peer's
             transport = tls;
             // Clients of the test network trust this file for the TLS of the authority.
             roots += EncodePem(PEM_CERTIFICATE, organization->GetTlsRoot());
@@ -207,7 +211,7 @@ class GuestLedgerPart : public SimulationPart
         m_serve.GetCredentials()[GetFolder(participant.organization) + "ca/ca." + domain +
                                  "-cert.pem"] = roots;
         m_listeners.push_back(
-            CreateObject<GuestListener>(m_network.transport,
+            CreateObject<GuestListener>(kernel,
                                         transport,
                                         [](Ptr<MessageChannel> channel) -> Ptr<MessageChannel> {
                                             return CreateObject<GuestHttpChannel>(channel);
@@ -240,7 +244,8 @@ class GuestLedgerPart : public SimulationPart
                           {{"hf.Registrar.Roles", {"*"}}, {"hf.Registrar.Attributes", {"*"}}}});
         server->Register("user1", {"user1pw"});
         server->Register(label + "admin", {label + "adminpw", FabricRole::ADMIN});
-        environment.node->AddApplication(server);
+        server->SetNode(environment.node);
+        server->Initialize();
         m_authorities.push_back(server);
 
         auto facts = peer.facts;
@@ -270,7 +275,7 @@ class GuestLedgerPart : public SimulationPart
             {
                 hosts.push_back(facts.at("name"));
             }
-            const auto tls = MakeTls(server, name.substr(0, name.find('.')), hosts);
+            const auto tls = MakeTls(transport, server, name.substr(0, name.find('.')), hosts);
             tls->SetAttribute("ApplicationProtocol", StringValue("h2")); // RFC 9113, section 3.2
             transport = tls;
             WriteTlsRoot(server, facts.at("host"));
@@ -380,14 +385,12 @@ class GuestLedgerPart : public SimulationPart
     }
 
     /// @param name of the program on @p server, without the domain @param hosts its further names
-    Ptr<TlsTransport> MakeTls(const Participant& server,
+    Ptr<TlsTransport> MakeTls(Ptr<Transport> below,
+                              const Participant& server,
                               const std::string& name,
                               const std::vector<std::string>& hosts)
     {
-        auto tls = GuestListener::MakeTls(m_network.scenario,
-                                          m_network.transport,
-                                          server.machine,
-                                          m_stream);
+        auto tls = GuestListener::MakeTls(m_network.scenario, below, server.machine, m_stream);
         m_stream += Crypto::STREAMS;
         tls->SetAttribute("Epoch", UintegerValue(m_fabric.GetEpoch()));
         tls->SetAttribute("HandshakeTimeout", TimeValue(Seconds(5))); // as for simulated clients

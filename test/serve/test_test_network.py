@@ -11,6 +11,7 @@ import csv
 import http.client
 import json
 import socket
+import ssl
 import subprocess
 from pathlib import Path
 
@@ -140,6 +141,25 @@ def test_authority_refuses_bad_requests_and_goes_on(tmp_path):
             # The body is sent in chunks.
             assert ask("cainfo", iter([b'{"caname": ', b'"ca-org2"}']), {}) == (200, "ca-org2")
         served.stop()
+
+
+@pytest.mark.parametrize("fault", ["crash", "freeze"])
+def test_authority_answers_while_its_peer_is_down(tmp_path, fault):
+    scenario = (
+        "network: { transport: tls }\nfabric: { organizations: 1, orderers: 1 }\n"
+        f"faults: [{{ type: {fault}, node: peer1.org1, at: 0s }}]\n"
+    )
+    with Served(tmp_path, scenario, "--fabric", 0) as served:
+        port = ports_of(served.files)["ca", "peer1.org1"]
+        trust = ssl.create_default_context(cafile=served.files / "fabric-ca/org1/tls-cert.pem")
+        connection = http.client.HTTPSConnection("127.0.0.1", port, timeout=20, context=trust)
+        with contextlib.closing(connection):
+            connection.request("GET", "/cainfo")
+            assert connection.getresponse().status == 200
+        served.stop()
+
+        assert fault in [row["event"] for row in served.table("events")]
+        served.check_replay()
 
 
 def serve_test_network(folder, scenario, *arguments, application=""):

@@ -183,6 +183,13 @@ FreezableTransport::Pause(Ptr<Node> node)
     }
 }
 
+Ptr<Transport>
+FreezableTransport::Bypass(Ptr<Transport> transport)
+{
+    const auto border = DynamicCast<FreezableTransport>(transport);
+    return border ? border->m_below : transport;
+}
+
 Ptr<MessageChannel>
 FreezableTransport::Connect(Ptr<Node> node,
                             const Address& remote,

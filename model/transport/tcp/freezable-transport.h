@@ -41,6 +41,10 @@ class FreezableTransport : public Transport
     /// Has the channels of a node, which has just been frozen, read nothing until it is thawed.
     void Pause(Ptr<Node> node);
 
+    /// @return the transport for a program that no freeze of its node stops.
+    /// @param transport a FreezableTransport, or any other
+    static Ptr<Transport> Bypass(Ptr<Transport> transport);
+
     Ptr<MessageChannel> Connect(Ptr<Node> node,
                                 const Address& remote,
                                 std::shared_ptr<const MessageFraming> framing) override;
