@@ -224,7 +224,8 @@ FabricHelper::ChooseDefaults()
         {
             SetAttribute("Version", StringValue("3.1"));
         }
-        NS_ABORT_MSG_IF(ReadAttribute<StringValue>(*Make<FabricPeer>(), "Version") != "3.1",
+        const auto version = ReadAttribute<StringValue>(*Make<FabricPeer>(), "Version");
+        NS_ABORT_MSG_IF(FabricRelease::Get(version).GetSeries() != "3.1",
                         "FabricHelper: BFT needs Version 3.1");
     }
     if (!IsSet("BlockGossip"))

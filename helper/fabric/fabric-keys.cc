@@ -45,7 +45,7 @@ DescribeFabric()
     };
     // clang-format off
     section.keys = {
-        Attribute("fabric.version", "FabricPeer", "Version").WithChoices({"2.4", "2.5", "3.1"}),
+        Attribute("fabric.version", "FabricPeer", "Version").WithChoices({"2.4", "2.5", "3.1", "3.1.4"}),
         Structure("fabric.organizations", Shape::LIST,
             "a list of organizations such as [{ name: Org1, peers: 2 }] or [Farm, Mill], or their "
             "number, from 1 to 1000",
@@ -447,6 +447,14 @@ DescribeFabric()
             "Fabric orderer would panic and exit.", {
             {"channel", "The channel."},
             {"cause", "The reason."}}},
+        {"commits-aborted",
+            "A peer could not validate a block, and commits no more blocks of the channel. It "
+            "still endorses, and serves its other channels.", {
+            {"channel", "The channel."},
+            {"cause", "The reason."}}},
+        {"peer-panicked", "A peer could not commit a block, and exited.", {
+            {"channel", "The channel."},
+            {"cause", "The reason."}}},
         {"censorship-suspected",
             "A peer of a BFT channel suspected its orderer of withholding a block, and switched to "
             "another orderer. The peer had received the block's header from a different orderer, "
@@ -764,7 +772,7 @@ QueryRow::Describe()
     // clang-format off
     static const auto table = DescribeTable("queries", ResultTable::Join::APPEND,
         "One row per rich query that a peer's CouchDB answered. A query with more results than "
-        "fabric.couchDBConfig.internalQueryLimit has a row for each batch.", {
+        "fabric.couchDBConfig.internalQueryLimit takes several requests, which its row sums.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("time_s", &Row::time, "s", "When the peer received the results."),
         Column("peer", &Row::peer, "", "The peer that executed the chaincode."),

@@ -7,6 +7,7 @@
 #include "ledger-cost-description.h"
 
 #include "ns3/cost-models.h"
+#include "ns3/fabric-release.h"
 #include "ns3/fabric-section.h"
 #include "ns3/network-description.h"
 #include "ns3/network-section.h"
@@ -112,7 +113,7 @@ AddLedgerProperties(const ScenarioPoint& point,
     properties.AddCount("channels", point.GetCount("fabric.channels"));
     const auto& ordering = point.GetText("fabric.OrdererType"); // a plug-in has a path
     properties.AddWord("ordering", ordering.substr(ordering.rfind('/') + 1));
-    properties.AddWord("version", point.GetText("fabric.version"));
+    properties.AddWord("version", FabricRelease::Get(point.GetText("fabric.version")).GetSeries());
     properties.AddWord("stateDatabase", point.GetText("fabric.stateDatabase"));
     properties.AddFlag("privateData", collections && !collections->items.empty());
     properties.AddWord("sdk", point.GetText("workload.sdk"));

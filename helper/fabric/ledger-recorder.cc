@@ -10,12 +10,14 @@
 #include "fabric-common.pb.h"
 #include "fabric-peer.pb.h"
 
+#include "ns3/cause-code.h"
 #include "ns3/event-log.h"
 #include "ns3/fabric-ledger.h"
 #include "ns3/fabric-rows.h"
 #include "ns3/remote-error.h"
 #include "ns3/simulator.h"
 #include "ns3/trace-handlers.h"
+#include "ns3/utf8.h"
 
 #include <algorithm>
 
@@ -637,6 +639,16 @@ LedgerRecorder::WatchPeer(Ptr<FabricPeer> peer, const std::string& name)
                                  orderer,
                              EventFields().Channel(channel).Peer(orderer).Duration(waited));
             }));
+    peer->TraceConnectWithoutContext(
+        "Halted",
+        MakeSink<const PeerHalt&>([this, name](const PeerHalt& halt) {
+            constexpr std::size_t LONGEST = 300; // [B] a chaincode has chosen the key
+            const auto reason = DescribeCause(halt.cause, QuoteText(halt.detail, LONGEST));
+            m_events.Add(name,
+                         halt.isPanic ? "peer-panicked" : "commits-aborted",
+                         halt.channel + " block " + std::to_string(halt.block) + ": " + reason,
+                         EventFields().Channel(halt.channel).Cause(halt.cause, reason));
+        }));
     peer->TraceConnectWithoutContext(
         "BlockRefused",
         MakeSink<Text, uint64_t, Text>([this, name](Text channel, uint64_t number, Text reason) {

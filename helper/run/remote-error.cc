@@ -82,6 +82,10 @@ FindChaincodeCause(std::string_view message)
     {
         return CauseCode::NO_RICH_QUERIES;
     }
+    if (MentionsAny(message, {"error unmarshalling SignaturePolicyEnvelope"}))
+    {
+        return CauseCode::MALFORMED_KEY_POLICY;
+    }
     if (MentionsAny(message, {"collection "}) &&
         MentionsAny(message, {" could not be found", " not defined"}))
     {

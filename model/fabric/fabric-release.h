@@ -26,11 +26,11 @@ namespace iotledger
  * Programs ask for the property that they need, and not which release it is. What no property names
  * is alike in all of them.
  *
- * Source: Hyperledger Fabric v2.4.3, v2.5.15 and v3.1.5, in the files named below.
+ * Source: Hyperledger Fabric v2.4.3, v2.5.15, v3.1.5 and v3.1.4, in the files named below.
  */
 struct FabricRelease
 {
-    std::string version; //!< such as 2.4
+    std::string version; //!< such as 2.4, or 3.1.4 for a release that differs from its series
 
     /// A gateway knows the ledger height of its own peer as it knows that of others, by gossip.
     /// internal/pkg/gateway/registry.go (endorsersByOrg)
@@ -55,14 +55,29 @@ struct FabricRelease
     /// Whether chaincodes can purge private data. common/capabilities/application.go, PurgePvtData
     bool purgesPrivateData{false};
 
-    /// @return all that are modelled, the oldest first.
+    /// Whether a peer checks the previous hash of a block on its arrival; otherwise it panics at the
+    /// commit of a wrong one. common/deliverclient/block_verification.go
+    bool checksPreviousHash{false};
+
+    /// Whether a BFT orderer loses count of its view's decisions when a synchronization fetches
+    /// none, and so refuses the next proposal. go.mod: SmartBFT before commit 62e7161
+    bool losesDecisionCount{false};
+
+    /// @return the major and the minor version, such as 3.1 for 3.1.4.
+    std::string GetSeries() const
+    {
+        return version.substr(0, version.find('.', version.find('.') + 1));
+    }
+
+    /// @return all that are modelled: the series, the oldest first, and then single releases.
     static const std::vector<FabricRelease>& GetAll()
     {
         static const std::vector<FabricRelease> releases{
             // in the order of the properties above
-            {"2.4", true, false, 10, true, 1, false},
-            {"2.5", false, true, 100, true, 1, true},
-            {"3.1", false, true, 100, false, 1000, true},
+            {"2.4", true, false, 10, true, 1, false, false, false},
+            {"2.5", false, true, 100, true, 1, true, false, false},
+            {"3.1", false, true, 100, false, 1000, true, true, false},
+            {"3.1.4", false, true, 100, false, 1000, true, true, true},
         };
         return releases;
     }

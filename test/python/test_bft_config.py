@@ -183,7 +183,7 @@ def test_a_setting_gets_a_warning_if_no_point_reads_it(fabric, more, keys):
         (
             "OrdererType: BFT, version: 2.5",
             "",
-            "fabric.version: expected 3.1, because Fabric 2.5 has no OrdererType BFT",
+            "fabric.version: expected 3.1 or 3.1.4, because Fabric 2.5 has no OrdererType BFT",
         ),
         ("version: 2.4", BOTH, "Fabric 2.4 has no OrdererType BFT"),
         (

@@ -120,3 +120,28 @@ def test_the_checker_of_random_scenarios_sees_a_fork_and_a_halt():
     )
 
     assert [fault.split(":")[0] for fault in found] == ["events.csv", "transactions.csv"]
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("version, pause", [("3.1", 0), ("3.1.4", FORWARD + COMPLAIN)])
+def test_only_3_1_4_loses_count_of_its_decisions_in_an_empty_synchronization(version, pause):
+    """SmartBFT, internal/bft/controller.go, `sync`, before and after commit 62e7161.
+
+    orderer4 has missed heartbeats but no block. Without orderer3, the quorum needs its vote.
+    """
+    load = {"txNumber": 3, "rateControl": {"type": "fixed-rate", "opts": {"tps": 5}}}
+    rounds = [{"label": label, "operation": "CreateAsset", **load} for label in "ab"]
+    result = il.run(
+        {
+            "network": {"fidelity": "message"},
+            "fabric": {"OrdererType": "BFT", "organizations": 1, "version": version},
+            "workload": {"roundPause": "130s", "rounds": rounds},
+            "faults": [
+                {"type": "partition", "node": "orderer4", "at": "5s", "until": "105s"},
+                {"type": "crash", "node": "orderer3", "at": "125s"},
+            ],
+        }
+    )
+
+    last = result.transactions.iloc[-1]
+    assert last["code"] == "VALID" and last["latency_s"] == pytest.approx(pause, abs=1.5)

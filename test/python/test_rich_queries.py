@@ -347,6 +347,40 @@ def test_the_planner_chooses_as_couchdb_does():
     assert rows["query"].iloc[3] == '{"owner": ?, "type": ?} sort ["size"]'
 
 
+def test_a_prefix_is_a_range_of_the_index_and_exists_counts_in_its_choice():
+    """CouchDB 3.4.2, mango_idx_view.erl: `indexable` and `range`."""
+    names = ["a", "ab", "AB", "abz", "ab\U0001f600", "ac", "b", 7]
+    documents = {f"k{number}": {"name": name, "kind": 1} for number, name in enumerate(names)}
+    prefix = {"$beginsWith": "ab"}
+    cases = [
+        ({"name": prefix}, "name", 4, 3),  # the collation puts AB within the range
+        ({"name": {**prefix, "$gt": "aby"}}, "name", 2, 2),
+        ({"name": {"$not": prefix}}, "name", 8, 5),
+        ({"name": {"$regex": "^ab"}}, "name", 8, 3),
+        ({"name": {"$in": ["ab"]}}, "name", 8, 1),
+        ({"_id": {"$beginsWith": "k3"}}, "", 1, 1),
+        ({"name": "b", "kind": {"$exists": True}}, "kind+name", 8, 1),
+        ({"name": "b", "kind": {"$type": "number"}}, "name", 1, 1),
+    ]
+    calls = [("keys", {"selector": case[0]}) for case in cases]
+
+    _, rows = ask(documents, calls, indexes=["name", ["kind", "name"]])
+
+    plans = rows[["index", "examined", "returned"]].itertuples(index=False, name=None)
+    assert list(plans) == [case[1:] for case in cases]
+
+
+def test_the_note_on_an_unindexed_query_counts_all_its_requests():
+    async def caller(node):
+        await node.submit("store", json.dumps(SHELF))
+        await node.evaluate("keys", json.dumps({"selector": {"size": {"$gt": 10}}}))
+
+    result = run(caller, couchDBConfig={"internalQueryLimit": 4})
+
+    assert list(result.queries["returned"]) == [10]
+    assert any(warning.endswith("and returned 10") for warning in result.answer.warnings)
+
+
 def test_pages_fields_skip_and_limit():
     books, keys = {"selector": {"type": "book"}}, list(SHELF)
     by_size = {**books, "sort": [{"size": "desc"}]}
@@ -373,7 +407,7 @@ def test_pages_fields_skip_and_limit():
         [keys[1:4], keys[5:8], keys[9:]],
         ['{"more":{"a":11},"owner":"o2"}'],
     ]
-    assert list(rows["returned"][:2]) == [7, 5]
+    assert list(rows["returned"][:2]) == [12, 5]  # the first query takes two requests
 
 
 def test_the_next_page_lacks_a_match_if_the_last_of_the_previous_page_was_deleted():
@@ -441,6 +475,7 @@ def test_wrong_queries_get_couchdb_s_errors():
             {"selector": {"a": {"$like": 1}}},
             "Error:invalid_operator,  Status Code:400,  Reason:Invalid operator: $like",
         ),
+        ({"selector": {"a": {"$beginsWith": 1}}}, "Reason:Invalid operator: $beginsWith"),
         ({"selector": {"a": {"$in": 1}}}, "Reason:Bad argument for operator $in: 1"),
         ({"selector": {"a": {"$regex": "("}}}, 'Reason:Bad argument for operator $regex: "("'),
         ({"selector": {"$gt": 1}}, "Reason:One or more conditions is missing a field name."),

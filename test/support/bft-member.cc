@@ -47,7 +47,13 @@ BftSchedule::Member::Start()
     {
         ++starts;
         m_schedule.m_coverage.resumed += log.proposal && log.sequence == ledger.size() ? 1 : 0;
-        node.emplace(id, m_schedule.m_ids, m_schedule.m_options, *this, ledger.back());
+        const bool losesDecisionCount = true; // as in Fabric 3.1.4, which reaches more states
+        node.emplace(id,
+                     m_schedule.m_ids,
+                     m_schedule.m_options,
+                     *this,
+                     ledger.back(),
+                     losesDecisionCount);
         const auto phase = static_cast<double>(m_schedule.m_draw(100)) / 100;
         node->Start(BftRecord(log), m_schedule.m_now, phase);
     }

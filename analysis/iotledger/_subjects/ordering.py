@@ -15,7 +15,7 @@ from .._base.described import FAULTS
 from .._base.quantities import Quantity
 from .._base.text import human, noun, print_table
 from .._figures.report_page import Section, Table
-from . import lies, pauses
+from . import halts, lies, pauses
 from .subject import Subject, Tables
 
 NAMES = ("pause", "halted", "lost", "misreported", "forked", "undelivered")
@@ -55,7 +55,9 @@ class Ordering(Subject):
                 yield Quantity(point, f"ordering.{name}", runs[name], runs)
 
     def warnings(self, tables: Tables) -> Iterator[str]:
-        """Warn of pauses that never ended, blocks that reached no peer, and forks of the ledger."""
+        """Warn of halted peers, pauses that never ended, blocks that reached no peer, and forks."""
+        for sentence, events in halts.describe(tables):
+            yield f"{sentence}{where(tables, events)}"
         runs = of_runs(tables)
         if len(halted := runs[runs["halted"] > 0]):
             yield f"ordering never resumed{where(tables, halted)}"

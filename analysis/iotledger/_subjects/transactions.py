@@ -21,7 +21,7 @@ from .._base.text import clipped, listed, print_table, shortened
 from .._figures import figures, report_figures
 from .._figures.report_page import Card, Section
 from .._store.measures import steps
-from . import attacks, blocks, conflicts, course, failover, private_data, slowest
+from . import attacks, blocks, conflicts, course, failover, halts, private_data, slowest
 from .outcomes import Activity, activities_of
 
 if TYPE_CHECKING:
@@ -126,8 +126,13 @@ class Transactions(Activity):
         """
         events, rows = (own[(own["point"] == point) & ((own["round"] == flow) | (not flow)) & (own["code"] == how)]
                         for own in (tables.events, tables.disagreements))
-        if how == DEADLINE_EXCEEDED:
-            return _tell_timeout(tables, point, flow)
+        if how in (DEADLINE_EXCEEDED, UNAVAILABLE):
+            ended = tables.transactions
+            ended = ended[(ended["point"] == point) & ((ended["round"] == flow) | (not flow)) & (ended["code"] == how)]
+            if halt := halts.explain(tables, ended):
+                return f"{how} ({halt})"
+            if how == DEADLINE_EXCEEDED:
+                return _tell_timeout(ended)
         is_vague = how in VAGUE or events["cause_code"].isin(list(LIMITS)).any()
         if not is_vague and how != UNAVAILABLE:
             return ""
@@ -138,6 +143,8 @@ class Transactions(Activity):
                 reason = DISAGREED[rows.drop_duplicates(["run", "transaction"])["cause"].mode().iloc[0]]
             elif code in LIMITS:
                 reason = f"rejected by {name_limit(code, tables.scenario(point))}"
+            elif code == Cause.MALFORMED_KEY_POLICY:
+                reason = CAUSES[code]["text"]
             else:
                 reason = "chaincode error" if causes.kind_of(code) == "chaincode" else message
             key = CAUSES[code]["key"] if code in CAUSES else ""
@@ -314,10 +321,8 @@ def _shortened(values: list[float], shares: list[float]) -> tuple[list[float], l
     return [float(f"{value:.5g}") for value in values], [round(share, 5) for share in shares]
 
 
-def _tell_timeout(tables: Tables, point: int, flow: str) -> str:
-    """The status of a timeout, with the answer for which most clients waited. @param flow empty: any round"""
-    rows = tables.transactions
-    rows = rows[(rows["point"] == point) & ((rows["round"] == flow) | (not flow)) & (rows["code"] == DEADLINE_EXCEEDED)]
+def _tell_timeout(rows: pd.DataFrame) -> str:
+    """The status of some transactions that timed out, with the answer for which most clients waited."""
     if rows.empty:
         return ""
     awaited = np.select([rows["kind"] == "read", rows["endorsed_s"].isna(), rows["ordered_s"].isna()],

@@ -41,6 +41,7 @@ FITTED = (
 )
 # The rows that can be simulated have these cells, or not these columns.
 SIMULATED = {"function": "CreateAsset", "state": "LevelDB", "peers": "2"}
+LEAST_CPU = 0.2  # [s] that a process must have used: it was measured in steps of 10 ms
 QUIET = 0.12  # cores that other programs may have used in a run whose times are compared
 REPEAT = re.compile(r"-r\d(?=-|$)|(?<=[a-z0-9])-[1-9]$")  # what sets the name of a repeat apart
 SAME_PHASE = 0.05  # [s] by which first_block_s may differ between repeats
@@ -323,13 +324,15 @@ def make_network(
     orderers: int,
     work: Mapping[str, Any],
     before: Sequence[Mapping[str, Any]] = (),
+    changes: Mapping[str, Mapping[str, Any]] | None = None,
 ) -> Scenario:
     """The measured network with the settings of fabric-samples.
 
     @param work keys of the measured round
     @param before the rounds that precede it
+    @param changes keys that differ, by section
     """
-    sections = {
+    sections: dict[str, Any] = {
         "name": name,
         "network": {
             "transport": "tls",
@@ -341,7 +344,7 @@ def make_network(
         "hosts": {"testbed": {"nodes": "*", "shared": True, "cores": 2, "profile": "epyc-go-1.19"}},
         "crypto": {"execution": "modelled"},
         "fabric": {
-            "version": "3.1",
+            "version": "3.1.4",
             "organizations": 2,
             "orderers": orderers,
             "costs": COSTS,
@@ -364,6 +367,8 @@ def make_network(
         },
         "results": {"interval": "100ms"},
     }
+    for section, keys in (changes or {}).items():
+        sections[section].update(keys)
     scenario = Scenario.parse(json.dumps(sections))
     if ordering == "BFT":
         scenario.set("fabric.OrdererType", "BFT")

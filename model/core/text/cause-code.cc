@@ -186,6 +186,17 @@ GetCauseTypes()
         {C::SENDER_QUEUE_FULL, "sender-queue-full", K::OVERLOAD, "dropped by the sender",
             "The data was due while its sender's queue for key verification was full.",
             "keyVerification.queueLimit"},
+        {C::MALFORMED_KEY_POLICY, "malformed-key-policy", K::OTHER,
+            "malformed key-level endorsement policy",
+            "A transaction wrote a key for which the chaincode had stored bytes that are no "
+            "policy."},
+        {C::DOCUMENT_TOO_LARGE, "document-too-large", K::OTHER, "document too large for CouchDB",
+            "A valid transaction wrote a JSON object of more than 8,000,000 B."},
+        {C::UNLINKED_BLOCK, "unlinked-block", K::OTHER, "unexpected previous block hash",
+            "A block does not link to the peer's last block."},
+        {C::INVALID_CONFIGURATION, "invalid-configuration", K::OTHER,
+            "invalid channel configuration",
+            "A configuration block does not follow from the update that it contains."},
     };
     // clang-format on
     return types;

@@ -95,6 +95,12 @@ enum class CauseCode : uint8_t
 
     // Of data that waits for the verification of a key.
     SENDER_QUEUE_FULL,
+
+    // Of peers that stop committing.
+    MALFORMED_KEY_POLICY,
+    DOCUMENT_TOO_LARGE,
+    UNLINKED_BLOCK,
+    INVALID_CONFIGURATION,
 };
 
 /// What the manual and Python know of a CauseCode. @ingroup iot-ledger

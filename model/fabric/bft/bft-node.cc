@@ -34,14 +34,16 @@ BftNode::BftNode(uint64_t id,
                  std::vector<uint64_t> nodes,
                  SmartBftOptions options,
                  BftApplication& application,
-                 BftDecision last)
+                 BftDecision last,
+                 bool losesDecisionCount)
     : m_state(id, std::move(nodes), std::move(options), application, std::move(last)),
       m_pool(m_state.options),
       m_monitor(m_state),
       m_changer(m_state,
                 m_pool,
                 {[this](uint64_t view) { AbortView(view); },
-                 [this](uint64_t view) { ChangeView(view, m_state.GetDecided() + 1, 0); }})
+                 [this](uint64_t view) { ChangeView(view, m_state.GetDecided() + 1, 0); }}),
+      m_losesDecisionCount(losesDecisionCount)
 {
 }
 
@@ -371,10 +373,9 @@ BftNode::FinishSync(std::optional<std::pair<uint64_t, uint64_t>> agreed)
     else
     {
         auto view = std::max(m_number, last.view_id());
-        // SmartBFT loses count of the view's decisions if it has fetched none.
-        auto decisions = collection.hasFetched ? last.decisions_in_view() + 1
-                         : m_view              ? 0
-                                               : m_decisions;
+        auto decisions = collection.hasFetched            ? last.decisions_in_view() + 1
+                         : m_view && m_losesDecisionCount ? 0
+                                                          : m_decisions;
         if (agreed && agreed->first > view && agreed->second == next)
         {
             view = agreed->first;

@@ -32,21 +32,25 @@ namespace iotledger
  * after an empty batch. A node that has fallen behind fetches decisions, asks the others for their
  * view, and continues in the view that f + 1 of them name.
  *
- * Source: hyperledger-labs/SmartBFT at eb005eef (in Hyperledger Fabric v3.1.4),
- * pkg/consensus/consensus.go and internal/bft/controller.go, batcher.go and statecollector.go.
- * Left out: leader rotation, changes of membership, and the restart of all parts after a change of
- * the options. A logged proposal that is ahead of the ledger is ignored, where SmartBFT panics.
- * During SyncOnStart the node refuses requests and drops votes, where SmartBFT lets them wait.
+ * Source: hyperledger-labs/SmartBFT at eb005eef and v1.0.1 (in Hyperledger Fabric v3.1.4 and
+ * v3.1.5), pkg/consensus/consensus.go and internal/bft/controller.go, batcher.go and
+ * statecollector.go. Left out: leader rotation, changes of membership, and the restart of all parts
+ * after a change of the options. A logged proposal that is ahead of the ledger is ignored, where
+ * SmartBFT panics. During SyncOnStart the node refuses requests and drops votes, where SmartBFT
+ * lets them wait. A decision is always delivered, where SmartBFT can block in `decide` and never
+ * recover.
  */
 class BftNode
 {
   public:
     /// @param application outlives the node @param last the last decision in the ledger
+    /// @param losesDecisionCount see FabricRelease
     BftNode(uint64_t id,
             std::vector<uint64_t> nodes,
             SmartBftOptions options,
             BftApplication& application,
-            BftDecision last);
+            BftDecision last,
+            bool losesDecisionCount);
     BftNode(const BftNode&) = delete;
     BftNode& operator=(const BftNode&) = delete;
 
@@ -104,6 +108,7 @@ class BftNode
     BftRecord m_logged;            //!< to be resumed by the first view
     uint64_t m_number{0};          //!< of the view
     uint64_t m_decisions{0};       //!< in the view
+    bool m_losesDecisionCount;
     Time m_nextTick;
     uint64_t m_ticks{0};
 

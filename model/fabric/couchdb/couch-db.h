@@ -68,7 +68,7 @@ struct CouchDbCosts : public Object
 class CouchDb : public Object
 {
   public:
-    /// A request of a rich query that CouchDB has answered.
+    /// A rich query that CouchDB has answered, with the sums over its batches.
     struct Answered
     {
         std::string channel;

@@ -126,6 +126,11 @@ TakeWeights(std::string_view& text)
         "AAAAAA CEEEEIIII NOOOOO OUUUUY  aaaaaa ceeeeiiii nooooo ouuuuy y";
     while (!text.empty())
     {
+        if (text.substr(0, LAST_COUCH_CHARACTER.size()) == LAST_COUCH_CHARACTER)
+        {
+            text.remove_prefix(LAST_COUCH_CHARACTER.size());
+            return {static_cast<int>(ranks.size())};
+        }
         auto byte = static_cast<uint8_t>(text.front());
         text.remove_prefix(1);
         int accent = 0;
@@ -213,6 +218,25 @@ ParseCouchDocument(std::string_view value)
     }
     PassThroughDouble(document);
     return std::make_optional(std::move(document));
+}
+
+std::size_t
+MeasureCouchJson(const CouchJson& value)
+{
+    if (value.is_string())
+    {
+        return value.get_ref<const std::string&>().size() + 2;
+    }
+    if (!value.is_structured() || value.empty())
+    {
+        return WriteCouchJson(value).size();
+    }
+    std::size_t size = 1 + value.size(); // the brackets and the commas
+    for (auto entry = value.begin(); entry != value.end(); ++entry)
+    {
+        size += MeasureCouchJson(*entry) + (value.is_object() ? entry.key().size() + 3 : 0);
+    }
+    return size;
 }
 
 std::string

@@ -33,6 +33,9 @@ using CouchPath = std::vector<std::string>; //!< of a field within a document
 /// Deeper JSON is not read, so that recursion over a value is bounded. Go allows 10,000 levels.
 inline constexpr std::size_t DEEPEST_COUCH_JSON = 200;
 
+/// U+FFFF, which the Unicode collation puts after all other characters.
+inline constexpr std::string_view LAST_COUCH_CHARACTER = "\xef\xbf\xbf";
+
 bool IsTooDeep(std::string_view json);
 
 /**
@@ -45,6 +48,14 @@ std::optional<CouchJson> ParseCouchDocument(std::string_view value);
 
 /// @return @p value as Go writes it: without spaces, with sorted keys and the shortest numbers
 std::string WriteCouchJson(const CouchJson& value);
+
+/**
+ * @return [B] the size of @p value as CouchDB counts it for `max_document_size`: as JSON without
+ * spaces and escapes (couch_ejson_size.erl)
+ *
+ * Left out: CouchDB counts only 3 to 7 B for a number with a fraction.
+ */
+std::size_t MeasureCouchJson(const CouchJson& value);
 
 /**
  * Compares as CouchDB's views do: null, false, true, numbers, strings, arrays, objects. Strings

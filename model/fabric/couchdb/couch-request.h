@@ -42,6 +42,10 @@ struct CouchRequest
 
     /// Consecutive requests of one kind that have this are sent at the same time.
     bool isConcurrent{false};
+
+    // Of a rich query, which takes a request for each batch.
+    std::size_t firstBatch{0}; //!< number of that request among those of the simulation
+    bool isLastBatch{true};
 };
 
 } // namespace iotledger

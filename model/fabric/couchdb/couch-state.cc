@@ -30,6 +30,12 @@ namespace
 /// Has the definitions of chaincodes, whose reads are not charged.
 constexpr const char* LIFECYCLE_NAMESPACE = "_lifecycle";
 
+/// [B] Source: Apache CouchDB 3.1.1 and 3.4.2, default.ini, [couchdb] max_document_size.
+constexpr std::size_t LARGEST_DOCUMENT = 8'000'000;
+
+/// [B] that the field `~version` adds to a document, for a key without a policy in an early block.
+constexpr std::size_t VERSION_FIELD = 22;
+
 /// Removes the first @p most documents from @p range. @return the request that returns them
 CouchRequest
 TakeRange(StateDatabase::Range& range, uint64_t most)
@@ -201,7 +207,8 @@ CouchState::Query(const std::string& name,
     {
         std::vector<Result> batch;
         std::size_t position{0};
-        uint64_t left{0}; //!< results that may still be fetched
+        uint64_t left{0};                  //!< results that may still be fetched
+        std::optional<std::size_t> latest; //!< number of its latest request
     };
 
     const auto query = std::make_shared<const MangoQuery>(text);
@@ -233,6 +240,12 @@ CouchState::Query(const std::string& name,
         request.name = name;
         request.index = answer.index;
         request.shape = query->shape;
+        request.firstBatch = m_requests.size() - 1;
+        if (const auto previous = std::exchange(own->latest, request.firstBatch))
+        {
+            request.firstBatch = m_requests[*previous].firstBatch;
+            m_requests[*previous].isLastBatch = false;
+        }
     };
     fetch();
     cursor->next = [fetch, own = cursor.get()]() -> std::optional<Result> {
@@ -371,6 +384,12 @@ CouchState::HandleWrite(const std::string& name,
     {
         written = std::exchange(*value, std::move(rewritten));
     }
+    if (document && m_refusal.empty() && value->size() + VERSION_FIELD > LARGEST_DOCUMENT &&
+        MeasureCouchJson(*document) + VERSION_FIELD > LARGEST_DOCUMENT)
+    {
+        m_refusal = "the key '" + key + "' of " + name + " has " + std::to_string(value->size()) +
+                    " B of JSON, and max_document_size is " + std::to_string(LARGEST_DOCUMENT);
+    }
     if (isCached)
     {
         m_cache->Put(cacheKey, value->size(), std::move(written));
@@ -405,6 +424,12 @@ CouchState::TakeWrites()
     MakeConcurrent(m_requests, 0);
     m_requests.push_back({CouchRequest::Kind::SAVEPOINT});
     return std::exchange(m_requests, {});
+}
+
+const std::string&
+CouchState::GetRefusal() const
+{
+    return m_refusal;
 }
 
 const std::vector<CouchIndex>&

@@ -55,8 +55,8 @@ class TxReadWriteSet;
  * Source: Hyperledger Fabric v3.1.4, core/ledger/kvledger/txmgmt/statedb/statecouchdb,
  * privacyenabledstate/db.go (GetStateMetadata) and validation/tx_ops.go.
  * Left out: the first read of a key of `_lifecycle`, which then stays in a cache of its own; the
- * fields `_rev` and `~version`. The reads for policies are all sent after the validation, and do
- * not stop at a failed policy or a read conflict.
+ * fields `_rev` and `~version`, except in the size of a document. The reads for policies are all
+ * sent after the validation, and do not stop at a failed policy or a read conflict.
  */
 class CouchState : public StateDatabase::Observer
 {
@@ -118,6 +118,10 @@ class CouchState : public StateDatabase::Observer
     /// @return the requests that store what was written since the last call, and the savepoint
     virtual std::vector<CouchRequest> TakeWrites();
 
+    /// @return why CouchDB has refused to store a committed value, and will always; empty if it has
+    /// stored all. Neither the simulation nor the validation checks a document's size.
+    virtual const std::string& GetRefusal() const;
+
     virtual const std::vector<CouchIndex>& GetIndexes(const std::string& name) const;
 
     /// @return how many documents were written since the last call for this index
@@ -168,6 +172,7 @@ class CouchState : public StateDatabase::Observer
 
     std::unordered_set<std::string> m_preloaded; //!< for the block that is being committed
     std::map<std::string, Writes> m_writes;      //!< by namespace
+    std::string m_refusal;
 };
 
 /// Has the arguments of CouchState's constructor.

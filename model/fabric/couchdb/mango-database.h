@@ -31,9 +31,9 @@ namespace iotledger
  * fields; then the names. A partial index is used only if `use_index` names it. Without a usable
  * index, all documents are examined in the order of their keys.
  *
- * Source: Apache CouchDB, src/mango/src/mango_idx_view.erl, mango_idx_special.erl, mango_cursor.erl
- * and mango_cursor_view.erl.
- * Left out: covering indexes. A bookmark has other characters than CouchDB's.
+ * Source: Apache CouchDB 3.4.2, src/mango/src/mango_idx_view.erl, mango_idx_special.erl,
+ * mango_cursor.erl and mango_cursor_view.erl. Left out: covering indexes. A bookmark has other
+ * characters than CouchDB's.
  */
 class MangoDatabase
 {

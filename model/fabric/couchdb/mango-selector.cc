@@ -161,14 +161,15 @@ MangoSelector::ParseCondition(const std::string& name, const CouchJson& argument
         {"$mod", {Operator::MOD, isPair && argument[0].get<int64_t>() != 0}},
         {"$all", {Operator::ALL, argument.is_array()}},
         {"$size", {Operator::SIZE, argument.is_number_unsigned()}},
-        {"$regex", {Operator::PATTERN, argument.is_string()}},
-        {"$beginsWith", {Operator::PATTERN, argument.is_string()}},
+        {"$regex", {Operator::REGEX, argument.is_string()}},
+        {"$beginsWith", {Operator::PREFIX, argument.is_string()}},
         {"$elemMatch", {Operator::ELEMENT, argument.is_object()}},
         {"$allMatch", {Operator::EVERY_ELEMENT, argument.is_object()}},
         {"$keyMapMatch", {Operator::KEY, argument.is_object()}},
     };
     const auto found = operators.find(name);
-    if (found == operators.end())
+    // CouchDB knows $beginsWith only with a text.
+    if (found == operators.end() || found->second == std::pair(Operator::PREFIX, false))
     {
         for (const char* known : {"$where", "$geoWithin", "$geoIntersects", "$near", "$nearSphere"})
         {
@@ -196,9 +197,7 @@ MangoSelector::ParseCondition(const std::string& name, const CouchJson& argument
     }
     else if (name == "$beginsWith")
     {
-        selector.m_pattern = [start = argument.get<std::string>()](const std::string& text) {
-            return text.compare(0, start.size(), start) == 0;
-        };
+        selector.m_prefixEnd = argument.get<std::string>().append(LAST_COUCH_CHARACTER);
     }
     else if (selector.m_operator >= Operator::ELEMENT)
     {
@@ -270,8 +269,12 @@ MangoSelector::Holds(const CouchJson& value) const
                 (m_argument.size() == 1 && m_argument[0] == value));
     case Operator::SIZE:
         return value.is_array() && value.size() == m_argument.get<uint64_t>();
-    case Operator::PATTERN:
+    case Operator::REGEX:
         return value.is_string() && m_pattern(value.get_ref<const std::string&>());
+    case Operator::PREFIX:
+        return value.is_string() &&
+               value.get_ref<const std::string&>().rfind(m_argument.get_ref<const std::string&>(),
+                                                         0) == 0;
     case Operator::ELEMENT:
         return value.is_array() && std::any_of(value.begin(), value.end(), matches);
     case Operator::EVERY_ELEMENT:
@@ -334,19 +337,46 @@ MangoSelector::AddRanges(std::map<std::string, Range>& ranges) const
             operand.AddRanges(ranges);
         }
     }
-    if (m_operator < Operator::LT || m_operator > Operator::GT || m_isNegated)
+    const auto own = GetOwnRange();
+    if (!own)
     {
         return;
     }
     auto& [low, high] = ranges[m_field];
     const bool isRaw = m_field == "_id";
-    if (m_operator >= Operator::EQ && (!low || CollateCouchJson(m_argument, *low, isRaw) > 0))
+    if (own->low && (!low || CollateCouchJson(*own->low, *low, isRaw) > 0))
     {
-        low = &m_argument;
+        low = own->low;
     }
-    if (m_operator <= Operator::EQ && (!high || CollateCouchJson(m_argument, *high, isRaw) < 0))
+    if (own->high && (!high || CollateCouchJson(*own->high, *high, isRaw) < 0))
     {
-        high = &m_argument;
+        high = own->high;
+    }
+}
+
+std::optional<MangoSelector::Range>
+MangoSelector::GetOwnRange() const
+{
+    if (m_isNegated)
+    {
+        return std::nullopt;
+    }
+    switch (m_operator)
+    {
+    case Operator::LT:
+    case Operator::LTE:
+        return Range{nullptr, &m_argument};
+    case Operator::EQ:
+        return Range{&m_argument, &m_argument};
+    case Operator::GTE:
+    case Operator::GT:
+        return Range{&m_argument, nullptr};
+    case Operator::PREFIX:
+        return Range{&m_argument, &m_prefixEnd};
+    case Operator::EXISTS:
+        return Range{};
+    default:
+        return std::nullopt;
     }
 }
 

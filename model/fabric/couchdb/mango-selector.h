@@ -11,6 +11,7 @@
 
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -31,7 +32,7 @@ namespace iotledger
  * apply within `$elemMatch`, `$allMatch` and `$keyMapMatch`. An empty `$and` or `$or` is ignored,
  * unless it is the whole selector, which then matches nothing.
  *
- * Source: Apache CouchDB, src/mango/src/mango_selector.erl, mango_idx_view.erl and
+ * Source: Apache CouchDB 3.4.2, src/mango/src/mango_selector.erl, mango_idx_view.erl and
  * mango_cursor.erl (maybe_noop_range).
  * Left out: `$text`, which needs a search server. An error quotes a wrong argument in JSON, and
  * CouchDB in Erlang. mango-pattern.h has the limits of `$regex`.
@@ -59,7 +60,8 @@ class MangoSelector
     /// @return whether @p field must equal one value
     bool IsConstant(const std::string& field) const;
 
-    /// @return the fields that comparisons restrict, other than those under an `$or`
+    /// @return the fields with a comparison, a `$beginsWith` or an `$exists`, other than those
+    /// under an `$or`. An `$exists` sets no bounds, but counts in the choice of an index.
     std::map<std::string, Range> GetRanges() const;
 
   private:
@@ -78,7 +80,8 @@ class MangoSelector
         MOD,
         ALL,
         SIZE,
-        PATTERN, //!< $regex and $beginsWith
+        REGEX,
+        PREFIX,
         ELEMENT,
         EVERY_ELEMENT,
         KEY,
@@ -101,12 +104,14 @@ class MangoSelector
     bool Holds(const CouchJson& value) const; //!< of the field, without the negation
     bool HasField() const;                    //!< whether each condition names one
     void AddRanges(std::map<std::string, Range>& ranges) const;
+    std::optional<Range> GetOwnRange() const; //!< none: no index can serve this condition
 
     Operator m_operator{Operator::AND};
     bool m_isNegated{false}; //!< never with OR, EXISTS, or a comparison other than EQ
     std::string m_field;     //!< empty: the value itself
     CouchPath m_path;
     CouchJson m_argument;
+    CouchJson m_prefixEnd; //!< of PREFIX: the last text of its range
     std::vector<MangoSelector> m_operands;
     std::function<bool(const std::string&)> m_pattern;
 };

@@ -106,7 +106,12 @@ BftChain::BftChain(const OrdererContext& context,
       m_last(ledger.GetLast()),
       m_verifier(context, ledger, m_id),
       m_thread(context.environment.process, [this] { Wake(); }),
-      m_node(m_id, m_ids, GetOptions(), *this, GetLastDecision())
+      m_node(m_id,
+             m_ids,
+             GetOptions(),
+             *this,
+             GetLastDecision(),
+             context.release->losesDecisionCount)
 {
 }
 

@@ -149,7 +149,7 @@ FabricOrderer::GetTypeId()
             .AddConstructor<FabricOrderer>()
             .AddAttribute(
                 "Version",
-                "Fabric release whose behavior and defaults are simulated: 2.4, 2.5 or 3.1.",
+                "Fabric release whose behavior and defaults are simulated: 2.4, 2.5, 3.1 or 3.1.4.",
                 StringValue("2.4"),
                 MakeStringAccessor(&FabricOrderer::SetVersion, &FabricOrderer::GetVersion),
                 MakeStringChecker())

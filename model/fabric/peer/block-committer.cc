@@ -12,6 +12,7 @@
 #include "peer-channel.h"
 #include "peer-runtime.h"
 
+#include "ns3/cause-code.h"
 #include "ns3/cause-observer.h"
 #include "ns3/class-log.h"
 #include "ns3/fabric-message.h"
@@ -35,6 +36,12 @@ BlockCommitter::BlockCommitter(const PeerRuntime& runtime,
       m_validator(runtime, channel),
       m_privateData(runtime, channel, puller)
 {
+}
+
+bool
+BlockCommitter::IsHalted() const
+{
+    return m_isHalted;
 }
 
 ResourceLoad
@@ -64,7 +71,9 @@ BlockCommitter::Validate(SharedBytes bytes)
     DecodeMessage(*m_block, bytes); // it was decoded once already, on its arrival
     if (!m_channel.kept.ledger.IsNext(*m_block))
     {
-        Refuse();
+        m_runtime.settings.release->checksPreviousHash
+            ? Refuse()
+            : Halt(m_block->header().number(), CauseCode::UNLINKED_BLOCK, "");
         return;
     }
     if (auto* causes = CauseObserver::Get())
@@ -79,8 +88,11 @@ BlockCommitter::Validate(SharedBytes bytes)
     m_stageBegan = Simulator::Now();
     m_bytes = bytes.GetSize();
     m_transactions = m_block->data().data_size();
-    m_validator.Validate(*m_block,
-                         [this](const std::vector<uint8_t>& codes) { GatherPrivateData(codes); });
+    m_validator.Validate(*m_block, [this](const std::vector<uint8_t>& codes) {
+        const auto& failure = m_validator.GetFailure();
+        failure ? Halt(m_block->header().number(), failure->cause, failure->detail)
+                : GatherPrivateData(codes);
+    });
 }
 
 void
@@ -89,9 +101,23 @@ BlockCommitter::Refuse()
     m_channel.buffer.RefuseTaken();
     m_runtime.traces.blockRefused(m_channel.GetName(),
                                   m_block->header().number(),
-                                  "unexpected previous block hash");
+                                  DescribeCause(CauseCode::UNLINKED_BLOCK));
     m_block.reset();
     m_isBusy = false;
+}
+
+void
+BlockCommitter::Halt(uint64_t block, CauseCode cause, const std::string& detail)
+{
+    // Only a VSCCExecutionFailureError ends deliverPayloads without a panic.
+    const bool isPanic = cause != CauseCode::MALFORMED_KEY_POLICY;
+    m_isHalted = true;
+    SetCommitting(false);
+    m_runtime.traces.halted({m_channel.GetName(), block, cause, detail, isPanic});
+    if (isPanic)
+    {
+        m_runtime.Panic();
+    }
 }
 
 Time
@@ -176,6 +202,11 @@ BlockCommitter::WriteState()
     m_runtime.RunAfterSync(GetCost(costs.writeState, costs.writeStateTransaction), [this] {
         m_runtime.Sync(m_commit.stateBytes, [this] {
             const auto written = [this] {
+                if (const auto& db = m_channel.couchDb; db && !db->GetRefusal().empty())
+                {
+                    Halt(m_commit.number, CauseCode::DOCUMENT_TOO_LARGE, db->GetRefusal());
+                    return;
+                }
                 m_channel.lock.UnlockForWriting();
                 WriteHistory();
             };

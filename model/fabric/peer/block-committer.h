@@ -34,8 +34,10 @@ class PeerRuntime;
  * validates the versions read. It writes the block file, the index, the state (under its lock) and
  * the history, each with a disk sync. Then it tells the listeners, and goes on to the next block.
  *
- * A block that does not name the hash of the ledger's last block is refused, and the committer
- * waits for another block of that number. Fabric's peer panics instead.
+ * A block that cannot be committed halts the committer. After a malformed policy of a key, the peer
+ * keeps running. It panics after an invalid configuration, a value that CouchDB refuses, or a block
+ * that does not name the hash of the last one. In a release that checks this hash on arrival, the
+ * committer refuses the block instead, and waits for another one of that number.
  *
  * Source: Hyperledger Fabric v2.4.3, gossip/state/state.go (deliverPayloads),
  * gossip/privdata/coordinator.go (StoreBlock), core/ledger/kvledger/kv_ledger.go (commit),
@@ -53,12 +55,15 @@ class BlockCommitter
     /// happens by itself when its commit ends, but the block also survives a crash before then.
     void Report();
 
+    bool IsHalted() const;
+
     ResourceLoad GetPrivateDataLoad() const; //!< see PrivateDataCoordinator::GetLoad
 
   private:
     void Validate(SharedBytes bytes);
     /// Refuses a block that does not follow the ledger's last one.
     void Refuse();
+    void Halt(uint64_t block, CauseCode cause, const std::string& detail);
     void GatherPrivateData(const std::vector<uint8_t>& codes);
     void Append();
     void SetCommitting(bool isCommitting); //!< tells CouchDB, whose limit this shows
@@ -76,6 +81,7 @@ class BlockCommitter
     BlockValidator m_validator;
     PrivateDataCoordinator m_privateData;
     bool m_isBusy{false};
+    bool m_isHalted{false}; //!< and busy for good
     std::unique_ptr<fabric::Block> m_block; //!< being worked on
     uint64_t m_bytes{0};                    //!< [B] of it
     int m_transactions{0};                  //!< in it

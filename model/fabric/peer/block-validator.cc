@@ -33,10 +33,17 @@ BlockValidator::Validate(const fabric::Block& block, Done done)
     m_block = &block;
     m_done = std::move(done);
     m_privateWriters.clear();
+    m_configFailure.reset();
     m_codes.assign(block.data().data_size(), fabric::NOT_VALIDATED);
     const auto& costs = m_runtime.costs;
     m_runtime.Run(ScaleTime(costs.validateBlock, costs.validationFactor),
                   [this] { StartWorkers(); });
+}
+
+const std::optional<ValidationFailure>&
+BlockValidator::GetFailure() const
+{
+    return m_configFailure ? m_configFailure : m_endorsements.GetFailure();
 }
 
 const std::map<uint32_t, std::shared_ptr<const CheckedTransaction>>&
@@ -116,9 +123,12 @@ BlockValidator::Judge(const CheckedTransaction& transaction, const std::string& 
     if (transaction.isConfig)
     {
         const auto outcome = m_channel.JudgeConfig(transaction.config);
-        const auto code =
-            outcome.error.empty() ? fabric::VALID : fabric::INVALID_CONFIG_TRANSACTION;
-        return {static_cast<uint8_t>(code), creator.cost + outcome.cost};
+        if (!outcome.error.empty())
+        {
+            m_configFailure = {CauseCode::INVALID_CONFIGURATION, outcome.error};
+            return {fabric::NOT_VALIDATED, creator.cost + outcome.cost};
+        }
+        return {fabric::VALID, creator.cost + outcome.cost};
     }
     if (m_channel.kept.ledger.HasTransaction(transaction.transactionId))
     {

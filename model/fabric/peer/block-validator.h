@@ -17,6 +17,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <vector>
 
 namespace ns3
@@ -51,6 +52,9 @@ class BlockValidator
     /// calls
     void Validate(const fabric::Block& block, Done done);
 
+    /// @return why the last block has no verdicts, if so
+    const std::optional<ValidationFailure>& GetFailure() const;
+
     /// @return the last block's transactions that write private data, valid or not, by index
     const std::map<uint32_t, std::shared_ptr<const CheckedTransaction>>& GetPrivateWriters() const;
 
@@ -74,6 +78,7 @@ class BlockValidator
     Done m_done;
     std::vector<uint8_t> m_codes;
     std::map<uint32_t, std::shared_ptr<const CheckedTransaction>> m_privateWriters;
+    std::optional<ValidationFailure> m_configFailure;
     int m_running{0}; //!< workers
 };
 

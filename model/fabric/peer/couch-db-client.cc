@@ -96,6 +96,12 @@ CouchDbClient::Write(uint64_t block, Done done)
     Start({m_state->TakeWrites(), "", "commit of block " + std::to_string(block), std::move(done)});
 }
 
+const std::string&
+CouchDbClient::GetRefusal() const
+{
+    return m_state->GetRefusal();
+}
+
 void
 CouchDbClient::Start(Sequence sequence)
 {
@@ -131,10 +137,7 @@ CouchDbClient::SendOne(const std::shared_ptr<Sequence>& sequence, const CouchReq
     const auto answered = [this, sequence, &request, begun = Simulator::Now()] {
         if (!request.shape.empty())
         {
-            const auto index =
-                request.index ? m_state->GetIndexes(request.name)[*request.index].name : "";
-            m_server->queried(
-                {m_channel, sequence->function, request, index, Simulator::Now() - begun});
+            CountBatch(*sequence, request, Simulator::Now() - begun);
         }
         if (++sequence->answered == sequence->sent)
         {
@@ -149,6 +152,24 @@ CouchDbClient::SendOne(const std::shared_ptr<Sequence>& sequence, const CouchReq
     else
     {
         Send(request, answered);
+    }
+}
+
+void
+CouchDbClient::CountBatch(Sequence& sequence, const CouchRequest& batch, Time duration)
+{
+    auto& query = sequence.queries[batch.firstBatch];
+    auto sum = batch;
+    sum.documents += query.request.documents;
+    sum.bytes += query.request.bytes;
+    sum.examined += query.request.examined;
+    sum.examinedBytes += query.request.examinedBytes;
+    const auto index = batch.index ? m_state->GetIndexes(batch.name)[*batch.index].name : "";
+    query = {m_channel, sequence.function, std::move(sum), index, query.duration + duration};
+    if (batch.isLastBatch)
+    {
+        m_server->queried(query);
+        sequence.queries.erase(batch.firstBatch);
     }
 }
 

@@ -55,6 +55,8 @@ class CouchDbClient
     /// Stores the changes of the block of this number, which the ledger has just committed.
     void Write(uint64_t block, Done done);
 
+    const std::string& GetRefusal() const; //!< see CouchState
+
   private:
     friend class CouchSimulation;
 
@@ -68,6 +70,7 @@ class CouchDbClient
         Done done;
         std::size_t sent{0};
         std::size_t answered{0};
+        std::map<std::size_t, CouchDb::Answered> queries{}; //!< unfinished, by their first batch
     };
 
     struct Indexer
@@ -81,6 +84,10 @@ class CouchDbClient
     void SendNext(const std::shared_ptr<Sequence>& sequence);
     void SendOne(const std::shared_ptr<Sequence>& sequence, const CouchRequest& request);
     void Send(const CouchRequest& request, Done done);
+
+    /// Adds an answered batch to its rich query, and reports the query after its last batch.
+    void CountBatch(Sequence& sequence, const CouchRequest& batch, Time duration);
+
     void ScheduleIndexes(const std::string& name);
     void UpdateIndex(const IndexId& index, Done done);
 

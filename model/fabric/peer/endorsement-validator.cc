@@ -6,6 +6,7 @@
 
 #include "endorsement-validator.h"
 
+#include "key-policy-interest.h"
 #include "peer-channel.h"
 
 #include "ns3/ordered-envelope.h"
@@ -26,6 +27,13 @@ void
 EndorsementValidator::BeginBlock()
 {
     m_changed.clear();
+    m_failure.reset();
+}
+
+const std::optional<ValidationFailure>&
+EndorsementValidator::GetFailure() const
+{
+    return m_failure;
 }
 
 uint8_t
@@ -93,6 +101,15 @@ EndorsementValidator::JudgeWrites(const CheckedTransaction& transaction,
         if (const auto* own = m_channel.kept.ledger.GetState().FindPolicy(write.space, write.key))
         {
             const auto policy = SignaturePolicy::Decode(SharedBytes(*own));
+            if (!policy && IsMalformedKeyPolicy(*own))
+            {
+                const auto key = write.collection.empty()
+                                     ? "the key '" + write.key + "'"
+                                     : "a key in the collection " + write.collection;
+                m_failure = m_failure.value_or(
+                    ValidationFailure{CauseCode::MALFORMED_KEY_POLICY, key + " of " + chaincode});
+                return fabric::NOT_VALIDATED;
+            }
             if (!isMet(policy ? &*policy : nullptr))
             {
                 return fabric::ENDORSEMENT_POLICY_FAILURE;

@@ -9,9 +9,11 @@
 
 #include "transaction-check.h"
 
+#include "ns3/cause-code.h"
 #include "ns3/nstime.h"
 
 #include <cstdint>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -24,6 +26,13 @@ namespace iotledger
 
 class PeerChannel;
 struct WrittenKey;
+
+/// An error that ends the validation of a block without a verdict. Internal.
+struct ValidationFailure
+{
+    CauseCode cause;
+    std::string detail;
+};
 
 /**
  * @brief Judges the endorsements of one block's transactions, which it must get in their order.
@@ -40,8 +49,7 @@ struct WrittenKey;
  *
  * Source: Hyperledger Fabric v3.1.4, core/common/validation/statebased (validator_keylevel.go,
  * v20.go, vpmanagerimpl.go).
- * Left out: the wait of a worker for the verdict on an earlier change of a policy. A write of a key
- * whose policy cannot be decoded fails here, where Fabric's peer stops validating the channel.
+ * Left out: the wait of a worker for the verdict on an earlier change of a policy.
  */
 class EndorsementValidator
 {
@@ -51,8 +59,12 @@ class EndorsementValidator
     void BeginBlock();
 
     /// @param envelope from which @p transaction was made
-    /// @return a TxValidationCode; the time it took is added to @p cost
+    /// @return a TxValidationCode, or NOT_VALIDATED after a failure; the time it took is added to
+    /// @p cost
     uint8_t Judge(const CheckedTransaction& transaction, const std::string& envelope, Time& cost);
+
+    /// @return this block's first write of a key whose policy cannot be unmarshalled
+    const std::optional<ValidationFailure>& GetFailure() const;
 
   private:
     uint8_t JudgeWrites(const CheckedTransaction& transaction,
@@ -63,6 +75,7 @@ class EndorsementValidator
     PeerChannel& m_channel;
     /// Namespaces and keys whose policies this block has written so far.
     std::set<std::pair<std::string, std::string>> m_changed;
+    std::optional<ValidationFailure> m_failure;
 };
 
 } // namespace iotledger

@@ -366,6 +366,15 @@ Endorser::EndSimulation(const JobPtr& job)
     AddKeyPolicies(job->result.readWriteSet,
                    ledger.GetState(),
                    *job->outcome.response.mutable_interest());
+    if (HasMalformedKeyPolicy(job->outcome.response.interest()))
+    {
+        job->outcome.response.clear_interest();
+        Refuse(job,
+               "error in simulation: error unmarshalling SignaturePolicyEnvelope: proto: cannot "
+               "parse invalid wire-format data",
+               false);
+        return;
+    }
     job->isLocked = false;
     job->channel->lock.UnlockForReading();
     const auto& sets = job->result.privateData.writeSets;

@@ -43,8 +43,8 @@ FabricPeer::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<FabricPeer>()
             .AddAttribute("Version",
-                          "Fabric release whose behavior and defaults are simulated: 2.4, 2.5 or "
-                          "3.1.",
+                          "Fabric release whose behavior and defaults are simulated: 2.4 (2.4.3), "
+                          "2.5 (2.5.15), 3.1 (3.1.5) or 3.1.4.",
                           StringValue("2.4"),
                           MakeStringAccessor(&FabricPeer::SetVersion, &FabricPeer::GetVersion),
                           MakeStringChecker())
@@ -347,7 +347,11 @@ FabricPeer::GetTypeId()
             .AddTraceSource("BlockRefused",
                             "A block off the network is not in order.",
                             MakeTraceSourceAccessor(&FabricPeer::blockRefused),
-                            "ns3::iotledger::FabricPeerTraces::BlockRefusedCallback");
+                            "ns3::iotledger::FabricPeerTraces::BlockRefusedCallback")
+            .AddTraceSource("Halted",
+                            "A block cannot be committed, and has stopped its channel or the peer.",
+                            MakeTraceSourceAccessor(&FabricPeer::halted),
+                            "ns3::iotledger::FabricPeerTraces::HaltedCallback");
     return tid;
 }
 
@@ -563,7 +567,8 @@ FabricPeer::StartApplication()
                                                                          *this,
                                                                          *this,
                                                                          m_random,
-                                                                         m_jitter),
+                                                                         m_jitter,
+ [this] { Crash(); }),
                                            m_ledgers,
                                            m_peers,
                                            m_orderers,

@@ -6,6 +6,8 @@
 
 #include "key-policy-interest.h"
 
+#include "fabric-msp.pb.h"
+
 #include "ns3/fabric-message.h"
 #include "ns3/layout-sampler.h"
 #include "ns3/state-database.h"
@@ -77,6 +79,23 @@ AddKeyPolicies(const SharedBytes& readWriteSet,
     {
         AddChaincodeKeyPolicies(set, state, interest);
     }
+}
+
+bool
+IsMalformedKeyPolicy(const std::string& policy)
+{
+    fabric::SignaturePolicyEnvelope envelope;
+    return !DecodeMessage(envelope, policy);
+}
+
+bool
+HasMalformedKeyPolicy(const fabric::ChaincodeInterest& interest)
+{
+    const auto& calls = interest.chaincodes();
+    return std::any_of(calls.begin(), calls.end(), [](const fabric::ChaincodeCall& call) {
+        const auto& policies = call.key_policies();
+        return std::any_of(policies.begin(), policies.end(), IsMalformedKeyPolicy);
+    });
 }
 
 std::optional<std::vector<SignaturePolicy>>

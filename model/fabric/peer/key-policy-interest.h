@@ -12,6 +12,7 @@
 #include "ns3/signature-policy.h"
 
 #include <optional>
+#include <string>
 #include <vector>
 
 namespace ns3
@@ -40,6 +41,13 @@ class StateDatabase;
 void AddKeyPolicies(const SharedBytes& readWriteSet,
                     const StateDatabase& state,
                     fabric::ChaincodeInterest& interest);
+
+/// @return whether @p policy cannot even be unmarshalled. Endorsers refuse a write of its key, and
+/// a write that was endorsed earlier halts the channel. Other wrong policies are merely never met.
+bool IsMalformedKeyPolicy(const std::string& policy);
+
+/// @return whether one of the keys in @p interest has such a policy
+bool HasMalformedKeyPolicy(const fabric::ChaincodeInterest& interest);
 
 /// @return the policies of keys in @p interest, each once; none if one cannot be decoded
 std::optional<std::vector<SignaturePolicy>> ReadKeyPolicies(

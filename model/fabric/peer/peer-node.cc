@@ -6,6 +6,7 @@
 
 #include "peer-node.h"
 
+#include "couch-db-client.h"
 #include "peer-channel.h"
 
 #include "ns3/fabric-message.h"
@@ -82,6 +83,12 @@ PeerNode::Join(const std::string& name, PeerLedger& kept)
 {
     auto& channel = m_channels[name];
     channel = std::make_unique<PeerChannel>(*m_runtime, kept);
+    if (channel->couchDb && !channel->couchDb->GetRefusal().empty())
+    {
+        // The ledger's recovery fails too. Fabric v3.1.4, core/peer/peer.go, Initialize.
+        m_channels.erase(name);
+        return;
+    }
     AddInflow(name, *channel);
     if (m_isStarted && m_runtime->settings.isOrgLeader)
     {
@@ -249,7 +256,7 @@ PeerNode::IsCommitting(const std::string& channel, uint64_t block) const
 {
     const auto found = m_channels.find(channel);
     const auto inflow = m_inflows.find(channel);
-    if (found == m_channels.end() || inflow == m_inflows.end())
+    if (found == m_channels.end() || inflow == m_inflows.end() || inflow->second.committer->IsHalted())
     {
         return false;
     }

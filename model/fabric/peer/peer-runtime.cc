@@ -22,7 +22,8 @@ PeerRuntime::PeerRuntime(const FabricEnvironment& environmentOf,
                          const FabricPeerSettings& settingsOf,
                          FabricPeerTraces& tracesOf,
                          Ptr<UniformRandomVariable> random,
-                         Ptr<UniformRandomVariable> jitter)
+                         Ptr<UniformRandomVariable> jitter,
+                         std::function<void()> crash)
     : environment(environmentOf),
       costs(costsOf),
       chaincodeCosts(chaincodeCostsOf),
@@ -30,7 +31,8 @@ PeerRuntime::PeerRuntime(const FabricEnvironment& environmentOf,
       traces(tracesOf),
       m_chaincodeProcess(chaincodeProcess),
       m_random(random),
-      m_jitter(jitter)
+      m_jitter(jitter),
+      m_crash(std::move(crash))
 {
 }
 
@@ -87,6 +89,12 @@ PeerRuntime::Connect(const FabricEndpoint& remote) const
     client->SetAttribute("MaxReceiveSize", UintegerValue(FABRIC_MAX_MESSAGE));
     client->SetAttribute("BackoffJitter", PointerValue(m_jitter));
     return client;
+}
+
+void
+PeerRuntime::Panic() const
+{
+    After(Time(), m_crash);
 }
 
 void

@@ -40,7 +40,8 @@ class PeerRuntime
                 const FabricPeerSettings& settings,
                 FabricPeerTraces& traces,
                 Ptr<UniformRandomVariable> random,
-                Ptr<UniformRandomVariable> jitter);
+                Ptr<UniformRandomVariable> jitter,
+                std::function<void()> crash);
 
     PeerRuntime(const PeerRuntime&) = delete;
     PeerRuntime& operator=(const PeerRuntime&) = delete;
@@ -63,6 +64,9 @@ class PeerRuntime
 
     /// @return a connection to @p remote, made when it is first needed.
     Ptr<GrpcClient> Connect(const FabricEndpoint& remote) const;
+
+    /// Has the peer crash, once the present event is over.
+    void Panic() const;
 
     /// Disables all guarded callbacks.
     void Stop();
@@ -92,6 +96,7 @@ class PeerRuntime
     Ptr<Executor> m_chaincodeProcess;
     Ptr<UniformRandomVariable> m_random;
     Ptr<UniformRandomVariable> m_jitter; //!< of reconnections
+    std::function<void()> m_crash;
     Lifeline m_life;
 };
 

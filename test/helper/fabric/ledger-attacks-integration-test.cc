@@ -461,9 +461,9 @@ TEST_P(LedgerAttacksExecution, ABlockThatTheLiarSignsForksThePeersThatTakeIt)
         forked += isForked ? 1 : 0;
         // It has the forged block, and none of those behind it.
         EXPECT_EQ(peer->GetLedger(CHANNEL).GetHeight(), isForked ? 3 : honest->GetHeight(CHANNEL));
+        EXPECT_NE(peer->IsRunning(), isForked) << "gossip/state/state.go panics";
     }
     EXPECT_GT(forked, 0);
-    EXPECT_GE(m_refusals["unexpected previous block hash"], forked);
     EXPECT_EQ(CountEvents("forked"), forked);
 }
 

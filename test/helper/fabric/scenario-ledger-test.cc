@@ -124,7 +124,7 @@ TEST(ScenarioLedger, KnowsEveryReleaseThatIsModelled)
     }
     EXPECT_EQ(ScenarioSchema::Get("fabric.version").GetChoices(), versions);
     EXPECT_EQ(ErrorOf(MakeLedger("version: 2.3", "")),
-              "f.yaml:1: fabric.version: expected one of 2.4, 2.5, 3.1, got '2.3'");
+              "f.yaml:1: fabric.version: expected one of 2.4, 2.5, 3.1, 3.1.4, got '2.3'");
 }
 
 TEST(ScenarioLedger, KeysOfAnotherKindAreRefused)

@@ -47,6 +47,7 @@ class ConsensusDraw(Draw):
                 "network.fidelity": source.choice(("message", "message", "packet")),
                 "fabric": {
                     "OrdererType": "BFT",
+                    "version": source.choice(("3.1", "3.1.4")),
                     "orderers": count,
                     "SmartBFT": {
                         "SyncOnStart": self.chance(0.3),

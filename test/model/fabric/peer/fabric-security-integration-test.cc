@@ -59,8 +59,8 @@ TEST_F(FabricSecurityTest, AClientThatHasBeenRevokedIsRefused)
 }
 
 // core/peer/channel.go, Apply: a peer proposes the last update anew. What an orderer alone decides
-// is no configuration.
-TEST_F(FabricSecurityTest, AConfigurationThatNoAdministratorSignedIsInvalid)
+// is no configuration. validator.go returns that as an error, on which gossip/state/state.go panics.
+TEST_F(FabricSecurityTest, AConfigurationThatNoAdministratorSignedStopsThePeers)
 {
     Build(1, "real");
     const auto client = AddClient(0);
@@ -78,14 +78,14 @@ TEST_F(FabricSecurityTest, AConfigurationThatNoAdministratorSignedIsInvalid)
         payload.set_data(update.SerializeAsString());
         config.mutable_last_update()->set_payload(payload.SerializeAsString());
         m_orderers[0]->OrderConfig(SharedBytes(config.SerializeAsString()));
-        m_orderers[0]->OrderConfig(SharedBytes(std::string_view("\xff")));
     });
-    const auto write = InvokeAt(Seconds(14), client, Request({"put", "key", "value"}));
     RunUntil(Seconds(16));
 
-    EXPECT_EQ(m_codes[1],
-              (Codes{fabric::INVALID_CONFIG_TRANSACTION, fabric::INVALID_CONFIG_TRANSACTION}));
-    EXPECT_EQ(write->code, "VALID") << "its creator is not revoked: " << write->error;
+    for (const auto& peer : m_peers)
+    {
+        EXPECT_FALSE(peer->IsRunning());
+        EXPECT_EQ(peer->GetLedger(peer->GetChannels().front()).GetHeight(), 2U); // as deployed
+    }
 }
 
 // Two signatures by one orderer are one; common/policies/policy.go.
