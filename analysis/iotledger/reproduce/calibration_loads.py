@@ -17,7 +17,7 @@ import pandas as pd
 from .._calibrate.fabric_loads import Figure, Load, Simulated, Use
 from .._calibrate.fabric_log_figures import ROUNDED_OFF
 from .._runs.scenario import Scenario
-from . import fabric_3, fabric_3_runs, validation, validation_runs
+from . import fabric_3, fabric_3_reads, fabric_3_runs, validation, validation_runs
 
 # The uncertainty of each fitted figure, as Figure has it. Repeated real runs differ by about a
 # tenth; the stages of a transaction also depend on details of scheduling that are not simulated.
@@ -68,9 +68,10 @@ def read_loads(folder: Path, inputs: Path) -> list[Load]:
     """@param inputs an existing folder for files that the scenarios name @throws RunsError"""
     if fabric_3_runs.is_fabric_3(folder):
         experiments = fabric_3_runs.read_experiments(folder)
-        return [
+        writes = [
             _of_experiment(experiment, inputs) for experiment in experiments if experiment.is_quiet
         ]
+        return writes + [_of_reads(reads) for reads in fabric_3_reads.read_runs(folder)]
     runs = validation_runs.read_runs(folder)
     first = validation.first_times(runs)
     loads = []
@@ -109,22 +110,35 @@ def _of_runs(repeats: Sequence[validation_runs.Run], testbed: str) -> Load:
     )
 
 
-def _of_experiment(experiment: fabric_3_runs.Experiment, inputs: Path) -> Load:
-    def name(row: Mapping[str, Any]) -> dict[str, float]:
-        return {
-            figure: row.get(columns[1], math.nan) * (1 if figure in UNITS else 1e-3)
-            for figure, columns in COLUMNS.items()
-        }
+def _name_figures(row: Mapping[str, Any]) -> dict[str, float]:
+    """Return the quantities of a run of Fabric 3.1 as figures."""
+    return {
+        figure: row.get(columns[1], math.nan) * (1 if figure in UNITS else 1e-3)
+        for figure, columns in COLUMNS.items()
+    }
 
-    rows = [{**name(fabric_3.derive(run)), **_read_stages(run)} for run in experiment.runs]
+
+def _of_reads(reads: fabric_3_reads.Reads) -> Load:
+    return _make_load(
+        reads.name,
+        reads.make_scenario(),
+        [(reads.use, _name_figures(reads.values))],
+        lambda folder: _name_figures(reads.measure(folder)),
+    )
+
+
+def _of_experiment(experiment: fabric_3_runs.Experiment, inputs: Path) -> Load:
+    rows = [{**_name_figures(fabric_3.derive(run)), **_read_stages(run)} for run in experiment.runs]
     real = pd.DataFrame(rows).mean()
     is_cpu = real.index.str.startswith("CPU")
-    is_coarse = is_cpu & (real * experiment.settings["n"] < fabric_3.LEAST_CPU)
+    is_coarse = is_cpu & (real * experiment.settings["n"] < fabric_3_runs.LEAST_CPU)
     return _make_load(
         experiment.name,
         fabric_3_runs.make_scenario(experiment, inputs),
         [(experiment.use, real[~is_coarse].to_dict())],
-        lambda folder: name(fabric_3.derive(fabric_3.measure(folder, experiment.settings))),
+        lambda folder: _name_figures(
+            fabric_3.derive(fabric_3.measure(folder, experiment.settings))
+        ),
     )
 
 

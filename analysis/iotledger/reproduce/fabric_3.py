@@ -23,9 +23,11 @@ from .._base.progress import Progress, for_stream
 from .._base.traces import Traces
 from .._runs import sweeps
 from .._runs.scenario import Scenario
+from . import fabric_3_reads
 from .comparison import Comparison, write_csv
 from .fabric_3_bytes import measure_metadata, measure_traffic
 from .fabric_3_runs import (
+    LEAST_CPU,
     MEASURED,
     ORDERINGS,
     Experiment,
@@ -38,7 +40,6 @@ from .validation_runs import ROUND
 REPETITIONS = 3
 EXACT_PERCENT = 3.0  # of counts, sizes and timers
 TIME_PERCENT = 15.0  # of latencies, rates and CPU times
-LEAST_CPU = 0.2  # [s] that a process must have used: it was measured in steps of 10 ms
 WARM_UP = 1.0  # [s] that the steady throughput leaves out
 # The most transactions of a run whose blocks and packets are recorded; those of longer runs are too
 # large.
@@ -55,6 +56,7 @@ LOAD_COLUMNS = (
     "maxmessagecount",
     "relay_delay_ms",
 )
+READS = "reads"  # the condition of runs of queries, where others have their ordering service
 SHARE = "share of Raft's throughput"
 
 
@@ -109,7 +111,9 @@ def run(
     @throws RunsError for what the folder holds; SweepError if a run failed
     """
     experiments = read_experiments(folder)
+    reads = fabric_3_reads.read_runs(folder)
     rows = compare(experiments, out, jobs, progress=for_stream())
+    rows += compare_reads(reads, out, jobs, progress=for_stream())
     write_csv(rows, out / "comparison.csv")
     print_results(rows, stream)
     for column in ("rate", "lat_mean_ms", "cpu_peer"):
@@ -162,6 +166,36 @@ def compare(
             ]
             rows += _compare_one(experiment, found, is_recorded)
     return [*sorted(rows, key=lambda row: (row.condition, row.source)), *_shares(rows)]
+
+
+def compare_reads(
+    runs: Sequence[fabric_3_reads.Reads],
+    out: Path,
+    jobs: int | None,
+    repetitions: int = REPETITIONS,
+    progress: Progress | None = None,
+) -> list[Comparison]:
+    """Return the same for runs of queries."""
+    simulate([reads.make_scenario() for reads in runs], out / READS, jobs, repetitions, progress)
+    rows = []
+    for reads in runs:
+        folders = [out / READS / reads.name / f"run{n}" for n in range(1, repetitions + 1)]
+        simulated = pd.DataFrame(map(reads.measure, folders)).mean()
+        rows += [
+            Comparison(
+                reads.name,
+                QUANTITIES[column].name,
+                f"{READS}, {reads.use}",
+                QUANTITIES[column].unit,
+                value,
+                simulated[column],
+                QUANTITIES[column].limit,
+                reads.use,
+            )
+            for column, value in reads.values.items()
+            if value > 0
+        ]
+    return rows
 
 
 def simulate(
@@ -378,7 +412,8 @@ def print_results(rows: Sequence[Comparison], stream: IO[str] | None = None) -> 
     for row in rows:
         if row.item == SHARE:
             console.print(f"{SHARE}, {row.source} ({row.role}): {_pair(row)}")
-    conditions = [f"{ordering}, {use}" for use in ("check", "fit") for ordering in ORDERINGS]
+    kinds = [*ORDERINGS, READS] if any(READS in row.condition for row in rows) else ORDERINGS
+    conditions = [f"{kind}, {use}" for use in ("check", "fit") for kind in kinds]
     table = Table(
         "quantity",
         "tolerance",
