@@ -60,6 +60,9 @@ class LedgerDraw(Draw):
         if "workload.operations" not in base and self.chance(0.15):
             base["fabric.chaincode"] = str(REAL_CHAINCODE)
             base["fabric.chaincodeProcess"] = source.choice(("per-peer", "per-organization", "shared"))
+            if self.chance(0.5):
+                base["fabric.chaincodeInit"] = ["put", "initial"]
+                base["fabric.chaincodeClockSkew"] = source.choice(("0s", "25h"))
             base["workload.operations"] = {
                 name: {"function": name, "arguments": ["key${number}"]} for name in self.known}
         elif "workload.operations" not in base and self.chance(0.2):
