@@ -40,6 +40,7 @@ traffic: { duration: 2s, publishers: { interval: 500ms }, subscribers: { anchorE
     "ledger": """
 network: { fidelity: message }
 fabric: { orderers: 3, channels: 2, BatchTimeout: 200ms }
+results: { ledgerContents: true }
 workload:
   rounds:
     - { label: make, operation: CreateAsset, txNumber: 40,
@@ -51,6 +52,7 @@ faults: [{ type: crash, node: leader, at: 2s }, { type: restart, node: orderer1,
     "streams": """
 network: { fidelity: message }
 fabric: { BatchTimeout: 200ms }
+results: { ledgerContents: true }
 platform:
   duration: 10s
   providers: { services: cameras, storage: streaming }

@@ -5,7 +5,6 @@
 lag.
 """
 
-import hashlib
 import itertools
 import runpy
 import textwrap
@@ -168,22 +167,30 @@ def test_each_attempt_has_its_row():
 
 
 class Secret:
-    def hide(self, state, key):
-        state.collection("c")[key] = tick(state)
+    """No key is an argument, and every value looks like a number."""
 
-    def derive(self, state, key):
-        state.collection("c")[key + "!"] = tick(state)
+    def value(self, state):
+        state.collection("c")[state.composite_key("gift", "a")] = f"00{tick(state)}"
+
+    def keys(self, state):
+        state.collection("c")[f"1{tick(state)}"] = 1
+
+    def reads(self, state):
+        state.collection("c").get(f"2{tick(state)}")
+
+    def hashes(self, state):
+        state.collection("c").hash(f"3{tick(state)}")
+
+    def policies(self, state):
+        state.collection("c").set_policy(f"4{tick(state)}", ["Org1MSP"])
 
 
 async def hider(node):
-    for function in ("hide", "derive"):
-        await node.submit(function, "pin")
+    for function in ("value", "keys", "reads", "hashes", "policies"):
+        await node.submit(function)
 
 
-def test_private_write_is_named_by_its_hashes_and_by_the_argument_that_is_its_key():
-    def spelled(text):
-        return "SHA-256 " + hashlib.sha256(text.encode()).hexdigest()
-
+def test_private_keys_and_values_are_shown_in_clear():
     collection = {
         "name": "c",
         "policy": "OR('Org1MSP.member', 'Org2MSP.member')",
@@ -204,7 +211,11 @@ def test_private_write_is_named_by_its_hashes_and_by_the_argument_that_is_its_ke
     ).disagreements
 
     assert rows[["difference", "collection", "key", "value", "other_value"]].values.tolist() == [
-        ["private-hash", "c", key, spelled("0"), spelled("1")] for key in ("pin", spelled("pin!"))
+        ["private-hash", "c", r"\x00gift\x00a\x00", "000", "001"],
+        ["written-keys", "c", "10", "10", "11"],
+        ["read-keys", "c", "20", "20", "21"],
+        ["read-keys", "c", "30", "30", "31"],
+        ["key-policy", "c", "40", "40", "41"],
     ]
 
 

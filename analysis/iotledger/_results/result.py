@@ -28,12 +28,16 @@ if TYPE_CHECKING:
     from .evaluator import Evaluator
 
 
-def _described(name: str, is_of_scenario: bool = False) -> cached_property[pandas.DataFrame]:
+def _described(name: str, is_of_scenario: bool = False,
+               is_contents: bool = False) -> cached_property[pandas.DataFrame]:
     """The property for a table, whose help is what the table's section says of it.
 
     @param is_of_scenario whether it follows from the scenario alone, so that earlier releases' results get it, too
+    @param is_contents whether it is a table of `results.ledgerContents`
     """
     def read(self: Result) -> pandas.DataFrame:
+        if is_contents:
+            return self._contents(name)
         return self._description(name) if is_of_scenario else self._table(name)
 
     columns = (f"{column}{unit and f' [{unit}]'}: {meaning}"
@@ -79,6 +83,9 @@ class Result:
     decisions = _described("decisions")
     conflicts = _described("conflicts")
     disagreements = _described("disagreements")
+    state = _described("state", is_contents=True)
+    responses = _described("responses", is_contents=True)
+    chaincode_events = _described("chaincode_events", is_contents=True)
     blocks = _described("blocks")
     queries = _described("queries")
     caliper = _described("caliper")
@@ -268,6 +275,13 @@ class Result:
             return rows if "points" in self.manifest else rows.drop(columns="point")
         return parts[0] if parts else self._table(name)
 
+    def _contents(self, name: str) -> pandas.DataFrame:
+        """Reads a table of `results.ledgerContents`. @throws FileNotFoundError unless every run has written it"""
+        from .._store import ledger_contents
+
+        ledger_contents.check_complete(self.folder, name, self.manifest)
+        return ledger_contents.restore(self._table(name), name)
+
     def _table(self, name: str) -> pandas.DataFrame:
         """Reads a CSV file, or the Parquet file in its place.
 
@@ -287,7 +301,7 @@ class Result:
         manifest.check_file(path, written)
         texts = columns.texts_of(point["values"] for point in self.manifest.get("points", ()))
         recorded = parquet.recorded_types(path) if name == records.TABLE else {}
-        texts = tuple(records.texts_with(recorded, texts))
+        texts = tuple(records.texts_with(recorded, columns.texts_in(name, texts)))
         rows = parquet.read(path, texts) if path.suffix == ".parquet" else columns.read(path, texts)
         for column, is_text in recorded.items():
             if not is_text and rows[column].dtype.kind == "O":  # it has nan, or more digits than an integer holds

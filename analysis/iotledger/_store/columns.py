@@ -17,6 +17,9 @@ from .._base import described, interrupts
 # that only we write.
 TEXTS = (*described.TEXTS, "quantity", "unit")
 
+# Tables whose cells a chaincode chooses. All their text is text, also under a name that has numbers in another table.
+OF_CHAINCODES = ("disagreements", "state", "responses", "chaincode_events")
+
 ODD = re.compile(r"[-+]?0\d.*|.*\.\d*0|\+.*|.*[eE].*")  # what a number is not written like: 007, 1.50
 
 
@@ -27,6 +30,16 @@ def texts_of(points: Iterable[Mapping[str, str]]) -> tuple[str, ...]:
     """
     odd = {key for values in points for key, value in values.items() if ODD.fullmatch(value)}
     return TEXTS + (tuple(sorted(odd & _text_keys())) if odd else ())
+
+
+def texts_in(table: str, texts: Iterable[str]) -> tuple[str, ...]:
+    """The columns that are text in one table. @param texts those that are in all"""
+    return (*texts, *(described_texts(table) if table in OF_CHAINCODES else ()))
+
+
+def described_texts(table: str) -> list[str]:
+    """The columns of a table whose described type is text."""
+    return [name for name, (kind, _, _) in described.TABLES[table]["columns"].items() if kind == "text"]
 
 
 def _text_keys() -> set[str]:

@@ -31,7 +31,8 @@ from .manifest import ResultError
 PANDAS = "pandas"
 # The types that pandas finds in CSV files, by all rows of a column.
 READ = ("read_csv('{name}', header=true, delim=',', quote='\"', escape='\"', sample_size=-1, types={{{types}}}, "
-        "auto_type_candidates=['BOOLEAN', 'BIGINT', 'DOUBLE', 'VARCHAR'])")
+        "auto_type_candidates=['BOOLEAN', 'BIGINT', 'DOUBLE', 'VARCHAR'], max_line_size={line})")
+LINE = 2_000_000  # [B] duckdb's default of max_line_size; a value of a ledger may be longer
 
 
 def find_engine() -> str:
@@ -56,7 +57,7 @@ def convert(table: Path, texts: Iterable[str] = columns.TEXTS) -> None:
     with open(table, encoding="utf-8", newline="") as file:
         names = next(csv.reader(file))
     recorded = records.types_in(table) if table.stem == records.TABLE else {}
-    texts = records.texts_with(recorded, texts)
+    texts = records.texts_with(recorded, columns.texts_in(table.stem, texts))
     kinds = {name: own[0] for name, own in TABLES.get(table.stem, {}).get("columns", {}).items()}
     kinds |= {"point": "integer", **dict.fromkeys(recorded, "real")}
     reals, integers = ([name for name in names if kinds.get(name) == kind and name not in texts]
@@ -69,7 +70,10 @@ def convert(table: Path, texts: Iterable[str] = columns.TEXTS) -> None:
         else:
             types = {**dict.fromkeys(reals, "DOUBLE"), **dict.fromkeys(integers, "BIGINT"),
                      **{name: "VARCHAR" for name in texts if name in names}}
-            source = READ.format(name=table.name, types=", ".join(f"'{name}': '{kind}'" for name, kind in types.items()))
+            with open(table, "rb") as lines:
+                longest = max(map(len, lines))
+            source = READ.format(name=table.name, line=LINE + longest,
+                                 types=", ".join(f"'{name}': '{kind}'" for name, kind in types.items()))
             _ask(engine, table.parent, f"COPY (FROM {source}) TO '{part.name}' (FORMAT parquet, COMPRESSION zstd)")
     table.unlink()
 
