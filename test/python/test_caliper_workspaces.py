@@ -311,10 +311,12 @@ def test_numbers_in_arguments_are_those_of_js_yaml_4(tmp_path):
 
 class Token:
     def Mint(self, state):
-        assert state.client.msp == "Org1MSP"
+        if state.client.msp != "Org1MSP":
+            raise il.Refused("only Org1 may mint")
 
     def Settle(self, state):
-        assert state.client.msp == "Org2MSP"
+        if state.client.msp != "Org2MSP":
+            raise il.Refused("only Org2 may settle")
 
 
 def token_scenario(*rounds, **workload):
