@@ -370,3 +370,12 @@ def test_the_organization_of_a_round_is_the_default_invoker_of_its_module(tmp_pa
 def test_senders_that_do_not_exist_are_refused(keys, workload, expected):
     with pytest.raises(il.ScenarioError, match=expected):
         il.Scenario.of(token_scenario({"operation": "settle", **keys}, **workload))
+
+
+def test_a_copy_of_a_scenario_finds_each_of_its_benchmark_files(sequence):
+    (sequence / "s.yaml").write_text(
+        "fabric: {}\nworkload: { caliper: [a/fill.yaml, b/read.yaml] }"
+    )
+    command(sequence, "init", "a/copy.yaml", "--from", "s.yaml")
+
+    assert command(sequence, "check", "a/copy.yaml").returncode == 0

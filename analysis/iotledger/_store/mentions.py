@@ -38,6 +38,7 @@ class Kind(Enum):
     RATE_CONTROL = "rate-control"  # no value has this kind, but a map with CODE and TEMPLATE in it
 
 
+FILE_LISTS = ("workload.caliper",)  # in other keys, a list is the contents of a file
 # A chaincode that is not the path of a real one.
 PLUG_IN = re.compile(r"[^/]*|.+:[A-Za-z_][\w.-]*|.*\.py:[^/]*")
 ENTRY = re.compile(r"\[[^]]*\]")  # in a key: it selects entries of a list
@@ -181,7 +182,7 @@ def _in_value(
             yield Mention(place, dotted, Kind.CODE, node.value, node)
         elif key.kind:
             yield Mention(place, dotted, key.kind, node.value, node)
-    elif key.below or key.kind is Kind.CONTENTS:  # the latter may be a list of files
+    elif key.below or dotted in FILE_LISTS:
         for number, item in enumerate(_items(node)):
             yield from _in_value(item, (*place, number), dotted, key, recorded)
         for name, value in _entries(node):
