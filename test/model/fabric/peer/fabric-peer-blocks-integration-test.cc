@@ -161,10 +161,14 @@ TEST_F(FabricPeerTest, TakesNoBlockWhoseDataOrSignatureIsWrong)
     EXPECT_EQ(m_orderers[0]->seeks, 8U);
 }
 
-// common/ledger/blkstorage/blockfile_mgr.go, addBlock: "unexpected Previous block hash".
+// Fabric v3.1.4, common/deliverclient/block_verification.go. Earlier releases panic.
 TEST_F(FabricPeerTest, CommitsNoBlockThatFollowsAnotherOne)
 {
     Build(1, "real");
+    for (const auto& peer : m_peers)
+    {
+        peer->SetAttribute("Version", StringValue("3.1"));
+    }
     const auto client = AddClient(0);
     Simulator::Schedule(Seconds(1), [this] {
         m_orderers[0]->alterHeader = [](fabric::BlockHeader& header) {
