@@ -201,6 +201,12 @@ ProtobufWriter::NonZero(uint32_t field, uint64_t value)
 }
 
 ProtobufWriter&
+ProtobufWriter::NonEmpty(uint32_t field, const SharedBytes& value)
+{
+    return value.GetSize() == 0 ? *this : Bytes(field, value);
+}
+
+ProtobufWriter&
 ProtobufWriter::Bytes(uint32_t field, const SharedBytes& value)
 {
     WriteVarint(m_writer, field << 3 | BYTES_TYPE);

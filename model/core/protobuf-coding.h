@@ -53,6 +53,11 @@ class ProtobufWriter
     ProtobufWriter& Number(uint32_t field, uint64_t value);
     ProtobufWriter& NonZero(uint32_t field, uint64_t value); //!< proto3 leaves out zeros
     ProtobufWriter& Bytes(uint32_t field, const SharedBytes& value);
+
+    /// For a single field of type bytes or string, which proto3 leaves out if it is empty. An empty
+    /// message, or an empty item of a repeated field, is written.
+    ProtobufWriter& NonEmpty(uint32_t field, const SharedBytes& value);
+
     SharedBytes Take();
 
   private:

@@ -38,13 +38,13 @@ ShimMessage::Decode(const SharedBytes& bytes)
 SharedBytes
 ShimMessage::Encode() const
 {
-    ProtobufWriter writer;
-    writer.Number(1, static_cast<uint32_t>(type)).Bytes(3, payload).Bytes(4, SharedBytes(txId));
-    if (proposal.GetSize() > 0)
-    {
-        writer.Bytes(5, proposal);
-    }
-    return writer.Bytes(7, SharedBytes(channel)).Take();
+    return ProtobufWriter()
+        .NonZero(1, static_cast<uint32_t>(type))
+        .NonEmpty(3, payload)
+        .NonEmpty(4, SharedBytes(txId))
+        .NonEmpty(5, proposal)
+        .NonEmpty(7, SharedBytes(channel))
+        .Take();
 }
 
 std::string

@@ -21,6 +21,9 @@ namespace iotledger
 /**
  * @brief A message between a peer and a chaincode. Internal.
  *
+ * Here and in all payloads, empty fields must be left out as proto3 does. Go's protobuf 1.3 decodes
+ * a present, empty field as a slice that is not nil, so a contract would find every absent key.
+ *
  * Source: hyperledger/fabric-protos v0.3.7, peer/chaincode_shim.proto, ChaincodeMessage.
  */
 struct ShimMessage

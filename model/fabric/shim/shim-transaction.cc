@@ -23,9 +23,9 @@ SharedBytes
 EncodeResult(const std::string& chaincode, const ChaincodeStub::KeyValue& result)
 {
     return ProtobufWriter()
-        .Bytes(1, SharedBytes(chaincode))
-        .Bytes(2, SharedBytes(result.key))
-        .Bytes(3, SharedBytes(result.value))
+        .NonEmpty(1, SharedBytes(chaincode))
+        .NonEmpty(2, SharedBytes(result.key))
+        .NonEmpty(3, SharedBytes(result.value))
         .Take();
 }
 
@@ -37,8 +37,8 @@ EncodeResult(const ChaincodeStub::KeyModification& result)
                           .NonZero(2, result.timestamp.nanoseconds)
                           .Take();
     return ProtobufWriter()
-        .Bytes(1, SharedBytes(result.txId))
-        .Bytes(2, SharedBytes(result.value))
+        .NonEmpty(1, SharedBytes(result.txId))
+        .NonEmpty(2, SharedBytes(result.value))
         .Bytes(3, time)
         .NonZero(4, result.isDelete ? 1 : 0)
         .Take();
@@ -169,7 +169,7 @@ ShimTransaction::Handle(ShimType type, const ShimFields& request)
             own->states ? own->states->Close() : own->history->Close();
             *own = {};
         }
-        return ProtobufWriter().Bytes(3, SharedBytes(first)).Take();
+        return ProtobufWriter().NonEmpty(3, SharedBytes(first)).Take();
     case ShimType::INVOKE_CHAINCODE:
         return Invoke(request);
     default:
@@ -262,7 +262,7 @@ ShimTransaction::BeginQuery(ChaincodeStub::StateQuery query, const ShimFields& p
     const auto id = std::to_string(m_queries.size());
     m_queries.emplace(id, Query{std::move(page.results), nullptr});
     const auto metadata =
-        ProtobufWriter().NonZero(1, page.count).Bytes(2, SharedBytes(page.bookmark)).Take();
+        ProtobufWriter().NonZero(1, page.count).NonEmpty(2, SharedBytes(page.bookmark)).Take();
     return GetResults(id, query.IsPaginated() ? &metadata : nullptr);
 }
 
@@ -294,7 +294,7 @@ ShimTransaction::GetResults(const std::string& id, const SharedBytes* metadata)
         response.Bytes(1, ProtobufWriter().Bytes(1, result).Take());
     }
     response.NonZero(2, hasMore() ? 1 : 0).Bytes(3, SharedBytes(id));
-    return metadata ? response.Bytes(4, *metadata).Take() : response.Take();
+    return metadata ? response.NonEmpty(4, *metadata).Take() : response.Take();
 }
 
 SharedBytes
@@ -313,8 +313,8 @@ ShimTransaction::Invoke(const ShimFields& spec)
     }
     const auto encoded = ProtobufWriter()
                              .NonZero(1, response.status)
-                             .Bytes(2, SharedBytes(response.message))
-                             .Bytes(3, SharedBytes(response.payload))
+                             .NonEmpty(2, SharedBytes(response.message))
+                             .NonEmpty(3, SharedBytes(response.payload))
                              .Take();
     return ShimMessage{ShimType::COMPLETED, encoded, m_stub.GetTxId(), m_stub.GetChannelId()}
         .Encode();
