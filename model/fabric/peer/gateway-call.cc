@@ -130,7 +130,6 @@ ServedCall::AddDetail(const FabricEndpoint& node, const std::string& message)
 void
 ServedCall::FailWithDetails(GrpcCode code, const std::string& summary, const std::string& message)
 {
-    constexpr uint64_t LARGEST = 60'000; // [B] nghttp2 sends no header block above 64 KiB
     if (m_details.empty())
     {
         Fail(code, message);
@@ -144,7 +143,7 @@ ServedCall::FailWithDetails(GrpcCode code, const std::string& summary, const std
         status.Bytes(3, ProtobufWriter().Bytes(1, type).Bytes(2, detail).Take()); // an Any
     }
     const auto details = status.Take().ToString();
-    const bool fits = EncodeGrpcMessage(summary).size() + details.size() * 4 / 3 <= LARGEST;
+    const bool fits = EncodeGrpcMessage(summary).size() + details.size() * 4 / 3 <= LARGEST_GRPC_STATUS;
     Finish(fits ? GrpcStatus{code, summary, details} : GrpcStatus{code, message});
 }
 

@@ -739,9 +739,10 @@ void
 GrpcConnection::SubmitStatus(GrpcStream& stream, const char* httpStatus)
 {
     const auto code = std::to_string(static_cast<int>(stream.m_status->code));
-    const auto message = EncodeGrpcMessage(stream.m_status->message);
     auto details = EncodeBase64(stream.m_status->details);
     details.erase(details.find_last_not_of('=') + 1); // gRPC, doc/PROTOCOL-HTTP2.md: no padding
+    const auto room = LARGEST_GRPC_STATUS - std::min(details.size(), LARGEST_GRPC_STATUS);
+    const auto message = EncodeGrpcMessage(stream.m_status->message, room);
     std::vector<Http2Header> headers{{"grpc-status", code}, {"grpc-message", message}};
     if (!details.empty())
     {

@@ -86,20 +86,32 @@ DecodeGrpcTimeout(std::string_view text)
 }
 
 std::string
-EncodeGrpcMessage(std::string_view message)
+EncodeGrpcMessage(std::string_view message, std::size_t most)
 {
     static constexpr char DIGITS[] = "0123456789ABCDEF";
     std::string text;
-    for (const char character : message)
+    std::size_t whole = 0; // [B] of the text, up to the character that is being encoded
+    for (std::size_t i = 0; i < message.size(); ++i)
     {
-        const auto byte = static_cast<uint8_t>(character);
-        if (byte >= ' ' && byte <= '~' && byte != '%')
+        const auto byte = static_cast<uint8_t>(message[i]);
+        const bool isInner = i > 0 && i + 1 < message.size();
+        if ((byte & 0xc0) != 0x80)
         {
-            text += character;
+            whole = text.size();
+        }
+        if ((byte > ' ' && byte <= '~' && byte != '%') || (byte == ' ' && isInner))
+        {
+            text += message[i];
         }
         else
         {
             text += {'%', DIGITS[byte >> 4], DIGITS[byte & 0xf]};
+        }
+        if (text.size() > most)
+        {
+            text.resize(whole);
+            text.erase(text.find_last_not_of(' ') + 1);
+            break;
         }
     }
     return text;

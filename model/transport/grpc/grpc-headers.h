@@ -26,9 +26,18 @@ std::string EncodeGrpcTimeout(Time timeout);
 /// @return the time in @p text, a value of grpc-timeout; nothing if it is malformed.
 std::optional<Time> DecodeGrpcTimeout(std::string_view text);
 
-/// @return the value of the trailer grpc-message: printable ASCII as it is, all other bytes and the
-/// percent sign as %XX. Source: gRPC, doc/PROTOCOL-HTTP2.md, Status-Message.
-std::string EncodeGrpcMessage(std::string_view message);
+/// [B] of a status's encoded message and details together. nghttp2, which Node.js also uses, handles
+/// no header block above 64 KiB.
+inline constexpr std::size_t LARGEST_GRPC_STATUS{60'000};
+
+/**
+ * @return the value of the trailer grpc-message: printable ASCII as it is; all other bytes, the
+ * percent sign, and a space at either end as %XX
+ * @param most [B] a longer value ends after the last UTF-8 character that fits
+ *
+ * Source: gRPC, doc/PROTOCOL-HTTP2.md, Status-Message; RFC 9113, 8.2.1 (no space at either end).
+ */
+std::string EncodeGrpcMessage(std::string_view message, std::size_t most = std::string::npos);
 
 /// Undoes EncodeGrpcMessage; what is wrongly encoded is kept as it is.
 std::string DecodeGrpcMessage(std::string_view text);

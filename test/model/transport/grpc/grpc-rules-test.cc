@@ -171,6 +171,14 @@ TEST(GrpcHeaders, MessagesArePercentEncoded)
     EXPECT_EQ(DecodeGrpcMessage("%zz%41"), "%zzA");
 }
 
+// RFC 9113, 8.2.1: a field value must not start or end with whitespace.
+TEST(GrpcHeaders, AMessageHasNoSpaceAtEitherEndAndIsCutBetweenCharacters)
+{
+    EXPECT_EQ(EncodeGrpcMessage("  a b  "), "%20 a b %20");
+    EXPECT_EQ(EncodeGrpcMessage("a \u00e4b", 8), "a %C3%A4");
+    EXPECT_EQ(EncodeGrpcMessage("a \u00e4b", 7), "a");
+}
+
 TEST(GrpcStatus, CodesHaveTheNumbersOfTheStandard)
 {
     EXPECT_EQ(ParseGrpcCode("0"), GrpcCode::OK);
