@@ -17,6 +17,7 @@
 #include "ns3/needed-components.h"
 #include "ns3/nghttp2-version.h"
 #include "ns3/released-defaults.h"
+#include "ns3/run-activity.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/scenario.h"
@@ -527,6 +528,10 @@ PYBIND11_MODULE(_core, m)
     m.def("simulated_seconds",
           &SimulatedClock::GetSeconds,
           "The simulated time of a run in another thread [s].");
+    m.def("activity",
+          &RunActivity::Get,
+          "What a run in another thread is doing while its simulated time stands still, if that "
+          "takes long.");
     m.def(
         "check_nodes",
         [](const std::vector<std::string>& globs,

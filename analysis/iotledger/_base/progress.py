@@ -69,8 +69,10 @@ class TimeLeft:
         return done / (done + rest) if done + rest else 1.0
 
 
-def outlook(left: float | None, simulated: float) -> str:
-    """`, at 12.3 s of simulated time, 7 s left`, as far as that is known."""
+def outlook(left: float | None, simulated: float, activity: str = "") -> str:
+    """`, at 12.3 s of simulated time, 7 s left`, as far as that is known, or else the activity."""
+    if activity:
+        return f", {activity}"
     return (f", at {human(simulated, 's')} of simulated time" if simulated else "") + (
         "" if left is None else f", {human_time(left)} left")
 
@@ -97,10 +99,11 @@ class Progress(Protocol):
         """@p total runs, of which @p kept were finished before; the others take about @p expected seconds."""
 
     def update(self, done: int, failed: int, left: float | None, share: float,
-               simulated: float = 0.0) -> None:
+               simulated: float = 0.0, activity: str = "") -> None:
         """@p done runs have ended well, @p failed badly; @p left seconds to go.
 
         @param simulated time in the simulation of the run that has been under way for longest [s]
+        @param activity of that run while it does not simulate, such as `building chaincode meters`
         """
 
     def end(self) -> None:
@@ -114,7 +117,7 @@ class Silent:
         pass
 
     def update(self, done: int, failed: int, left: float | None, share: float,
-               simulated: float = 0.0) -> None:
+               simulated: float = 0.0, activity: str = "") -> None:
         pass
 
     def end(self) -> None:
@@ -131,6 +134,7 @@ class PlainLines:
         self._kept = 0
         self._shown = (0, 0)
         self._last = 0.0
+        self._activities = {""}  # that have been named
 
     def begin(self, total: int, kept: int, jobs: int, expected: float = 0.0) -> None:
         self._total, self._kept = total, kept
@@ -141,13 +145,15 @@ class PlainLines:
             self._say(foretell(expected, self._advise()))
 
     def update(self, done: int, failed: int, left: float | None, share: float,
-               simulated: float = 0.0) -> None:
+               simulated: float = 0.0, activity: str = "") -> None:
         ended, now = (self._kept + done, failed), time.monotonic()
         complete = sum(ended) == self._total and ended != self._shown
-        if complete or failed > self._shown[1] or now - self._last >= QUIET_SECONDS:
+        is_news = complete or failed > self._shown[1] or activity not in self._activities
+        if is_news or now - self._last >= QUIET_SECONDS:
+            self._activities.add(activity)
             self._shown, self._last = ended, now
             bad = f", {failed} failed" if failed else ""
-            rest = "" if complete else outlook(left, simulated)
+            rest = "" if complete else outlook(left, simulated, activity)
             self._say(f"{ended[0]} of {self._total} {noun(self._total, 'runs')} finished{bad}{rest}")
 
     def end(self) -> None:
@@ -181,9 +187,9 @@ class Bar:
         self._bar.start()
 
     def update(self, done: int, failed: int, left: float | None, share: float,
-               simulated: float = 0.0) -> None:
+               simulated: float = 0.0, activity: str = "") -> None:
         self._bar.update(self._task, completed=share,
-                         counts=self._counts(done, failed) + outlook(left, simulated))
+                         counts=self._counts(done, failed) + outlook(left, simulated, activity))
 
     def end(self) -> None:
         self._bar.stop()
@@ -209,9 +215,9 @@ class Line:
         self.update(0, 0, None, 0.0)
 
     def update(self, done: int, failed: int, left: float | None, share: float,
-               simulated: float = 0.0) -> None:
+               simulated: float = 0.0, activity: str = "") -> None:
         bad = f", {failed} failed" if failed else ""
-        rest = "" if self._kept + done + failed == self._total else outlook(left, simulated)
+        rest = "" if self._kept + done + failed == self._total else outlook(left, simulated, activity)
         text = (f"{'█' * int(share * LINE_BAR):░<{LINE_BAR}} {100 * share:3.0f} % "
                 f"{self._kept + done} of {self._total} {noun(self._total, 'runs')}{bad}{rest}").ljust(len(self._shown))
         if text != self._shown:

@@ -156,18 +156,24 @@ class TrialProgress:
             self._display.begin(total, kept, jobs)
 
     def update(
-        self, done: int, failed: int, left: float | None, share: float, simulated: float = 0.0
+        self,
+        done: int,
+        failed: int,
+        left: float | None,
+        share: float,
+        simulated: float = 0.0,
+        activity: str = "",
     ) -> None:
         elapsed = time.monotonic() - self._began
         if 0 < simulated < self._length:
             share = simulated / self._length
             left = elapsed * (1 / share - 1)
         if self._display:
-            self._display.update(done, failed, left, share, simulated)
+            self._display.update(done, failed, left, share, simulated, activity)
         elif elapsed >= self._next and share < 1:
             self._next = elapsed + min(elapsed, QUIET_SECONDS)
             print(
-                f"still running {self._values}{outlook(left, simulated)}",
+                f"still running {self._values}{outlook(left, simulated, activity)}",
                 file=sys.stderr,
                 flush=True,
             )

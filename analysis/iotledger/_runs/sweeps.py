@@ -369,9 +369,9 @@ def _run_all(tasks: Sequence[Task], costs: Mapping[Task, float], jobs: int, exec
                         failures.append(outcome)
                 elapsed = under_way.elapsed()
                 longest = next(iter(elapsed), None)
+                simulated, activity = under_way.status(longest) if longest else (0.0, "")
                 progress.update(len(tasks) - len(pending) - len(failures), len(failures),
-                                left.seconds(elapsed), left.share_done(elapsed),
-                                under_way.simulated(longest) if longest else 0.0)
+                                left.seconds(elapsed), left.share_done(elapsed), simulated, activity)
     except BaseException:
         wait([future for future in pending if not future.cancel()], STOP_SECONDS)
         raise

@@ -113,13 +113,14 @@ def _run_cut(task: WorkerTask, pipes: Sequence[int]) -> Mapping[str, Any] | None
 
 
 def _report(mark: Path) -> None:
-    """Says in the run's mark how much time it has simulated, and ends this process when its sweep has ended:
-    the mark's folder is gone then."""
+    """Says in the run's mark how much time it has simulated and what else it does, and ends this process when its
+    sweep has ended: the mark's folder is gone then."""
     while True:
         core = sys.modules.get("iotledger._runs.partitions") or sys.modules.get("iotledger._core")
         simulated = getattr(core, "simulated_seconds", float)()
+        activity = getattr(sys.modules.get("iotledger._core"), "activity", str)()
         try:
-            mark.write_text(f"{simulated:.9g}", encoding="utf-8")
+            mark.write_text(f"{simulated:.9g} {activity}".rstrip(), encoding="utf-8")
         except FileNotFoundError:
             os._exit(1)
         except OSError:

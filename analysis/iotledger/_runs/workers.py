@@ -242,9 +242,10 @@ class UnderWay:
                 for mark, began in sorted(self._began.items(), key=lambda entry: entry[1])}
 
     @staticmethod
-    def simulated(task: Task) -> float:
-        """@return how much time one of them has simulated [s], 0 before it says so."""
+    def status(task: Task) -> tuple[float, str]:
+        """@return how much time one of them has simulated [s], 0 before it says so, and its activity."""
         try:
-            return float(task.mark.read_bytes())
+            simulated, _, activity = task.mark.read_text(encoding="utf-8").partition(" ")
+            return float(simulated), activity
         except (OSError, ValueError):  # it has ended, or begins, or is writing
-            return 0.0
+            return 0.0, ""
