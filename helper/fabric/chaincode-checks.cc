@@ -59,6 +59,12 @@ void
 CheckChaincodePrograms(const ScenarioPoint& scenario,
                        const std::vector<OrganizationSpec>& organizations)
 {
+    // With more, the last process would be past the dates that the runtimes can handle.
+    if (const auto* key = "fabric.chaincodeClockSkew";
+        scenario.Find(key) && scenario.GetTime(key) > Days(366))
+    {
+        scenario.Refuse(key, "at most 366 days");
+    }
     std::set<std::pair<std::string, std::string>> processes; // chaincode and owner
     for (const auto& spec : ReadChaincodes(scenario))
     {

@@ -13,6 +13,8 @@
 #include "ns3/chaincode-spec.h"
 #include "ns3/crashable.h"
 #include "ns3/fabric-release.h"
+#include "ns3/peer-machine.h"
+#include "ns3/run-activity.h"
 #include "ns3/run-interruption.h"
 #include "ns3/scenario-point.h"
 #include "ns3/simulation.h"
@@ -35,6 +37,11 @@ namespace
 {
 
 constexpr const char* TIMEOUT_KEY = "fabric.chaincodeTimeout";
+constexpr const char* SKEW_KEY = "fabric.chaincodeClockSkew";
+
+/// [ms] More than a process takes to start, and with 100 processes less than five minutes, which
+/// contracts commonly allow between a transaction's timestamp and their clock.
+constexpr int64_t DEFAULT_CLOCK_SKEW = 3000;
 
 /// @return how messages name a chaincode. A service, and many a folder, is itself called chaincode.
 std::string
@@ -191,16 +198,20 @@ class ChaincodePart : public SimulationPart
         const auto& scenario = m_network.scenario;
         ChaincodeProcess::Settings settings;
         settings.name = spec.name;
-        settings.command = MakeCommand(spec, source);
+        const auto command = MakeCommand(spec, source);
         settings.address = source.text;
         settings.writeBatch = FabricRelease::Get(scenario.GetText("fabric.version")).writeBatch;
         if (scenario.Find(TIMEOUT_KEY))
         {
             settings.timeout = scenario.GetTime(TIMEOUT_KEY).GetSeconds();
         }
+        const auto skew = scenario.Find(SKEW_KEY) ? scenario.GetTime(SKEW_KEY).GetMilliSeconds()
+                                                  : DEFAULT_CLOCK_SKEW;
         Processes byPeer;
-        for (const auto& organization : organizations)
+        int64_t clockAhead = 0; // [ms]
+        for (uint32_t index = 0; index < organizations.size(); ++index)
         {
+            const auto& organization = organizations[index];
             for (uint32_t number = 1; number <= organization.peers; ++number)
             {
                 const auto peer = organization.GetNodeName(number);
@@ -208,6 +219,17 @@ class ChaincodePart : public SimulationPart
                 auto& process = m_processes[spec.name + "." + owner];
                 if (!process)
                 {
+                    settings.command = command;
+                    if (owner != "all")
+                    {
+                        // Endorsers are of different organizations, unless there is only one.
+                        const auto zone =
+                            organizations.size() > 1 ? index + 2 * (number - 1) : number - 1;
+                        settings.command.environment.merge( // the user's variables stay
+                            PeerMachine{owner, zone, clockAhead}.GetEnvironment());
+                        clockAhead += skew;
+                    }
+                    settings.logFile = "logs/" + spec.name + "." + owner + ".log";
                     settings.mspId = organization.GetMspId();
                     settings.title = NameChaincodeInMessages(spec.name) +
                                      (settings.command.arguments.empty() ? " at " + source.text
@@ -233,6 +255,7 @@ class ChaincodePart : public SimulationPart
         {
             if (source.kind == ChaincodeSource::Kind::FOLDER)
             {
+                const RunActivity activity("building " + NameChaincodeInMessages(spec.name));
                 const auto warn = [&](const std::string& text) {
                     m_warnings.emplace(spec.name, text);
                 };
@@ -272,8 +295,8 @@ class ChaincodePart : public SimulationPart
                         function.cpuSeconds.push_back(*usage.cpuSeconds);
                     }
                 },
-                [this, chaincode](const std::string& function, const std::string& text) {
-                    if (m_late.emplace(chaincode, function).second) // each call may have its key
+                [this, chaincode](const std::string& topic, const std::string& text) {
+                    if (m_topics.emplace(chaincode, topic).second) // each call may have its key
                     {
                         m_warnings.emplace(chaincode, text);
                     }
@@ -331,8 +354,8 @@ class ChaincodePart : public SimulationPart
     std::deque<CrashingChaincode> m_crashing;
     std::map<std::pair<std::string, std::string>, Function> m_functions; //!< by chaincode and name
     std::set<std::pair<std::string, std::string>> m_warnings;            //!< chaincodes and texts
-    std::set<std::pair<std::string, std::string>> m_late; //!< chaincodes and functions warned of
-    std::string m_failure;                                //!< the first
+    std::set<std::pair<std::string, std::string>> m_topics; //!< chaincodes and topics warned of
+    std::string m_failure;                                  //!< the first
 };
 
 const ComponentDefinition CHAINCODE_PART(ADD_CHAINCODE_PART,

@@ -6,9 +6,11 @@
 
 #include "chaincode-spec.h"
 
+#include "ns3/caliper-network.h"
 #include "ns3/chaincode-source.h"
 #include "ns3/protobuf-coding.h"
 #include "ns3/scenario-fields.h"
+#include "ns3/scenario-tree.h"
 #include "ns3/text-pattern.h"
 
 #include <algorithm>
@@ -23,22 +25,12 @@ namespace iotledger
 namespace
 {
 
-/// @return the name that a chaincode is installed by: its own, without a module or a folder
-/// and as Fabric allows it.
+/// @return @p text with only the letters that Fabric allows in a name
 std::string
-NameChaincode(const std::string& chaincode)
+MakeChaincodeName(const std::string& text)
 {
-    const ChaincodeSource source(chaincode);
-    if (source.kind == ChaincodeSource::Kind::ADDRESS)
-    {
-        return "chaincode";
-    }
-    const std::filesystem::path path(chaincode);
-    const auto own = source.kind == ChaincodeSource::Kind::FOLDER ? path.filename().string()
-                     : source.IsProgram()                         ? path.stem().string()
-                                          : chaincode.substr(chaincode.rfind(':') + 1);
     std::string name;
-    for (const char letter : own)
+    for (const char letter : text)
     {
         if (std::isalnum(static_cast<unsigned char>(letter)) ||
             (!name.empty() && name.back() != '-'))
@@ -49,16 +41,37 @@ NameChaincode(const std::string& chaincode)
     return name.empty() || name.back() == '-' ? name + "cc" : name;
 }
 
+/// @return the name that a chaincode is installed by: its own, without a module or a folder
+std::string
+NameChaincode(const std::string& chaincode)
+{
+    const ChaincodeSource source(chaincode);
+    if (source.kind == ChaincodeSource::Kind::ADDRESS)
+    {
+        return "chaincode";
+    }
+    const std::filesystem::path path(chaincode);
+    return MakeChaincodeName(source.kind == ChaincodeSource::Kind::FOLDER ? path.filename().string()
+                             : source.IsProgram()                         ? path.stem().string()
+                                                  : chaincode.substr(chaincode.rfind(':') + 1));
+}
+
 /// Source: Hyperledger Fabric v2.4.3, core/chaincode/lifecycle/scc.go.
+bool
+IsChaincodeName(const std::string& name)
+{
+    constexpr std::size_t LONGEST = 249;
+    static const TextPattern allowed("[a-zA-Z0-9]+([-_][a-zA-Z0-9]+)*");
+    static const std::set<std::string> systemChaincodes{"cscc", "escc", "lscc", "qscc", "vscc"};
+    return name.size() <= LONGEST && allowed.Matches(name) && systemChaincodes.count(name) == 0;
+}
+
 void
 CheckChaincodeName(const std::string& name,
                    const ScenarioLocation& location,
                    const std::string& key)
 {
-    constexpr std::size_t LONGEST = 249;
-    static const TextPattern allowed("[a-zA-Z0-9]+([-_][a-zA-Z0-9]+)*");
-    static const std::set<std::string> systemChaincodes{"cscc", "escc", "lscc", "qscc", "vscc"};
-    if (name.size() > LONGEST || !allowed.Matches(name) || systemChaincodes.count(name) > 0)
+    if (!IsChaincodeName(name))
     {
         throw ScenarioError(
             location,
@@ -77,6 +90,10 @@ ReadChaincode(const ScenarioFields& scenario, const std::string& section)
     spec.section = section;
     spec.source = scenario.GetText(spec.GetKey("chaincode"));
     spec.parameters = GetField(*scenario.Find(section), "chaincodeParameters");
+    if (const auto key = spec.GetKey("chaincodeInit"); scenario.Find(key))
+    {
+        spec.init = scenario.GetTexts(key);
+    }
     return spec;
 }
 
@@ -153,12 +170,68 @@ ReadChaincodes(const ScenarioFields& scenario)
 }
 
 void
+ExpandChaincodeName(ScenarioValue& written)
+{
+    static const std::set<std::string> languages{"go",
+                                                 "golang",
+                                                 "javascript",
+                                                 "node",
+                                                 "typescript"};
+    const auto* given = written.FindPath("fabric.chaincode");
+    if (!given || !given->IsScalar() || written.FindPath("fabric.chaincodeName") ||
+        written.Find("serve"))
+    {
+        return;
+    }
+    const auto path =
+        (std::filesystem::path(ResolvePath(given->text, given->location)) / "").parent_path();
+    const auto own = path.filename().string();
+    const auto operations = GetField(GetField(written, "workload"), "operations").entries;
+    const auto callsByName = [&own](const auto& operation) {
+        return GetField(operation.value, "chaincode").text == own;
+    };
+    if (languages.count(own) == 0 || std::any_of(operations.begin(), operations.end(), callsByName))
+    {
+        return;
+    }
+    const auto isFree = [&written](const std::string& name) {
+        return IsChaincodeName(name) && !written.FindPath("fabric.chaincodes." + name);
+    };
+    std::set<std::string> ids;
+    for (const auto& contract :
+         CaliperNetwork::Read(written.FindPath("workload.network")).contracts)
+    {
+        if (isFree(contract.id))
+        {
+            ids.insert(contract.id);
+        }
+    }
+    auto name = ScenarioValue::MakeScalar(
+        ids.size() == 1 ? *ids.begin() : MakeChaincodeName(path.parent_path().filename().string()));
+    name.location = given->location;
+    if (isFree(name.text))
+    {
+        written.PutPath("fabric.chaincodeName", name);
+    }
+}
+
+void
 CheckChaincodes(const ScenarioFields& scenario, const std::vector<OrganizationSpec>& organizations)
 {
     std::vector<std::string> names;
     for (const auto& spec : ReadChaincodes(scenario))
     {
         names.push_back(spec.name);
+        const auto initKey = spec.GetKey("chaincodeInit");
+        if (const auto* written = scenario.FindWritten(initKey);
+            !spec.init && written && written->kind == ScenarioValue::Kind::LIST)
+        {
+            scenario.Refuse(initKey, "at least a function name, such as [Init]", "[]");
+        }
+        if (spec.init && !ChaincodeSource(spec.source).IsProgram())
+        {
+            scenario.Refuse(initKey, "a real chaincode, since only that has an Init", spec.source);
+        }
         if (spec.policy.empty() || IsPolicyGate(spec.policy))
         {
             continue;

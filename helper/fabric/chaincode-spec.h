@@ -10,6 +10,7 @@
 #include "ns3/organization-spec.h"
 #include "ns3/scenario-value.h"
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -29,6 +30,7 @@ struct ChaincodeSpec
     std::string source;       //!< the value of its key `chaincode`
     ScenarioValue parameters; //!< of a plug-in
     std::string policy;       //!< empty: the channel's, which `fabric.policy` sets
+    std::optional<std::vector<std::string>> init; //!< arguments of Init; none: it is not called
 
     std::string GetKey(const std::string& field) const; //!< @return the dotted key of a setting
 
@@ -40,6 +42,11 @@ struct ChaincodeSpec
 /// @return the chaincodes of a scenario, that of `fabric.chaincode` first.
 /// @throws ScenarioError for a name that Fabric refuses, or that two of them have
 std::vector<ChaincodeSpec> ReadChaincodes(const ScenarioFields& scenario);
+
+/// Sets `fabric.chaincodeName` for a folder that is named after its language, such as `go`: to the
+/// one contract of `workload.network` that has no other chaincode, or else to the folder above.
+/// It leaves the name alone if an operation uses it, or if a real application may.
+void ExpandChaincodeName(ScenarioValue& written);
 
 /// Checks the chaincodes' policies, and the chaincodes and endorsers that operations name.
 /// @throws ScenarioError

@@ -113,6 +113,14 @@ DescribeFabric()
         Own("fabric.chaincodeTimeout", Form::TIME, "",
             "Wall-clock timeout for a real chaincode to start, and to answer each call. If the "
             "timeout expires, the run fails. Default: 30s.").AtLeast(Seconds(1)).Optional(),
+        Own("fabric.chaincodeClockSkew", Form::TIME, "",
+            "How far the clock of each process of a real chaincode is ahead of the previous "
+            "process's clock, in whole milliseconds, so that endorsers disagree if the chaincode "
+            "uses its clock. The first process has the real time. Default: 3s.").Optional(),
+        Structure("fabric.chaincodeInit", Shape::TEXTS, "a list of strings such as [init, '100']",
+            "Arguments of a real chaincode's Init (of the shim API), the function name first. An "
+            "administrator calls Init once on each channel before the load, as `peer chaincode "
+            "invoke --isInit` does. Default: Init is not called.").Optional(),
         Own("fabric.startDate", Form::TEXT, "",
             "Simulated calendar time at the start of the run: a date such as 2027-03-01, or a date "
             "and time such as 2027-03-01T08:30:00Z. A time without a zone is UTC. Transaction "
@@ -125,7 +133,8 @@ DescribeFabric()
         Own("fabric.chaincodeName", Form::TEXT, "none",
             "Name under which fabric.chaincode is installed and appears in transactions. none: the "
             "name of the built-in model, plug-in, folder or executable; for an address, the name "
-            "is 'chaincode'."),
+            "is 'chaincode'. If the key is omitted, a folder named after its language, such as go, "
+            "takes the name of the only contract in workload.network, or of its parent folder."),
         Own("fabric.policy", Form::TEXT, "MAJORITY",
             "Endorsement policy: ANY, ALL or MAJORITY of the organizations, or a signature policy "
             "such as AND('Org1MSP.peer', 'Org2MSP.peer')."),
@@ -138,6 +147,9 @@ DescribeFabric()
             "fabric.chaincode.")
             .WithChoices(chaincodes).OrOwn(OWN_CHAINCODES.kind, "chaincodeParameters").Required(),
         OwnParameters("fabric.chaincodes.*.chaincodeParameters", "this chaincode plug-in"),
+        Structure("fabric.chaincodes.*.chaincodeInit", Shape::TEXTS,
+            "a list of strings such as [init, '100']",
+            "Arguments of this chaincode's Init, as in fabric.chaincodeInit.").Optional(),
         Own("fabric.chaincodes.*.policy", Form::TEXT, "",
             "Endorsement policy of this chaincode: ANY, ALL or MAJORITY of the organizations, or a "
             "signature policy. Default: fabric.policy."),

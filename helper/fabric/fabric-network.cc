@@ -294,7 +294,38 @@ FabricNetwork::Define(const std::string& channel,
     {
         request.arguments.emplace_back(deployment.collections);
     }
-    const auto& administrator = m_administrators.at(channel);
+    InvokeAsAdministrator(request, std::move(done));
+}
+
+std::vector<TransactionRequest>
+FabricNetwork::GetInitRequests() const
+{
+    std::vector<TransactionRequest> requests;
+    for (const auto& channel : m_settings.channels)
+    {
+        for (const auto& deployment : m_settings.deployments)
+        {
+            if (deployment.init)
+            {
+                auto& request = requests.emplace_back();
+                request.channel = channel;
+                request.chaincode = deployment.name;
+                request.isInit = true;
+                for (const auto& argument : *deployment.init)
+                {
+                    request.arguments.emplace_back(argument);
+                }
+            }
+        }
+    }
+    return requests;
+}
+
+void
+FabricNetwork::InvokeAsAdministrator(const TransactionRequest& request,
+                                     FabricGatewayClient::Done done)
+{
+    const auto& administrator = m_administrators.at(request.channel);
     const auto insist = [this, request, administrator, done](const TransactionResult& result) {
         if (result.code != GetGrpcCodeName(GrpcCode::FAILED_PRECONDITION))
         {

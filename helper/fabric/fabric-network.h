@@ -24,6 +24,7 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -65,6 +66,8 @@ class FabricNetwork
         /// Its encoded ApplicationPolicy by channel. Without one, the channel's policy applies.
         std::map<std::string, std::string> policies{};
         std::string collections{}; //!< its private data collections, a CollectionConfigPackage
+        /// Arguments of its Init, the function's name first. None: Init is not called.
+        std::optional<std::vector<std::string>> init{};
     };
 
     struct Settings
@@ -194,6 +197,12 @@ class FabricNetwork
     /// Has an administrator send the transactions that define the chaincodes on @p channel.
     /// @param done gets the result of one that failed, or else of the last one
     void Define(const std::string& channel, FabricGatewayClient::Done done);
+
+    /// @return the calls of Init on all channels, to be sent once the chaincodes are defined
+    std::vector<TransactionRequest> GetInitRequests() const;
+
+    /// Has the administrator of the request's channel send it.
+    void InvokeAsAdministrator(const TransactionRequest& request, FabricGatewayClient::Done done);
 
     /// Has its organisation certify the holder of @p identity anew, until @p until in whole
     /// seconds.

@@ -329,6 +329,7 @@ class FabricSection : public Section
         ExpandOrganizations(written);
         written = ResolveConfigtx(written);
         ExpandCaliperNetwork(written);
+        ExpandChaincodeName(written);
         const auto* fabric = written.Find("fabric");
         const auto* organizations = written.FindPath("fabric.organizations");
         if (organizations ? organizations->kind == ScenarioValue::Kind::NOTHING

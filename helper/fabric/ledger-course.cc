@@ -118,6 +118,7 @@ LedgerCourse::CountUnfinishedLoads() const
 void
 LedgerCourse::Start()
 {
+    m_inits = m_network->GetInitRequests();
     m_next = Simulator::Schedule(m_settleTime, &LedgerCourse::BeginDefining, this, 0);
 }
 
@@ -198,10 +199,47 @@ LedgerCourse::AwaitDefinitions()
         Fail("is not defined at every peer");
         return;
     }
-    m_next = Simulator::Schedule(isReady ? m_settleTime : m_retryInterval,
-                                 isReady ? &LedgerCourse::PrepareClients
-                                         : &LedgerCourse::AwaitDefinitions,
-                                 this);
+    if (!isReady)
+    {
+        m_next = Simulator::Schedule(m_retryInterval, &LedgerCourse::AwaitDefinitions, this);
+    }
+    else if (!m_inits.empty())
+    {
+        m_giveUpAt = Simulator::Now() + m_patience;
+        Initialize();
+    }
+    else
+    {
+        m_next = Simulator::Schedule(m_settleTime, &LedgerCourse::PrepareClients, this);
+    }
+}
+
+void
+LedgerCourse::Initialize()
+{
+    m_network->InvokeAsAdministrator(m_inits.front(), [this](const TransactionResult& result) {
+        const Freezer::Scope ofRun;
+        // Once it is endorsed it may be committed, and another attempt would call Init twice.
+        const bool mayRetry = result.code == GetGrpcCodeName(GrpcCode::UNAVAILABLE) &&
+                              result.endorsed.IsStrictlyNegative();
+        if (result.IsSuccess())
+        {
+            m_inits.erase(m_inits.begin());
+            m_giveUpAt = Simulator::Now() + m_patience;
+            m_next = Simulator::ScheduleNow(&LedgerCourse::AwaitDefinitions, this);
+        }
+        else if (mayRetry && Simulator::Now() < m_giveUpAt)
+        {
+            m_next = Simulator::Schedule(m_retryInterval, &LedgerCourse::Initialize, this);
+        }
+        else
+        {
+            m_failure = "Init of the chaincode " + m_inits.front().chaincode + " has failed on " +
+                        m_inits.front().channel + " (" + result.code +
+                        (result.error.empty() ? "" : ", " + result.error) + ")";
+            Simulator::Stop();
+        }
+    });
 }
 
 void

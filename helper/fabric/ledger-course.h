@@ -32,8 +32,8 @@ struct LedgerLoad
 /**
  * @ingroup iot-ledger
  * @brief The order of events of a ledger's run: channels come up, the chaincode is defined on each,
- * clients prepare themselves, the loads begin, and when they have ended the run stops as soon as
- * all peers have committed the same blocks.
+ * and initialized if its deployment says so, clients prepare themselves, the loads begin, and when
+ * they have ended the run stops as soon as all peers have committed the same blocks.
  *
  * An orderer leads soon after the start, but nobody tells a client when. So the client tries to
  * define the chaincode again until it succeeds, or Patience is over.
@@ -78,6 +78,7 @@ class LedgerCourse : public Object
     void BeginDefining(std::size_t channel);
     void Define(std::size_t channel);
     void AwaitDefinitions();
+    void Initialize(); //!< sends the first of m_inits
     void Fail(const std::string& what); //!< stops the run
     void PrepareClients();
     /// Prepares this client, and then the others of its worker one by one, as Caliper does.
@@ -96,6 +97,7 @@ class LedgerCourse : public Object
     FabricNetwork* m_network{nullptr};
     std::vector<LedgerLoad> m_loads;
     std::vector<std::string> m_channels;
+    std::vector<TransactionRequest> m_inits; //!< the calls of Init that are still to be made
     std::function<void()> m_begins;
     std::function<void()> m_givenUp;
     std::function<void()> m_ended;

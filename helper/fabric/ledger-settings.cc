@@ -51,6 +51,7 @@ MakeDeployment(const ChaincodeSpec& spec, const FabricNetwork::Settings& network
 {
     FabricNetwork::Deployment deployment;
     deployment.name = spec.name;
+    deployment.init = spec.init;
     deployment.make = [spec](const std::string& peer) {
         const auto shipped = MakeChaincode(spec.source);
         return shipped ? shipped : OWN_CHAINCODES.Make(spec.source, spec.parameters, peer);

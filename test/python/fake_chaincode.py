@@ -18,11 +18,14 @@ import time
 
 # Types of ChaincodeMessage
 REGISTER = 1
+INIT = 3
+TRANSACTION = 5
 COMPLETED = 6
 ERROR = 7
 GET = 8
 PUT = 9
 DEL = 10
+INVOKE = 11
 KEEPALIVE = 18
 BATCH = 24
 MULTIPLE = 25
@@ -33,6 +36,7 @@ HEADERS = 1
 SETTINGS = 4
 PING = 6
 WINDOW_UPDATE = 8
+LARGEST_FRAME = 16_384
 
 
 def varint(number):
@@ -110,7 +114,9 @@ class Peer:
         return head[3]
 
     def send_bytes(self, message):
-        self.frame(DATA, 0, 1, struct.pack(">BI", 0, len(message)) + message)
+        data = struct.pack(">BI", 0, len(message)) + message
+        for begin in range(0, len(data), LARGEST_FRAME):
+            self.frame(DATA, 0, 1, data[begin : begin + LARGEST_FRAME])
 
     def send(self, kind, payload=b""):
         self.send_bytes(encode((1, kind), (3, payload), *self.names))
@@ -134,6 +140,8 @@ class Peer:
             self.names = [(4, message[4][0]), (7, message[7][0])]
             function, *arguments = decode(message[3][0])[1]
             self.calls += 1
+            if message[1] == [INIT]:
+                print("Init", function, arguments, decode(message[3][0])[3], flush=True)
             answer = self.call(function.decode(), *arguments)
             if answer is not None:
                 self.send(COMPLETED, encode((1, 200), (3, answer)))
@@ -166,6 +174,19 @@ class Peer:
             return repr(self.abilities).encode()
         if function == "ask":
             return self.ask(int(arguments[0]), (1, b"key"))
+        if function == "raw":  # the answer to a request, without txid and channel_id
+            self.send(int(arguments[0]), bytes.fromhex(b"".join(arguments[1:]).decode()))
+            return repr(
+                {tag: values for tag, values in self.receive().items() if tag in (1, 3)}
+            ).encode()
+        if function == "call":
+            inner = encode(*((1, argument) for argument in arguments[1:]))
+            self.send(INVOKE, encode((2, encode((2, arguments[0]))), (3, inner)))
+            answer = self.receive()
+            return self.call("crash") if answer[1] == [TRANSACTION] else answer[3][0]
+        if function.lower() in ("fail", "init"):
+            text = bytes.fromhex(arguments[0].decode()) * int(arguments[1])
+            return self.send(COMPLETED, encode((1, 500), (2, text)))
         if function == "spin":
             end = time.process_time() + float(arguments[0])
             while time.process_time() < end:
@@ -180,6 +201,7 @@ class Peer:
         while function == "chatter":
             self.ask(GET, (1, b"key"))
         if function == "crash":
+            print(*(argument.decode() for argument in arguments))
             print("out of \x1b[31mluck\x1b[0m", flush=True)
             os._exit(7)
         mistakes = {

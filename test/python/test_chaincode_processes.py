@@ -5,6 +5,7 @@
 them.
 """
 
+import ast
 import json
 import os
 import shutil
@@ -18,6 +19,7 @@ from pathlib import Path
 import pytest
 
 import iotledger as il
+from fake_chaincode import decode, encode
 from in_process import call
 from iotledger._find import limit_cost
 from iotledger._results import report
@@ -126,6 +128,197 @@ def test_write_batches_and_multiple_keys_are_offered_from_fabric_3_1():
     assert answers(ledger(version="2.5"), "abilities") == ["{}"]
 
 
+def test_a_peer_leaves_out_empty_fields_as_proto3_does():
+    """The values are those of Fabric v3.1, core/chaincode/handler.go, encoded by the rules of
+    protobuf.dev/programming-guides/field_presence.
+    """
+    collection = b"_implicit_org_Org1MSP"
+    page = encode((1, 5))
+    cases = [  # the type and the fields of a request, and the payload of the RESPONSE
+        (8, [(1, b"absent")], None),  # GET_STATE
+        (8, [(1, b"absent"), (2, collection)], None),
+        (22, [(1, b"absent"), (2, collection)], None),  # GET_PRIVATE_DATA_HASH
+        (20, [(1, b"a")], None),  # GET_STATE_METADATA
+        (20, [(1, b"absent"), (2, collection)], None),
+        (9, [(1, b"b"), (2, b"1")], None),  # PUT_STATE
+        (10, [(1, b"b")], None),  # DEL_STATE
+        (24, [], None),  # WRITE_BATCH_STATE
+        (25, [], None),  # GET_STATE_MULTIPLE, whose repeated field keeps empty items
+        (25, [(1, b"absent"), (1, b"a")], encode((1, b""), (1, b"1"))),
+        (14, [(1, b"x"), (2, b"y")], encode((3, b"0"))),  # GET_STATE_BY_RANGE: only the id
+        (14, [(1, b"x"), (2, b"y"), (3, collection)], encode((3, b"0"))),
+        (14, [(1, b"x"), (2, b"y"), (4, page)], encode((3, b"0"))),
+        (19, [(1, b"absent")], encode((3, b"0"))),  # GET_HISTORY_FOR_KEY
+        (17, [], None),  # QUERY_STATE_CLOSE
+    ]
+    others = [
+        (14, [(1, b"a"), (2, b"b"), (4, page)]),
+        (19, [(1, b"deleted")]),
+        (11, [(2, encode((2, b"other"))), (3, encode((1, b"Noop")))]),  # INVOKE_CHAINCODE
+    ]
+    scenario = ledger(
+        version="3.1", organizations=1, chaincodes={"other": {"chaincode": "key-value"}}
+    )
+    calls = [f"raw {kind} {encode(*fields).hex()}" for kind, fields, *_ in cases + others]
+    found = answers(scenario, "!put a", "!batch deleted", *calls)
+    *replies, last_page, history, invoked = map(ast.literal_eval, found[2:])
+
+    assert replies == [{1: [13], 3: [payload]} if payload else {1: [13]} for *_, payload in cases]
+    assert decode(last_page[3][0])[4] == [encode((1, 1))]  # a count, and no bookmark
+    (result,) = decode(history[3][0])[1]
+    assert set(decode(decode(result)[1][0])) == {1, 3, 4}  # a deletion has no value
+    assert decode(invoked[3][0])[3] == [encode((1, 200))]
+
+
+@pytest.mark.parametrize("fidelity", ["message", "packet"])
+def test_any_error_text_of_a_contract_reaches_the_client(fidelity):
+    texts = [("no such asset: ", 1), (" 100 %\r\n\t\0\u00e4\t", 1), ("\u00e4 ", 40_000)]
+    calls = [
+        f"{kind}fail {text.encode().hex()} {count}" for text, count in texts for kind in ("", "!")
+    ]
+    errors = answers({**ledger(organizations=1), "network": {"fidelity": fidelity}}, *calls)
+
+    for error, (text, count) in zip(
+        errors, (pair for pair in texts for _ in range(2)), strict=True
+    ):
+        assert f"chaincode response 500, {text * min(count, 1000)}" in error
+
+
+def test_init_is_called_once_on_each_channel_before_the_load():
+    scenario = ledger(
+        channels=2,
+        chaincodeInit=["put", "supply"],
+        chaincodes={"other": {"chaincode": str(FAKE), "chaincodeInit": ["put", "own"]}},
+    )
+    values = []
+
+    async def device(node):
+        values.append((await node.evaluate("multiple", "supply", "own")).value)
+        values.append((await node.evaluate("multiple", "supply", "own", chaincode="other")).value)
+
+    result = il.run(scenario, devices={"device": device})
+    log = (result.folder / "logs" / "other.peer1.org2.log").read_text()
+
+    assert values == ["1,", ",1"]
+    assert log == "Init b'put' [b'own'] [1]\n" * 2
+
+
+def test_an_init_that_fails_ends_the_run_and_a_built_in_chaincode_has_none():
+    with pytest.raises(il.RunError, match="Init of the chaincode fake-chaincode has fail.*no luck"):
+        il.run(load("any", chaincodeInit=["fail", b"no luck".hex(), "1"]))
+    with pytest.raises(il.ScenarioError, match="fabric.chaincodeInit: expected a real chaincode"):
+        il.Scenario.of(load("Noop", chaincode="key-value", chaincodeInit=["Init"]))
+    with pytest.raises(il.ScenarioError, match="fabric.chaincodeInit: expected at least a func"):
+        il.Scenario.of(load("any", chaincodeInit=[]))
+
+
+def test_an_operation_named_init_that_fails_gets_a_hint():
+    (warning,) = il.run(load("Init", "21", 1)).manifest["warnings"]
+
+    assert "fabric.chaincodeInit" in warning
+
+
+@pytest.mark.parametrize("sharing", ["per-peer", "shared"])
+def test_a_process_that_ends_fails_its_call_and_is_started_again(sharing):
+    """Fabric v3.1, core/chaincode: Handler.Execute, HandleInvokeChaincode and Launch."""
+    scenario = ledger(
+        organizations=1, chaincodeProcess=sharing, chaincodes={"other": {"chaincode": str(FAKE)}}
+    )
+    before, crashed, after, inner, last = answers(
+        scenario, "who", "!crash", "who", "call other crash", "!put a"
+    )
+
+    assert "error in simulation: failed to execute transaction " in crashed
+    assert crashed.endswith(": error sending: chaincode stream terminated")
+    assert "chaincode response" not in crashed
+    assert after.split()[1] != before.split()[1] and after.split()[2] == "1"
+    assert inner.endswith(": execute failed: error sending: chaincode stream terminated")
+    assert last == ""
+
+
+def test_a_process_that_ends_in_a_call_from_itself_fails_both_calls():
+    scenario = ledger(organizations=1, channels=2, chaincodeName="cc")
+    crashed, after = answers(scenario, "call cc/mychannel2 crash", "who")
+
+    assert crashed.endswith("chaincode stream terminated") and after.endswith(" 1")
+
+
+def test_a_panic_is_warned_of_once_and_the_run_has_results():
+    result = il.run(load("crash", "panic: no luck"))
+    (warning,) = result.manifest["warnings"]
+
+    assert list(result.transactions["code"]) == ["ABORTED"] * 2
+    assert "in crash, it has ended with exit code 7 (panic: no luck)" in warning
+    assert "out of" in (result.folder / warning.split("; see ")[1].split()[0]).read_text()
+
+
+def test_each_peer_has_its_own_environment_unless_the_scenario_sets_it(tmp_path):
+    program = script(
+        tmp_path / "cc",
+        f'echo $HOSTNAME $TZ $IOT_LEDGER_CLOCK_AHEAD_MS >> started.txt; exec "{FAKE}" "$@"',
+    )
+    il.run(load("any", chaincode=program))
+    il.run(
+        load("any", chaincode=program, chaincodeClockSkew="0s", chaincodeParameters={"TZ": "UTC"})
+    )
+
+    assert sorted((tmp_path / "started.txt").read_text().splitlines()) == [
+        "peer1.org1 Etc/GMT+12 0",
+        "peer1.org1 UTC 0",
+        "peer1.org2 Etc/GMT-14 3000",
+        "peer1.org2 UTC 0",
+    ]
+
+
+@pytest.mark.skipif(not shutil.which("go"), reason="needs Go")
+def test_a_go_chaincode_sees_the_clock_the_zone_and_the_name_of_its_peer(tmp_path):
+    folder = tmp_path / "module" / "cc"
+    folder.mkdir(parents=True)
+    (folder.parent / "go.mod").write_text("module example.com/module\n\ngo 1.17\n")
+    (folder / "main.go").write_text(
+        f"""package main
+        import ("os"; "syscall"; "time")
+        func main() {{
+            now := time.Now()
+            name, _ := os.Hostname()
+            _, zone := now.Zone()
+            println(name, zone/3600, now.Unix(), time.Since(now).Abs() < time.Minute)
+            syscall.Exec("{FAKE}", os.Args, os.Environ())
+        }}"""
+    )
+    result = il.run(load("any", chaincode=folder, chaincodeClockSkew="1h"))
+    lines = [path.read_text().split() for path in sorted(result.folder.glob("logs/*.log"))]
+
+    assert [
+        (name, zone, round((int(seconds) - time.time()) / 3600), is_steady)
+        for name, zone, seconds, is_steady in lines
+    ] == [("peer1.org1", "-12", 0, "true"), ("peer1.org2", "14", 1, "true")]
+
+
+def test_the_command_says_that_a_chaincode_is_being_built(tmp_path, monkeypatch):
+    tool(tmp_path, monkeypatch, "npm", "sleep 5; mkdir node_modules")
+    folder = package(tmp_path / "cc", dependencies={"a": "1"})
+    (tmp_path / "s.yaml").write_text(json.dumps(load("any", chaincode=folder)))
+
+    assert "0 of 1 run finished, building chaincode cc\n" in call("run", "s.yaml", cwd=tmp_path)[1]
+
+
+def test_a_folder_that_is_named_after_its_language_gets_a_better_name(tmp_path):
+    scenario = load("any", chaincode=package(tmp_path / "small bank" / "node"))
+    assert il.Scenario.of(scenario).get("fabric.chaincodeName") == "small-bank"
+
+    scenario["workload"]["network"] = {
+        "channels": [{"channelName": "mychannel", "contracts": [{"id": "bank"}]}],
+        "organizations": [
+            {"mspid": "Org1MSP", "identities": {"certificates": [{"name": "User1"}]}}
+        ],
+    }
+    assert il.Scenario.of(scenario).get("fabric.chaincodeName") == "bank"
+
+    scenario["workload"]["operations"]["call"]["chaincode"] = "node"
+    assert il.Scenario.of(scenario).get("fabric.chaincodeName") == "none"
+
+
 def test_errors_are_worded_as_in_the_handler_of_a_peer():
     late, purge, error = answers(ledger(), "ask 16", "ask 23", "error")
 
@@ -215,7 +408,6 @@ def test_the_real_cpu_time_of_a_function_does_not_change_the_simulated_one():
 @pytest.mark.parametrize(
     "function, reason",
     [
-        ("crash", "has ended with exit code 7\nout of luck$"),
         ("garbage", "not gRPC"),
         ("no-message", "no ChaincodeMessage"),
         ("register", "type REGISTER"),
@@ -249,11 +441,12 @@ def test_an_address_at_which_nothing_listens_ends_the_run():
             il.run(load("any", chaincode=f"127.0.0.1:{reserved.getsockname()[1]}"))
 
 
-def test_the_command_prints_the_log_of_a_crashed_chaincode_and_keeps_it(tmp_path):
-    (tmp_path / "s.yaml").write_text(json.dumps(load("crash")))
+def test_the_command_prints_the_log_of_a_chaincode_that_does_not_start_and_keeps_it(tmp_path):
+    program = script(tmp_path / "cc", r"printf 'out of \033[31mluck'; exit 7")
+    (tmp_path / "s.yaml").write_text(json.dumps(load("any", chaincode=program)))
     _, said, code = call("run", "s.yaml", "--out", "out", cwd=tmp_path)
 
-    assert code == 1 and "out of luck" in said and "in crash: it has ended" in said
+    assert code == 1 and "out of luck" in said and "at its start: it has ended" in said
     assert "out of luck" in (tmp_path / "out" / "0001" / "run1-stderr.txt").read_text()
 
 
@@ -308,6 +501,11 @@ def test_what_is_no_chaincode_is_refused_when_the_scenario_is_read(tmp_path, val
         il.ScenarioError, match=f"s.yaml:1: fabric.chaincode: expected a chaincode's folder.*{hint}"
     ):
         il.Scenario.load(tmp_path / "s.yaml")
+
+
+def test_a_clock_skew_of_years_is_refused():
+    with pytest.raises(il.ScenarioError, match="chaincodeClockSkew: expected at most 366 days"):
+        il.Scenario.of(load("any", chaincodeClockSkew="9000h"))
 
 
 def test_too_many_processes_are_refused():
@@ -543,7 +741,7 @@ def test_a_folder_with_go_mod_is_built_by_go(tmp_path, monkeypatch, mode):
     (tmp_path / "cc" / "go.mod").write_text("module cc\n")
 
     assert answers(ledger(tmp_path / "cc"), "variable CHAINCODE_ID") == ["cc:1.0"]
-    assert calls.read_text().startswith(f"build -mod={mode} ")
+    assert f"\nbuild -mod={mode} " in calls.read_text()
 
 
 def test_a_go_package_is_built_in_its_module_and_the_result_keeps_the_module(tmp_path, monkeypatch):
@@ -557,7 +755,7 @@ def test_a_go_package_is_built_in_its_module_and_the_result_keeps_the_module(tmp
     (copy,) = result.folder.glob("inputs/*/project")
     assert (copy / "contract" / "rules.go").exists() and not (copy / "vendor").exists()
     shutil.rmtree(module)
-    assert set(il.run(result.folder / "scenario.yaml").transactions["code"]) == {"VALID"}
+    assert answers(ledger(copy / "cmd" / "cc"), "variable CHAINCODE_ID") == ["cc:1.0"]
 
 
 @pytest.mark.parametrize("bad", ["./absent", "./below", "nonsense"])

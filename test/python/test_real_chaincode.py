@@ -5,6 +5,8 @@
 Node.js.
 """
 
+import contextlib
+import datetime
 import hashlib
 import json
 import os
@@ -292,8 +294,9 @@ def test_only_couchdb_refuses_the_empty_key_that_the_shim_for_node_lets_pass(exa
     assert "Empty string is not supported as a key by couchdb" in couch[0].error
 
 
-@needs_node
-def test_a_contract_that_runs_as_a_service_is_reached_at_its_address(examples):
+@contextlib.contextmanager
+def service_of(folder):
+    """Runs a contract as a service, and yields its port."""
     with socket.create_server(("127.0.0.1", 0)) as probe:
         port = probe.getsockname()[1]
     arguments = [
@@ -302,17 +305,20 @@ def test_a_contract_that_runs_as_a_service_is_reached_at_its_address(examples):
         f"--chaincode-address=127.0.0.1:{port}",
         "--chaincode-id=cc",
     ]
-    with subprocess.Popen(
-        arguments, cwd=examples / "key-value", stdout=subprocess.PIPE, text=True
-    ) as service:
+    with subprocess.Popen(arguments, cwd=folder, stdout=subprocess.PIPE, text=True) as service:
         try:
             next(line for line in service.stdout if "Bootstrap process completed" in line)
-            counts = [
-                run(f"{host}:{port}", [("Count",)])[0][0].value
-                for host in ("127.0.0.1", "localhost")
-            ]
+            yield port
         finally:
             service.kill()
+
+
+@needs_node
+def test_a_contract_that_runs_as_a_service_is_reached_at_its_address(examples):
+    with service_of(examples / "key-value") as port:
+        counts = [
+            run(f"{host}:{port}", [("Count",)])[0][0].value for host in ("127.0.0.1", "localhost")
+        ]
 
     assert counts == ["1", "2"]
 
@@ -327,6 +333,54 @@ def test_a_program_that_listens_instead_of_dialing_is_recognized(examples):
     program.chmod(0o755)
 
     assert run(program, [("!Put", "a", "1"), ("Get", "a")], organizations=1)[0][1].value == "1"
+
+
+MACHINE_CONTRACT = """
+const { Contract } = require('fabric-contract-api');
+const { X509Certificate } = require('crypto');
+class Machine extends Contract {
+    Seconds() { return Math.floor(Date.now() / 1000); }
+    Day() { return new Date().toDateString(); }
+    Text() { return Date(); }
+    Host() { return require('os').hostname(); }
+    Timestamp(ctx) { return ctx.stub.getDateTimestamp().toISOString(); }
+    IsValid(ctx) {
+        const { validFrom, validTo } = new X509Certificate(ctx.clientIdentity.getIDBytes());
+        return new Date(validFrom) < new Date() && new Date() < new Date(validTo);
+    }
+    IsDate() {
+        class Own extends Date {}
+        return new Own() instanceof Own && new Date(0).constructor === Date && +new Date(0) === 0;
+    }
+}
+module.exports.contracts = [Machine];
+"""
+
+
+@needs_node
+def test_endorsers_disagree_on_their_machines_but_not_on_the_transaction(examples):
+    (examples / "meters" / "index.js").write_text(MACHINE_CONTRACT)
+    functions = ["Seconds", "Day", "Text", "Host", "Timestamp", "IsValid", "IsDate"]
+    ends, result = run(
+        examples / "meters",
+        [(f"!{function}",) for function in functions],
+        startDate=datetime.date.today().isoformat(),
+    )
+
+    assert [end.code for end in ends] == ["ABORTED"] * 4 + ["VALID"] * 3
+    assert [end.value for end in ends[5:]] == ["true", "true"]
+    assert set(result.disagreements["function"]) == set(functions[:4])
+
+
+@needs_node
+def test_a_service_that_ends_fails_its_calls_but_not_the_run(examples):
+    source = examples / "meters" / "index.js"
+    source.write_text(MACHINE_CONTRACT.replace("Text() {", "Text() { process.exit(1);"))
+    with service_of(examples / "meters") as port:
+        ends, _ = run(f"127.0.0.1:{port}", [("Text",), ("Day",)], organizations=1)
+
+    assert ends[0].error.endswith("chaincode stream terminated")
+    assert "could not launch chaincode" in ends[1].error
 
 
 @needs_node

@@ -94,9 +94,10 @@ class Disagreements(Subject):
         note = (
             "Each endorser executes a proposal independently. If two endorsers read the same state "
             "and get different results, the chaincode function is not deterministic. Typical "
-            "causes are the clock, random numbers and global variables. A disagreement caused by "
-            "different block heights is not a bug in the chaincode: one peer had already committed "
-            "a change to a key that both peers read. Counts are summed over all repetitions."
+            "causes are the clock, the time zone, random numbers and global variables. A "
+            "disagreement caused by different block heights is not a bug in the chaincode: one "
+            "peer had already committed a change to a key that both peers read. Counts are summed "
+            "over all repetitions."
         )
         if more := len(rows[MOST_SHOWN:]):
             note += f" disagreements.csv has {more:,} more {noun(more, 'cases')}."

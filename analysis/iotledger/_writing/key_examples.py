@@ -66,6 +66,8 @@ WRITTEN = {
     "organizations[].policies": "{ Writers: \"OR('Org1MSP.admin')\" }",
     "fabric.channel": "readings",
     "fabric.chaincodeName": "assets",
+    "fabric.chaincodeClockSkew": "25h",
+    "chaincodeInit": "[init, '100']",
     "fabric.policy": "AND('Org1MSP.peer', 'Org2MSP.peer')",
     "fabric.chaincodes": "{ store: { chaincode: key-value } }",
     "chaincodes.*.policy": "ANY",

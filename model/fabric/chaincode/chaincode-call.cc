@@ -189,6 +189,11 @@ ChaincodeCall::Run(bool isInit, std::string& failure)
         auto& chaincode = *installed->second.chaincode;
         response = isInit ? chaincode.Init(*this) : chaincode.Invoke(*this);
     }
+    catch (const ChaincodeUnreachable&)
+    {
+        m_transaction.running.erase(instance);
+        throw;
+    }
     catch (const ChaincodeError& error)
     {
         response = ChaincodeResponse::Error(error.GetMessage());
@@ -548,19 +553,28 @@ ChaincodeCall::InvokeChaincode(const std::string& name, const std::vector<std::s
     const auto called = name.substr(0, name.find_first_of(":/"));
     const auto slash = name.find('/');
     const auto channel = slash == std::string::npos ? "" : name.substr(slash + 1);
-    if (!channel.empty() && channel != GetChannelId())
+    try
     {
-        response = InvokeOnChannel(channel, called, args, failure);
+        if (!channel.empty() && channel != GetChannelId())
+        {
+            response = InvokeOnChannel(channel, called, args, failure);
+        }
+        // core/chaincode/handler.go, checkACL: a caller without access learns nothing of the
+        // chaincode.
+        else if (called != LifecycleChaincode::NAME && isAllowed &&
+                 !isAllowed(CHAINCODE_TO_CHAINCODE))
+        {
+            failure = std::string("failed evaluating policy on signed data for ") +
+                      CHAINCODE_TO_CHAINCODE;
+        }
+        else
+        {
+            response = ChaincodeCall(m_transaction, called, args).Run(false, failure);
+        }
     }
-    // core/chaincode/handler.go, checkACL: a caller without access learns nothing of the chaincode.
-    else if (called != LifecycleChaincode::NAME && isAllowed && !isAllowed(CHAINCODE_TO_CHAINCODE))
+    catch (const ChaincodeUnreachable& error)
     {
-        failure =
-            std::string("failed evaluating policy on signed data for ") + CHAINCODE_TO_CHAINCODE;
-    }
-    else
-    {
-        response = ChaincodeCall(m_transaction, called, args).Run(false, failure);
+        failure = std::string("execute failed: ") + error.what();
     }
     if (!failure.empty())
     {

@@ -13,6 +13,7 @@
 #include <functional>
 #include <map>
 #include <set>
+#include <stdexcept>
 #include <string>
 #include <vector>
 
@@ -40,6 +41,14 @@ struct ChaincodeTransaction
     std::map<PrivateSimulator::Name, CollectionAccess> access{}; //!< of the collections so far
 };
 
+/// A chaincode throws this if the peer gets no response from it. what() is the peer's reason, such
+/// as "error sending: chaincode stream terminated". Internal.
+class ChaincodeUnreachable : public std::runtime_error
+{
+  public:
+    using std::runtime_error::runtime_error;
+};
+
 /**
  * @brief The stub that a chaincode gets for one call. Internal.
  *
@@ -56,6 +65,7 @@ class ChaincodeCall : public ChaincodeStub
      * Reads the definition, then runs the chaincode.
      *
      * @param failure receives the peer's reason if the chaincode could not be run at all
+     * @throws ChaincodeUnreachable
      */
     ChaincodeResponse Run(bool isInit, std::string& failure);
 

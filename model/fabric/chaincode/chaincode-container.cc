@@ -45,17 +45,28 @@ ChaincodeContainer::Execute(const Proposal& proposal) const
 {
     auto transaction = Begin(proposal);
     ChaincodeCall call(transaction, proposal.chaincode, proposal.arguments);
-    std::string failure;
-    auto response = call.Run(proposal.isInit, failure);
+    ChaincodeResponse response;
     Result result;
-    if (!failure.empty())
+    try // the messages are those of core/endorser/endorser.go
+    {
+        std::string failure;
+        response = call.Run(proposal.isInit, failure);
+        if (!failure.empty())
+        {
+            result.message = "make sure the chaincode " + proposal.chaincode +
+                             " has been successfully defined on channel " + proposal.channel +
+                             " and try again: " + failure;
+        }
+    }
+    catch (const ChaincodeUnreachable& error)
+    {
+        result.message = "error in simulation: failed to execute transaction " + proposal.txId +
+                         ": " + error.what();
+    }
+    if (!result.message.empty())
     {
         result.isFound = false;
         result.status = ChaincodeResponse::ERROR;
-        // core/endorser/endorser.go
-        result.message = "make sure the chaincode " + proposal.chaincode +
-                         " has been successfully defined on channel " + proposal.channel +
-                         " and try again: " + failure;
         return result;
     }
     result.status = response.status;

@@ -80,6 +80,7 @@ FabricTransaction::MakeSignedProposal()
     fields.chaincode = m_request.chaincode;
     fields.arguments = m_request.arguments;
     fields.transient = m_request.transient;
+    fields.isInit = m_request.isInit;
     fields.creator = m_signer->GetIdentity().Serialize();
     const auto nonce =
         m_client->m_environment.crypto->GetRandomBytes().Take(FabricSigner::NONCE_SIZE);

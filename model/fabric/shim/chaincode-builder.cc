@@ -6,6 +6,8 @@
 
 #include "chaincode-builder.h"
 
+#include "peer-machine.h"
+
 #include <algorithm>
 #include <charconv>
 #include <cstdlib>
@@ -27,6 +29,7 @@ namespace
 
 constexpr double BUILD_LIMIT = 900; //!< [s] three times a peer's chaincode.installTimeout
 constexpr const char* BUILD_FAILED = ".iot-ledger-build-failed"; //!< a mark in an entry
+constexpr const char* PRELOAD = ".iot-ledger-machine.cjs";       //!< in an entry for Node.js
 
 // fabric-contract-api 2.5.8 accepts this release of class-transformer, but calls two functions that
 // it lacks. Then every function of a contract that returns an object fails.
@@ -272,7 +275,35 @@ ChaincodeBuilder::BuildGo() const
     fs::create_directories(entry);
     const auto program = (entry / "chaincode").string();
     const auto* mode = m_folder.Has("vendor") ? "-mod=vendor" : "-mod=readonly";
-    Run({{"go", "build", mode, "-buildvcs=false", "-o", program, package}, m_folder.GetPath()});
+    const auto build = [&](const std::string& overlay) {
+        Run({{"go",
+              "build",
+              mode,
+              "-buildvcs=false",
+              "-o",
+              program,
+              "-overlay=" + overlay,
+              package},
+             m_folder.GetPath()});
+    };
+    const auto printed = Run({{"go", "env", "GOROOT"}, m_folder.GetPath()});
+    const auto overlay =
+        PeerMachine::WriteGoOverlay(printed.substr(printed.rfind('\n') + 1), entry);
+    if (!overlay.empty())
+    {
+        try
+        {
+            build(overlay);
+            return {{program}, entry};
+        }
+        catch (const ProgramError&) // if the contract is at fault, the next build says so
+        {
+            m_watch();
+        }
+    }
+    build("");
+    m_warned("its peers share one clock and one host name, because this installation of Go cannot "
+             "build it with `-overlay` for the packages time and os");
     return {{program}, entry};
 }
 
@@ -293,9 +324,11 @@ ChaincodeBuilder::BuildNode() const
         });
         modules /= "node_modules";
     }
-    const auto name = m_folder.GetFingerprint(m_folder.GetFiles(), modules);
+    const auto name =
+        m_folder.GetFingerprint(m_folder.GetFiles(), modules.string() + PeerMachine::NODE_PRELOAD);
     const auto folder = Provide("node-" + name, [&](const Path& entry) {
         m_folder.CopyTo(entry);
+        std::ofstream(entry / PRELOAD) << PeerMachine::NODE_PRELOAD;
         if (!modules.empty())
         {
             LinkModules(modules, entry / "node_modules");
@@ -355,7 +388,9 @@ ChaincodeBuilder::BuildNode() const
         }
         script = hasServer ? "node server.js" : "fabric-chaincode-node start";
     }
-    return {{"/bin/sh", "-c", script + " \"$@\"", "sh"},
+    const auto preload = R"(export NODE_OPTIONS="--require \"$PWD/)" + std::string(PRELOAD) +
+                         R"(\" $NODE_OPTIONS"; )";
+    return {{"/bin/sh", "-c", preload + script + " \"$@\"", "sh"},
             folder,
             {{"PATH", (folder / "node_modules/.bin").string() + ":" + GetVariable("PATH")},
              {"npm_package_name", FindJsonText(package.json, "/name")},
@@ -427,7 +462,7 @@ ChaincodeBuilder::Lock(const Path& entry) const
     return file;
 }
 
-void
+std::string
 ChaincodeBuilder::Run(const ProgramCommand& command) const
 {
     const auto failure = "cannot be built: `" + command.arguments[0] + " " + command.arguments[1] +
@@ -445,7 +480,9 @@ ChaincodeBuilder::Run(const ProgramCommand& command) const
     {
         throw ProgramError(failure + "ended with " + tool.GetEnd() + "\n" + log.GetTail());
     }
+    return log.GetTail();
 }
 
 } // namespace iotledger
 } // namespace ns3
+

@@ -25,7 +25,7 @@ namespace iotledger
  * It works in the folder `chaincode` of $IOT_LEDGER_CACHE, by default ~/.cache/iot-ledger. Each
  * entry there is named by a fingerprint of what it is made from, and has a lock, so that several
  * runs can start at once. npm's packages have an entry of their own, which outlasts edits of the
- * contract.
+ * contract. What it builds takes its clock and its host name from a PeerMachine.
  *
  * Source: fabric-chaincode-node, docker/fabric-nodeenv/build.sh (npm ci or npm install);
  * fabric-samples, test-network/scripts/packageCC.sh (npm run build); Hyperledger Fabric v3.1.4,
@@ -57,7 +57,7 @@ class ChaincodeBuilder
     Path Provide(const std::string& name, const std::function<void(const Path&)>& make) const;
 
     FileDescriptor Lock(const Path& entry) const;
-    void Run(const ProgramCommand& command) const;
+    std::string Run(const ProgramCommand& command) const; //!< @return the end of its output
 
     ChaincodeFolder m_folder;
     std::function<void()> m_watch;

@@ -9,11 +9,14 @@
 #include "shim-stream.h"
 #include "shim-transaction.h"
 
+#include "ns3/chaincode-call.h"
+
 #include <algorithm>
 #include <cmath>
 #include <cstdlib>
 #include <filesystem>
 #include <sstream>
+#include <strings.h>
 
 namespace ns3
 {
@@ -153,8 +156,19 @@ ChaincodeProcess::Start()
     {
         Try(nullptr, [this] {
             const auto wait = BeginWait("has not registered with its peer", m_settings.timeout);
-            Launch(wait);
-            Register(wait);
+            try
+            {
+                Launch(wait);
+                Register(wait);
+            }
+            catch (const ProgramEnded&)
+            {
+                if (m_losses == 0 || !m_settings.command.arguments.empty())
+                {
+                    throw;
+                }
+                m_stream.reset(); // a service that has ended may still come back
+            }
         });
     }
 }
@@ -208,48 +222,91 @@ ChaincodeProcess::Try(const std::string* function, const std::function<void()>& 
     }
     catch (const std::exception& error)
     {
-        std::string reason = error.what();
-        // A process that dies closes its connection first, and may not have printed all yet.
-        for (int step = 0; m_process && m_process->GetEnd().empty() && step < 10; ++step)
-        {
-            std::this_thread::sleep_for(RealWait::STEP);
-        }
-        const bool hasEnded = m_process && !m_process->GetEnd().empty();
-        if (hasEnded)
-        {
-            reason = "has ended with " + m_process->GetEnd();
-        }
         m_hasFailed = true;
-        m_process.reset(); // the stream stays: a call further up may be using it
-        const auto log = NameSourceFiles(m_log ? m_log->GetTail() : "",
-                                         m_settings.command.folder,
-                                         m_settings.address);
-        if (const auto line = FindErrorLine(log); hasEnded && !line.empty())
-        {
-            reason += " (" + line + ")";
-        }
+        const auto [reason, log] = Conclude(error.what());
         m_callbacks.failed(m_settings.title + ", " +
                            (function ? "in " + ShowInLine(*function) : "at its start") + ": it " +
-                           reason + (m_lateRequest.empty() ? "" : "; before, " + m_lateRequest) +
-                           (log.empty() ? "" : "\n" + log));
+                           reason + (log.empty() ? "" : "\n" + log));
     }
     return !m_hasFailed;
+}
+
+std::pair<std::string, std::string>
+ChaincodeProcess::Conclude(std::string reason)
+{
+    // A process that dies closes its connection first, and may not have printed all yet.
+    for (int step = 0; m_process && m_process->GetEnd().empty() && step < 10; ++step)
+    {
+        std::this_thread::sleep_for(RealWait::STEP);
+    }
+    const auto end = m_process ? m_process->GetEnd() : "";
+    m_process.reset();
+    const auto log = NameSourceFiles(m_log ? m_log->GetTail(m_logBegin) : "",
+                                     m_settings.command.folder,
+                                     m_settings.address);
+    if (!end.empty())
+    {
+        const auto line = FindErrorLine(log);
+        reason = "has ended with " + end + (line.empty() ? "" : " (" + line + ")");
+    }
+    const auto late = std::exchange(m_lateRequest, "");
+    return {reason + (late.empty() ? "" : "; before, " + late), log};
+}
+
+void
+ChaincodeProcess::Recover(const std::string& when, const std::string& reason)
+{
+    const auto [end, log] = Conclude(reason);
+    ++m_losses;
+    m_unsettled.clear();
+    Stop();
+    const auto* next = m_settings.command.arguments.empty() ? "connects to it" : "starts it";
+    m_callbacks.warned(
+        "ended " + when,
+        when + ", it " + end + "; the peer " + next + " again at the next call" +
+            (log.empty() ? "" : "; see " + m_settings.logFile + " in the run's folder"));
 }
 
 ChaincodeResponse
 ChaincodeProcess::Execute(ChaincodeStub& stub, bool isInit)
 {
+    if (m_process && !m_process->GetEnd().empty())
+    {
+        Recover("between two calls", "has ended");
+    }
     Start();
+    if (!m_stream)
+    {
+        throw ChaincodeUnreachable("could not launch chaincode " + m_settings.name + ":1.0");
+    }
     const auto function = stub.GetFunction();
-    ChaincodeResponse response;
-    return Try(&function, [&] { response = Converse(stub, isInit); })
-               ? response
-               : ChaincodeResponse::Error("error in simulation: failed to execute transaction " +
-                                          stub.GetTxId() +
-                                          ": error sending: chaincode stream terminated");
+    std::optional<ChaincodeResponse> response;
+    Try(&function, [&] {
+        try
+        {
+            response = Converse(stub, isInit);
+        }
+        catch (const ProgramEnded& error)
+        {
+            Recover("in " + ShowInLine(function), error.what());
+        }
+    });
+    if (!response)
+    {
+        throw ChaincodeUnreachable("error sending: chaincode stream terminated");
+    }
+    if (!isInit && response->status >= ChaincodeResponse::ERROR_THRESHOLD &&
+        strcasecmp(function.c_str(), "Init") == 0)
+    {
+        m_callbacks.warned("init",
+                           "the call " + function +
+                               " has failed in Invoke, as an ordinary function; to call the shim "
+                               "API's Init, give its arguments in fabric.chaincodeInit");
+    }
+    return std::move(*response);
 }
 
-ChaincodeResponse
+std::optional<ChaincodeResponse>
 ChaincodeProcess::Converse(ChaincodeStub& stub, bool isInit)
 {
     using Type = ShimMessage::Type;
@@ -273,7 +330,13 @@ ChaincodeProcess::Converse(ChaincodeStub& stub, bool isInit)
         }
         else if (!isLast)
         {
-            m_stream->Send(transaction.Answer(message).Encode());
+            const auto losses = m_losses;
+            const auto answer = transaction.Answer(message); // may call this process again
+            if (m_hasFailed || m_losses != losses)
+            {
+                return std::nullopt;
+            }
+            m_stream->Send(answer.Encode());
         }
         else
         {
@@ -311,7 +374,7 @@ ChaincodeProcess::HandleStray(const ShimMessage& message)
         m_lateRequest = "it sent " + message.GetTypeName() + NameRequestedKey(message) +
                         " after its function " + function + (function.empty() ? "" : " ") +
                         "had returned (is an await missing?)";
-        m_callbacks.warned(function, m_lateRequest);
+        m_callbacks.warned("late " + function, m_lateRequest);
         m_stream->Send(message.Refuse("no ledger context").Encode());
     }
     else if (message.type != Type::COMPLETED && message.type != Type::ERROR &&
@@ -343,7 +406,7 @@ ChaincodeProcess::BeginWait(const std::string& late, double limit)
                 m_callbacks.watch();
                 if (m_process && !m_process->GetEnd().empty())
                 {
-                    throw ProgramError("has ended");
+                    throw ProgramEnded("has ended");
                 }
             }};
 }
@@ -356,7 +419,7 @@ ChaincodeProcess::Launch(const RealWait& wait)
         auto socket = LoopbackSocket::Connect(m_settings.address);
         if (!socket)
         {
-            throw ProgramError("does not listen there; start it as a service first");
+            throw ProgramEnded("does not listen there; start it as a service first");
         }
         m_stream = std::make_unique<ShimStream>(std::move(*socket), false);
         return;
@@ -382,7 +445,8 @@ ChaincodeProcess::Launch(const RealWait& wait)
     {
         command.environment.emplace("CORE_CHAINCODE_LOGGING_LEVEL", "WARNING");
     }
-    m_process = std::make_unique<ChildProcess>(command, m_log ? *m_log : m_log.emplace());
+    m_logBegin = (m_log ? *m_log : m_log.emplace()).GetSize();
+    m_process = std::make_unique<ChildProcess>(command, *m_log);
     while (!m_stream)
     {
         if (auto dialed = peer.Await() ? peer.Accept() : std::nullopt)

@@ -30,7 +30,9 @@ struct ShimMessage;
  * @brief A real chaincode, which a process of the machine that simulates executes. Internal.
  *
  * A call blocks until the process has answered, so no simulated time passes. ShimTransaction
- * answers its requests. The process is started at the first call.
+ * answers its requests. The process is started at the first call. If it ends during a call, as
+ * after a panic, that call fails with ChaincodeUnreachable, and the next call starts another
+ * process.
  *
  * It gets the environment and the argument both of a chaincode that dials its peer and of a
  * chaincode as a service. It is whichever it turns out to be.
@@ -38,6 +40,8 @@ struct ShimMessage;
  * Source: Hyperledger Fabric v3.1.4, core/chaincode/handler.go (registration) and
  * core/container/dockercontroller (environment); fabric-samples, test-network/scripts/
  * deployCCAAS.sh (environment of a service).
+ * Left out: the time that a peer needs for the start, and the failure of other calls that are under
+ * way in simulated time when the process ends.
  */
 class ChaincodeProcess : public Chaincode
 {
@@ -51,6 +55,7 @@ class ChaincodeProcess : public Chaincode
         std::string mspId;      //!< of its peer
         uint32_t writeBatch{1}; //!< as in FabricRelease
         double timeout{30};     //!< [s] of real time, to start and for each call
+        std::string logFile{};  //!< where warnings say that its output is
     };
 
     /// What a call has taken of the real machine.
@@ -66,8 +71,8 @@ class ChaincodeProcess : public Chaincode
         std::function<void()> watch; //!< during long waits; may throw a ProgramError to end them
         std::function<void(const Usage& usage)> used;
 
-        /// A function has made a request after its end. @param function empty: it is not known
-        std::function<void(const std::string& function, const std::string& text)> warned;
+        /// @param topic is the same for warnings of one kind about one function
+        std::function<void(const std::string& topic, const std::string& text)> warned;
 
         /// The process is of no use any more. The text is a line, followed by the end of its log.
         std::function<void(const std::string& text)> failed;
@@ -93,8 +98,19 @@ class ChaincodeProcess : public Chaincode
     /// @param function that is called; null: the process starts
     bool Try(const std::string* function, const std::function<void()>& work);
 
+    /// Kills the process, unless it ends by itself.
+    /// @return what has happened, from @p reason or else from its end, and the end of its log
+    std::pair<std::string, std::string> Conclude(std::string reason);
+
+    /// Prepares the next start after the process has ended by itself, and warns of that.
+    /// @param when such as "in Transfer" @param reason as ProgramEnded has it
+    void Recover(const std::string& when, const std::string& reason);
+
     ChaincodeResponse Execute(ChaincodeStub& stub, bool isInit);
-    ChaincodeResponse Converse(ChaincodeStub& stub, bool isInit);
+
+    /// @return none if the process was lost in a call that this one has made
+    std::optional<ChaincodeResponse> Converse(ChaincodeStub& stub, bool isInit);
+
     void HandleStray(const ShimMessage& message); //!< which is no part of a call that goes on
     void Settle(const RealWait& wait);            //!< handles what earlier calls still send
     RealWait BeginWait(const std::string& late, double limit); //!< @param limit [s]
@@ -114,6 +130,8 @@ class ChaincodeProcess : public Chaincode
     std::set<std::string> m_unsettled; //!< CHANNEL/ID of the calls that have ended since Settle
     /// CHANNEL/ID and function of the latest calls, the last one first.
     std::deque<std::pair<std::string, std::string>> m_ended;
+    off_t m_logBegin{0};  //!< [B] where the output of the latest process begins
+    uint64_t m_losses{0}; //!< how often a process has ended by itself
     bool m_hasFailed{false};
 };
 

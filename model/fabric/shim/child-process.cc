@@ -176,12 +176,18 @@ ProgramLog::IsEmpty() const
     return GetFileSize(m_file.Get()) == 0;
 }
 
+off_t
+ProgramLog::GetSize() const
+{
+    return GetFileSize(m_file.Get());
+}
+
 std::string
-ProgramLog::GetTail() const
+ProgramLog::GetTail(off_t from) const
 {
     constexpr off_t MOST_BYTES = 16'384;
     constexpr int MOST_LINES = 100;
-    const auto begin = std::max<off_t>(GetFileSize(m_file.Get()) - MOST_BYTES, 0);
+    const auto begin = std::max<off_t>(GetSize() - MOST_BYTES, from);
     const auto text = ReadAt(m_file.Get(), begin, MOST_BYTES);
     std::string plain;
     for (std::size_t i = 0; i < text.size(); ++i)

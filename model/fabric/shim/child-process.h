@@ -38,7 +38,11 @@ class ProgramLog
 
     int GetDescriptor() const;
     bool IsEmpty() const;
-    std::string GetTail() const;               //!< the last 100 lines, within 16 KB, in ASCII
+    off_t GetSize() const; //!< [B]
+
+    /// @return the last 100 lines, within 16 KB, in ASCII @param from [B] nothing before it counts
+    std::string GetTail(off_t from = 0) const;
+
     void Write(const std::string& path) const; //!< @throws std::runtime_error
 
     /// @return what follows the first @p words in their line, up to 1 KB; none if it lacks them

@@ -164,7 +164,7 @@ LoopbackSocket::Send(std::vector<uint8_t>& bytes) const
     const auto sent = send(m_socket.Get(), bytes.data(), bytes.size(), MSG_DONTWAIT | MSG_NOSIGNAL);
     if (sent < 0 && !MustWait())
     {
-        throw ProgramError(CLOSED);
+        throw ProgramEnded(CLOSED);
     }
     bytes.erase(bytes.begin(), bytes.begin() + std::max<ssize_t>(sent, 0));
 }
@@ -175,7 +175,7 @@ LoopbackSocket::Receive(std::vector<uint8_t>& buffer, bool waits) const
     const auto size = recv(m_socket.Get(), buffer.data(), buffer.size(), waits ? 0 : MSG_DONTWAIT);
     if (size == 0 || (size < 0 && !MustWait()))
     {
-        throw ProgramError(CLOSED);
+        throw ProgramEnded(CLOSED);
     }
     return std::max<ssize_t>(size, 0);
 }

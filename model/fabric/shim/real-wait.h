@@ -25,6 +25,13 @@ class ProgramError : public std::runtime_error
     using std::runtime_error::runtime_error;
 };
 
+/// A real program has ended, or has closed its connection. Internal.
+class ProgramEnded : public ProgramError
+{
+  public:
+    using ProgramError::ProgramError;
+};
+
 /**
  * @brief A wait by the real clock, while simulated time stands still. Internal.
  *

@@ -109,6 +109,10 @@ ShimStream::ReceiveUnlessQuiet(const RealWait& wait)
 void
 ShimStream::Exchange(const RealWait& wait)
 {
+    if (m_failure == STREAM_ENDED)
+    {
+        throw ProgramEnded(m_failure);
+    }
     if (!m_failure.empty())
     {
         throw ProgramError(m_failure);
@@ -180,6 +184,10 @@ ShimStream::AnswerPings()
                 Read(false);
                 Flush();
             }
+        }
+        catch (const ProgramEnded&)
+        {
+            m_failure = STREAM_ENDED;
         }
         catch (const ProgramError& error)
         {

@@ -45,6 +45,10 @@ MakeProposal(const ProposalFields& fields)
     {
         spec->mutable_input()->add_args(argument.ToString());
     }
+    if (fields.isInit)
+    {
+        spec->mutable_input()->set_is_init(true);
+    }
     fabric::ChaincodeProposalPayload payload;
     payload.set_input(invocation.SerializeAsString());
 

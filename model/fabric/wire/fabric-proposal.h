@@ -51,6 +51,7 @@ struct ProposalFields
     int64_t seconds{0};                 //!< since 1970 [s]
     int32_t nanoseconds{0};             //!< [ns]
     std::map<std::string, std::string> transient{};
+    bool isInit{false};
 };
 
 /// @return hexadecimal SHA-256 of nonce and creator (protoutil.ComputeTxID).

@@ -18,7 +18,7 @@ namespace
 
 using ShimScript = std::function<ShimMessage(ShimTransaction& transaction)>;
 
-/// @return what @p script returns within a call of Init, which no scenario can ask for.
+/// @return what @p script returns within a call of Init.
 ShimMessage
 RunWithinInit(ShimScript script)
 {
