@@ -11,8 +11,13 @@
 # - ValidateBlock: an isolated peer validated a block of one transaction in less than 1 ms, and each further transaction
 #   took 0.8 ms of CPU time. That leaves at most 0.2 ms for the block; the value is half of that.
 # - SleeperCredit: with a credit, orderers overtake busy peers, and Submit and Raft's decisions are too fast under load.
-# - Waking up: the client took about 0.45 ms for each answer that woke it, whether the cores were idle or saturated.
 # - Garbage collection: the runs have no stalls of 200 ms; in raft4-50tps, the slowest Endorse took 34 ms.
+# - fabric-gateway-node, fabric-network: tools/measure_node_sdks.py, with Node.js 20 and the SDKs 1.10.1 and 2.2.20 on a
+#   virtual Xeon, scaled to this machine. Repeats differed by up to 40 %.
+# - The verifications that ImplicitMeta policies repeat are charged separately, so the measured times of checking a
+#   proposal, of CommitStatus, of Broadcast and of validation appear here without them.
+# - Queries (reads.csv): GatewayEvaluate is from a saturated peer's CPU time, RangeResult from ranges of 1,000 keys, and
+#   ColdAfter and the costs of waking up from the CPU time that one query at a time takes in addition.
 name: epyc-2-core-3.1
 description: AMD EPYC, 2 cores shared by all processes, Linux x86_64
 library: Hyperledger Fabric 3.1.4, Go 1.26.3
@@ -24,32 +29,32 @@ disk:
   SyncCost: 85us
   WriteBandwidth: 8Gbps
 process:
-  WakeUpCost: {peer: 374us, chaincode: 105us, client: 152us, orderer: 152us}
+  WakeUpCost: {peer: 250us, chaincode: 60us, client: 110us, orderer: 152us}
   BusyWakeUpShare: 1
   ReturnEvery: {peer: 40}
   PreemptAfter: 10ms
-  SleepCost: {peer: 175us, chaincode: 117us, client: 210us, orderer: 175us}
-  ColdCost: {peer: 234us, chaincode: 444us, client: 584us, orderer: 117us}
-  ColdAfter: 1ms
+  SleepCost: {peer: 175us, chaincode: 117us, client: 150us, orderer: 175us}
+  ColdCost: {peer: 400us, chaincode: 444us, client: 584us, orderer: 117us}
+  ColdAfter: 3ms
   Variation: 1.0
   CollectionInterval: {peer: [150ms, 450ms]}
   AssistRatio: 2
   CollectionCost: 40ms
 peer:
   Background: 0.003
-  CheckProposal: 114us
-  Simulate: 148us
+  CheckProposal: 40us
+  Simulate: 62us
   StateRoundTrip: 93us
   EndorseResult: 71us
   ProposalByte: 11ns
-  GatewayEvaluate: 576us
+  GatewayEvaluate: 290us
   GatewayEndorse: 583us
   GatewayRemoteCall: 306us
   ServeProposal: 245us
   GatewaySubmit: 204us
-  GatewayCommitStatus: 115us
+  GatewayCommitStatus: 62us
   GatewayNotify: 46200ns
-  ValidateTransaction: 419us
+  ValidateTransaction: 205us
   ValidateByte: 40ns
   StateValidateTransaction: 15us
   AppendTransaction: 14us
@@ -66,9 +71,10 @@ peer:
   WriteState: 50us
   WriteHistory: 600us
   GatewayBroadcast: 280us
+  RangeResult: 1us
 orderer:
-  BroadcastCost: 677us
-  BroadcastKilobyteCost: 23us
+  BroadcastCost: 574us
+  BroadcastKilobyteCost: 20us
   ForwardCost: 96800ns
   ForwardKilobyteCost: 0ms
   ForwardedCost: 96800ns
@@ -98,10 +104,27 @@ client:
   Submit: 88us
   CommitStatus: 98us
   Byte: 2ns
+fabric-gateway-node:
+  Propose: 63us
+  Evaluate: 1527us
+  Endorse: 1305us
+  Submit: 1264us
+  CommitStatus: 1207us
+  Byte: 11ns
+  Event: 166us
+  EventByte: 93ns
+fabric-network:
+  Propose: 1385us
+  Evaluate: 1527us
+  Endorse: 1527us
+  Submit: 2751us
+  Byte: 28ns
+  Event: 166us
+  EventByte: 40ns
 chaincode:
   Invoke: 40us
   StateRoundTrip: 20us
-  RangeResult: 54us
+  RangeResult: 0us
   Byte: 31ns
 factors:
   Validation: 1.0

@@ -17,6 +17,10 @@
 # - The other steps are estimates, scaled so that each kind of process uses its measured CPU time in the runs marked fit.
 # - Waking up was tuned on reads with one in flight and on blocks of 256 KB, garbage collection on the spread of reads
 #   with 100 in flight, and ReturnEvery on blocks of 10 transactions.
+# - fabric-gateway-node, fabric-network: tools/measure_node_sdks.py, with Node.js 20 and the SDKs 1.10.1 and 2.2.20 on a
+#   virtual Xeon, scaled to this machine. Repeats differed by up to 40 %.
+# - The verifications that ImplicitMeta policies repeat are charged separately, so the measured times of checking a
+#   proposal, of CommitStatus, of Broadcast and of validation appear here without them.
 name: epyc-2-core
 description: AMD EPYC 2.45 GHz, 2 cores shared by all processes, Linux x86_64
 library: Hyperledger Fabric 2.4.3, Go 1.19.8
@@ -41,8 +45,8 @@ process:
   CollectionCost: 210ms
 peer:
   Background: 0.003
-  CheckProposal: 114us
-  Simulate: 148us
+  CheckProposal: 40us
+  Simulate: 62us
   StateRoundTrip: 93us
   EndorseResult: 71us
   ProposalByte: 11ns
@@ -51,9 +55,9 @@ peer:
   GatewayRemoteCall: 306us
   ServeProposal: 245us
   GatewaySubmit: 583us
-  GatewayCommitStatus: 330us
+  GatewayCommitStatus: 277us
   GatewayNotify: 132us
-  ValidateTransaction: 419us
+  ValidateTransaction: 205us
   ValidateByte: 40ns
   StateValidateTransaction: 15us
   AppendTransaction: 14us
@@ -70,8 +74,8 @@ peer:
   WriteState: 100us
   WriteHistory: 1200us
 orderer:
-  BroadcastCost: 677us
-  BroadcastKilobyteCost: 23us
+  BroadcastCost: 574us
+  BroadcastKilobyteCost: 20us
   ForwardCost: 242us
   ForwardKilobyteCost: 0us
   ForwardedCost: 242us
@@ -96,6 +100,23 @@ client:
   Submit: 176us
   CommitStatus: 196us
   Byte: 3ns
+fabric-gateway-node:
+  Propose: 63us
+  Evaluate: 1527us
+  Endorse: 1305us
+  Submit: 1264us
+  CommitStatus: 1207us
+  Byte: 11ns
+  Event: 166us
+  EventByte: 93ns
+fabric-network:
+  Propose: 1385us
+  Evaluate: 1527us
+  Endorse: 1527us
+  Submit: 2751us
+  Byte: 28ns
+  Event: 166us
+  EventByte: 40ns
 chaincode:
   Invoke: 40us
   StateRoundTrip: 20us

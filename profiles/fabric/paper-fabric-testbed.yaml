@@ -36,8 +36,8 @@ process:
   CollectionCost: 210ms
 peer:
   Background: 0.003
-  CheckProposal: 114us
-  Simulate: 148us
+  CheckProposal: 40us
+  Simulate: 62us
   StateRoundTrip: 93us
   EndorseResult: 71us
   ProposalByte: 11ns
@@ -46,9 +46,9 @@ peer:
   GatewayRemoteCall: 306us
   ServeProposal: 245us
   GatewaySubmit: 583us
-  GatewayCommitStatus: 330us
+  GatewayCommitStatus: 277us
   GatewayNotify: 132us
-  ValidateTransaction: 419us
+  ValidateTransaction: 205us
   ValidateByte: 40ns
   StateValidateTransaction: 15us
   AppendTransaction: 14us
@@ -65,8 +65,8 @@ peer:
   WriteState: 100us
   WriteHistory: 1200us
 orderer:
-  BroadcastCost: 677us
-  BroadcastKilobyteCost: 23us
+  BroadcastCost: 574us
+  BroadcastKilobyteCost: 20us
   ForwardCost: 242us
   ForwardKilobyteCost: 0us
   ForwardedCost: 242us

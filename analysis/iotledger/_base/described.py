@@ -21,14 +21,15 @@ ATTACKS = (  # those that are attacks
 )
 
 TEXTS = (  # columns that are text in every table that has them
-    "Name", "application", "arrivals", "broker", "cause", "cause_code", "cell", "chaincode", "changed_in", "channel",
-    "client", "collection", "detail", "difference", "digest", "end", "event", "exchange", "factor", "fidelity",
-    "figure", "from", "function", "gateway", "group", "host", "host_profile", "index", "key", "kind", "leader", "link",
-    "link_entries", "link_profile", "meaning", "message", "names", "namespace", "nat_action", "node", "operation",
-    "orderer", "organization", "other_peer", "other_value", "outcome", "pattern", "peer", "profile", "property",
-    "protocol", "provider", "publisher", "query", "queue", "range_end", "reason", "receiver", "role", "roles", "round",
-    "section", "server", "service", "site", "source", "standard", "stream", "subscriber", "target", "text", "tier",
-    "to", "top_node", "topic", "topology", "transport", "type", "unit", "use", "validation", "varied", "viewer",
+    "Name", "application", "arguments", "arrivals", "attributes", "broker", "cause", "cause_code", "cell", "chaincode",
+    "changed_in", "channel", "client", "collection", "detail", "difference", "digest", "end", "error", "event",
+    "exchange", "factor", "fidelity", "figure", "from", "function", "gateway", "group", "host", "host_profile", "index",
+    "key", "kind", "leader", "link", "link_entries", "link_profile", "meaning", "message", "names", "namespace",
+    "nat_action", "node", "object_type", "operation", "orderer", "organization", "other_peer", "other_value", "outcome",
+    "pattern", "payload", "peer", "policy", "profile", "property", "protocol", "provider", "publisher", "query",
+    "queue", "range_end", "reason", "receiver", "role", "roles", "round", "section", "server", "service", "site",
+    "source", "standard", "stream", "subscriber", "target", "text", "tier", "to", "top_node", "topic", "topology",
+    "transport", "type", "unit", "use", "validation", "varied", "viewer",
 )
 
 SECRET_KEYS = (  # keys whose values are never shown
@@ -462,6 +463,30 @@ CAUSES: dict[str, dict[str, Any]] = {
         "key": "keyVerification.queueLimit",
         "meaning": "The data was due while its sender's queue for key verification was full.",
     },
+    "malformed-key-policy": {
+        "kind": "other",
+        "text": "malformed key-level endorsement policy",
+        "key": "",
+        "meaning": "A transaction wrote a key for which the chaincode had stored bytes that are no policy.",
+    },
+    "document-too-large": {
+        "kind": "other",
+        "text": "document too large for CouchDB",
+        "key": "",
+        "meaning": "A valid transaction wrote a JSON object of more than 8,000,000 B.",
+    },
+    "unlinked-block": {
+        "kind": "other",
+        "text": "unexpected previous block hash",
+        "key": "",
+        "meaning": "A block does not link to the peer's last block.",
+    },
+    "invalid-configuration": {
+        "kind": "other",
+        "text": "invalid channel configuration",
+        "key": "",
+        "meaning": "A configuration block does not follow from the update that it contains.",
+    },
 }
 
 # What each type of fault does, by the section that it needs.
@@ -861,6 +886,21 @@ TABLES: dict[str, dict[str, Any]] = {
             "events": ("integer", "", "Number of rows of events.csv."),
         },
     },
+    "chaincode_events": {
+        "row": (
+            "One row per chaincode event of a valid transaction, in the order of the channel's longest ledger. "
+            "The table is written with results.ledgerContents, and escaped as state.csv is."),
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "channel": ("text", "", "Channel of the transaction."),
+            "chaincode": ("text", "", "The chaincode that set the event."),
+            "event": ("text", "", "Name of the event."),
+            "payload": ("text", "", "Payload of the event."),
+            "block": ("integer", "", "Number of the transaction's block."),
+            "transaction": ("text", "", "The transaction ID. Join with responses.csv on run and transaction."),
+        },
+    },
     "charges": {
         "row": (
             "One row for each operation of a host profile whose cost the run charged to nodes of a role at least "
@@ -1022,9 +1062,8 @@ TABLES: dict[str, dict[str, Any]] = {
             "key": (
                 "text", "",
                 "Where the results differ: the key, the start key of the range query, or the name of the "
-                "chaincode event. The text is escaped as in conflicts.csv and clipped to 200 bytes. A key in a "
-                "private data collection appears as its hash, unless the client passed the key as an argument to "
-                "the chaincode."),
+                "chaincode event. The text is escaped as in conflicts.csv and clipped to 200 bytes. Private keys "
+                "and values appear in clear, also for the difference private-hash."),
             "peer": ("text", "", "The peer that executed the proposal first."),
             "height": (
                 "integer", "",
@@ -1576,7 +1615,7 @@ TABLES: dict[str, dict[str, Any]] = {
     "queries": {
         "row": (
             "One row per rich query that a peer's CouchDB answered. A query with more results than "
-            "fabric.couchDBConfig.internalQueryLimit has a row for each batch."),
+            "fabric.couchDBConfig.internalQueryLimit takes several requests, which its row sums."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
@@ -1743,6 +1782,73 @@ TABLES: dict[str, dict[str, Any]] = {
             "wake_j": (
                 "real", "J",
                 "Energy that the host consumed to boot from deep sleep. Empty if the node never slept."),
+        },
+    },
+    "responses": {
+        "row": (
+            "One row per row of transactions.csv, in the same order: what a simulated client asked, and the "
+            "answer to its last attempt. The table is written with results.ledgerContents, and escaped as "
+            "state.csv is."),
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "round": ("text", "", "Round of the call, as in transactions.csv."),
+            "id": (
+                "integer", "",
+                "Index of the call within its round. Join with transactions.csv on run, round and id."),
+            "client": ("text", "", "The client that sent the call."),
+            "channel": ("text", "", "Channel of the call."),
+            "chaincode": ("text", "", "The chaincode that was called."),
+            "function": ("text", "", "The function that was called."),
+            "arguments": (
+                "text", "",
+                "The function's arguments, without transient data: a JSON array in the file, a tuple in Python."),
+            "code": ("text", "", "Result code, as in transactions.csv."),
+            "payload": (
+                "text", "",
+                "What the function returned. A transaction that was endorsed has its payload even if it failed "
+                "later."),
+            "error": (
+                "text", "",
+                "The error message that the client received. Empty if the code is OK or a TxValidationCode."),
+            "transaction": (
+                "text", "",
+                "The transaction ID. Empty if the call ended before the client had made its proposal."),
+        },
+    },
+    "state": {
+        "row": (
+            "One row per key in each peer's world state at the end of the run, including private data and the "
+            "state of crashed peers. The table is written with results.ledgerContents. In the file, \\xNN stands "
+            "for an unprintable byte, a backslash, or a first character that would start a spreadsheet formula. "
+            "Python restores the bytes: a value or payload is a str if it is UTF-8 without NUL, and bytes "
+            "otherwise."),
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "channel": ("text", "", "Channel of the ledger."),
+            "peer": ("text", "", "The peer that stores the key."),
+            "chaincode": ("text", "", "The chaincode that owns the key."),
+            "collection": (
+                "text", "",
+                "The key's private data collection. Empty for the public state. A peer that has only the hash of "
+                "a private key has no row for it."),
+            "key": (
+                "text", "",
+                "The key. In Python, it is a str that keeps the NULs of a composite key. The column is "
+                "categorical, because pandas groups plain strings only up to their first NUL."),
+            "value": ("text", "", "The value. With CouchDB, JSON has the form in which CouchDB returns it."),
+            "object_type": ("text", "", "The object type of a composite key. Empty for other keys."),
+            "attributes": (
+                "text", "",
+                "The attributes of a composite key: a JSON array in the file, a tuple in Python."),
+            "policy": ("text", "", "The key-level endorsement policy. Empty if the key has none."),
+            "block": ("integer", "", "Number of the block that last wrote the key."),
+            "transaction": ("text", "", "ID of the transaction that last wrote the key."),
+            "blocks_behind": (
+                "integer", "",
+                "Number of blocks by which this peer's ledger is shorter than the channel's longest. 0 selects "
+                "the peers that are up to date."),
         },
     },
     "streams": {
@@ -2058,6 +2164,15 @@ EVENTS: dict[str, dict[str, Any]] = {
             "channel": "The channel.",
             "peer": "The suspected orderer.",
             "seconds": "Time since the peer received the block's header.",
+        },
+    },
+    "commits-aborted": {
+        "meaning": (
+            "A peer could not validate a block, and commits no more blocks of the channel. It still endorses, and"
+            " serves its other channels."),
+        "fields": {
+            "channel": "The channel.",
+            "cause": "The reason.",
         },
     },
     "commits-resumed": {
@@ -2417,6 +2532,13 @@ EVENTS: dict[str, dict[str, Any]] = {
             "controller."),
         "fields": {},
     },
+    "peer-panicked": {
+        "meaning": "A peer could not commit a block, and exited.",
+        "fields": {
+            "channel": "The channel.",
+            "cause": "The reason.",
+        },
+    },
     "pool-full": {
         "meaning": "The request pool of a BFT orderer became full, so further transactions have to wait.",
         "fields": {
@@ -2766,3 +2888,7 @@ class Cause:
     REQUEST_TOO_LARGE = "request-too-large"
     ENVELOPE_TOO_LARGE = "envelope-too-large"
     SENDER_QUEUE_FULL = "sender-queue-full"
+    MALFORMED_KEY_POLICY = "malformed-key-policy"
+    DOCUMENT_TOO_LARGE = "document-too-large"
+    UNLINKED_BLOCK = "unlinked-block"
+    INVALID_CONFIGURATION = "invalid-configuration"
