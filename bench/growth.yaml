@@ -139,6 +139,9 @@ multiplied:
   fabric.chaincodes.*.collections: *collections
   fabric.indexes: &indexes { entry: field<n>, with: { fabric.stateDatabase: CouchDB }, size: 10 }
   fabric.chaincodes.*.indexes: *indexes
+  fabric.chaincodeInit: &init { bounded: it has the arguments of one call }
+  fabric.chaincodes.*.chaincodeInit: *init
+  workload.caliper: { bounded: it names a workspace's few benchmark files. workload.rounds measures their rounds }
   workload.rounds:
     entry: "{ label: r<n>, operation: CreateAsset, txNumber: 2, rateControl: { type: fixed-rate } }"
     size: 20

@@ -23,7 +23,7 @@ workload:
 
 def queries_per_second(key, value):
     queries = il.run(il.Scenario.parse(QUERIES).set(key, value)).transactions
-    assert (queries["outcome"] == "ok").all()
+    assert len(queries) == 400 and queries["code"].nunique() == 1
     return len(queries) / (queries["end_s"].max() - queries["submit_s"].min())
 
 

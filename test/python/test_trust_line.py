@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+import yaml
 
 import iotledger as il
 
@@ -110,18 +111,29 @@ def test_a_known_error_gives_the_range_of_a_battery_life(days: int, verdict: str
     assert "measured energy (6 values)" in result.answer.trust.text
 
 
+def read_profile():
+    return yaml.safe_load(Path(MEASURED["fabric.costs"]).read_text(encoding="utf-8"))
+
+
 def test_the_error_of_writes_says_what_it_is_of() -> None:
+    error = read_profile()["measured"]["error"]
+
     result = il.run({**ledger("CreateAsset"), **MEASURED})
 
     mean = 1e3 * result.transactions["latency_s"].mean()
     assert numbers(r"may be ([\d.]+) to ([\d.]+) ms", result) == pytest.approx(
-        [mean / 1.488, mean / 0.512], rel=0.005
+        [mean / ratio for ratio in reversed(error["ratios"])], rel=0.005
     )
-    assert "in latency and throughput of CreateAsset (81 values)" in result.answer.trust.text
+    assert f"in {error['of']} ({error['values']} values)" in result.answer.trust.text
 
 
-def test_the_error_of_writes_is_not_claimed_for_reads() -> None:
-    trust = il.run({**ledger("get"), **MEASURED}).answer.trust
+def test_the_error_of_writes_is_not_claimed_for_reads(tmp_path: Path) -> None:
+    profile = read_profile()
+    profile["measured"]["range"]["operations"] = ["writes"]
+    path = tmp_path / "epyc-2-core-3.1.yaml"
+    path.write_text(yaml.safe_dump(profile), encoding="utf-8")
+
+    trust = il.run({**ledger("get"), **MEASURED, "fabric.costs": str(path)}).answer.trust
 
     assert trust.text == (
         "The Fabric profile epyc-2-core-3.1 was never compared with a real system for reads and "

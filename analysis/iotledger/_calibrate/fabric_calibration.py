@@ -20,7 +20,6 @@ from . import fabric_fit
 from .fabric_costs import COSTS, DELAY
 from .fabric_loads import Load, Use
 from .fabric_profile import LEAST, MOST, Profile
-from .fabric_round_figures import COLUMNS
 from .fabric_trials import Trials
 
 # The ratio of a simulated and a measured count or rate from which the scenario has another load.
@@ -98,8 +97,8 @@ class Calibration:
 
 def _kind_of(figure: str) -> str:
     """Return what a figure with some name measures: latency, throughput, or a peer's stage."""
-    column = figure.rpartition(": ")[2]
-    return column.split()[-1] if column in COLUMNS else "stage times"
+    kind = figure.split()[-1]
+    return kind if kind in ("latency", "throughput") else "stage times"
 
 
 def calibrate(
