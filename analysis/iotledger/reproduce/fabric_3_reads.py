@@ -9,6 +9,7 @@ import math
 import re
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
 
 import numpy as np
 import pandas as pd
@@ -62,7 +63,7 @@ class Reads:
             "fill": {"function": "Fill", "arguments": ["0", str(KEYS)]},
             "query": {"function": self.function, "arguments": self._arguments, "readOnly": True},
         }
-        changes = {
+        changes: dict[str, dict[str, Any]] = {
             "fabric": {"chaincode": "key-value"},
             "workload": {"clients": 1, "gateways": [PEER], "operations": operations},
         }
