@@ -103,11 +103,11 @@ EndorsementValidator::JudgeWrites(const CheckedTransaction& transaction,
             const auto policy = SignaturePolicy::Decode(SharedBytes(*own));
             if (!policy && IsMalformedKeyPolicy(*own))
             {
-                const auto key = write.collection.empty()
-                                     ? "the key '" + write.key + "'"
-                                     : "a key in the collection " + write.collection;
-                m_failure = m_failure.value_or(
-                    ValidationFailure{CauseCode::MALFORMED_KEY_POLICY, key + " of " + chaincode});
+                auto key = write.collection.empty() ? "the key '" + write.key + "'"
+                                                    : "a key in the collection " + write.collection;
+                key.append(" of ").append(chaincode);
+                m_failure =
+                    m_failure.value_or(ValidationFailure{CauseCode::MALFORMED_KEY_POLICY, key});
                 return fabric::NOT_VALIDATED;
             }
             if (!isMet(policy ? &*policy : nullptr))
