@@ -485,4 +485,3 @@ ChaincodeBuilder::Run(const ProgramCommand& command) const
 
 } // namespace iotledger
 } // namespace ns3
-
