@@ -70,7 +70,7 @@ func main() {
     fmt.Println((cpu() - before) / count)
 }
 """
-# [B] of the messages of a query and of a write's calls, which cost `Byte` each (transactions.csv)
+# [B] Estimated sizes of the messages. Their cost is subtracted, because the simulator adds it.
 PROPOSAL_BYTES = 1200
 RESPONSE_BYTES = 1300
 ENVELOPE_BYTES = 3100

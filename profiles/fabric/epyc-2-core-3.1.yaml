@@ -17,7 +17,7 @@
 # - The verifications that ImplicitMeta policies repeat are charged separately, so the measured times of checking a
 #   proposal, of CommitStatus, of Broadcast and of validation appear here without them.
 # - Queries (reads.csv): GatewayEvaluate is from a saturated peer's CPU time, RangeResult from ranges of 1,000 keys, and
-#   ColdAfter and the costs of waking up from the CPU time that one query at a time takes in addition.
+#   ColdAfter, WakeUpCost and SleepCost were tuned on runs with one query in flight. The peer's ColdCost is an estimate.
 name: epyc-2-core-3.1
 description: AMD EPYC, 2 cores shared by all processes, Linux x86_64
 library: Hyperledger Fabric 3.1.4, Go 1.26.3

@@ -208,10 +208,11 @@ class Subject:
 
     def is_needed(self, rows: pd.DataFrame) -> pd.Series[bool]:
         """Mark the rows that sampling always keeps: one per value of the first of `columns`."""
-        heads = condensed({name: rows[name] for name in ("point", *self.columns[:1])})
-        starts = heads["count"].cumsum() - heads["count"]
+        stretches = condensed({name: rows[name] for name in ("point", *self.columns[:1])})
+        starts = stretches["count"].cumsum() - stretches["count"]
+        is_repeated = stretches.drop(columns="count").duplicated()
         is_first = np.zeros(len(rows), dtype=bool)
-        is_first[starts[~heads.drop(columns="count").duplicated()]] = True
+        is_first[starts[~is_repeated]] = True
         return pd.Series(is_first, rows.index)
 
     def measure(self, tables: Tables, rows: pd.DataFrame) -> Iterator[Quantity]:
