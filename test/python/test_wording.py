@@ -17,7 +17,7 @@ import iotledger as il
 from iotledger import cli
 
 ROOT = Path(__file__).resolve().parents[2]
-GENERATED = ("parameters.rst", "quantities.rst", "tables.rst")
+GENERATED = ("attributes.rst", "parameters.rst", "quantities.rst", "tables.rst")
 # A paraphrase, as a regular expression, and what to write instead.
 GLOSSARY = {
     r"(has|have) go wrong": "faults",
