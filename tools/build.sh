@@ -129,3 +129,13 @@ build_runtime() { # build_runtime [TARGET]...
     done
     build_targets runtime "${components[@]}" "$@"
 }
+
+# Builds the site of the manual in build/manual. Any warning fails it.
+build_manual() {
+    set_up python3-sphinx python3-myst-parser python3-sphinx-rtd-theme
+    build_runtime _core # some docstrings are in this module
+    # Sphinx would neither repeat the warnings of an unchanged page nor delete a removed one.
+    rm -rf -- "$build/manual" "$build/manual-doctrees"
+    "$python" -P -m sphinx -q -W --keep-going -c "$root/doc/site" -d "$build/manual-doctrees" \
+        "$root" "$build/manual" || die 1 "the manual has errors"
+}

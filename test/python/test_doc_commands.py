@@ -24,7 +24,7 @@ PAGES = [
     *sorted((ROOT / "doc").glob("*.rst")),
 ]
 # Python does not parse these commands.
-OF_THE_SCRIPT = {"setup", "build", "install", "package", "test", "help", "--version"}
+OF_THE_SCRIPT = {"setup", "build", "install", "package", "docs", "test", "help", "--version"}
 # These settings need the reader's own profile, or an optional program.
 NOT_HERE = r"(profile|costs)=\S+\.yaml$|format=parquet$"
 PARSER = cli.make_parser()
