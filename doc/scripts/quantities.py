@@ -53,6 +53,144 @@ highest mean applies. A sample of ``load.csv`` that lies partly in that time cou
 Battery life excludes the warm-up too. Latency, loss and throughput include it, unless you write
 ``steady``. These words select another definition, as in ``steady p95 latency``:
 """
+OF_CONDITIONS = """\
+A clause is checked separately for every kind of traffic, unless it names one, as in ``p95 create
+latency``. An unnamed `message loss <balance.rst#failure-rate>`_ is also checked for each group of
+publishers and each entry of ``traffic.publishers``. Latency and throughput are pooled over all of
+``traffic.publishers``, so a percentile can hide a small, slow group. To check such a group, add a
+loss clause or use ``max latency``.
+
+**A value does not pass by what it leaves out.**
+
+* An upper limit on latency must also hold for the ``overall latency``, in which lost messages and
+  unanswered operations count as infinite. A clause on ``p95`` therefore fails if more than 5 % are
+  lost, and so does one on the mean. To judge only the successes, add a clause that limits the loss
+  of the same traffic, or write ``successful latency``.
+* A message in flight at the end counts with its age, if that raises the latency. It counts as lost
+  if it is older than 1 s and than twice the latency of the slowest message that arrived.
+* A wait that never ends, such as a recovery time, exceeds every limit.
+* In ``find``, traffic that never starts, for example because no publisher can connect, has 100 %
+  loss.
+"""
+OF_VERDICTS = """\
+For `require <ci.rst>`_, these rules apply too:
+
+* **A latency does not pass by losing its slow operations.** If a clause fails for that reason, the
+  table also shows the ``overall`` latency, in which they count as infinite.
+* **A clause fails if its quantity was not measured.** A count of which nothing happened is 0.
+* **A verdict is marked as unreliable if a longer run or another sampling interval may change it**,
+  with the reason: too few samples or cycles, a cold start, a growing queue, a rate limit's burst
+  allowance, senders that stopped after a failure, a load that ends during or soon after a fault, or
+  a peak. This does not change the exit code. Only ``find`` fails a run for a growing queue alone.
+* **An unfinished sweep never passes.** While runs are missing, ``iot-ledger report`` marks the
+  condition ``undecided``, unless a finished run already violates it.
+"""
+OF_UTILIZATION = """\
+Utilization is measured separately during each kind of traffic, such as a Fabric `workload round
+<workload.rst#rounds>`_, and the highest value is reported. The measurement excludes pauses between
+rounds, and `idle time before a timeout <results.rst#waits-for-a-timeout>`_. The terminal and the
+report average over a scenario's repetitions, whereas a ``require`` condition is checked against the
+worst repetition.
+
+The utilization of a role is that of its busiest node, such as the busiest peer. In `load.csv
+<tables.rst#loadcsv>`__, ``top_busy_s`` is that node's busy time since ``since_s``. For traffic
+whose warm-up ends at 60 s and that ends at 300 s::
+
+    rows = result.load.query("since_s >= 60 and time_s <= 300")
+    rows.groupby(["kind", "role"])["top_busy_s"].max() / 240
+
+For a workload round, ``top_busy_s`` counts from the round's start, and the utilization is its
+growth after the warm-up. The sampling interval is ``results.interval`` or 1/256 of the simulated
+time so far, whichever is longer (1/16 instead of 1/256 for a role with over 64 nodes). It
+determines the peak utilization, and which waits are seen.
+"""
+BATTERY_TERMS = [
+    [
+        "``battery life``",
+        "the shortest life of any node",
+    ],
+    [
+        "``mean battery life``",
+        "the mean over the nodes of each ``hosts`` entry; also ``median``, ``longest`` or a "
+        "percentile (``p5``). A condition must be met by every entry",
+    ],
+    [
+        "``publisher battery life``",
+        "the shortest life among the nodes of ``hosts.publisher``",
+    ],
+    [
+        "``battery life > 5 years``",
+        "a bound in ``hours``, ``days``, ``weeks``, ``months`` or ``years`` (365.25 days)",
+    ],
+]
+OF_BATTERY_LIFE = """\
+Battery life is the usable energy divided by the mean power. Because a short run is extrapolated to
+years, the power is averaged over a *measurement period* that excludes start-up:
+"""
+MEASUREMENT_PERIODS = [
+    [
+        "publishers and subscribers",
+        "``traffic.duration``, without the first fifth (warm-up)",
+    ],
+    [
+        "devices with a program",
+        "``devices.duration``, without ``devices.startSpread`` and the first fifth of the rest",
+    ],
+    [
+        "applications and providers",
+        "the `service platform's <platform.rst>`_ ``platform.duration``, without the first "
+        "fifth",
+    ],
+    [
+        "periodic publishers, applications",
+        "the complete *cycles* in their section's ``duration``, without a warm-up of one fifth "
+        "of them, or at least one. A cycle is ``interval``, times ``batch`` for a sleeping "
+        "publisher",
+    ],
+    [
+        "brokers, Fabric clients, others",
+        "from the start of the first traffic or workload until the run ends, without `waits for"
+        " a timeout <results.rst#waits-for-a-timeout>`_. If the scenario has only `key "
+        "verification <protocols.rst>`_, the whole run is measured, including the registration "
+        "of the keys",
+    ],
+]
+OF_MEASUREMENT_PERIODS = """\
+``results.warmUp`` replaces these warm-ups; a periodic node rounds it up to whole cycles. By
+default, a node with ``arrivals: recorded`` has no warm-up, because the recording is its whole
+cycle.
+
+The radio's energy comes from the node's `link profile <radio-and-energy.rst>`_ or its `Wi-Fi cell
+<wifi.rst>`_. If a battery's node has neither, ``check`` warns and the answer notes that the life
+leaves out communication. A host profile such as ``esp32`` then adds its energy per byte, but none
+for joining the network and listening. For a sleeping sensor that reports every 10 minutes, this
+omission makes the life about 29 times too long.
+
+In ``battery.csv``, ``startup_j`` is the energy used before the measurement period. The
+extrapolation assumes that faults during that period recur, so an outage in a one-hour run counts as
+a roughly hourly outage.
+
+A node that is crashed, stopped or frozen for more than 5 % of its measurement period is excluded
+from the battery life in printed results, ``summary.csv`` and conditions. The output names the node,
+and ``battery.csv`` keeps its row. A condition on battery life fails if all its nodes are excluded.
+
+If a periodic node's traffic lasts less than two cycles, no battery life is reported for its
+``hosts`` entry, and conditions on that life fail. The output recommends a longer duration if the
+measurement period covers fewer than:
+
+* 4 cycles of a periodic node, 20 with ``jitter``, or 100 with Poisson arrivals, bursts or a link
+  that loses at least 0.1 % of its packets. With random arrivals or losses, the shortest life in a
+  short run is partly due to chance;
+* 20 traffic cycles and MQTT keep-alive intervals in total (say, 5 and 15), for a node that stays
+  connected. Periodic publishers with QoS 1 or 2 are exempt, because their messages postpone their
+  pings.
+
+The simulator does not know the reporting cycle of a `device program
+<own-parts.rst#device-programs>`_, so the output warns if such devices published fewer than 20
+messages on average. No battery life is reported if all devices of a host sleep through the
+measurement period, or publish only outside it. Devices that stay connected for 20 keep-alive
+intervals within that period are exempt.
+"""
 OF_STATISTICS = """\
 ``summary.csv`` has a row for each sweep point and quantity. A full name such as ``broker.cpu``
 always means its row. The end of a name, such as ``heard``, means all rows that end with it. A
@@ -109,6 +247,16 @@ def page() -> str:
         _heading("Warm-up and failures"),
         OF_WARM_UP,
         _table(["word", "definition"], variants),
+        _heading("How a condition is judged"),
+        OF_CONDITIONS,
+        OF_VERDICTS,
+        _heading("Utilization"),
+        OF_UTILIZATION,
+        _heading("Battery life"),
+        _table(["term", "meaning"], BATTERY_TERMS),
+        OF_BATTERY_LIFE,
+        _table(["nodes", "measurement period"], MEASUREMENT_PERIODS),
+        OF_MEASUREMENT_PERIODS,
         _heading("Rows of the summary"),
         OF_STATISTICS,
     ]
