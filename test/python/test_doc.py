@@ -8,6 +8,7 @@ import importlib.util
 import io
 import re
 import subprocess
+import sys
 from pathlib import Path
 
 import docutils.core
@@ -64,6 +65,25 @@ def test_the_page_of_quantities_is_that_of_the_declarations():
     quantities = load("quantities")
 
     assert quantities.PAGE.read_text(encoding="utf-8") == quantities.page()
+
+
+def test_the_page_of_attributes_is_that_of_the_type_ids(tmp_path):
+    # In a process of its own: the libraries that it loads register the same TypeIds as the package's.
+    subprocess.run([sys.executable, ROOT / "doc" / "scripts" / "attributes.py", tmp_path / "page.rst"], check=True)
+    page = (ROOT / "doc" / "attributes.rst").read_text(encoding="utf-8")
+
+    assert page == (tmp_path / "page.rst").read_text(encoding="utf-8"), "run doc/scripts/attributes.py"
+    broker = page.partition("\nMqttBroker\n")[2].partition("\n----------\n")[0]
+    assert "* - ``Port``\n" in broker and "* - ``Received``\n" in broker
+
+
+def test_the_readme_shows_a_scenario_a_program_in_cpp_and_one_in_python_first():
+    screen = "".join((ROOT / "README.md").read_text(encoding="utf-8").splitlines(keepends=True)[:45])
+    blocks = dict(re.findall(r"(?s)```(\w+)\n(.*?)```", screen))
+    example = (ROOT / "examples" / "first-mqtt.cc").read_text(encoding="utf-8")
+
+    assert "$ ./iot-ledger run " in screen and "il.run(" in blocks["python"]
+    assert [line for line in blocks["cpp"].splitlines() if line not in example] == []
 
 
 def test_the_message_sequences_are_those_of_runs():
