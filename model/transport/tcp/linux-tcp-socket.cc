@@ -134,10 +134,12 @@ LinuxTcpSocket::Send(Ptr<Packet> packet, uint32_t flags)
 }
 
 Ptr<Packet>
-LinuxTcpSocket::Recv(uint32_t maxSize, uint32_t flags)
+LinuxTcpSocket::Recv(uint32_t maxSize, uint32_t /* flags */)
 {
+    // After ns-3.48, even a read of nothing has ns-3's socket note the window as advertised.
     auto& buffer = *m_tcb->m_rxBuffer;
-    return buffer.Size() > 0 ? buffer.Extract(maxSize) : TcpSocketBase::Recv(maxSize, flags);
+    const bool hasEnded = buffer.Size() == 0 && m_state == CLOSE_WAIT;
+    return hasEnded ? Create<Packet>() : buffer.Extract(maxSize);
 }
 
 uint32_t
