@@ -49,8 +49,8 @@ RequestRecorder::MakeTable(const LedgerRecorder& ledger) const
         const auto found = m_handled.find(call.id);
         const auto& handled = found == m_handled.end() ? unheard : found->second;
         const auto getBlock = [&, &call = call](Time notified, uint64_t block) {
-            return notified.IsStrictlyNegative() ? LedgerRecorder::BlockTimes()
-                                                 : ledger.GetBlockTimes(call.channel, block);
+            return notified.IsStrictlyNegative() ? BlockRecorder::Times()
+                                                 : ledger.GetBlocks().GetTimes(call.channel, block);
         };
         const auto request = getBlock(handled.notified, handled.block);
         const auto response = getBlock(call.notified, call.block);

@@ -1,0 +1,102 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#ifndef BLOCK_RECORDER_H
+#define BLOCK_RECORDER_H
+
+#include "ns3/csv-table.h"
+#include "ns3/fabric-network.h"
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <utility>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+class EventLog;
+
+/**
+ * @ingroup iot-ledger
+ * @brief Makes blocks.csv and decisions.csv, and writes elections and the commits that follow them
+ * to the event log.
+ *
+ * fabric-rows.h has the columns. The row of a block says when and why its leader cut it, when the
+ * first orderer knew that it was agreed on, and when the first and the last peer had committed it.
+ * Its bytes are those of a peer's copy.
+ */
+class BlockRecorder
+{
+  public:
+    /// When a block came to be; negative times if it has not.
+    struct Times
+    {
+        Time agreed{Seconds(-1)};    //!< by the first orderer that knew it
+        Time committed{Seconds(-1)}; //!< by the first peer
+    };
+
+    /// @param run number of the run @param events outlives this
+    BlockRecorder(uint64_t run, EventLog& events);
+
+    void Watch(const FabricNetwork& network);
+    void HandleCrash(const std::string& node, bool isStop); //!< Fabric ends alike in both
+
+    /// @throws std::runtime_error if a file cannot be written
+    void Write(const std::string& folder) const;
+
+    Times GetTimes(const std::string& channel, uint64_t number) const;
+
+  private:
+    struct Block
+    {
+        std::string reason; //!< empty: no watched orderer has cut it
+        std::string leader; //!< name of the orderer that cut it; empty likewise
+        uint32_t transactions{0};
+        uint64_t bytes{0};
+        Time cut{Seconds(-1)}; //!< this and the following: negative if it has not happened
+        Time agreed{Seconds(-1)};
+        Time firstCommit{Seconds(-1)};
+        Time lastCommit{Seconds(-1)};
+        int64_t commits{0}; //!< by the peers
+        Time validation{};  //!< sum over the commits
+        Time commit{};      //!< likewise
+    };
+
+    /// Since when commits are missing, and which orderer led until then.
+    struct Interruption
+    {
+        std::string leader;
+        Time since;
+        Time elected{};     //!< its successor, if it has not crashed
+        bool isStop{false}; //!< it was stopped rather than killed
+    };
+
+    CsvTable MakeTable() const; //!< @return the blocks, in order of channel and number
+    void WatchOrderer(Ptr<FabricOrderer> orderer, const std::string& name);
+    void WatchPeer(Ptr<FabricPeer> peer);
+
+    /// Writes an event if the committed block @p number is the first one cut since the leader's
+    /// crash or, without a crash, the first one agreed on since an election.
+    void RecordResumption(const std::string& channel, uint64_t number);
+
+    uint64_t m_run;
+    EventLog& m_events;
+    CsvTable m_decisions;
+    std::map<std::pair<std::string, uint64_t>, Block> m_blocks; //!< by channel and number
+    std::map<std::string, std::string> m_leaders;  //!< names, by channel: who was elected last
+    std::map<std::string, uint64_t> m_terms;       //!< by channel: the highest term or view
+    std::map<std::string, Time> m_lastCommits;     //!< by channel: the first commit of a block
+    std::map<std::string, Interruption> m_crashes; //!< by channel: the leader's, until a new block
+    std::map<std::string, Interruption> m_elections; //!< likewise
+};
+
+} // namespace iotledger
+} // namespace ns3
+
+#endif /* BLOCK_RECORDER_H */
