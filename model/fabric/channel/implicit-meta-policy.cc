@@ -120,8 +120,15 @@ ImplicitMetaPolicy::EvaluateSignedData(const Signers& signers) const
     for (const auto& policy : m_subPolicies)
     {
         const auto evaluation = policy ? policy->EvaluateSignedData(signers) : Evaluation();
-        met += evaluation.isMet ? 1 : 0;
-        (evaluation.isMet ? ofMet : ofUnmet) += evaluation.verifications;
+        if (evaluation.isMet)
+        {
+            ++met;
+            ofMet += evaluation.verifications;
+        }
+        else
+        {
+            ofUnmet += evaluation.verifications;
+        }
     }
     if (met < m_threshold || m_threshold == 0)
     {

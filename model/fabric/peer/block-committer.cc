@@ -71,9 +71,14 @@ BlockCommitter::Validate(SharedBytes bytes)
     DecodeMessage(*m_block, bytes); // it was decoded once already, on its arrival
     if (!m_channel.kept.ledger.IsNext(*m_block))
     {
-        m_runtime.settings.release->checksPreviousHash
-            ? Refuse()
-            : Halt(m_block->header().number(), CauseCode::UNLINKED_BLOCK, "");
+        if (m_runtime.settings.release->checksPreviousHash)
+        {
+            Refuse();
+        }
+        else
+        {
+            Halt(m_block->header().number(), CauseCode::UNLINKED_BLOCK, "");
+        }
         return;
     }
     if (auto* causes = CauseObserver::Get())
@@ -89,9 +94,12 @@ BlockCommitter::Validate(SharedBytes bytes)
     m_bytes = bytes.GetSize();
     m_transactions = m_block->data().data_size();
     m_validator.Validate(*m_block, [this](const std::vector<uint8_t>& codes) {
-        const auto& failure = m_validator.GetFailure();
-        failure ? Halt(m_block->header().number(), failure->cause, failure->detail)
-                : GatherPrivateData(codes);
+        if (const auto& failure = m_validator.GetFailure())
+        {
+            Halt(m_block->header().number(), failure->cause, failure->detail);
+            return;
+        }
+        GatherPrivateData(codes);
     });
 }
 
