@@ -68,7 +68,6 @@ def test_the_page_of_quantities_is_that_of_the_declarations():
 
 
 def test_the_page_of_attributes_is_that_of_the_type_ids(tmp_path):
-    # In a process of its own: the libraries that it loads register the same TypeIds as the package's.
     subprocess.run([sys.executable, ROOT / "doc" / "scripts" / "attributes.py", tmp_path / "page.rst"], check=True)
     page = (ROOT / "doc" / "attributes.rst").read_text(encoding="utf-8")
 
