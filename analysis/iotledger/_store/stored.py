@@ -46,9 +46,10 @@ def compare(there: Mapping[str, Any], written: Collection[str] | None, here: str
         old = {**new, **common} if common else {}
     if "sweep" in there and RULES in new:
         old = {RULES: new[RULES], **old}
-    unsaid = read_today(yaml_text(_without_defaults(there, written))) or old
+    differing = _differing(old.items(), new)
+    unsaid = read_today(yaml_text(_without_defaults(there, written, differing))) or old
     found = Difference()
-    for key in _differing(old.items(), new):
+    for key in differing:
         kind = found.defaults if key in new and unsaid.get(key) == new[key] else found.said
         kind[key] = (old.get(key), new.get(key))
     return found
@@ -85,14 +86,16 @@ def flat(tree: Mapping[str, Any], prefix: str = "") -> Iterator[tuple[str, Any]]
             yield f"{prefix}{key}", value
 
 
-def _without_defaults(tree: Any, written: Collection[str] | None, name: str = "") -> Any:
-    """A stored scenario without what nobody wrote. @param name dotted, of what @p tree is the value
+def _without_defaults(tree: Any, written: Collection[str] | None, keys: Collection[str], name: str = "") -> Any:
+    """A stored scenario without what nobody wrote at or below some dotted keys.
 
-    Where nobody noted what was written, today's defaults stand in the place of those of then, so that no group of
-    nodes is without any key.
+    Where nobody noted what was written, a group that would be left without any key gets today's defaults.
+    @param name dotted, of what @p tree is the value
     """
     def is_said(key: str, value: Any) -> bool:
         if isinstance(value, (dict, list)) and value:
+            return True
+        if not any(f"{key}.".startswith(f"{chosen}.") for chosen in keys):
             return True
         if written is None:
             return value not in ([], {}) and yaml_text(value) not in _row(key)[0]
@@ -101,13 +104,13 @@ def _without_defaults(tree: Any, written: Collection[str] | None, name: str = ""
 
     if isinstance(tree, dict):
         prefix = f"{name}." if name else ""
-        said = {key: _without_defaults(value, written, prefix + key) if prefix + key != "sweep" else value
+        said = {key: _without_defaults(value, written, keys, prefix + key) if prefix + key != "sweep" else value
                 for key, value in tree.items() if is_said(prefix + key, value)}
-        today = {} if written is not None else {
+        today = {} if said or written is not None else {
             key: yaml_value(default) for key in tree.keys() - said.keys() if (default := _row(prefix + key)[1])}
         return {**said, **today}
     if isinstance(tree, list):
-        return [_without_defaults(item, written, name) for item in tree]
+        return [_without_defaults(item, written, keys, name) for item in tree]
     return tree
 
 
