@@ -23,7 +23,6 @@ hosts:
 
 fabric:
   version: "3.1"
-  costs: epyc-2-core-3.1               # fitted to a real network (doc/fabric-3-validation.rst)
   organizations: [{ name: Org1, peers: 1 }, { name: Org2, peers: 1 }]
   orderers: 4
   BatchTimeout: 200ms                  # for Raft

@@ -7,7 +7,6 @@ answer: [public throughput, private throughput, unpushed max latency]
 fabric:
   version: "3.1"
   chaincode: key-value
-  costs: epyc-2-core
   BatchTimeout: 500ms
   BatchSize: { MaxMessageCount: 20 }
   collections: # or the path of your collections_config.json

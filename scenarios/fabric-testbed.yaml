@@ -52,7 +52,6 @@ fabric:
   orderers: 3
   policy: MAJORITY
   chaincode: iot-service-platform
-  costs: paper-fabric-testbed
   BatchTimeout: 2s                     # this and the rest: the authors' configtx.yaml
   BatchSize: { MaxMessageCount: 4294967295, AbsoluteMaxBytes: 10MB, PreferredMaxBytes: 2MB }
   EtcdRaft: { TickInterval: 2500ms, ElectionTick: 5, HeartbeatTick: 1, MaxInflightBlocks: 5 }

@@ -9,6 +9,7 @@
 #include "ns3/abort.h"
 #include "ns3/boolean.h"
 #include "ns3/client-identity.h"
+#include "ns3/fabric-cost-profile.h"
 #include "ns3/fabric-release.h"
 #include "ns3/fabric-results.h"
 #include "ns3/installed-fabric.h"
@@ -82,8 +83,8 @@ FabricOptions::GetTypeId()
                 MakeStringChecker())
             .AddAttribute("CostProfile",
                           "The name of a bundled Fabric cost profile, the path of a file, or none "
-                          "for the built-in costs.",
-                          StringValue("none"),
+                          "for built-in estimates. Empty: the profile measured for Version.",
+                          StringValue(""),
                           MakeStringAccessor(&FabricOptions::costProfile),
                           MakeStringChecker());
     return tid;
@@ -228,10 +229,14 @@ FabricHelper::ChooseDefaults()
         NS_ABORT_MSG_IF(FabricRelease::Get(version).GetSeries() != "3.1",
                         "FabricHelper: BFT needs Version 3.1");
     }
+    const auto version = ReadAttribute<StringValue>(*Make<FabricPeer>(), "Version");
     if (!IsSet("BlockGossip"))
     {
-        const auto version = ReadAttribute<StringValue>(*Make<FabricPeer>(), "Version");
         SetAttribute("BlockGossip", BooleanValue(FabricRelease::Get(version).gossipsBlocks));
+    }
+    if (Make<FabricOptions>()->costProfile.empty())
+    {
+        SetAttribute("CostProfile", StringValue(FabricCostProfile::NameMeasured(version)));
     }
 }
 

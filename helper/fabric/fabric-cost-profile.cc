@@ -82,6 +82,12 @@ FabricCostProfile::Load(const std::string& nameOrPath)
     return FabricCostProfile(ProfileFile(FABRIC_PROFILES, nameOrPath));
 }
 
+std::string
+FabricCostProfile::NameMeasured(const std::string& version)
+{
+    return version.rfind("2.", 0) == 0 ? "epyc-2-core" : "epyc-2-core-3.1";
+}
+
 FabricCostProfile::FabricCostProfile(const ProfileFile& file)
     : m_digest(file.GetDigest())
 {
@@ -110,8 +116,8 @@ FabricCostProfile::FabricCostProfile(const ProfileFile& file)
                                         std::pair{"couchdb", CouchDbCosts::GetTypeId()},
                                         std::pair{"orderer", FabricOrdererCosts::GetTypeId()},
                                         std::pair{"client", FabricClientCosts::GetTypeId()},
-std::pair{"fabric-gateway-node", FabricClientCosts::GetTypeId()},
-std::pair{"fabric-network", FabricClientCosts::GetTypeId()},
+                                        std::pair{"fabric-gateway-node", FabricClientCosts::GetTypeId()},
+                                        std::pair{"fabric-network", FabricClientCosts::GetTypeId()},
                                         std::pair{"factors", FabricCostFactors::GetTypeId()}})
     {
         for (const auto& value : GetAttributes(root, section))

@@ -58,6 +58,10 @@ class FabricCostProfile
     /// @throws std::invalid_argument with one line: file, line, key, what was expected.
     static FabricCostProfile Load(const std::string& nameOrPath);
 
+    /// @return the name of the bundled profile that was measured with the same major version.
+    /// @param version of a FabricRelease, such as 2.5
+    static std::string NameMeasured(const std::string& version);
+
     const std::string& GetName() const;
     const std::string& GetDescription() const; //!< @return the machine
     const std::string& GetDigest() const;      //!< @return hexadecimal SHA-256 of the file

@@ -356,11 +356,12 @@ DescribeFabric()
             "section. With the value none, the simulator uses the profile that defines the "
             "channel's consortium; if several do, it uses the only one with Raft.")
             .NotSwept(),
-        Own("fabric.costs", Form::TEXT, "none",
+        Own("fabric.costs", Form::TEXT, "epyc-2-core",
             "Cost profile, which gives the processing times of Fabric's peers, orderers and "
             "clients: the name of a bundled profile (epyc-2-core, epyc-2-core-3.1 or "
-            "paper-fabric-testbed), or a file written by iot-ledger calibrate --fabric. With the "
-            "value none, the simulator's built-in processing times apply.")
+            "paper-fabric-testbed), or a file written by iot-ledger calibrate --fabric. If "
+            "fabric.version is 3.1, the default is epyc-2-core-3.1. The value none selects built-in "
+            "estimates, which are too optimistic under load.")
             .AsProfile(FABRIC_PROFILES),
         Attribute("fabric.costFactors.validation", "FabricCostFactors", "Validation")
             .AsCost("cost of validating a block"),

@@ -910,8 +910,7 @@ FabricNetwork::MakeDefiner(const Participant& participant, std::size_t client)
     Ptr<GrpcClient> connection;
     if (participant.role == "peer")
     {
-        environment.process = MakeProcess("client", participant.machine.host);
-        connection = Connect(environment, participant);
+        connection = Connect(environment, participant); // in the peer's process
     }
     else
     {

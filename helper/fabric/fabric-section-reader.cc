@@ -347,8 +347,10 @@ class FabricSection : public Section
     {
         ChooseOrderingDefaults(point);
         const bool hasPlatform = NeedsPlatformChaincode(point.GetParts());
-        const bool gossips = FabricRelease::Get(point.GetText("fabric.version")).gossipsBlocks;
-        point.SetDefault("fabric.gossip.blockGossipEnabled", gossips ? "true" : "false");
+        const auto& release = FabricRelease::Get(point.GetText("fabric.version"));
+        point.SetDefault("fabric.gossip.blockGossipEnabled",
+                         release.gossipsBlocks ? "true" : "false");
+        point.SetDefault("fabric.costs", FabricCostProfile::NameMeasured(release.version));
         auto& ledger = point.GetSettings<LedgerSettings>();
         ledger.organizations = ReadOrganizations(point);
         if (hasPlatform)

@@ -1,13 +1,13 @@
 # What is known of the costs that are built into the simulator. This file is not a profile that a scenario can select:
 # each entry has only a title and the key `measured` (doc/trust.rst), which results quote.
 Fabric: # with fabric.costs: none. The range is that of analysis/iotledger/reproduce/fabric-runs/summary.csv.
-  title: the default Fabric cost model
+  title: the built-in Fabric cost model
   measured:
     setup: runs of Fabric 2.4.3 on one two-core VM
     estimated: true
     note: >-
-      The CPU time of whole processes was measured, and the shares of single steps are estimates. Only the profiles of
-      fabric.costs have been compared with real runs.
+      The CPU time of whole processes was measured, and the shares of single steps are estimates. They are too optimistic under
+      load: omit fabric.costs to get measured costs.
     source: doc/fabric-validation.rst
     range:
       organizations: 2

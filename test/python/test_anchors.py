@@ -84,6 +84,7 @@ def test_a_lone_anchor_takes_the_batch_timeout_and_the_delay_of_its_sensor():
             scenario(
                 ONE,
                 fabric__BatchTimeout=timeout,
+                fabric__costs="none",  # which do not vary
                 network__links=[{"nodes": "publisher", "delay": delay}],
             )
         ).anchors["latency_s"]

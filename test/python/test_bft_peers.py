@@ -202,7 +202,9 @@ def test_a_direct_client_waits_two_seconds_if_it_has_chosen_a_follower():
 
 @both_fidelities
 def test_a_configuration_update_reaches_the_peers(fidelity):
-    result = simulate([{"type": "revoke", "node": "client1"}], 10, fidelity=fidelity)
+    # With these costs, a transaction is still pending when the update arrives, and gets a block.
+    revoke = {"type": "revoke", "node": "client1"}
+    result = simulate([revoke], 10, fidelity=fidelity, fabric={"costs": "none"})
 
     rows = result.transactions
     late = rows[rows["submit_s"] > events(result, "revoke")["time_s"].min() + 4]

@@ -122,6 +122,7 @@ def test_a_timeout_is_no_loss_if_the_block_arrives_later(tmp_path):
     result = simulate(
         tmp_path,
         [{"type": "compromise", "node": "orderer*", "lie": "withhold"}],
+        fabric={"BatchTimeout": "200ms", "costs": "none"},
         timeouts={"commitStatus": "10s"},
     )
 

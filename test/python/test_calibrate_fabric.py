@@ -33,7 +33,7 @@ network:
   transport: tls
   topology: { type: star }
   link: { rate: 1Gbps, delay: 1ms }
-fabric: { organizations: 2, orderers: 1, BatchTimeout: 200ms }
+fabric: { organizations: 2, orderers: 1, BatchTimeout: 200ms, costs: none }
 workload:
   clients: 2
   rounds:
@@ -367,33 +367,6 @@ def test_bad_input_is_refused_in_one_line(arguments, message, capsys):
     lines = capsys.readouterr().err.splitlines()
     (line,) = (line for line in lines if not line.startswith("warning:"))
     assert message in line and Path("mine.yaml").read_text() == NETWORK
-
-
-@pytest.mark.usefixtures("folder")
-@pytest.mark.parametrize(
-    "costs, is_warned", [("none", True), ("epyc-2-core", True), ("epyc-2-core-3.1", False)]
-)
-def test_a_start_that_was_not_measured_on_the_scenarios_release_is_warned_of(
-    costs, is_warned, capsys
-):
-    Path("report.csv").write_text(f"{HEAD}create,150,0,0.2,30\n")
-
-    cli.main(
-        [
-            "calibrate",
-            "--fabric",
-            "mine.yaml",
-            "report.csv",
-            "--hold-out",
-            "create",
-            "--set",
-            "fabric.version=3.1",
-            "--set",
-            f"fabric.costs={costs}",
-        ]
-    )
-
-    assert ("start from fabric.costs: epyc-2-core-3.1" in capsys.readouterr().err) == is_warned
 
 
 def test_a_shipped_profile_states_the_error_that_reproduce_validation_finds():

@@ -576,7 +576,7 @@ def test_a_simulation_agrees_with_its_own_log_and_table(tmp_path):
     ]
     result = il.run(
         {
-            "fabric": {"BatchTimeout": "100ms"},
+            "fabric": {"BatchTimeout": "100ms", "costs": "none"},  # alike on all peers
             "crypto": {"execution": "modelled"},
             "results": {"peerLogs": True},
             "workload": {"rounds": rounds},

@@ -9,7 +9,7 @@ QUERIES = """
 network: { fidelity: message, link: { delay: 100us } }
 crypto: { profile: epyc-go-1.19, execution: modelled }
 hosts: { peer: { cores: 16 }, client: { cores: 4 } }
-fabric: { costs: epyc-2-core, organizations: 2, orderers: 1, BatchTimeout: 200ms }
+fabric: { organizations: 2, orderers: 1, BatchTimeout: 200ms }
 workload:
   clients: 1
   operations: { get: { function: AssetExists, arguments: [a], readOnly: true } }
@@ -23,7 +23,7 @@ workload:
 
 def queries_per_second(key, value):
     queries = il.run(il.Scenario.parse(QUERIES).set(key, value)).transactions
-    assert len(queries) == 400 and queries["code"].nunique() == 1
+    assert len(queries) == 400 and set(queries["code"]) == {"OK"}
     return len(queries) / (queries["end_s"].max() - queries["submit_s"].min())
 
 

@@ -178,7 +178,8 @@ def test_the_trust_of_a_stored_result_names_the_same_costs(stored):
 
     today = il.Result(stored / "result").answer.trust
 
-    assert {cost.title for cost in today.costs} == {cost["title"] for cost in then["costs"]}
+    titles = {cost["title"].replace("default Fabric", "built-in Fabric") for cost in then["costs"]}
+    assert {cost.title for cost in today.costs} == titles
 
 
 @pytest.mark.long

@@ -159,7 +159,7 @@ def test_a_lone_transaction_waits_for_the_whole_batch_timeout(quick):
         ["fabric.costFactors.validation"],
     )
     assert "crypto.execution=modelled" in study.text
-    assert study.trust.costs[0].title == "the default Fabric cost model"
+    assert study.trust.costs[0].title == "the built-in Fabric cost model"
 
 
 @pytest.mark.long

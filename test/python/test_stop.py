@@ -30,7 +30,7 @@ workload:
 QUEUE = """
 network: { fidelity: message, link: { rate: 1Gbps, delay: 5ms } }
 crypto: { execution: modelled }
-fabric: { BatchTimeout: 500ms }
+fabric: { BatchTimeout: 500ms, costs: none }
 storage: { queue: { brokers: 3, partitions: 3, replicas: 3, readers: 2, sessionTimeout: 10s } }
 platform:
   duration: 24s

@@ -162,7 +162,7 @@ def test_a_computation_takes_what_the_profile_says(tmp_path):
 
 @FIDELITIES
 def test_each_transaction_waits_for_what_is_left_of_the_batch_timeout(fidelity):
-    result = il.run(ledger(fidelity, 2, 5))
+    result = il.run(ledger(fidelity, 2, 5, {"costs": "none"}))
     rows = result.transactions.sort_values("ordered_s")
     assert rows["block"].nunique() == 1
 
@@ -172,7 +172,7 @@ def test_each_transaction_waits_for_what_is_left_of_the_batch_timeout(fidelity):
     later = rows["ordered_s"].diff().iloc[1]
     assert total(second, name="BatchTimeout") == pytest.approx(0.7 - later, abs=0.005)
     assert [path.spans["node"].iloc[0] for path in (first, second)] == rows["client"].tolist()
-    assert first.spans.query("kind == 'disk'")["duration_s"].min() >= 440e-6  # a sync, by default
+    assert first.spans.query("kind == 'disk'")["duration_s"].min() >= 440e-6  # a built-in sync
 
 
 @pytest.mark.long

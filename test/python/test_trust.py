@@ -227,6 +227,7 @@ def test_speeds_factors_and_built_in_models_are_named():
         {
             **LEDGER,
             "hosts": {"big": {"nodes": "peer*.org1", "speed": 2}, "orderer": {"speed": 1}},
+            "fabric.costs": "none",
             "fabric.costFactors.commit": 5,
             "fabric.stateDatabase": "CouchDB",
         }
@@ -234,11 +235,11 @@ def test_speeds_factors_and_built_in_models_are_named():
     found = costs_of(result)
 
     assert list(found) == [
-        "default Fabric cost model",
+        "built-in Fabric cost model",
         "CouchDB cost model",
         "host profile x86-server",
     ]
-    assert found["default Fabric cost model"].outside[:3] == [
+    assert found["built-in Fabric cost model"].outside[:3] == [
         "fabric.costFactors.commit 5 (measured: 1)",
         "hosts.big.speed 2 (measured: 1)",
         "CouchDB (measured: LevelDB)",

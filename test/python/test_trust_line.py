@@ -157,7 +157,8 @@ def test_compare_names_the_default_delay(tmp_path: Path) -> None:
 
 
 def test_a_time_that_is_far_too_low_is_the_largest_error(tmp_path: Path) -> None:
-    result = il.run(ledger("CreateAsset", timeout="500ms"), out=tmp_path / "out")
+    scenario = {**ledger("CreateAsset", timeout="500ms"), "fabric.costs": "none"}
+    result = il.run(scenario, out=tmp_path / "out")
     lines = [
         f"2024-01-01 10:00:0{number}.100 UTC 000a INFO [committer.txvalidator] Validate -> "
         f"[mychannel] Validated block [2{number}] in 5ms\n"

@@ -24,8 +24,6 @@ if TYPE_CHECKING:
     from .._calibrate.fabric_profile import Profile
 
 MEASUREMENTS = (".html", ".htm", ".csv", ".log", ".gz")  # endings that no scenario has
-# The bundled profiles, by Fabric's major version.
-STARTS = {"2": "epyc-2-core", "3": "epyc-2-core-3.1"}
 MOST_LETTERS = 50  # of what the profile says it was measured on
 
 
@@ -116,16 +114,7 @@ def _find_start(loads: Sequence[Load]) -> Profile:
         raise BadInput(
             f"fabric.costs: expected the same profile in all scenarios, got {listed(names)}"
         )
-    version = ledgers[0].version
     name = names[0]
-    if name in ("none", *STARTS.values()):
-        best = STARTS.get(version[0], name)
-        if name != best:
-            advice = (
-                f"for Fabric {version}, start from fabric.costs: {best}, "
-                "which was measured on that major version"
-            )
-            warn([advice])
     place = None if name == "none" else _core.find_profile("fabric.costs", name)
     path = Path(place.path) if place else None
     has_couchdb = any(ledger.state_database == "CouchDB" for ledger in ledgers)

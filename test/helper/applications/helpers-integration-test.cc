@@ -169,7 +169,8 @@ class HelpersOfFabric : public testing::TestWithParam<std::string>
 
 TEST_P(HelpersOfFabric, GiveTheLatenciesOfTheScenario)
 {
-    const ScenarioRunFiles scenario("fabric.costs: " + GetParam() + R"(
+    const bool isDefault = GetParam().empty();
+    const ScenarioRunFiles scenario((isDefault ? "" : "fabric.costs: " + GetParam()) + R"(
 network.topology.type: star
 fabric: {orderers: 1, organizations: [{name: Org1, peers: 1}, {name: Org2, peers: 1}], BatchSize: {MaxMessageCount: 1}}
 workload.clients: 1
@@ -180,7 +181,10 @@ workload.rounds: [{label: a, operation: CreateAsset, txNumber: 60, rateControl: 
     BuildStar(NodeContainer(), nodes);
     FabricHelper fabric;
     fabric.SetAttribute("MaxMessageCount", UintegerValue(1));
-    fabric.SetAttribute("CostProfile", StringValue(GetParam()));
+    if (!isDefault)
+    {
+        fabric.SetAttribute("CostProfile", StringValue(GetParam()));
+    }
     fabric.SetOrderers(nodes.Get(0));
     fabric.AddOrganization("Org1", nodes.Get(1));
     fabric.AddOrganization("Org2", nodes.Get(2));
@@ -197,7 +201,7 @@ workload.rounds: [{label: a, operation: CreateAsset, txNumber: 60, rateControl: 
     Simulator::Destroy();
 }
 
-INSTANTIATE_TEST_SUITE_P(Costs, HelpersOfFabric, testing::Values("none", "epyc-2-core"));
+INSTANTIATE_TEST_SUITE_P(Costs, HelpersOfFabric, testing::Values("none", ""));
 
 /// All three systems on three nodes, with a load that ends by itself.
 ApplicationContainer

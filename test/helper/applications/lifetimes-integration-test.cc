@@ -279,6 +279,7 @@ TEST(Lifetimes, AResetWhileConnectingEndsTheConnection)
     const ScenarioRunFiles run(
         R"(network.links: [{nodes: [broker, device1, device2], delay: 300ms, jitter: 100ms, natTimeout: 250us, natAction: reset}]
 keyVerification: {verification: {type: ledger}, operationTimeout: 60s}
+fabric.costs: none
 timeLimit: 200s)");
 
     EXPECT_NE(run.GetText("events.csv").find("connection-lost"), std::string::npos);
@@ -286,7 +287,7 @@ timeLimit: 200s)");
 
 TEST(Lifetimes, AResetMayArriveWithTheAcknowledgementThatReleasesData)
 {
-    const ScenarioRunFiles run(R"(fabric: {chaincode: iot-service-platform}
+    const ScenarioRunFiles run(R"(fabric: {chaincode: iot-service-platform, costs: none}
 workload: {workers: 4, clients: 4, rounds: [{label: request, operation: request, txNumber: 20, rateControl: {type: fixed-feedback-rate}}]}
 network.links: [{nodes: [client1], profile: lorawan-backhaul, jitter: 220ms, wakeTime: 150ms, sleepAfter: 440ms, natTimeout: 340ms, natAction: reset}])");
 

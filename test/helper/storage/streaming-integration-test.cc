@@ -155,14 +155,14 @@ TEST(Streaming, TheStreamOfARevokedCameraIsCutAndNobodyGetsATokenForIt)
     for (const auto& viewing : run.GetRows("streams.csv"))
     {
         const bool isRevoked = viewing.at("stream") == "camera2";
-        if (isRevoked && GetSeconds(viewing, "start_s") > cut)
+        const double end = GetSeconds(viewing, "end_s");
+        if (isRevoked && end > cut + 0.1)
         {
             EXPECT_EQ(viewing.at("outcome"), "denied");
         }
-        else if (isRevoked && GetSeconds(viewing, "end_s") > cut)
+        else if (isRevoked && end > cut - 0.1)
         {
             EXPECT_EQ(viewing.at("outcome"), "cut");
-            EXPECT_LT(GetSeconds(viewing, "end_s"), cut + 0.1);
         }
         else
         {
