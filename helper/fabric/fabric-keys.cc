@@ -360,8 +360,8 @@ DescribeFabric()
             "Cost profile, which gives the processing times of Fabric's peers, orderers and "
             "clients: the name of a bundled profile (epyc-2-core, epyc-2-core-3.1 or "
             "paper-fabric-testbed), or a file written by iot-ledger calibrate --fabric. If "
-            "fabric.version is 3.1, the default is epyc-2-core-3.1. The value none selects built-in "
-            "estimates, which are too optimistic under load.")
+            "fabric.version is 3.1, the default is epyc-2-core-3.1. The value none selects "
+            "built-in estimates, which are too optimistic under load.")
             .AsProfile(FABRIC_PROFILES),
         Attribute("fabric.costFactors.validation", "FabricCostFactors", "Validation")
             .AsCost("cost of validating a block"),
