@@ -46,3 +46,22 @@ def test_majority_verifies_more_often_than_the_same_explicit_policy(
     written_out = validation_per_transaction(organizations, f"OutOf({explicit}, {peers})")
 
     assert (implicit - written_out) / VERIFY == pytest.approx(majority - explicit, rel=0.12)
+
+
+def test_calling_another_chaincode_checks_the_clients_access_again():
+    """core/chaincode/handler.go, checkACL: Writers asks (n + 1) / 2 of n organizations."""
+
+    def latency(organizations, function, arguments):
+        scenario = il.Scenario.parse(LEDGER.format(organizations=organizations, policy="ANY"))
+        scenario.set("fabric.chaincode", "key-value")
+        scenario.set("fabric.chaincodes", {"other": {"chaincode": "key-value"}})
+        query = {"function": function, "arguments": arguments, "readOnly": True}
+        scenario.set("workload.operations", {"CreateAsset": query})
+        scenario.set("load.rateControl.opts.slots", 1)
+        return il.run(scenario).transactions["latency_s"].median()
+
+    def cost_of_call(organizations):
+        called = latency(organizations, "Call", ["other", "Noop"])
+        return called - latency(organizations, "Noop", [])
+
+    assert (cost_of_call(8) - cost_of_call(2)) / VERIFY == pytest.approx(4.5 - 1.5, rel=0.12)

@@ -161,6 +161,7 @@ ChaincodeCall::ChaincodeCall(ChaincodeTransaction& transaction,
 ChaincodeResponse
 ChaincodeCall::Run(bool isInit, std::string& failure)
 {
+    m_isInit = isInit;
     if (!IsDefined())
     {
         failure = "chaincode " + m_name + " not found";
@@ -680,7 +681,7 @@ ChaincodeCall::OpenCollection(const char* request,
     }
     CheckEncoding(collection);
     const auto& proposal = m_transaction.proposal;
-    if (proposal.isInit)
+    if (m_isInit)
     {
         FailRequest(request, "private data APIs are not allowed in chaincode Init()");
     }

@@ -169,6 +169,7 @@ class ChaincodeCall : public ChaincodeStub
     std::string m_eventPayload;
     std::optional<std::set<std::string>> m_batch; //!< keys whose writes wait; none: writes are sent
     bool m_playsShim{true};
+    bool m_isInit{false}; //!< of this call alone, not of the chaincodes that it calls
 };
 
 } // namespace iotledger

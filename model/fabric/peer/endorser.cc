@@ -58,18 +58,22 @@ MakeCall(const UnpackedProposal& up)
 }
 
 /// Makes @p call one for a chaincode of another @p channel, whose own MSPs and policies judge the
-/// client (core/chaincode/handler.go, HandleInvokeChaincode). That check's CPU time is left out.
+/// client (core/chaincode/handler.go, HandleInvokeChaincode).
+/// @param accessCost gets the CPU time of its checks of access
 const ChaincodeContainer*
 Enter(PeerChannel& channel,
       const fabric::SignedProposal& proposal,
-      ChaincodeContainer::Proposal& call)
+      ChaincodeContainer::Proposal& call,
+      Time& accessCost)
 {
     const SignedBytes claimed{call.creator,
                               ToBytes(proposal.proposal_bytes()),
                               ToBytes(proposal.signature())};
     call.channel = channel.GetName();
-    call.isAllowed = [&channel, claimed](const std::string& resource) {
-        return channel.Authorize(claimed, resource).identity != nullptr;
+    call.isAllowed = [&channel, &accessCost, claimed](const std::string& resource) {
+        const auto verdict = channel.Authorize(claimed, resource);
+        accessCost += verdict.cost;
+        return verdict.identity != nullptr;
     };
     call.findAccess = [&channel, claimed](const std::string& name, const std::string& collection) {
         auto verdict = channel.Verify(claimed, MspManager::NO_TIME);
@@ -106,7 +110,7 @@ struct Endorser::Job
     Time begun{Simulator::Now()};
     UnpackedProposal unpacked;
     PeerChannel* channel{nullptr}; //!< null until it is found
-    MspManager::Identity creator;  //!< null unless it may propose
+    PeerChannel::Verdict creator;  //!< has no identity unless it may propose
     ChaincodeContainer::Result result;
     uint64_t height{0}; //!< [block] of the ledger that it has read
     CouchSimulation couchDb;
@@ -219,7 +223,7 @@ Endorser::Admit(Job& job, Time& cost) const
             return job.channel->DescribeRefusal(RESOURCE);
         }
     }
-    job.creator = verdict.identity;
+    job.creator = verdict;
     return "";
 }
 
@@ -230,21 +234,24 @@ Endorser::Simulate(const JobPtr& job)
     const auto& chaincode = m_runtime.chaincodeCosts;
     auto call = MakeCall(job->unpacked);
     call.writeBatch = m_runtime.settings.release->writeBatch;
-    call.isAllowed = [&job](const std::string& resource) {
-        return job->channel->IsAllowed(job->creator, resource);
+    Time accessCost;
+    call.isAllowed = [&job, &accessCost](const std::string& resource) {
+        accessCost += job->creator.signatureCost;
+        return job->creator.Meets(job->channel->FindGuard(resource), accessCost);
     };
     call.encode = [&job] { return ToBytes(job->proposal.SerializeAsString()); };
-    call.enter = [this, &job](const std::string& name, ChaincodeContainer::Proposal& copy) {
+    call.enter = [this, &job, &accessCost](const std::string& name,
+                                           ChaincodeContainer::Proposal& copy) {
         job->hasUsedOtherChannel = true;
         const auto other = m_channels.find(name);
         job->couchDb.Enter(other == m_channels.end() ? nullptr : other->second->couchDb.get());
-        return other == m_channels.end() ? nullptr : Enter(*other->second, job->proposal, copy);
+        return other == m_channels.end() ? nullptr
+                                         : Enter(*other->second, job->proposal, copy, accessCost);
     };
-    Time membershipCost;
     call.mayPurge = m_runtime.settings.release->purgesPrivateData;
-    call.findAccess = [&job, &membershipCost](const std::string& name,
-                                              const std::string& collection) {
-        return job->channel->collections.FindAccess(name, collection, job->creator, membershipCost);
+    call.findAccess = [&job, &accessCost](const std::string& name, const std::string& collection) {
+        const auto& creator = job->creator.identity;
+        return job->channel->collections.FindAccess(name, collection, creator, accessCost);
     };
     job->couchDb.Enter(job->channel->couchDb.get());
     job->result = job->channel->kept.chaincodes.Execute(call);
@@ -267,7 +274,7 @@ Endorser::Simulate(const JobPtr& job)
         m_runtime.traces.chaincodeExecuted(call.chaincode, call.arguments.front(), work);
     }
     job->chaincodeSide = NanoSeconds(work.GetNanoSeconds() / job->exchangesLeft);
-    const auto own = membershipCost + costs.simulate +
+    const auto own = accessCost + costs.simulate +
                      costs.stateRoundTrip * counts.GetRoundTrips() +
                      costs.rangeResult * counts.rangeResults;
     job->peerSide = NanoSeconds(own.GetNanoSeconds() / job->exchangesLeft);

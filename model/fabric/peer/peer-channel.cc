@@ -188,12 +188,6 @@ PeerChannel::Authorize(const SignedBytes& claimed, const std::string& resource)
     return verdict;
 }
 
-bool
-PeerChannel::IsAllowed(const MspManager::Identity& identity, const std::string& resource) const
-{
-    return kept.config->GetPolicies().IsAllowed(resource, {identity});
-}
-
 std::string
 PeerChannel::DescribeRefusal(const std::string& resource) const
 {

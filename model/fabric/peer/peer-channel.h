@@ -91,9 +91,6 @@ class PeerChannel : public DeliverChain
 
     const Policy* FindGuard(const std::string& resource) const; //!< @return null: there is none
 
-    /// @return whether @p identity may use @p resource
-    bool IsAllowed(const MspManager::Identity& identity, const std::string& resource) const;
-
     /// @return what Fabric says to those who may not use @p resource (core/policy/policy.go)
     std::string DescribeRefusal(const std::string& resource) const;
 

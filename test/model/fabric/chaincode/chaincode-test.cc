@@ -76,6 +76,7 @@ class ChaincodeTest : public testing::Test
         proposal.transient["secret"] = "value";
         proposal.isAllowed = m_isAllowed;
         proposal.writeBatch = m_writeBatch;
+        proposal.isInit = m_isInit;
         return m_container.Execute(proposal);
     }
 
@@ -95,6 +96,7 @@ class ChaincodeTest : public testing::Test
     ChaincodeContainer m_container;
     std::function<bool(const std::string&)> m_isAllowed;
     uint32_t m_writeBatch{1};
+    bool m_isInit{false};
     uint32_t m_next{0};
 };
 
@@ -389,6 +391,34 @@ TEST_F(ChaincodeTest, ChaincodesAreCalledByThoseWhoMay)
     mayCall = true;
     EXPECT_EQ(Execute({}).payload.ToString(), "200answer|1");
     EXPECT_EQ(asked, std::vector<std::string>(2, "peer/ChaincodeToChaincode"));
+}
+
+// core/chaincode/handler.go, v3.1.4: IsInitTransaction follows the type of each message.
+TEST_F(ChaincodeTest, OnlyInitItselfMayNotUsePrivateData)
+{
+    struct Initialized : ScriptedChaincode
+    {
+        using ScriptedChaincode::ScriptedChaincode;
+
+        ChaincodeResponse Init(ChaincodeStub& stub) override
+        {
+            return Invoke(stub);
+        }
+    };
+
+    const auto read = [](ChaincodeStub& stub) { return stub.GetPrivateData("c", "k").value_or(""); };
+    Define("reader", std::make_shared<Initialized>(read));
+    Define("caller", std::make_shared<Initialized>([](ChaincodeStub& stub) {
+               const auto response = stub.InvokeChaincode("reader", {});
+               return response.message + response.payload;
+           }));
+    m_isInit = true;
+
+    const std::string refusal = "not allowed in chaincode Init()";
+    EXPECT_NE(Execute({}, "reader").message.find(refusal), std::string::npos);
+    const auto nested = Execute({}, "caller");
+    EXPECT_EQ(nested.status, 200);
+    EXPECT_EQ(nested.payload.ToString().find(refusal), std::string::npos);
 }
 
 TEST_F(ChaincodeTest, RefusedCallIsAResponseNotAnEnd)
