@@ -317,14 +317,19 @@ void
 PrintOrdering(const ScenarioPoint& point, ScenarioValue& printed)
 {
     using namespace ordering;
+    std::vector<std::string> omitted;
     const auto* types = FindAxis(point, TYPE);
     const auto isBft = [](const ScenarioValue& type) { return type.text == "BFT"; };
-    if (types ? !std::all_of(types->items.begin(), types->items.end(), isBft)
-              : !isBft(*point.Find(TYPE)))
+    if (types ? std::all_of(types->items.begin(), types->items.end(), isBft)
+              : isBft(*point.Find(TYPE)))
     {
-        return;
+        omitted = {BATCH_TIMEOUT, PREFERRED_BYTES};
     }
-    for (const auto& key : {BATCH_TIMEOUT, PREFERRED_BYTES})
+    if (FindAxis(point, VERSION))
+    {
+        omitted.insert(omitted.end(), {"fabric.costs", "fabric.gossip.blockGossipEnabled"});
+    }
+    for (const auto& key : omitted)
     {
         if (!IsGiven(point, key))
         {

@@ -32,7 +32,8 @@ void ChooseOrderingDefaults(ScenarioPoint& point);
  */
 void CheckOrdering(ScenarioPoint& point);
 
-/// Removes the defaults from @p printed that CheckOrdering would warn of. @ingroup iot-ledger
+/// Removes the defaults from @p printed that CheckOrdering would warn of, and those that depend on
+/// a swept version. @ingroup iot-ledger
 void PrintOrdering(const ScenarioPoint& point, ScenarioValue& printed);
 
 /// @return the key of the timer that gives an idle orderer its events. @ingroup iot-ledger

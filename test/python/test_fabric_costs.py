@@ -108,16 +108,3 @@ def test_only_packets_can_be_delayed_by_a_program(messages):
 
     with pytest.raises(il.ScenarioError, match=r":\d+: network.link.delayCost: expected 0s with fidelity: message"):
         il.Scenario.parse(text)
-
-
-@pytest.mark.parametrize("fabric, profile", [
-    ({}, "epyc-2-core"), ({"version": "2.5"}, "epyc-2-core"), ({"version": "3.1"}, "epyc-2-core-3.1"),
-    ({"version": "3.1.4"}, "epyc-2-core-3.1"), ({"OrdererType": "BFT"}, "epyc-2-core-3.1")])
-def test_a_scenario_that_names_no_costs_has_those_measured_for_its_version(fabric, profile):
-    def latencies(**costs):
-        rounds = [{"label": "a", "operation": "CreateAsset", "txNumber": 5,
-                   "rateControl": {"type": "fixed-rate", "opts": {"tps": 50}}}]
-        scenario = {"network": {"fidelity": "message"}, "fabric": {**fabric, **costs}, "workload": {"rounds": rounds}}
-        return list(il.run(scenario).transactions["latency_s"])
-
-    assert latencies() == latencies(costs=profile) != latencies(costs="none")

@@ -292,6 +292,9 @@ def prepare(plan: Plan, changed: folders.Pairs | None = None, replace: bool = Tr
         _name_switched(plan, switched)
     if plan.keep:
         missing = [task for task in missing if task not in others]
+        if missing and any(_has_older_profile(plan, task) for task in others):
+            warnings.warn(f"{plan.out}: a bundled profile has changed since the kept runs were made, so the new "
+                          "runs have other costs; omit --keep to repeat all runs", stacklevel=3)
     elif others:
         _name_others(plan, len(others), changed)
     for task in set(plan.tasks).difference(missing):
@@ -309,6 +312,12 @@ def _has_run(plan: Plan, task: Task, changed: folders.Pairs | None, is_cut: bool
     parcel = task.parcel or Parcel(())
     return folders.has_run(Path(task.folder), plan.resolved[task.point], plan.inputs, task.run, task.traces,
                            changed or {}, (parcel.digest, parcel.older_digest), parcel.folders, is_cut)
+
+
+def _has_older_profile(plan: Plan, task: Task) -> bool:
+    """Return whether a shipped profile has changed since a task's run was finished."""
+    digests = manifest.load(Path(task.folder)).get("profileDigests", {})
+    return profile_facts.have_changed(plan.resolved[task.point], digests)
 
 
 def _name_switched(plan: Plan, tasks: Sequence[Task]) -> None:

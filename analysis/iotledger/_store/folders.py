@@ -13,7 +13,7 @@ import errno
 import json
 import shutil
 from pathlib import Path
-from typing import Any, Iterable, Mapping, Sequence
+from typing import Any, Collection, Iterable, Mapping, Sequence
 
 import yaml
 
@@ -100,10 +100,26 @@ def with_older_defaults(folder: Path, scenario: Any) -> tuple[Any, Pairs]:
         text = relocation.resolve(text, folder, inputs.of(inputs.scenario_yaml), {})
         if text and stored.read_today(text) is not None:
             text = ASKING_LINES.sub("", text) + "".join(ASKING_LINES.findall(scenario.to_yaml()))
+            if varying := _vary_by_point(folder, changed):  # each point chooses these for itself, as it did then
+                text = yaml_text(_without(yaml_value(text), varying))
+                changed = {key: pair for key, pair in changed.items() if key not in varying}
             older = type(scenario).parse(text, str(folder / "scenario.yaml"))
             older.set(stored.FORMAT, scenario.get(stored.FORMAT))
             return older, changed
     return scenario, {}
+
+
+def _vary_by_point(folder: Path, keys: Iterable[str]) -> set[str]:
+    """Return those of the dotted keys whose values differ between the points of a stored sweep."""
+    points = [dict(stored.flat(_scenario_in(path.parent))) for path in folder.glob(f"{POINTS}/scenario.yaml")]
+    return {key for key in keys if any(point.get(key) != points[0].get(key) for point in points)}
+
+
+def _without(tree: Any, keys: Collection[str], prefix: str = "") -> Any:
+    """Return a tree without some dotted keys."""
+    if not isinstance(tree, dict):
+        return tree
+    return {key: _without(value, keys, f"{prefix}{key}.") for key, value in tree.items() if prefix + key not in keys}
 
 
 def describe(changed: Pairs) -> str:

@@ -128,6 +128,19 @@ def of_manifest(facts: Mapping[str, Any], scenario: Mapping[str, Any], folder: P
     return RunFacts(of_run(profiles, set(facts.get("profileDigests", {}).values())))
 
 
+def have_changed(scenario_yaml: str, digests: Mapping[str, str]) -> bool:
+    """Return whether a scenario's shipped profiles have other costs than in a finished run.
+
+    @param digests of the profiles that the run used, by names such as fabric/epyc-2-core
+    """
+    used = {Path(name).name for name in digests}
+    return any(
+        not of_run([profile], digests.values())
+        for profile in named_in(scenario_yaml)
+        if profile.place.is_shipped and profile.value in used
+    )
+
+
 def check(scenario_yaml: str) -> list[Diagnostic]:
     """Return an error for each profile of the user's whose key `measured` is malformed.
 

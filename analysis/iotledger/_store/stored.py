@@ -50,7 +50,7 @@ def compare(there: Mapping[str, Any], written: Collection[str] | None, here: str
     unsaid = read_today(yaml_text(_without_defaults(there, written, differing))) or old
     found = Difference()
     for key in differing:
-        kind = found.defaults if key in new and unsaid.get(key) == new[key] else found.said
+        kind = found.defaults if unsaid.get(key) == new.get(key) else found.said
         kind[key] = (old.get(key), new.get(key))
     return found
 
