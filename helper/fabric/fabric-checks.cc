@@ -207,9 +207,17 @@ void
 CheckCosts(ScenarioPoint& point)
 {
     std::string machine = "a server";
-    point.CheckProfile("fabric.costs", "a cost profile", [&machine](const auto& name) {
-        machine = FabricCostProfile::Load(name).GetDescription();
+    bool hasNodeCosts = false;
+    point.CheckProfile("fabric.costs", "a cost profile", [&](const auto& name) {
+        const auto profile = FabricCostProfile::Load(name);
+        machine = profile.GetDescription();
+        hasNodeCosts = profile.Has("fabric-gateway-node");
     });
+    const auto* language = point.FindWritten("workload.language");
+    if (language && language->text == "node" && !hasNodeCosts)
+    {
+        point.Warn("workload.language", "fabric.costs has no costs for Node.js clients");
+    }
     std::vector<std::string>
         roles{"application", "ca", "client", "gateway", "orderer", "peer", "provider"};
     if (point.FindText("keyVerification.verification.type") == "ledger")

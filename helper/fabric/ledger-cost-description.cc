@@ -116,7 +116,9 @@ AddLedgerProperties(const ScenarioPoint& point,
     properties.AddWord("version", FabricRelease::Get(point.GetText("fabric.version")).GetSeries());
     properties.AddWord("stateDatabase", point.GetText("fabric.stateDatabase"));
     properties.AddFlag("privateData", collections && !collections->items.empty());
-    properties.AddWord("sdk", point.GetText("workload.sdk"));
+    const auto& sdk = point.GetText("workload.sdk");
+    const bool isNode = sdk == "fabric-gateway" && point.FindText("workload.language") == "node";
+    properties.AddWord("sdk", isNode ? "fabric-gateway-node" : sdk);
     properties.AddCount("peerCores", cores);
     properties.AddFlag("sharedHost", isShared);
     properties.AddWords("hostProfile", profiles);

@@ -38,3 +38,16 @@ def test_the_gateway_sdk_for_node_is_limited_by_one_core():
     """A query took the real SDK 1.0 to 1.7 ms of CPU time, and one in Go took 0.24 ms."""
     assert 1 / 1.8e-3 < queries_per_second("workload.language", "node") < 1 / 1e-3
     assert queries_per_second("workload.language", "go") > 1 / 0.5e-3
+
+
+def test_a_limit_of_the_node_client_is_not_called_validated():
+    trust = il.run(il.Scenario.parse(QUERIES).set("workload.language", "node")).answer.trust
+
+    assert any("fabric-gateway-node" in text for text in trust.costs[0].outside)
+
+
+def test_costs_without_node_clients_give_a_warning():
+    scenario = il.Scenario.parse(QUERIES).set("workload.language", "node")
+
+    assert not scenario.warnings
+    assert "no costs for Node.js" in scenario.set("fabric.costs", "none").warnings[0]

@@ -86,7 +86,8 @@ def _tell(what: str, counts: Counter[str], reasons: Counter[str]) -> str:
     reason = " ".join(reasons.most_common(1)[0][0].split()).removesuffix(":") if reasons else ""
     if len(reason) > LONGEST:
         reason = reason[:LONGEST] + "…"
-    return what + (f": {ends}" if ends else "") + ("" if reason in ends else f" ({reason})")
+    share = "most often: " if len(reasons) > 1 else ""
+    return what + (f": {ends}" if ends else "") + ("" if reason in ends else f" ({share}{reason})")
 
 
 def _causes(tables: Tables, point: int, activity: Activity, flow: str, ends: pd.DataFrame) -> list[str]:

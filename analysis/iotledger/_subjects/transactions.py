@@ -111,7 +111,8 @@ class Transactions(Activity):
         for label, code, message, count in zip(failed["round"], failed["cause_code"], failed["message"], failed["count"]):
             if causes.kind_of(code) == "chaincode":
                 errors[label, code, message] += int(count)
-        frequent = list(dict(errors.most_common()))
+        reported = set(tables.caliper["Name"])  # their errors come before those of rounds that only prepare
+        frequent = sorted(dict(errors.most_common()), key=lambda error: error[0] not in reported)
         for label, code, error in frequent[:MOST_ERRORS]:
             hint = HINTS.get(code, "")
             yield f"the chaincode answered calls of {clipped(label)} with the error: {shortened(error, LONGEST)}{hint}"

@@ -202,7 +202,8 @@ class Shares:
     def _commit_path(self) -> list[str]:
         """The roles that an endorsed transaction passes, until its caller has the status."""
         ledger = ranges.of_ledger(self._tables, self.focus.point)
-        gateway = ["peer"] if ledger.get("sdk") == ["fabric-gateway"] else []
+        has_gateway = ledger.get("sdk") in (["fabric-gateway"], ["fabric-gateway-node"])
+        gateway = ["peer"] if has_gateway else []
         consensus = ["orderer"] * (3 if ledger.get("orderers", 1) > 1 else 1)
         return [*gateway, *consensus, "peer"]
 
