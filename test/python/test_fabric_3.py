@@ -10,7 +10,7 @@ import pytest
 
 import iotledger as il
 from iotledger import cli
-from iotledger.reproduce import fabric_3, fabric_3_faults, fabric_3_runs
+from iotledger.reproduce import fabric_3, fabric_3_faults, fabric_3_reads, fabric_3_runs
 
 pytestmark = pytest.mark.long
 
@@ -67,6 +67,36 @@ def test_counts_and_sizes_of_raft_are_as_measured(tmp_path):
     }
     assert [row for row in exact if not row.holds] == []
     assert rows["raft4-d25-lone", "latency beyond the batch timeout"].holds
+
+
+def test_queries_that_were_not_fitted_are_within_a_quarter_of_the_measured_latency(tmp_path):
+    names = [f"leveldb-read-10000-{name}" for name in ("get", "range10", "get-absent-k50")]
+    runs = [run for run in fabric_3_reads.read_runs(fabric_3_runs.MEASURED) if run.name in names]
+
+    rows = fabric_3.compare_reads(runs, tmp_path, 1, repetitions=1)
+
+    latencies = [row for row in rows if row.item == fabric_3.QUANTITIES["lat_mean_ms"].name]
+    assert len(latencies) == 3
+    assert [row for row in latencies if abs(row.error_percent) > 25] == []
+
+
+def test_bft_decides_blocks_of_ten_in_about_the_measured_time():
+    """The run bft4-2s-10-20tps took 23 ms in the median."""
+    load = {"type": "poisson", "opts": {"tps": 20}}
+    rounds = [{"label": "load", "operation": "CreateAsset", "txNumber": 200, "rateControl": load}]
+    machine = {"nodes": "*", "shared": True, "cores": 2, "profile": "epyc-go-1.19"}
+    scenario = {
+        "network": {"transport": "tls", "link": {"rate": "20Gbps", "delay": "15us"}, "mtu": 65535},
+        "hosts": {"machine": machine},
+        "fabric": {"organizations": 2, "OrdererType": "BFT", "BatchSize": {"MaxMessageCount": 10}},
+        "fabric.SmartBFT.RequestBatchMaxInterval": "2s",
+        "workload": {"workers": 1, "clients": 2, "rounds": rounds},
+    }
+
+    decisions = il.run(scenario).decisions
+
+    durations = decisions["decided_s"] - decisions["proposed_s"]
+    assert durations.median() == pytest.approx(0.023, rel=0.15)
 
 
 def test_failover_of_raft_is_as_measured(tmp_path):

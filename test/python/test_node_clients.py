@@ -34,6 +34,17 @@ def test_a_worker_with_fabric_network_sends_a_few_hundred_queries_per_second():
     assert 150 < queries_per_second("workload.sdk", "fabric-network") < 400
 
 
+def test_a_worker_with_fabric_network_sends_at_most_a_few_hundred_writes_per_second():
+    """One process sent 290 to 300, in a public report of an unknown machine."""
+    scenario = il.Scenario.parse(QUERIES).set("workload.sdk", "fabric-network")
+    scenario.set("read.operation", "CreateAsset").set("read.rateControl.opts.slots", 100)
+
+    writes = il.run(scenario).transactions
+
+    assert set(writes["code"]) == {"VALID"}
+    assert 100 < len(writes) / (writes["end_s"].max() - writes["submit_s"].min()) < 300
+
+
 def test_the_gateway_sdk_for_node_is_limited_by_one_core():
     """A query took the real SDK 1.0 to 1.7 ms of CPU time, and one in Go took 0.24 ms."""
     assert 1 / 1.8e-3 < queries_per_second("workload.language", "node") < 1 / 1e-3

@@ -63,9 +63,10 @@ TEST(Simulation, PartsOnOneMachineSlowEachOtherDown)
     const std::string sensors = // still there when the ledger begins
         "traffic: { duration: 13s, publishers: { count: 100, interval: 50ms } }\n";
     const ScenarioRunFiles traffic(network + sensors);
-    const ScenarioRunFiles ledger(network + LEDGER);
+    const std::string steady = LEDGER + "fabric.costs: none\n"; // measured costs vary by chance
+    const ScenarioRunFiles ledger(network + steady);
 
-    const ScenarioRunFiles both(network + sensors + LEDGER);
+    const ScenarioRunFiles both(network + sensors + steady);
 
     EXPECT_GT(GetMeanLatency(both.GetRows("telemetry.csv")),
               GetMeanLatency(traffic.GetRows("telemetry.csv")));
