@@ -118,6 +118,7 @@ def test_a_module_gives_the_times_of_the_operation_that_describes_it(tmp_path, f
     real, _ = run(tmp_path, written)
     workload = written["workload"]
     del workload["workspace"], workload["rounds"][0]["module"]
+    workload["language"] = "node"  # as a module's clients are by default
     workload["rounds"][0]["operation"] = "CreateAsset"
     workload["operations"] = {
         "CreateAsset": {

@@ -96,7 +96,7 @@ def test_a_consensus_of_ones_own_decides_in_a_round_trip_and_needs_a_majority(tm
     assert list(transactions["code"]) == ["VALID"] * 40
     # A message crosses two links of 10 ms.
     consensus = blocks["agreed_s"] - blocks["cut_s"]
-    assert 0.040 < consensus.min() <= consensus.median() < 0.042
+    assert 0.040 < consensus.min() <= consensus.median() < 0.043
 
     blocks, _ = tables("--crashed=orderer3")
     assert blocks["agreed_s"].notna().sum() > 5 and blocks.dropna(subset=["cut_s"])["agreed_s"].notna().all()

@@ -144,7 +144,7 @@ def test_a_lone_transaction_waits_for_the_whole_batch_timeout(quick):
     }
 
     study = il.sensitivity(
-        ledger,
+        {**ledger, "fabric.costs": "none"},  # which do not vary
         "max latency",
         repetitions=2,
         vary={"BatchTimeout": "4s", "MaxMessageCount": 250, "costFactors.validation": 2},

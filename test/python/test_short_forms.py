@@ -160,7 +160,7 @@ def test_short_forms_can_be_set_and_then_changed_in_part():
 
 @pytest.mark.long
 def test_find_searches_the_number_of_organizations(quick):
-    scenario = {**LEDGER, "fabric.organizations": 2, "fabric.policy": "ALL"}
+    scenario = {**LEDGER, "fabric.organizations": 2, "fabric.policy": "ALL", "fabric.costs": "none"}
     bound = il.run({**scenario, "fabric.organizations": 3}).transactions["latency_s"].max() + 1e-6
 
     limit = il.find(scenario, "organizations", f"max latency < {bound}s", jobs=1)

@@ -59,8 +59,9 @@ def numbers(pattern: str, result: il.Result) -> list[float]:
 def test_the_part_of_the_default_delay_is_what_a_run_without_it_saves(
     operation: str, least: float
 ) -> None:
-    assumed = il.run(ledger(operation))
-    written = il.run({**ledger(operation), "network.link.delay": "1us"})
+    scenario = {**ledger(operation), "fabric.costs": "none"}  # which add no delay, and do not vary
+    assumed = il.run(scenario)
+    written = il.run({**scenario, "network.link.delay": "1us"})
 
     (part,) = numbers(r"At least ([\d.]+) ms of .* of 5 ms; see network\.link\.delay\.", assumed)
     means = [result.transactions["latency_s"].mean() for result in (assumed, written)]

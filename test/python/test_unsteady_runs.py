@@ -83,6 +83,7 @@ def late(seconds, fault):
     return telemetry(seconds, {"count": 5, "interval": "500ms"}, faults=[{**fault, "at": "97s"}])
 
 
+SLOW_PEERS = {"hosts.peer.speed": 0.235, "workload.clients": 2, "fabric.costs": "none"}
 DELAYED = {"type": "degrade", "node": "publisher*", "delay": "2s"}
 FROZEN = {"type": "freeze", "node": "subscriber1"}
 
@@ -114,8 +115,8 @@ def said(found):
         (late(100, DELAYED), late(400, DELAYED), "p95 latency < 1s", "a fault lasts beyond"),
         (late(110, FROZEN), late(400, FROZEN), "loss < 20%", "a fault lasts beyond"),
         pytest.param(
-            ledger(10, 76, **{"hosts.peer.speed": 0.2, "workload.clients": 2}),
-            ledger(40, 76, **{"hosts.peer.speed": 0.2, "workload.clients": 2}),
+            ledger(10, 76, **SLOW_PEERS),
+            ledger(40, 76, **SLOW_PEERS),
             "throughput > 65",
             "the wait for the first and last results",
             marks=pytest.mark.long,

@@ -149,7 +149,7 @@ ReadOverALongPath(const std::string& connections)
     const ScenarioRunFiles files(R"(
 crypto: { execution: modelled }
 network: { transport: tcp, topology: star, link: { rate: 1Gbps, delay: 50ms } }
-fabric: { organizations: [{ name: Org1 }], orderers: 1, BatchTimeout: 100ms }
+fabric: { costs: none, organizations: [{ name: Org1 }], orderers: 1, BatchTimeout: 100ms }
 workload:
   clients: 1
   connections: )" + connections + R"(

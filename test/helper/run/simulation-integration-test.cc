@@ -63,7 +63,8 @@ TEST(Simulation, PartsOnOneMachineSlowEachOtherDown)
     const std::string sensors = // still there when the ledger begins
         "traffic: { duration: 13s, publishers: { count: 100, interval: 50ms } }\n";
     const ScenarioRunFiles traffic(network + sensors);
-    const std::string steady = LEDGER + "fabric.costs: none\n"; // measured costs vary by chance
+    const std::string steady = // neither chance nor the batch timer decides the latency
+        LEDGER + "fabric.costs: none\nfabric.BatchSize.MaxMessageCount: 1\n";
     const ScenarioRunFiles ledger(network + steady);
 
     const ScenarioRunFiles both(network + sensors + steady);
