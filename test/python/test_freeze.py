@@ -171,7 +171,7 @@ def test_a_run_ends_although_a_node_is_never_thawed():
 @both
 @pytest.mark.parametrize("kind", ["freeze", "partition"])
 def test_raft_replaces_a_silent_leader_after_its_election_timeout(fidelity, kind):
-    text = LEDGER + "\nfabric.costs: none"  # the old leader is then back within a second
+    text = LEDGER + "\nfabric.costs: none"
     result = run(fidelity, {**freeze("leader", 3, 18), "type": kind}, text=text)
     (began,) = times(result, kind)
     elected = [time for time in times(result, "leader-elected") if time > began]

@@ -86,8 +86,12 @@ def _tell(what: str, counts: Counter[str], reasons: Counter[str]) -> str:
     reason = " ".join(reasons.most_common(1)[0][0].split()).removesuffix(":") if reasons else ""
     if len(reason) > LONGEST:
         reason = reason[:LONGEST] + "…"
-    share = "most often: " if len(reasons) > 1 else ""
-    return what + (f": {ends}" if ends else "") + ("" if reason in ends else f" ({share}{reason})")
+    line = f"{what}: {ends}" if ends else what
+    if reason in ends:
+        return line
+    if len(reasons) > 1:
+        reason = f"most often: {reason}"
+    return f"{line} ({reason})"
 
 
 def _causes(tables: Tables, point: int, activity: Activity, flow: str, ends: pd.DataFrame) -> list[str]:
