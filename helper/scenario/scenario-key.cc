@@ -17,6 +17,7 @@
 #include "ns3/uinteger.h"
 
 #include <algorithm>
+#include <map>
 
 namespace ns3
 {
@@ -409,22 +410,51 @@ ScenarioKey::MakeValue(const std::string& text) const
     return value ? GetInformation().checker->CreateValidValue(*value) : nullptr;
 }
 
+namespace
+{
+
+/// @return the type that declares an attribute of a key, and the attribute's index there.
+/// @throws std::logic_error if the class or its attribute is not in this program
+std::pair<TypeId, std::size_t>
+FindAttribute(const std::string& key, const std::string& typeName, const std::string& attribute)
+{
+    TypeId type;
+    if (!TypeId::LookupByNameFailSafe(typeName, &type))
+    {
+        LoadComponent(FindComponent(key));
+    }
+    bool isKnown = TypeId::LookupByNameFailSafe(typeName, &type);
+    while (isKnown)
+    {
+        for (std::size_t index = 0; index < type.GetAttributeN(); ++index)
+        {
+            if (type.GetAttribute(index).name == attribute)
+            {
+                return {type, index};
+            }
+        }
+        isKnown = type.HasParent();
+        type = type.GetParent();
+    }
+    throw std::logic_error(key + " stands for " + typeName + "::" + attribute +
+                           ", which this program does not have");
+}
+
+} // namespace
+
 TypeId::AttributeInformation
 ScenarioKey::GetInformation() const
 {
-    TypeId type;
-    TypeId::AttributeInformation info;
-    if (!TypeId::LookupByNameFailSafe(m_type, &type))
+    // LookupAttributeByName copies every attribute that it passes, so its answer is remembered.
+    thread_local std::map<std::string, std::pair<TypeId, std::size_t>> places;
+    const auto name = m_type + "::" + m_attribute;
+    auto place = places.find(name);
+    if (place == places.end())
     {
-        LoadComponent(FindComponent(m_name));
+        place = places.emplace(name, FindAttribute(m_name, m_type, m_attribute)).first;
     }
-    if (!TypeId::LookupByNameFailSafe(m_type, &type) ||
-        !type.LookupAttributeByName(m_attribute, &info))
-    {
-        throw std::logic_error(m_name + " stands for " + m_type + "::" + m_attribute +
-                               ", which this program does not have");
-    }
-    return info;
+    const auto& [type, index] = place->second;
+    return type.GetAttribute(index);
 }
 
 } // namespace iotledger
