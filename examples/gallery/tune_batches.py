@@ -10,7 +10,7 @@ import optuna
 
 import iotledger as il
 
-BOUND = 0.5  # [s] for the p95 latency of each round
+BOUND = 0.7  # [s] for the p95 latency of each round
 ledger = il.Scenario.of(
     {
         "network": {"fidelity": "message"},
