@@ -176,7 +176,9 @@ class PythonDevice : public DeviceProgram
                    message.topic,
                    m_payloads->Convert(message.payload),
                    message.qos,
-                   message.retain);
+                   message.retain,
+                   message.packetId,
+                   message.dup);
     }
 
     void HandleData(const std::string& sender, const SharedBytes& data) override
@@ -532,6 +534,35 @@ WhileOpen(void (*act)(T&, Arguments...))
     };
 }
 
+/// @return a function that closes the stream of events.
+py::object
+ListenToChaincode(const Handle<DeviceNode>& node,
+                  const std::string& chaincode,
+                  std::optional<uint64_t> startBlock,
+                  const std::string& afterTransaction,
+                  const py::object& received,
+                  const py::object& ended)
+{
+    DeviceNode::Close close;
+    if (node.Get())
+    {
+        close = node.Get()->Listen(
+            {chaincode,
+             startBlock,
+             afterTransaction,
+             [received](const ChaincodeEventNotice& event) {
+                 Call(received, event.name, event.payload, event.block, event.transactionId);
+             },
+             [ended](const std::string& error) { Call(ended, error); }});
+    }
+    return py::cpp_function([node, close] {
+        if (node.Get())
+        {
+            close();
+        }
+    });
+}
+
 void
 BindDevice(py::module_& module)
 {
@@ -560,9 +591,30 @@ BindDevice(py::module_& module)
                 const py::tuple& outcomes) {
                  return MakePublish(*node.target, toBytes, ack, outcomes);
              })
-        .def("subscribe", WhileOpen(+[](DeviceNode& node, Text filter, uint8_t qos, Done done) {
-                 node.Subscribe(filter, qos, [done](bool isGranted) { Call(done, isGranted); });
+        .def("subscribe",
+             WhileOpen(
+                 +[](DeviceNode& node, Text filter, uint8_t qos, bool resubscribes, Done done) {
+                     node.Subscribe(
+                         filter,
+                         qos,
+                         [done](bool isGranted) { Call(done, isGranted); },
+                         resubscribes);
+                 }))
+        .def("set_will",
+             WhileOpen(
+                 +[](DeviceNode& node, Text topic, py::bytes payload, uint8_t qos, bool retain) {
+                     node.SetWill(MqttWill{topic, ToPayload(payload, 0), qos, retain});
+                 }))
+        .def("clear_will", WhileOpen(+[](DeviceNode& node) { node.SetWill(std::nullopt); }))
+        .def("set_manual_ack", WhileOpen(+[](DeviceNode& node, bool on) { node.SetManualAck(on); }))
+        .def("acknowledge", WhileOpen(+[](DeviceNode& node, uint16_t packetId, uint8_t qos) {
+                 node.Acknowledge(packetId, qos);
              }))
+        .def("is_session_present",
+             [](const Handle<DeviceNode>& node) {
+                 return node.Get() && node.Get()->IsSessionPresent();
+             })
+        .def("listen", &ListenToChaincode)
         .def("unsubscribe",
              WhileOpen(+[](DeviceNode& node, Text filter) { node.Unsubscribe(filter); }))
         .def("verify",
@@ -579,20 +631,27 @@ BindDevice(py::module_& module)
              WhileOpen(+[](DeviceNode& node,
                            const std::vector<py::bytes>& arguments,
                            bool isReadOnly,
+                           bool isEndorseOnly,
                            const std::map<std::string, py::bytes>& transient,
                            const Texts& endorsers,
                            Text chaincode,
+                           Text preparedId,
+                           const py::bytes& preparedPayload,
                            Done done) {
                  node.Invoke({Texts(arguments.begin(), arguments.end()),
                               isReadOnly,
                               {transient.begin(), transient.end()},
                               endorsers,
-                              chaincode},
-                             [done](const TransactionResult& result) {
+                              chaincode,
+                              isEndorseOnly,
+                              preparedId,
+                              ToPayload(preparedPayload, 0)},
+                             [done, isEndorseOnly](const TransactionResult& result) {
                                  Call(done,
-                                      result.IsSuccess(),
+                                      result.IsSuccess() || (isEndorseOnly && result.prepared),
                                       result.code,
                                       result.payload,
+                                      result.prepared ? result.prepared->payload : SharedBytes(),
                                       result.error,
                                       result.transactionId,
                                       result.block,

@@ -15,6 +15,7 @@
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-yaml.h"
 #include "ns3/secret-keys.h"
+#include "ns3/section.h"
 #include "ns3/sweep-defaults.h"
 
 #include <algorithm>
@@ -26,6 +27,32 @@ namespace ns3
 {
 namespace iotledger
 {
+
+namespace
+{
+
+/// Adds the warnings of Section::Review to those of earlier points: one for each code and key.
+void
+AddReview(const ScenarioPoint& point, std::vector<Diagnostic>& warnings)
+{
+    std::vector<Diagnostic> found;
+    for (const auto* part : point.GetParts().GetAll())
+    {
+        Section::Get(part->name).Review(point, found);
+    }
+    for (const auto& warning : found)
+    {
+        const auto isAlike = [&warning](const Diagnostic& known) {
+            return known.code == warning.code && known.key == warning.key;
+        };
+        if (std::none_of(warnings.begin(), warnings.end(), isAlike))
+        {
+            warnings.push_back(warning);
+        }
+    }
+}
+
+} // namespace
 
 ScenarioOverride
 ScenarioOverride::Parse(const std::string& setting, const std::string& source)
@@ -66,12 +93,14 @@ Scenario::Scenario(ScenarioValue written)
                                  GetName()));
     }
     Omissions omissions;
+    std::vector<Diagnostic> reviewed;
     Time timeLimit; // the longest of any point
     PartialScenario partial;
     const auto check = [&](const ScenarioPoint& checked) {
         partial.AddOwnParts(checked.GetOwnParts());
         if (errors.IsEmpty())
         {
+            AddReview(checked, reviewed);
             omissions.Check(checked);
             timeLimit = std::max(timeLimit, checked.GetTime("timeLimit"));
         }
@@ -94,7 +123,8 @@ Scenario::Scenario(ScenarioValue written)
     {
         point->SetDefault("timeLimit", quantity::FormatTime(timeLimit));
     }
-    for (const auto* more : {&shared.warnings, &omissions.GetDiagnostics(), &changes})
+    for (const auto* more :
+         {&shared.warnings, &std::as_const(reviewed), &omissions.GetDiagnostics(), &changes})
     {
         m_diagnostics.insert(m_diagnostics.end(), more->begin(), more->end());
     }

@@ -31,8 +31,8 @@ if _BUILT.is_dir():
 sys.meta_path.insert(0, _moved.Finder())  # first: an installation may still have the files of an earlier release
 
 __all__ = [
-    "Ack", "Batch", "ChaincodeResponse", "ClientIdentity", "Code", "Collection", "Comparison", "Crashed", "CriticalPath",
-    "Cut", "Diagnostic", "Future",
+    "Ack", "Batch", "ChaincodeEvent", "ChaincodeEvents", "ChaincodeResponse", "Checkpointer", "ClientIdentity", "Code",
+    "Collection", "Comparison", "Crashed", "CriticalPath", "Cut", "Diagnostic", "Future",
     "KeyModification", "Limit", "Load", "Message", "Node", "Page", "Participant", "Queue", "Refused", "Reply",
     "Request", "Result", "RunError", "Scenario", "ScenarioError", "Sensitivity", "Simulation", "State", "SweepError",
     "Task", "Trace", "Transaction", "Verdict", "Verifier", "World", "compare", "find", "run", "schema", "sensitivity",
@@ -45,6 +45,7 @@ if TYPE_CHECKING:
     from ._find.limits import Limit, find
     from ._parts.answers import Ack, Message, Refused, Reply, Transaction, Verdict
     from ._parts.chaincode import ChaincodeResponse, ClientIdentity, Collection, KeyModification, Page, State
+    from ._parts.chaincode_events import ChaincodeEvent, ChaincodeEvents, Checkpointer
     from ._parts.cut_rule import Batch, Cut
     from ._parts.listeners import Trace, trace_sources
     from ._parts.node import Node
@@ -65,6 +66,7 @@ else:
         "_core": "Code Diagnostic RunError ScenarioError schema",
         "_parts.answers": "Ack Message Refused Reply Transaction Verdict",
         "_parts.chaincode": "ChaincodeResponse ClientIdentity Collection KeyModification Page State",
+        "_parts.chaincode_events": "ChaincodeEvent ChaincodeEvents Checkpointer",
         "_parts.cut_rule": "Batch Cut",
         "_compare.comparison": "Comparison compare",
         "_find.limits": "Limit find",

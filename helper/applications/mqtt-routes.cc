@@ -107,19 +107,19 @@ MqttRoutes::Cross(const Bridge& bridge, const Stop& from) const
     const auto& [broker, name] = from;
     const auto* const local = PeekPointer(bridge.local);
     const auto* const remote = FindBroker(*bridge.client);
-    for (const auto& topic : bridge.topics)
+    if (broker != local && broker != remote)
     {
-        const bool goesOut =
-            broker == local && topic.IsOut() && MqttTopicMatches(topic.GetLocalFilter(), name);
-        const bool comesIn =
-            broker == remote && topic.IsIn() && MqttTopicMatches(topic.GetRemoteFilter(), name);
-        const auto renamed = goesOut ? topic.ToRemote(name) : topic.ToLocal(name);
-        if ((goesOut || comesIn) && renamed)
-        {
-            return Stop{goesOut ? remote : local, *renamed};
-        }
+        return std::nullopt;
     }
-    return std::nullopt;
+    using Direction = MqttBridgeTopic::Direction;
+    const bool goesOut = broker == local;
+    const auto forwarded =
+        MqttForwardedTopic{name}.Cross(bridge.topics, goesOut ? Direction::OUT : Direction::IN);
+    if (!forwarded)
+    {
+        return std::nullopt;
+    }
+    return Stop{goesOut ? remote : local, forwarded->name};
 }
 
 } // namespace iotledger

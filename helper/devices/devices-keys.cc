@@ -116,6 +116,10 @@ DescribeDevices()
             "Whether the devices use persistent sessions, which the broker keeps while a device is "
             "disconnected. QoS 1 and 2 messages to and from a device can then be delivered after "
             "it reconnects."),
+        Own("devices.*.broker", Form::TEXT, "",
+            "The broker that the devices connect to: broker, or a bridged broker such as "
+            "broker1. Default: they are assigned round-robin to the bridged brokers, if "
+            "mqtt.bridgedBrokers adds any."),
         Own("devices.*.keys", Form::FLAG, "true",
             "Whether the devices take part in key verification, if the scenario has a "
             "keyVerification section. Devices that take part have key pairs, answer other devices' "

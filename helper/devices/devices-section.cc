@@ -92,7 +92,8 @@ class DevicesSection : public Section
                 entry.GetFlag("lastingSession"),
                 entry.GetFlag("keys") && point.Has("keyVerification") && !point.Has("keyLedger"),
                 entry.GetFlag("ledger") && point.Has("deviceLedger"),
-                entry.FindText("organization")});
+                entry.FindText("organization"),
+                ReadBrokerChoice(point, entry)});
             devices += group.count;
             clients += group.usesLedger ? group.count : 0;
             if (devices > MOST_DEVICES || clients > MOST_CLIENTS)
@@ -125,6 +126,7 @@ class DevicesSection : public Section
         {
             NodeSet nodes{group.name, "devices." + group.name, {group.name, group.count}};
             nodes.rhythm = rhythm;
+            nodes.chosenBroker = group.broker;
             NodePlan::Declare(point, std::move(nodes));
         }
         point.AssumeConditions("mqtt.qos");

@@ -10,6 +10,7 @@
 #include "ns3/scenario-value.h"
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -30,6 +31,7 @@ struct DeviceGroup
     bool usesLedger; //!< if the scenario has one
     /// The organization that issues their identities. Empty: all organizations in turn.
     std::string organization{};
+    std::optional<uint32_t> broker{}; //!< see ReadBrokerChoice
 };
 
 /// The groups of `devices:`, sorted by name. @ingroup iot-ledger

@@ -31,7 +31,8 @@ MessageBalance::Add(std::string_view group,
                     std::string_view subscriber,
                     MessageFate fate,
                     std::string_view node,
-                    uint64_t count)
+                    uint64_t count,
+                    std::optional<MessageDisorder> disorder)
 {
     if (count == 0)
     {
@@ -42,14 +43,21 @@ MessageBalance::Add(std::string_view group,
     {
         key.append(text).push_back('\0');
     }
-    m_counts[std::move(key)] += count;
+    auto& counts = m_counts[std::move(key)];
+    counts.messages += count;
+    if (disorder)
+    {
+        const auto before = counts.disorder.value_or(MessageDisorder());
+        counts.disorder = {before.duplicates + disorder->duplicates,
+                           before.reordered + disorder->reordered};
+    }
 }
 
 CsvTable
 MessageBalance::MakeTable(uint64_t run) const
 {
     auto table = MakeCsvTable(BalanceRow::Describe());
-    for (const auto& [key, count] : m_counts)
+    for (const auto& [key, counts] : m_counts)
     {
         BalanceRow row;
         row.run = run;
@@ -59,7 +67,12 @@ MessageBalance::MakeTable(uint64_t run) const
             *text = rest.substr(0, rest.find('\0'));
             rest.remove_prefix(text->size() + 1);
         }
-        row.count = count;
+        row.count = counts.messages;
+        if (counts.disorder)
+        {
+            row.duplicates = counts.disorder->duplicates;
+            row.reordered = counts.disorder->reordered;
+        }
         AddRow(table, row);
     }
     return table;

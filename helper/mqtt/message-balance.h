@@ -12,6 +12,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -39,6 +40,13 @@ struct MessageFate
     std::string_view GetCauseName() const;   //!< likewise; empty for NONE
 };
 
+/// How often delivered messages did not arrive once and in order. @ingroup iot-ledger
+struct MessageDisorder
+{
+    uint64_t duplicates{0}; //!< receipts after a message's first
+    uint64_t reordered{0};  //!< messages that first arrived after a later one of their topic
+};
+
 /**
  * @ingroup iot-ledger
  * @brief Makes balance.csv, which accounts for every MQTT message of a run, once for each of its
@@ -56,19 +64,27 @@ class MessageBalance
      * @param fate of all of them
      * @param node the client on whose connection they were lost or are blocked; else empty
      * @param count how many
+     * @param disorder among them, if they were delivered and their order was followed
      */
     void Add(std::string_view group,
              std::string_view subscriber,
              MessageFate fate,
              std::string_view node,
-             uint64_t count);
+             uint64_t count,
+             std::optional<MessageDisorder> disorder = std::nullopt);
 
     CsvTable MakeTable(uint64_t run) const; //!< its rows are sorted by their texts
 
   private:
+    struct Counts
+    {
+        uint64_t messages{0};
+        std::optional<MessageDisorder> disorder;
+    };
+
     /// By group, subscriber, outcome, cause and node, each ended by U+0000, which no MQTT string
     /// has.
-    std::map<std::string, uint64_t> m_counts;
+    std::map<std::string, Counts> m_counts;
 };
 
 } // namespace iotledger

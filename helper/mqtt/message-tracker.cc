@@ -6,6 +6,7 @@
 
 #include "message-tracker.h"
 
+#include "ns3/bridged-topic.h"
 #include "ns3/direct-simulator.h"
 #include "ns3/mqtt-rows.h"
 #include "ns3/mqtt-string.h"
@@ -35,6 +36,8 @@ struct MessageTracker::Message
     uint64_t label{0};       //!< see Listener
     Time sent{};
     std::string topic{};
+    uint32_t origin{0}; //!< the broker at which it has that topic
+    uint64_t number{0}; //!< rises in the order of publishing
 };
 
 class MessageTracker::Copy final : public MqttCopy
@@ -69,6 +72,8 @@ class MessageTracker::Copy final : public MqttCopy
     bool isStranded{false};  //!< it is in transit, and the subscribers behind it have their copies
     bool isTimed{false};     //!< its subscriber is
     bool isForgotten{false}; //!< it cannot arrive unless it is sent again
+    bool isReordered{false};
+    uint32_t receipts{0}; //!< by its subscriber's application
 
   private:
     void Take(Step step) override
@@ -255,9 +260,10 @@ class MessageTracker::Broker final : public MqttBrokerObserver
     Ptr<MqttCopy> HandleRead(const MqttSession& from, const MqttPublish& publish) override
     {
         // The topic differs if a guest uses the id of a simulated client.
-        auto& up = GetSlot(from).client->up;
-        const bool isKnown = up.first && up.first->message->topic == publish.topic;
-        return isKnown ? up.Pop() : HandleCreated(&from, publish);
+        Client& client = *GetSlot(from).client;
+        const Copy* next = client.up.first;
+        const bool isKnown = next && (client.isBridge || next->message->topic == publish.topic);
+        return isKnown ? client.up.Pop() : HandleCreated(&from, publish);
     }
 
     Ptr<MqttCopy> HandleCreated(const MqttSession* from, const MqttPublish& publish) override
@@ -295,7 +301,7 @@ class MessageTracker::Broker final : public MqttBrokerObserver
     {
         if (!m_tracker.m_wanted.AreAllGranted())
         {
-            m_tracker.AddMissed(Copy::Of(publish), own.broker, m_older, except);
+            m_tracker.AddMissed(publish, own.broker, m_older, except);
         }
     }
 
@@ -306,6 +312,7 @@ class MessageTracker::Broker final : public MqttBrokerObserver
         const Message& retained = *Copy::Of(publish).message;
         Message& message = m_tracker.AddMessage(*retained.publisher, publish);
         message.isSimulated = retained.isSimulated;
+        message.origin = own.broker;
         return m_tracker.AddCopy(message, *GetSlot(to).client, false, qos).Hold();
     }
 
@@ -383,6 +390,7 @@ class MessageTracker::Broker final : public MqttBrokerObserver
 MessageTracker::MessageTracker(uint64_t run, const MqttNetwork& mqtt, const NodeOutages& outages)
     : m_run(run),
       m_outages(outages),
+      m_bridgeTopics(mqtt.GetBridgeTopics()),
       m_deliveries(MakeCsvTable(DeliveryRow::Describe()))
 {
     AddClient("", "", 0);
@@ -399,7 +407,15 @@ MessageTracker::MessageTracker(uint64_t run, const MqttNetwork& mqtt, const Node
         Client& bridge = GetClient(*broker.toFirst->GetClient());
         bridge.isBridge = true;
         bridge.bridged = number;
-        m_wanted.Add(bridge.number, "#", WantedSubscriptions::State::LAPSED);
+        for (const auto& topic : m_bridgeTopics)
+        {
+            if (topic.IsIn())
+            {
+                m_wanted.Add(bridge.number,
+                             topic.GetRemoteFilter(),
+                             WantedSubscriptions::State::LAPSED);
+            }
+        }
         const auto discard = [&bridge](const MqttPublish& publish, MqttReasonCode why) {
             const bool isFull = why == MqttReasonCode::QUOTA_EXCEEDED;
             const auto copy = bridge.HandlePublished(publish, isFull);
@@ -519,11 +535,14 @@ MessageTracker::Finish(MessageBalance& balance)
     {
         for (std::size_t client = 0; client < m_delivered[group].size(); ++client)
         {
+            const auto disorder = m_disorders.find({group, client});
             balance.Add(m_groups[group],
                         m_clients[client]->GetName(),
                         {client == 0 ? MessageFate::NO_SUBSCRIBER : MessageFate::DELIVERED},
                         "",
-                        m_delivered[group][client]);
+                        m_delivered[group][client],
+                        disorder == m_disorders.end() ? std::nullopt
+                                                      : std::optional(disorder->second));
         }
     }
     for (const auto& [account, count] : m_undelivered)
@@ -607,6 +626,8 @@ MessageTracker::AddMessage(const Client& publisher, const MqttPublish& publish)
     message.label = publisher.isTelemetry ? publish.payload.GetInteger<uint64_t>(0) : 0;
     message.sent = GetNow();
     message.topic = publish.topic;
+    message.origin = publisher.broker;
+    message.number = ++m_published;
     if (m_isStopped)
     {
         Ref();
@@ -644,6 +665,8 @@ MessageTracker::AddCopy(Message& message, const Client& client, bool isToBroker,
     copy.wasAbsent = false;
     copy.isStranded = false;
     copy.isForgotten = false;
+    copy.isReordered = false;
+    copy.receipts = 0;
     return copy;
 }
 
@@ -687,7 +710,12 @@ MessageTracker::Take(Copy& copy, MqttCopy::Step step)
         return;
     }
     case Step::RECEIVED:
-        return copy.isInTransit ? void() : end({MessageFate::DELIVERED}); // a broker routes it next
+        if (!copy.isInTransit) // else a broker routes it next
+        {
+            Receive(copy);
+            end({MessageFate::DELIVERED});
+        }
+        return;
     case Step::REFUSED:
         return end({MessageFate::LOST, CauseCode::MESSAGE_REFUSED});
     case Step::DENIED:
@@ -705,6 +733,20 @@ MessageTracker::Take(Copy& copy, MqttCopy::Step step)
     case Step::RELEASED:
         return Release(copy);
     }
+}
+
+void
+MessageTracker::Receive(Copy& copy)
+{
+    const Message& message = *copy.message;
+    if (++copy.receipts > 1 || (!message.publisher->isTimed && !copy.isTimed))
+    {
+        return;
+    }
+    const uint32_t subscriber = copy.share != 0 ? copy.share : copy.subscriber;
+    uint64_t& latest = m_latest[{message.publisher->number, subscriber, message.topic}];
+    copy.isReordered = message.number < latest;
+    latest = std::max(latest, message.number);
 }
 
 void
@@ -752,12 +794,13 @@ MessageTracker::FindCause(const Copy& copy, CauseCode otherwise) const
 }
 
 void
-MessageTracker::AddMissed(const Copy& routed,
+MessageTracker::AddMissed(const MqttPublish& publish,
                           uint32_t broker,
                           const Copy* older,
                           const std::string& except)
 {
     using State = WantedSubscriptions::State;
+    const Copy& routed = Copy::Of(publish);
     Message& message = *routed.message;
     ++m_round;
     for (const Copy* made = message.newest; made != older; made = made->older)
@@ -765,7 +808,7 @@ MessageTracker::AddMissed(const Copy& routed,
         m_clients[made->share != 0 ? made->share : made->client]->round = m_round;
     }
     const Copy* routedLast = message.newest;
-    for (const auto* subscription : m_wanted.Find(message.topic))
+    for (const auto* subscription : m_wanted.Find(publish.topic))
     {
         const Client& client = *m_clients[subscription->client];
         const bool isEcho = client.isBridge && client.number == routed.client;
@@ -803,27 +846,34 @@ MessageTracker::AddStranded(Copy& stuck)
     }
     Message& message = *stuck.message;
     const Client& sender = *m_clients[stuck.client];
-    const auto isBehind = [&](const Client& client) {
-        if (sender.isBridge)
+    const BridgedTopic bridged(m_bridgeTopics, message.topic, message.origin);
+    const auto isBehind = [&](const Client& client, const std::string& topic) {
+        const auto* there = bridged.Find(client.broker);
+        if (client.isBridge || !there || there->name != topic)
         {
-            return (client.broker == sender.bridged) != stuck.isToBroker;
+            return false;
         }
-        return client.broker == sender.broker || message.topic.front() != '$'; // MQTT 5.0, 4.7.2
+        if (!sender.isBridge)
+        {
+            return true;
+        }
+        return (client.broker == sender.bridged) != stuck.isToBroker;
     };
     ++m_round;
-    for (const auto* subscription : m_wanted.Find(message.topic))
+    for (const auto& topic : bridged.ListNames())
     {
-        const Client& client = *m_clients[subscription->client];
-        Copy* copy =
-            !client.isBridge && isBehind(client) ? AddOwed(message, *subscription) : nullptr;
-        if (copy)
+        for (const auto* subscription : m_wanted.Find(topic))
         {
-            copy->client = stuck.client;
-            copy->isToBroker = stuck.isToBroker;
-            copy->time = stuck.time;
-            copy->wasAbsent = stuck.wasAbsent;
-            copy->qos = stuck.qos;
-            copy->fate = stuck.fate;
+            const bool isOwed = isBehind(*m_clients[subscription->client], topic);
+            if (Copy* copy = isOwed ? AddOwed(message, *subscription) : nullptr)
+            {
+                copy->client = stuck.client;
+                copy->isToBroker = stuck.isToBroker;
+                copy->time = stuck.time;
+                copy->wasAbsent = stuck.wasAbsent;
+                copy->qos = stuck.qos;
+                copy->fate = stuck.fate;
+            }
         }
     }
 }
@@ -855,12 +905,12 @@ MessageTracker::Settle(Message& message)
         if (!copy->isInTransit)
         {
             hasSubscriber = true;
-            message.isRepeated ? rivals.push_back(copy) : Count(message, *copy);
+            message.isRepeated ? rivals.push_back(copy) : Count(message, *copy, copy->receipts);
         }
     }
     if (!hasSubscriber && message.oldest->isToBroker)
     {
-        Count(message, *message.oldest);
+        Count(message, *message.oldest, 0);
     }
     if (rivals.empty())
     {
@@ -876,17 +926,20 @@ MessageTracker::Settle(Message& message)
     std::stable_sort(rivals.begin(), rivals.end(), [&rank](const Copy* a, const Copy* b) {
         return rank(a) < rank(b);
     });
-    for (std::size_t i = 0; i < rivals.size(); ++i)
+    for (auto rival = rivals.begin(); rival != rivals.end();)
     {
-        if (i == 0 || owner(rivals[i]) != owner(rivals[i - 1]))
+        const Copy* best = *rival;
+        uint64_t receipts = 0;
+        for (; rival != rivals.end() && owner(*rival) == owner(best); ++rival)
         {
-            Count(message, *rivals[i]);
+            receipts += (*rival)->receipts;
         }
+        Count(message, *best, receipts);
     }
 }
 
 void
-MessageTracker::Count(const Message& message, const Copy& copy)
+MessageTracker::Count(const Message& message, const Copy& copy, uint64_t receipts)
 {
     const Client& publisher = *message.publisher;
     const Client& subscriber = *m_clients[copy.subscriber];
@@ -939,6 +992,11 @@ MessageTracker::Count(const Message& message, const Copy& copy)
         if (isDelivered)
         {
             row.latency = copy.time - message.sent;
+            row.duplicates = std::max<uint64_t>(receipts, 1) - 1;
+            row.reordered = copy.isReordered ? 1 : 0;
+            auto& disorder = m_disorders[{publisher.group, copy.subscriber}];
+            disorder.duplicates += row.duplicates;
+            disorder.reordered += row.reordered;
         }
         row.outcome = copy.fate.GetOutcomeName();
         row.cause = copy.fate.GetCauseName();

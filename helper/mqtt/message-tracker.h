@@ -41,8 +41,8 @@ namespace iotledger
  * A client that is not simulated, such as a guest of `serve`, is seen only by its broker. Its
  * messages begin when the broker reads them, and are delivered when the broker sends them.
  *
- * Messages from or to a timed client also get a row each in deliveries.csv. The class only
- * observes.
+ * Messages from or to a timed client also get a row each in deliveries.csv, with their duplicates
+ * and their order. The class only observes.
  */
 class MessageTracker : public SimpleRefCount<MessageTracker>
 {
@@ -101,7 +101,7 @@ class MessageTracker : public SimpleRefCount<MessageTracker>
 
     /// Adds lost copies for the subscribers at @p broker that it has made none for.
     /// @param older the newest copy from before the routing
-    void AddMissed(const Copy& routed,
+    void AddMissed(const MqttPublish& publish,
                    uint32_t broker,
                    const Copy* older,
                    const std::string& except);
@@ -114,7 +114,10 @@ class MessageTracker : public SimpleRefCount<MessageTracker>
     Copy* AddOwed(Message& message, const WantedSubscriptions::Subscription& subscription);
 
     void Settle(Message& message); //!< counts a message whose copies all have their fates
-    void Count(const Message& message, const Copy& copy);
+    /// @param receipts of all copies of the message for the same subscriber
+    void Count(const Message& message, const Copy& copy, uint64_t receipts);
+
+    void Receive(Copy& copy); //!< its subscriber's application gets it, perhaps again
 
     uint64_t m_run;
     const NodeOutages& m_outages;
@@ -133,6 +136,12 @@ class MessageTracker : public SimpleRefCount<MessageTracker>
     Copy* m_freeCopies{nullptr};
 
     std::vector<std::vector<uint64_t>> m_delivered; //!< by group and subscriber
+    std::map<std::pair<uint32_t, uint32_t>, MessageDisorder> m_disorders; //!< likewise, if timed
+
+    /// By publisher, subscriber and topic, the highest Message::number that has been received.
+    std::map<std::tuple<uint32_t, uint32_t, std::string>, uint64_t> m_latest;
+    uint64_t m_published{0}; //!< messages so far
+    std::vector<MqttBridgeTopic> m_bridgeTopics;
     std::map<Account, uint64_t> m_undelivered;
     CsvTable m_deliveries;
     Listener m_listener;

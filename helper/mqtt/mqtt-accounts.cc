@@ -23,6 +23,9 @@ namespace
 
 constexpr std::string_view NODE_PLACEHOLDER = "{node}";
 
+/// Of an account whose password is not known. It is sent and hashed as any other.
+const std::string STAND_IN_PASSWORD = "password";
+
 std::string
 FillInNode(std::string text, const std::string& node)
 {
@@ -96,6 +99,10 @@ MqttAccounts::GetCredentials(const std::string& node) const
         own.user = user.empty() ? own.user : FillInNode(user, node);
         own.password = password.empty() ? own.password : FillInNode(password, node);
     }
+    if (m_withoutPassword.count(own.user) > 0)
+    {
+        own.password = STAND_IN_PASSWORD;
+    }
     return own.user.empty() ? Credentials() : own; // MQTT 3.1.1 has no password without a user
 }
 
@@ -120,7 +127,12 @@ MqttAccounts::ReadUsers(const ScenarioPoint& point)
             {
                 entry.Refuse("name", "a name that no earlier user has", users.back());
             }
-            m_access->AddUser(users.back(), FillInNode(password, node));
+            if (password.empty())
+            {
+                m_withoutPassword.insert(users.back());
+            }
+            m_access->AddUser(users.back(),
+                              password.empty() ? STAND_IN_PASSWORD : FillInNode(password, node));
         };
         if (entry.Find("nodes"))
         {

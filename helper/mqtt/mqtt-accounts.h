@@ -10,6 +10,7 @@
 #include "ns3/mqtt-access-control.h"
 #include "ns3/node-selection.h"
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -51,8 +52,9 @@ class MqttAccounts
 
     Ptr<MqttAccessControl> m_access;
     bool m_allowsAnonymous;
-    NodeIndex m_nodes;                 //!< of m_logins
-    std::vector<Credentials> m_logins; //!< as written; later texts override earlier ones
+    NodeIndex m_nodes;                       //!< of m_logins
+    std::vector<Credentials> m_logins;       //!< as written; later texts override earlier ones
+    std::set<std::string> m_withoutPassword; //!< users whose password the scenario does not give
 };
 
 } // namespace iotledger

@@ -23,6 +23,8 @@ DescribeMqtt()
     const KeyCondition noProfile{"mqtt.profile", "none"};
     const KeyCondition acknowledged{"mqtt.qos", "0", true};
     const KeyCondition tls{"network.transport", "tls"};
+    const KeyCondition bridged{"mqtt.bridgedBrokers", "0", true};
+    const auto* const brokers = "names or globs of brokers, such as broker or broker1";
     const auto* const globs = "names or globs of nodes such as publisher*, device1 or broker2";
     const FactorRule withUsers = [](const FactorContext& context) {
         return UseIf(context.HasItems("mqtt.users"));
@@ -37,6 +39,11 @@ DescribeMqtt()
     };
     // clang-format off
     section.keys = {
+        Own("mqtt.config", Form::TEXT, "",
+            "Path of a mosquitto.conf to read the broker's settings from, including its bridge, "
+            "its acl_file and the user names in its password_file. Keys in the scenario override "
+            "the values from that file. A warning lists the options that are ignored. none: no "
+            "file is read.").NotSwept(),
         Own("mqtt.profile", Form::TEXT, "none",
             "Broker profile, which gives the broker's processing costs: the name of a measured "
             "profile (mosquitto), or a file. With the value none, the costs come from "
@@ -44,9 +51,31 @@ DescribeMqtt()
             .AsProfile(BROKER_PROFILES),
         Own("mqtt.bridgedBrokers", Form::COUNT, "0",
             "Number of additional brokers, named broker1, broker2 … Each is bridged to the main "
-            "broker for all topics. Clients are assigned round-robin to the additional "
-            "brokers.").FromZero()
+            "broker, which is named broker. Clients whose group has no key broker are assigned "
+            "round-robin to the additional brokers.").FromZero()
             .UpTo(1000).AsSetting("number of bridged brokers"),
+        Structure("mqtt.bridge.topics", Shape::TEXTS,
+            "a list of rules such as ['plant/# out 1']",
+            "What the bridges forward. Each rule is written like mosquitto's option topic: a "
+            "pattern, a direction (out, to the main broker; in; or both), the highest QoS, a local "
+            "prefix and a remote prefix. As in mosquitto, the direction defaults to out and the "
+            "QoS to 0. Default: '# both 2'.").Optional().OnlyWith({bridged}),
+        Attribute("mqtt.bridge.cleanSession", "MqttBridge", "CleanSession").Optional()
+            .OnlyWith({bridged}),
+        Own("mqtt.bridge.keepAlive", Form::TIME, "",
+            "Keep-alive interval of the bridges (mosquitto's keepalive_interval). Default: 60 s.")
+            .AtLeast(Seconds(1)).OnlyWith({bridged}),
+        Own("mqtt.bridge.reconnectDelay", Form::TIME, "",
+            "Time until a bridge first tries to reconnect (the base of mosquitto's "
+            "restart_timeout). Default: 5 s.").AtLeast(Seconds(1)).OnlyWith({bridged}),
+        Own("mqtt.bridge.maxReconnectDelay", Form::TIME, "",
+            "Longest time between a bridge's attempts to reconnect (the cap of mosquitto's "
+            "restart_timeout). Default: 30 s.").AtLeast(Seconds(1)).OnlyWith({bridged}),
+        Structure("mqtt.configuredBrokers", Shape::NAMES, brokers,
+            "The brokers to which the limits, persistence, users and access control list in this "
+            "section apply. Other brokers have mosquitto's default limits, and admit every client. "
+            "Default: the bridged brokers if mqtt.config has a bridge, and otherwise all brokers.")
+            .Optional(),
         Attribute("mqtt.packetCost", "MqttBroker", "PacketCost").OnlyWith({noProfile})
             .AsCost("broker's cost per packet", IfChanged),
         Attribute("mqtt.deliveryCost", "MqttBroker", "DeliveryCost").OnlyWith({noProfile})
@@ -89,11 +118,18 @@ DescribeMqtt()
             "max_keepalive). If an MQTT 5 client requests a longer interval, or no keep-alive, the "
             "broker tells it to use this maximum. If an MQTT 3.1.1 client makes such a request, "
             "mosquitto 2.0.11 accepts the client's value, but later releases refuse the connection "
-            "(see mqtt.mosquitto). 0: no limit. By default, the limit is 65535 s for MQTT 5 "
-            "clients, and MQTT 3.1.1 clients have no limit."),
+            "(see mqtt.mosquitto). 0: no limit. By default, the limit is 65535 s before mosquitto "
+            "2.0.16, and later releases have none."),
+        Attribute("mqtt.maxQos", "MqttBroker", "MaxQos").Optional(),
+        Attribute("mqtt.retainAvailable", "MqttBroker", "RetainAvailable").Optional(),
+        Attribute("mqtt.sysInterval", "MqttBroker", "SysInterval").Optional(),
+        Own("mqtt.sessionExpiry", Form::TIME, "",
+            "The broker discards a persistent session, with its queued messages, when its client "
+            "has been disconnected for this long (mosquitto's persistent_client_expiration). "
+            "Default: never.").AtLeast(Seconds(1)),
         Structure("mqtt.users", Shape::LIST,
             "a list of users such as [{ name: plant, password: secret, nodes: '*' }]",
-            "User accounts of all brokers, as in mosquitto's password_file. Without users, the "
+            "User accounts of the brokers, as in mosquitto's password_file. Without users, the "
             "brokers accept any user name and password.").Optional(),
         Own("mqtt.users[].name", Form::TEXT, "",
             "User name. If it contains {node}, each node in mqtt.users[].nodes gets its own "
@@ -101,7 +137,7 @@ DescribeMqtt()
         Own("mqtt.users[].password", Form::TEXT, "",
             "The user's password. If the user name contains the placeholder {node}, the password "
             "can contain it too. The results include a copy of the scenario, so do not use a real "
-            "password.").Required().Secret(),
+            "password. Default: any password that a simulated client sends is correct.").Secret(),
         Structure("mqtt.users[].nodes", Shape::NODES, globs,
             "Nodes whose simulated clients log in as this user. To make a bridge log in as this "
             "user, list the bridged broker, such as broker1. If several entries select a node, the "
@@ -130,7 +166,7 @@ DescribeMqtt()
             .AsCost("broker's cost per password", withUsers),
         Structure("mqtt.acl", Shape::LIST,
             "a list of rules such as [{ topic: 'plant/%c', access: write }]",
-            "Access control list of all brokers, as in mosquitto's acl_file. If the list has any "
+            "Access control list of the brokers, as in mosquitto's acl_file. If the list has any "
             "rule, clients may publish and receive only what a rule allows. Rules for a specific "
             "user or for anonymous clients override rules for all clients. Among rules for the "
             "same clients, deny overrides allow.").Optional(),
@@ -164,6 +200,15 @@ DescribeMqtt()
             .AsSetting("burst that the rate limit allows"),
         Attribute("mqtt.rateLimit.action", "MqttRateLimits", "Action")
             .WithChoices({"drop", "delay"}).Optional(),
+        Attribute("mqtt.rateLimit.maxQos", "MqttRateLimits", "MaxQos").Optional(),
+        Attribute("mqtt.rateLimit.maxPayload", "MqttRateLimits", "MaxPayload").InBytes().Optional(),
+        Attribute("mqtt.rateLimit.inFlight", "MqttRateLimits", "InFlight").Optional(),
+        Attribute("mqtt.rateLimit.minKeepAlive", "MqttRateLimits", "MinKeepAlive").Optional(),
+        Attribute("mqtt.rateLimit.maxKeepAlive", "MqttRateLimits", "MaxKeepAlive").Optional(),
+        Attribute("mqtt.rateLimit.sessionExpiry", "MqttRateLimits", "SessionExpiry").Optional(),
+        Structure("mqtt.rateLimit.brokers", Shape::NAMES, brokers,
+            "The brokers that have these limits, such as broker for a cloud service to which edge "
+            "brokers are bridged. Default: all brokers.").Optional(),
         Attribute("mqtt.protocolVersion", "MqttClient", "ProtocolVersion"),
         Attribute("mqtt.keepAlive", "MqttClient", "KeepAlive")
             .AsSetting("keep-alive interval", ifIdlenessMatters),
@@ -238,7 +283,8 @@ DescribeMqtt()
             {"count", "Number of segments dropped."}}},
     };
     // clang-format on
-    section.related = {"mqtt.users", "mqtt.allowAnonymous"};
+    section.related = {"mqtt.users", "mqtt.allowAnonymous", "mqtt.bridgedBrokers"};
+    section.inputs = {{"mqtt.config", InputKey::Kind::CONTENTS}};
     section.tables = {BalanceRow::Describe(), DeliveryRow::Describe()};
     section.isAskedFor = [](const ScenarioValue&) {
         return false;
@@ -271,6 +317,12 @@ BalanceRow::Describe()
             "The publisher, subscriber or bridge on whose connection the messages were lost or are "
             "blocked. Empty if they are neither lost nor blocked."),
         Column("count", &Row::count, "", "Number of messages."),
+        Column("duplicates", &Row::duplicates, "",
+            "Number of receipts of these messages after their first. Empty unless the outcome is "
+            "ok, and the messages have rows in telemetry.csv or deliveries.csv."),
+        Column("reordered", &Row::reordered, "",
+            "Number of these messages that first arrived after a later one of the same publisher "
+            "and topic. Empty if the column duplicates is."),
     });
     // clang-format on
     return table;
@@ -298,6 +350,11 @@ DeliveryRow::Describe()
         Column("outcome", &Row::outcome, "",
             "Same as this column in balance.csv."),
         Column("cause", &Row::cause, "", "Same as this column in balance.csv."),
+        Column("duplicates", &Row::duplicates, "",
+            "How many times the subscriber's application received the message again."),
+        Column("reordered", &Row::reordered, "",
+            "1 if the message first arrived after a later one of the same publisher and topic, and "
+            "otherwise 0. As in RFC 4737, a duplicate does not count."),
     });
     // clang-format on
     return table;

@@ -92,6 +92,24 @@ MqttNetwork::UseWebSocket()
 }
 
 void
+MqttNetwork::SetBridgeTopics(std::vector<MqttBridgeTopic> topics)
+{
+    m_bridgeTopics = std::move(topics);
+}
+
+const std::vector<MqttBridgeTopic>&
+MqttNetwork::GetBridgeTopics() const
+{
+    return m_bridgeTopics;
+}
+
+void
+MqttNetwork::SetBrokerWatcher(BrokerWatcher watcher)
+{
+    m_brokerWatcher = std::move(watcher);
+}
+
+void
 MqttNetwork::SetBacklog(const ObjectFactory& factory)
 {
     m_backlogFactory = factory;
@@ -197,6 +215,10 @@ MqttNetwork::InstallBroker(Ptr<const NetworkTopology> topology)
             continue;
         }
         broker.program = program;
+        if (m_brokerWatcher)
+        {
+            m_brokerWatcher(*program, environment.name);
+        }
         WireBroker(*broker.program, environment);
         environment.node->AddApplication(broker.program);
         if (broker.program != GetBroker())
@@ -305,15 +327,17 @@ MqttNetwork::SetUp(Ptr<MqttClient> client,
     }
 }
 
-/// Has @p broker share all topics with the first.
+/// Has @p broker share topics with the first.
 Ptr<MqttBridge>
 MqttNetwork::Bridge(const Broker& broker) const
 {
-    constexpr uint8_t HIGHEST_QOS = 2; // messages keep theirs
     const auto& environment = broker.bridge;
     auto bridge = CreateObject<MqttBridge>();
     bridge->SetBroker(broker.program);
-    bridge->AddTopic({"#", MqttBridgeTopic::Direction::BOTH, HIGHEST_QOS, "", ""});
+    for (const auto& topic : m_bridgeTopics)
+    {
+        bridge->AddTopic(topic);
+    }
     UintegerValue queued; // in mosquitto one limit holds for clients and bridges
     broker.program->GetAttribute("MaxQueuedMessages", queued);
     bridge->SetAttribute("MaximumQueued", queued);

@@ -34,7 +34,7 @@ namespace iotledger
  * @brief An MQTT broker and its clients, each on a node and a machine, over TCP or TLS.
  *
  * There can be more brokers, each bridged to the first: then the clients connect to these in turn,
- * and the first serves the bridges alone.
+ * unless SetBrokerChoice says otherwise.
  *
  * First the nodes are placed, then a topology connects them, then come the programs:
  *
@@ -92,6 +92,15 @@ class MqttNetwork
     /// Has all connections use WebSocket, and the broker listen on port 80, or 443 with TLS. Call
     /// it after SetTls and before PlaceBroker.
     void UseWebSocket();
+
+    /// Sets what the bridges forward, before InstallBroker. By default, it is all topics both ways.
+    void SetBridgeTopics(std::vector<MqttBridgeTopic> topics);
+    const std::vector<MqttBridgeTopic>& GetBridgeTopics() const;
+
+    using BrokerWatcher = std::function<void(MqttBroker& broker, const std::string& name)>;
+
+    /// Shows @p watcher each broker that InstallBroker makes, before its bridge takes its limits.
+    void SetBrokerWatcher(BrokerWatcher watcher);
 
     /// Gives each broker that is placed from now on a ListenBacklog that @p factory makes.
     void SetBacklog(const ObjectFactory& factory);
@@ -172,6 +181,8 @@ class MqttNetwork
     std::function<uint64_t()> m_extensionMemory;
     ClientWatcher m_watcher; //!< may be null
     uint16_t m_webSocketPort{0}; //!< 0: no WebSocket
+    std::vector<MqttBridgeTopic> m_bridgeTopics{{"#", MqttBridgeTopic::Direction::BOTH, 2, "", ""}};
+    BrokerWatcher m_brokerWatcher; //!< may be null
 };
 
 } // namespace iotledger

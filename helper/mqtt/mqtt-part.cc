@@ -6,20 +6,18 @@
 
 #include "mqtt-part.h"
 
-#include "ns3/boolean.h"
+#include "ns3/bridged-topic.h"
 #include "ns3/broker-events.h"
+#include "ns3/broker-settings.h"
 #include "ns3/carrier-nat.h"
 #include "ns3/handshake-recorder.h"
 #include "ns3/message-tracker.h"
-#include "ns3/mqtt-accounts.h"
 #include "ns3/mqtt-broker-profile.h"
 #include "ns3/mqtt-network.h"
 #include "ns3/network-description.h"
 #include "ns3/network-section.h"
 #include "ns3/partition.h"
 #include "ns3/partitioning.h"
-#include "ns3/pointer.h"
-#include "ns3/rate-limit-settings.h"
 #include "ns3/scenario-outline.h"
 #include "ns3/scenario-point.h"
 #include "ns3/simulation.h"
@@ -150,8 +148,10 @@ MqttPart::Install(int64_t stream)
 {
     m_mqtt->FixClientFactory();
     m_mqtt->SetJitterStreams(stream + BROKER_STREAMS);
-    const MqttAccounts accounts(m_network.scenario);
-    Restrict(accounts);
+    m_settings = std::make_shared<const BrokerSettings>(m_network.scenario);
+    m_mqtt->SetBridgeTopics(ReadBridgeTopics(m_network.scenario));
+    m_mqtt->SetBrokerWatcher(
+        [this](MqttBroker& broker, const auto& name) { m_settings->Configure(broker, name); });
     m_mqtt->InstallBroker(m_network.topology);
     m_outages->Watch(m_network.faults);
     if (NeedsTracker())
@@ -160,13 +160,13 @@ MqttPart::Install(int64_t stream)
     }
     const auto& outline = m_network.scenario.Get<ScenarioOutline>().mqtt;
     const bool hasWindows = !outline || outline->mayAcknowledge;
-    m_mqtt->SetClientWatcher([this, accounts, hasWindows](auto& client, const auto& environment) {
+    m_mqtt->SetClientWatcher([this, hasWindows](auto& client, const auto& environment) {
         if (const auto* group =
                 hasWindows ? m_network.description->Find(environment.name) : nullptr)
         {
             WatchWindow(m_network.load, &client, environment.name, group->set->role);
         }
-        LogIn(client, accounts.GetCredentials(environment.name));
+        LogIn(client, m_settings->accounts.GetCredentials(environment.name));
         if (m_tracker)
         {
             m_tracker->Watch(client, environment);
@@ -190,7 +190,9 @@ MqttPart::Install(int64_t stream)
         stream += broker.bridge.crypto ? broker.bridge.crypto->AssignStreams(stream) : 0;
         if (broker.toFirst)
         {
-            LogIn(*broker.toFirst->GetClient(), accounts.GetCredentials(broker.environment.name));
+            m_settings->Configure(*broker.toFirst);
+            LogIn(*broker.toFirst->GetClient(),
+                  m_settings->accounts.GetCredentials(broker.environment.name));
         }
         Watch(number);
     }
@@ -259,9 +261,10 @@ MqttPart::Describe(RunStatistics& statistics) const
         statistics.profileDigests.emplace_back("brokers/" + m_profile->GetName(),
                                                m_profile->GetDigest());
     }
-    if (m_rateLimit && !m_rateLimit->profile.empty())
+    if (m_settings && !m_settings->rateLimit.profile.empty())
     {
-        statistics.profileDigests.emplace_back(m_rateLimit->profile, m_rateLimit->digest);
+        const auto& rateLimit = m_settings->rateLimit;
+        statistics.profileDigests.emplace_back(rateLimit.profile, rateLimit.digest);
     }
 }
 
@@ -300,30 +303,6 @@ MqttPart::NeedsTracker() const
     return !scenario.Has("traffic") || std::any_of(sections.begin(), sections.end(), isOther) ||
            !m_network.faults.IsEmpty() || HasFidelity(scenario, "packet") ||
            !scenario.Get<BrokerRefusals>().key.empty() || CarrierNat::IsUsed();
-}
-
-void
-MqttPart::Restrict(const MqttAccounts& accounts)
-{
-    const auto& scenario = m_network.scenario;
-    auto& factory = m_mqtt->GetBrokerFactory();
-    if (const auto access = accounts.GetAccessControl())
-    {
-        factory.Set("AccessControl", PointerValue(access));
-        factory.Set("AllowAnonymous", BooleanValue(accounts.AllowsAnonymous()));
-        factory.Set("PasswordCost", TimeValue(scenario.GetTime("mqtt.passwordCost")));
-    }
-    if (scenario.Find("mqtt.maxKeepAlive"))
-    {
-        const Time limit = scenario.GetTime("mqtt.maxKeepAlive");
-        factory.Set("MaxKeepAlive", UintegerValue(limit.ToInteger(Time::S)));
-        factory.Set("RequireKeepAlive", BooleanValue(true));
-    }
-    m_rateLimit = std::make_shared<const RateLimitSettings>(RateLimitSettings::Read(scenario));
-    if (m_rateLimit->limits)
-    {
-        factory.Set("RateLimits", PointerValue(m_rateLimit->limits));
-    }
 }
 
 void
@@ -383,7 +362,7 @@ MqttPart::Watch(std::size_t number)
     m_network.load.Watch("outbox", environment.name, "broker", [program = broker.program] {
         return program->GetOutboxWait();
     });
-    if (m_rateLimit->limits)
+    if (m_settings->GetRateLimits(environment.name))
     {
         const auto getLoad = [program = broker.program, busy = Time()]() mutable {
             busy = std::max(busy, program->GetRateLimitBusyTime()); // its connection may have ended

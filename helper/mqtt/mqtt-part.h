@@ -19,14 +19,13 @@ namespace iotledger
 {
 
 class BrokerEvents;
+class BrokerSettings;
 class HandshakeRecorder;
 class MessageBalance;
 class MessageTracker;
-class MqttAccounts;
 class MqttBrokerProfile;
 class MqttNetwork;
 class NodeOutages;
-struct RateLimitSettings;
 struct SharedNetwork;
 
 /**
@@ -60,7 +59,6 @@ class MqttPart : public SimulationPart
 
   private:
     void Watch(std::size_t number); //!< of the broker, from 0
-    void Restrict(const MqttAccounts& accounts); //!< sets up the factory of the brokers
     void RecordHandshakes();
     bool NeedsTracker() const;
 
@@ -71,7 +69,7 @@ class MqttPart : public SimulationPart
     std::shared_ptr<HandshakeRecorder> m_handshakes;     //!< null: nobody asks for them
     std::shared_ptr<MessageBalance> m_balance;
     std::shared_ptr<NodeOutages> m_outages;
-    std::shared_ptr<const RateLimitSettings> m_rateLimit;
+    std::shared_ptr<const BrokerSettings> m_settings;
     Ptr<MessageTracker> m_tracker;
 };
 

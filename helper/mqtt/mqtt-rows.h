@@ -26,6 +26,8 @@ struct BalanceRow
     std::string_view cause;
     std::string_view node;
     uint64_t count{0};
+    std::optional<uint64_t> duplicates;
+    std::optional<uint64_t> reordered;
 };
 
 /// A row of deliveries.csv. @ingroup iot-ledger
@@ -42,6 +44,8 @@ struct DeliveryRow
     TimeCell latency;
     std::string_view outcome;
     std::string_view cause;
+    uint64_t duplicates{0};
+    uint64_t reordered{0};
 };
 
 } // namespace iotledger

@@ -4,11 +4,14 @@
  * SPDX-License-Identifier: GPL-2.0-only
  */
 
+#include "ns3/bridged-topic.h"
 #include "ns3/broker-cost-description.h"
-#include "ns3/mqtt-accounts.h"
+#include "ns3/broker-settings.h"
+#include "ns3/mosquitto-settings.h"
 #include "ns3/mqtt-broker-profile.h"
 #include "ns3/mqtt-broker.h"
 #include "ns3/mqtt-client.h"
+#include "ns3/mqtt-review.h"
 #include "ns3/node-plan.h"
 #include "ns3/partitioning.h"
 #include "ns3/profile-warnings.h"
@@ -30,8 +33,7 @@ namespace iotledger
 namespace
 {
 
-/// @return whether the keep-alive limit refuses the simulated clients.
-bool
+void
 CheckKeepAliveLimit(const ScenarioPoint& point)
 {
     const std::string key = "mqtt.maxKeepAlive";
@@ -41,17 +43,49 @@ CheckKeepAliveLimit(const ScenarioPoint& point)
         point.Refuse(key, "whole seconds from 0s to 65535s");
     }
     const Time wanted = point.GetTime("mqtt.keepAlive");
-    if (limit.IsZero() || point.GetCount("mqtt.protocolVersion") == 5 ||
-        (!wanted.IsZero() && wanted <= limit))
+    if (!limit.IsZero() && (wanted.IsZero() || wanted > limit) &&
+        point.GetCount("mqtt.protocolVersion") != 5 && point.GetText("mqtt.mosquitto") == "2.0.11")
     {
-        return false;
+        point.Warn(key, "no effect on MQTT 3.1.1 clients with mqtt.mosquitto: 2.0.11");
     }
-    if (point.GetText("mqtt.mosquitto") != "2.0.11")
+}
+
+void
+CheckBridge(const ScenarioPoint& point)
+{
+    std::vector<std::string> invalid;
+    for (const auto& rule : point.GetTexts("mqtt.bridge.topics"))
     {
-        return true;
+        if (!MqttBridgeTopic::Parse("topic " + rule))
+        {
+            invalid.push_back(rule);
+        }
     }
-    point.Warn(key, "no effect on MQTT 3.1.1 clients with mqtt.mosquitto: 2.0.11");
-    return false;
+    point.RefuseEach("mqtt.bridge.topics", EXPECTED_BRIDGE_TOPIC, invalid);
+    const std::string key = "mqtt.bridge.keepAlive";
+    if (point.Find(key) && point.GetTime(key) > Seconds(UINT16_MAX))
+    {
+        point.Refuse(key, "at most 65535s");
+    }
+}
+
+/// Warns of a name or glob that selects no broker. @param key that has it
+void
+CheckBrokerSelection(const ScenarioPoint& point, const std::string& key)
+{
+    for (const auto& glob : point.GetTexts(key))
+    {
+        const NodeSelection selection({glob});
+        bool isUsed = false;
+        for (uint32_t number = 0; number <= point.GetCount("mqtt.bridgedBrokers"); ++number)
+        {
+            isUsed = isUsed || selection.Matches(NameBroker(number));
+        }
+        if (!isUsed)
+        {
+            point.Warn(DiagnosticCode::UNKNOWN_NODE, key, "there is no broker " + glob);
+        }
+    }
 }
 
 /// Warns of a maximum delay without effect. A resolved scenario spells out the default, too.
@@ -75,9 +109,9 @@ CheckReconnectDelays(const ScenarioPoint& point)
 std::string
 CheckRestrictions(const ScenarioPoint& point)
 {
-    const MqttAccounts accounts(point);
-    const auto limits = RateLimitSettings::Read(point).limits;
-    const bool refusesKeepAlive = CheckKeepAliveLimit(point);
+    const BrokerSettings settings(point);
+    const auto& limits = settings.rateLimit.limits;
+    CheckKeepAliveLimit(point);
     const bool hasUsers = !point.GetEntries("mqtt.users").empty();
     const auto warnIf = [&point](bool isIdle, const std::string& key, const std::string& reason) {
         if (isIdle && point.FindWritten(key))
@@ -88,6 +122,12 @@ CheckRestrictions(const ScenarioPoint& point)
     const std::string cost = "mqtt.passwordCost";
     warnIf(!hasUsers && point.IsChosen(point, cost), cost, "without mqtt.users");
     warnIf(!limits, "mqtt.rateLimit.burst", "without a limit in mqtt.rateLimit");
+    warnIf(!limits, "mqtt.rateLimit.brokers", "without a limit in mqtt.rateLimit");
+    const std::string window = "mqtt.maxInflightMessages";
+    warnIf(limits && limits->inFlight > 0 && point.GetTexts("mqtt.rateLimit.brokers").empty() &&
+               point.IsChosen(point, window),
+           window,
+           "with mqtt.rateLimit.inFlight, which the profile may set");
     warnIf(!limits || (limits->publishes == 0 && limits->deliveries == 0),
            "mqtt.rateLimit.action",
            "without mqtt.rateLimit.publishes or mqtt.rateLimit.deliveries");
@@ -98,24 +138,24 @@ CheckRestrictions(const ScenarioPoint& point)
     const auto& nodes = point.GetNodeNames();
     const bool refusesUser =
         hasUsers && std::any_of(nodes.begin(), nodes.end(), [&](const std::string& node) {
-            return node != "broker" && !accounts.Admits(node);
+            return node != "broker" && !settings.accounts.Admits(node);
         });
-    const bool admitsAny = std::any_of(nodes.begin(), nodes.end(), [&](const std::string& node) {
-        return node.rfind("broker", 0) != 0 && accounts.Admits(node);
-    });
-    if (refusesUser && !admitsAny && !point.Has("serve"))
+    const std::pair<bool, const char*> refusals[]{
+        {limits != nullptr, "mqtt.rateLimit"},
+        {!point.GetEntries("mqtt.acl").empty(), "mqtt.acl"},
+        {settings.RefusesKeepAlive(),
+         point.Find("mqtt.maxKeepAlive") ? "mqtt.maxKeepAlive" : "mqtt.keepAlive"},
+        {refusesUser, "mqtt.users"},
+        {point.Find("mqtt.maxQos") && point.GetCount("mqtt.maxQos") < 2, "mqtt.maxQos"},
+    };
+    for (const auto& [refuses, key] : refusals)
     {
-        point.Warn(DiagnosticCode::ALWAYS_FAILS,
-                   "mqtt.users",
-                   "the broker will refuse every client, because none has a valid user name and "
-                   "password",
-                   "name the clients of a user in its key 'nodes'");
+        if (refuses)
+        {
+            return key;
+        }
     }
-    return limits                                  ? "mqtt.rateLimit"
-           : !point.GetEntries("mqtt.acl").empty() ? "mqtt.acl"
-           : refusesKeepAlive                      ? "mqtt.maxKeepAlive"
-           : refusesUser                           ? "mqtt.users"
-                                                   : "";
+    return "";
 }
 
 MqttOutline
@@ -143,6 +183,10 @@ OutlineMqtt(const ScenarioPoint& point)
     if (const auto limits = RateLimitSettings::Read(point).limits)
     {
         mqtt.rateBurst = limits->burst.GetSeconds();
+        if (limits->inFlight > 0 && point.GetTexts("mqtt.rateLimit.brokers").empty())
+        {
+            mqtt.receiveMaximum = limits->inFlight;
+        }
     }
     mqtt.hasUsers = !point.GetEntries("mqtt.users").empty();
     return mqtt;
@@ -160,7 +204,12 @@ class MqttSection : public Section
 
     std::vector<std::string> GetNodeKeys(const std::string& /* role */) const override
     {
-        return {"mqtt.bridgedBrokers"};
+        return {"mqtt.bridgedBrokers", "mqtt.config"};
+    }
+
+    std::vector<Diagnostic> Import(ScenarioValue& written) const override
+    {
+        return ImportMosquittoConfig(written);
     }
 
     void Read(ScenarioPoint& point) const override
@@ -178,6 +227,11 @@ class MqttSection : public Section
             point.GetSettings<BrokerRefusals>().key = CheckRestrictions(point);
             point.GetSettings<ScenarioOutline>().mqtt = OutlineMqtt(point);
         });
+        point.Attempt({}, [&point] { CheckBridge(point); });
+        for (const char* key : {"mqtt.configuredBrokers", "mqtt.rateLimit.brokers"})
+        {
+            point.Attempt({}, [&] { CheckBrokerSelection(point, key); });
+        }
         CheckReconnectDelays(point);
         std::string machine;
         point.Attempt({}, [&] {
@@ -214,6 +268,11 @@ class MqttSection : public Section
                        CostDescription& costs) const override
     {
         DescribeBrokerCosts(point, network, costs);
+    }
+
+    void Review(const ScenarioPoint& point, std::vector<Diagnostic>& warnings) const override
+    {
+        ReviewMqtt(point, warnings);
     }
 };
 

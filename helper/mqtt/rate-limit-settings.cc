@@ -31,8 +31,19 @@ RateLimitSettings::Read(const ScenarioPoint& point)
         const auto root = file.GetRoot({"name", "description", "rateLimit"});
         root.Get("name").GetText();
         const auto figures = root.Get("rateLimit");
-        figures.CheckKeys(
-            {"publishes", "deliveries", "bytesIn", "bytesOut", "connects", "burst", "action"});
+        figures.CheckKeys({"publishes",
+                           "deliveries",
+                           "bytesIn",
+                           "bytesOut",
+                           "connects",
+                           "burst",
+                           "action",
+                           "maxQos",
+                           "maxPayload",
+                           "inFlight",
+                           "minKeepAlive",
+                           "maxKeepAlive",
+                           "sessionExpiry"});
         for (const auto& figure : figures.GetEntries("a map with at least one limit", 1))
         {
             const auto& key = ScenarioSchema::Get(prefix + figure.GetName());
@@ -52,8 +63,7 @@ RateLimitSettings::Read(const ScenarioPoint& point)
         point.CheckProfile(prefix + "profile", "a rate limit profile", load);
     }
     point.Configure(limits, "mqtt");
-    if (limits.publishes == 0 && limits.deliveries == 0 && limits.bytesIn == 0 &&
-        limits.bytesOut == 0 && limits.connects == 0)
+    if (limits.IsEmpty())
     {
         return {};
     }

@@ -27,13 +27,13 @@ class ScenarioPoint;
  *
  *     name: NAME
  *     description: TEXT
- *     rateLimit: { KEY: FIGURE … }     any keys of mqtt.rateLimit but `profile`
+ *     rateLimit: { KEY: FIGURE … }     any keys of mqtt.rateLimit but `profile` and `brokers`
  */
 struct RateLimitSettings
 {
     static RateLimitSettings Read(const ScenarioPoint& point); //!< @throws ScenarioError
 
-    Ptr<MqttRateLimits> limits; //!< null: no rate is limited
+    Ptr<MqttRateLimits> limits; //!< null: nothing is limited
     std::string profile;        //!< as the manifest names it; empty: none
     std::string digest;         //!< hexadecimal SHA-256 of the profile's file
 };

@@ -65,6 +65,34 @@ NameListEntry(const std::string& list, std::size_t place)
     return list + "[" + std::to_string(place) + "]";
 }
 
+std::optional<uint32_t>
+ReadBrokerChoice(const ScenarioPoint& point, const ScenarioFields& group)
+{
+    if (!group.Find("broker"))
+    {
+        return std::nullopt;
+    }
+    const auto bridged = static_cast<uint32_t>(point.GetCount("mqtt.bridgedBrokers"));
+    const auto [stem, suffix, number] = SplitNodeName(group.GetText("broker"));
+    if (stem != "broker" || !suffix.empty() || (number > bridged && !point.MayBeIncomplete()))
+    {
+        const auto others = bridged == 0   ? ""
+                            : bridged == 1 ? " or broker1"
+                                           : ", or broker1 to " + NameBroker(bridged);
+        group.Refuse("broker",
+                     "the name of a broker: broker" + others,
+                     {},
+                     "mqtt.bridgedBrokers adds broker1, broker2 and so on");
+    }
+    return static_cast<uint32_t>(std::min<uint64_t>(number, bridged));
+}
+
+std::string
+NameBroker(uint32_t number)
+{
+    return NodeNames{"broker", 1, number}.Get(0);
+}
+
 void
 NodePlan::Declare(ScenarioPoint& point, NodeSet nodes)
 {
@@ -145,6 +173,11 @@ NodePlan::Edit(const std::string& role)
 void
 NodePlan::AssignBrokers(NodeSet& nodes)
 {
+    if (nodes.chosenBroker)
+    {
+        nodes.findBroker = [broker = nodes.chosenBroker](uint64_t /* index */) { return broker; };
+        return;
+    }
     const auto& brokers = FindRole("broker"); // the first one, then those that are bridged to it
     const uint64_t bridged = brokers.size() < 2 ? 0 : m_sets[brokers.back()].names.count;
     nodes.findBroker = [bridged, before = m_mqttClients](uint64_t index) {

@@ -26,6 +26,7 @@ namespace ns3
 namespace iotledger
 {
 
+class ScenarioFields;
 class ScenarioPoint;
 
 /// The names of nodes that differ only in their numbers, such as peer1.org1 and peer2.org1.
@@ -73,7 +74,16 @@ struct NodeSet
     std::function<std::optional<uint32_t>(uint64_t index)> findBroker{};
     std::vector<LedgerAccess> access{}; //!< of each node; empty: they do not use the ledger
     Time addedDelay{};                  //!< of their links, by a cost profile; may be negative
+
+    std::optional<uint32_t> chosenBroker{}; //!< see ReadBrokerChoice
 };
+
+/// @return the broker that the field `broker` of a group names, as NodeDescription::broker; nothing
+/// if the group has no such field. @throws ScenarioError @ingroup iot-ledger
+std::optional<uint32_t> ReadBrokerChoice(const ScenarioPoint& point, const ScenarioFields& group);
+
+/// @return the node's name of a NodeDescription::broker. @ingroup iot-ledger
+std::string NameBroker(uint32_t number);
 
 /// @return the key of an entry of a list, such as traffic.publishers[0]. @ingroup iot-ledger
 std::string NameListEntry(const std::string& list, std::size_t place);
@@ -121,7 +131,8 @@ class NodePlan
 
     std::vector<NodeSet*> Edit(const std::string& role); //!< @return the sets of a role
 
-    void AssignBrokers(NodeSet& nodes);          //!< makes them the next clients of the brokers
+    /// Gives them their chosen broker, or else makes them the next clients of the brokers.
+    void AssignBrokers(NodeSet& nodes);
     void AssignBrokers(const std::string& role); //!< does so for all sets of a role
 
     /// Adds an organization of the ledger, after the others. @param peers their names, at least one

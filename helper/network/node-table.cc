@@ -52,7 +52,7 @@ SetServerCells(NodeGroupRow& row, const NodeDescription& group)
     }
     if (group.broker)
     {
-        row.broker = NodeNames{"broker", 1, *group.broker}.Get(0);
+        row.broker = NameBroker(*group.broker);
     }
     row.gateway = group.ledger.gateway;
     for (const auto& [organization, peer] : group.ledger.peers)

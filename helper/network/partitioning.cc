@@ -207,7 +207,7 @@ Partitioning::DivideBetweenBrokers(const ScenarioPoint& scenario)
     Time first;
     for (uint32_t number = 0; number <= bridged; ++number)
     {
-        m_names.push_back(number == 0 ? "broker" : "broker" + std::to_string(number));
+        m_names.push_back(NameBroker(number));
         const auto link = links.Describe(links.FindEntries(m_names.back()),
                                          scenario.Get<NodePlan>().Find(m_names.back())->hasTrunk,
                                          {DataRate(1), scenario.GetTime("network.trunk.delay"), 0});

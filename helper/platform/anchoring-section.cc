@@ -127,7 +127,8 @@ CountAnchors(const ScenarioPoint& point)
         {
             continue;
         }
-        const auto reach = FindReach({traffic.publishers, {traffic.subscribers[group]}});
+        const auto reach =
+            FindReach({traffic.publishers, {traffic.subscribers[group]}, traffic.bridgeTopics});
         for (std::size_t i = 0; i < traffic.publishers.size(); ++i)
         {
             const auto& publishers = traffic.publishers[i];

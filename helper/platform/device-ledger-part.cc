@@ -108,37 +108,27 @@ class DeviceLedgerPart : public SimulationPart
   private:
     static constexpr const char* ROUND = "devices";
 
+    /// How a device reaches the ledger.
+    struct Client
+    {
+        const std::string& name; //!< of the device
+        Ptr<FabricGatewayClient> gateway;
+        std::string channel;
+    };
+
     /// @param number of the client, from 0
     void Equip(DeviceNode& node, std::size_t number)
     {
         const auto& name = node.GetName();
-        node.GetAccess().transact =
-            [this,
-             &name,
-             client = m_nodes.GetClient(name),
-             channel = m_nodes.GetChannels(name).front()](const DeviceNode::Invocation& invocation,
-                                                          const auto& done) {
-                const auto& arguments = invocation.arguments;
-                const auto& chaincode = invocation.chaincode;
-                const TransactionRequest request{
-                    channel,
-                    chaincode.empty() ? m_ledger.GetNetwork().GetChaincode() : chaincode,
-                    std::vector<SharedBytes>(arguments.begin(), arguments.end()),
-                    invocation.isReadOnly,
-                    invocation.endorsers,
-                    invocation.transient};
-                ++m_pending;
-                client->Invoke(request,
-                               [this,
-                                &name,
-                                done,
-                                index = m_transactions++,
-                                function = arguments.empty() ? "" : arguments.front()](
-                                   const TransactionResult& result) {
-                                   m_ledger.RecordEnded(ROUND, index, name, function, result);
-                                   Answer([done, result] { done(result); });
-                               });
-            };
+        const Client client{node.GetName(),
+                            m_nodes.GetClient(name),
+                            m_nodes.GetChannels(name).front()};
+        node.GetAccess().transact = [this, client](const auto& invocation, const auto& done) {
+            Transact(client, invocation, done);
+        };
+        node.GetAccess().listen = [this, client](const auto& request) {
+            return Listen(client, request);
+        };
         if (!m_platform)
         {
             return;
@@ -157,6 +147,67 @@ class DeviceLedgerPart : public SimulationPart
                 });
             });
         };
+    }
+
+    std::string ChooseChaincode(const std::string& name) const
+    {
+        return name.empty() ? m_ledger.GetNetwork().GetChaincode() : name;
+    }
+
+    void Transact(const Client& client,
+                  const DeviceNode::Invocation& invocation,
+                  const DeviceNode::Done<TransactionResult>& done)
+    {
+        const auto& arguments = invocation.arguments;
+        TransactionRequest request{client.channel,
+                                   ChooseChaincode(invocation.chaincode),
+                                   std::vector<SharedBytes>(arguments.begin(), arguments.end()),
+                                   invocation.isReadOnly,
+                                   invocation.endorsers,
+                                   invocation.transient};
+        request.keepsPrepared = true;
+        request.isEndorseOnly = invocation.isEndorseOnly;
+        if (!invocation.preparedId.empty())
+        {
+            request.prepared = {invocation.preparedId, invocation.preparedPayload};
+        }
+        ++m_pending;
+        client.gateway->Invoke(request,
+                               [this,
+                                &name = client.name,
+                                done,
+                                index = m_transactions++,
+                                isEndorseOnly = invocation.isEndorseOnly,
+                                function = arguments.empty() ? "" : arguments.front()](
+                                   const TransactionResult& result) {
+                                   // An endorsed transaction gets its row when it is submitted.
+                                   if (!isEndorseOnly || !result.prepared)
+                                   {
+                                       m_ledger.RecordEnded(ROUND, index, name, function, result);
+                                   }
+                                   Answer([done, result] { done(result); });
+                               });
+    }
+
+    DeviceNode::Close Listen(const Client& client, const DeviceNode::EventRequest& request) const
+    {
+        // The program hears of both by events of their own, as in Answer.
+        const auto received = [tell = request.received](const auto& events) {
+            for (const auto& event : events)
+            {
+                Simulator::ScheduleNow([tell, event] { tell(event); });
+            }
+        };
+        const auto ended = [tell = request.ended](const std::string& error) {
+            Simulator::ScheduleNow([tell, error] { tell(error); });
+        };
+        const uint64_t number = client.gateway->SubscribeEvents(client.channel,
+                                                                ChooseChaincode(request.chaincode),
+                                                                request.startBlock,
+                                                                request.afterTransaction,
+                                                                received,
+                                                                ended);
+        return [gateway = PeekPointer(client.gateway), number] { gateway->Unsubscribe(number); };
     }
 
     /// @return the application by which a device asks for a service. @throws std::invalid_argument

@@ -129,7 +129,10 @@ ScenarioPoint::ExpandSections()
     for (const auto* part : m_parts.GetAll())
     {
         const auto& section = Section::Get(part->name);
-        const bool isExpanded = recovery.Attempt([&] { section.Expand(written, m_parts); });
+        const bool isExpanded = recovery.Attempt([&] {
+            AddDiagnostics(section.Import(written));
+            section.Expand(written, m_parts);
+        });
         readings[part->name] = isExpanded ? Reading::SURE : Reading::FAILED;
     }
     return readings;

@@ -7,6 +7,8 @@
 #ifndef SECTION_H
 #define SECTION_H
 
+#include "ns3/scenario-error.h"
+
 #include <stdexcept>
 #include <string>
 #include <vector>
@@ -91,6 +93,20 @@ class Section
     /// Changes the scenario that is printed back, where it is not to have the keys as they were
     /// read.
     virtual void Print(const ScenarioPoint& /* point */, ScenarioValue& /* printed */) const
+    {
+    }
+
+    /// Adds the keys that another program's file stands for, before Expand.
+    /// @return the warnings of its reader
+    virtual std::vector<Diagnostic> Import(ScenarioValue& /* written */) const
+    {
+        return {};
+    }
+
+    /// Adds the warnings that need a NetworkDescription, which the section makes only if its keys
+    /// call for one. It is called for each point of a scenario without errors.
+    virtual void Review(const ScenarioPoint& /* point */,
+                        std::vector<Diagnostic>& /* warnings */) const
     {
     }
 };

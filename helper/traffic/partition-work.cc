@@ -35,8 +35,7 @@ class WorkTally
     {
         for (uint32_t number = 0; number <= scenario.GetCount("mqtt.bridgedBrokers"); ++number)
         {
-            const std::string name = "broker" + (number == 0 ? "" : std::to_string(number));
-            m_brokers.push_back(m_partitioning.Find(name, number));
+            m_brokers.push_back(m_partitioning.Find(NameBroker(number), number));
         }
     }
 

@@ -6,6 +6,7 @@
 
 #include "telemetry-recorder.h"
 
+#include "ns3/bridged-topic.h"
 #include "ns3/direct-simulator.h"
 #include "ns3/mqtt-network.h"
 #include "ns3/mqtt-string.h"
@@ -31,6 +32,7 @@ TelemetryRecorder::TelemetryRecorder(uint64_t run)
 void
 TelemetryRecorder::WatchBrokers(const MqttNetwork& mqtt)
 {
+    m_bridgeTopics = mqtt.GetBridgeTopics();
     for (const auto& broker : mqtt.GetBrokers())
     {
         if (broker.program)
@@ -77,9 +79,10 @@ TelemetryRecorder::AddReceiver(Receiver receiver)
         const auto [share, isNew] = m_shares.emplace(filter, m_receivers.size());
         if (isNew)
         {
-            m_receivers.push_back({filter, {std::string(shared->filter)}, receiver.qos, {}, 0});
+            m_receivers.push_back({filter, {std::string(shared->filter)}, receiver.qos, {}, 0, {}});
         }
         ++m_receivers[share->second].members;
+        m_receivers[share->second].brokers.insert(receiver.brokers.begin(), receiver.brokers.end());
         receiver.shares.push_back(share->second);
     }
     receiver.topics = std::move(own);
@@ -89,15 +92,24 @@ TelemetryRecorder::AddReceiver(Receiver receiver)
 }
 
 void
-TelemetryRecorder::AddPublisher(const std::string& name, Ptr<TelemetryPublisher> publisher)
+TelemetryRecorder::AddPublisher(const std::string& name,
+                                Ptr<TelemetryPublisher> publisher,
+                                uint32_t broker)
 {
     Sender sender{name, publisher->GetTopic(), publisher->GetPayload(), publisher->GetQos()};
+    sender.renamed = BridgedTopic::ListOtherNames(m_bridgeTopics, sender.topic);
+    const BridgedTopic bridged(m_bridgeTopics, sender.topic, broker);
     for (std::size_t number = 0; number < m_receivers.size(); ++number)
     {
-        const auto& topics = m_receivers[number].topics;
-        if (std::any_of(topics.begin(), topics.end(), [&sender](const std::string& filter) {
-                return MqttTopicMatches(filter, sender.topic);
-            }))
+        const auto& receiver = m_receivers[number];
+        const auto isWantedAt = [&](uint32_t other) {
+            const auto* there = bridged.Find(other);
+            const auto matches = [there](const std::string& filter) {
+                return MqttTopicMatches(filter, there->name);
+            };
+            return there && std::any_of(receiver.topics.begin(), receiver.topics.end(), matches);
+        };
+        if (std::any_of(receiver.brokers.begin(), receiver.brokers.end(), isWantedAt))
         {
             sender.receivers.push_back(number);
         }
@@ -120,6 +132,7 @@ TelemetryRecorder::AddPublisherElsewhere(const std::string& name,
 {
     m_senders.push_back({name, topic, 0, 0});
     m_senders.back().partition = partition;
+    m_senders.back().renamed = BridgedTopic::ListOtherNames(m_bridgeTopics, topic);
 }
 
 void
@@ -207,7 +220,7 @@ TelemetryRecorder::HandleLeft(const std::string& client,
     const auto node = m_nodes.find(client);
     const auto id = TelemetryId::FromPayload(publish.payload);
     if (node != m_nodes.end() && id && id->publisher < m_senders.size() &&
-        m_senders[id->publisher].topic == publish.topic)
+        m_senders[id->publisher].HasTopic(publish.topic))
     {
         Add({place, *id, static_cast<uint32_t>(node->second), DirectSimulator::GetSteps()});
     }
@@ -239,7 +252,55 @@ TelemetryRecorder::Add(const Sighting& sighting)
         return std::any_of(sender.receivers.begin(), sender.receivers.end(), take);
     }
     const auto& shares = m_receivers[sighting.receiver].shares;
-    return take(sighting.receiver) || std::any_of(shares.begin(), shares.end(), take);
+    const bool isAwaited =
+        take(sighting.receiver) || std::any_of(shares.begin(), shares.end(), take);
+    if (!isAwaited && sighting.place == Sighting::RECEIVED)
+    {
+        AddDuplicate(sighting);
+    }
+    return isAwaited;
+}
+
+void
+TelemetryRecorder::AddDuplicate(const Sighting& sighting)
+{
+    auto receivers = m_receivers[sighting.receiver].shares;
+    receivers.insert(receivers.begin(), sighting.receiver);
+    for (const std::size_t receiver : receivers)
+    {
+        if (const auto row = m_senders[sighting.id.publisher].FindRow(sighting.id.message, receiver))
+        {
+            ++m_duplicates[{sighting.id.publisher, *row}];
+            return;
+        }
+    }
+}
+
+std::vector<bool>
+TelemetryRecorder::FindReordered(const Sender& sender)
+{
+    std::vector<bool> areReordered(sender.received.size());
+    const std::size_t width = sender.receivers.size();
+    for (std::size_t column = 0; column < width; ++column)
+    {
+        int64_t earliest = INT64_MAX; // receipt of the later messages
+        for (std::size_t message = sender.sent.size(); message > 0; --message)
+        {
+            const std::size_t row = (message - 1) * width + column;
+            if (const Time& received = sender.received[row]; !received.IsNegative())
+            {
+                areReordered[row] = received.GetTimeStep() > earliest;
+                earliest = std::min(earliest, received.GetTimeStep());
+            }
+        }
+    }
+    return areReordered;
+}
+
+bool
+TelemetryRecorder::Sender::HasTopic(const std::string& name) const
+{
+    return name == topic || std::find(renamed.begin(), renamed.end(), name) != renamed.end();
 }
 
 bool
@@ -314,12 +375,19 @@ TelemetryRecorder::Finish(MessageBalance& balance, bool isOver, bool isTracked, 
 {
     const std::string_view group = "publisher";
     std::vector<uint64_t> delivered(m_receivers.size());
+    std::vector<MessageDisorder> disorders(m_receivers.size());
+    for (const auto& [place, count] : m_duplicates)
+    {
+        const auto& receivers = m_senders[place.first].receivers;
+        disorders[receivers[place.second % receivers.size()]].duplicates += count;
+    }
     std::map<std::tuple<std::size_t, MessageFate::Outcome, CauseCode, uint32_t>, uint64_t> others;
     uint64_t unwanted = 0;
     for (uint32_t number = 0; number < m_senders.size(); ++number)
     {
         const Sender& sender = m_senders[number];
         const std::size_t width = sender.receivers.size();
+        const auto areReordered = FindReordered(sender);
         unwanted += width == 0 && !isTracked ? sender.sent.size() : 0;
         for (std::size_t column = 0; column < width; ++column)
         {
@@ -333,6 +401,7 @@ TelemetryRecorder::Finish(MessageBalance& balance, bool isOver, bool isTracked, 
                 if (!sender.received[row].IsNegative())
                 {
                     ++delivered[receiver];
+                    disorders[receiver].reordered += areReordered[row] ? 1 : 0;
                     isHopeless = isHopeless || keepsOrder;
                     continue;
                 }
@@ -350,7 +419,12 @@ TelemetryRecorder::Finish(MessageBalance& balance, bool isOver, bool isTracked, 
     for (std::size_t receiver = 0; receiver < m_receivers.size(); ++receiver)
     {
         const auto& name = m_receivers[receiver].name;
-        balance.Add(group, name, {MessageFate::DELIVERED}, "", delivered[receiver]);
+        balance.Add(group,
+                    name,
+                    {MessageFate::DELIVERED},
+                    "",
+                    delivered[receiver],
+                    disorders[receiver]);
     }
     for (const auto& [key, count] : others)
     {
@@ -440,6 +514,7 @@ TelemetryRecorder::AddRows(CsvTable& table, uint32_t publisher) const
     row.publisher = sender.name;
     row.topic = sender.topic;
     row.bytes = sender.payload;
+    const auto areReordered = FindReordered(sender);
     std::size_t place = 0;
     for (const Time& sent : sender.sent)
     {
@@ -447,6 +522,9 @@ TelemetryRecorder::AddRows(CsvTable& table, uint32_t publisher) const
         {
             const Time& received = sender.received[place];
             const auto& [arrived, left] = sender.passages[place];
+            const auto duplicates = m_duplicates.find({publisher, place});
+            row.duplicates = duplicates == m_duplicates.end() ? 0 : duplicates->second;
+            row.reordered = areReordered[place] ? 1 : 0;
             const MessageFate fate = GetFate(publisher, place++);
             const bool isLost = received.IsNegative();
             row.receiver = m_receivers[number].name;

@@ -9,6 +9,7 @@
 
 #include "ns3/csv-table.h"
 #include "ns3/message-balance.h"
+#include "ns3/mqtt-bridge-topic.h"
 #include "ns3/nstime.h"
 #include "ns3/telemetry-publisher.h"
 #include "ns3/trace-handlers.h"
@@ -17,6 +18,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <unordered_map>
 #include <vector>
@@ -32,8 +34,9 @@ class MqttNetwork;
  * @ingroup iot-ledger
  * @brief Makes telemetry.csv: a row for each message and each node that subscribes to its topic.
  *
- * If a message arrives twice, as one of QoS 1 may, the first arrival counts. A shared subscription,
- * whose messages go to one member each, is one receiver, named by its filter.
+ * If a message arrives twice, as one of QoS 1 may, the first arrival gives its times, and the others
+ * are its duplicates. A shared subscription, whose
+ * messages go to one member each, is one receiver, named by its filter.
  *
  * Two moments divide a latency into three parts: when the message's last byte first reached the
  * publisher's broker, and when a broker last handed it to the subscriber's connection. So bridges
@@ -53,6 +56,7 @@ class TelemetryRecorder
         uint8_t qos;                       //!< the highest that it asks for
         std::vector<std::size_t> shares{}; //!< numbers of the shared subscriptions it has part in
         uint32_t members{1};               //!< nodes that may get its messages
+        std::set<uint32_t> brokers{0};     //!< of these, see MqttNetwork::Environment::broker
     };
 
     /// When a message came to the brokers and left them for one receiver; negative: not yet.
@@ -75,6 +79,9 @@ class TelemetryRecorder
         std::vector<Time> received{};         //!< by message and receiver; negative: not yet
         std::vector<Passage> passages{};      //!< likewise
         std::optional<uint32_t> partition{};  //!< that has its rows, if that is another one
+        std::vector<std::string> renamed{};   //!< other topics that bridges give its messages
+
+        bool HasTopic(const std::string& name) const; //!< whether its messages may have it
 
         /// @return the index in `received`; nothing if there is no such message or receiver.
         std::optional<std::size_t> FindRow(uint32_t message, std::size_t receiver) const;
@@ -110,7 +117,10 @@ class TelemetryRecorder
     std::size_t AddReceiver(Receiver receiver);
 
     /// @param name of the node @param publisher has the next number, from 0
-    void AddPublisher(const std::string& name, Ptr<TelemetryPublisher> publisher);
+    /// @param broker that it connects to
+    void AddPublisher(const std::string& name,
+                      Ptr<TelemetryPublisher> publisher,
+                      uint32_t broker = 0);
 
     /// The same for any @p publisher with the trace source Published.
     /// @param sender with its receivers in ascending order, and without rows
@@ -178,6 +188,11 @@ class TelemetryRecorder
     void HandleArrived(const std::string& client, const MqttPublish& publish, const Time& arrived);
     void HandleLeft(const std::string& client, const MqttPublish& publish, Sighting::Place place);
 
+    void AddDuplicate(const Sighting& sighting); //!< a receipt that no row has awaited
+
+    /// @return for each row of a sender, whether a later message had arrived before its own.
+    static std::vector<bool> FindReordered(const Sender& sender);
+
     void AddRows(CsvTable& table, uint32_t publisher) const;
 
     uint64_t m_run;
@@ -189,6 +204,8 @@ class TelemetryRecorder
     std::vector<std::vector<Loss>> m_losses; //!< by publisher and row, up to the last such row
     std::vector<std::string> m_names{""};    //!< of the nodes that losses name
     std::unordered_map<std::string, uint32_t> m_nameIndices{{"", 0}};
+    std::map<std::pair<uint32_t, std::size_t>, uint64_t> m_duplicates; //!< by publisher and row
+    std::vector<MqttBridgeTopic> m_bridgeTopics;
     uint64_t m_awaited{0};
     Forwarder m_forward;
 };

@@ -44,6 +44,10 @@ DescribeTraffic()
             "a list of topic filters such as [plant/#]",
             "Topic filters to which each node of the group subscribes. Default: all topics."),
         Attribute("traffic.subscribers[].qos", "TelemetryPublisher", "Qos"),
+        Own("traffic.subscribers[].broker", Form::TEXT, "",
+            "The broker that the subscribers connect to: broker, or a bridged broker such as "
+            "broker1. Default: they are assigned round-robin to the bridged brokers, if "
+            "mqtt.bridgedBrokers adds any."),
         Own("traffic.subscribers[].anchorEvery", Form::COUNT, "",
             "With the value n, each subscriber of the group is also a Fabric client, and anchors "
             "every nth reading (message) of each publisher: it submits a transaction that records "
@@ -76,6 +80,10 @@ DescribeTraffic()
         Attribute("traffic.publishers[].payload", "TelemetryPublisher", "Payload").InBytes()
             .AsSetting("payload"),
         Attribute("traffic.publishers[].qos", "TelemetryPublisher", "Qos"),
+        Own("traffic.publishers[].broker", Form::TEXT, "",
+            "The broker that the publishers connect to: broker, or a bridged broker such as "
+            "broker1. Default: they are assigned round-robin to the bridged brokers, if "
+            "mqtt.bridgedBrokers adds any."),
         Attribute("traffic.publishers[].sleep", "TelemetryPublisher", "Sleep"),
         Attribute("traffic.publishers[].batch", "TelemetryPublisher", "Batch")
             .OnlyWith({{"sleep", "true"}}).AsSetting("readings per wake-up"),
@@ -154,6 +162,11 @@ TelemetryRow::Describe()
             "until the broker's PUBREL arrives."),
         Column("cause", &Row::cause, "",
             "Why the message has not arrived (see the column cause of balance.csv)."),
+        Column("duplicates", &Row::duplicates, "",
+            "How many times the subscriber's application received the message again."),
+        Column("reordered", &Row::reordered, "",
+            "1 if the message first arrived after a later one of the same publisher and topic, and "
+            "otherwise 0. As in RFC 4737, a duplicate does not count."),
     });
     // clang-format on
     return table;

@@ -43,6 +43,14 @@ ForEach(const Environments& environments, const Groups& groups, const Install& i
     }
 }
 
+TelemetryRecorder::Receiver
+DescribeReceiver(const MqttNetwork::Environment& environment, const SubscriberGroup& group)
+{
+    TelemetryRecorder::Receiver receiver{environment.name, group.topics, group.qos};
+    receiver.brokers = {environment.broker};
+    return receiver;
+}
+
 const PartMaker TRAFFIC_PART("traffic", [](Simulation& simulation) {
     simulation.Add<TrafficPart>(*simulation.Find<MqttPart>());
 });
@@ -104,7 +112,7 @@ TrafficPart::Install(int64_t stream)
                 if (!environment.IsHere())
                 {
                     stream += Crypto::STREAMS;
-                    m_recorder.AddReceiver({environment.name, group.topics, group.qos});
+                    m_recorder.AddReceiver(DescribeReceiver(environment, group));
                     return;
                 }
                 stream += environment.crypto->AssignStreams(stream);
@@ -264,7 +272,7 @@ TrafficPart::InstallSubscriber(const Environment& environment, const SubscriberG
     {
         filters.push_back({topic, group.qos});
     }
-    const std::size_t number = m_recorder.AddReceiver({environment.name, group.topics, group.qos});
+    const std::size_t number = m_recorder.AddReceiver(DescribeReceiver(environment, group));
     m_absent[environment.name].forget = [this, number] {
         m_exchange ? m_exchange->GiveUpReceiver(number) : m_recorder.GiveUpReceiver(number);
     };
@@ -338,7 +346,7 @@ TrafficPart::InstallPublisher(const Environment& environment,
         publisher->SleepOn(board);
         m_absent.erase(environment.name); // it connects when it has something to send
     }
-    m_recorder.AddPublisher(environment.name, publisher);
+    m_recorder.AddPublisher(environment.name, publisher, environment.broker);
     m_publishers.push_back(publisher);
     if (m_outages)
     {
@@ -381,7 +389,7 @@ TrafficPart::IsTelemetry(const MqttPublish& publish) const
 {
     const auto id = TelemetryId::FromPayload(publish.payload);
     return id && id->publisher < m_publishers.size() &&
-           m_publishers[id->publisher]->GetTopic() == publish.topic;
+           m_recorder.GetSenders()[id->publisher].HasTopic(publish.topic);
 }
 
 void

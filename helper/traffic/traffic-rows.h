@@ -38,6 +38,8 @@ struct TelemetryRow
     TimeCell inBroker;
     TimeCell toSubscriber;
     std::string_view cause;
+    uint64_t duplicates{0};
+    uint64_t reordered{0};
 };
 
 /// A row of anchors.csv. @ingroup iot-ledger

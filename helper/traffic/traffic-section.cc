@@ -6,6 +6,7 @@
 
 #include "traffic-section.h"
 
+#include "ns3/bridged-topic.h"
 #include "ns3/broker-cost-description.h"
 #include "ns3/mqtt-string.h"
 #include "ns3/mqtt-topic-tree.h"
@@ -17,6 +18,7 @@
 #include "ns3/scenario-quantity.h"
 #include "ns3/section.h"
 #include "ns3/text-pattern.h"
+#include "ns3/traffic-review.h"
 #include "ns3/work-rhythm.h"
 
 #include <algorithm>
@@ -167,22 +169,25 @@ DeclareTrafficNodes(ScenarioPoint& point)
         // Each acknowledgement restarts the timer, so that all periods have the same pings.
         const bool isSteady = nodes.rhythm.arrivals == "periodic" && entry.GetCount("qos") > 0;
         nodes.rhythm.keepAlive = isSteady ? Time() : keepAlive;
+        nodes.chosenBroker = ReadBrokerChoice(point, entry);
         NodePlan::Declare(point, std::move(nodes));
         first += group.count;
     }
     WorkRhythm ofSubscribers{"traffic", "", Time(), keepAlive};
     ofSubscribers.isRecorded = WorkRhythm::AreRecorded(entries);
+    const auto subscribers = point.GetEntries(SUBSCRIBERS);
     first = 1;
     for (std::size_t place = 0; place < traffic.subscribers.size(); ++place)
     {
         const uint32_t count = traffic.subscribers[place].count;
-        NodePlan::Declare(point,
-                          {"subscriber",
-                           NameListEntry(SUBSCRIBERS, place),
-                           {"subscriber", count, first},
-                           NodeTier::SERVER,
-                           true,
-                           ofSubscribers});
+        NodeSet nodes{"subscriber",
+                      NameListEntry(SUBSCRIBERS, place),
+                      {"subscriber", count, first},
+                      NodeTier::SERVER,
+                      true,
+                      ofSubscribers};
+        nodes.chosenBroker = ReadBrokerChoice(point, subscribers[place]);
+        NodePlan::Declare(point, std::move(nodes));
         first += count;
     }
 }
@@ -298,6 +303,7 @@ class TrafficSection : public Section
     {
         auto& traffic = point.GetSettings<TrafficSettings>();
         traffic = ReadTraffic(point, point.GetText("mqtt.qos"), point.MayBeIncomplete());
+        traffic.bridgeTopics = ReadBridgeTopics(point);
         DeclareTrafficNodes(point);
         RunLength::Add(point, DURATION, {"traffic.startSpread", "traffic.patience"});
         const Time load = point.GetTime("traffic.startSpread") + point.GetTime(DURATION);
@@ -359,6 +365,11 @@ class TrafficSection : public Section
     {
         plan.AssignBrokers("subscriber");
         plan.AssignBrokers("publisher");
+    }
+
+    void Review(const ScenarioPoint& point, std::vector<Diagnostic>& warnings) const override
+    {
+        ReviewTraffic(point, warnings);
     }
 };
 
@@ -466,6 +477,15 @@ FindReach(const TrafficSettings& traffic)
     const auto getQos = [&traffic](std::size_t group) -> const std::string& {
         return traffic.publishers[group].fields.at("qos");
     };
+    const auto findMatches = [&](const std::string& topic) { // under each name that bridges give it
+        auto matches = tree.FindSubscriptions(topic, MqttTopicTree::NOBODY);
+        for (const auto& name : BridgedTopic::ListOtherNames(traffic.bridgeTopics, topic))
+        {
+            const auto more = tree.FindSubscriptions(name, MqttTopicTree::NOBODY);
+            matches.insert(matches.end(), more.begin(), more.end());
+        }
+        return matches;
+    };
     uint32_t number = 1; // of the publisher
     for (std::size_t index = 0; index < traffic.publishers.size(); ++index)
     {
@@ -476,7 +496,7 @@ FindReach(const TrafficSettings& traffic)
         {
             std::set<std::size_t> reached;
             const auto topic = group.GetTopic(group.GetNodeName(number + i));
-            for (const auto& match : tree.FindSubscriptions(topic, MqttTopicTree::NOBODY))
+            for (const auto& match : findMatches(topic))
             {
                 const Filter& filter = filters[match.subscriber];
                 reach.silentFilters.erase(filter.text);

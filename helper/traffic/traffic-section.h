@@ -7,6 +7,7 @@
 #ifndef TRAFFIC_SECTION_H
 #define TRAFFIC_SECTION_H
 
+#include "ns3/mqtt-bridge-topic.h"
 #include "ns3/node-group.h"
 
 #include <optional>
@@ -48,6 +49,7 @@ struct TrafficSettings
 {
     std::vector<PublisherGroup> publishers;
     std::vector<SubscriberGroup> subscribers;
+    std::vector<MqttBridgeTopic> bridgeTopics{}; //!< empty: there is no bridge
 
     bool HasQos() const; //!< @return whether any group publishes at QoS 1 or 2
 

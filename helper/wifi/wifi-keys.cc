@@ -70,6 +70,12 @@ DescribeWifi()
         Own("wifi.*.txPower", Form::NUMBER, "16",
             "Transmit power of the access point and the stations, from -30 to 40 [dBm]. Default: "
             "that of ns-3."),
+        Own("wifi.*.sensitivity", Form::NUMBER, "-82",
+            "Weakest signal that the stations and the access point receive [dBm], from -100 to "
+            "-40. The default is ns-3's, and limits the range to 85 m with the default power and "
+            "path loss. An ESP32 receives 802.11b at 1 Mbit/s down to -97 dBm (Espressif, 'ESP32 "
+            "Specifications (WiFi Receive)', esp32.com, topic 3096). Higher rates need a stronger "
+            "signal, whatever this key says."),
         Own("wifi.*.pathLossExponent", Form::NUMBER, "3",
             "Exponent of the log-distance path loss model, from 1 to 10. In free space, the "
             "exponent is 2. Default: that of ns-3.").AsCost("path loss exponent", OnRequest),

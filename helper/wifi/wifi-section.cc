@@ -120,6 +120,7 @@ ReadCell(const ScenarioFields& entry)
     entry.Take("rate", &ScenarioFields::GetRate, cell.settings.rate);
     cell.settings.position = ReadPosition(entry);
     cell.settings.txPower = ReadBetween(entry, "txPower", -30, 40);
+    cell.settings.sensitivity = ReadBetween(entry, "sensitivity", -100, -40);
     cell.settings.pathLossExponent = ReadBetween(entry, "pathLossExponent", 1, 10);
     cell.settings.hasRtsCts = entry.GetFlag("rtsCts");
     cell.settings.queue = static_cast<uint32_t>(entry.GetCount("queue"));

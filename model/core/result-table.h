@@ -57,7 +57,7 @@ struct ResultTable
     {
         APPEND,     //!< one after the other
         BY_TIME,    //!< sorted by time_s
-        ADD_COUNTS, //!< the last column is summed over rows that agree in all others
+        ADD_COUNTS, //!< `count` and later columns are summed over rows that agree in the others
         BUSIEST,    //!< the busiest node of each kind, role and time is kept
         DISTINCT,   //!< one after the other, without the rows that an earlier partition has
     };

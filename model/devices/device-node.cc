@@ -30,6 +30,8 @@ constexpr uint8_t HIGHEST_DEVICE_QOS = 2;
 // A packet holds at most 268,435,455 B (MQTT 3.1.1, 2.2.3), of which the topic may take 65,535.
 constexpr uint64_t LARGEST_DEVICE_PAYLOAD = 268'000'000;
 
+constexpr int64_t RENEWAL_SECONDS = 30; //!< to end a connection whose will has changed
+
 void
 Demand(bool holds, const char* expected, const std::string& got = "")
 {
@@ -164,7 +166,7 @@ void
 DeviceNode::Connect()
 {
     m_requests.connectsAfterSleep = m_requests.isSleeping;
-    if (!m_isRunning || m_requests.isSleeping)
+    if (!m_isRunning || m_requests.isSleeping || m_requests.renewsWill)
     {
         return;
     }
@@ -195,6 +197,7 @@ DeviceNode::Disconnect(Time timeout, std::function<void()> done)
     m_hasDisconnected = true;
     m_client->SetConnectsAtStart(false);
     m_requests.connectsAfterSleep = false;
+    m_requests.renewsWill = false;
     m_requests.timeout = timeout;
     m_requests.disconnected.push_back(Guard(std::move(done)));
     if (!m_requests.isJoining)
@@ -271,7 +274,7 @@ DeviceNode::Publish(MqttPublish message, Done<Publication> done)
 }
 
 void
-DeviceNode::Subscribe(const std::string& filter, uint8_t qos, Done<bool> done)
+DeviceNode::Subscribe(const std::string& filter, uint8_t qos, Done<bool> done, bool resubscribes)
 {
     Demand(IsMqttSubscription(filter), "a topic filter such as plant/#", filter);
     Demand(qos <= HIGHEST_DEVICE_QOS, "qos 0, 1 or 2");
@@ -285,6 +288,7 @@ DeviceNode::Subscribe(const std::string& filter, uint8_t qos, Done<bool> done)
         observer->HandleRequested(filter, true);
     }
     subscription.qos = qos;
+    subscription.resubscribes = resubscribes;
     subscription.waiting.push_back(Guard(std::move(done)));
     if (m_client->IsConnected())
     {
@@ -307,6 +311,71 @@ DeviceNode::Unsubscribe(const std::string& filter)
             Simulator::ScheduleNow([done] { done(false); });
         }
     }
+}
+
+bool
+DeviceNode::IsSessionPresent() const
+{
+    return m_client->GetConnack().sessionPresent;
+}
+
+void
+DeviceNode::SetWill(const std::optional<MqttWill>& will)
+{
+    if (will)
+    {
+        Demand(IsMqttTopicName(will->topic), "the name of a topic, without wildcards", will->topic);
+        Demand(will->qos <= HIGHEST_DEVICE_QOS, "qos 0, 1 or 2");
+        Demand(will->message.GetSize() <= UINT16_MAX, "a will of at most 65,535 B"); // 3.1.3.4
+    }
+    if (m_isRunning)
+    {
+        will ? m_client->SetWill(*will) : m_client->ClearWill();
+        RenewWill();
+    }
+}
+
+void
+DeviceNode::RenewWill()
+{
+    const bool isLeaving = m_requests.renewsWill || !m_requests.disconnected.empty();
+    if (!m_client->HasNewWill() || !m_client->IsConnected() || isLeaving)
+    {
+        return;
+    }
+    m_requests.renewsWill = true;
+    m_client->Suspend(Seconds(RENEWAL_SECONDS), [this] { // a later Disconnect replaces this
+        m_requests.renewsWill = false;
+        m_client->Resume();
+    });
+}
+
+void
+DeviceNode::SetManualAck(bool isManual)
+{
+    m_client->SetManualAck(isManual && m_isRunning);
+}
+
+void
+DeviceNode::Acknowledge(uint16_t packetId, uint8_t qos)
+{
+    Demand(qos <= HIGHEST_DEVICE_QOS, "qos 0, 1 or 2");
+    Demand(qos == 0 || packetId > 0, "the mid of a received message, from 1");
+    m_client->Acknowledge(packetId, qos);
+}
+
+DeviceNode::Close
+DeviceNode::Listen(EventRequest request)
+{
+    Demand(m_access.listen != nullptr,
+           "a scenario with fabric, and a group of devices with ledger: true");
+    if (!m_isRunning)
+    {
+        return [] {};
+    }
+    request.received = Guard(std::move(request.received));
+    request.ended = Guard(std::move(request.ended));
+    return m_access.listen(request);
 }
 
 void
@@ -436,11 +505,17 @@ DeviceNode::Crash()
     m_hasTried = false;
     StopProgram(true);
     m_requests = {};
-    for (const auto& [filter, subscription] : m_subscriptions)
+    for (const auto& [filter, subscription] : std::exchange(m_subscriptions, {}))
     {
-        m_earlierFilters.push_back(filter);
+        if (subscription.resubscribes)
+        {
+            m_earlierFilters.push_back(filter);
+        }
+        else // the program relies on the broker's session, so it still wants the messages
+        {
+            m_subscriptions[filter] = {subscription.qos, {}, false};
+        }
     }
-    m_subscriptions.clear();
     EndAll(Publication::Outcome::LOST);
 }
 
@@ -552,6 +627,7 @@ DeviceNode::StopProgram(bool hasCrashed)
         return;
     }
     m_callbacks.emplace();
+    m_client->SetManualAck(false);
     for (auto& pending : m_pending)
     {
         pending.done = nullptr;
@@ -566,13 +642,14 @@ DeviceNode::HandleConnected()
     m_isConnected = true;
     for (const auto& [filter, subscription] : m_subscriptions)
     {
-        if (!m_client->GetConnack().sessionPresent || !subscription.waiting.empty())
+        if ((subscription.resubscribes && !IsSessionPresent()) || !subscription.waiting.empty())
         {
             AskFor(filter);
         }
     }
     m_isRunning ? m_program->HandleConnected() : StartIfReady();
     ForgetEarlierFilters();
+    RenewWill();
 }
 
 void

@@ -30,6 +30,7 @@ namespace iotledger
 
 class BoardSleep;
 class EventLog;
+struct ChaincodeEventNotice;
 struct ServiceCall;
 struct TransactionResult;
 struct VerificationResult;
@@ -64,8 +65,8 @@ struct Publication
  * change, for what a real client refuses, such as a wildcard in a topic, and for what the scenario
  * does not have, such as a ledger.
  *
- * The node subscribes again whenever the broker has lost its session. A crash loses the
- * subscriptions.
+ * The node subscribes again whenever the broker has lost its session, unless Subscribe was told not
+ * to. A crash loses the subscriptions.
  */
 class DeviceNode : public Object, public Crashable
 {
@@ -84,7 +85,24 @@ class DeviceNode : public Object, public Crashable
         std::map<std::string, std::string> transient{}; //!< is not part of the transaction
         Texts endorsers{};                              //!< MSP IDs; empty: whom the policy needs
         std::string chaincode{};                        //!< empty: that of `fabric.chaincode`
+        bool isEndorseOnly{false};                      //!< it is not submitted
+
+        // Those of TransactionResult::prepared, which is then submitted without a new proposal.
+        std::string preparedId{};
+        SharedBytes preparedPayload{};
     };
+
+    /// Which events of a chaincode a program wants, and what takes them.
+    struct EventRequest
+    {
+        std::string chaincode;              //!< empty: that of `fabric.chaincode`
+        std::optional<uint64_t> startBlock; //!< nothing: the next one that is committed
+        std::string afterTransaction;       //!< id of one in that block; empty: the whole block
+        Done<ChaincodeEventNotice> received;
+        Done<std::string> ended; //!< gets the error by which the stream has ended
+    };
+
+    using Close = std::function<void()>; //!< ends a stream of events
 
     /// What reaches other parts of a simulation. Each is null where the device has no access.
     struct Access
@@ -102,6 +120,7 @@ class DeviceNode : public Object, public Crashable
             call;
         /// Takes the place of invoke, if it is not null.
         std::function<void(const Invocation& invocation, Done<TransactionResult> done)> transact{};
+        std::function<Close(const EventRequest& request)> listen{};
     };
 
     static TypeId GetTypeId();
@@ -152,8 +171,22 @@ class DeviceNode : public Object, public Crashable
     virtual void Publish(MqttPublish message, Done<Publication> done);
 
     /// @param done gets whether the broker has granted the subscription
-    void Subscribe(const std::string& filter, uint8_t qos, Done<bool> done);
+    /// @param resubscribes whether the node asks for it again when the broker has lost the session
+    void Subscribe(const std::string& filter,
+                   uint8_t qos,
+                   Done<bool> done,
+                   bool resubscribes = true);
     void Unsubscribe(const std::string& filter);
+
+    bool IsSessionPresent() const; //!< whether the broker had kept the session at the last CONNACK
+
+    /// Sets or clears the will, which lasts through crashes. A will is part of CONNECT, so a
+    /// connected device disconnects and connects again if its will changes.
+    void SetWill(const std::optional<MqttWill>& will);
+
+    /// Has the program acknowledge the messages that it gets from now on, until it stops.
+    void SetManualAck(bool isManual);
+    void Acknowledge(uint16_t packetId, uint8_t qos); //!< see MqttClient::Acknowledge
 
     /// Verifies a public key by the scenario's strategy. If it is right, sends @p data encrypted
     /// with it.
@@ -166,6 +199,9 @@ class DeviceNode : public Object, public Crashable
     /// function first
     void Invoke(const Texts& arguments, bool isReadOnly, Done<TransactionResult> done);
     void Invoke(const Invocation& invocation, Done<TransactionResult> done);
+
+    /// Receives the events of a chaincode from the device's gateway, until the stream fails.
+    Close Listen(EventRequest request);
 
     /// Asks a service of the platform.
     void Call(const std::string& service,
@@ -214,6 +250,7 @@ class DeviceNode : public Object, public Crashable
     {
         uint8_t qos{0};
         std::vector<Done<bool>> waiting{}; //!< for the broker's answer
+        bool resubscribes{true};
     };
 
     /// What the program has asked of its connection and its board. A crash forgets it.
@@ -222,7 +259,8 @@ class DeviceNode : public Object, public Crashable
         bool isJoining{false};  //!< the client connects when the radio has joined
         bool isSleeping{false}; //!< from the call of DeepSleep until the board has booted
         bool connectsAfterSleep{false};
-        Time timeout{};                                    //!< of the last Disconnect
+        bool renewsWill{false}; //!< the client is being suspended, and then connects again
+        Time timeout{};         //!< of the last Disconnect
         std::vector<std::function<void()>> disconnected{}; //!< callbacks of Disconnect
     };
 
@@ -236,6 +274,8 @@ class DeviceNode : public Object, public Crashable
     void JoinAndConnect();
     void SuspendClient();
     void WakeUp(const std::function<void()>& awake);
+
+    void RenewWill(); //!< connects again if the broker does not have the present will
 
     void StartIfReady();
     void StopProgram(bool hasCrashed);

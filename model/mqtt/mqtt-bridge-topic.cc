@@ -7,10 +7,11 @@
 #include "mqtt-bridge-topic.h"
 
 #include "ns3/mqtt-string.h"
+#include "ns3/mqtt-topic-levels.h"
 
+#include <algorithm>
 #include <sstream>
 #include <utility>
-#include <vector>
 
 namespace ns3
 {
@@ -129,6 +130,29 @@ std::optional<std::string>
 MqttBridgeTopic::ToLocal(const std::string& remoteTopic) const
 {
     return Rename(remoteTopic, remotePrefix, localPrefix);
+}
+
+std::optional<MqttForwardedTopic>
+MqttForwardedTopic::Cross(const std::vector<MqttBridgeTopic>& rules,
+                          MqttBridgeTopic::Direction direction) const
+{
+    const bool isOut = direction == MqttBridgeTopic::Direction::OUT;
+    for (const auto& rule : rules)
+    {
+        const bool applies = isOut ? rule.IsOut() && MqttTopicMatches(rule.GetLocalFilter(), name)
+                                   : rule.IsIn() && MqttTopicMatches(rule.GetRemoteFilter(), name);
+        if (!applies)
+        {
+            continue;
+        }
+        const auto renamed = isOut ? rule.ToRemote(name) : rule.ToLocal(name);
+        if (!renamed)
+        {
+            return std::nullopt;
+        }
+        return MqttForwardedTopic{*renamed, std::min(qos, rule.qos)};
+    }
+    return std::nullopt;
 }
 
 } // namespace iotledger

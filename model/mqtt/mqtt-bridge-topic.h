@@ -11,6 +11,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace ns3
 {
@@ -61,6 +62,18 @@ struct MqttBridgeTopic
     /// not start with the prefix (L/# also matches L) or would have no valid name there.
     std::optional<std::string> ToRemote(const std::string& localTopic) const;
     std::optional<std::string> ToLocal(const std::string& remoteTopic) const;
+};
+
+/// The topic of a message at some broker. @ingroup iot-ledger
+struct MqttForwardedTopic
+{
+    std::string name;
+    uint8_t qos{2}; //!< the highest that the bridges on its way allow
+
+    /// @return what a bridge with these @p rules makes of it; nothing if it does not forward it.
+    /// @param direction OUT or IN
+    std::optional<MqttForwardedTopic> Cross(const std::vector<MqttBridgeTopic>& rules,
+                                            MqttBridgeTopic::Direction direction) const;
 };
 
 } // namespace iotledger

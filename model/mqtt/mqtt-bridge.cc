@@ -117,6 +117,13 @@ MqttBridge::GetTypeId()
                           UintegerValue(1000),
                           MakeUintegerAccessor(&MqttBridge::m_maximumQueued),
                           MakeUintegerChecker<uint32_t>())
+            .AddAttribute("CleanSession",
+                          "Whether both brokers discard the bridge's messages when its connection "
+                          "ends, and queue none until it has reconnected (mosquitto's "
+                          "cleansession).",
+                          BooleanValue(false),
+                          MakeBooleanAccessor(&MqttBridge::m_cleanSession),
+                          MakeBooleanChecker())
             .AddAttribute("LocalName",
                           "The name of the local broker in \"via\", the same at all bridges.",
                           StringValue(),
@@ -249,12 +256,23 @@ MqttBridge::StartApplication()
                 [this, i](const std::string&, const MqttPublish& publish) { Export(i, publish); });
         }
     }
+    MqttClient::ClosedCallback closed;
+    if (m_cleanSession)
+    {
+        m_client->SetAttribute("CleanStart", BooleanValue(true));
+        m_client->SetAttribute("SessionExpiryInterval", TimeValue(Time(0)));
+        closed = [this](MessageChannel::CloseReason) { m_client->DiscardSession(); };
+    }
+    else
+    {
+        m_broker->TraceConnectWithoutContext("Saved",
+                                             MakeCallback(&MqttClient::SaveSession, m_client));
+    }
     m_client->SetCallbacks([this] { Subscribe(); },
                            [this](const MqttPublish& publish, Time) { Import(publish); },
-                           nullptr);
+                           closed);
     IOT_LOG_DEBUG(MqttBridge,
                   m_localName << " bridges " << m_topics.size() << " topics to " << m_remoteName);
-    m_broker->TraceConnectWithoutContext("Saved", MakeCallback(&MqttClient::SaveSession, m_client));
     GetNode()->AddApplication(m_client);
 }
 
@@ -301,9 +319,10 @@ MqttBridge::Export(std::size_t index, const MqttPublish& publish)
     {
         return;
     }
-    const uint8_t qos = std::min(publish.qos, topic.qos);
+    const auto highest = m_client->GetConnack().properties.GetNumber(Id::MAXIMUM_QOS, 2);
+    const uint8_t qos = std::min({publish.qos, topic.qos, static_cast<uint8_t>(highest)});
     const bool isFull = m_maximumQueued > 0 && m_client->GetWaiting() >= m_maximumQueued;
-    const bool isCutOff = qos == 0 && !m_client->IsConnected();
+    const bool isCutOff = (qos == 0 || m_cleanSession) && !m_client->IsConnected();
     if (isFull || isCutOff)
     {
         IOT_LOG_INFO(MqttBridge, "dropped " << publish.topic);

@@ -36,13 +36,14 @@ IOT_LOG_COMPONENT_DEFINE(MqttBroker);
 namespace
 {
 
-/// Tells a client of 5.0 that its packet identifier is unknown (3.6.2.1, 3.7.2.1).
+/// Tells a client of 5.0 that its packet identifier is unknown (3.6.2.1).
 constexpr MqttReasonCode UNKNOWN_PACKET_ID = MqttReasonCode::PACKET_IDENTIFIER_NOT_FOUND;
 
 // Releases 2.0.N of mosquitto that changed what a broker does.
 constexpr uint32_t OLDEST_RELEASE = 11;
 constexpr uint32_t REFUSES_KEEP_ALIVE = 12;   // src/handle_connect.c, connect__on_authorised
 constexpr uint32_t KEEPS_WINDOW = 13;         // src/database.c, db__message_delete_outgoing
+constexpr uint32_t ALLOWS_ANY_KEEP_ALIVE = 16; // src/conf.c: max_keepalive is 0, not 65535
 constexpr uint32_t ENDS_SILENCE_IN_TIME = 21; // src/keepalive.c, keepalive__check
 constexpr uint32_t NEWEST_RELEASE = 22;
 
@@ -93,7 +94,8 @@ MqttBroker::GetTypeId()
                 "and delivering one message) minus 1/81,000 s (delivering alone). Source: EMQX, "
                 "'Open MQTT Benchmarking Comparison: MQTT Brokers in 2023', in which Mosquitto "
                 "2.0.15 on AWS c5.4xlarge, with QoS 1 and 16 B payloads, saturates at 37,000 "
-                "messages/s point to point and at 81,000 messages/s in a fan-out.",
+                "messages/s point to point and at 81,000 messages/s in a fan-out. With the default, "
+                "each byte beyond the 64th adds 0.63 ns, as in the profile mosquitto.",
                 TimeValue(NanoSeconds(MqttCostModel::PUBLISHED_PACKET)),
                 MakeTimeAccessor(&MqttBroker::m_packetCost),
                 MakeTimeChecker(Time(0)))
@@ -102,7 +104,8 @@ MqttBroker::GetTypeId()
                           "its PUBACK. The default includes the CPU time of socket calls. If you "
                           "set another value, the simulator adds the CPU time of socket calls to "
                           "your value. The default is 1/81,000 s, from the EMQX benchmark that is "
-                          "cited for mqtt.packetCost.",
+                          "cited for mqtt.packetCost. With the default, each byte beyond the 64th "
+                          "adds 0.58 ns, as in the profile mosquitto.",
                           TimeValue(NanoSeconds(MqttCostModel::PUBLISHED_DELIVERY)),
                           MakeTimeAccessor(&MqttBroker::m_deliveryCost),
                           MakeTimeChecker(Time(0)))
@@ -217,16 +220,15 @@ MqttBroker::GetTypeId()
             .AddAttribute(
                 "MaxKeepAlive",
                 "[s] The longest keep-alive; clients of version 5.0 that ask for more, or for "
-                "none, are told it (3.2.2.3.14). From mosquitto 2.0.12 on, a limit below the "
-                "default has other such clients refused. 0: no limit. Source: mosquitto 2.0, "
-                "max_keepalive.",
+                "none, are told it (3.2.2.3.14). From mosquitto 2.0.12 on, other such clients are "
+                "refused. From 2.0.16 on, the default is no limit, unless RequireKeepAlive is set. "
+                "0: no limit. Source: mosquitto 2.0, max_keepalive.",
                 UintegerValue(65535),
                 MakeUintegerAccessor(&MqttBroker::m_maxKeepAlive),
                 MakeUintegerChecker<uint16_t>())
             .AddAttribute("RequireKeepAlive",
-                          "Whether even a MaxKeepAlive of 65535 has clients before version 5.0 "
-                          "refused that ask for no keep-alive, from mosquitto 2.0.12 on. A lower "
-                          "limit always does.",
+                          "Whether a MaxKeepAlive of 65535 is a limit from mosquitto 2.0.16 on, "
+                          "too, so that every client needs a keep-alive.",
                           BooleanValue(false),
                           MakeBooleanAccessor(&MqttBroker::m_requireKeepAlive),
                           MakeBooleanChecker())
@@ -237,12 +239,14 @@ MqttBroker::GetTypeId()
                           MakeUintegerAccessor(&MqttBroker::m_maxSessionExpiry),
                           MakeUintegerChecker<uint32_t>())
             .AddAttribute("MaxQos",
-                          "The highest QoS taken and granted (MQTT 5.0, 3.2.2.3.4).",
+                          "Highest QoS that the broker accepts and grants (MQTT 5.0, 3.2.2.3.4; "
+                          "mosquitto's max_qos). A message with a higher QoS is refused.",
                           UintegerValue(2),
                           MakeUintegerAccessor(&MqttBroker::m_maxQos),
                           MakeUintegerChecker<uint8_t>(0, 2))
             .AddAttribute("RetainAvailable",
-                          "Whether messages are retained (MQTT 5.0, 3.2.2.3.5).",
+                          "Whether the broker accepts retained messages (MQTT 5.0, 3.2.2.3.5; "
+                          "mosquitto's retain_available).",
                           BooleanValue(true),
                           MakeBooleanAccessor(&MqttBroker::m_retainAvailable),
                           MakeBooleanChecker())
@@ -591,16 +595,22 @@ MqttBroker::StartApplication()
     NS_ABORT_MSG_IF(release == 0,
                     "MqttBroker: Mosquitto is " << m_mosquitto << " instead of one from 2.0."
                                                 << OLDEST_RELEASE << " to 2.0." << NEWEST_RELEASE);
+    const bool limitsKeepAlive =
+        m_requireKeepAlive || m_maxKeepAlive < UINT16_MAX || release < ALLOWS_ANY_KEEP_ALIVE;
     m_limits = {m_maxQos,
                 m_retainAvailable,
                 m_maxPacketSize,
                 m_receiveMaximum,
                 m_maxTopicAlias,
-                m_maxKeepAlive,
+                limitsKeepAlive ? m_maxKeepAlive : uint16_t{0},
                 m_maxSessionExpiry,
                 m_allowAnonymous,
                 {m_maxInflight, m_maxQueued, m_maxQueuedBytes, release >= KEEPS_WINDOW},
-                release >= REFUSES_KEEP_ALIVE && (m_requireKeepAlive || m_maxKeepAlive < UINT16_MAX)};
+                release >= REFUSES_KEEP_ALIVE};
+    if (m_rateLimits)
+    {
+        m_rateLimits->Restrict(m_limits);
+    }
     m_looksEach = release < ENDS_SILENCE_IN_TIME ? Seconds(LOOK_SECONDS) : Time(0);
     m_costs.packet = m_packetCost;
     m_costs.delivery = m_deliveryCost;
@@ -789,6 +799,7 @@ MqttBroker::Read(const Inbound& inbound)
         {
             publish->copy = observer->HandleRead(*from->session, *publish);
         }
+        ForgetReplaced(*from, *publish);
         ++m_statistics.publishReceived;
         m_statistics.publishBytesReceived += publish->payload.GetSize();
         m_receivedTrace(from->clientId,
@@ -1049,9 +1060,9 @@ MqttBroker::Handle(MqttConnection& from, MqttPubrel& pubrel)
 {
     auto& incoming = from.session->incoming;
     const auto held = incoming.find(pubrel.packetId);
-    if (held == incoming.end()) // repeated
+    if (held == incoming.end()) // repeated; mosquitto 2.0.11 reports success, not 0x92
     {
-        Transmit(from, MqttPubcomp{pubrel.packetId, UNKNOWN_PACKET_ID, {}});
+        Transmit(from, MqttPubcomp{pubrel.packetId});
         return;
     }
     const MqttMessagePtr message = std::move(held->second);
@@ -1089,7 +1100,7 @@ MqttBroker::Handle(MqttConnection& from, MqttSubscribe& subscribe)
         {
             PublishSysTopics(); // they are not updated while nobody subscribes
         }
-        const uint8_t qos = std::min(subscription.qos, m_maxQos);
+        const uint8_t qos = std::min(subscription.qos, m_limits.maxQos);
         suback.reasonCodes.push_back(static_cast<MqttReasonCode>(qos));
         isNew.push_back(
             m_dispatcher.GetRouter().Subscribe(*from.session, subscription, qos, identifier));
@@ -1158,6 +1169,27 @@ MqttBroker::Handle(MqttConnection& from, MqttDisconnect& disconnect)
         session.will.reset(); // [MQTT-3.1.2-10]
     }
     End(from, MqttSessionEnd::DISCONNECTED);
+}
+
+void
+MqttBroker::ForgetReplaced(MqttConnection& from, const MqttPublish& publish)
+{
+    // A restarted client reuses the ids of messages that it never released. Source: mosquitto
+    // 2.0.11, src/handle_publish.c ("Reused message ID").
+    auto& incoming = from.session->incoming;
+    const auto held = publish.qos == 0 ? incoming.end() : incoming.find(publish.packetId);
+    if (held == incoming.end())
+    {
+        return;
+    }
+    const MqttPublish& old = held->second->publish;
+    const bool isRepeated = publish.dup && old.qos == publish.qos && old.topic == publish.topic &&
+                            old.payload == publish.payload;
+    if (!isRepeated)
+    {
+        incoming.erase(held);
+        from.unreleased -= from.unreleased > 0 ? 1 : 0;
+    }
 }
 
 void

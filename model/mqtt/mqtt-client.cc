@@ -111,7 +111,61 @@ MqttClient::SetWill(MqttWill will)
     NS_ABORT_MSG_IF(!IsMqttTopicName(will.topic) || will.qos > 2,
                     "MqttClient " << m_clientId << ": a will of topic '" << will.topic
                                   << "' and QoS " << +will.qos);
-    GetExtras().will = std::move(will);
+    auto& own = GetExtras().will;
+    const bool isSame = own && own->topic == will.topic && own->message == will.message &&
+                        own->qos == will.qos && own->retain == will.retain;
+    m_extras->hasNewWill = m_extras->hasNewWill || !isSame;
+    own = std::move(will);
+}
+
+void
+MqttClient::ClearWill()
+{
+    if (m_extras && m_extras->will)
+    {
+        m_extras->will.reset();
+        m_extras->hasNewWill = true;
+    }
+}
+
+bool
+MqttClient::HasNewWill() const
+{
+    return m_extras && m_extras->hasNewWill;
+}
+
+void
+MqttClient::SetManualAck(bool isManual)
+{
+    if (isManual != HasManualAck())
+    {
+        GetExtras().hasManualAck = isManual;
+    }
+}
+
+bool
+MqttClient::HasManualAck() const
+{
+    return m_extras && m_extras->hasManualAck;
+}
+
+void
+MqttClient::Acknowledge(uint16_t packetId, uint8_t qos)
+{
+    if (HasManualAck() && IsConnected() && qos > 0)
+    {
+        m_link.SendPaid(qos == 1 ? Encode(MqttPuback{packetId}) : Encode(MqttPubcomp{packetId}));
+    }
+}
+
+void
+MqttClient::DiscardSession()
+{
+    m_session.ReportUnfinished(MqttCopy::Step::FORGOTTEN);
+    DiscardUnreleased();
+    m_session = {};
+    m_session.SetUsesTopicAliases(m_usesTopicAliases);
+    m_session.SetSendMaximum(m_sendMaximum);
 }
 
 void
@@ -244,7 +298,8 @@ MqttClient::Publish(MqttPublish publish,
             }
             else if (const auto* pubcomp = std::get_if<MqttPubcomp>(&answer))
             {
-                acknowledged(pubcomp->reasonCode, pubcomp->properties);
+                // Its only other code answers a repeated PUBREL, and is no error (3.7.2.1).
+                acknowledged(MqttReasonCode::SUCCESS, pubcomp->properties);
             }
             else if (const auto* puback = std::get_if<MqttPuback>(&answer))
             {
@@ -779,6 +834,10 @@ MqttClient::Connect()
         m_isCutOff = false;
         m_reconnection.Cancel();
         const MqttConnect connect = MakeConnect();
+        if (m_extras)
+        {
+            m_extras->hasNewWill = false;
+        }
         m_session.Begin(connect);
         m_link.Send(Encode(connect));
         StartKeepAlive(m_keepAlive);
@@ -1025,7 +1084,7 @@ void
 MqttClient::HandlePublish(const MqttPacket& packet, uint32_t bytes, Time arrived)
 {
     const auto& publish = std::get<MqttPublish>(packet);
-    if (publish.qos > 0)
+    if (publish.qos == 2 || (publish.qos == 1 && !HasManualAck()))
     {
         m_link.SendPaid(m_session.Answer(packet));
     }
@@ -1040,8 +1099,13 @@ MqttClient::HandlePublish(const MqttPacket& packet, uint32_t bytes, Time arrived
 void
 MqttClient::HandlePubrel(const MqttPacket& packet, Time arrived)
 {
-    m_link.SendPaid(m_session.Answer(packet));
-    if (const auto held = m_session.Release(std::get<MqttPubrel>(packet).packetId))
+    const SharedBytes pubcomp = m_session.Answer(packet);
+    const auto held = m_session.Release(std::get<MqttPubrel>(packet).packetId);
+    if (!held || !HasManualAck())
+    {
+        m_link.SendPaid(pubcomp);
+    }
+    if (held)
     {
         Deliver(held->publish, held->packetBytes, arrived);
     }
@@ -1240,9 +1304,7 @@ MqttClient::End(MessageChannel::CloseReason reason, bool mayReturn)
     else
     {
         m_state = State::CLOSED;
-        m_session.ReportUnfinished(MqttCopy::Step::FORGOTTEN);
-        DiscardUnreleased();
-        m_session = {};
+        DiscardSession();
         if (m_extras && m_extras->wantsSuspension)
         {
             BecomeSuspended();

@@ -111,8 +111,13 @@ GetMqttSessionExpiry(const MqttConnect& connect, const MqttServerLimits& limits)
 uint16_t
 GetMqttKeepAlive(const MqttConnect& connect, const MqttServerLimits& limits)
 {
-    return IsV5(connect) && IsKeepAliveTooLong(connect, limits) ? limits.maxKeepAlive
-                                                                : connect.keepAlive;
+    const bool isReplaced = IsV5(connect) && IsKeepAliveTooLong(connect, limits);
+    const uint16_t keepAlive = isReplaced ? limits.maxKeepAlive : connect.keepAlive;
+    if (limits.longestKeepAlive != 0 && (keepAlive == 0 || keepAlive > limits.longestKeepAlive))
+    {
+        return limits.longestKeepAlive;
+    }
+    return keepAlive == 0 ? keepAlive : std::max(keepAlive, limits.shortestKeepAlive);
 }
 
 MqttConnack

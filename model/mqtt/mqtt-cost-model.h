@@ -42,6 +42,13 @@ struct MqttCostModel
     static constexpr int64_t PUBLISHED_DELIVERY = 12'346;                    //!< [ns]
     static constexpr int64_t PUBLISHED_PACKET = 27'027 - PUBLISHED_DELIVERY; //!< [ns]
 
+    // Each byte of a packet adds to the published costs. Source: profiles/brokers/mosquitto.yaml,
+    // cpu.busy, measured on mosquitto 2.0.11 with packets of 30 B to 16 KB.
+    static constexpr double READ_BYTE = 0.6274;  //!< [ns]
+    static constexpr double WRITE_BYTE = 0.5769; //!< [ns]
+    /// [B] A packet of up to this size, as in the benchmark, has just the published cost.
+    static constexpr uint64_t PUBLISHED_BYTES = 64;
+
     Time packet;        //!< of reading any packet except PUBACK and PUBCOMP
     Time delivery;      //!< of each PUBLISH sent
     Time connect;       //!< of CONNECT, in addition

@@ -7,6 +7,8 @@
 #include "mqtt-rate-limits.h"
 
 #include "ns3/double.h"
+#include "ns3/mqtt-client-session.h"
+#include "ns3/mqtt-server-limits.h"
 #include "ns3/string.h"
 #include "ns3/uinteger.h"
 
@@ -114,8 +116,78 @@ MqttRateLimits::GetTypeId()
                           "Core does) or delay (as EMQX does).",
                           StringValue("drop"),
                           MakeStringAccessor(&MqttRateLimits::action),
-                          MakeStringChecker());
+                          MakeStringChecker())
+            .AddAttribute("MaxQos",
+                          "Highest QoS that the broker accepts and grants. A message with a "
+                          "higher QoS is refused.",
+                          UintegerValue(2),
+                          MakeUintegerAccessor(&MqttRateLimits::maxQos),
+                          MakeUintegerChecker<uint8_t>(0, 2))
+            .AddAttribute("MaxPayload",
+                          "Maximum payload of a message [B]. The broker disconnects a client that "
+                          "publishes a larger one. 0: no limit.",
+                          UintegerValue(0),
+                          MakeUintegerAccessor(&MqttRateLimits::maxPayload),
+                          MakeUintegerChecker<uint32_t>())
+            .AddAttribute("InFlight",
+                          "Maximum number of unacknowledged messages to a client, and the Receive "
+                          "Maximum that the broker announces. It overrides "
+                          "mqtt.maxInflightMessages, and is strictly enforced. 0: no quota.",
+                          UintegerValue(0),
+                          MakeUintegerAccessor(&MqttRateLimits::inFlight),
+                          MakeUintegerChecker<uint16_t>())
+            .AddAttribute("MinKeepAlive",
+                          "The broker replaces a shorter keep-alive interval by this one.",
+                          TimeValue(Time(0)),
+                          MakeTimeAccessor(&MqttRateLimits::minKeepAlive),
+                          MakeTimeChecker(Time(0), Seconds(UINT16_MAX)))
+            .AddAttribute("MaxKeepAlive",
+                          "The broker replaces a longer keep-alive interval, or none, by this one. "
+                          "Only an MQTT 5 client is told. An MQTT 3.1.1 client is disconnected "
+                          "after 1.5 times this interval of silence. 0: no limit.",
+                          TimeValue(Time(0)),
+                          MakeTimeAccessor(&MqttRateLimits::maxKeepAlive),
+                          MakeTimeChecker(Time(0), Seconds(UINT16_MAX)))
+            .AddAttribute("SessionExpiry",
+                          "The broker discards a persistent session, with its queued messages, "
+                          "when its client has been disconnected for this long. 0: no limit.",
+                          TimeValue(Time(0)),
+                          MakeTimeAccessor(&MqttRateLimits::sessionExpiry),
+                          MakeTimeChecker(Time(0), Seconds(UINT32_MAX)));
     return tid;
+}
+
+bool
+MqttRateLimits::IsEmpty() const
+{
+    const bool hasRate =
+        publishes > 0 || deliveries > 0 || bytesIn > 0 || bytesOut > 0 || connects > 0;
+    const bool hasTime = !(minKeepAlive + maxKeepAlive + sessionExpiry).IsZero();
+    return !hasRate && !hasTime && maxQos == 2 && maxPayload == 0 && inFlight == 0;
+}
+
+void
+MqttRateLimits::Restrict(MqttServerLimits& limits) const
+{
+    limits.maxQos = std::min(limits.maxQos, maxQos);
+    limits.maxPayload = maxPayload;
+    limits.shortestKeepAlive = static_cast<uint16_t>(MqttClientSession::ToSeconds(minKeepAlive));
+    limits.longestKeepAlive = static_cast<uint16_t>(MqttClientSession::ToSeconds(maxKeepAlive));
+    if (limits.longestKeepAlive > 0)
+    {
+        limits.refusesLongKeepAlive = false;
+    }
+    if (inFlight > 0)
+    {
+        limits.receiveMaximum = inFlight;
+        limits.outbox.inFlight = inFlight;
+        limits.outbox.keepsWindow = true;
+    }
+    if (!sessionExpiry.IsZero())
+    {
+        limits.maxSessionExpiry =
+            std::min(limits.maxSessionExpiry, MqttClientSession::ToSeconds(sessionExpiry));
+    }
 }
 
 bool

@@ -19,6 +19,8 @@ namespace ns3
 namespace iotledger
 {
 
+struct MqttServerLimits;
+
 /**
  * @ingroup iot-ledger
  * @brief A token bucket, kept as the time at which it is full again.
@@ -53,9 +55,10 @@ class TokenBucket
 
 /**
  * @ingroup iot-ledger
- * @brief The rates that an MqttBroker allows each connection, as cloud brokers have them.
+ * @brief The rates and quotas that an MqttBroker allows each connection, as cloud brokers have
+ * them.
  *
- * Each limit is a TokenBucket. Bytes above a limit are delayed, and a CONNECT is refused. A PUBLISH
+ * Each rate is a TokenBucket. Bytes above a limit are delayed, and a CONNECT is refused. A PUBLISH
  * is dropped or delayed, as the attribute Action says. MqttThrottle applies the limits.
  *
  * Source: AWS IoT Developer Guide, "AWS IoT Limits", Message Broker Limits (drops); EMQX 5.8
@@ -73,6 +76,18 @@ class MqttRateLimits : public Object
     double connects;    //!< [1/s] of a client id
     Time burst;         //!< of all buckets
     std::string action; //!< drop or delay
+
+    uint8_t maxQos;
+    uint32_t maxPayload; //!< [B]
+    uint16_t inFlight;
+    Time minKeepAlive;
+    Time maxKeepAlive;
+    Time sessionExpiry;
+
+    bool IsEmpty() const; //!< whether nothing is limited
+
+    /// Applies the quotas that are no rates to the limits of a server.
+    void Restrict(MqttServerLimits& limits) const;
 };
 
 /// Limits how often each client id connects. @ingroup iot-ledger

@@ -35,6 +35,11 @@ struct MqttServerLimits
     bool allowAnonymous{true};         //!< whether the user name may be missing
     MqttOutbox::Limits outbox;
     bool refusesLongKeepAlive{false}; //!< of a client before 5.0, which cannot be told maxKeepAlive
+    uint32_t maxPayload{0};           //!< [B] of a client's PUBLISH; 0: no limit
+
+    // The server brings the keep-alive of a client of any version into this range.
+    uint16_t shortestKeepAlive{0}; //!< [s]
+    uint16_t longestKeepAlive{0};  //!< [s] it also replaces no keep-alive; 0: no limit
 };
 
 /// What a server's access control, keep-alive limit or rate limits have done to a client.

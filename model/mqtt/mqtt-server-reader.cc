@@ -123,6 +123,10 @@ MqttServerReader::CheckPublish(MqttPublish& publish, const MqttServerLimits& lim
     {
         return {MqttReasonCode::QOS_NOT_SUPPORTED, "a QoS above the maximum [MQTT-3.2.2-11]"};
     }
+    if (limits.maxPayload != 0 && publish.payload.GetSize() > limits.maxPayload)
+    {
+        return {MqttReasonCode::PACKET_TOO_LARGE, "a payload above the broker's quota"};
+    }
     if (publish.retain && !limits.retainAvailable)
     {
         return {MqttReasonCode::RETAIN_NOT_SUPPORTED, "RETAIN is not available [MQTT-3.2.2-14]"};

@@ -46,12 +46,12 @@ broker: # without mqtt.profile
     setup: EMQX's published benchmark of mosquitto 2.0.15
     estimated: true
     note: >-
-      The benchmark ran on an AWS c5.4xlarge. The costs do not depend on the QoS or the payload size. To use measured
-      costs, set mqtt.profile.
+      The benchmark ran on an AWS c5.4xlarge. The costs do not depend on the QoS. The cost per byte is that of the
+      profile mosquitto. To use measured costs throughout, set mqtt.profile.
     source: doc/broker-profile.rst
     range:
       hostProfile: [epyc-go-1.19, x86-server]
-      payloadBytes: 16B
+      payloadBytes: [16B, 16402B]
       qos: 1
       threads: 1
       packetCost: 14681ns

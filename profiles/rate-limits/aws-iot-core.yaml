@@ -4,6 +4,7 @@
 # [limits] AWS IoT Developer Guide, "AWS IoT Limits", table "Message Broker Limits". The current table is at
 #          docs.aws.amazon.com/general/latest/gr/iot-core.html. It does not say whether the two directions of a
 #          connection share one allowance. Here each has its own.
+# [protocol] The same page, table "Protocol Limits".
 # Persistent sessions differ from AWS in two ways. AWS counts messages for an offline session toward `deliveries`, and
 # after a reconnect it sends at most 10 stored messages per second (Developer Guide, "MQTT", persistent sessions).
 # The simulated broker does neither, so a subscriber catches up sooner and loses less.
@@ -18,6 +19,12 @@ rateLimit:
   bytesOut: { value: 512KB, source: "[limits]: the same limit, which applies to data received or sent" }
   connects: { value: 1, source: "[limits]: Connect requests per second per client ID" }
   burst: { value: 1s, source: "[limits] gives each quota per second", estimated: true }
+  inFlight: { value: 100, source: "[limits]: Maximum inbound and outbound unacknowledged QoS 1 publish requests" }
+  sessionExpiry: { value: 1h, source: "[limits]: Persistent Session expiry period; AWS can raise it" }
+  minKeepAlive: { value: 30s, source: "[protocol]: Connection inactivity (keep-alive interval)" }
+  maxKeepAlive: { value: 1200s, source: "[protocol]: the same limit; it also replaces no keep-alive" }
+  maxPayload: { value: 128KB, source: "[protocol]: Message size" }
+  maxQos: { value: 1, source: "AWS IoT Developer Guide, MQTT: no publishing or subscribing with QoS 2" }
 measured:
   setup: the quotas that AWS documents
   estimated: true

@@ -546,3 +546,20 @@ def test_the_runtime_does_not_depend_on_the_library():
     assert "libiot-ledger-base.so" in inputs
     assert "iot-ledger-wifi" not in inputs
     assert "libns3-wifi" not in inputs
+
+
+@pytest.mark.parametrize("sensitivity, reached", [(-82, [80]), (-97, [80, 90, 200])])
+def test_sensitivity_limits_the_range(sensitivity, reached):
+    """The signal is 16 dBm - 40.05 dB - 30 log10(d): -81.1, -82.7, -93.1 and -98.4 dBm."""
+    distances = [80, 90, 200, 300]
+    cell = {
+        "nodes": "publisher*",
+        "standard": "802.11b",
+        "rate": "1Mbps",
+        "sensitivity": sensitivity,
+        "positions": [{"nodes": f"publisher{n}", "x": x} for n, x in enumerate(distances, 1)],
+    }
+    traffic = {"duration": "2s", "patience": "3s", "publishers": {"count": 4, "interval": "1s"}}
+    rows = il.run({"wifi": {"yard": cell}, "traffic": traffic}).telemetry
+    heard = sorted(set(rows.loc[rows["outcome"] == "ok", "publisher"]))
+    assert [distances[int(name[-1]) - 1] for name in heard] == reached

@@ -62,6 +62,7 @@ STAGE_LABELS = {
     "connect": "connect",
     "buffer": "buffer",
 }
+DISORDER = ("duplicates", "reordered")  # columns of balance.csv, and the ends of their quantities
 OF_FLOWS = (LATENCY, LOSS, SUCCESS, THROUGHPUT)
 # The kinds of load.csv that each utilization covers.
 UTILIZATIONS = {
@@ -217,6 +218,22 @@ def _deliveries(prefix: str) -> list[Definition]:
     ]
 
 
+def _disorder(prefix: str, publishers: str) -> list[Definition]:
+    return [
+        Definition(
+            f"{prefix}.duplicates",
+            "1",
+            f"the number of times that a subscriber received a message of {publishers} again",
+        ),
+        Definition(
+            f"{prefix}.reordered",
+            "1",
+            f"the number of messages of {publishers} that a subscriber first received after a "
+            "later one of the same publisher and topic",
+        ),
+    ]
+
+
 def _success(prefix: str, rule: str) -> Definition:
     meaning = f"the success rate: {rule}, and otherwise as 0"
     return Definition(f"{prefix}.success", SHARE, meaning, HIGHER)
@@ -332,6 +349,8 @@ _BALANCE = Family(
             "subscriber count only if there are no others, and succeed if they reach the broker. "
             "The mean weights each run by its number of messages",
         ),
+        *_disorder("telemetry", "the section traffic"),
+        *_disorder("<group>.message", "a group of devices"),
     ],
     ["mqtt"],
 )

@@ -57,6 +57,7 @@ INPUT_KEYS: dict[str, str] = {
     "keyVerification.times": "file",
     "keyVerification.verification.type": "code",
     "keyVerification.verification.underlying": "code",
+    "mqtt.config": "contents",
     "mqtt.profile": "profile",
     "mqtt.rateLimit.profile": "profile",
     "network.link.profile": "profile",
@@ -733,6 +734,14 @@ TABLES: dict[str, dict[str, Any]] = {
                 "The publisher, subscriber or bridge on whose connection the messages were lost or are blocked. "
                 "Empty if they are neither lost nor blocked."),
             "count": ("integer", "", "Number of messages."),
+            "duplicates": (
+                "integer", "",
+                "Number of receipts of these messages after their first. Empty unless the outcome is ok, and the "
+                "messages have rows in telemetry.csv or deliveries.csv."),
+            "reordered": (
+                "integer", "",
+                "Number of these messages that first arrived after a later one of the same publisher and topic. "
+                "Empty if the column duplicates is."),
         },
     },
     "battery": {
@@ -998,6 +1007,11 @@ TABLES: dict[str, dict[str, Any]] = {
                 " ok."),
             "outcome": ("text", "", "Same as this column in balance.csv."),
             "cause": ("text", "", "Same as this column in balance.csv."),
+            "duplicates": ("integer", "", "How many times the subscriber's application received the message again."),
+            "reordered": (
+                "integer", "",
+                "1 if the message first arrived after a later one of the same publisher and topic, and otherwise "
+                "0. As in RFC 4737, a duplicate does not count."),
         },
     },
     "devices": {
@@ -1920,6 +1934,11 @@ TABLES: dict[str, dict[str, Any]] = {
                 "application receives it. At QoS 2, this stage includes the round trip until the broker's PUBREL "
                 "arrives."),
             "cause": ("text", "", "Why the message has not arrived (see the column cause of balance.csv)."),
+            "duplicates": ("integer", "", "How many times the subscriber's application received the message again."),
+            "reordered": (
+                "integer", "",
+                "1 if the message first arrived after a later one of the same publisher and topic, and otherwise "
+                "0. As in RFC 4737, a duplicate does not count."),
         },
     },
     "transactions": {

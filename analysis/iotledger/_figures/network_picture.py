@@ -43,6 +43,12 @@ class Group(NamedTuple):
     has_fault: bool = False
     site: str = ""
     organization: str = ""
+    broker: str = ""  # that they connect to, if there are several
+
+    @property
+    def details(self) -> list[str]:
+        """What is shown next to the name, as far as it fits. Some of the texts may be empty."""
+        return [self.broker and f"→ {self.broker}", self.organization]
 
 
 def fits(groups: Sequence[Group], row: int = SLIM_ROW) -> bool:
@@ -132,6 +138,8 @@ def _box(
     name = group.name
     if group.organization:
         name += f" of {group.organization}"
+    if group.broker:
+        name += f", connected to {group.broker}"
     opening = Markup("<g class='node {}' transform='translate({:g} {:g})'><title>{}: {}</title>")
     yield opening.format(kind, x, y, name, " ".join(group.link))
     rectangle = Markup("<rect x={0} y={0} width={1} height={2} rx=6 />")
@@ -149,7 +157,7 @@ def _box(
 def _full(group: Group) -> Iterator[Markup]:
     first = 15 if len(group.link) > 1 else 20
     spacing = 13 if len(group.link) > 1 else 16
-    yield _headline(group, first, [group.organization])
+    yield _headline(group, first, group.details)
     for place, line in enumerate(group.link[:2], 1):
         if place == 2 and len(group.link) > 2:
             line += " …"
@@ -158,7 +166,7 @@ def _full(group: Group) -> Iterator[Markup]:
 
 
 def _slim(group: Group) -> Iterator[Markup]:
-    yield _headline(group, 14, [group.organization, *" ".join(group.link).split(", ")])
+    yield _headline(group, 14, [*group.details, *" ".join(group.link).split(", ")])
 
 
 def _headline(group: Group, y: int, details: Sequence[str]) -> Markup:

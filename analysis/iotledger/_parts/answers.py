@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
 from .values import to_text
@@ -47,6 +48,10 @@ class Message(NamedTuple):
     """Name of the node that sent the data with `send`. Empty for MQTT messages, which do not name
     their publisher.
     """
+    mid: int = 0
+    """The packet identifier, for `Node.ack`. It is 0 at QoS 0."""
+    dup: bool = False
+    """Whether the broker has marked it as sent again. A duplicate need not have this flag."""
 
     @property
     def text(self) -> str:
@@ -98,11 +103,20 @@ def make_verdict(
     )
 
 
+@dataclass(frozen=True)
+class Prepared:
+    """What is needed to submit an endorsed transaction."""
+
+    arguments: tuple[bytes, ...] = field(repr=False)
+    chaincode: str = field(repr=False)
+    payload: bytes = field(repr=False)
+
+
 class Transaction(NamedTuple):
-    """The outcome of `Node.submit` or `Node.evaluate`. It is truthy if `ok` is true."""
+    """The outcome of `Node.submit`, `endorse` or `evaluate`. It is truthy if `ok` is true."""
 
     ok: bool
-    """Whether it was committed as valid, or evaluated without an error."""
+    """Whether it was committed as valid, or endorsed or evaluated without an error."""
     code: str
     """As in transactions.csv: VALID, OK, MVCC_READ_CONFLICT, or the gRPC status that ended it."""
     value: str
@@ -114,6 +128,8 @@ class Transaction(NamedTuple):
     """Number of the block that contains the transaction, or 0 if there is none."""
     latency: float
     """Time from the call until the transaction ended [s]."""
+    prepared: Prepared | None = None
+    """None unless it was endorsed. Only then can `Node.submit` take the transaction."""
 
     def __bool__(self) -> bool:
         return self.ok

@@ -7,12 +7,14 @@ from __future__ import annotations
 
 from collections import deque
 from collections.abc import Coroutine
+from dataclasses import replace
 from functools import partial
 from typing import Any, Awaitable, Callable, Iterable, Mapping, cast
 
 from .. import _core
 from . import mistakes
-from .answers import ACKS, Ack, Message, Reply, Transaction, Verdict, make_verdict
+from .answers import ACKS, Ack, Message, Prepared, Reply, Transaction, Verdict, make_verdict
+from .chaincode_events import ChaincodeEvents, Checkpointer
 from .tasks import Crashed, Future, Participant, Stage
 from .values import Duration, Size, seconds, size_of, to_bytes, to_cell, to_text
 from .waiting import Claim, First, Queue
@@ -68,6 +70,47 @@ class Node(Participant):
         """
         return self._device.is_connected()
 
+    @property
+    def session_present(self) -> bool:
+        """Whether the broker still had the device's session when the device last connected."""
+        return self._device.is_session_present()
+
+    def will_set(self, topic: str, payload: Any = b"", qos: int = 0, retain: bool = False) -> None:
+        """Sets the message that the broker publishes if the connection ends without DISCONNECT:
+        `node.will_set(f"status/{node.name}", "offline", qos=1, retain=True)`.
+
+        A will is part of CONNECT, so a connected device reconnects once if its will changes. The
+        will lasts through a crash.
+        """
+        if qos not in (0, 1, 2):
+            raise ValueError(f"expected qos 0, 1 or 2, got {qos!r}")
+        self._count_instant()
+        self._device.set_will(_text(topic, "topic"), to_bytes(payload), qos, bool(retain))
+
+    def will_clear(self) -> None:
+        """Removes the will. A connected device that has one reconnects."""
+        self._count_instant()
+        self._device.clear_will()
+
+    def manual_ack_set(self, on: bool) -> None:
+        """With True, the program acknowledges each QoS 1 and 2 message itself, by calling `ack`.
+
+        Call it before the program first awaits anything. A restart switches it off.
+        """
+        self._device.set_manual_ack(bool(on))
+
+    def ack(self, mid: int, qos: int) -> None:
+        """Acknowledges a message after `manual_ack_set`: `node.ack(message.mid, message.qos)`.
+
+        It sends PUBACK at QoS 1 and PUBCOMP at QoS 2, and nothing while the device is disconnected.
+        In a persistent session, the broker sends an unacknowledged QoS 1 message again after the
+        next reconnect. It does not send a QoS 2 message again.
+        """
+        if qos not in (0, 1, 2) or not isinstance(mid, int) or not 0 <= mid < 2**16:
+            raise ValueError(f"expected the mid and qos of a message, got {mid!r} and {qos!r}")
+        self._count_instant()
+        self._device.acknowledge(mid, qos)
+
     def publish(
         self,
         topic: str,
@@ -102,18 +145,24 @@ class Node(Participant):
             self._count_instant(not self.is_connected)
         return future
 
-    def subscribe(self, topic: str, qos: int | None = None) -> Future[bool]:
+    def subscribe(
+        self, topic: str, qos: int | None = None, *, resubscribe: bool = True
+    ) -> Future[bool]:
         """Subscribes to a topic or a filter such as `plant/#`. The result is True if the broker
         granted it.
 
-        The device resubscribes automatically after each reconnect.
+        If the broker has lost the session at a reconnect, the device subscribes again. With
+        `resubscribe=False` it does not, as in Paho; the program can check `session_present`.
         """
         if qos not in (None, 0, 1, 2):
             raise ValueError(f"expected qos 0, 1 or 2, got {qos!r}")
         future: Future[bool] = Future()
         self._count_instant()
         self._device.subscribe(
-            _text(topic, "topic"), self._qos if qos is None else qos, future._finish
+            _text(topic, "topic"),
+            self._qos if qos is None else qos,
+            bool(resubscribe),
+            future._finish,
         )
         return future
 
@@ -254,7 +303,7 @@ class Node(Participant):
 
     def submit(
         self,
-        function: str,
+        function: str | Transaction,
         *arguments: Any,
         transient: Mapping[str, Any] | None = None,
         endorsers: Iterable[str] = (),
@@ -267,8 +316,58 @@ class Node(Participant):
         see, but that is not part of the transaction. `endorsers` are the MSP IDs of the
         organizations that endorse; by default, the gateway chooses them. `chaincode` is the name of
         one of `fabric.chaincodes`; the default is `fabric.chaincode`.
+
+        `await node.submit(transaction)` submits the result of `endorse` or of an earlier `submit`,
+        with the same transaction ID. The ledger applies it at most once, and the result is that of
+        its first commit.
         """
-        return self._invoke(function, arguments, False, transient, endorsers, chaincode)
+        if not isinstance(function, Transaction):
+            return self._invoke(function, arguments, transient, endorsers, chaincode)
+        if function.prepared is None:
+            raise ValueError(f"expected an endorsed transaction, got one with {function.code}")
+        if arguments or transient or endorsers or chaincode:
+            raise TypeError("expected an endorsed transaction without further arguments")
+        return self._transact(function.prepared, transaction_id=function.id)
+
+    def endorse(
+        self,
+        function: str,
+        *arguments: Any,
+        transient: Mapping[str, Any] | None = None,
+        endorsers: Iterable[str] = (),
+        chaincode: str = "",
+    ) -> Future[Transaction]:
+        """Has a transaction endorsed, but does not submit it:
+        `transaction = await node.endorse("pay", 10)`.
+
+        The options are those of `submit`, which takes the result. To submit it again after a crash,
+        keep it in `disk`.
+        """
+        return self._invoke(
+            function, arguments, transient, endorsers, chaincode, is_endorse_only=True
+        )
+
+    def get_chaincode_events(
+        self,
+        chaincode: str = "",
+        *,
+        start_block: int | None = None,
+        checkpoint: Checkpointer | None = None,
+    ) -> ChaincodeEvents:
+        """Opens a stream of a chaincode's events, from the device's gateway:
+        `async for event in node.get_chaincode_events(checkpoint=checkpoint): ...`.
+
+        It starts after the event in `checkpoint`, if that has one; otherwise at `start_block`; and
+        by default with the next block that the peer commits.
+        """
+        after = ""
+        if checkpoint is not None and checkpoint.block_number is not None:
+            start_block, after = checkpoint.block_number, checkpoint.transaction_id
+        if start_block is not None and not (isinstance(start_block, int) and start_block >= 0):
+            raise ValueError(f"start_block: expected a whole number from 0, got {start_block!r}")
+        self._count_instant()
+        listen = partial(self._device.listen, _text(chaincode, "chaincode"), start_block, after)
+        return ChaincodeEvents(self.queue(), listen)
 
     def evaluate(
         self,
@@ -283,7 +382,7 @@ class Node(Participant):
         The options are those of `submit`. If you give `endorsers`, a peer of one of these
         organizations is queried.
         """
-        return self._invoke(function, arguments, True, transient, endorsers, chaincode)
+        return self._invoke(function, arguments, transient, endorsers, chaincode, is_read_only=True)
 
     def call(self, service: str, *arguments: Any, method: str = "PUT") -> Future[Reply]:
         """Calls a service of the IoT platform: `reply = await node.call("light", "on")`. Arguments
@@ -321,26 +420,52 @@ class Node(Participant):
         self,
         function: str,
         arguments: tuple[Any, ...],
-        is_read_only: bool,
         transient: Mapping[str, Any] | None,
         endorsers: Iterable[str],
         chaincode: str,
+        is_read_only: bool = False,
+        is_endorse_only: bool = False,
     ) -> Future[Transaction]:
-        future: Future[Transaction] = Future()
-        self._count_instant()
-
-        def take(ok: bool, code: str, value: bytes, *others: Any) -> None:
-            future._finish(Transaction(ok, code, to_text(value), *others))
-
         if type(endorsers) is str:
             endorsers = [endorsers]
         transient = transient or {}
-        self._device.invoke(
-            [to_bytes(part) for part in (_text(function, "function"), *arguments)],
-            is_read_only,
+        parts = tuple(to_bytes(part) for part in (_text(function, "function"), *arguments))
+        return self._transact(
+            Prepared(parts, _text(chaincode, "chaincode"), b""),
             {_text(name, "transient"): to_bytes(value) for name, value in transient.items()},
             [_text(endorser, "endorsers") for endorser in endorsers],
-            _text(chaincode, "chaincode"),
+            is_read_only,
+            is_endorse_only,
+        )
+
+    def _transact(
+        self,
+        call: Prepared,
+        transient: dict[str, bytes] | None = None,
+        endorsers: list[str] | None = None,
+        is_read_only: bool = False,
+        is_endorse_only: bool = False,
+        transaction_id: str = "",
+    ) -> Future[Transaction]:
+        """Start a call. It has a payload and a transaction ID if it is endorsed already."""
+        future: Future[Transaction] = Future()
+        self._count_instant()
+
+        def take(ok: bool, code: str, value: bytes, payload: bytes, *others: Any) -> None:
+            payload = payload or call.payload
+            prepared = replace(call, payload=payload) if payload else None
+            transaction = Transaction(ok, code, to_text(value), *others)
+            future._finish(transaction._replace(prepared=prepared))
+
+        self._device.invoke(
+            list(call.arguments),
+            is_read_only,
+            is_endorse_only,
+            transient or {},
+            endorsers or [],
+            call.chaincode,
+            transaction_id,
+            call.payload,
             take,
         )
         return future
@@ -437,9 +562,11 @@ class Firmware:
         node._attempts = ()
         node._waking = None
 
-    def take_message(self, topic: str, payload: bytes, qos: int, retain: bool) -> None:
+    def take_message(
+        self, topic: str, payload: bytes, qos: int, retain: bool, mid: int, dup: bool
+    ) -> None:
         """Deliver an MQTT message to the program."""
-        self.node._deliver(Message(topic, payload, self.node.now, qos, retain))
+        self.node._deliver(Message(topic, payload, self.node.now, qos, retain, "", mid, dup))
 
     def take_data(self, sender: str, payload: bytes) -> None:
         """Deliver data that was encrypted for the node to the program."""

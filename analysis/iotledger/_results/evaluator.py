@@ -22,7 +22,7 @@ import numpy as np
 
 from .._base import definitions
 from .._base.definition import HIGHER, LOWER
-from .._base.definitions import BATTERY, GENERAL, MEMORY, OF_FLOWS, UTILIZATIONS
+from .._base.definitions import BATTERY, DISORDER, GENERAL, MEMORY, OF_FLOWS, UTILIZATIONS
 from .._base.described import EVENTS
 from .._subjects import load
 from .._subjects.subject import Tables, once
@@ -66,6 +66,8 @@ class Evaluator:
             return self._of_batteries(term)
         elif term.quantity == OF_EVENTS and term.subject in EVENTS:
             return [self._of_events(term.subject)]
+        elif term.quantity in DISORDER:
+            return self._of_disorder(term)
         if found or not (term.subject or term.quantity not in GENERAL or term.quantity == MEMORY):
             return found
         return self._of_ending(f"{term.subject}.{term.quantity}".lstrip("."), term.statistic)
@@ -127,6 +129,13 @@ class Evaluator:
         if not subject or not self.flows.named(subject):  # a round may be labeled "steady"
             subject, variants = split_variants(subject, term.quantity)
         return self.flows.find(term.quantity, subject, term.statistic or "mean", variants)
+
+    def _of_disorder(self, term: Term) -> list[Metric]:
+        """Return the counts of duplicates or reordered messages, unless a program records some."""
+        named = self._of_ending(f"{term.subject}.{term.quantity}".lstrip("."), term.statistic)
+        recorded = [metric for metric in named if metric.is_recorded]
+        of_group = f"{term.subject}.message.{term.quantity}"
+        return recorded or named or self._of_ending(of_group, term.statistic)
 
     def _of_ending(self, ending: str, statistic: str) -> list[Metric]:
         """Return the rows whose names end with some dotted steps."""

@@ -10,7 +10,7 @@ import csv
 import io
 import shutil
 from bisect import bisect_left
-from collections import Counter, defaultdict
+from collections import defaultdict
 from pathlib import Path
 from typing import BinaryIO, Callable, Iterator, Sequence
 
@@ -51,16 +51,23 @@ def _sort_by_time(columns: list[str], sources: Sequence[BinaryIO], target: Binar
     target.writelines(sorted(lines, key=lambda line: float(line.split(b",", place + 1)[place])))
 
 
-def _add_counts(_columns: list[str], sources: Sequence[BinaryIO], target: BinaryIO) -> None:
-    """balance.csv has one row for the same texts, with a count as its last column."""
-    counts: Counter[tuple[str, ...]] = Counter()
+def _add_counts(columns: list[str], sources: Sequence[BinaryIO], target: BinaryIO) -> None:
+    """Join the rows with the same texts. The counts begin at `count`, or are the last column."""
+    first = columns.index("count") if "count" in columns else -1
+    groups: defaultdict[tuple[str, ...], list[list[str]]] = defaultdict(list)
     for source in sources:
-        for *texts, count in csv.reader(map(bytes.decode, source)):
-            counts[tuple(texts)] += int(count)
+        for row in csv.reader(map(bytes.decode, source)):
+            groups[tuple(row[:first])].append(row[first:])
     text = io.StringIO()
     writer = csv.writer(text, lineterminator="\n")
-    writer.writerows([*texts, count] for texts, count in sorted(counts.items()))
+    for texts, counts in sorted(groups.items()):
+        writer.writerow([*texts, *map(_add_cells, zip(*counts))])
     target.write(text.getvalue().encode())
+
+
+def _add_cells(cells: Sequence[str]) -> str:
+    """Return the sum of some counts; empty if all cells are."""
+    return str(sum(int(cell) for cell in cells if cell)) if any(cells) else ""
 
 
 def _keep_busiest(columns: list[str], sources: Sequence[BinaryIO], target: BinaryIO) -> None:

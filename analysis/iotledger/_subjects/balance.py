@@ -15,8 +15,9 @@ from typing import Iterator
 
 import pandas as pd
 
+from .._base.definitions import DISORDER
 from .._base.quantities import Quantity
-from .._base.text import percent, print_table
+from .._base.text import noun, percent, print_table
 from .._figures.report_page import Card, Section, Table, caption
 from .._store.measures import IN_FLIGHT, OK, is_pending
 from .subject import Subject, Tables
@@ -63,6 +64,9 @@ class Balance(Subject):
                 ends = pd.DataFrame(by_run, columns=["run", "failed", "ended"])
                 shares = ends["failed"] / ends["ended"]
                 yield Quantity(point, f"balance.{group}.loss", shares, ends, weights=ends["ended"])
+                prefix = "telemetry" if group == "publisher" else f"{group}.message"
+                for column, sums in _count_disorder(of_group).items():
+                    yield Quantity(point, f"{prefix}.{column}", sums, sums.index.to_frame())
 
     def cards(self, tables: Tables) -> Iterator[Card]:
         """Yield the number of lost messages, unless telemetry's cards do, and of pending ones."""
@@ -80,6 +84,7 @@ class Balance(Subject):
 
     def warnings(self, tables: Tables) -> Iterator[str]:
         yield from _in_flight(tables)
+        yield from _disorder(tables)
         failed = tables.balance[tables.balance["cause"] != ""]
         if not len(failed):
             return
@@ -101,7 +106,7 @@ class Balance(Subject):
     def show(self, tables: Tables, summary: pd.DataFrame) -> Iterator[Section]:
         """The balance in the report."""
         if len(tables.balance):
-            note = " ".join([caption(TITLE), NOTE, *_in_flight(tables)])
+            note = " ".join([caption(TITLE), NOTE, *_in_flight(tables), *_disorder(tables)])
             yield Section("Message balance", note, tables=[_table(tables)])
 
 
@@ -122,6 +127,23 @@ def _count_ends(rows: pd.DataFrame) -> tuple[int, int]:
     arrived = counts[(outcomes == OK) | (outcomes == NO_SUBSCRIBER)].sum()
     failed = counts[rows["cause"].to_numpy() != ""].sum()
     return int(failed), int(arrived + failed)
+
+
+def _count_disorder(rows: pd.DataFrame) -> dict[str, pd.Series[float]]:
+    """Return for each column of DISORDER its sum in each run; nothing if they were not counted."""
+    if DISORDER[0] not in rows or rows[DISORDER[0]].isna().all():
+        return {}
+    return {column: rows.groupby("run")[column].sum().astype(float) for column in DISORDER}
+
+
+def _disorder(tables: Tables) -> Iterator[str]:
+    """Yield a sentence if messages arrived more than once or out of order."""
+    counts = [int(sums.sum()) for sums in _count_disorder(tables.balance).values()]
+    nouns = ("duplicates", "reordered messages")
+    found = [f"{count:,} {noun(count, name)}" for count, name in zip(counts, nouns) if count]
+    if found:
+        runs = " in all runs together" if sum(map(len, tables.runs.values())) > 1 else ""
+        yield f"Subscribers received {' and '.join(found)}{runs}."
 
 
 def label(group: str) -> str:

@@ -77,6 +77,8 @@ def _group(tables: Tables, nodes: pd.DataFrame, site: str) -> Group:
     else:
         plural = "s" if most > 1 else ""
         name = f"{size} {NOUNS.get(role, role)}{plural}"
+    if role == "broker" and most == 1 and _is_bridged(tables.nodes):
+        name = _either(nodes["names"], "brokers")
     profiles = _profiles(nodes)
     return Group(
         name,
@@ -87,7 +89,18 @@ def _group(tables: Tables, nodes: pd.DataFrame, site: str) -> Group:
         bool(nodes["has_fault"].any()),
         site,
         _organization(nodes, tier),
+        _broker(nodes) if _is_bridged(tables.nodes) else "",
     )
+
+
+def _is_bridged(nodes: pd.DataFrame) -> bool:
+    """Return whether there are several MQTT brokers."""
+    return bool(((nodes["role"] == "broker") & (nodes["broker"] != "")).any())
+
+
+def _broker(nodes: pd.DataFrame) -> str:
+    """Name the brokers that some nodes connect to; empty if there are none."""
+    return _either(nodes.loc[nodes["broker"] != "", "broker"], "brokers")
 
 
 def _organization(nodes: pd.DataFrame, tier: str) -> str:

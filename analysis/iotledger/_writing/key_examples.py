@@ -87,6 +87,14 @@ WRITTEN = {
     "fabric.costs": "costs.yaml",
     "costFactors.disk": "2",
     "mqtt.profile": "broker.yaml",
+    "mqtt.config": "mosquitto.conf",
+    "mqtt.configuredBrokers": "[broker]",
+    "rateLimit.brokers": "[broker]",
+    "bridge.topics": "['plant/# out 1']",
+    "publishers[].broker": "broker",
+    "subscribers[].broker": "broker",
+    "devices.*.broker": "broker",
+    "wifi.*.sensitivity": "-97",
     "workload.rounds": (
         f"[{{ label: create, operation: CreateAsset, txNumber: 100, rateControl: {RATE_CONTROL} }}]"
     ),

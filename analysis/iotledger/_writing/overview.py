@@ -15,8 +15,8 @@ from .._base.text import noun
 
 Row = Mapping[str, str]  # of nodes.csv
 
-HEAD = ("nodes", "count", "site", "link", "machine", "organization")
-MOST_NAMES = 3  # of organizations in a cell
+HEAD = ("nodes", "count", "site", "link", "machine", "organization", "connects to")
+MOST_NAMES = 3  # of organizations or brokers in a cell
 # The units in which a scenario has rates [bit/s] and times [ns], largest first.
 RATE_UNITS = ((10**9, "Gbps"), (10**6, "Mbps"), (10**3, "kbps"), (1, "bps"))
 TIME_UNITS = ((10**9, "s"), (10**6, "ms"), (10**3, "us"), (1, "ns"))
@@ -30,17 +30,22 @@ def node_rows(scenario: _core.Scenario) -> list[tuple[str, ...]]:
     table = _core.describe(scenario)["nodes"]
     csv.field_size_limit(max(csv.field_size_limit(), len(table)))  # a list of names may be long
     groups: dict[tuple[str, ...], list[tuple[NodeNames, Row]]] = {}
-    for row in csv.DictReader(io.StringIO(table)):
+    described = list(csv.DictReader(io.StringIO(table)))
+    has_bridge = any(row["role"] == "broker" and row["broker"] for row in described)
+    for row in described:
         names = NodeNames.parse(row["names"])
-        shared = (names.stem, names.suffix, row["site"], _link(row), row["host"])
+        shared: tuple[str, ...] = (names.stem, names.suffix, row["site"], _link(row), row["host"])
+        if has_bridge:  # a group of the scenario may have a broker of its own
+            shared += (row["key"],)
         groups.setdefault(shared, []).append((names, row))
     lines: list[tuple[str, ...]] = []
-    for (_, _, site, link, _), members in groups.items():
+    for (_, _, site, link, *_), members in groups.items():
         rows = [row for _, row in members]
         count = sum(int(row["count"]) for row in rows)
         span = _span([names for names, _ in members], count)
         organizations = _listed(name for row in rows for name in row["organization"].split())
-        lines.append((span, f"{count:,}", site, link, _machine(rows[0]), organizations))
+        brokers = _listed(row["broker"] for row in rows if has_bridge and row["broker"])
+        lines.append((span, f"{count:,}", site, link, _machine(rows[0]), organizations, brokers))
     return lines
 
 

@@ -60,6 +60,9 @@ enum class DiagnosticCode : uint8_t
     AMBIGUOUS_KEY,
     UNKNOWN_ENTRY,
     SHORT_RUN,
+    REMOTE_BROKER,
+    NOT_BRIDGED,
+    TIGHT_MARGIN,
 };
 
 /// What the manual says of a code. @ingroup iot-ledger

@@ -35,7 +35,7 @@ class FabricTransaction : public std::enable_shared_from_this<FabricTransaction>
                       FabricClient::Done done);
     virtual ~FabricTransaction();
 
-    void Start();
+    virtual void Start();
     void Abandon(); //!< ends it without a callback
     void Fail(GrpcCode code, const std::string& message);
 

@@ -30,6 +30,19 @@ GatewayTransaction::GatewayTransaction(FabricGatewayClient& client,
 }
 
 void
+GatewayTransaction::Start()
+{
+    if (!m_request.prepared)
+    {
+        FabricTransaction::Start();
+        return;
+    }
+    m_result.transactionId = m_request.prepared->id;
+    m_gateway.Run(Time(),
+                  WhileOpen([this] { TakeEndorsed(m_request.prepared->payload.ToString()); }));
+}
+
+void
 GatewayTransaction::Propose(const fabric::SignedProposal& proposal, Time cost)
 {
     const auto& costs = m_gateway.GetCosts();
@@ -100,9 +113,18 @@ void
 GatewayTransaction::HandleEndorsed(const SharedBytes& message)
 {
     fabric::EndorseResponse response;
-    const auto result = DecodeMessage(response, message)
-                            ? FindTransactionResult(response.prepared_transaction().payload())
-                            : std::nullopt;
+    if (!DecodeMessage(response, message))
+    {
+        Fail(GrpcCode::INTERNAL, "malformed response");
+        return;
+    }
+    TakeEndorsed(response.prepared_transaction().payload());
+}
+
+void
+GatewayTransaction::TakeEndorsed(const std::string& payload)
+{
+    const auto result = FindTransactionResult(payload);
     if (!result)
     {
         Fail(GrpcCode::INTERNAL, "malformed response");
@@ -110,7 +132,17 @@ GatewayTransaction::HandleEndorsed(const SharedBytes& message)
     }
     m_result.endorsed = Simulator::Now();
     m_result.payload = *result;
-    Submit(response.prepared_transaction().payload());
+    if (m_request.keepsPrepared)
+    {
+        m_result.prepared = {m_result.transactionId, SharedBytes(std::string_view(payload))};
+    }
+    if (m_request.isEndorseOnly)
+    {
+        m_result.code = GetGrpcCodeName(GrpcCode::OK);
+        End();
+        return;
+    }
+    Submit(payload);
 }
 
 void

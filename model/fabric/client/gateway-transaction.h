@@ -29,12 +29,15 @@ class GatewayTransaction : public FabricTransaction
                        const TransactionRequest& request,
                        FabricClient::Done done);
 
+    void Start() override;
+
   private:
     using Step = void (GatewayTransaction::*)(const SharedBytes&);
 
     void Propose(const fabric::SignedProposal& proposal, Time cost) override;
     void HandleEvaluated(const SharedBytes& message);
     void HandleEndorsed(const SharedBytes& message);
+    void TakeEndorsed(const std::string& payload);
     void Submit(const std::string& payload);
     void HandleSubmitted(const SharedBytes& message);
     void AwaitCommit();

@@ -137,6 +137,13 @@ MakeWifiDevice(const WifiCell::Settings& settings,
     phy.SetChannel(channel);
     phy.Set("TxPowerStart", DoubleValue(settings.txPower));
     phy.Set("TxPowerEnd", DoubleValue(settings.txPower));
+    // By default, ns-3 also demands 4 dB above its noise, which is at most -93.5 dBm in these
+    // cells.
+    phy.SetPreambleDetectionModel("ns3::ThresholdPreambleDetectionModel",
+                                  "MinimumRssi",
+                                  DoubleValue(settings.sensitivity),
+                                  "Threshold",
+                                  DoubleValue(std::min(4.0, settings.sensitivity + 93.5)));
     const auto node = CreateObject<Node>();
     const auto place = CreateObject<ConstantPositionMobilityModel>();
     place->SetPosition(position);

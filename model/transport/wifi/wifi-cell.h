@@ -50,8 +50,9 @@ class WifiCell
         Vector position;              //!< [m] of the access point
         double txPower{0};            //!< [dBm]
         double pathLossExponent{0};
-        bool hasRtsCts{false}; //!< before every data frame
-        uint32_t queue{0};     //!< [packets] of the access point
+        bool hasRtsCts{false};   //!< before every data frame
+        uint32_t queue{0};       //!< [packets] of the access point
+        double sensitivity{-82}; //!< [dBm] weaker frames are ignored; the default is ns-3's
     };
 
     /// What a station is told. None may be null.

@@ -32,6 +32,7 @@ def find_faults(
             yield f"balance.csv: lost, though nothing disturbs it: {row}"
     yield from _check_rows(tables)
     yield from _check_programs(tables)
+    yield from _check_receipts(tables)
     if seen:
         yield from _check_clients(rows, seen)
 
@@ -97,6 +98,20 @@ def _check_programs(tables: Mapping[str, Rows]) -> Iterator[str]:
                 "balance.csv: nothing is delivered, but a program has got messages: "
                 f"{node}, {got}"
             )
+
+
+def _check_receipts(tables: Mapping[str, Rows]) -> Iterator[str]:
+    """A listener's program gets no more messages than were delivered, with their duplicates."""
+    receipts: Counter[str] = Counter()
+    for row in tables["balance"]:
+        if row["outcome"] == "ok":
+            receipts[row["subscriber"]] += int(row["count"]) + int(row["duplicates"] or 0)
+    receptions = [row for row in tables.get("devices", ()) if row.get("got")]
+    if any(row["subscriber"].startswith("$share/") for row in tables["balance"]):
+        return  # the duplicates of a shared subscription count for its first receiver
+    for (node,), got in _count(receptions, "node").items():
+        if got > receipts[node]:
+            yield f"balance.csv: duplicates are missing: {node}, {got} against {receipts[node]}"
 
 
 def _check_clients(rows: Rows, seen: Mapping[str, Any]) -> Iterator[str]:

@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 from .draw import Draw
-from .traffic import FILTERS
+from .traffic import FILTERS, bridge
 
 PROGRAMS = Path(__file__).with_name("random_programs.py")
 TOPICS = ("plant/hall", "alarm", "nobody/subscribes")
@@ -34,8 +34,11 @@ class DeviceDraw(Draw):
                 interval=duration / source.randint(2, 20),
                 burst=source.choice((1, 1, 30)),
                 is_numbered=self.chance(0.5),
+                has_will=self.chance(0.3),
             ),
-            "devices.listener": self._group("listener", topics=self.some(list(FILTERS))[:2]),
+            "devices.listener": self._group(
+                "listener", topics=self.some(list(FILTERS))[:2], acknowledges=self.chance(0.3)
+            ),
         }
         nodes = ["broker", "broker*", "talker1", "listener1", "listener*", "talker"]
         if self.chance(0.3):
@@ -71,6 +74,10 @@ class DeviceDraw(Draw):
         ):
             if self.chance(0.3):
                 self.set(key, value)
+        if self.chance(0.3):
+            brokers = bridge(self)
+            for key in ("devices.talker", "devices.listener"):
+                self.set(key, {**self.settings[key], "broker": source.choice(brokers)})
         structures = self.structures(["broker", "talker", "listener"], nodes)
         if self.chance(0.6):
             self.set("faults", structures.pop("faults")())

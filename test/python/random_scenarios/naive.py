@@ -510,6 +510,27 @@ def _senders(run: Run) -> Groups:
         yield {"group": group}, rows
 
 
+def _received(is_telemetry: bool) -> Callable[[Run], Groups]:
+    """Group the rows of the messages that arrived by the group of their publishers."""
+
+    def groups(run: Run) -> Groups:
+        telemetry = [{**row, "group": "publisher"} for row in run["telemetry"]]
+        arrived = where(telemetry + run["deliveries"], outcome="ok")
+        for group, rows in by(arrived, "group").items():
+            if (group == "publisher") == is_telemetry:
+                yield {"group": group}, rows
+
+    return groups
+
+
+def _duplicates(rows: Rows) -> list[float]:
+    return [sum(column(rows, "duplicates"))]
+
+
+def _reordered(rows: Rows) -> list[float]:
+    return [sum(column(rows, "reordered"))]
+
+
 def failed_messages(balance: Rows) -> Rows:
     """Return the rows of balance.csv whose messages were lost or are blocked."""
     return [row for row in balance if row["outcome"] == "lost" or row["cause"]]
@@ -728,6 +749,14 @@ SUBJECTS: list[tuple[Callable[[Run], Groups], dict[str, Callable[[Any], list[flo
         {"balance.lost.<cause>": _total()},
     ),
     (_senders, {"balance.<group>.loss": _message_loss}),
+    (
+        _received(is_telemetry=True),
+        {"telemetry.duplicates": _duplicates, "telemetry.reordered": _reordered},
+    ),
+    (
+        _received(is_telemetry=False),
+        {"<group>.message.duplicates": _duplicates, "<group>.message.reordered": _reordered},
+    ),
     (
         _reconnects,
         {

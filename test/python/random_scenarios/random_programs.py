@@ -6,8 +6,10 @@
 import iotledger as il
 
 
-async def talker(node, topic, qos, interval, burst, retain, is_numbered):
+async def talker(node, topic, qos, interval, burst, retain, is_numbered, has_will=False):
     """Publishes in bursts, without waiting for the outcome."""
+    if has_will:
+        node.will_set("$wills", node.name, qos)
     number = 0
     while True:
         await node.sleep(interval)
@@ -17,13 +19,15 @@ async def talker(node, topic, qos, interval, burst, retain, is_numbered):
             node.publish(topic, payload, qos, retain=retain)
 
 
-async def listener(node, topics, qos):
+async def listener(node, topics, qos, acknowledges=False):
     """Records when it has its subscriptions, and each message."""
+    node.manual_ack_set(acknowledges)
     for topic in topics:
         await node.subscribe(topic, qos)
     node.record(subscribed=1)
-    while await node.receive():
+    while message := await node.receive():
         node.record(got=1)
+        node.ack(message.mid, message.qos)
 
 
 async def sleeper(node, topic, qos, interval):
@@ -37,10 +41,14 @@ async def sleeper(node, topic, qos, interval):
 
 
 async def writer(node):
-    """Creates an asset on the ledger every few seconds."""
+    """Creates an asset on the ledger every few seconds, and repeats a failed submission once."""
+    node.get_chaincode_events(start_block=0)
     while True:
         await node.sleep(3)
-        await node.submit("CreateAsset", f"{node.name}-{node.now}", "blue", 5, node.name, 300)
+        asset = f"{node.name}-{node.now}"
+        transaction = await node.endorse("CreateAsset", asset, "blue", 5, node.name, 300)
+        if transaction and not await node.submit(transaction):
+            await node.submit(transaction)
 
 
 def cutter(batch, node, most):

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import random
+from pathlib import Path
 from typing import Any
 
 from .draw import Draw
@@ -21,6 +22,20 @@ BESIDE: tuple[dict[str, Any], ...] = (
     {"platform.duration": "5s", "platform.providers": [{"services": "lock"}],
      "platform.applications": [{"service": "lock", "interval": "2s"}]},
 )
+RULES = ("# both 2", "plant/# out 1", "alarm in 2", "plant/# both", '# out 1 "" plant/', "# both 1 plant/ site/")
+
+
+def bridge(draw: Draw) -> list[str]:
+    """Add bridged brokers with some rules, perhaps from a mosquitto.conf. @return all brokers"""
+    count = draw.source.randint(1, 2)
+    draw.set("mqtt.bridgedBrokers", count)
+    brokers = ["broker", "broker1", "broker2"][: count + 1]
+    for key, value in (("mqtt.bridge.topics", draw.some(list(RULES))), ("mqtt.bridge.cleanSession", True),
+                       ("mqtt.configuredBrokers", draw.some(brokers)), ("mqtt.rateLimit.brokers", draw.some(brokers)),
+                       ("mqtt.config", str(Path(__file__).with_name("mosquitto.conf")))):
+        if draw.chance(0.35):
+            draw.set(key, value)
+    return brokers
 
 
 class TrafficDraw(Draw):
@@ -42,6 +57,10 @@ class TrafficDraw(Draw):
         nodes = ["broker", "publisher1", "publisher*", "subscriber1"]
         self.set_some({**self.structures(["broker", "publisher", "subscriber"], nodes),
                        "traffic.subscribers": self._subscribers})
+        if self.chance(0.3):
+            brokers = bridge(self)
+            for key in ("traffic.publishers", "traffic.subscribers"):
+                self.set(key, [{**group, "broker": source.choice(brokers)} for group in self.settings.get(key, [{}])])
         if "workload.rounds" in base and self.chance(0.5):
             self.set("traffic.subscribers", [{**own, "anchorEvery": source.randint(1, 5)}
                                              for own in self.settings.get("traffic.subscribers", [{}])])

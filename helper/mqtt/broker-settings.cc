@@ -1,0 +1,135 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "broker-settings.h"
+
+#include "ns3/boolean.h"
+#include "ns3/mqtt-bridge.h"
+#include "ns3/mqtt-broker.h"
+#include "ns3/pointer.h"
+#include "ns3/scenario-point.h"
+#include "ns3/uinteger.h"
+
+#include <algorithm>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+BrokerSettings::BrokerSettings(const ScenarioPoint& point)
+    : accounts(point),
+      rateLimit(RateLimitSettings::Read(point)),
+      m_point(point)
+{
+}
+
+bool
+BrokerSettings::IsConfigured(const std::string& broker) const
+{
+    return Selects("mqtt.configuredBrokers", broker);
+}
+
+Ptr<MqttRateLimits>
+BrokerSettings::GetRateLimits(const std::string& broker) const
+{
+    return Selects("mqtt.rateLimit.brokers", broker) ? rateLimit.limits : nullptr;
+}
+
+uint8_t
+BrokerSettings::GetMaxQos(const std::string& broker) const
+{
+    const auto quotas = GetRateLimits(broker);
+    uint64_t highest = quotas ? quotas->maxQos : 2;
+    if (m_point.Find("mqtt.maxQos") && IsConfigured(broker))
+    {
+        highest = std::min(highest, m_point.GetCount("mqtt.maxQos"));
+    }
+    return static_cast<uint8_t>(highest);
+}
+
+bool
+BrokerSettings::RefusesKeepAlive() const
+{
+    // Source: mosquitto, src/conf.c and src/handle_connect.c. The releases sort as texts.
+    const auto& release = m_point.GetText("mqtt.mosquitto");
+    Time limit = release < "2.0.16" ? Seconds(UINT16_MAX) : Time();
+    m_point.Take("mqtt.maxKeepAlive", &ScenarioFields::GetTime, limit);
+    const Time wanted = m_point.GetTime("mqtt.keepAlive");
+    const bool isTooLong = !limit.IsZero() && (wanted.IsZero() || wanted > limit);
+    return isTooLong && release != "2.0.11" && m_point.GetCount("mqtt.protocolVersion") != 5;
+}
+
+void
+BrokerSettings::Configure(MqttBroker& broker, const std::string& name) const
+{
+    if (const auto limits = GetRateLimits(name))
+    {
+        broker.SetAttribute("RateLimits", PointerValue(limits));
+    }
+    if (!IsConfigured(name))
+    {
+        for (const char* attribute : {"AutosaveInterval",
+                                      "MaxConnections",
+                                      "MaxInflightMessages",
+                                      "MaxPacketSize",
+                                      "MaxQos",
+                                      "MaxQueuedBytes",
+                                      "MaxQueuedMessages",
+                                      "Persistence",
+                                      "RetainAvailable",
+                                      "SysInterval"})
+        {
+            TypeId::AttributeInformation information;
+            MqttBroker::GetTypeId().LookupAttributeByName(attribute, &information);
+            broker.SetAttribute(attribute, *information.initialValue);
+        }
+        return;
+    }
+    if (const auto access = accounts.GetAccessControl())
+    {
+        broker.SetAttribute("AccessControl", PointerValue(access));
+        broker.SetAttribute("AllowAnonymous", BooleanValue(accounts.AllowsAnonymous()));
+        broker.SetAttribute("PasswordCost", TimeValue(m_point.GetTime("mqtt.passwordCost")));
+    }
+    if (m_point.Find("mqtt.maxKeepAlive"))
+    {
+        const Time limit = m_point.GetTime("mqtt.maxKeepAlive");
+        broker.SetAttribute("MaxKeepAlive", UintegerValue(limit.ToInteger(Time::S)));
+        broker.SetAttribute("RequireKeepAlive", BooleanValue(true));
+    }
+    if (m_point.Find("mqtt.sessionExpiry"))
+    {
+        const Time limit = std::min(m_point.GetTime("mqtt.sessionExpiry"), Seconds(UINT32_MAX));
+        broker.SetAttribute("MaxSessionExpiry", UintegerValue(MqttClientSession::ToSeconds(limit)));
+    }
+}
+
+void
+BrokerSettings::Configure(MqttBridge& bridge) const
+{
+    m_point.Configure(bridge, "mqtt.bridge");
+    for (const auto& [key, attribute] :
+         {std::pair{"mqtt.bridge.keepAlive", "KeepAlive"},
+          {"mqtt.bridge.reconnectDelay", "ReconnectDelay"},
+          {"mqtt.bridge.maxReconnectDelay", "MaximumReconnectDelay"}})
+    {
+        if (m_point.Find(key))
+        {
+            bridge.GetClient()->SetAttribute(attribute, TimeValue(m_point.GetTime(key)));
+        }
+    }
+}
+
+bool
+BrokerSettings::Selects(const std::string& key, const std::string& broker) const
+{
+    const auto globs = m_point.GetTexts(key);
+    return globs.empty() || NodeSelection(globs).Matches(broker);
+}
+
+} // namespace iotledger
+} // namespace ns3

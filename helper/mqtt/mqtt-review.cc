@@ -1,0 +1,198 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "mqtt-review.h"
+
+#include "ns3/broker-settings.h"
+#include "ns3/network-description.h"
+#include "ns3/scenario-point.h"
+#include "ns3/scenario-quantity.h"
+
+#include <algorithm>
+#include <map>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+namespace
+{
+
+/// The rules of ReviewMqtt.
+struct MqttReview
+{
+    const ScenarioPoint& point;
+    const BrokerSettings& settings;
+    const NetworkDescription& network;
+    std::vector<Diagnostic>& warnings;
+
+    static bool IsClient(const NodeDescription& group)
+    {
+        return group.broker && group.set->role != "broker";
+    }
+
+    void Warn(DiagnosticCode code,
+              const std::string& key,
+              const std::string& reason,
+              const std::string& hint) const
+    {
+        warnings.push_back(Diagnostic::Because(code, point.GetLocation(key), key, reason, hint));
+    }
+
+    void CheckSites() const
+    {
+        std::map<std::string, std::string> brokers; // one of each site
+        for (const auto& group : network.GetGroups())
+        {
+            if (group.set->role == "broker" && !group.site.empty())
+            {
+                brokers.emplace(group.site, group.GetFirstName());
+            }
+        }
+        for (const auto& group : network.GetGroups())
+        {
+            const auto local = brokers.find(group.site);
+            if (!IsClient(group) || group.set->chosenBroker || local == brokers.end())
+            {
+                continue;
+            }
+            const auto assigned = NameBroker(*group.broker);
+            const auto& site = network.Get(assigned).site;
+            if (site == group.site)
+            {
+                continue;
+            }
+            const auto key = group.set->key.substr(0, group.set->key.find('['));
+            const bool canChoose = key.rfind("traffic.", 0) == 0 || key.rfind("devices.", 0) == 0;
+            Warn(DiagnosticCode::REMOTE_BROKER,
+                 key,
+                 group.GetFirstName() + " at the site " + group.site + " connects to " + assigned +
+                     " at the site " + site + ", although its own site has a broker",
+                 canChoose ? "give its group the key 'broker: " + local->second + "'" : "");
+        }
+    }
+
+    void CheckRefusals() const
+    {
+        if (point.Has("serve"))
+        {
+            return;
+        }
+        bool hasClient = false; // at a configured broker
+        bool admitsAny = false;
+        for (const auto& node : point.GetNodeNames())
+        {
+            const auto* group = network.Find(node);
+            if (group && IsClient(*group) && settings.IsConfigured(NameBroker(*group->broker)))
+            {
+                hasClient = true;
+                admitsAny = settings.accounts.Admits(node);
+            }
+            if (admitsAny)
+            {
+                break;
+            }
+        }
+        if (hasClient && !admitsAny)
+        {
+            Warn(DiagnosticCode::ALWAYS_FAILS,
+                 "mqtt.users",
+                 "the broker will refuse every client, because none has a valid user name and "
+                 "password",
+                 "name the clients of a user in its key 'nodes', or in mqtt.credentials");
+        }
+        if (hasClient && settings.RefusesKeepAlive() && !settings.rateLimit.limits)
+        {
+            Warn(DiagnosticCode::ALWAYS_FAILS,
+                 "mqtt.keepAlive",
+                 "mosquitto " + point.GetText("mqtt.mosquitto") +
+                     " will refuse every MQTT 3.1.1 client with this keep-alive",
+                 "set a keep-alive within mqtt.maxKeepAlive, or set that limit to 0s");
+        }
+    }
+
+    void CheckKeepAliveQuota(const NodeDescription& group) const
+    {
+        const auto quotas = settings.GetRateLimits(NameBroker(*group.broker));
+        const Time wanted = point.GetTime("mqtt.keepAlive");
+        if (!quotas || quotas->maxKeepAlive.IsZero() || group.set->rhythm.sleeps ||
+            (!wanted.IsZero() && wanted <= quotas->maxKeepAlive))
+        {
+            return;
+        }
+        const auto longest = quantity::FormatTime(quotas->maxKeepAlive);
+        Warn(DiagnosticCode::OVERRIDDEN,
+             "mqtt.keepAlive",
+             "the broker uses " + longest + " instead (mqtt.rateLimit.maxKeepAlive)" +
+                 (point.GetCount("mqtt.protocolVersion") == 5
+                      ? ""
+                      : ", and disconnects MQTT 3.1.1 clients that stay silent for longer"),
+             "set it to at most " + longest);
+    }
+
+    void CheckIdleMargin(const NodeDescription& group) const
+    {
+        // Paho for Python looks at its keep-alive once a second (client.py, loop), and was 0.25 s
+        // late in github.com/vernemq/vernemq, issue 676.
+        const Time margin = Seconds(1) + 2 * group.link.delay;
+        const auto& rhythm = group.set->rhythm;
+        std::string key = IsClient(group) ? "mqtt.keepAlive" : "mqtt.bridge.keepAlive";
+        Time silence = point.Find(key) ? point.GetTime(key) : Seconds(60); // as MqttBridge has it
+        std::string what = "a keep-alive";
+        if (rhythm.section == "traffic" && rhythm.arrivals == "periodic" &&
+            (silence.IsZero() || rhythm.interval < silence))
+        {
+            key = "traffic.publishers";
+            silence = rhythm.interval;
+            what = "an interval";
+        }
+        const Time timeout = group.nat->timeout;
+        if (rhythm.sleeps || silence.IsZero() || silence > timeout || silence + margin <= timeout)
+        {
+            return;
+        }
+        Warn(DiagnosticCode::TIGHT_MARGIN,
+             key,
+             "with " + what + " of " + quantity::FormatTime(silence) + ", " + group.GetFirstName() +
+                 " beats its idle timeout of " + quantity::FormatTime(timeout) +
+                 " only by exact timing. Real clients send up to 1 s late, and are dropped",
+             "use a keep-alive of " + quantity::FormatTime(timeout * 3 / 4) + " or less");
+    }
+};
+
+} // namespace
+
+void
+ReviewMqtt(const ScenarioPoint& point, std::vector<Diagnostic>& warnings)
+{
+    const BrokerSettings settings(point);
+    const bool hasSites = point.GetCount("mqtt.bridgedBrokers") > 0 &&
+                          point.GetText("network.topology.type") == "sites";
+    const bool mayRefuse = !point.GetEntries("mqtt.users").empty() || settings.RefusesKeepAlive();
+    if (!hasSites && !mayRefuse && !settings.rateLimit.limits && LinkNats(point).FindKey().empty())
+    {
+        return;
+    }
+    const NetworkDescription network(point);
+    const MqttReview review{point, settings, network, warnings};
+    review.CheckSites();
+    review.CheckRefusals();
+    for (const auto& group : network.GetGroups())
+    {
+        if (MqttReview::IsClient(group))
+        {
+            review.CheckKeepAliveQuota(group);
+        }
+        if (group.broker && group.nat)
+        {
+            review.CheckIdleMargin(group);
+        }
+    }
+}
+
+} // namespace iotledger
+} // namespace ns3

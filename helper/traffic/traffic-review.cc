@@ -1,0 +1,198 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "traffic-review.h"
+
+#include "ns3/bridged-topic.h"
+#include "ns3/broker-settings.h"
+#include "ns3/mqtt-string.h"
+#include "ns3/mqtt-topic-levels.h"
+#include "ns3/network-description.h"
+#include "ns3/scenario-point.h"
+#include "ns3/scenario-quantity.h"
+#include "ns3/traffic-section.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+namespace
+{
+
+/// The rules of ReviewTraffic.
+class TrafficReview
+{
+  public:
+    TrafficReview(const ScenarioPoint& point,
+                  const BrokerSettings& settings,
+                  std::vector<Diagnostic>& warnings)
+        : m_point(point),
+          m_settings(settings),
+          m_traffic(point.Get<TrafficSettings>()),
+          m_network(point),
+          m_warnings(warnings)
+    {
+    }
+
+    void Check()
+    {
+        const auto subscribers = m_point.GetEntries("traffic.subscribers");
+        ForEachGroup("traffic.subscribers", [&](std::size_t place, const NodeDescription& nodes) {
+            CheckQos(subscribers[place], nodes, "grant");
+            for (const auto& filter : m_traffic.subscribers[place].topics)
+            {
+                const auto shared = SplitSharedFilter(filter);
+                m_filters[*nodes.broker].emplace(shared ? shared->filter : filter);
+            }
+        });
+        const auto publishers = m_point.GetEntries("traffic.publishers");
+        ForEachGroup("traffic.publishers", [&](std::size_t place, const NodeDescription& nodes) {
+            CheckQos(publishers[place], nodes, "accept");
+            CheckPayload(publishers[place], nodes);
+            if (!m_point.GetTexts(BRIDGE_TOPICS).empty())
+            {
+                CheckBridge(m_traffic.publishers[place], nodes);
+            }
+        });
+    }
+
+  private:
+    static constexpr const char* BRIDGE_TOPICS = "mqtt.bridge.topics";
+
+    /// Calls @p visit with each group of alike nodes of a list, and its entry's place in the list.
+    template <typename Visit>
+    void ForEachGroup(const std::string& list, Visit visit) const
+    {
+        std::size_t place = 0; // the groups are in the order of the entries
+        for (const auto& nodes : m_network.GetGroups())
+        {
+            if (nodes.set->key.rfind(list, 0) != 0)
+            {
+                continue;
+            }
+            while (nodes.set->key != NameListEntry(list, place))
+            {
+                ++place;
+            }
+            visit(place, nodes);
+        }
+    }
+
+    void Warn(DiagnosticCode code,
+              const ScenarioFields& map,
+              const std::string& field,
+              const std::string& reason,
+              const std::string& hint = "")
+    {
+        m_warnings.push_back(
+            Diagnostic::Because(code, map.GetLocation(field), map.GetName(field), reason, hint));
+    }
+
+    /// @param verb what the broker does not do with that QoS
+    void CheckQos(const ScenarioFields& entry, const NodeDescription& nodes, const char* verb)
+    {
+        const auto broker = NameBroker(*nodes.broker);
+        const uint64_t highest = m_settings.GetMaxQos(broker);
+        if (entry.GetCount("qos") > highest)
+        {
+            const bool isOwn = entry.FindWritten("qos") != nullptr;
+            Warn(nodes.set->role == "publisher" ? DiagnosticCode::ALWAYS_FAILS
+                                                : DiagnosticCode::LOWER_QOS,
+                 isOwn ? entry : m_point,
+                 isOwn ? "qos" : "mqtt.qos",
+                 broker + " does not " + verb + " QoS " + entry.GetText("qos") + " for " +
+                     nodes.GetFirstName(),
+                 "use QoS " + std::to_string(highest));
+        }
+    }
+
+    void CheckPayload(const ScenarioFields& entry, const NodeDescription& nodes)
+    {
+        const auto broker = NameBroker(*nodes.broker);
+        const auto quotas = m_settings.GetRateLimits(broker);
+        if (quotas && quotas->maxPayload > 0 && entry.GetSize("payload") > quotas->maxPayload)
+        {
+            Warn(DiagnosticCode::ALWAYS_FAILS,
+                 entry,
+                 "payload",
+                 broker + " will refuse every message above " +
+                     quantity::FormatSize(quotas->maxPayload) + " (mqtt.rateLimit.maxPayload)");
+        }
+    }
+
+    void CheckBridge(const PublisherGroup& group, const NodeDescription& nodes)
+    {
+        const auto node = nodes.GetFirstName();
+        const auto topic = group.GetTopic(node);
+        const BridgedTopic bridged(m_traffic.bridgeTopics, topic, *nodes.broker);
+        const int qos = std::stoi(group.fields.at("qos"));
+        bool isReceived = false;
+        std::string missed; // a broker whose subscribers would want it
+        for (const auto& [broker, filters] : m_filters)
+        {
+            const auto* there = bridged.Find(broker);
+            const auto matches = [&](const std::string& filter) {
+                return MqttTopicMatches(filter, there ? there->name : topic);
+            };
+            if (std::none_of(filters.begin(), filters.end(), matches))
+            {
+                continue;
+            }
+            if (!there)
+            {
+                missed = NameBroker(broker);
+                continue;
+            }
+            isReceived = true;
+            if (there->qos == 0 && qos > 0)
+            {
+                Warn(DiagnosticCode::LOWER_QOS,
+                     m_point,
+                     BRIDGE_TOPICS,
+                     "the bridge forwards " + topic +
+                         " at QoS 0, so it loses messages while it is disconnected",
+                     "give its rule the QoS 1");
+            }
+        }
+        if (!isReceived && !missed.empty())
+        {
+            Warn(DiagnosticCode::NOT_BRIDGED,
+                 m_point,
+                 BRIDGE_TOPICS,
+                 "the messages of " + node + " reach no subscriber, because no rule forwards " +
+                     topic + " from " + NameBroker(*nodes.broker) + " to " + missed,
+                 "change the publishers' topic, or add a rule");
+        }
+    }
+
+    const ScenarioPoint& m_point;
+    const BrokerSettings& m_settings;
+    const TrafficSettings& m_traffic;
+    const NetworkDescription m_network;
+    std::vector<Diagnostic>& m_warnings;
+    std::map<uint32_t, std::set<std::string>> m_filters; //!< of the subscribers, by their broker
+};
+
+} // namespace
+
+void
+ReviewTraffic(const ScenarioPoint& point, std::vector<Diagnostic>& warnings)
+{
+    if (point.Find("mqtt.rateLimit") || point.Find("mqtt.maxQos") ||
+        point.Find("mqtt.bridge.topics"))
+    {
+        const BrokerSettings settings(point);
+        TrafficReview(point, settings, warnings).Check();
+    }
+}
+
+} // namespace iotledger
+} // namespace ns3
