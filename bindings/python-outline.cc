@@ -11,6 +11,7 @@
 
 #include "python-run.h"
 
+#include "ns3/exploration.h"
 #include "ns3/scenario-outline.h"
 #include "ns3/scenario.h"
 #include "ns3/work-size.h"
@@ -107,11 +108,23 @@ BindOutline(py::module_& module)
         .def_readonly("mqtt", &ScenarioOutline::mqtt)
         .def_readonly("ledger", &ScenarioOutline::ledger)
         .def_readonly("serve", &ScenarioOutline::serve);
+    py::class_<ExplorationLimits>(module, "ExplorationLimits", "What the section explore allows.")
+        .def_readonly("victims", &ExplorationLimits::victims)
+        .def_readonly("are_nodes_chosen", &ExplorationLimits::areNodesChosen)
+        .def_readonly("faults", &ExplorationLimits::faults)
+        .def_readonly("between_s", &ExplorationLimits::between)
+        .def_readonly("shortest_s", &ExplorationLimits::shortest)
+        .def_readonly("longest_s", &ExplorationLimits::longest)
+        .def_readonly("settle_s", &ExplorationLimits::settle);
+    const auto limits = [](const Scenario& scenario) {
+        return ReadExplorationLimits(scenario.GetPoint());
+    };
     const auto outline = [](const Scenario& scenario) {
         return OutlineScenario(scenario.GetPoint());
     };
     const auto work = [](const Scenario& scenario) { return MeasureWork(scenario.GetPoint()); };
     py::reinterpret_borrow<py::class_<Scenario>>(py::type::of<Scenario>())
+        .def_property_readonly("exploration_limits", py::cpp_function(limits, Locked()))
         .def_property_readonly("work", py::cpp_function(work, Locked()))
         .def_property_readonly("outline", py::cpp_function(outline, Locked()));
 }

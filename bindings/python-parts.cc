@@ -512,6 +512,10 @@ Register(PythonRun& run, const std::string& kind, const std::string& name, const
             return std::make_shared<PythonCutRule>(Call(make, parameters, orderer));
         });
     }
+    else if (kind == "check") // Python calls it, once the tables are written
+    {
+        OwnParts::Set(kind, name, true);
+    }
     else
     {
         OWN_FAULT_SCHEDULES.Register(name,

@@ -40,6 +40,7 @@ SectionDescription DescribeGuestMqtt();
 SectionDescription DescribeGuestLedger();
 SectionDescription DescribeFaultSchedule();
 SectionDescription DescribeWifi();
+SectionDescription DescribeExplore();
 
 namespace
 {
@@ -82,6 +83,12 @@ DescribeScenario(const std::vector<SectionDescription>& others)
             "A condition that every run has to meet, such as p95 latency < 1s and loss < 0.1%. If "
             "a run does not meet the condition, the exit code is 1. The value none removes a "
             "condition inherited from an included file.").NotSwept(),
+        Own("check", Form::TEXT, "none",
+            "A Python function that judges each run, such as design:check for the function check "
+            "in design.py. It gets the run's result, and returns None if all is well, or else a "
+            "text such as 'overcharged: 25 kWh billed'. The exit code is then 1. The value none "
+            "removes a check inherited from an included file.")
+            .WithChoices({"none"}).OrOwn("check").Optional().NotSwept(),
         Own("seed", Form::COUNT, "1", "Seed of all random number streams.").UpTo(LARGEST_SEED),
         Own("timeLimit", Form::TIME, "86400s",
             "Simulated time at which a run ends, even if operations are still pending. Default: "
@@ -202,7 +209,8 @@ GetSections()
             WithStreams(DescribeGuestMqtt(), 11),
             WithStreams(DescribeGuestLedger(), 12),
             DescribeFaultSchedule(),
-            WithStreams(DescribeWifi(), 20), // last: it takes the nodes of all others
+            WithStreams(DescribeWifi(), 20), // it takes the nodes of all others
+            DescribeExplore(),
         };
         all.insert(all.begin(), DescribeScenario(all));
         return all;
@@ -233,7 +241,11 @@ FindComponent(const std::string& name)
 std::set<std::string>
 ListComponents(const ScenarioPoint& point)
 {
-    static const std::set<std::string> ofBase{"faultSchedule", "network", "results", "scenario"};
+    static const std::set<std::string> ofBase{"explore",
+                                              "faultSchedule",
+                                              "network",
+                                              "results",
+                                              "scenario"};
     // The components that each one calls directly, as cmake/components.cmake links them.
     static const std::multimap<std::string, std::string> calls{
         {"contracts", "ledger"},

@@ -1,5 +1,5 @@
 # Ten machines publish to an edge broker, which is bridged to the cloud. The uplink fails for five minutes.
-# The bridge has to queue 10 messages per second for the outage and for up to 30 s until it reconnects: 3,300 messages.
+# The bridge has to queue 10 messages per second for the outage and for up to 60 s until it reconnects: 3,600 messages.
 name: factory-uplink
 question: How large must the edge broker's queue be to lose nothing when the uplink fails?
 answer: [loss, max latency]
@@ -21,4 +21,4 @@ traffic:
   subscribers: { topics: [factory/#], broker: broker }
 faults: [{ type: partition, node: factory, at: 2min, until: 7min }]
 sweep:
-  mqtt.maxQueuedMessages: [1000, 2000, 3000, 3300]     # 1000 is mosquitto's default
+  mqtt.maxQueuedMessages: [1000, 2000, 3000, 3600]     # 1000 is mosquitto's default

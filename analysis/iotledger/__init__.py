@@ -32,16 +32,20 @@ sys.meta_path.insert(0, _moved.Finder())  # first: an installation may still hav
 
 __all__ = [
     "Ack", "Batch", "ChaincodeEvent", "ChaincodeEvents", "ChaincodeResponse", "Checkpointer", "ClientIdentity", "Code",
-    "Collection", "Comparison", "Crashed", "CriticalPath", "Cut", "Diagnostic", "Future",
+    "Collection", "Comparison", "Crashed", "CriticalPath", "Cut", "Diagnostic", "Exploration", "Fault", "Finding",
+    "Future",
     "KeyModification", "Limit", "Load", "Message", "Node", "Page", "Participant", "Queue", "Refused", "Reply",
     "Request", "Result", "RunError", "Scenario", "ScenarioError", "Sensitivity", "Simulation", "State", "SweepError",
-    "Task", "Trace", "Transaction", "Verdict", "Verifier", "World", "compare", "find", "run", "schema", "sensitivity",
-    "sweep", "trace", "trace_sources",
+    "Task", "Trace", "Transaction", "Verdict", "Verifier", "World", "compare", "explore", "find", "run", "schema",
+    "sensitivity", "sweep", "trace", "trace_sources",
 ]
 
 if TYPE_CHECKING:
     from ._compare.comparison import Comparison, compare
     from ._core import Code, Diagnostic, RunError, ScenarioError, schema
+    from ._explore.exploration import Exploration, Finding
+    from ._explore.schedules import Fault
+    from ._explore.search import explore
     from ._find.limits import Limit, find
     from ._parts.answers import Ack, Message, Refused, Reply, Transaction, Verdict
     from ._parts.chaincode import ChaincodeResponse, ClientIdentity, Collection, KeyModification, Page, State
@@ -69,6 +73,9 @@ else:
         "_parts.chaincode_events": "ChaincodeEvent ChaincodeEvents Checkpointer",
         "_parts.cut_rule": "Batch Cut",
         "_compare.comparison": "Comparison compare",
+        "_explore.exploration": "Exploration Finding",
+        "_explore.schedules": "Fault",
+        "_explore.search": "explore",
         "_find.limits": "Limit find",
         "_parts.listeners": "Trace trace_sources",
         "_parts.node": "Node",

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Command line: list, init, check, explain, run, serve, find, sensitivity, report, compare, calibrate, bench, reproduce.
+"""Command line: each command has a module in `_commands`.
 
 Exit codes: 0 done; 2 bad usage or bad input, with one line on standard error; 1 failure.
 """
@@ -19,7 +19,7 @@ from typing import Sequence
 
 from ._base import interrupts, places
 from ._commands import bench, calibrate, compare, find, report, reproduce, run, sensitivity, serve, trace
-from ._commands import caliper_options, check, explain, init, listing
+from ._commands import caliper_options, check, explain, explore, init, listing
 from ._commands.arguments import Parser
 from ._commands.errors import BAD_INPUT, FAILED, BadInput, one_line, warn
 
@@ -72,7 +72,7 @@ def make_parser() -> argparse.ArgumentParser:
     commands = parser.add_subparsers(required=True, metavar="COMMAND", parser_class=Parser)
     for command in (listing, init, check, explain):
         command.add_parser(commands)
-    for command in (run, serve, find, sensitivity, report, trace, compare, calibrate, bench, reproduce):
+    for command in (run, serve, find, explore, sensitivity, report, trace, compare, calibrate, bench, reproduce):
         command.add_parser(commands)
     return parser
 

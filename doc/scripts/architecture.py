@@ -63,7 +63,8 @@ READING = (r"helper/(scenario|sections|workload/)|model/core/text/scenario-|.*/c
            r"helper/\w+/(.*-(keys|sections?|checks|spec)|policy-texts|host-placement|fabric-cost-profile)\.")
 # The packages of analysis/iotledger. A module imports only from its own and from earlier ones.
 PACKAGES = ["_base", "_measured", "_store", "_figures", "_subjects", "_trust", "_results", "_parts", "_runs",
-            "_find", "_compare", "_sensitivity", "_trace", "_serve", "_writing", "_bench", "_calibrate", "reproduce",
+            "_find", "_explore", "_compare", "_sensitivity", "_trace", "_serve", "_writing",
+            "_bench", "_calibrate", "reproduce",
             "_commands"]
 PYTHON = ROOT / "analysis" / "iotledger"
 # In sequence.py, the detail is that of a message.

@@ -6,6 +6,7 @@
 
 #include "chaincode-part.h"
 
+#include "ns3/boolean.h"
 #include "ns3/chaincode-builder.h"
 #include "ns3/chaincode-checks.h"
 #include "ns3/chaincode-process.h"
@@ -13,6 +14,7 @@
 #include "ns3/chaincode-spec.h"
 #include "ns3/crashable.h"
 #include "ns3/fabric-release.h"
+#include "ns3/global-value.h"
 #include "ns3/peer-machine.h"
 #include "ns3/run-activity.h"
 #include "ns3/run-interruption.h"
@@ -42,6 +44,26 @@ constexpr const char* SKEW_KEY = "fabric.chaincodeClockSkew";
 /// [ms] More than a process takes to start, and with 100 processes less than five minutes, which
 /// contracts commonly allow between a transaction's timestamp and their clock.
 constexpr int64_t DEFAULT_CLOCK_SKEW = 3000;
+
+GlobalValue g_keepsProcesses("IotLedgerKeepChaincodeProcesses",
+                             "Whether the processes of real chaincodes outlive a peer's crash and "
+                             "the run, and serve the next run. "
+                             "Only for runs that differ in nothing but their faults, and contracts "
+                             "without global variables.",
+                             BooleanValue(false),
+                             MakeBooleanChecker());
+
+using ChaincodeProcesses = std::map<std::string, std::shared_ptr<ChaincodeProcess>>;
+
+/// @return the processes that serve all runs, by CHAINCODE.OWNER; null if each run has its own
+ChaincodeProcesses*
+FindKeptProcesses()
+{
+    static ChaincodeProcesses kept;
+    BooleanValue isKeeping;
+    g_keepsProcesses.GetValue(isKeeping);
+    return isKeeping.Get() ? &kept : nullptr;
+}
 
 /// @return how messages name a chaincode. A service, and many a folder, is itself called chaincode.
 std::string
@@ -165,13 +187,18 @@ class ChaincodePart : public SimulationPart
     {
         for (const auto& [name, process] : m_processes)
         {
-            process->Stop();
+            if (m_kept && process && !process->HasFailed())
+            {
+                (*m_kept)[name] = process;
+            }
+            else if (process)
+            {
+                process->Stop();
+            }
         }
     }
 
   private:
-    using Processes = std::map<std::string, std::shared_ptr<ChaincodeProcess>>;
-
     /// Sums over the calls of a function.
     struct Function
     {
@@ -191,9 +218,9 @@ class ChaincodePart : public SimulationPart
     }
 
     /// @return the process of each peer, by the peer's name
-    Processes MakeProcesses(const ChaincodeSpec& spec,
-                            const ChaincodeSource& source,
-                            const std::vector<OrganizationSpec>& organizations)
+    ChaincodeProcesses MakeProcesses(const ChaincodeSpec& spec,
+                                     const ChaincodeSource& source,
+                                     const std::vector<OrganizationSpec>& organizations)
     {
         const auto& scenario = m_network.scenario;
         ChaincodeProcess::Settings settings;
@@ -207,7 +234,7 @@ class ChaincodePart : public SimulationPart
         }
         const auto skew = scenario.Find(SKEW_KEY) ? scenario.GetTime(SKEW_KEY).GetMilliSeconds()
                                                   : DEFAULT_CLOCK_SKEW;
-        Processes byPeer;
+        ChaincodeProcesses byPeer;
         int64_t clockAhead = 0; // [ms]
         for (uint32_t index = 0; index < organizations.size(); ++index)
         {
@@ -235,9 +262,9 @@ class ChaincodePart : public SimulationPart
                                      (settings.command.arguments.empty() ? " at " + source.text
                                       : owner == "all"                   ? ""
                                                                          : " of " + owner);
-                    process = std::make_shared<ChaincodeProcess>(settings, Listen(spec.name));
+                    process = TakeProcess(spec.name + "." + owner, settings);
                 }
-                if (owner == peer)
+                if (owner == peer && !m_kept)
                 {
                     m_network.faults.AddProgram(peer, m_crashing.emplace_back(*process));
                 }
@@ -245,6 +272,19 @@ class ChaincodePart : public SimulationPart
             }
         }
         return byPeer;
+    }
+
+    /// @return the process that an earlier run has left under @p key, or else a new one
+    std::shared_ptr<ChaincodeProcess> TakeProcess(const std::string& key,
+                                                  const ChaincodeProcess::Settings& settings)
+    {
+        if (!m_kept || m_kept->count(key) == 0)
+        {
+            return std::make_shared<ChaincodeProcess>(settings, Listen(settings.name));
+        }
+        const auto process = m_kept->extract(key).mapped();
+        process->SetCallbacks(Listen(settings.name));
+        return process;
     }
 
     /// Builds the chaincode, if it is a folder. @throws RunError
@@ -350,7 +390,8 @@ class ChaincodePart : public SimulationPart
     }
 
     SharedNetwork& m_network;
-    Processes m_processes; //!< by CHAINCODE.OWNER
+    ChaincodeProcesses* m_kept{FindKeptProcesses()};
+    ChaincodeProcesses m_processes; //!< by CHAINCODE.OWNER
     std::deque<CrashingChaincode> m_crashing;
     std::map<std::pair<std::string, std::string>, Function> m_functions; //!< by chaincode and name
     std::set<std::pair<std::string, std::string>> m_warnings;            //!< chaincodes and texts

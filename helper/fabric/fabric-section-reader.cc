@@ -331,6 +331,13 @@ class FabricSection : public Section
         written = ResolveConfigtx(written);
         ExpandCaliperNetwork(written);
         ExpandChaincodeName(written);
+        const auto* check = written.Find("check");
+        const auto* results = written.Find("results");
+        if (check && check->IsScalar() && check->text != "none" && (!results || results->IsMap()) &&
+            !written.FindPath("results.ledgerContents"))
+        {
+            written.PutPath("results.ledgerContents", ScenarioValue::MakeScalar("true"));
+        }
         const auto* fabric = written.Find("fabric");
         const auto* organizations = written.FindPath("fabric.organizations");
         if (organizations ? organizations->kind == ScenarioValue::Kind::NOTHING

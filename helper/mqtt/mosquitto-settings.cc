@@ -84,17 +84,17 @@ ListMosquittoOptions()
          "plugin_opt_*"},
         {{Scope::BRIDGE, true},
          "bridge_cafile bridge_capath bridge_max_packet_size bridge_outgoing_retain bridge_psk "
+         "bridge_protocol_version try_private "
          "bridge_receive_maximum bridge_session_expiry_interval bridge_tcp_keepalive "
          "bridge_tcp_user_timeout cleansession connection idle_timeout keepalive_interval "
          "local_cleansession restart_timeout start_type threshold topic"},
         {{Scope::BRIDGE, false},
          "address addresses bridge_alpn bridge_attempt_unsubscribe bridge_bind_address "
          "bridge_certfile bridge_ciphers bridge_ciphers_tls1.3 bridge_identity bridge_insecure "
-         "bridge_keyfile bridge_max_topic_alias bridge_protocol_version bridge_reload_type "
+         "bridge_keyfile bridge_max_topic_alias bridge_reload_type "
          "bridge_require_ocsp bridge_tls_use_os_certs bridge_tls_version clientid local_clientid "
          "local_password local_username notification_topic notifications notifications_local_only "
-         "password remote_clientid remote_password remote_username round_robin try_private "
-         "username"},
+         "password remote_clientid remote_password remote_username round_robin username"},
     };
     // clang-format on
     std::map<std::string, OptionKind> options;
@@ -414,17 +414,22 @@ class MosquittoReader
         {
             PutUsers(named, *acl);
         }
-        if (!anonymous)
-        {
-            return;
-        }
-        if (allowsAnonymous || m_scenario.FindPath("mqtt.users") || !users.empty() ||
-            !named.empty())
+        const bool hasUsers = m_scenario.FindPath("mqtt.users") || !users.empty() || !named.empty();
+        if (anonymous && (allowsAnonymous || hasUsers))
         {
             Put("mqtt.allowAnonymous", allowsAnonymous ? "true" : "false", *anonymous);
-            return;
         }
-        Warn(*anonymous, "ignored, because no users are known; every client is admitted");
+        else if (anonymous)
+        {
+            Warn(*anonymous, "ignored, because no users are known; every client is admitted");
+        }
+        else if (const auto* opening = listener.Find("listener"); opening && !hasUsers)
+        {
+            Warn(*opening,
+                 "every client is admitted, because no users are known; mosquitto 2.0 refuses "
+                 "anonymous clients here",
+                 "add 'allow_anonymous true', or a password_file");
+        }
     }
 
     void PutUsers(const std::vector<std::string>& names, const MosquittoOption& source)
@@ -524,6 +529,8 @@ class MosquittoReader
         PutList("mqtt.bridge.topics", std::move(topics), *bridge.Find("topic"));
         PutFlag(bridge, "cleansession", "mqtt.bridge.cleanSession");
         bridge.TakeIf("start_type", {"automatic"});
+        bridge.TakeIf("bridge_protocol_version", {"mqttv50"});
+        bridge.TakeIf("try_private", {"true"});
         if (const auto* option = bridge.Take("keepalive_interval"))
         {
             constexpr int64_t SHORTEST = 5; // [s] src/conf.c
@@ -593,7 +600,7 @@ class MosquittoReader
                 addUntaken(other);
                 continue;
             }
-            add(harmless, opening->name + " " + QuoteText(opening->GetText()));
+            add(others, opening->name + " " + QuoteText(opening->GetText()));
         }
         for (const auto& bridge : m_bridges)
         {

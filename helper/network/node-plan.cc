@@ -74,7 +74,10 @@ ReadBrokerChoice(const ScenarioPoint& point, const ScenarioFields& group)
     }
     const auto bridged = static_cast<uint32_t>(point.GetCount("mqtt.bridgedBrokers"));
     const auto [stem, suffix, number] = SplitNodeName(group.GetText("broker"));
-    if (stem != "broker" || !suffix.empty() || (number > bridged && !point.MayBeIncomplete()))
+    // A mosquitto.conf that could not be read may have a bridge.
+    const bool isCountKnown =
+        !point.MayBeIncomplete() && IsAmong(point.FindText("mqtt.config"), {"", "none"});
+    if (stem != "broker" || !suffix.empty() || (number > bridged && isCountKnown))
     {
         const auto others = bridged == 0   ? ""
                             : bridged == 1 ? " or broker1"

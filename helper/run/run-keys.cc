@@ -15,6 +15,34 @@ namespace ns3
 namespace iotledger
 {
 
+namespace
+{
+
+/// A row of checks.csv. Python writes it, since a check reads the finished tables.
+struct CheckRow
+{
+    static ResultTable Describe()
+    {
+        using Row = CheckRow;
+        // clang-format off
+        return DescribeTable("checks", ResultTable::Join::APPEND,
+            "One row per run, with the verdict of the scenario's check. The table is written only "
+            "if the scenario has the key check.", {
+            Column("run", &Row::run, "", "Number of the run."),
+            Column("passed", &Row::passed, "", "1 if the check passed, and 0 if it failed."),
+            Column("violation", &Row::violation, "",
+                "The text that the check returned. Empty if it passed."),
+        });
+        // clang-format on
+    }
+
+    uint64_t run{0};
+    uint64_t passed{0};
+    std::string_view violation;
+};
+
+} // namespace
+
 SectionDescription
 DescribeResults()
 {
@@ -77,6 +105,7 @@ DescribeResults()
     section.tables = {EventRow::Describe(),
                       CauseRow::Describe(),
                       FaultRow::Describe(),
+                      CheckRow::Describe(),
                       ResourceRow::Describe(),
                       LoadRow::Describe(),
                       BatteryRow::Describe(),

@@ -56,7 +56,11 @@ class TrafficReview
         const auto publishers = m_point.GetEntries("traffic.publishers");
         ForEachGroup("traffic.publishers", [&](std::size_t place, const NodeDescription& nodes) {
             CheckQos(publishers[place], nodes, "accept");
-            CheckPayload(publishers[place], nodes);
+            CheckPayload(publishers[place], *nodes.broker);
+            if (!m_traffic.bridgeTopics.empty())
+            {
+                CheckMainBroker(publishers[place], m_traffic.publishers[place], nodes);
+            }
             if (!m_point.GetTexts(BRIDGE_TOPICS).empty())
             {
                 CheckBridge(m_traffic.publishers[place], nodes);
@@ -114,9 +118,9 @@ class TrafficReview
         }
     }
 
-    void CheckPayload(const ScenarioFields& entry, const NodeDescription& nodes)
+    void CheckPayload(const ScenarioFields& entry, uint32_t brokerNumber)
     {
-        const auto broker = NameBroker(*nodes.broker);
+        const auto broker = NameBroker(brokerNumber);
         const auto quotas = m_settings.GetRateLimits(broker);
         if (quotas && quotas->maxPayload > 0 && entry.GetSize("payload") > quotas->maxPayload)
         {
@@ -128,6 +132,33 @@ class TrafficReview
         }
     }
 
+    /// Warns of messages that a bridge forwards, and that the main broker refuses.
+    void CheckMainBroker(const ScenarioFields& entry,
+                         const PublisherGroup& group,
+                         const NodeDescription& nodes)
+    {
+        const auto topic = group.GetTopic(nodes.GetFirstName());
+        const BridgedTopic bridged(m_traffic.bridgeTopics, topic, *nodes.broker);
+        const auto* there = bridged.Find(0);
+        if (*nodes.broker == 0 || !there)
+        {
+            return;
+        }
+        CheckPayload(entry, 0);
+        const uint64_t highest = m_settings.GetMaxQos(NameBroker(0));
+        const uint64_t qos = std::min<uint64_t>(there->qos, entry.GetCount("qos"));
+        if (qos > highest && qos <= m_settings.GetMaxQos(NameBroker(*nodes.broker)))
+        {
+            Warn(DiagnosticCode::LOWER_QOS,
+                 m_point,
+                 BRIDGE_TOPICS,
+                 NameBroker(0) + " does not accept QoS " + std::to_string(qos) +
+                     ", so it refuses the messages of " + topic +
+                     " that the bridge queues before it has connected",
+                 "give the bridge a rule with QoS " + std::to_string(highest));
+        }
+    }
+
     void CheckBridge(const PublisherGroup& group, const NodeDescription& nodes)
     {
         const auto node = nodes.GetFirstName();
@@ -135,20 +166,18 @@ class TrafficReview
         const BridgedTopic bridged(m_traffic.bridgeTopics, topic, *nodes.broker);
         const int qos = std::stoi(group.fields.at("qos"));
         bool isReceived = false;
-        std::string missed; // a broker whose subscribers would want it
+        std::optional<uint32_t> missed; // a broker whose subscribers would want it
         for (const auto& [broker, filters] : m_filters)
         {
-            const auto* there = bridged.Find(broker);
-            const auto matches = [&](const std::string& filter) {
-                return MqttTopicMatches(filter, there ? there->name : topic);
+            const auto isWanted = [&filters = filters](const std::string& name) {
+                return std::any_of(filters.begin(), filters.end(), [&name](const auto& filter) {
+                    return MqttTopicMatches(filter, name);
+                });
             };
-            if (std::none_of(filters.begin(), filters.end(), matches))
+            const auto* there = bridged.Find(broker);
+            if (!there || !isWanted(there->name))
             {
-                continue;
-            }
-            if (!there)
-            {
-                missed = NameBroker(broker);
+                missed = isWanted(topic) ? broker : missed;
                 continue;
             }
             isReceived = true;
@@ -162,15 +191,21 @@ class TrafficReview
                      "give its rule the QoS 1");
             }
         }
-        if (!isReceived && !missed.empty())
+        if (isReceived || !missed)
         {
-            Warn(DiagnosticCode::NOT_BRIDGED,
-                 m_point,
-                 BRIDGE_TOPICS,
-                 "the messages of " + node + " reach no subscriber, because no rule forwards " +
-                     topic + " from " + NameBroker(*nodes.broker) + " to " + missed,
-                 "change the publishers' topic, or add a rule");
+            return;
         }
+        const auto* renamed = bridged.Find(*missed);
+        const auto why = renamed
+                             ? topic + " arrives at " + NameBroker(*missed) + " as " + renamed->name
+                             : "no rule forwards " + topic + " from " + NameBroker(*nodes.broker) +
+                                   " to " + NameBroker(*missed);
+        Warn(DiagnosticCode::NOT_BRIDGED,
+             m_point,
+             BRIDGE_TOPICS,
+             "the messages of " + node + " reach no subscriber, because " + why,
+             renamed ? "change the subscribers' topics"
+                     : "change the publishers' topic, or add a rule");
     }
 
     const ScenarioPoint& m_point;

@@ -137,22 +137,27 @@ MqttForwardedTopic::Cross(const std::vector<MqttBridgeTopic>& rules,
                           MqttBridgeTopic::Direction direction) const
 {
     const bool isOut = direction == MqttBridgeTopic::Direction::OUT;
+    const MqttBridgeTopic* first = nullptr; // it gives the name
+    uint8_t highest = 0;
     for (const auto& rule : rules)
     {
-        const bool applies = isOut ? rule.IsOut() && MqttTopicMatches(rule.GetLocalFilter(), name)
-                                   : rule.IsIn() && MqttTopicMatches(rule.GetRemoteFilter(), name);
-        if (!applies)
+        if (isOut ? rule.IsOut() && MqttTopicMatches(rule.GetLocalFilter(), name)
+                  : rule.IsIn() && MqttTopicMatches(rule.GetRemoteFilter(), name))
         {
-            continue;
+            first = first ? first : &rule;
+            highest = std::max(highest, rule.qos);
         }
-        const auto renamed = isOut ? rule.ToRemote(name) : rule.ToLocal(name);
-        if (!renamed)
-        {
-            return std::nullopt;
-        }
-        return MqttForwardedTopic{*renamed, std::min(qos, rule.qos)};
     }
-    return std::nullopt;
+    if (!first)
+    {
+        return std::nullopt;
+    }
+    const auto renamed = isOut ? first->ToRemote(name) : first->ToLocal(name);
+    if (!renamed)
+    {
+        return std::nullopt;
+    }
+    return MqttForwardedTopic{*renamed, std::min(qos, highest)};
 }
 
 } // namespace iotledger

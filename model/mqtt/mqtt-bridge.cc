@@ -320,7 +320,12 @@ MqttBridge::Export(std::size_t index, const MqttPublish& publish)
         return;
     }
     const auto highest = m_client->GetConnack().properties.GetNumber(Id::MAXIMUM_QOS, 2);
-    const uint8_t qos = std::min({publish.qos, topic.qos, static_cast<uint8_t>(highest)});
+    uint8_t ofRules = 0; // of overlapping rules, the highest QoS holds, as in mosquitto 2.0.11
+    for (const auto& match : m_out.FindSubscribers(publish.topic))
+    {
+        ofRules = std::max(ofRules, match.qos);
+    }
+    const uint8_t qos = std::min({publish.qos, ofRules, static_cast<uint8_t>(highest)});
     const bool isFull = m_maximumQueued > 0 && m_client->GetWaiting() >= m_maximumQueued;
     const bool isCutOff = (qos == 0 || m_cleanSession) && !m_client->IsConnected();
     if (isFull || isCutOff)

@@ -202,6 +202,61 @@ def test_several_cores_give_the_same_rows(sites, tmp_path):
 def test_shipped_factory_needs_the_queue_of_its_outage():
     rows = il.sweep(il.Scenario.load("scenarios/factory-uplink.yaml")).telemetry
     losses = (rows["outcome"] != "ok").groupby(rows["mqtt.maxQueuedMessages"]).sum()
-    assert losses[3300] == 0
+    assert losses[3600] == 0
     assert losses[1000] - losses[2000] == 1000
-    assert 10 * 300 - 1020 <= losses[1000] <= 10 * 330 - 1020
+    assert 10 * 300 - 1020 <= losses[1000] <= 10 * 360 - 1020
+
+
+@pytest.mark.long
+def test_shipped_factory_loses_nothing_with_its_largest_queue_in_any_run():
+    scenario = il.Scenario.load("scenarios/factory-uplink.yaml").set("mqtt.maxQueuedMessages", 3600)
+    assert set(il.sweep(scenario, repetitions=10).telemetry["outcome"]) == {"ok"}
+
+
+def bridged(rules, filters=("f/#",), **mqtt):
+    return il.Scenario.of(
+        {
+            "network": {"fidelity": "message"},
+            "mqtt": {"qos": 1, "bridgedBrokers": 1, "bridge": {"topics": rules}, **mqtt},
+            "traffic": {
+                "duration": "60s",
+                "publishers": {"count": 1, "interval": "1s", "topic": "f/a", "broker": "broker1"},
+                "subscribers": {"topics": list(filters), "broker": "broker"},
+            },
+        }
+    )
+
+
+@pytest.mark.parametrize("rules", [["# out 0", "f/# out 1"], ["f/# out 1", "# out 0"]])
+def test_overlapping_rules_forward_at_the_highest_qos(rules):
+    """mosquitto 2.0.11 keeps all messages of an outage, in either order of these rules."""
+    scenario = bridged(rules).set(
+        "faults",
+        [
+            {
+                "type": "partition",
+                "node": "broker1",
+                "from": "broker",
+                "at": "5s",
+                "duration": "100s",
+            }
+        ],
+    )
+    scenario.update({"mqtt.bridge.keepAlive": "5s", "traffic.duration": "200s"})
+    assert not scenario.warnings
+    assert set(il.run(scenario).telemetry["outcome"]) == {"ok"}
+
+
+def test_subscriber_without_the_bridges_prefix_is_warned_of():
+    assert "f/a arrives at broker as p/f/a" in " ".join(bridged(['f/# out 1 "" p/']).warnings)
+    assert not bridged(['f/# out 1 "" p/'], ["p/f/#"]).warnings
+
+
+def test_what_the_cloud_refuses_from_a_bridge_is_warned_of():
+    quotas = {"profile": "aws-iot-core", "brokers": "broker"}
+    scenario = bridged(["f/# out 2"], qos=2, rateLimit=quotas).set(
+        "traffic.publishers.payload", "200KB"
+    )
+    warnings = " ".join(scenario.warnings)
+    assert "broker will refuse every message above" in warnings
+    assert "broker does not accept QoS 2" in warnings

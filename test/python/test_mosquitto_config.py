@@ -116,8 +116,8 @@ def test_wrong_line_is_refused_with_its_place(load, line, message):
 def test_ignored_options_are_listed(load):
     more = "log_dest stdout\nmessage_size_limit 100\nlistener 9001\nprotocol websockets\n"
     matters, harmless = load(LIMITS + more).warnings
-    assert matters.endswith("not simulated: message_size_limit")
-    assert harmless.endswith("log_dest, listener 9001")
+    assert matters.endswith("not simulated: message_size_limit, listener 9001")
+    assert harmless.endswith("log_dest")
 
 
 def test_clients_use_the_first_listener_that_they_can_reach(load):
@@ -196,3 +196,26 @@ def test_sweep_overrides_the_file(load):
     scenario = load(LIMITS + "max_packet_size 1000\n")
     rows = il.sweep(scenario.set("sweep", {"mqtt.maxPacketSize": ["30B", "2KB"]})).telemetry
     assert list((rows["outcome"] == "ok").groupby(rows["point"]).sum()) == [0, 3]
+
+
+@pytest.mark.parametrize(
+    "config, warning",
+    [
+        ("listener 1883\n", "mosquitto 2.0 refuses anonymous clients"),
+        (BRIDGE + "try_private false\n", "not simulated: try_private"),
+        (BRIDGE + "bridge_protocol_version mqttv311\n", "not simulated: bridge_protocol_version"),
+        ("max_inflight_messages 200\n" + BRIDGE, "At most 20 of them are in flight"),
+    ],
+)
+def test_what_a_real_broker_does_differently_is_warned_of(load, config, warning):
+    assert warning in " ".join(load(config).warnings)
+
+
+def test_an_error_in_the_file_is_not_blamed_on_the_broker_that_it_would_add(tmp_path):
+    (tmp_path / "m.conf").write_text("max_queued_mesages 5\n" + BRIDGE)
+    (tmp_path / "s.yaml").write_text(
+        "mqtt: { config: m.conf }\ntraffic: { publishers: { broker: broker1 } }"
+    )
+    with pytest.raises(il.ScenarioError) as raised:
+        il.Scenario.load(tmp_path / "s.yaml")
+    assert [error.value for error in raised.value.diagnostics] == ["max_queued_mesages"]

@@ -66,7 +66,7 @@ def test_the_readme_prints_what_it_says(tmp_path):
     """
     text = (ROOT / "README.md").read_text(encoding="utf-8")
     tutorial = re.sub("(?m)^   ", "", (ROOT / "doc" / "tutorial.rst").read_text(encoding="utf-8"))
-    for name in ("iot-ledger", "analysis"):
+    for name in ("iot-ledger", "analysis", "examples"):
         (tmp_path / name).symlink_to(ROOT / name)
     (tmp_path / "meter.py").write_text(
         re.search(r"(?s)```python\n(.*?)```", text)[1], encoding="utf-8"
@@ -74,13 +74,18 @@ def test_the_readme_prints_what_it_says(tmp_path):
     _, *parts = COMMAND.split("".join(re.findall(r"(?s)```console\n(.*?)```", text)))
     shown = {command: printed for command, printed in zip(parts[::2], parts[1::2]) if printed}
 
-    assert len(shown) == 4
+    assert len(shown) == 5
     for command, printed in shown.items():
         said = (
             tutorial.partition(f"$ {command}\n")[2]
             if " find " in command
             else subprocess.run(
-                command, shell=True, cwd=tmp_path, capture_output=True, text=True, check=True
+                command,
+                shell=True,
+                cwd=tmp_path,
+                capture_output=True,
+                text=True,
+                check=" explore " not in command,
             ).stdout
         )
         assert re.match(".*".join(map(re.escape, printed.split("...\n"))), said, re.DOTALL), said

@@ -219,17 +219,22 @@ def _deliveries(prefix: str) -> list[Definition]:
 
 
 def _disorder(prefix: str, publishers: str) -> list[Definition]:
+    suffix = " of <group>" if "<group>" in prefix else ""
     return [
         Definition(
             f"{prefix}.duplicates",
             "1",
             f"the number of times that a subscriber received a message of {publishers} again",
+            label=f"number of duplicates{suffix}",
+            is_count=True,
         ),
         Definition(
             f"{prefix}.reordered",
             "1",
             f"the number of messages of {publishers} that a subscriber first received after a "
             "later one of the same publisher and topic",
+            label=f"number of reordered messages{suffix}",
+            is_count=True,
         ),
     ]
 

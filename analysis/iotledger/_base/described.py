@@ -29,7 +29,7 @@ TEXTS = (  # columns that are text in every table that has them
     "pattern", "payload", "peer", "policy", "profile", "property", "protocol", "provider", "publisher", "query",
     "queue", "range_end", "reason", "receiver", "role", "roles", "round", "section", "server", "service", "site",
     "source", "standard", "stream", "subscriber", "target", "text", "tier", "to", "top_node", "topic", "topology",
-    "transport", "type", "unit", "use", "validation", "varied", "viewer",
+    "transport", "type", "unit", "use", "validation", "varied", "viewer", "violation",
 )
 
 SECRET_KEYS = (  # keys whose values are never shown
@@ -38,6 +38,7 @@ SECRET_KEYS = (  # keys whose values are never shown
 
 # The keys that may name a file, a folder, a program or a plug-in, and its kind.
 INPUT_KEYS: dict[str, str] = {
+    "check": "code",
     "crypto.profile": "profile",
     "devices.*.program": "code",
     "fabric.OrdererType": "code",
@@ -922,6 +923,17 @@ TABLES: dict[str, dict[str, Any]] = {
             "profile": ("text", "", "Name of the host's profile."),
             "operation": ("text", "", "The operation as the profile names it, such as ecdsa-p256-sign."),
             "key_bits": ("integer", "", "Size of the RSA key in bits. Empty for other operations."),
+        },
+    },
+    "checks": {
+        "row": (
+            "One row per run, with the verdict of the scenario's check. The table is written only if the scenario"
+            " has the key check."),
+        "join": "append",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "passed": ("integer", "", "1 if the check passed, and 0 if it failed."),
+            "violation": ("text", "", "The text that the check returned. Empty if it passed."),
         },
     },
     "conflicts": {

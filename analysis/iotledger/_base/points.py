@@ -32,7 +32,7 @@ DAY, YEAR = 86400.0, 365.25 * 86400  # [s]
 
 PLAIN_BASES = ("", "s", "bit/s", "B")  # base units of the keys that are a number, a time, a rate or a size
 ENDINGS = {"s": "s", "bit/s": "bps", "B": "bytes", "d": "d"}  # of columns, by base unit
-ASKING = ("question", "answer", "require")  # keys that say what is asked of the results; they change no run
+ASKING = ("question", "answer", "require", "explore")  # keys that say what is asked of the results; they change no run
 ASKING_LINES = re.compile(rf"^(?:{'|'.join(ASKING)}):.*\n(?:[ -].*\n)*", re.MULTILINE)  # in a resolved scenario
 
 

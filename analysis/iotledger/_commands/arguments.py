@@ -24,7 +24,10 @@ Commands: TypeAlias = "argparse._SubParsersAction[Parser]"
 
 
 def add_scenario(
-    command: argparse.ArgumentParser, has_jobs: bool = True, is_optional: bool = False
+    command: argparse.ArgumentParser,
+    has_jobs: bool = True,
+    is_optional: bool = False,
+    has_seed: bool = True,
 ) -> None:
     """The arguments of commands that run a scenario."""
     count: dict[str, Any] = {"nargs": "?"} if is_optional else {}
@@ -44,7 +47,8 @@ def add_scenario(
         help="override a key of the scenario, such as keyVerification.devices=50 or "
         "traffic.publishers[1].payload=2KB",
     )
-    command.add_argument("--seed", metavar="N", help="override the scenario's random seed")
+    if has_seed:
+        command.add_argument("--seed", metavar="N", help="override the scenario's random seed")
     if has_jobs:
         command.add_argument(
             "--jobs",
@@ -93,3 +97,12 @@ def to_count(text: str) -> int:
     if not text.isdecimal() or int(text) < 1:
         raise argparse.ArgumentTypeError(f"expected a whole number from 1, got '{text}'")
     return int(text)
+
+
+def to_executor(text: str) -> str:
+    """The type of --executor."""
+    from .._runs import executors
+
+    if text != executors.MPI and not executors.DASK.fullmatch(text):
+        raise argparse.ArgumentTypeError(f"{executors.EXPECTED}, got '{text}'")
+    return text

@@ -29,6 +29,7 @@ def add_parser(commands: Commands) -> None:
             "python",
             "chaincode",
             "bft",
+            "explore",
             "commands",
             "build",
             "peers",
@@ -39,7 +40,8 @@ def add_parser(commands: Commands) -> None:
         "simulation; verification: a key verification round, compared with plain ns-3; ledger: the "
         "simulator's cost per Fabric transaction; scale: large simulations; python: device "
         "programs in Python, compared with C++; chaincode: a call of a real chaincode; bft: BFT "
-        "ordering, compared with Raft; commands: whole commands, compared with a model in SimPy, "
+        "ordering, compared with Raft; explore: a fault schedule, compared with a whole run; "
+        "commands: whole commands, compared with a model in SimPy, "
         "which this benchmark installs; build: the compile time of a first run; peers: the "
         "benchmark 'commands', and a comparison with the simulator SimGrid, which this benchmark "
         "installs; growth: 'check' and 'run' with ten times as many nodes, links, faults and so "
@@ -86,6 +88,7 @@ def execute(options: argparse.Namespace) -> int:
         bench_build,
         bench_chaincode,
         bench_commands,
+        bench_explore,
         bench_growth,
         bench_ledger,
         bench_peers,
@@ -117,6 +120,7 @@ def execute(options: argparse.Namespace) -> int:
             ("python", bench_python),
             ("chaincode", bench_chaincode),
             ("bft", bench_bft),
+            ("explore", bench_explore),
         ):
             if options.what in (name, "all"):
                 part.run(options.out, options.repetitions)

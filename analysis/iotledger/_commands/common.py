@@ -54,6 +54,14 @@ def load_scenario(options: argparse.Namespace, defaults: str = "", more: Sequenc
     return scenario
 
 
+def read_requirement(options: argparse.Namespace) -> list[Any]:
+    """Return the override that --require stands for, if it is given."""
+    if not options.require:
+        return []
+    condition = json.dumps(" and ".join(options.require), ensure_ascii=False)
+    return [simulator().Override("require", condition, "--require")]
+
+
 def simulator() -> Any:
     """The compiled simulator."""
     try:

@@ -8,15 +8,14 @@ from __future__ import annotations
 import argparse
 import fnmatch
 import itertools
-import json
 import sys
 import time
 from pathlib import Path
 from typing import Any
 
 from . import caliper_options
-from .arguments import Commands, add_pcap, add_scenario, to_count, to_path
-from .common import Printer, add_all, add_json, load_scenario, simulator, with_json
+from .arguments import Commands, add_pcap, add_scenario, to_count, to_executor, to_path
+from .common import Printer, add_all, add_json, load_scenario, read_requirement, with_json
 from .errors import DONE, FAILED, BadInput, one_line, refuse, tell_failures, unwritable, warn
 
 PRINTED_LINES = 10  # that are shown of what the user's code has printed
@@ -28,8 +27,8 @@ def add_parser(commands: Commands) -> None:
         "run",
         help="run a scenario; with a parameter sweep, run every combination of values",
         epilog="Exit code: 0 success; 1 the required condition (--require, or the scenario's key "
-        "'require') is not met, a run failed, or not a single operation succeeded; 2 bad usage or "
-        "bad input.",
+        "'require') is not met, the scenario's check fails, a run failed, or not a single "
+        "operation succeeded; 2 bad usage or bad input.",
     )
     add_scenario(run, is_optional=True)
     run.add_argument(
@@ -53,7 +52,7 @@ def add_parser(commands: Commands) -> None:
     run.add_argument(
         "--executor",
         metavar="WHERE",
-        type=_executor,
+        type=to_executor,
         help="execute the runs on other machines, which must see the results folder under the same "
         "path; WHERE is dask://HOST:PORT for a Dask cluster, or mpi if mpiexec started this "
         "command",
@@ -113,11 +112,7 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
             "--jobs: expected without --executor, whose workers decide how many runs execute in "
             "parallel"
         )
-    more = []
-    if options.require:
-        condition = json.dumps(" and ".join(options.require), ensure_ascii=False)
-        more.append(simulator().Override("require", condition, "--require"))
-    scenario = load_scenario(options, more=more)
+    scenario = load_scenario(options, more=read_requirement(options))
     out = options.out or Path("results") / file_name(scenario.name)
     printer = Printer(options.prints_all, options.is_benchmark)
     try:
@@ -248,11 +243,3 @@ def _tell_broken(tables: Any) -> int:
                 file=sys.stderr,
             )
     return code
-
-
-def _executor(text: str) -> str:
-    from .._runs import executors
-
-    if text != executors.MPI and not executors.DASK.fullmatch(text):
-        raise argparse.ArgumentTypeError(f"{executors.EXPECTED}, got '{text}'")
-    return text

@@ -113,6 +113,7 @@ class Search:
         """Checks what is asked. @param fixed as `Variants` has it @throws ValueError"""
         if scenario.axes:
             warnings.warn(f"find ignores the sweep over {', '.join(scenario.axes)}", stacklevel=3)
+        self._repetitions = scenario.repetitions
         scenario = scenario.at_point({})
         self.clauses = conditions.parse(condition)
         self.key = Key.of(scenario, key)
@@ -564,6 +565,11 @@ class Search:
                 f"{word}: the scenario meets the condition with {value}, and with "
                 + " and ".join(f"{key} {text}" for key, text in extended.items())
                 + " to cover enough cycles"
+            )
+        if verdict.is_as_written and self._repetitions > 1:
+            return (
+                f"{word}: the first of {self._repetitions} repetitions meets the condition with "
+                f"{value}; to test all, use run with --set and --require"
             )
         if verdict.is_as_written:
             return f"{word}: the unmodified scenario meets the condition with {value}"

@@ -67,6 +67,7 @@ KINDS = {  # by the names of the simulator's OwnKind
     "rate controller": Kind("decide", ("load",), may_await=False),
     "cutting rule": Kind("decide", ("batch",), may_await=False),
     "fault schedule": Kind("run", ("world",)),
+    "check": Kind("check", ("result",), may_await=False),
 }
 
 
@@ -226,6 +227,7 @@ class Cast:
         self.stage = stage
         self.scenario = scenario
         self.devices: dict[str, Node] = {}
+        self.check: Callable[[Any], Any] | None = None  # of the run's result
         self._restore = restore
         mqtt = scenario.outline.mqtt
         self._qos = mqtt.qos if mqtt else 0
@@ -242,10 +244,12 @@ class Cast:
             "cutting rule": self._cut_rule,
             "fault schedule": self._schedule,
         }
-        make = makers[kind]
+        if kind == "check":  # the simulator only has to know that there is one
+            judge = self._lazily(recipe, {}, self._participant(kind, "run"))
+            self.check = lambda result: judge()(result)
         _core.load_component("python")
         self.stage.run.register(
-            kind, name, lambda parameters, *others: make(recipe, parameters or {}, *others)
+            kind, name, lambda parameters, *others: makers[kind](recipe, parameters or {}, *others)
         )
 
     def _lazily(

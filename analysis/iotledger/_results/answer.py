@@ -80,7 +80,8 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
     requirement = heading.requirement
     clauses = conditions.parse(requirement) if requirement else []
     checks = gate.judge(evaluator.of(tables), clauses) if clauses else {}
-    sentences = _write(losses, entries, checks, places, tables)
+    violations = verdict.find_violations(tables)
+    sentences = _write(losses, entries, checks, violations, places, tables)
     warnings = []
     if tables.unfinished:
         warnings.append(f"Only {tables.unfinished}. The results cover only the finished runs.")
@@ -114,8 +115,10 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
     if losses:
         entries.insert(0, losses)
     passed = {
-        point: not tables.unfinished and all(clause_check.passed for clause_check in every)
-        for point, every in checks.items()
+        point: not tables.unfinished
+        and not violations.get(point)
+        and all(clause_check.passed for clause_check in checks.get(point, ()))
+        for point in sorted({*checks, *violations})
     }
     slow = [
         point
@@ -144,6 +147,7 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
         trust_focus.of_answer(tables, figures, checks),
         bool(heading.question),
         is_near_limit=limit.is_near_limit,
+        violations=violations,
     )
 
 
@@ -180,15 +184,17 @@ def _write(
     losses: list[Figure],
     entries: Sequence[list[Figure]],
     checks: Mapping[int, Sequence[gate.Check]],
+    violations: Mapping[int, str],
     places: Places,
     tables: Tables,
 ) -> list[str]:
     """Return the verdict, the failures, and then the sentences about the first entries."""
     repetitions = max(map(len, tables.runs.values()))
     said = []
-    if checks and not tables.unfinished:
-        said.append(verdict.write(checks, places, repetitions))
-        if len(tables.points) == repetitions == 1:  # the verdict has these numbers
+    if (checks or violations) and not tables.unfinished:
+        said.append(verdict.write(checks, violations, places, repetitions))
+        # The verdict has these numbers.
+        if len(tables.points) == repetitions == 1 and not any(violations.values()):
             told = {check.label for _, check in verdict.told_checks(checks) if check.is_told}
             losses = [] if {figure.label for figure in losses} <= told else losses
             entries = [entry for entry in entries if {figure.label for figure in entry} - told]

@@ -56,8 +56,8 @@ class Answer:
     requirement: str
     """The condition of the key `require`; empty without one."""
     passed: dict[int, bool]
-    """Whether each point meets the requirement; empty without one. No point of an unfinished sweep
-    does.
+    """Whether each point meets the requirement and passes the check; empty without either. No point
+    of an unfinished sweep does.
     """
     warnings: Sequence[str] = ()
     """What the figures leave out, such as messages that were still in flight."""
@@ -83,14 +83,17 @@ class Answer:
     """Whether the scenario states the question. Otherwise, the terminal omits it."""
     is_near_limit: bool = field(default=True, repr=False)
     """Whether anything is near its limit. Otherwise, the terminal omits `bottleneck`."""
+    violations: Mapping[int, str] = field(default_factory=dict, repr=False)
+    """What the scenario's `check` objects to at each point; an empty text where it passes."""
 
     @property
     def failed(self) -> list[int]:
-        """The points at which a run breaks the requirement."""
+        """The points at which a run breaks the requirement, or fails the check."""
         return [
             point
-            for point, every in self.checks.items()
-            if not all(check.passed for check in every)
+            for point in self.passed
+            if self.violations.get(point)
+            or not all(check.passed for check in self.checks.get(point, ()))
         ]
 
     @property
@@ -98,12 +101,12 @@ class Answer:
         """Whether all points meet the requirement. None without one, or if runs are missing and
         none has failed.
         """
-        return False if self.failed else True if self.checks and not self.unfinished else None
+        return False if self.failed else True if self.passed and not self.unfinished else None
 
     @property
     def verdict(self) -> str:
         """The same in words, such as `failed at 1 of 4 points`; empty without a requirement."""
-        count = len(self.checks)
+        count = len(self.passed)
         if self.failed:
             text = "failed"
             if count > 1:
@@ -137,6 +140,7 @@ class Answer:
                     else self.passed.get(point),
                     "figures": [_figure_fields(figure, point) for figure in self.figures],
                     "checks": [_check_fields(check) for check in self.checks.get(point, ())],
+                    "violation": self.violations.get(point) or None,
                 }
                 for point, values in self.points.items()
             ],
@@ -234,12 +238,13 @@ def _bottom(answer: Answer, most: int, is_brief: bool, is_clipped: bool = False)
 
 
 def _requirement(answer: Answer) -> list[str]:
+    """The table of the clauses, and the verdict on these and on the check."""
+    verdict = answer.verdict.replace("failed", "FAILED")
     if not answer.verdicts:
-        return []
+        return wrap(verdict, "check:") if answer.violations else []
     table, failed = answer.verdicts, set(answer.failed)
     passed = [point not in failed for point in answer.checks]
-    verdict = answer.verdict.replace("failed", "FAILED")
-    if find_unreliable(answer.checks):
+    if find_unreliable(answer.checks) and not any(answer.violations.values()):
         verdict += " (unreliable)"
     # Points that fail come first.
     shown = sorted(sorted(range(len(passed)), key=passed.__getitem__)[:MOST_VERDICTS])
@@ -253,7 +258,8 @@ def _requirement(answer: Answer) -> list[str]:
         Table(table.head, [table.rows[place] for place in shown], table.text_columns),
         len(table.head),
     )
-    return ["", *head, *rows, *_note(notes), *wrap(f"{verdict}: {answer.requirement}", "require:")]
+    asked = answer.requirement + (", and the check" if answer.violations else "")
+    return ["", *head, *rows, *_note(notes), *wrap(f"{verdict}: {asked}", "require:")]
 
 
 def _table(answer: Answer, table: Table, room: int | None = None, rest: str = "") -> list[str]:

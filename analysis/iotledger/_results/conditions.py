@@ -547,6 +547,21 @@ def find_errors(scenario: Any) -> list[_core.Diagnostic]:
     return errors
 
 
+def refuse_term(text: str, scenario: Any, source: str) -> None:
+    """Raise ValueError unless a text names a quantity that a scenario can have.
+
+    @param source where the text is from, such as an option
+    """
+    core = getattr(scenario, "core", scenario)
+    try:
+        term = parse_term(text)
+        _check_name(term, core)
+        if unknown := _not_applicable(term, core):
+            raise unknown
+    except Mismatch as error:
+        raise ValueError(f"{source}: {error}") from None
+
+
 def warnings_of(scenario: Any) -> list[_core.Diagnostic]:
     """Return the warnings about the keys `answer` and `require` of a scenario without errors.
 

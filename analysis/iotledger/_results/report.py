@@ -101,12 +101,12 @@ def _opening(answer: answers.Answer, tables: Tables, numbers: pd.DataFrame) -> O
 
 def _split_verdict(answer: answers.Answer) -> tuple[Verdict | None, Sequence[str]]:
     """The badge, and the sentences that follow it. The badge of an unreliable verdict has no color."""
-    if not answer.checks:
+    if not answer.passed:
         return None, answer.sentences
     is_good = None if find_unreliable(answer.checks) else answer.is_met
     if answer.unfinished:  # no sentence has the verdict
         said = answer.verdict
-        return Verdict(f"{said[0].upper()}{said[1:]}: {answer.requirement}", is_good), answer.sentences
+        return Verdict(f"{said[0].upper()}{said[1:]}: {answer.requirement or 'the check'}", is_good), answer.sentences
     opening, colon, reason = answer.sentences[0].partition(":")
     return Verdict(opening + colon, is_good), [reason.strip(), *answer.sentences[1:]]
 

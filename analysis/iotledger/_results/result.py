@@ -96,6 +96,7 @@ class Result:
     battery = _described("battery")
     load = _described("load")
     messages = _described("messages")
+    checks = _described("checks")
 
     def __init__(self, folder: str | os.PathLike[str]) -> None:
         """Opens the finished result in a folder.
@@ -124,6 +125,14 @@ class Result:
             raise FileNotFoundError(f"{self.folder}: expected a finished result, "
                                     f"found no {manifest.NAME}{cpp_results.explain_missing(self.folder)}")
         manifest.check(self._files, self.manifest, contents=False)
+
+    @cached_property
+    def disks(self) -> dict[str, Any]:
+        """The `Node.disk` of each device with a program at the end of the run, by the device's name.
+
+        Disks are not stored. Only the result that a check gets, and that of `il.run` or `Simulation`, has them.
+        """
+        raise AttributeError(f"{self.folder}: a stored result has no disks; read them in a check, or after il.run")
 
     @cached_property
     def block_files(self) -> list[Path]:
@@ -316,6 +325,7 @@ class Result:
             return {"folder": self.folder, "temporary_folder": None, "_links": True}
         state = dict(vars(self))
         state.pop("_evaluated", None)
+        state.pop("disks", None)  # they may hold anything
         if self.temporary_folder:
             for paths in ("pcap", "block_files"):
                 state.pop(paths, None)

@@ -9,25 +9,53 @@ import math
 from typing import Mapping, Sequence
 
 from .._base.definitions import LATENCY
+from .._base.text import shortened
+from .._subjects.tables import Tables
 from .answer_sentences import Places
 from .gate import Check
 from .value import NEVER_ENDED
 
 MOST_CLAUSES = 2  # that the sentence names
+MOST_LETTERS = 300  # of a check's objection in it
 
 
-def write(checks: Mapping[int, Sequence[Check]], places: Places, repetitions: int) -> str:
+def find_violations(tables: Tables) -> dict[int, str]:
+    """Return what the scenario's check objects to at each point; empty where all runs pass."""
+    violations: dict[int, str] = {}
+    for rows in tables.pieces("checks", ["violation"]) if "checks" in tables else ():
+        for point, run, text in zip(rows["point"], rows["run"], rows["violation"]):
+            if not violations.get(point):
+                where = f" (run {run})" if text and len(tables.runs[point]) > 1 else ""
+                violations[int(point)] = text + where
+    return violations
+
+
+def write(
+    checks: Mapping[int, Sequence[Check]],
+    violations: Mapping[int, str],
+    places: Places,
+    repetitions: int,
+) -> str:
     """Return a sentence such as `No: the loss is 3.46 %, against the limit of 1 %.`"""
     told = told_checks(checks)
-    failed = sum(not all(check.passed for check in of_point) for of_point in checks.values())
+    points = len({*checks, *violations})
+    violated = [point for point, text in violations.items() if text]
+    missed = [point for point, every in checks.items() if not all(check.passed for check in every)]
+    failed = len({*violated, *missed})
     opening = "No" if failed else "Yes"
-    if 0 < failed < len(checks):
-        opening += f" at {failed} of {len(checks)} points"
-    elif len(checks) > 1:
-        opening += " at both points" if len(checks) == 2 else f" at all {len(checks)} points"
-    parts = [_tell(check, places.one(point), repetitions) for point, check in told]
+    if 0 < failed < points:
+        opening += f" at {failed} of {points} points"
+    elif points > 1:
+        opening += " at both points" if points == 2 else f" at all {points} points"
+    parts = [tell(check, places.one(point), repetitions) for point, check in told]
+    if violated:
+        place = places.one(violated[0])
+        objection = shortened(violations[violated[0]], MOST_LETTERS).rstrip(".")
+        parts = [objection + (f" with {place}" if place else ""), *(parts if missed else ())]
+    elif violations and not missed:
+        parts.insert(0, "the check passes")
     sentence = f"{opening}: {'; '.join(parts)}."
-    if unreliable := find_unreliable(checks):
+    if not violated and (unreliable := find_unreliable(checks)):
         point, check = unreliable
         place = places.one(point)
         which = f"The verdict with {place}" if place else "This verdict"
@@ -63,7 +91,7 @@ def _badness(check: Check) -> tuple[bool, float]:
     return not check.passed, check.judged if check.clause.is_upper else -check.judged
 
 
-def _tell(check: Check, place: str, repetitions: int) -> str:
+def tell(check: Check, place: str, repetitions: int) -> str:
     """Return a clause such as `the loss is 3.46 % with qos 0, against the limit of 1 %`."""
     clause = check.clause
     where = f" with {place}" if place else ""

@@ -67,6 +67,7 @@ class Session:
         @param traces as `Traces.arguments` has them @param objects that the scenario names
         """
         self._folder = folder
+        self._number = number
         self._uses = own_code.uses_of(scenario)
         self._objects = own_code.with_script(self._uses, objects)
         self._code = own_code.OwnCode(self._uses, self._objects) if self._uses else None
@@ -74,6 +75,7 @@ class Session:
         self.run = _core.Run(scenario, number, str(folder), heed=_heed, **traces)
         self.stage = Stage(self.run, scenario.seed, number)
         self.cast = Cast(self.stage, scenario, self._objects.restore)
+        self.violation = ""  # what the scenario's check objects to, once the run has finished
         self.is_open = True
         self.is_busy = False
 
@@ -126,17 +128,39 @@ class Session:
             steps()
 
     def finish(self) -> dict[str, Any]:
-        """Writes the tables and the user's code, and closes the session.
+        """Does what `write` does, and closes the session."""
+        statistics = self.write()
+        self.close()
+        return statistics
+
+    def write(self) -> dict[str, Any]:
+        """Ends the run, and writes the tables, the check's verdict and the user's code.
 
         @return the run's statistics
         """
         with self._working():
             self.stage.stop()
             statistics: dict[str, Any] = self.run.finish()
+            if self.cast.check and self.run.error() is None:
+                self._judge(self.cast.check, statistics)
             if self._code:
                 statistics["code_digests"] = self._code.keep(self._folder)
-        self.close()
         return statistics
+
+    @property
+    def disks(self) -> dict[str, Any]:
+        """What each device with a program has on its disk, by name."""
+        return {name: node.disk for name, node in self.cast.devices.items()}
+
+    def _judge(self, check: Callable[[Any], Any], statistics: Mapping[str, Any]) -> None:
+        from .._parts import checks
+        from .._results.run_result import RunResult
+
+        facts = {"run": self._number, "diagnostics": statistics["diagnostics"]}
+        result = RunResult(self._folder, facts, self.cast.scenario.to_yaml)
+        result.disks = self.disks
+        self.violation = checks.find_violation(check, result)
+        checks.write(self._folder, self._number, self.violation)
 
     def close(self) -> None:
         """Frees the simulator for the next run."""

@@ -176,6 +176,7 @@ class Simulation(Controls):
             self.close()
         result = Result(self._named if self._named.absolute() == self._folder else self._folder)
         result.temporary_folder = self._temporary
+        result.disks = self._session.disks
         return result
 
     def close(self) -> None:

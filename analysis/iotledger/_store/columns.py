@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import math
 import os
 import re
 from typing import IO, Iterable, Mapping
@@ -60,5 +61,7 @@ def read(table: str | os.PathLike[str] | IO[str] | IO[bytes], texts: Iterable[st
     """
     rows = pd.read_csv(table, dtype=dict.fromkeys(texts, str), keep_default_na=False, na_values=[""],
                        float_precision="round_trip", low_memory=False, nrows=most)
-    nothing = [name for name in texts if len(rows) and name in rows and rows[name].isna().all()]  # it has no type
-    return rows.astype(dict.fromkeys(nothing, float)) if nothing else rows
+    for name in dict.fromkeys(texts) if len(rows) else ():
+        if name in rows and pd.isna(rows[name].to_numpy()).all():  # it has no type
+            rows[name] = math.nan
+    return rows

@@ -13,6 +13,7 @@ import re
 from pathlib import Path
 from typing import Any, Callable, Mapping
 
+import numpy as np
 import pandas as pd
 
 from . import columns, old_results
@@ -38,14 +39,14 @@ def check_complete(folder: Path, name: str, manifest: Mapping[str, Any]) -> None
 
 def restore(rows: pd.DataFrame, name: str) -> pd.DataFrame:
     """Return the rows of a table without escapes, and with an empty string for no text."""
-    restored: dict[str, Any] = {}
+    restored: dict[str, Any] = {column: rows[column].to_numpy() for column in rows.columns}
     for column in columns.described_texts(name):
         read = READERS.get(column, str)
-        cells = [read(cell) for cell in rows[column].fillna("")]
-        restored[column] = pd.Series(cells, index=rows.index, dtype=object)
+        cells = (read(cell if isinstance(cell, str) else "") for cell in restored[column])
+        restored[column] = np.fromiter(cells, object, len(rows))
     if "key" in restored:
         restored["key"] = _categorize(restored["key"].tolist())
-    return rows.assign(**restored)
+    return pd.DataFrame(restored, rows.index)
 
 
 def _categorize(keys: list[str | bytes]) -> pd.Categorical:

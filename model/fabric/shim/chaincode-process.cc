@@ -174,6 +174,19 @@ ChaincodeProcess::Start()
 }
 
 void
+ChaincodeProcess::SetCallbacks(Callbacks callbacks)
+{
+    m_latest.reset();
+    m_callbacks = std::move(callbacks);
+}
+
+bool
+ChaincodeProcess::HasFailed() const
+{
+    return m_hasFailed;
+}
+
+void
 ChaincodeProcess::Stop()
 {
     ReportUsage();

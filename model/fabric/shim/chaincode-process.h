@@ -84,8 +84,10 @@ class ChaincodeProcess : public Chaincode
     ChaincodeResponse Init(ChaincodeStub& stub) override;
     ChaincodeResponse Invoke(ChaincodeStub& stub) override;
 
-    void Start(); //!< ahead of the first call
-    void Stop();  //!< kills the process. The next call starts another one
+    void Start();                           //!< ahead of the first call
+    void SetCallbacks(Callbacks callbacks); //!< of another run, which takes the process over
+    bool HasFailed() const;
+    void Stop(); //!< kills the process. The next call starts another one
 
     const ProgramLog* GetLog() const; //!< of all its processes; null: there was none
 

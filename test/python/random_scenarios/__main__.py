@@ -29,6 +29,7 @@ from .shrink import shrink
 
 COUNT = 100  # scenarios, unless a time is given
 STEADY = 5  # so many scenarios are followed by one whose verdicts must not change
+EXPLORED = 15  # so many are followed by a search for faults that break a guarantee
 PROGRESS = 60  # [s] between two words of how far it is
 SHRINKING = 120  # [s] that making one scenario smaller may take
 
@@ -123,6 +124,11 @@ class Search:
                     print(f"{fault}\n", flush=True)
                 with self._lock:
                     self.faults[f"steady scenario {number}"] = fault
+            if number % EXPLORED == 2:
+                if fault := trial.find_broken_guarantee(number, self._out):
+                    print(f"{fault}\n", flush=True)
+                with self._lock:
+                    self.faults[f"guarantees {number}"] = fault
 
     def _keep(self, number: int, settings: Settings, fault: str, thorough: bool) -> None:
         """Writes a scenario with a fault, and the least of it that has the fault."""

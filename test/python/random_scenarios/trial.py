@@ -135,6 +135,17 @@ def find_fault_of_changes(number: int) -> str:
     return f"{done.stdout}{done.stderr}repeat: PYTHONPATH=analysis:test/python {' '.join(command)}"
 
 
+def find_broken_guarantee(number: int, out: Path) -> str:
+    """Searches as `guarantees` does. @param out keeps the failures @return as `find_fault`"""
+    folder = out / f"guarantees-{number}"
+    command = [sys.executable, "-m", f"{__package__}.guarantees", str(number), str(folder)]
+    done = subprocess.run(command, check=False, capture_output=True, text=True)
+    if done.returncode == 0:
+        shutil.rmtree(folder)
+        return ""
+    return f"{done.stdout}{done.stderr}repeat: PYTHONPATH=analysis:test/python {' '.join(command)}"
+
+
 def _compare(first: Path, again: Path) -> str:
     for table in sorted(first.glob("*.csv")):
         if not filecmp.cmp(table, again / table.name, shallow=False):

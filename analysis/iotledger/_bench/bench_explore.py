@@ -1,0 +1,95 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""`bench explore`: the CPU time of a fault schedule, as a share of that of `il.run`.
+
+Both include the scenario's check, and simulate the same schedules. A schedule's time is the
+difference between a long and a short search of a corrected design, so it leaves out what a search
+costs only once.
+"""
+
+from __future__ import annotations
+
+import resource
+import statistics
+from functools import partial
+from pathlib import Path
+from typing import Any, Callable
+
+from .._base.places import DRIVER
+from .._explore.search import EXAMINED_SCHEDULES, explore
+from .._runs import single
+from .._runs.scenario import Scenario
+from .bench_goals import BenchError, Goal, in_turn, publish
+
+FOLDER = DRIVER.parent / "examples" / "explore"
+DESIGNS = {  # each with the key that corrects it
+    "billing": "devices.service.parameters.fixed",
+    "payments": "fabric.chaincodeParameters.fixed",
+}
+SCHEDULES = 150
+LIMIT = 0.4
+HEAD = ("design", "il.run [ms]", "schedule [ms]", "ratio")
+
+
+def run(out: Path, repetitions: int) -> None:
+    """Measures, prints the table and writes explore.json and explore.md."""
+    out.mkdir(parents=True, exist_ok=True)
+    raw = in_turn([*DESIGNS] * repetitions, measure)
+    rows: list[dict[str, Any]] = []
+    for design in DESIGNS:
+        samples = [sample for sample in raw if sample["design"] == design]
+        names = ("run_ms", "schedule_ms", "ratio")
+        medians = {name: statistics.median(sample[name] for sample in samples) for name in names}
+        rows.append({"design": design, **medians})
+    cells = [
+        [row["design"], f"{row['run_ms']:.1f}", f"{row['schedule_ms']:.1f}", f"{row['ratio']:.2f}"]
+        for row in rows
+    ]
+    goals = [
+        Goal(
+            f"a schedule's CPU time over that of il.run, {row['design']}, at most",
+            row["ratio"],
+            LIMIT,
+        )
+        for row in rows
+    ]
+    publish(out / "explore", raw, rows, HEAD, cells, goals)
+
+
+def measure(design: str) -> dict[str, Any]:
+    """Times both ways to simulate a design. @throws BenchError if the search finds a failure"""
+    scenario = Scenario.load(FOLDER / f"{design}.yaml").set(DESIGNS[design], True)
+    explorations = []
+
+    def search(schedules: int) -> None:
+        explorations.append(explore(scenario, schedules, jobs=1))
+        if not explorations[-1].passed:
+            raise BenchError(f"the corrected design {design} fails")
+
+    short = _time(lambda: search(EXAMINED_SCHEDULES))
+    schedule_ms = (_time(lambda: search(EXAMINED_SCHEDULES + SCHEDULES)) - short) / SCHEDULES
+    variants = [
+        scenario.copy().set("faults", [fault.to_dict() for fault in schedule])
+        for schedule in explorations[-1].schedules[EXAMINED_SCHEDULES:]
+    ]
+    single.run(scenario)  # it loads the libraries
+    run_ms = sum(_time(partial(single.run, variant)) for variant in variants) / SCHEDULES
+    return {
+        "design": design,
+        "run_ms": run_ms,
+        "schedule_ms": schedule_ms,
+        "ratio": schedule_ms / run_ms,
+    }
+
+
+def _time(work: Callable[[], Any]) -> float:
+    """Return the CPU time [ms] of some work, with that of the processes that it waits for."""
+
+    def read() -> float:
+        usages = map(resource.getrusage, (resource.RUSAGE_SELF, resource.RUSAGE_CHILDREN))
+        return sum(usage.ru_utime + usage.ru_stime for usage in usages)
+
+    began = read()
+    work()
+    return 1e3 * (read() - began)

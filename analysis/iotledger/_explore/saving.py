@@ -1,0 +1,122 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Writes the schedules that a search has found as ordinary scenarios."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import re
+from pathlib import Path
+from typing import Any, Iterator, Mapping
+
+from .. import _core
+from .._base import files
+from .._base.points import yaml_texts
+from .._runs.scenario import Scenario
+from .._store.mentions import json_text
+from .schedules import Schedule
+
+MARK = "# Found by iot-ledger explore: "  # begins each file, so that no other file is replaced
+MOST_LETTERS = 40  # of a label in a file name
+NOT_INHERITED = ("name", "question", "answer", "sweep")
+PLAIN_TEXT = re.compile(r'"([A-Za-z0-9][\w.*-]*)"')  # in JSON: it needs no quotes in YAML
+SPELLED = ("null", "Null", "NULL")  # these do
+
+
+class Saver:
+    """Saves variants of one scenario in a folder."""
+
+    def __init__(self, scenario: Scenario, source: Path | None, folder: Path):
+        """@param scenario without a sweep @param source its file, if it has one"""
+        self._scenario = scenario
+        self._source = source
+        self._folder = folder
+        self._keys = yaml_texts(scenario.to_yaml())
+        self._taken: set[Path] = set()
+
+    def add_faults(self, schedule: Schedule) -> Scenario:
+        """Return the scenario with further faults."""
+        return self._scenario.copy().set("faults", self._list_faults(schedule))
+
+    def _list_faults(self, schedule: Schedule) -> list[Any]:
+        return [*(self._keys.get("faults") or ()), *(fault.to_dict() for fault in schedule)]
+
+    def save(self, label: str, text: str, schedule: Schedule) -> Path:
+        """Write a scenario that includes the source, so that it follows a correction there.
+
+        If there is no source, or an include cannot express the scenario, the file has all its keys.
+        """
+        path = self._choose_path(label)
+        name = f"{self._scenario.name}-{path.stem}"
+        head = f"{MARK}{' '.join(text.split())}\nname: {json_text(name)}\n"
+        expected = _strip(yaml_texts(self.add_faults(schedule).to_yaml()))
+        faults = "faults:\n" + "".join(
+            f"  - {_write(fault)}\n" for fault in self._list_faults(schedule)
+        )
+        if self._source:
+            with contextlib.suppress(ValueError):  # it is valid only with what the caller has set
+                files.write_bytes(path, (head + self._include(self._source) + faults).encode())
+                if _strip(yaml_texts(_core.Scenario.load(str(path)).to_yaml())) == expected:
+                    return path
+        whole = re.sub(r"(?m)^name:.*\n", "", self.add_faults(schedule).to_yaml())
+        files.write_bytes(path, (head + whole).encode())
+        return path
+
+    def _include(self, source: Path) -> str:
+        """Return the lines that include a file, and set what the caller has changed."""
+        base = _core.Scenario.load(str(source))
+        relative = os.path.relpath(source.resolve(), self._folder.resolve())
+        lines = [f"include: {json_text(relative)}"]
+        if base.axes or base.repetitions > 1:
+            lines.append("sweep: null")
+        theirs = _strip(yaml_texts(base.at_point({}).to_yaml()))
+        for key, value in _list_changes(theirs, _strip(self._keys), ""):
+            if key != "faults":
+                lines.append(f"{key}: {_write(value)}")
+        return "".join(f"{line}\n" for line in lines)
+
+    def _choose_path(self, label: str) -> Path:
+        words = re.findall(r"[a-z0-9]+", label.lower())
+        stem = "-".join(words)[:MOST_LETTERS].rstrip("-") or "failure"
+        path, number = self._folder / f"{stem}.yaml", 1
+        while path in self._taken or self._is_foreign(path):
+            number += 1
+            path = self._folder / f"{stem}-{number}.yaml"
+        self._taken.add(path)
+        return path
+
+    def _is_foreign(self, path: Path) -> bool:
+        if not path.exists():
+            return False
+        is_source = self._source is not None and path.samefile(self._source)
+        return is_source or not path.read_bytes().startswith(MARK.encode())
+
+
+def _strip(keys: Mapping[str, Any]) -> dict[str, Any]:
+    return {key: value for key, value in keys.items() if key not in NOT_INHERITED}
+
+
+def _list_changes(
+    before: Mapping[str, Any], after: Mapping[str, Any], prefix: str
+) -> Iterator[tuple[str, Any]]:
+    """Yield the dotted keys that have other values afterwards."""
+    for key, value in after.items():
+        if isinstance(value, dict) and isinstance(before.get(key), dict):
+            yield from _list_changes(before[key], value, f"{prefix}{key}.")
+        elif value != before.get(key):
+            yield prefix + key, value
+
+
+def _write(value: Any) -> str:
+    """Return a value in YAML's flow style."""
+    if isinstance(value, dict):
+        return (
+            "{ " + ", ".join(f"{_write(key)}: {_write(item)}" for key, item in value.items()) + " }"
+        )
+    if isinstance(value, list):
+        return "[" + ", ".join(map(_write, value)) + "]"
+    text = json_text(value)
+    plain = PLAIN_TEXT.fullmatch(text)
+    return plain[1] if plain and plain[1] not in SPELLED else text

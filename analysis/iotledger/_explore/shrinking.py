@@ -1,0 +1,70 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Makes a schedule simpler, one step at a time, while it keeps what it was found for."""
+
+from __future__ import annotations
+
+import math
+from typing import Callable, Iterator, Sequence
+
+from .schedules import DIGITS, Fault, Schedule, make_schedule, replace_fault
+from .space import Space
+
+PLAIN_TYPES = ("link-down", "crash")
+ROUND_DURATIONS = (0.1, 0.5, 1, 2, 5, 10, 15, 20, 30, 45, 60, 90, 120, 180, 300, 600, 1800)  # [s]
+
+# Returns the first of some schedules that is still of interest, if any.
+Chooser = Callable[[Sequence[Schedule]], Schedule | None]
+
+
+def shrink(schedule: Schedule, space: Space, choose: Chooser) -> None:
+    """Offer ever simpler schedules: with fewer faults, plainer, shorter and at rounder times."""
+    seen = set()
+    simplest: Schedule | None = schedule
+    while simplest:
+        seen.add(simplest)
+        candidates = dict.fromkeys(_list_simpler(simplest, space))
+        simplest = choose(
+            [other for other in candidates if other not in seen and space.allows(other)]
+        )
+
+
+def _list_simpler(schedule: Schedule, space: Space) -> Iterator[Schedule]:
+    """Yield the schedules that are one step simpler, the greatest steps first."""
+    if len(schedule) > 1:
+        yield from ((fault,) for fault in schedule)
+        yield from (replace_fault(schedule, place) for place in range(len(schedule)))
+        for fault in schedule:  # one long fault may do the work of several
+            longest = min(space.longest, space.deadline - fault.at)
+            yield make_schedule([fault._replace(duration=longest)])
+    for simplify in (_list_plainer, _list_shorter, _list_rounder):
+        for place, fault in enumerate(schedule):
+            yield from (replace_fault(schedule, place, simpler) for simpler in simplify(fault))
+
+
+def _list_plainer(fault: Fault) -> Iterator[Fault]:
+    if fault.type not in PLAIN_TYPES:
+        yield from (Fault(fault.at, fault.duration, kind, fault.node) for kind in PLAIN_TYPES)
+    if fault.others:
+        yield fault._replace(others=())
+
+
+def _list_shorter(fault: Fault) -> Iterator[Fault]:
+    for duration in ROUND_DURATIONS:
+        if duration < fault.duration:
+            yield fault._replace(duration=float(duration))
+    yield from (fault._replace(duration=duration) for duration in _round(fault.duration))
+
+
+def _list_rounder(fault: Fault) -> Iterator[Fault]:
+    return (fault._replace(at=at) for at in _round(fault.at))
+
+
+def _round(time: float) -> Iterator[float]:
+    """Yield the neighbors of a time that have fewer decimals, those with the fewest first."""
+    for decimals in range(DIGITS):
+        if round(time, decimals) == time:
+            return
+        yield math.floor(time * 10**decimals) / 10**decimals
+        yield math.ceil(time * 10**decimals) / 10**decimals
