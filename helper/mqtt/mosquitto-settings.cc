@@ -423,7 +423,7 @@ class MosquittoReader
         {
             Warn(*anonymous, "ignored, because no users are known; every client is admitted");
         }
-        else if (const auto* opening = listener.Find("listener"); opening && !hasUsers)
+        else if (const auto* opening = listener.Find("listener"); opening && !hasUsers && !source)
         {
             Warn(*opening,
                  "every client is admitted, because no users are known; mosquitto 2.0 refuses "

@@ -8,6 +8,7 @@
 
 #include "ns3/fault-groups.h"
 #include "ns3/name-list.h"
+#include "ns3/near-names.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
@@ -94,7 +95,11 @@ ReadVictims(const ScenarioPoint& point, ExplorationLimits& limits)
         }
         if (!isFound && limits.areNodesChosen)
         {
-            point.Refuse("explore.nodes", "a node, a role or a site of the scenario", name);
+            const auto meant = FindMisspeltName(name, point.GetNodeNames());
+            point.Refuse("explore.nodes",
+                         "a node, a role or a site of the scenario",
+                         name,
+                         meant.empty() ? "" : "did you mean '" + meant + "'?");
         }
     }
 }
@@ -185,11 +190,12 @@ DescribeExplore()
             .UpTo(20).NotSwept(),
         Own("explore.shortest", Form::TIME, "50ms", "Minimum duration of a fault.")
             .AtLeast(MilliSeconds(1)).NotSwept(),
-        Own("explore.longest", Form::TIME, "60s",
+        Own("explore.longest", Form::TIME, "",
             "Maximum duration of a fault. Default: a third of the load's duration, and at most "
             "5min.").AtLeast(MilliSeconds(1)).Optional().NotSwept(),
-        Own("explore.settle", Form::TIME, "60s",
-            "Time for recovery: all faults end at least this long before the load does. Default: a "
+        Own("explore.settle", Form::TIME, "",
+            "Time for recovery: all faults end at least this long before the shortest load does. "
+            "Default: a "
             "third of the load's duration, and at most 5min.").Optional().NotSwept(),
     };
     // clang-format on

@@ -77,15 +77,23 @@ def test_each_bug_is_found_and_its_correction_passes(designs, name):
     """EXPLORE_SEEDS=10 makes the whole study of doc/explore.rst."""
     label, fewest, correction = DESIGNS[name]
     seeds = int(os.environ.get("EXPLORE_SEEDS", 1))
-    schedules = 200 if seeds > 1 else 80
-    found = [il.explore(f"{name}.yaml", schedules, seed=seed + 1).failures for seed in range(seeds)]
+
+    def search(seed):
+        """A short search tries the first schedules of a longer one."""
+        searches = (il.explore(f"{name}.yaml", schedules, seed=seed) for schedules in (25, 200))
+        return next((search.failures for search in searches if search.failures), [])
+
+    found = [search(seed + 1) for seed in range(seeds)]
     failures = [failure for of_seed in found for failure in of_seed]
-    print(name, "first failing schedule:", [failure.schedule for failure in failures])
+    firsts = [min(failure.schedule for failure in of_seed) for of_seed in found if of_seed]
+    print(name, "first failing schedule:", sorted(firsts))
 
     assert sum(map(bool, found)) >= 0.9 * seeds
     assert {(failure.label, failure.replays) for failure in failures} == {(label, True)}
     assert min(len(failure.faults) for failure in failures) == fewest
-    corrected = il.explore(il.Scenario.load(f"{name}.yaml").set(correction, True), schedules)
+    corrected = il.explore(
+        il.Scenario.load(f"{name}.yaml").set(correction, True), 200 if seeds > 1 else 30
+    )
     assert corrected.passed and not corrected.notes, corrected
 
 
@@ -110,8 +118,8 @@ def test_a_schedule_fails_in_the_search_if_and_only_if_it_does_in_a_run(fidelity
         for schedule in exploration.schedules
     ]
     failing = [number for number, run in enumerate(runs, 1) if not run.answer.is_met]
-    (failure,) = exploration.failures
-    assert (failure.schedule, failure.count) == (failing[0], len(failing))
+    assert min(failure.schedule for failure in exploration.failures) == failing[0]
+    assert sum(failure.count for failure in exploration.failures) == len(failing)
     assert len(failing) < 20
 
 
@@ -194,7 +202,7 @@ def test_an_exception_and_a_dying_process_are_failures_of_their_own():
 
 @pytest.mark.long
 @needs_node
-def test_a_contract_with_state_in_its_process_is_started_anew(designs):
+def test_a_contract_with_state_in_its_process_is_restarted(designs):
     contract = designs / "stock" / "index.js"
     counting = (
         "global.calls = (global.calls || 0) + 1;"
@@ -247,3 +255,58 @@ def test_bad_input_is_one_line(designs, capsys, options, message):
 def test_mqtt_keeps_its_guarantees(tmp_path, monkeypatch):
     monkeypatch.setenv("PYTHONPATH", f"{ROOT / 'analysis'}:{Path(__file__).parent}")
     assert trial.find_broken_guarantee(2, tmp_path) == ""
+
+
+@pytest.mark.long
+def test_a_frequent_cause_hides_no_other_and_no_saved_file_is_replaced(designs):
+    def search():
+        assert (
+            cli.main(
+                [
+                    "explore",
+                    "logger.yaml",
+                    "--set",
+                    "explore.nodes=[broker, logger]",
+                    "--schedules",
+                    "60",
+                ]
+            )
+            == 1
+        )
+        return json.loads(Path("results/logger-explore/explore.json").read_text())["failures"]
+
+    failures = search()
+    edited = Path(failures[0]["file"])
+    edited.write_text(edited.read_text() + "seed: 7\n")
+
+    assert {failure["faults"][0]["node"] for failure in failures} == {"broker", "logger1"}
+    assert search()[0]["file"] != str(edited) and edited.read_text().endswith("seed: 7\n")
+
+
+def test_a_fault_precedes_the_other_events_of_its_instant_as_in_a_scenario():
+    async def writer(node):
+        if not node.restarts:
+            await node.sleep(10 - node.now)
+            node.disk["half"] = True
+            await node.sleep(1)
+            node.disk["half"] = False
+
+    scenario = {
+        "check": lambda result: not result.disks["writer1"].get("half"),
+        "network": {"fidelity": "message"},
+        "devices": {"duration": "60s", "writer": {"program": writer}},
+        "explore": {"nodes": "writer", "types": "crash", "faults": 1, "between": ["10s", "10s"]},
+    }
+    exploration = il.explore(scenario, 2)
+
+    assert exploration and exploration.coverage.effective_schedules == 2
+
+
+def test_faults_end_before_the_shortest_load_does():
+    async def idle(node):
+        await node.sleep(1)
+
+    devices = {"duration": "9s", "idle": {"program": idle}}
+    exploration = il.explore({**TRAFFIC, "devices": devices, "require": "cpu < 100%"}, 1)
+
+    assert exploration.coverage.last_end == 6

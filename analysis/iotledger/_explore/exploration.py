@@ -34,13 +34,13 @@ class Finding:
     faults: Sequence[Fault]
     """The shrunk schedule, in addition to the scenario's own faults."""
     schedule: int
-    """The number of the first schedule that failed in this way, or of the worst one, from 1."""
+    """The number of the first schedule with this failure and cause, or of the worst one, from 1."""
     count: int
-    """How many of the tried schedules failed in this way; 1 for the worst."""
+    """How many schedules failed so, and hit nodes of the same roles; 1 for the worst."""
     scenario: Scenario = field(repr=False, compare=False)
     """The scenario with these faults, for `il.run` or `il.trace`."""
     file: Path | None = None
-    """The same as a file; None without an output folder."""
+    """The same as a file; None without an output folder, or if it needs a script's objects."""
     value: float | None = None
     """The quantity of the worst schedule, in its base unit."""
     replays: bool | None = None
@@ -51,8 +51,10 @@ class Finding:
     def tell_faults(self) -> str:
         """Returns a sentence such as `One fault is enough: broker crashes at 5 s for 1 s.`"""
         count = len(self.faults)
-        opening = NUMBERS.get(count, f"{count} faults are")
-        return f"{opening} enough: {'; '.join(map(str, self.faults))}."
+        opening = NUMBERS.get(count, f"{count} faults are") + " enough"
+        if self.value is not None:
+            opening = "The simplest schedule for it"
+        return f"{opening}: {'; '.join(map(str, self.faults))}."
 
     def to_dict(self) -> dict[str, Any]:
         """Returns what `explore --json` prints of it."""
@@ -90,10 +92,10 @@ class Coverage(NamedTuple):
 
 @dataclass(frozen=True)
 class Exploration:
-    """The result of `explore`. Printing it gives the command's answer."""
+    """The result of `explore`. It is truthy if it `passed`, and prints as the command's answer."""
 
     failures: Sequence[Finding]
-    """One for each kind of failure, in the order in which they were found."""
+    """One for each kind of failure, and then up to two that cause it at nodes of other roles."""
     without_faults: Sequence[str] = ()
     """How the design fails without any added fault. Then only a search for the worst goes on."""
     worst: Finding | None = None
@@ -115,6 +117,9 @@ class Exploration:
         """Whether the search ended without finding a failure. This does not prove a design safe."""
         return not (self.failures or self.without_faults or self.is_interrupted)
 
+    def __bool__(self) -> bool:
+        return self.passed
+
     def tell(self, finding: Finding) -> list[str]:
         """Returns the sentences about a failure, or about the worst schedule."""
         tried = self.coverage.schedules if self.coverage else 0
@@ -125,7 +130,9 @@ class Exploration:
             opening = f"Worst found: {text}{without} ({where})."
         else:
             more = f"; {finding.count - 1:,} more like it" if finding.count > 1 else ""
-            opening = f"No: {text} ({where}{more})."
+            first = next(other for other in self.failures if other.label == finding.label)
+            verdict = "No" if finding is first else "With another cause"
+            opening = f"{verdict}: {text} ({where}{more})."
         return [opening, finding.tell_faults()]
 
     @property
@@ -141,6 +148,11 @@ class Exploration:
         if self.findings or not self.coverage:
             return []
         count = self.coverage.schedules
+        if self.baseline:
+            tried = f"{count:,} {noun(count, 'schedules')}"
+            return [
+                f"None of {tried} gave a worse value than without added faults: {self.baseline}."
+            ]
         return [
             f"No failure was found in {count:,} {noun(count, 'schedules')}. Other faults, seeds "
             "or more schedules may still find one."
@@ -215,5 +227,5 @@ def tell_untested(share: float) -> list[str]:
         return []
     return [
         f"{percent(share)} of the activity comes after the last start of a fault; to test it, "
-        "lengthen the load or shorten explore.settle"
+        "shorten explore.settle, or let the load go on after the activity"
     ]

@@ -10,7 +10,7 @@ import math
 import re
 import traceback
 from pathlib import Path
-from typing import Iterator
+from typing import Any, Iterator, Mapping
 
 from .._base.blame import is_blamed
 from .._base.definition import HIGHER
@@ -26,10 +26,12 @@ from .requests import Measure, Violation
 TELLING_TABLES = (
     *(subject.name for subject in SUBJECTS if isinstance(subject, Activity)),
     "balance",
+    "checks",
     "devices",
     "responses",
     "state",
 )
+ADDRESS = re.compile(r" at 0x[0-9a-f]+")  # in the text of an object
 DETAILS = re.compile(r"[0-9]+([.,][0-9]+)*")
 
 
@@ -75,9 +77,9 @@ def measure(tables: Tables, quantity: str) -> Measure | None:
     return max(found, default=None)
 
 
-def digest(folder: Path) -> str:
-    """Return a text that two runs share if the same happened to their operations and records."""
-    whole = hashlib.sha256()
+def digest(folder: Path, disks: Mapping[str, Any]) -> str:
+    """Return a text that two runs share if their operations, records and disks are the same."""
+    whole = hashlib.sha256(ADDRESS.sub("", repr(disks)).encode(errors="replace"))
     for name in TELLING_TABLES:
         try:
             whole.update((folder / f"{name}.csv").read_bytes())

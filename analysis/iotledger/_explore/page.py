@@ -54,12 +54,14 @@ def _show(number: int, finding: Finding) -> Section:
     timeline = finding.timeline
     if not timeline or not timeline.faults:
         return Section(finding.label, note)
+    if timeline.origin:
+        note += f" The result tables count from the start of the run: add {timeline.origin:.3f} s."
     rows = [
         [span.node, span.what, span.fate, span.outcome, _tell(span.begin), _tell(span.end)]
         for span in timeline.hit
     ]
     count = timeline.hit_count
-    heading = f"{count:,} {noun(count, 'operations')} failed, delayed, or under way at a fault"
+    heading = f"{count:,} {noun(count, 'operations')} failed, delayed, or in progress at a fault"
     if count > len(rows):
         heading += f" (the first {len(rows)})"
     return Section(

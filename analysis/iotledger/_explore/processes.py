@@ -38,7 +38,8 @@ class Process:
         self.identity = job.identity
         self._folder = tempfile.mkdtemp(prefix="iot-ledger-", dir=_find_memory_folder())
         self._connection, theirs = Pipe()
-        with theirs:
+        self._log = Path(self._folder, "stderr.txt")
+        with theirs, open(self._log, "ab") as log:
             module = f"{__package__}.worker"
             self._process = subprocess.Popen(
                 [sys.executable, "-P", "-m", module, str(theirs.fileno()), self._folder],
@@ -46,7 +47,7 @@ class Process:
                 cwd=job.directory,
                 stdin=subprocess.PIPE,
                 stdout=subprocess.DEVNULL,
-                stderr=subprocess.DEVNULL,
+                stderr=log,
                 pass_fds=[theirs.fileno()],
                 start_new_session=True,  # Ctrl-C is for the search
             )
@@ -66,7 +67,10 @@ class Process:
                 return outcome
         except (EOFError, OSError):
             code = self._process.wait()
-            return tell_crash(code) if code else None
+            with contextlib.suppress(OSError):  # `kill` has removed it
+                said = self._log.read_text(encoding="utf-8", errors="replace").strip()
+                return tell_crash(code, said.rpartition("\n")[2]) if code else None
+            return None
         self.kill()
         return Outcome((Violation(ENDLESS, f"{ENDLESS} within {patience:.0f} s of real time"),))
 

@@ -104,10 +104,7 @@ class Runner:
         self._plain.clear()
 
     def search(self, schedules: Iterable[Schedule]) -> Generator[Outcome, None, None]:
-        """Yield the outcomes of schedules in their order, as fast as possible.
-
-        A fault at the very instant of another event may come after it, unlike in a scenario.
-        """
+        """Yield the outcomes of schedules in their order, as fast as possible."""
         requests = (Request(self._job, self._method, schedule) for schedule in schedules)
         return processes.simulate_all(requests, self._executor, 2 * self._jobs)
 

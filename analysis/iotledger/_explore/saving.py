@@ -18,7 +18,7 @@ from .._runs.scenario import Scenario
 from .._store.mentions import json_text
 from .schedules import Schedule
 
-MARK = "# Found by iot-ledger explore: "  # begins each file, so that no other file is replaced
+MARK = "# Found by iot-ledger explore: "
 MOST_LETTERS = 40  # of a label in a file name
 NOT_INHERITED = ("name", "question", "answer", "sweep")
 PLAIN_TEXT = re.compile(r'"([A-Za-z0-9][\w.*-]*)"')  # in JSON: it needs no quotes in YAML
@@ -34,7 +34,6 @@ class Saver:
         self._source = source
         self._folder = folder
         self._keys = yaml_texts(scenario.to_yaml())
-        self._taken: set[Path] = set()
 
     def add_faults(self, schedule: Schedule) -> Scenario:
         """Return the scenario with further faults."""
@@ -48,21 +47,28 @@ class Saver:
 
         If there is no source, or an include cannot express the scenario, the file has all its keys.
         """
-        path = self._choose_path(label)
-        name = f"{self._scenario.name}-{path.stem}"
+        words = re.findall(r"[a-z0-9]+", label.lower())
+        stem = "-".join(words)[:MOST_LETTERS].rstrip("-") or "failure"
+        name = f"{self._scenario.name}-{stem}"
         head = f"{MARK}{' '.join(text.split())}\nname: {json_text(name)}\n"
-        expected = _strip(yaml_texts(self.add_faults(schedule).to_yaml()))
-        faults = "faults:\n" + "".join(
-            f"  - {_write(fault)}\n" for fault in self._list_faults(schedule)
-        )
+        contents = (head + self._write_keys(schedule)).encode()
+        path, number = self._folder / f"{stem}.yaml", 1
+        while path.exists() and path.read_bytes() != contents:  # an earlier one may be edited
+            number += 1
+            path = self._folder / f"{stem}-{number}.yaml"
+        files.write_bytes(path, contents)
+        return path
+
+    def _write_keys(self, schedule: Schedule) -> str:
+        whole = self.add_faults(schedule).to_yaml()
         if self._source:
             with contextlib.suppress(ValueError):  # it is valid only with what the caller has set
-                files.write_bytes(path, (head + self._include(self._source) + faults).encode())
-                if _strip(yaml_texts(_core.Scenario.load(str(path)).to_yaml())) == expected:
-                    return path
-        whole = re.sub(r"(?m)^name:.*\n", "", self.add_faults(schedule).to_yaml())
-        files.write_bytes(path, (head + whole).encode())
-        return path
+                faults = "".join(f"  - {_write(fault)}\n" for fault in self._list_faults(schedule))
+                brief = f"{self._include(self._source)}faults:\n{faults}"
+                read = _core.Scenario.parse(brief, str(self._folder / "found.yaml"))
+                if _strip(yaml_texts(read.to_yaml())) == _strip(yaml_texts(whole)):
+                    return brief
+        return re.sub(r"(?m)^name:.*\n", "", whole)
 
     def _include(self, source: Path) -> str:
         """Return the lines that include a file, and set what the caller has changed."""
@@ -76,22 +82,6 @@ class Saver:
             if key != "faults":
                 lines.append(f"{key}: {_write(value)}")
         return "".join(f"{line}\n" for line in lines)
-
-    def _choose_path(self, label: str) -> Path:
-        words = re.findall(r"[a-z0-9]+", label.lower())
-        stem = "-".join(words)[:MOST_LETTERS].rstrip("-") or "failure"
-        path, number = self._folder / f"{stem}.yaml", 1
-        while path in self._taken or self._is_foreign(path):
-            number += 1
-            path = self._folder / f"{stem}-{number}.yaml"
-        self._taken.add(path)
-        return path
-
-    def _is_foreign(self, path: Path) -> bool:
-        if not path.exists():
-            return False
-        is_source = self._source is not None and path.samefile(self._source)
-        return is_source or not path.read_bytes().startswith(MARK.encode())
 
 
 def _strip(keys: Mapping[str, Any]) -> dict[str, Any]:

@@ -38,6 +38,7 @@ from .space import Space
 SCHEDULES = 200  # without another limit
 SUMMARY = "explore.json"  # in the output folder
 MOST_KINDS = 10  # of failures that are shrunk and saved
+MOST_CAUSES = 3  # of one kind
 MOST_EXAMPLES = 5  # of one kind that are tried as a scenario, until one fails there too
 EXAMINED_SCHEDULES = 20  # whose faults are left out one by one after a pass
 # A search for the worst goes in rounds. After the first ones, most schedules vary the worst so far.
@@ -62,8 +63,7 @@ class Lead:
 
     label: str
     examples: list[tuple[Schedule, Outcome]]  # the simplest first
-    number: int  # as `Finding.schedule`
-    count: int
+    places: list[int]  # of all its schedules among those that were tried
     worst: Measure | None = None  # which simpler schedules have to come close to
 
     def holds(self, outcome: Outcome) -> bool:
@@ -123,18 +123,25 @@ class Search:
             if out:
                 stack.enter_context(sweeps.locked(out))
                 _check_place(out)
-            folder = out or Path(stack.enter_context(tempfile.TemporaryDirectory()))
+            # A file cannot name a script's objects.
+            folder = None if self._job.object_names else out
+            folder = folder or Path(stack.enter_context(tempfile.TemporaryDirectory()))
             self._runner = Runner(self._job, executor, jobs)
             stack.callback(self._runner.close)
             exploration = self._explore(folder)
+            if folder != out:
+                exploration = _without_files(exploration)
             if out:
                 files.write_bytes(out / SUMMARY, json_text(exploration.to_dict()).encode() + b"\n")
                 page.write(out, self._scenario.name, exploration)
-        return exploration if out else _without_files(exploration)
+        return exploration
 
     def _explore(self, folder: Path) -> Exploration:
         self._show("running without faults", 0.0)
-        base = self._runner.observe()
+        try:
+            base = self._runner.observe()
+        except KeyboardInterrupt:
+            return Exploration([], seed=self._seed, is_interrupted=True)
         if base.refusal:
             raise ValueError(base.refusal)
         known = [violation.text for violation in base.violations]
@@ -161,11 +168,9 @@ class Search:
                     f"--worst: expected a quantity that the runs have, got '{self._job.quantity}'"
                 )
             leads = self._list_leads(base)
-            for place, lead in enumerate(leads):
-                self._show(f"shrinking schedule {lead.number}", 0.9 + 0.1 * place / len(leads))
-                self._shrink(lead, space)
+            self._shrink_all(leads, space)
             if not leads:
-                self._show("leaving out single faults", 0.9)
+                self._show("counting the faults that had an effect", 0.9)
                 effects = self._examine_faults(base)
         except KeyboardInterrupt:
             is_interrupted = True
@@ -182,7 +187,7 @@ class Search:
             findings,
             worst=worst,
             baseline=base.measure.text if base.measure else "",
-            coverage=self._cover(space, base, effects),
+            coverage=self._cover(space, base, effects) if self._tried else None,
             seed=self._seed,
             is_interrupted=is_interrupted,
             notes=list(self._list_notes(space, base, [*findings, *filter(None, [worst])])),
@@ -236,12 +241,35 @@ class Search:
         for place in self._rank()[:1]:
             worst = self._tried[place][1].measure
             if worst and (not base.measure or worst.badness > base.measure.badness):
-                leads.append(Lead(worst.label, [self._tried[place]], place + 1, 1, worst))
+                leads.append(Lead(worst.label, [self._tried[place]], [place], worst))
         for label, failing in itertools.islice(self._group_failures(base).items(), MOST_KINDS):
-            examples = [self._tried[place] for place in failing]
-            examples.sort(key=lambda example: len(example[0]))
-            leads.append(Lead(label, examples[:MOST_EXAMPLES], failing[0] + 1, len(failing)))
+            leads.append(self._make_lead(label, failing))
         return leads
+
+    def _make_lead(self, label: str, failing: list[int]) -> Lead:
+        examples = [self._tried[place] for place in failing]
+        examples.sort(key=lambda example: len(example[0]))
+        return Lead(label, examples[:MOST_EXAMPLES], failing)
+
+    def _shrink_all(self, leads: list[Lead], space: Space) -> None:
+        """Shrink each lead, and add one for the schedules that its faults cannot explain.
+
+        A frequent cause, such as the crash of a broker without persistence, would hide the others.
+        """
+
+        def list_roles(schedule: Schedule) -> set[str]:
+            return {space.roles.get(fault.node, fault.node) for fault in schedule}
+
+        for place, lead in enumerate(leads):  # which grow meanwhile
+            self._show("shrinking", 0.9 + 0.1 * place / len(leads))
+            self._shrink(lead, space)
+            needed = list_roles(lead.examples[0][0])
+            others = [at for at in lead.places if not needed <= list_roles(self._tried[at][0])]
+            causes = sum(other.label == lead.label for other in leads)
+            if others and not lead.worst:
+                lead.places = sorted(set(lead.places) - set(others))
+                if causes < MOST_CAUSES:
+                    leads.insert(place + 1, self._make_lead(lead.label, others))
 
     def _shrink(self, lead: Lead, space: Space) -> None:
         """Put ever simpler schedules first among a lead's examples."""
@@ -284,7 +312,8 @@ class Search:
         name = f"worst {self._job.quantity}" if lead.worst else lead.label
         file = saver.save(name, text, schedule)
         scenario = saver.add_faults(schedule)
-        return Finding(lead.label, text, schedule, lead.number, lead.count, scenario, file, value)
+        number, count = lead.places[0] + 1, len(lead.places)
+        return Finding(lead.label, text, schedule, number, count, scenario, file, value)
 
     def _replay(self, lead: Lead, finding: Finding) -> Finding:
         assert finding.file
@@ -325,12 +354,10 @@ class Search:
                 f"{kinds - MOST_KINDS} more kinds of failure are not shown; a check names the kind "
                 "before a colon, and the details after it"
             )
-        if base.measure and not any(finding.value is not None for finding in findings):
-            yield f"no schedule made the {base.measure.label} worse than {base.measure.text}"
         if refusals := [outcome.refusal for _, outcome in self._tried if outcome.refusal]:
             yield f"{len(refusals)} schedules could not be run: {refusals[0]}"
         if self._runner.has_programs and not self._runner.keeps_programs:
-            yield "the chaincode keeps state in its process, so each schedule started it anew"
+            yield "the chaincode keeps state in its process, so each schedule restarted it"
         yield from tell_untested(space.untested)
 
 

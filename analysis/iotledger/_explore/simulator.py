@@ -34,6 +34,7 @@ from .requests import Job, Method, Outcome, Request, Violation
 from .schedules import Fault, Schedule
 
 RUN = 1  # a schedule belongs to one run number
+TICK = 1e-9  # [s] A scenario's fault precedes the other events of its instant, and so must ours.
 CRASHED = "the simulation crashed"
 
 
@@ -129,7 +130,7 @@ class Simulator:
 
         def steps() -> None:
             for fault in request.schedule:
-                if not session.run.advance(request.job.baseline_origin + fault.at):
+                if not session.run.advance(request.job.baseline_origin + max(fault.at - TICK, 0)):
                     return
                 _inject(controls, fault)
             session.run.advance(None)
@@ -148,12 +149,16 @@ class Simulator:
         if job.requirement:
             violations += judging.of_requirement(tables, job.requirement)
         measure = judging.measure(tables, job.quantity) if job.quantity else None
-        return Outcome(tuple(violations), measure, judging.digest(self._folder))
+        return Outcome(tuple(violations), measure, judging.digest(self._folder, session.disks))
 
 
-def tell_crash(code: int) -> Outcome:
-    """Return the outcome of a run whose process has ended. @param code as `subprocess` has it"""
-    return Outcome((Violation(CRASHED, f"{CRASHED}: {how_ended(code)}"),))
+def tell_crash(code: int, said: str = "") -> Outcome:
+    """Return the outcome of a run whose process has ended.
+
+    @param code as `subprocess` has it @param said its last line on standard error
+    """
+    reason = how_ended(code) + (f" ({said})" if said else "")
+    return Outcome((Violation(CRASHED, f"{CRASHED}: {reason}"),))
 
 
 def _attempt(simulate: Callable[[], Outcome]) -> Outcome:

@@ -42,8 +42,7 @@ class Space:
     def __init__(self, scenario: _core.Scenario, baseline: Baseline):
         """@throws ValueError if no fault fits into the run"""
         limits = scenario.exploration_limits
-        # A load without a duration lasts as long as faults delay it.
-        load = max(scenario.outline.durations_s.values(), default=0.0) or 1.5 * baseline.end
+        load = min(scenario.outline.durations_s.values(), default=baseline.end)
         third = round(min(load / 3, LONGEST_DEFAULT), 3)
         self.most_faults = limits.faults
         self.shortest = limits.shortest_s
@@ -62,7 +61,7 @@ class Space:
         late = sum(time > self.last + FARTHEST for time in times)
         # The share of the run's activity that no fault can start near, unless that was asked for.
         self.untested = late / len(times) if times and last > latest else 0.0
-        self._roles = baseline.roles
+        self.roles = baseline.roles
         self._victims = _choose_victims(limits, baseline)
         self.types = [name for name in TYPES if name in self._victims]
         self.nodes = list(dict.fromkeys(node for nodes in self._victims.values() for node in nodes))
@@ -74,7 +73,7 @@ class Space:
         """Return nodes by role, so that one broker is hit as often as a thousand publishers."""
         groups = defaultdict(list)
         for node in nodes:
-            groups[self._roles.get(node, node)].append(node)
+            groups[self.roles.get(node, node)].append(node)
         return list(groups.values())
 
     def _is_near(self, moment: Moment) -> bool:
@@ -138,7 +137,7 @@ class Space:
         if fault.type == "partition":
             group = random.choice(self._groups[fault.type])
             chosen = random.sample(group, min(len(group), MOST_OTHERS))
-            others = sorted(node for node in chosen if node != fault.node and node in self._roles)
+            others = sorted(node for node in chosen if node != fault.node and node in self.roles)
             return fault._replace(others=tuple(others), one_way=random.random() < 0.5)
         return fault
 

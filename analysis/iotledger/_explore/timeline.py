@@ -14,7 +14,7 @@ from .._subjects.outcomes import Activity
 from .._subjects.tables import Tables
 from .baseline import find_origin
 
-FAILED, DELAYED, UNDER_WAY, UNHARMED = "failed", "delayed", "under way", "unharmed"
+FAILED, DELAYED, UNDER_WAY, UNHARMED = "failed", "delayed", "in progress", "unaffected"
 MOST_HIT = 200  # operations that a timeline keeps
 MOST_UNHARMED = 300
 MARGIN = 5.0  # [s] before the first fault and after the last operation that was hit
@@ -39,6 +39,7 @@ class Timeline(NamedTuple):
     hit: list[Span]  # the first operations that failed, were delayed, or met the start of a fault
     hit_count: int
     unharmed: list[Span]  # a sample of the others
+    origin: float = 0.0  # [s] what the result tables add to these times
 
 
 def read(tables: Tables, slowest: Mapping[str, float]) -> Timeline:
@@ -66,7 +67,7 @@ def read(tables: Tables, slowest: Mapping[str, float]) -> Timeline:
     last = max([faults[-1].begin, *ends]) + MARGIN
     others = [span for span in operations if span.fate == UNHARMED and span.begin <= last]
     step = math.ceil(len(others) / MOST_UNHARMED) or 1
-    return Timeline(faults, hit[:MOST_HIT], len(hit), others[::step])
+    return Timeline(faults, hit[:MOST_HIT], len(hit), others[::step], origin)
 
 
 def _list(
@@ -83,6 +84,9 @@ def _list(
     fates[(is_after | (begins >= faults[0].begin)) & ~activity.is_good(rows)] = FAILED
     flows = rows[activity.group] if activity.group else pd.Series("", rows.index)
     outcomes = rows["outcome" if "outcome" in activity.words else activity.words[-1]]
+    if "cause" in rows:
+        causes = rows["cause"].astype(str)
+        outcomes = outcomes.astype(str) + (": " + causes).where(causes != "", "")
     for node, flow, begin, end, fate, outcome in zip(
         rows[activity.whom], flows, begins, ends, fates, outcomes
     ):
