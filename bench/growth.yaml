@@ -47,6 +47,9 @@ multiplied:
   warnings: { key: network.links, entry: "{ nodes: publisher<n>000000, delay: 1ms }" }
 
   answer: { bounded: an answer has a few quantities }
+  explore.between: { bounded: it has two times }
+  explore.nodes: { entry: publisher<n> }
+  explore.types: { bounded: there are six types }
   faults: { entry: "{ type: crash, node: publisher<n>, at: <t>, until: 15s }" }
   faults of type partition: { key: faults, entry: "{ type: partition, node: publisher<n>, at: <t>, until: 15s }" }
   faults of type freeze: { key: faults, entry: "{ type: freeze, node: publisher<n>, at: <t>, until: 15s }" }

@@ -282,7 +282,7 @@ class ChaincodePart : public SimulationPart
         {
             return std::make_shared<ChaincodeProcess>(settings, Listen(settings.name));
         }
-        const auto process = m_kept->extract(key).mapped();
+        auto process = m_kept->extract(key).mapped();
         process->SetCallbacks(Listen(settings.name));
         return process;
     }

@@ -93,7 +93,7 @@ MosquittoOption::GetWords(std::size_t kept) const
 std::string
 MosquittoOption::GetText() const
 {
-    const auto text = TrimBlanks(value.substr(0, std::min(value.find(" #"), value.find("\t#"))));
+    auto text = TrimBlanks(value.substr(0, std::min(value.find(" #"), value.find("\t#"))));
     if (text.empty() || text.front() == '#')
     {
         Refuse("a value");

@@ -435,6 +435,7 @@ class MosquittoReader
     void PutUsers(const std::vector<std::string>& names, const MosquittoOption& source)
     {
         std::vector<ScenarioValue> users;
+        users.reserve(names.size());
         for (const auto& name : names)
         {
             users.push_back(MakeLocatedMap({{"name", name}}, source.location));
@@ -639,7 +640,7 @@ class MosquittoReader
     std::optional<std::string> FindFile(const MosquittoOption& option,
                                         const std::string& consequence)
     {
-        const auto path = option.FindFile(m_folder);
+        auto path = option.FindFile(m_folder);
         if (!path)
         {
             Warn(option,

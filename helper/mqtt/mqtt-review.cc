@@ -68,10 +68,12 @@ struct MqttReview
             }
             const auto key = group.set->key.substr(0, group.set->key.find('['));
             const bool canChoose = key.rfind("traffic.", 0) == 0 || key.rfind("devices.", 0) == 0;
+            auto reason = group.GetFirstName() + " at the site " + group.site;
+            reason += " connects to " + assigned;
+            reason += " at the site " + site + ", although its own site has a broker";
             Warn(DiagnosticCode::REMOTE_BROKER,
                  key,
-                 group.GetFirstName() + " at the site " + group.site + " connects to " + assigned +
-                     " at the site " + site + ", although its own site has a broker",
+                 reason,
                  canChoose ? "give its group the key 'broker: " + local->second + "'" : "");
         }
     }

@@ -402,6 +402,7 @@ def test_random_scenarios_see_a_balance_that_does_not_add_up():
         "cause": "",
         "node": "",
         "count": "3",
+        "duplicates": "0",
     }
     seen = {
         "nodes": {"device1": "device1"},

@@ -202,6 +202,7 @@ def test_these_runs_have_rows_in_nearly_every_table(results):
     # Random scenarios, test_disagreements.py, test_couchdb.py, test_fabric_3.py and the tests of
     # serve have these.
     assert set(TABLES) - filled - {"decisions", "disagreements", "queries"} == {
+        "checks",
         "conflicts",
         "guests",
     }

@@ -154,7 +154,7 @@ sweep:
         "trafic: { publishers: { count: 9 } }\nfaults: [{ type: crash, node: publisher9 }]",
         TRAFFIC + "hosts: 3",
         TRAFFIC + "hosts: { publisher: { battery: { capacity: much } } }",
-        TRAFFIC + "mqtt: { allowAnonymous: false, users: [{ name: a }] }",
+        TRAFFIC + "mqtt: { allowAnonymous: false, users: [{ password: a }] }",
         TRAFFIC + "mqtt: { users: [{ nme: a, password: b }] }",
         TRAFFIC + "faults: [{ type: crash, nod: broker }]",
         TRAFFIC + "faults: [{ type: degrade, node: broker, delay: 5 }]",

@@ -152,9 +152,9 @@ def test_later_releases_refuse_a_long_keep_alive_before_mqtt_5(limit, wanted):
     assert "ok" not in set(result.telemetry["outcome"])
 
 
-@pytest.mark.parametrize("limit", [{}, {"maxKeepAlive": "0s"}])
+@pytest.mark.parametrize("limit", [{"mosquitto": "2.0.16"}, {"maxKeepAlive": "0s"}])
 def test_without_a_limit_a_client_needs_no_keep_alive(limit):
-    assert fates(il.run(fleet({**limit, "keepAlive": "0s", "mosquitto": "2.0.12"}, 1))) == {"": 5}
+    assert fates(il.run(fleet({"keepAlive": "0s", "mosquitto": "2.0.12", **limit}, 1))) == {"": 5}
 
 
 def test_passwords_are_stored_only_where_the_manual_says(tmp_path, capsys):
@@ -182,7 +182,7 @@ def test_passwords_are_stored_only_where_the_manual_says(tmp_path, capsys):
 @pytest.mark.parametrize(
     "mqtt, message",
     [
-        ("users: [{ name: a }]", "password"),
+        ("users: [{ password: a }]", "name"),
         (
             "users: [{ name: a, password: hunter2 }, { name: a, password: b }]",
             "a name that no earlier user has",

@@ -242,10 +242,11 @@ def test_check_describes_the_runs_and_simulates_nothing(command):
         "100Mbps, 5ms",
         "x86-server, 4 cores",
         "Farm",
+        "",
     )
     assert rows["sensor1 to sensor20"][1] == "Warsaw"
     assert rows["sensor1 to sensor20"][2].startswith("nb-iot: ")
-    assert rows["sensor1 to sensor20"][3:] == ("esp32, 1 core", "Farm, Mill")
+    assert rows["sensor1 to sensor20"][3:5] == ("esp32, 1 core", "Farm, Mill")
 
 
 def test_the_nodes_and_links_are_those_of_a_run():
@@ -601,7 +602,7 @@ def test_a_row_of_nodes_lists_only_the_organizations_that_get_one():
                                             rateControl: { type: fixed-rate } }] }"""
     )
 
-    rows = {row[0]: row[-1] for row in overview.node_rows(scenario.core)}
+    rows = {row[0]: row[5] for row in overview.node_rows(scenario.core)}
 
     assert rows["client1 to client10"] == "Org1, …, Org10"
     assert (rows["a1, a2"], rows["b1 to b3"]) == ("Org1, Org2", "Org3, Org4, Org5")
@@ -625,7 +626,7 @@ def test_the_organizations_of_devices_are_those_that_sign_their_transactions():
           a: { program: "own:sensor", ledger: true }"""
     )
 
-    rows = {row[0]: row[-1] for row in overview.node_rows(scenario.core)}
+    rows = {row[0]: row[5] for row in overview.node_rows(scenario.core)}
     il.run(scenario)
 
     for device in ("a1", "b1", "z1"):

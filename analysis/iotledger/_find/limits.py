@@ -569,7 +569,7 @@ class Search:
         if verdict.is_as_written and self._repetitions > 1:
             return (
                 f"{word}: the first of {self._repetitions} repetitions meets the condition with "
-                f"{value}; to test all, use run with --set and --require"
+                f"{value}; use run to test all"
             )
         if verdict.is_as_written:
             return f"{word}: the unmodified scenario meets the condition with {value}"

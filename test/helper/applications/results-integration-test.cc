@@ -62,6 +62,7 @@ class HelperResults : public testing::Test
         while (std::getline(text, line))
         {
             const auto begin = std::string("1,publisher,").size();
+            line.erase(line.rfind(',', line.rfind(',') - 1)); // duplicates and reordered
             const auto last = line.rfind(',');
             const auto end = line.rfind(',', last - 1);
             counts[line.substr(begin, end - begin)] += std::stoi(line.substr(last + 1));

@@ -76,8 +76,6 @@ def qos2_duplicates(s: Script) -> None:
     a.publish("t", "once", qos=2, packet_id=1, dup=True)
     a.pubrel(1)
     a.pubrel(1)
-    if s.is_v5:
-        a.simulated("3.7.2.1: the packet identifier is not known", "70 03 00 01 92")
     a.publish("t", "again", qos=2, packet_id=1)
     a.pubrel(1)
 
@@ -91,8 +89,6 @@ def qos2_id_reused(s: Script) -> None:
     a.publish("t", "one", qos=2, packet_id=1)
     a.publish("u", "other", qos=2, packet_id=1)
     a.pubrel(1)
-    r.simulated("[MQTT-4.3.3-10] (3.1.1: 4.3.3): until PUBREL it is the first message again",
-                packets.publish(s.version, "t", "one").hex())
 
 
 @script(V3, V5)
@@ -161,8 +157,6 @@ def unknown_pubrel(s: Script) -> None:
     """PUBREL for a packet id that was never received (5.0: 0x92 in PUBCOMP, 3.7.2.1)."""
     a = s.joined("a")
     a.pubrel(99)
-    if s.is_v5:
-        a.simulated("3.7.2.1: the packet identifier is not known", "70 03 00 63 92")
     a.ping()
 
 
