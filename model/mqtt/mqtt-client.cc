@@ -1059,6 +1059,8 @@ MqttClient::HandleConnack(const MqttConnack& connack)
     {
         DiscardUnreleased();
     }
+    // A broker that has restored an older state may never continue an exchange of QoS 2.
+    m_session.ReportUnfinished(MqttCopy::Step::FORGOTTEN);
     m_session.Open(connack);
     if (connack.properties.Has(Id::ASSIGNED_CLIENT_IDENTIFIER)) // 3.2.2.3.7
     {

@@ -151,3 +151,30 @@ def test_repeated_pubrel_is_no_refusal():
     assert list(result.devices["got"]) == ["pay"]
     (publish,) = result.publishes.itertuples()
     assert publish.outcome == "ok" and publish.latency_s > 9
+
+
+def test_message_that_a_restored_broker_never_releases_is_lost_and_not_in_flight():
+    """The subscriber holds it until a PUBREL, of which the broker's saved state knows nothing."""
+
+    async def source(node):
+        await node.sleep(10 - node.now)
+        await node.publish("t", "held", qos=2)
+
+    devices = {
+        name: {"program": program, "lastingSession": True}
+        for name, program in (("source", source), ("sink", sink))
+    }
+    result = il.run(
+        {
+            "network": {"fidelity": "message", "link": {"delay": "40ms"}},
+            "mqtt": {"persistence": True},
+            "devices": {"duration": "30s", **devices},
+            "faults": [
+                {"type": "stop", "node": "broker", "at": "3s", "duration": "100ms"},
+                {"type": "crash", "node": "broker", "at": "10.18s", "duration": "1s"},
+            ],
+        }
+    )
+
+    assert list(result.publishes["outcome"]) == ["ok"]
+    assert list(result.deliveries["outcome"]) == ["lost"]

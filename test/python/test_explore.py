@@ -19,6 +19,7 @@ import pytest
 import iotledger as il
 from iotledger import cli
 from random_scenarios import trial
+from test_executors import Cluster
 from test_real_chaincode import MODULES, needs_node
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -310,3 +311,15 @@ def test_faults_end_before_the_shortest_load_does():
     exploration = il.explore({**TRAFFIC, "devices": devices, "require": "cpu < 100%"}, 1)
 
     assert exploration.coverage.last_end == 6
+
+
+@pytest.mark.long
+def test_dask_workers_find_the_same(designs, tmp_path):
+    pytest.importorskip("distributed")
+    cluster = Cluster(tmp_path, workers=1)
+    try:
+        elsewhere = il.explore("logger.yaml", 10, executor=cluster.executor)
+    finally:
+        cluster.end()
+
+    assert elsewhere.failures and elsewhere == il.explore("logger.yaml", 10)
