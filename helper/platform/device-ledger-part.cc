@@ -176,14 +176,15 @@ class DeviceLedgerPart : public SimulationPart
                                [this,
                                 &name = client.name,
                                 done,
-                                index = m_transactions++,
+                                index = invocation.isEndorseOnly ? 0 : m_transactions++,
                                 isEndorseOnly = invocation.isEndorseOnly,
                                 function = arguments.empty() ? "" : arguments.front()](
                                    const TransactionResult& result) {
                                    // An endorsed transaction gets its row when it is submitted.
                                    if (!isEndorseOnly || !result.prepared)
                                    {
-                                       m_ledger.RecordEnded(ROUND, index, name, function, result);
+                                       const auto id = isEndorseOnly ? m_transactions++ : index;
+                                       m_ledger.RecordEnded(ROUND, id, name, function, result);
                                    }
                                    Answer([done, result] { done(result); });
                                });
