@@ -54,6 +54,18 @@ def load_scenario(options: argparse.Namespace, defaults: str = "", more: Sequenc
     return scenario
 
 
+def add_requirement(command: argparse.ArgumentParser) -> None:
+    """Adds --require."""
+    command.add_argument(
+        "--require",
+        metavar="CONDITION",
+        action="append",
+        default=[],
+        help="condition that every run must meet, such as 'p95 latency < 1s and loss < 0.1%%'; "
+        "overrides the scenario's key require (see doc/ci.rst)",
+    )
+
+
 def read_requirement(options: argparse.Namespace) -> list[Any]:
     """Return the override that --require stands for, if it is given."""
     if not options.require:

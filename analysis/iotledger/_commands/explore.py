@@ -14,7 +14,7 @@ from typing import Any
 
 from . import caliper_options
 from .arguments import Commands, add_scenario, to_count, to_executor, to_path
-from .common import add_json, load_scenario, read_requirement, with_json
+from .common import add_json, add_requirement, load_scenario, read_requirement, with_json
 from .errors import DONE, FAILED, BadInput, refuse, unwritable, warn
 
 
@@ -28,14 +28,7 @@ def add_parser(commands: Commands) -> None:
         "interrupted; 2 bad usage or bad input.",
     )
     add_scenario(explore, has_seed=False)
-    explore.add_argument(
-        "--require",
-        metavar="CONDITION",
-        action="append",
-        default=[],
-        help="condition that every schedule must meet, such as 'loss = 0'; overrides the "
-        "scenario's key require",
-    )
+    add_requirement(explore)
     explore.add_argument(
         "--worst",
         metavar="QUANTITY",

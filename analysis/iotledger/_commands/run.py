@@ -15,7 +15,15 @@ from typing import Any
 
 from . import caliper_options
 from .arguments import Commands, add_pcap, add_scenario, to_count, to_executor, to_path
-from .common import Printer, add_all, add_json, load_scenario, read_requirement, with_json
+from .common import (
+    Printer,
+    add_all,
+    add_json,
+    add_requirement,
+    load_scenario,
+    read_requirement,
+    with_json,
+)
 from .errors import DONE, FAILED, BadInput, one_line, refuse, tell_failures, unwritable, warn
 
 PRINTED_LINES = 10  # that are shown of what the user's code has printed
@@ -31,14 +39,7 @@ def add_parser(commands: Commands) -> None:
         "operation succeeded; 2 bad usage or bad input.",
     )
     add_scenario(run, is_optional=True)
-    run.add_argument(
-        "--require",
-        metavar="CONDITION",
-        action="append",
-        default=[],
-        help="condition that every run must meet, such as 'p95 latency < 1s and loss < 0.1%%'; "
-        "overrides the scenario's key require (see doc/ci.rst)",
-    )
+    add_requirement(run)
     add_all(run)
     add_json(run)
     run.add_argument(

@@ -148,14 +148,14 @@ class Exploration:
         if self.findings or not self.coverage:
             return []
         count = self.coverage.schedules
+        tried = f"{count:,} {noun(count, 'schedules')}"
         if self.baseline:
-            tried = f"{count:,} {noun(count, 'schedules')}"
             return [
                 f"None of {tried} gave a worse value than without added faults: {self.baseline}."
             ]
         return [
-            f"No failure was found in {count:,} {noun(count, 'schedules')}. Other faults, seeds "
-            "or more schedules may still find one."
+            f"No failure was found in {tried}. Other faults, seeds or more schedules may still "
+            "find one."
         ]
 
     def tell_coverage(self) -> list[tuple[str, str]]:
@@ -165,9 +165,11 @@ class Exploration:
             nodes = listed(tried.nodes)
             if len(tried.nodes) > MOST_NODES:
                 nodes = f"{len(tried.nodes):,} nodes"
-            first, last, end, shortest, longest = (
-                f"{write_seconds(time)} s" for time in tried[4:9]
-            )
+            first = f"{write_seconds(tried.first_start)} s"
+            last = f"{write_seconds(tried.last_start)} s"
+            end = f"{write_seconds(tried.last_end)} s"
+            shortest = f"{write_seconds(tried.shortest)} s"
+            longest = f"{write_seconds(tried.longest)} s"
             lasting = shortest if shortest == longest else f"{shortest} to {longest}"
             said.append(
                 (

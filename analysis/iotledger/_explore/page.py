@@ -14,13 +14,13 @@ from .._figures import report_page
 from .._figures.report_figures import AXIS, FAULT_COLOUR, layout, literal, title
 from .._figures.report_page import Fact, Opening, Section, Table, Verdict
 from .exploration import Exploration, Finding, tell_command
-from .timeline import DELAYED, FAILED, UNDER_WAY, UNHARMED, Span, Timeline
+from .timeline import DELAYED, FAILED, IN_PROGRESS, UNAFFECTED, Span, Timeline
 
 FAULT = "fault"
 COLOURS = {
     FAULT: FAULT_COLOUR,
-    UNHARMED: "#969696",
-    UNDER_WAY: "#0072B2",
+    UNAFFECTED: "#969696",
+    IN_PROGRESS: "#0072B2",
     DELAYED: "#E69F00",
     FAILED: "#D55E00",
 }
@@ -76,7 +76,7 @@ def _show(number: int, finding: Finding) -> Section:
 
 def _draw(timeline: Timeline) -> dict[str, Any]:
     """Return a figure with a lane for each node: faults as bars, and operations as lines."""
-    operations = [*timeline.hit, *timeline.unharmed]
+    operations = [*timeline.hit, *timeline.unaffected]
     lanes = list(dict.fromkeys(span.node for span in (*timeline.faults, *operations)))[:MOST_LANES]
     times = [time for span in (*timeline.faults, *operations) for time in (span.begin, span.end)]
     last = max(time for time in times if not math.isnan(time))
@@ -84,7 +84,7 @@ def _draw(timeline: Timeline) -> dict[str, Any]:
         fault._replace(end=last) if math.isnan(fault.end) else fault for fault in timeline.faults
     ]
     data = [_trace(FAULT, faults, lanes)]
-    for fate in (UNHARMED, UNDER_WAY, DELAYED, FAILED):
+    for fate in (UNAFFECTED, IN_PROGRESS, DELAYED, FAILED):
         data.append(_trace(fate, [span for span in operations if span.fate == fate], lanes))
     vertical: dict[str, Any] = {
         **AXIS,

@@ -20,7 +20,7 @@ from .._base.points import yaml_texts
 from .._parts import own_code
 from .._parts.script_objects import Objects
 from .._runs.scenario import Scenario
-from .._runs.workers import CARRIED
+from .._runs.workers import carried_environment
 from .._store import mentions
 from . import processes
 from .requests import Job, Method, Outcome, Request
@@ -49,7 +49,7 @@ def make_job(scenario: Scenario, quantity: str) -> Job:
         tuple(os.path.abspath(folder) for folder in sys.path),
         names,
         Objects({name: objects[name] for name in names}).pickle()[0] if names else b"",
-        tuple((name, os.environ[name]) for name in CARRIED if name in os.environ),
+        carried_environment(),
     )
 
 

@@ -14,9 +14,9 @@ from .._subjects.outcomes import Activity
 from .._subjects.tables import Tables
 from .baseline import find_origin
 
-FAILED, DELAYED, UNDER_WAY, UNHARMED = "failed", "delayed", "in progress", "unaffected"
+FAILED, DELAYED, IN_PROGRESS, UNAFFECTED = "failed", "delayed", "in progress", "unaffected"
 MOST_HIT = 200  # operations that a timeline keeps
-MOST_UNHARMED = 300
+MOST_UNAFFECTED = 300
 MARGIN = 5.0  # [s] before the first fault and after the last operation that was hit
 SLOWER = 1.5  # than the slowest operation without faults: it counts as delayed
 
@@ -38,35 +38,31 @@ class Timeline(NamedTuple):
     faults: list[Span]
     hit: list[Span]  # the first operations that failed, were delayed, or met the start of a fault
     hit_count: int
-    unharmed: list[Span]  # a sample of the others
+    unaffected: list[Span]  # a sample of the others
     origin: float = 0.0  # [s] what the result tables add to these times
 
 
 def read(tables: Tables, slowest: Mapping[str, float]) -> Timeline:
     """Return the timeline of a run. @param slowest as `Baseline` has it"""
     origin = find_origin(tables)
+    if "faults" not in tables:  # none has begun
+        return Timeline([], [], 0, [])
     faults = [
         Span(row.node, row.type, row.begin_s - origin, row.end_s - origin)
-        for rows in (
-            tables.pieces("faults", ["type", "node"], ["begin_s", "end_s"])
-            if "faults" in tables
-            else ()
-        )
+        for rows in tables.pieces("faults", ["type", "node"], ["begin_s", "end_s"])
         for row in rows.itertuples()
     ]
-    if not faults:
-        return Timeline([], [], 0, [])
     operations = [
         operation
         for activity in tables.activities
         for operation in _list(tables, activity, origin, faults, slowest.get(activity.name, 0.0))
     ]
     operations.sort(key=lambda operation: operation.begin)
-    hit = [operation for operation in operations if operation.fate != UNHARMED]
+    hit = [operation for operation in operations if operation.fate != UNAFFECTED]
     ends = [span.end for span in (*faults, *hit[:MOST_HIT]) if not math.isnan(span.end)]
     last = max([faults[-1].begin, *ends]) + MARGIN
-    others = [span for span in operations if span.fate == UNHARMED and span.begin <= last]
-    step = math.ceil(len(others) / MOST_UNHARMED) or 1
+    others = [span for span in operations if span.fate == UNAFFECTED and span.begin <= last]
+    step = math.ceil(len(others) / MOST_UNAFFECTED) or 1
     return Timeline(faults, hit[:MOST_HIT], len(hit), others[::step], origin)
 
 
@@ -76,9 +72,9 @@ def _list(
     """Yield the operations of a table, except those that were over well before the first fault."""
     rows = activity.counted(tables.rows(activity))
     begins, ends = rows[activity.begin] - origin, activity.ended(rows) - origin
-    fates = pd.Series(UNHARMED, rows.index)
+    fates = pd.Series(UNAFFECTED, rows.index)
     for fault in faults:
-        fates[(begins <= fault.begin) & (ends >= fault.begin)] = UNDER_WAY
+        fates[(begins <= fault.begin) & (ends >= fault.begin)] = IN_PROGRESS
     is_after = ~(ends < faults[0].begin)
     fates[is_after & (rows["latency_s"] > SLOWER * slowest)] = DELAYED
     fates[(is_after | (begins >= faults[0].begin)) & ~activity.is_good(rows)] = FAILED
@@ -90,5 +86,5 @@ def _list(
     for node, flow, begin, end, fate, outcome in zip(
         rows[activity.whom], flows, begins, ends, fates, outcomes
     ):
-        if begin >= faults[0].begin - MARGIN or fate not in (UNHARMED, FAILED):
+        if begin >= faults[0].begin - MARGIN or fate not in (UNAFFECTED, FAILED):
             yield Span(str(node), activity.label(str(flow)), begin, end, fate, str(outcome))

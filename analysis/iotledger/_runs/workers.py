@@ -64,7 +64,8 @@ def tuned_environment(own: Mapping[str, str] = os.environ) -> dict[str, str]:
     return {**tuned, **own}
 
 
-def _carried() -> tuple[tuple[str, str], ...]:
+def carried_environment() -> tuple[tuple[str, str], ...]:
+    """The variables of CARRIED that are set, with their values."""
     return tuple((name, os.environ[name]) for name in CARRIED if name in os.environ)
 
 
@@ -101,7 +102,7 @@ class Task:
     warnings: tuple[Diagnostic, ...] = ()  # of reading the scenario, for the manifest
     written: tuple[str, ...] | None = None  # keys of the scenario that somebody wrote, for the manifest
     directory: str = field(default_factory=os.getcwd)  # from which files are named
-    environment: tuple[tuple[str, str], ...] = field(default_factory=_carried)
+    environment: tuple[tuple[str, str], ...] = field(default_factory=carried_environment)
     parcel: Parcel | None = None  # none without parts in Python
     cores: int = 0  # how many of its partitions simulate at a time; 0: it is not cut
     has_ranks: bool = False  # its partitions go to all processes of the MPI job
