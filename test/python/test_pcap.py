@@ -48,6 +48,9 @@ OWN_SMALL = {"battery-life": {"network.fidelity": "packet", "traffic.publishers.
                                   "traffic.publishers[*].interval": "30s", "traffic.duration": "1min",
                                   "network.topology.sites[Poland].nodes": "*"},
              "crystal-ball": {"platform.duration": "20s", "platform.applications.count": 3},
+             "factory-uplink": {"network.fidelity": "packet", "traffic.publishers.count": 2, "faults": [],
+                                "traffic.duration": "20s", "network.topology.sites[cloud].nodes": "*",
+                                "keyVerification.registration": "provisioned"},
              "million-devices": {"network.fidelity": "packet"},
              "mtp-tamper": {"keyVerification.rounds": 1, "crypto.rsaBits": 1024},  # real keys take long to make
              "sscp-tamper": {"crypto.rsaBits": 1024},
@@ -198,7 +201,8 @@ def recorded(tmp_path_factory):
 @pytest.mark.parametrize("path", SCENARIOS, ids=lambda path: path.stem)
 def test_a_recording_of_every_scenario_has_nothing_malformed(path, tmp_path):
     scenarios = small_points(path)
-    results = [il.run(scenario, out=tmp_path / str(number), pcap="broker") for number, scenario in enumerate(scenarios)]
+    broker = "broker1" if path.stem == "factory-uplink" else "broker"  # its cloud broker has no devices
+    results = [il.run(scenario, out=tmp_path / str(number), pcap=broker) for number, scenario in enumerate(scenarios)]
 
     judged = judge_each([result.pcap[0] for result in results], tmp_path)
     for scenario, result, (found, seen) in zip(scenarios, results, judged, strict=True):
