@@ -135,7 +135,7 @@ measured:
   setup: "mosquitto 2.0.11 on AMD EPYC"
   note: "After the fit, the costs were scaled to the throughput of the saturated broker."
   source: "doc/broker-profile.rst"
-  error: { of: "CPU time per message", values: 48, mean: 0.094, largest: 0.27, fitted: true }
+  error: { of: "CPU time per message", values: 48, mean: 0.28, largest: 0.7, fitted: true }
   range:
     clients: [1, 200]
     payloadBytes: [16, 16402]

@@ -3,6 +3,7 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """What a broker's work costs: the fit, the profile, and a short measurement of a real one."""
 
+import dataclasses
 import os
 import random
 import re
@@ -76,6 +77,15 @@ def made_up_costs():
         {"isolated": points(), "busy": points()}, {"isolated": fit, "busy": fit}, 25e-6, 0.8e-6,
         4e-6, 750.4, (352.0, 1.01), (332.0, 1.02), 1.0,
         {"machine": "made up", "kernel": "Linux", "broker": "none", "date": "2026-01-02"})
+
+
+def test_the_stated_error_is_that_of_the_costs_after_scaling():
+    costs = made_up_costs()
+    slower = [dataclasses.replace(point, seconds=1.5 * point.seconds) for point in points()]
+    costs.fan_out["busy"] = fit_fan_out(slower)
+
+    error = yaml.safe_load(broker_profile.write_profile("small", costs))["measured"]["error"]
+    assert (error["mean"], error["largest"]) == (0.5, 0.5)
 
 
 def test_the_profile_says_what_was_measured():

@@ -436,9 +436,11 @@ def test_the_facts_of_the_broker_and_of_the_defaults_are_those_of_their_measurem
         profile_facts.built_in()[name]["measured"]["range"] for name in ("Fabric", "broker")
     )
 
-    residual = yaml.safe_load(text)["cpu"]["busy"]["residual"]
-    assert {key: error[key] for key in ("mean", "largest")} == residual
-    assert 2 * error["values"] == len(re.findall(r"(?m)^#   \d .*us$", text))  # busy and isolated
+    busy = re.findall(r"(?m)^#   \d .*: (.*)us, (.*)us$", text.partition("# isolated: QoS")[0])
+    errors = [abs(float(fitted) / float(measured) - 1) for measured, fitted in busy]
+    assert error["values"] == len(errors)
+    assert error["mean"] == pytest.approx(sum(errors) / len(errors), abs=0.005)
+    assert error["largest"] == pytest.approx(max(errors), abs=0.005)
     for key, column in (("tps", "tps"), ("envelopeBytes", "env_bytes_mean")):
         assert fabric[key] == pytest.approx([runs[column].min(), runs[column].max()], rel=0.005)
     for key in ("packetCost", "deliveryCost"):

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import json
+import statistics
 
 from .broker_calibration import BUSY, LOADS, PAYLOADS, PUBLISHERS, BrokerCosts
 from .broker_fit import FanOutCosts
@@ -61,6 +62,7 @@ def write_profile(name: str, costs: BrokerCosts) -> str:
 def _measured_lines(costs: BrokerCosts) -> list[str]:
     """The key `measured` (doc/trust.rst), of the costs that a simulated broker takes."""
     fit, points = costs.fan_out[BUSY], costs.points[BUSY]
+    errors = [abs(fit.seconds(point) / point.seconds - 1) for point in points]  # after the scaling
     setup = f"{costs.about['broker'].partition(' (')[0]} on {costs.about['machine'].partition(',')[0]}"
     clients = max([PUBLISHERS + max(point.receivers for point in points),
                    *(each.publishers * (1 + each.subscribers) for each in costs.full)])
@@ -69,8 +71,8 @@ def _measured_lines(costs: BrokerCosts) -> list[str]:
         f"  setup: {json.dumps(setup)}",
         '  note: "After the fit, the costs were scaled to the throughput of the saturated broker."',
         '  source: "doc/broker-profile.rst"',
-        f'  error: {{ of: "CPU time per message", values: {len(points)}, mean: {fit.mean_residual:.2g}, '
-        f"largest: {fit.largest_residual:.2g}, fitted: true }}",
+        f'  error: {{ of: "CPU time per message", values: {len(points)}, mean: {statistics.fmean(errors):.2g}, '
+        f"largest: {max(errors):.2g}, fitted: true }}",
         "  range:",
         f"    clients: [1, {clients}]",
         f"    payloadBytes: [{min(PAYLOADS)}, {max(point.bytes for point in points)}]",
