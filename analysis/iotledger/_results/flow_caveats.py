@@ -339,7 +339,7 @@ def _of_unsteady(
             if use.busy >= SATURATED and use.kind != "throttle":
                 yield Caveat(f"{use.name} is saturated, so its queue may grow", low, high)
     if stall := _tell_stall(tables, flow, point, operations):
-        advice = f"The senders of {flow.spoken} stopped after a failure: {stall}"
+        advice = f"The senders of {flow.spoken} may have stopped after a failure: {stall}"
         yield Caveat(stall, low, high, advice)
     if flow.activity.are_messages and _relies_on_burst_allowance(tables, point):
         yield Caveat(ON_BURST, low, high, f"{ON_BURST.capitalize()} (mqtt.rateLimit.burst)")
@@ -349,6 +349,7 @@ def _tell_stall(tables: Tables, flow: Flow, point: int, operations: Operations) 
     """Say when a flow's senders stopped, if its last operation failed and none followed.
 
     A program that awaits such an operation sends nothing more, so that nothing more can fail.
+    The tables do not distinguish it from a program that has sent all its messages.
     """
     if not len(operations) or operations.is_good.all():
         return ""
