@@ -305,6 +305,26 @@ def test_a_freeze_that_never_comes_changes_nothing(fidelity, text, table):
     assert armed.resources.equals(plain.resources)
 
 
+@both
+@pytest.mark.parametrize(
+    "text, client, server",
+    [(PLANT, "publisher1", "broker"), (LEDGER, "client1", "peer1.org1")],
+    ids=["mqtt", "ledger"],
+)
+def test_a_freeze_that_never_comes_leaves_a_closed_socket_retransmitting(
+    fidelity, text, client, server
+):
+    faults = [
+        {"type": "link-down", "node": client, "at": "5s", "until": "8s"},
+        {"type": "crash", "node": server, "at": "6s", "until": "15s"},
+    ]
+    never = freeze(server, 5000, 5001)
+    armed = run(fidelity, *faults, never, text=text)
+    plain = run(fidelity, *faults, {**never, "type": "link-down"}, text=text)
+
+    assert times(armed, "connection-lost", client) == times(plain, "connection-lost", client) != []
+
+
 def test_a_list_of_nodes_is_refused_by_name_in_python():
     scenario = {"traffic": {"duration": "10s", "publishers": {"count": 2}}}
 

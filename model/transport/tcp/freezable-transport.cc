@@ -103,13 +103,6 @@ class FreezableTransport::End : public LayeredChannel
         UpdateReading();
     }
 
-  protected:
-    void DoDispose() override
-    {
-        LayeredChannel::DoDispose();
-        m_below->Dispose();
-    }
-
   private:
     /// Has the programs hear of something, once they run.
     template <typename News>
