@@ -3,6 +3,8 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """`explore`: it finds planted bugs, shrinks and saves them, and says what it has tried."""
 
+import dataclasses
+import gc
 import json
 import os
 import shutil
@@ -13,11 +15,16 @@ import time
 from concurrent.futures import ProcessPoolExecutor
 from multiprocessing import get_context
 from pathlib import Path
+from random import Random
 
 import pytest
 
 import iotledger as il
 from iotledger import cli
+from iotledger._explore import schedules, simulator
+from iotledger._explore.requests import Method, Request
+from iotledger._explore.runner import make_job
+from iotledger._explore.space import Space
 from random_scenarios import trial
 from test_executors import Cluster
 from test_real_chaincode import MODULES, needs_node
@@ -122,6 +129,24 @@ def test_a_schedule_fails_in_the_search_if_and_only_if_it_does_in_a_run(fidelity
     assert min(failure.schedule for failure in exploration.failures) == failing[0]
     assert sum(failure.count for failure in exploration.failures) == len(failing)
     assert len(failing) < 20
+
+
+@pytest.mark.long
+def test_a_fork_has_the_tables_of_a_plain_run(designs, tmp_path, monkeypatch):
+    scenario = il.Scenario.load("payments.yaml")
+    job = make_job(scenario, "")
+    forking = simulator.Simulator(tmp_path / "run")
+    baseline = forking.answer(Request(job, Method.OBSERVE)).baseline
+    job = dataclasses.replace(job, baseline_origin=baseline.origin)
+    space = Space(scenario.core, baseline)
+    drawn = [space.draw(Random(f"1 {number}")) for number in range(60)]
+    forks = [forking.answer(Request(job, Method.FORK, schedule)) for schedule in drawn]
+    gc.unfreeze()
+
+    monkeypatch.setattr(schedules, "DIGITS", 9)  # a fork's faults begin one tick early
+    for schedule, fork in zip(drawn, forks):
+        early = tuple(fault._replace(at=max(fault.at - simulator.TICK, 0)) for fault in schedule)
+        assert fork.digest and fork == forking.answer(Request(job, Method.PLAIN, early)), schedule
 
 
 def test_a_pass_says_what_was_tried_within_the_limits():

@@ -14,7 +14,7 @@ import sys
 import tempfile
 import time
 import warnings
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from pathlib import Path
 from random import Random
 from typing import Any, Callable, Iterator, Mapping, Sequence
@@ -27,9 +27,10 @@ from .._runs import executors, sweeps
 from .._runs.scenario import Scenario, ScenarioLike
 from .._store import profile_facts
 from .._store.mentions import json_text
-from . import page, shrinking
+from . import page
 from .exploration import Coverage, Exploration, Finding, tell_untested
-from .requests import Measure, Outcome
+from .leads import MOST_KINDS, Lead, Trial, group_failures, list_leads, rank, shrink_all
+from .requests import Outcome
 from .runner import Runner, make_job
 from .saving import Saver
 from .schedules import Schedule, replace_fault
@@ -37,16 +38,12 @@ from .space import Space
 
 SCHEDULES = 200  # without another limit
 SUMMARY = "explore.json"  # in the output folder
-MOST_KINDS = 10  # of failures that are shrunk and saved
-MOST_CAUSES = 3  # of one kind
-MOST_EXAMPLES = 5  # of one kind that are tried as a scenario, until one fails there too
 EXAMINED_SCHEDULES = 20  # whose faults are left out one by one after a pass
 # A search for the worst goes in rounds. After the first ones, most schedules vary the worst so far.
 ROUND = 20
 RANDOM_ROUNDS = 3
 VARIED = 0.7
 PARENTS = 3
-TOLERANCE = 0.01  # by which a simpler schedule may be less bad than the worst
 
 
 class ExplorationInterrupted(KeyboardInterrupt):
@@ -55,25 +52,6 @@ class ExplorationInterrupted(KeyboardInterrupt):
     def __init__(self, exploration: Exploration):
         super().__init__("the search was interrupted")
         self.exploration = exploration
-
-
-@dataclass
-class Lead:
-    """A finding while it is shrunk."""
-
-    label: str
-    examples: list[tuple[Schedule, Outcome]]  # the simplest first
-    places: list[int]  # of all its schedules among those that were tried
-    worst: Measure | None = None  # which simpler schedules have to come close to
-
-    def holds(self, outcome: Outcome) -> bool:
-        """Return whether a run shows the same."""
-        if not self.worst:
-            return outcome.find(self.label) is not None
-        least = self.worst.badness
-        if math.isfinite(least):
-            least -= TOLERANCE * abs(least)
-        return outcome.measure is not None and outcome.measure.badness >= least
 
 
 class Search:
@@ -101,7 +79,7 @@ class Search:
         self._job = make_job(scenario, quantity)
         self._source = source
         self._seed = seed
-        self._tried: list[tuple[Schedule, Outcome]] = []
+        self._tried: list[Trial] = []
         self._show: Callable[[str, float], None] = lambda step, share: None
 
     def run(
@@ -163,18 +141,19 @@ class Search:
         is_interrupted = False
         try:
             self._try_schedules(space)
-            if self._job.quantity and not (base.measure or self._rank()):
+            if self._job.quantity and not (base.measure or rank(self._tried)):
                 raise ValueError(
                     f"--worst: expected a quantity that the runs have, got '{self._job.quantity}'"
                 )
-            leads = self._list_leads(base)
-            self._shrink_all(leads, space)
+            leads = list_leads(self._tried, base)
+            for share in shrink_all(leads, self._tried, space, self._runner):
+                self._show("shrinking", 0.9 + 0.1 * share)
             if not leads:
                 self._show("counting the faults that had an effect", 0.9)
                 effects = self._examine_faults(base)
         except KeyboardInterrupt:
             is_interrupted = True
-        leads = self._list_leads(base) if leads is None else leads
+        leads = list_leads(self._tried, base) if leads is None else leads
         saver = Saver(self._scenario, self._source, folder)
         findings = [self._save(lead, saver) for lead in leads]
         try:
@@ -206,7 +185,7 @@ class Search:
     def _draw_round(self, space: Space, drawn: list[Schedule]) -> Iterator[Schedule]:
         """Yield the schedules that depend on no further outcome, and add them to `drawn`."""
         first = len(self._tried)
-        parents = self._rank()[:PARENTS] if first >= RANDOM_ROUNDS * ROUND else []
+        parents = rank(self._tried)[:PARENTS] if first >= RANDOM_ROUNDS * ROUND else []
         for place in range(first, first + ROUND) if self._job.quantity else itertools.count(first):
             if not self._budget.allows(place):
                 return
@@ -216,74 +195,6 @@ class Search:
             else:
                 drawn.append(space.draw(random))
             yield drawn[-1]
-
-    def _rank(self) -> list[int]:
-        """Return the places of the schedules that have the quantity, the worst first."""
-        ranks = {
-            place: (-outcome.measure.badness, len(schedule))
-            for place, (schedule, outcome) in enumerate(self._tried)
-            if outcome.measure
-        }
-        return sorted(ranks, key=ranks.__getitem__)
-
-    def _group_failures(self, base: Outcome) -> dict[str, list[int]]:
-        """Return the places of the schedules with each failure that needs a fault, by label."""
-        places_by_label: dict[str, list[int]] = {}
-        for place, (_, outcome) in enumerate(self._tried):
-            for violation in outcome.violations:
-                if not base.find(violation.label):
-                    places_by_label.setdefault(violation.label, []).append(place)
-        return places_by_label
-
-    def _list_leads(self, base: Outcome) -> list[Lead]:
-        """Return the worst schedule, if it is worse than none, and the first kinds of failure."""
-        leads = []
-        for place in self._rank()[:1]:
-            worst = self._tried[place][1].measure
-            if worst and (not base.measure or worst.badness > base.measure.badness):
-                leads.append(Lead(worst.label, [self._tried[place]], [place], worst))
-        for label, failing in itertools.islice(self._group_failures(base).items(), MOST_KINDS):
-            leads.append(self._make_lead(label, failing))
-        return leads
-
-    def _make_lead(self, label: str, failing: list[int]) -> Lead:
-        examples = [self._tried[place] for place in failing]
-        examples.sort(key=lambda example: len(example[0]))
-        return Lead(label, examples[:MOST_EXAMPLES], failing)
-
-    def _shrink_all(self, leads: list[Lead], space: Space) -> None:
-        """Shrink each lead, and add one for the schedules that its faults cannot explain.
-
-        A frequent cause, such as the crash of a broker without persistence, would hide the others.
-        """
-
-        def list_roles(schedule: Schedule) -> set[str]:
-            return {space.roles.get(fault.node, fault.node) for fault in schedule}
-
-        for place, lead in enumerate(leads):  # which grow meanwhile
-            self._show("shrinking", 0.9 + 0.1 * place / len(leads))
-            self._shrink(lead, space)
-            needed = list_roles(lead.examples[0][0])
-            others = [at for at in lead.places if not needed <= list_roles(self._tried[at][0])]
-            causes = sum(other.label == lead.label for other in leads)
-            if others and not lead.worst:
-                lead.places = sorted(set(lead.places) - set(others))
-                if causes < MOST_CAUSES:
-                    leads.insert(place + 1, self._make_lead(lead.label, others))
-
-    def _shrink(self, lead: Lead, space: Space) -> None:
-        """Put ever simpler schedules first among a lead's examples."""
-
-        def choose(candidates: Sequence[Schedule]) -> Schedule | None:
-            with contextlib.closing(self._runner.run_plainly(list(candidates))) as outcomes:
-                for candidate, outcome in zip(candidates, outcomes):
-                    if lead.holds(outcome):
-                        lead.examples = [(candidate, outcome)]
-                        return candidate
-            return None
-
-        if start := choose(list(dict(lead.examples))):
-            shrinking.shrink(start, space, choose)
 
     def _examine_faults(self, base: Outcome) -> list[bool]:
         """Return whether each fault of the first schedules changes the results of its schedule."""
@@ -349,7 +260,7 @@ class Search:
                     f"'{finding.label}' did not happen again in a replay; does your code use the "
                     "real clock, files, or random numbers other than node.random?"
                 )
-        if (kinds := len(self._group_failures(base))) > MOST_KINDS:
+        if (kinds := len(group_failures(self._tried, base))) > MOST_KINDS:
             yield (
                 f"{kinds - MOST_KINDS} more kinds of failure are not shown; a check names the kind "
                 "before a colon, and the details after it"
