@@ -14,7 +14,13 @@ sys.path[:0] = [str(SITE), str(SITE.parents[1] / "analysis")]
 
 project = "iot-ledger"
 project_copyright = "2026 The iot-ledger authors"
-extensions = ["myst_parser", "sphinx.ext.autodoc", "sphinx.ext.napoleon", "repository_pages"]
+extensions = [
+    "myst_parser",
+    "sphinx.ext.autodoc",
+    "sphinx.ext.napoleon",
+    "reference_rows",
+    "repository_pages",
+]
 
 root_doc = "README"
 include_patterns = ["README.md", "scenarios", "scenarios/README.md", "doc", "doc/**"]

@@ -32,6 +32,15 @@ def browser():
         yield started
 
 
+def search(browser, words):
+    driver = browser.driver
+    driver.get(f"{(SITE / 'search.html').as_uri()}?q={quote(words)}")
+    WebDriverWait(driver, 60).until(lambda _: "Search finished" in driver.page_source)
+    results = driver.find_elements(By.CSS_SELECTOR, "ul.search > li > a")
+    driver.get_log("browser")  # from a folder, the browser refuses to fetch the excerpts
+    return [result.get_attribute("href") for result in results]
+
+
 def test_each_page_keeps_its_path_and_is_in_the_navigation(pages):
     names = {f"doc/{path.stem}.html" for path in (ROOT / "doc").glob("*.rst")}
     listed = re.findall(r'class="toctree-l1"><a [^>]*href="([^"]+)"', pages[SITE / "index.html"])
@@ -105,10 +114,19 @@ def test_a_page_fits_the_screen_and_loads_offline(browser, page, size):
     ],
 )
 def test_the_search_finds_a_page_among_its_first_five_results(browser, words, page):
-    driver = browser.driver
-    driver.get(f"{(SITE / 'search.html').as_uri()}?q={quote(words)}")
-    WebDriverWait(driver, 60).until(lambda _: "Search finished" in driver.page_source)
-    results = driver.find_elements(By.CSS_SELECTOR, "ul.search > li > a")[:5]
-    driver.get_log("browser")  # from a folder, the browser refuses to fetch the excerpts
+    assert any(f"doc/{page}.html" in link for link in search(browser, words)[:5])
 
-    assert any(f"doc/{page}.html" in result.get_attribute("href") for result in results)
+
+@pytest.mark.parametrize(
+    "words, name",
+    [
+        ("mqtt.maxQueuedMessages", "mqtt.maxQueuedMessages"),
+        ("batchtimeout", "fabric.BatchTimeout"),
+        ("telemetry.reordered", "telemetry.reordered"),
+    ],
+)
+def test_the_search_for_a_key_or_a_quantity_leads_to_its_row(browser, words, name):
+    link = search(browser, words)[0]
+    browser.driver.get(link)
+
+    assert browser.driver.find_element(By.ID, urlsplit(link).fragment).text == name
