@@ -9,9 +9,6 @@
 - reason: A topic may have any number of levels (4.7.3). mosquitto takes 200.
   output: "Received incorrect (suback|puback)"
   tests: [02-subpub-qos0-long-topic, 02-subscribe-long-topic, 03-publish-long-topic]
-- reason: A PUBREL with a packet identifier that is not known is answered with the reason code 0x92 (3.7.2.1).
-  output: "Received: PUBCOMP, rl=3"
-  tests: [03-publish-c2b-disconnect-qos2]
 - reason: Until PUBREL, each PUBLISH with the same identifier must get PUBREC [MQTT-4.3.3-10]. mosquitto closes at the third.
   output: "Received incorrect disconnect1"
   tests: [03-publish-qos2-dup]
