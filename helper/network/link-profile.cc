@@ -61,15 +61,18 @@ WarnOfMixedModes(const ScenarioFields& link, const std::string& prefix, const Ra
     }
 }
 
-/// Warns of keys that need a radio which sleeps. @param link is whole: it inherits no key
+/// Warns of keys that need a radio which sleeps, unless they have the value of the link's profile.
+/// @param link is whole: it inherits no key
 void
-WarnOfSleeplessRadio(const ScenarioFields& link, const std::string& prefix)
+WarnOfSleeplessRadio(ScenarioPoint& point, const ScenarioFields& link, const std::string& prefix)
 {
+    auto ofProfile = point.GetCache<LinkProfiles>()[link.FindText(prefix + "profile")].values;
     const bool sleeps =
         link.Find(prefix + "sleepAfter") && !link.GetTime(prefix + "sleepAfter").IsZero();
     const auto isSet = [&](const std::string& key) {
         const auto text = link.FindText(prefix + key);
-        return link.FindWritten(prefix + key) && text != "false" && text != "0s";
+        return link.FindWritten(prefix + key) && text != "false" && text != "0s" &&
+               text != ofProfile[key];
     };
     for (const std::string key : {"listenInterval", "releaseAssistance", "psm"})
     {
@@ -172,13 +175,13 @@ FillInLinkProfiles(ScenarioPoint& point)
 {
     point.Attempt({}, [&point] {
         FillIn(point, point, LINK);
-        WarnOfSleeplessRadio(point, LINK);
+        WarnOfSleeplessRadio(point, point, LINK);
     });
     point.AttemptEach("network.links", [&](ScenarioFields& entry) {
         FillIn(point, entry, "");
         if (entry.Find("profile"))
         {
-            WarnOfSleeplessRadio(entry, "");
+            WarnOfSleeplessRadio(point, entry, "");
         }
     });
 }

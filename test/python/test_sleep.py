@@ -240,6 +240,14 @@ def test_settings_that_would_mislead_are_warned_of(scenario, said):
     assert said in warning
 
 
+@pytest.mark.parametrize("profile", ["wifi-power-save", "nb-iot", "lte-m"])
+def test_a_resolved_scenario_does_not_warn_of_the_values_of_its_profile(profile):
+    scenario = il.Scenario.of(plant({"profile": profile, "sleepAfter": "0s"}))
+    resolved = il.Scenario.parse(scenario.to_yaml())
+
+    assert [warning for warning in resolved.warnings if "no effect" in warning] == []
+
+
 @pytest.mark.long
 def test_the_page_has_the_results_and_its_conclusions_hold():
     program = load("sleep")
