@@ -16,11 +16,13 @@ from dataclasses import dataclass
 from pathlib import Path
 
 import iotledger as il
+from iotledger._base import effort
 from iotledger._runs.workers import tuned_environment
 
 from . import answers, devices, measured, results, traced, varied, worker
 
 CPU_SECONDS = 20  # half of what a scenario may take; most take one
+HOPELESS_SECONDS = 3600  # of expected CPU time; such a load may fill the memory, or seem to be stuck
 # glibc fills memory that is freed, and new memory otherwise (mallopt(3), M_PERTURB): what uses one
 # after, or the other before it has a value, crashes or comes to other results.
 PERTURBED = {"MALLOC_PERTURB_": "165", "GLIBC_TUNABLES": "glibc.malloc.tcache_count=0",
@@ -70,6 +72,10 @@ def find_fault(text: str, thorough: bool, quick: bool = False) -> str:
         return ""  # one that has been made smaller, and says too little now
     if fault := _find_new_warning(scenario):
         return fault
+    if (expected := effort.expected_seconds(scenario.core)) > HOPELESS_SECONDS:
+        if not quick:
+            print(f"a scenario is too large to be judged: it needs about {expected:.0f} s of CPU time", flush=True)
+        return ""
     seconds = CPU_SECONDS / 4 if quick else CPU_SECONDS
     with tempfile.TemporaryDirectory(prefix="iot-ledger-") as name:
         folder = Path(name)
