@@ -134,12 +134,12 @@ class Flow:
         self.first = min(column(rows, start))
         self.last = max(column(rows, start))
         durations = column([row for row in senders if row["pattern"] != "program"], "duration_s")
-        self.planned = max(durations, default=math.inf)
         is_cut = any("timeLimit" in row["detail"] for row in run.events("given-up"))
         self.duration = min(
             max(durations, default=0), run.end() - self.first if is_cut else math.inf
         )
-        self.warm_up = min(column(senders, "warm_up_s"), default=None)
+        sending = min(self.last - self.first, max(durations, default=math.inf))
+        self.warm_up = min(column(senders, "warm_up_s"), default=sending / 5)
         successes = set(map(id, succeeded))
         others = [row for row in rows if id(row) not in successes]
         self.in_flight = [
@@ -217,11 +217,12 @@ def _deliveries(run: Run) -> Groups:
 def _ended_publishes(run: Run) -> Rows:
     drops = [row for row in run.events("rate-limited") if row["cause"].endswith(DROPPED)]
     limited = {row["peer"] for row in drops}
+    end = run.end() if limited else 0.0
     return [
         row
         for row in run["publishes"]
         if row["outcome"] != "unfinished"
-        or (row["node"] in limited and run.end() - float(row["start_s"]) > 1)
+        or (row["node"] in limited and end - float(row["start_s"]) > 1)
     ]
 
 

@@ -38,8 +38,7 @@ def _exactly(term: str, value: float) -> Expected:
 
 
 def _end_of_warm_up(flow: Flow) -> float:
-    default = min(flow.last - flow.first, flow.planned) / 5
-    return flow.first + (default if flow.warm_up is None else flow.warm_up)
+    return flow.first + flow.warm_up
 
 
 def _steady(flow: Flow, rows: naive.Rows) -> naive.Rows:
