@@ -322,7 +322,9 @@ def test_a_freeze_that_never_comes_leaves_a_closed_socket_retransmitting(
     armed = run(fidelity, *faults, never, text=text)
     plain = run(fidelity, *faults, {**never, "type": "link-down"}, text=text)
 
-    assert times(armed, "connection-lost", client) == times(plain, "connection-lost", client) != []
+    expected = times(plain, "connection-lost", client)
+    assert expected
+    assert times(armed, "connection-lost", client) == expected
 
 
 def test_a_list_of_nodes_is_refused_by_name_in_python():

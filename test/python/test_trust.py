@@ -436,7 +436,8 @@ def test_the_facts_of_the_broker_and_of_the_defaults_are_those_of_their_measurem
         profile_facts.built_in()[name]["measured"]["range"] for name in ("Fabric", "broker")
     )
 
-    busy = re.findall(r"(?m)^#   \d .*: (.*)us, (.*)us$", text.partition("# isolated: QoS")[0])
+    before_isolated, _, _ = text.partition("# isolated: QoS")
+    busy = re.findall(r"(?m)^#   \d .*: (.*)us, (.*)us$", before_isolated)
     errors = [abs(float(fitted) / float(measured) - 1) for measured, fitted in busy]
     assert error["values"] == len(errors)
     assert error["mean"] == pytest.approx(sum(errors) / len(errors), abs=0.005)

@@ -9,7 +9,7 @@ import contextlib
 import itertools
 import math
 from dataclasses import dataclass
-from typing import Iterator, Sequence
+from typing import Iterator, NamedTuple, Sequence
 
 from . import shrinking
 from .requests import Measure, Outcome
@@ -22,7 +22,12 @@ MOST_CAUSES = 3  # of one kind
 MOST_EXAMPLES = 5  # of one kind that are tried as a scenario, until one fails there too
 TOLERANCE = 0.01  # by which a simpler schedule may be less bad than the worst
 
-Trial = tuple[Schedule, Outcome]
+
+class Trial(NamedTuple):
+    """A schedule that has been simulated."""
+
+    schedule: Schedule
+    outcome: Outcome
 
 
 @dataclass
@@ -68,7 +73,7 @@ def list_leads(tried: Sequence[Trial], base: Outcome) -> list[Lead]:
     """Return the worst schedule, if it is worse than none, and the first kinds of failure."""
     leads = []
     for place in rank(tried)[:1]:
-        worst = tried[place][1].measure
+        worst = tried[place].outcome.measure
         if worst and (not base.measure or worst.badness > base.measure.badness):
             leads.append(Lead(worst.label, [tried[place]], [place], worst))
     for label, failing in itertools.islice(group_failures(tried, base).items(), MOST_KINDS):
@@ -91,8 +96,8 @@ def shrink_all(
     for place, lead in enumerate(leads):  # which grow meanwhile
         yield place / len(leads)
         _shrink(lead, space, runner)
-        needed = list_roles(lead.examples[0][0])
-        others = [at for at in lead.places if not needed <= list_roles(tried[at][0])]
+        needed = list_roles(lead.examples[0].schedule)
+        others = [at for at in lead.places if not needed <= list_roles(tried[at].schedule)]
         causes = sum(other.label == lead.label for other in leads)
         if others and not lead.worst:
             lead.places = sorted(set(lead.places) - set(others))
@@ -102,7 +107,7 @@ def shrink_all(
 
 def _make_lead(tried: Sequence[Trial], label: str, failing: list[int]) -> Lead:
     examples = [tried[place] for place in failing]
-    examples.sort(key=lambda example: len(example[0]))
+    examples.sort(key=lambda example: len(example.schedule))
     return Lead(label, examples[:MOST_EXAMPLES], failing)
 
 
@@ -113,9 +118,10 @@ def _shrink(lead: Lead, space: Space, runner: Runner) -> None:
         with contextlib.closing(runner.run_plainly(list(candidates))) as outcomes:
             for candidate, outcome in zip(candidates, outcomes):
                 if lead.holds(outcome):
-                    lead.examples = [(candidate, outcome)]
+                    lead.examples = [Trial(candidate, outcome)]
                     return candidate
         return None
 
-    if start := choose(list(dict(lead.examples))):
+    distinct = dict.fromkeys(example.schedule for example in lead.examples)
+    if start := choose(list(distinct)):
         shrinking.shrink(start, space, choose)

@@ -179,7 +179,7 @@ class Search:
         while self._budget.allows(len(self._tried)):
             drawn: list[Schedule] = []
             for place, outcome in enumerate(self._runner.search(self._draw_round(space, drawn))):
-                self._tried.append((drawn[place], outcome))
+                self._tried.append(Trial(drawn[place], outcome))
                 self._show("trying schedules", 0.9 * self._budget.share(len(self._tried)))
 
     def _draw_round(self, space: Space, drawn: list[Schedule]) -> Iterator[Schedule]:
@@ -191,7 +191,8 @@ class Search:
                 return
             random = Random(f"{self._seed} {place}")
             if parents and random.random() < VARIED:
-                drawn.append(space.vary(random, self._tried[random.choice(parents)][0]))
+                parent = self._tried[random.choice(parents)]
+                drawn.append(space.vary(random, parent.schedule))
             else:
                 drawn.append(space.draw(random))
             yield drawn[-1]
