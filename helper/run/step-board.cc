@@ -14,10 +14,13 @@
 #include <new>
 #include <pthread.h>
 #include <sys/mman.h>
-#include <sys/syscall.h>
 #include <system_error>
 #include <unistd.h>
 #include <utility>
+
+#ifdef __linux__
+#include <sys/syscall.h>
+#endif
 
 namespace ns3
 {
@@ -61,7 +64,9 @@ struct StepBoard::Shared
     {
         if (pthread_mutex_lock(&mutex) == EOWNERDEAD) // the parent will notice, and end the run
         {
+#ifdef __linux__
             pthread_mutex_consistent(&mutex);
+#endif
         }
     }
 
@@ -99,7 +104,17 @@ StepBoard::StepBoard(uint32_t count, uint32_t cores)
                             0);
         RequireSuccess(memory != MAP_FAILED);
         m_shared = new (memory) Shared();
+#ifdef __linux__ // macOS has neither robust mutexes nor files in memory that can grow
+        pthread_mutexattr_t attributes;
+        pthread_mutexattr_init(&attributes);
+        pthread_mutexattr_setpshared(&attributes, PTHREAD_PROCESS_SHARED);
+        pthread_mutexattr_setrobust(&attributes, PTHREAD_MUTEX_ROBUST);
+        pthread_mutex_init(&m_shared->mutex, &attributes);
+        pthread_mutexattr_destroy(&attributes);
         m_file = static_cast<int>(syscall(SYS_memfd_create, "batches", 0)); // older glibc lacks it
+#else
+        throw std::system_error(ENOTSUP, std::generic_category(), "--cores needs Linux");
+#endif
         RequireSuccess(m_file >= 0);
         for (std::array<int, 2> ends{}; m_pipes.size() < count; m_pipes.push_back(ends))
         {
@@ -111,12 +126,6 @@ StepBoard::StepBoard(uint32_t count, uint32_t cores)
         Close();
         throw;
     }
-    pthread_mutexattr_t attributes;
-    pthread_mutexattr_init(&attributes);
-    pthread_mutexattr_setpshared(&attributes, PTHREAD_PROCESS_SHARED);
-    pthread_mutexattr_setrobust(&attributes, PTHREAD_MUTEX_ROBUST);
-    pthread_mutex_init(&m_shared->mutex, &attributes);
-    pthread_mutexattr_destroy(&attributes);
     m_shared->idleCores = cores;
 }
 
@@ -278,10 +287,12 @@ StepBoard::Map(uint64_t size)
 {
     if (size > m_mapped)
     {
-        void* mapping =
-            m_mapping ? mremap(m_mapping, m_mapped, 2 * size, MREMAP_MAYMOVE)
-                      : mmap(nullptr, 2 * size, PROT_READ | PROT_WRITE, MAP_SHARED, m_file, 0);
+        void* mapping = mmap(nullptr, 2 * size, PROT_READ | PROT_WRITE, MAP_SHARED, m_file, 0);
         RequireSuccess(mapping != MAP_FAILED);
+        if (m_mapping)
+        {
+            munmap(m_mapping, m_mapped);
+        }
         m_mapping = static_cast<char*>(mapping);
         m_mapped = 2 * size;
     }

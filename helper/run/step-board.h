@@ -45,7 +45,7 @@ class StepBoard
     };
 
     /// @param count of partitions @param cores how many of them work at a time on this machine
-    /// @throws std::system_error
+    /// @throws std::system_error, also on any other system than Linux
     StepBoard(uint32_t count, uint32_t cores);
     StepBoard(const StepBoard&) = delete;
     StepBoard& operator=(const StepBoard&) = delete;

@@ -50,7 +50,7 @@ ModuleProcess::ModuleProcess(Time timeout)
     : m_timeout(timeout)
 {
     std::array<int, 2> ends{-1, -1};
-    const bool isOpen = socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) == 0;
+    const bool isOpen = socketpair(AF_UNIX, SOCK_STREAM, 0, ends.data()) == 0;
     const FileDescriptor other(isOpen ? ends[1] : -1, "a socket");
     m_socket = FileDescriptor(ends[0], "a socket");
     // With --trace-sigint, an interrupt shows where a module hangs.

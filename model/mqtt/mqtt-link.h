@@ -8,6 +8,7 @@
 #define MQTT_LINK_H
 
 #include "ns3/message-channel.h"
+#include "ns3/message-traces.h"
 #include "ns3/shared-bytes.h"
 #include "ns3/strand.h"
 

@@ -291,15 +291,14 @@ ParseDecimal(std::string_view text)
     }
     if (rest != end && (*rest == 'e' || *rest == 'E'))
     {
-        double value = 0;
-        const auto all = std::from_chars(text.data(), end, value);
-        if (all.ec != std::errc() || !(value >= 0 && value < 1e19))
+        const auto value = quantity::ParseNumber(std::string(text));
+        if (!value || *value >= 1e19)
         {
             return std::nullopt;
         }
-        rest = all.ptr;
-        number.whole = static_cast<uint64_t>(value);
-        number.billionths = std::llround((value - std::floor(value)) * SECOND);
+        rest = end;
+        number.whole = static_cast<uint64_t>(*value);
+        number.billionths = std::llround((*value - std::floor(*value)) * SECOND);
     }
     return rest == end && !text.empty() && text != "." ? std::make_optional(number) : std::nullopt;
 }

@@ -7,8 +7,11 @@
 #include "scenario-quantity.h"
 
 #include <algorithm>
+#include <cerrno>
 #include <charconv>
+#include <clocale>
 #include <cmath>
+#include <cstdlib>
 #include <limits>
 #include <locale>
 #include <sstream>
@@ -187,20 +190,27 @@ Parse(std::string_view text)
 {
     auto rest = text;
     TakePrefix(rest, {"-", "+"});
-    if (rest.find_first_of("0123456789.") != 0) // from_chars would take inf and nan
+    if (rest.find_first_of("0123456789.") != 0)
     {
         return std::nullopt;
     }
+    // Before release 20, libc++ has no from_chars for a double. strtod would also read hexadecimal
+    // numbers, and expects the decimal point of the program's locale.
+    std::string decimal(rest.substr(0, rest.find_first_not_of("0123456789.eE+-")));
+    std::replace(decimal.begin(), decimal.end(), '.', *std::localeconv()->decimal_point);
+    char* end = nullptr;
+    errno = 0;
+    const double size = std::strtod(decimal.c_str(), &end);
+    const bool isOutOfRange = errno == ERANGE && (size == 0 || std::isinf(size));
+    if (end == decimal.c_str() || isOutOfRange)
+    {
+        return std::nullopt;
+    }
+    rest.remove_prefix(end - decimal.c_str());
     Quantity quantity{};
-    const auto [end, error] =
-        std::from_chars(rest.data(), rest.data() + rest.size(), quantity.number);
-    if (error != std::errc())
-    {
-        return std::nullopt;
-    }
-    quantity.number *= text.front() == '-' ? -1 : 1;
-    quantity.digits = text.substr(0, static_cast<std::size_t>(end - text.data()));
-    quantity.symbol = rest = text.substr(quantity.digits.size());
+    quantity.number = text.front() == '-' ? -size : size;
+    quantity.digits = text.substr(0, text.size() - rest.size());
+    quantity.symbol = rest;
     while (TakeSpace(quantity.symbol))
     {
         quantity.gap = rest.substr(0, rest.size() - quantity.symbol.size());

@@ -71,7 +71,7 @@ class PagedIterator : public ChaincodeIterator<T>
           m_closed(std::move(closed)),
           m_prefetches(prefetches),
           m_limit(limit > 0 ? limit : ChaincodeContainer::QUERY_LIMIT),
-          m_pageSize(limit > 0 ? limit : ChaincodeContainer::PAGE_SIZE)
+          m_pageSize(limit > 0 ? limit : ChaincodeContainer::RESULTS_PER_PAGE)
     {
         Fetch();
     }

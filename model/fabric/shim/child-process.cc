@@ -17,6 +17,8 @@
 #include <sys/stat.h>
 #include <sys/wait.h>
 
+extern char** environ; // NOLINT(readability-redundant-declaration): no header of macOS has it
+
 namespace ns3
 {
 namespace iotledger
@@ -118,10 +120,12 @@ Reap(pid_t process)
     }
 }
 
+/// @return the CPU clocks of a group's processes; none on other systems than Linux
 std::map<clockid_t, double>
-FindCpuClocks(pid_t group)
+FindCpuClocks([[maybe_unused]] pid_t group)
 {
     std::map<clockid_t, double> clocks;
+#ifdef __linux__
     std::error_code error;
     for (std::filesystem::directory_iterator entry("/proc", error), end; !error && entry != end;
          entry.increment(error))
@@ -134,6 +138,7 @@ FindCpuClocks(pid_t group)
             clocks[clock] = 0;
         }
     }
+#endif
     return clocks;
 }
 
@@ -252,7 +257,7 @@ ProgramLog::FindAfter(const std::string& words) const
 ChildProcess::ChildProcess(const ProgramCommand& command, const ProgramLog& log)
 {
     std::array<int, 2> ends{-1, -1};
-    const FileDescriptor input(pipe2(ends.data(), O_CLOEXEC) == 0 ? ends[0] : -1, "a pipe");
+    const FileDescriptor input(pipe(ends.data()) == 0 ? ends[0] : -1, "a pipe");
     m_pipe = FileDescriptor(ends[1], "a pipe");
     m_leader = Spawn({{"/bin/sh", "-c", GUARD}, "/"}, input.Get(), log.GetDescriptor(), 0);
     try

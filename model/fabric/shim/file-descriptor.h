@@ -10,6 +10,7 @@
 #include "real-wait.h"
 
 #include <cerrno>
+#include <fcntl.h>
 #include <system_error>
 #include <unistd.h>
 #include <utility>
@@ -19,7 +20,8 @@ namespace ns3
 namespace iotledger
 {
 
-/// Owns a file descriptor of the machine that simulates. Internal.
+/// Owns a file descriptor of the machine that simulates. Programs that this process starts do not
+/// inherit it. Internal.
 class FileDescriptor
 {
   public:
@@ -35,6 +37,7 @@ class FileDescriptor
             const auto reason = std::generic_category().message(errno);
             throw ProgramError("cannot get " + what + ": " + reason);
         }
+        fcntl(number, F_SETFD, FD_CLOEXEC);
     }
 
     FileDescriptor(FileDescriptor&& other) noexcept

@@ -10,6 +10,7 @@
 #include <arpa/inet.h>
 #include <cctype>
 #include <charconv>
+#include <fcntl.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <poll.h>
@@ -30,6 +31,16 @@ union SocketAddress {
     sockaddr_in v4;
     sockaddr_in6 v6;
 };
+
+SocketAddress
+MakeIpv4Address(in_addr host, uint16_t port)
+{
+    SocketAddress address{};
+    address.v4.sin_family = AF_INET;
+    address.v4.sin_port = htons(port);
+    address.v4.sin_addr = host;
+    return address;
+}
 
 /// @return what @p address stands for, if that is on loopback. No name server is asked.
 std::vector<SocketAddress>
@@ -52,11 +63,15 @@ ResolveLoopback(std::string address)
     if (inet_pton(AF_INET, host == "localhost" ? "127.0.0.1" : host.c_str(), &number) == 1 &&
         ntohl(number.s_addr) >> IN_CLASSA_NSHIFT == IN_LOOPBACKNET)
     {
-        found.emplace_back().v4 = {AF_INET, htons(port), number, {}};
+        found.push_back(MakeIpv4Address(number, port));
     }
     if (host == "localhost" || host == "[::1]")
     {
-        found.emplace_back().v6 = {AF_INET6, htons(port), 0, in6addr_loopback, 0};
+        sockaddr_in6 loopback{};
+        loopback.sin6_family = AF_INET6;
+        loopback.sin6_port = htons(port);
+        loopback.sin6_addr = in6addr_loopback;
+        found.emplace_back().v6 = loopback;
     }
     return found;
 }
@@ -72,6 +87,7 @@ MustWait()
 LoopbackSocket::LoopbackSocket(int number)
     : m_socket(number, "a socket")
 {
+    fcntl(number, F_SETFL, 0); // on macOS, an accepted socket inherits O_NONBLOCK
     const int on = 1;
     setsockopt(number, IPPROTO_TCP, TCP_NODELAY, &on, sizeof(on));
     const timeval step{0, std::chrono::microseconds(RealWait::STEP).count()};
@@ -89,7 +105,7 @@ LoopbackSocket::Connect(const std::string& address)
 {
     for (const auto& target : ResolveLoopback(address))
     {
-        const int number = socket(target.any.sa_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
+        const int number = socket(target.any.sa_family, SOCK_STREAM, 0);
         if (number < 0 && errno == EAFNOSUPPORT)
         {
             continue;
@@ -97,7 +113,8 @@ LoopbackSocket::Connect(const std::string& address)
         LoopbackSocket own(number);
         const timeval limit{1, 0}; // a server whose backlog is full does not answer at all
         setsockopt(number, SOL_SOCKET, SO_SNDTIMEO, &limit, sizeof(limit));
-        if (connect(number, &target.any, sizeof(target)) == 0)
+        const auto size = target.any.sa_family == AF_INET ? sizeof(target.v4) : sizeof(target.v6);
+        if (connect(number, &target.any, size) == 0)
         {
             return own;
         }
@@ -108,9 +125,9 @@ LoopbackSocket::Connect(const std::string& address)
 LoopbackSocket
 LoopbackSocket::Reserve()
 {
-    LoopbackSocket own(socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0));
-    SocketAddress address{};
-    address.v4 = {AF_INET, 0, {htonl(INADDR_LOOPBACK)}, {}};
+    LoopbackSocket own(socket(AF_INET, SOCK_STREAM, 0));
+    fcntl(own.m_socket.Get(), F_SETFL, O_NONBLOCK);
+    const auto address = MakeIpv4Address({htonl(INADDR_LOOPBACK)}, 0);
     if (bind(own.m_socket.Get(), &address.any, sizeof(address.v4)) != 0)
     {
         throw ProgramError("cannot get a port: " + std::generic_category().message(errno));
@@ -150,7 +167,7 @@ LoopbackSocket::Await(bool isSending) const
 std::optional<LoopbackSocket>
 LoopbackSocket::Accept() const
 {
-    const int number = accept4(m_socket.Get(), nullptr, nullptr, SOCK_CLOEXEC);
+    const int number = accept(m_socket.Get(), nullptr, nullptr);
     if (number < 0 && (MustWait() || errno == ECONNABORTED))
     {
         return std::nullopt;

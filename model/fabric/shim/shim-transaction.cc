@@ -286,7 +286,8 @@ ShimTransaction::GetResults(const std::string& id, const SharedBytes* metadata)
         return query->states ? query->states->HasNext() : query->history->HasNext();
     };
     ProtobufWriter response;
-    for (uint32_t count = 0; (metadata || count < ChaincodeContainer::PAGE_SIZE) && hasMore();
+    for (uint32_t count = 0;
+         (metadata || count < ChaincodeContainer::RESULTS_PER_PAGE) && hasMore();
          ++count)
     {
         const auto result = query->states ? EncodeResult(m_name, query->states->Next())

@@ -15,7 +15,10 @@
 #include "ns3/string.h"
 #include "ns3/uinteger.h"
 
+
+#ifdef __GLIBC__
 #include <malloc.h>
+#endif
 
 using namespace ns3;
 using namespace ns3::iotledger;
@@ -333,13 +336,17 @@ TEST_P(MessageChannelTest, AConnectionThatNobodyAcceptsIsRefused)
 
 TEST_P(MessageChannelTest, CanBeClosedBeforeTheConnectionStands)
 {
+#ifdef __GLIBC__
     mallopt(M_PERTURB, 165); // a socket that is gone and used all the same would crash
+#endif
     Build(CreateObject<TreeTopology>(), 1);
     Simulator::Schedule(MilliSeconds(1), [&] { m_client->Close(); });
 
     RunWithChannel([] {});
 
+#ifdef __GLIBC__
     mallopt(M_PERTURB, 0);
+#endif
     EXPECT_EQ(m_clientEnds.size(), 1u);
     EXPECT_TRUE(m_accepted.empty());
 }
