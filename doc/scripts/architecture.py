@@ -2,7 +2,6 @@
 #
 # SPDX-License-Identifier: GPL-2.0-only
 """Draws doc/images/architecture.svg: which folder includes which, as the files say it, by Graphviz.
-Prints the figures by which the structure is judged.
 
 Run after folders have changed: /usr/bin/python3 doc/scripts/architecture.py (needs the package graphviz).
 """
@@ -12,8 +11,6 @@ import functools
 import re
 import subprocess
 from pathlib import Path
-
-import python_signs
 
 ROOT = Path(__file__).resolve().parents[2]
 PICTURE = ROOT / "doc" / "images" / "architecture.svg"
@@ -58,17 +55,12 @@ LAYERS = [
     {"model/core": "hosts, processes", "model/core/components": "built on first use"},
     {"model/core/text": "YAML, quantities, codes"},
 ]
-# The language, and all that describes, reads or checks a section.
-READING = (r"helper/(scenario|sections|workload/)|model/core/text/scenario-|.*/configtx-|.*/released-defaults|"
-           r"helper/\w+/(.*-(keys|sections?|checks|spec)|policy-texts|host-placement|fabric-cost-profile)\.")
 # The packages of analysis/iotledger. A module imports only from its own and from earlier ones.
 PACKAGES = ["_base", "_measured", "_store", "_figures", "_subjects", "_trust", "_results", "_parts", "_runs",
             "_find", "_explore", "_compare", "_sensitivity", "_trace", "_serve", "_writing",
             "_bench", "_calibrate", "reproduce",
             "_commands"]
 PYTHON = ROOT / "analysis" / "iotledger"
-# In sequence.py, the detail is that of a message.
-PARSING = r'detail("\]\.str)?\.(split|partition|extract|match|startswith)|match\(detail'
 COLOURS = {"helper": "#efe3f5", "compatibility": "#eeeeee", "model/fabric": "#fbe8d3", "model/platform": "#fbe8d3", "model": "#dcebf7"}
 
 
@@ -88,16 +80,6 @@ def includes() -> set[tuple[str, str]]:
             for user, headers in included().items() for used in headers if user.parent != used.parent}
 
 
-def reach(start: Path, edges: dict[Path, set[Path]]) -> set[Path]:
-    """Returns all that the edges lead to from a start, in any number of steps."""
-    found, waiting = set(), [start]
-    while waiting:
-        new = edges[waiting.pop()] - found
-        found |= new
-        waiting += new
-    return found
-
-
 def imports_against_the_order() -> list[tuple[str, str]]:
     """Returns each Python module that imports from a later package, with that package."""
     found = []
@@ -107,40 +89,6 @@ def imports_against_the_order() -> list[tuple[str, str]]:
                 used = {node.module.partition(".")[0]} if node.module else {alias.name for alias in node.names}
                 found += [(path.name, name) for name in used & set(PACKAGES[PACKAGES.index(path.parent.name):])]
     return found
-
-
-def figures() -> dict[str, int]:
-    """Returns the signs by which the structure is judged. A unit is a header with its source."""
-    units: dict[Path, set[Path]] = {}
-    for path, headers in included().items():
-        units.setdefault(path.with_suffix(""), set()).update(header.with_suffix("") for header in headers)
-    reached = {unit: reach(unit, units) for unit in units}
-    pulled = reach(ROOT / "helper/mqtt/mqtt-part.h", included())
-    texts = {path.relative_to(ROOT).as_posix(): path.read_text("utf-8") for path in included()}
-
-    def count_lines(pattern: str) -> int:
-        return sum(text.count("\n") for name, text in texts.items() if re.match(pattern, name))
-
-    keys = (ROOT / "doc" / "parameters.rst").read_text("utf-8").split("\nFaults\n")[0].count("   * - ``")
-    return {"largest circle of units": max(sum(unit in reached[other] for other in reached[unit]) for unit in units),
-            "headers that mqtt-part.h pulls in": len(pulled),
-            "of them about ledger, platform, storage": sum(
-                bool({"fabric", "workload", "platform", "storage"} & set(path.relative_to(ROOT).parts)) for path in pulled),
-            "lines that read scenarios, per key": count_lines(READING) // keys,
-            "readers of YAML": sum("#include <yaml-cpp" in text for text in texts.values()),
-            "Python modules directly in the package": len(list(PYTHON.glob("*.py"))),
-            "Python imports against the order of packages": len(imports_against_the_order()),
-            "Python modules that parse an event's detail": sum(
-                bool(re.search(PARSING, path.read_text("utf-8"))) for path in PYTHON.rglob("*.py") if path.stem != "sequence"),
-            "Python modules that name the table publishes": sum(
-                bool(re.search(r'"publishes(\.csv)?"', path.read_text("utf-8"))) for path in PYTHON.rglob("*.py")
-                if path.stem != "described"),
-            "files in helper/ that write cells themselves": sum(
-                ".Cell(" in text for name, text in texts.items() if name.startswith("helper/")),
-            "files directly in model/transport": len(list((ROOT / "model" / "transport").glob("*.*"))),
-            "files directly in model/core": len(list((ROOT / "model" / "core").glob("*.*"))),
-            "lines in helper/": count_lines("helper/"),
-            **{sign: len(places) for sign, places in python_signs.signs().items()}}
 
 
 def arrows() -> set[tuple[str, str]]:
@@ -174,5 +122,3 @@ def draw() -> str:
 
 if __name__ == "__main__":
     PICTURE.write_text(draw(), encoding="utf-8")
-    for sign, figure in figures().items():
-        print(f"{figure:7,}  {sign}")

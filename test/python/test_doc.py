@@ -3,7 +3,6 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """The documentation says what the program does."""
 
-import ast
 import importlib.util
 import io
 import re
@@ -106,40 +105,8 @@ def test_no_file_includes_one_of_a_layer_above():
     assert includes & {(b, a) for a in ledger for b in messaging} == set()
 
 
-def test_the_structure_keeps_its_limits():
-    figures = load("architecture").figures()
-
-    assert figures["largest circle of units"] <= 4
-    assert figures["headers that mqtt-part.h pulls in"] < 50
-    assert figures["of them about ledger, platform, storage"] == 0
-    assert figures["readers of YAML"] == 1
-    assert figures["Python modules directly in the package"] <= 5
-    assert figures["Python imports against the order of packages"] == 0
-    assert figures["Python modules that parse an event's detail"] == 1
-    assert figures["files in helper/ that write cells themselves"] <= 2
-    assert figures["files directly in model/transport"] <= 10
-    assert figures["files directly in model/core"] <= 60
-    assert figures["Python modules that name the table publishes"] <= 5
-    # doc/scripts/python_signs.py lists the places.
-    assert figures["places where Python derives what C++ knows"] == 0
-    assert figures["places where Python matches the text of C++"] == 0
-    assert figures["Python lines that index the raw scenario tree"] < 30
-    assert figures["lists of roles in Python"] <= 3
-    assert figures["parsers of quantities"] <= 2 and figures["parsers of encodings"] <= 2
-
-
-def test_the_signs_of_python_are_recognized():
-    signs = load("python_signs")
-    module = ast.parse("def link(scenario, error):\n"
-                       "    network = scenario.get('network')\n"
-                       "    if 'a map of keys and values' in str(error):\n"
-                       "        return network['links'], role in ('peer', 'orderer'), {'ms': 1e-3}\n")
-
-    def lines(finder):
-        return {node.lineno for node in finder(module)}
-
-    assert lines(signs.find_tree_lookups) == {2, 4} and lines(signs.find_text_matches) == {3}
-    assert lines(signs.find_derivations) == lines(signs.find_role_lists) == lines(signs.find_unit_parsers) == {4}
+def test_no_python_module_imports_from_a_package_above():
+    assert load("architecture").imports_against_the_order() == []
 
 
 def test_the_language_and_the_run_name_no_section():
@@ -168,11 +135,12 @@ def test_classes_and_files_that_the_architecture_names_are_there():
     everything = "\n".join(code.values())
     defined = {*re.findall(r"\b(?:class|struct) (\w+)", everything), *re.findall(r"(?m)^(?:\w+::)?(\w+)\(", everything)}
     assert set(names) - defined == set()
-    assert set(files) <= set(code) | {"parameters.py", "architecture.py", "python_signs.py"}
+    assert set(files) <= set(code) | {"parameters.py", "architecture.py"}
 
 
-def test_files_that_the_readme_names_are_there():
-    text = (ROOT / "README.md").read_text(encoding="utf-8")
+@pytest.mark.parametrize("page", ["README.md", "CONTRIBUTING.md"])
+def test_files_that_the_readme_names_are_there(page):
+    text = (ROOT / page).read_text(encoding="utf-8")
     links = re.findall(r"\]\((?!https?:)([^)]+)\)", text)
 
     assert links

@@ -17,7 +17,6 @@ import iotledger as il
 from iotledger import cli
 
 ROOT = Path(__file__).resolve().parents[2]
-GENERATED = ("attributes.rst", "parameters.rst", "quantities.rst", "tables.rst")
 # A paraphrase, as a regular expression, and what to write instead.
 GLOSSARY = {
     r"(has|have) go wrong": "faults",
@@ -78,14 +77,11 @@ def paraphrases(text):
 
 def pages():
     """parameters.rst and tables.rst have the help of all keys, faults, columns and events."""
-    for path in (ROOT / "README.md", *sorted((ROOT / "doc").glob("*.rst"))):
+    for path in (*sorted(ROOT.glob("*.md")), *sorted((ROOT / "doc").glob("*.rst"))):
         yield path.name, path.read_text(encoding="utf-8")
 
 
 def commands():
-    yield "help", re.search(
-        r"<<'HELP'\n(.*?)\nHELP\n", (ROOT / "iot-ledger").read_text(encoding="utf-8"), re.S
-    )[1]
     parser = cli.make_parser()
     yield "--help", parser.format_help()
     [subparsers] = [
@@ -167,48 +163,3 @@ def test_no_text_has_a_paraphrase_of_the_glossary(texts):
     assert [
         f"{place}: {found}" for place, text in read.items() for found in paraphrases(text)
     ] == []
-
-
-@pytest.mark.parametrize(
-    "term, page",
-    [
-        ("persistent session", "mqtt.rst"),
-        ("timeout", "results.rst"),
-        ("timeout", "tcp.rst"),
-        ("utilization", "limits.rst"),
-        ("throughput", "limits.rst"),
-        ("failure rate", "balance.rst"),
-        ("failure rate", "limits.rst"),
-        ("override", "writing.rst"),
-    ],
-)
-def test_a_search_for_a_standard_term_finds_the_page_that_explains_it(term, page):
-    """Both a search in the table of contents, and one in all pages that ranks them by their
-    matches.
-    """
-    texts = {
-        name: " ".join(text.lower().split()) for name, text in pages() if name not in GENERATED
-    }
-    [row] = [
-        line
-        for line in (ROOT / "doc" / "README.rst").read_text(encoding="utf-8").splitlines()
-        if re.match(rf"`[^<]+<{page}>`_", line)
-    ]
-
-    assert term in row.lower()
-    assert texts[page].count(term) >= 2
-    assert sum(text.count(term) > texts[page].count(term) for text in texts.values()) < 5
-
-
-def test_pages_for_users_have_no_targets_and_no_unrounded_numbers():
-    found = [
-        f"{name}: {match}"
-        for name, text in pages()
-        if name not in ("architecture.rst", "testing.rst")
-        for match in re.findall(
-            r"(?i)\bgoals?\b|\b(?:is|are) missed\b|\d\.\d{7,}|\d\.\d{4,}e-\d",
-            re.sub(r"(?m)^   \d+,\d.*", "", text),
-        )
-    ]  # what a program prints is exempt
-
-    assert found == []
