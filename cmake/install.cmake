@@ -83,7 +83,7 @@ configure_file(cmake/iot-ledger.in iot-ledger @ONLY)
 install(PROGRAMS "${CMAKE_BINARY_DIR}/iot-ledger" DESTINATION "${CMAKE_INSTALL_BINDIR}")
 
 install(DIRECTORY profiles scenarios schema DESTINATION "${iot_ledger_data_folder}")
-install(FILES LICENSE LICENSE-OpenSSL-exception CITATION.cff DESTINATION "${CMAKE_INSTALL_DOCDIR}")
+install(FILES LICENSE LICENSE-OpenSSL-exception CHANGELOG.md CITATION.cff DESTINATION "${CMAKE_INSTALL_DOCDIR}")
 
 # What `cpack` packs: all of the above, built by the target `installed`.
 set(CPACK_GENERATOR DEB)

@@ -2,78 +2,13 @@
 #
 # SPDX-License-Identifier: GPL-2.0-only
 
-# Set-up and build, for the driver (which sets root, build, python and die).
+# The build, for the driver (which sets root, build, python and die, and reads system.sh).
 # shellcheck shell=bash disable=SC2154
-
-# The CMake targets of libns3-dev name files of ns3 and of the GSL, SQLite, libxml2 and Python packages
-# without depending on them.
-packages=(
-    ca-certificates g++ cmake ninja-build ccache
-    libns3-dev ns3 libgsl-dev libsqlite3-dev libxml2-dev
-    libssl-dev libprotobuf-dev protobuf-compiler libnghttp2-dev libpcre2-dev pkg-config
-    libyaml-cpp-dev nlohmann-json3-dev libboost-dev libjemalloc2
-    pybind11-dev python3-dev libgtest-dev
-    python3 python3-numpy python3-pandas python3-matplotlib python3-pil
-    python3-jinja2 python3-yaml python3-rich python3-cloudpickle python3-pytest
-)
-
-# What a sweep on several machines needs: `run --executor`.
-dask_packages=(python3-distributed)
-mpi_packages=(python3-mpi4py openmpi-bin)
 
 cmake_options=() # of the build in hand
 
-# Installs those of the named Debian packages that are missing. Silent when none is.
-set_up() { # set_up PACKAGE...
-    if ! command -v dpkg-query >/dev/null; then
-        echo "iot-ledger: not a Debian system, taking these to be installed: $*" >&2
-        return
-    fi
-    local installed package missing=()
-    installed=$(dpkg-query --show --showformat='${db:Status-Status} ${Package}\n' "$@" 2>/dev/null) || true
-    for package in "$@"; do
-        [[ $'\n'$installed$'\n' == *$'\n'"installed $package"$'\n'* ]] || missing+=("$package")
-    done
-    [[ ${#missing[@]} -gt 0 ]] || return 0
-
-    echo "iot-ledger: installing ${missing[*]}" >&2
-    local apt=(apt-get -qq -o DPkg::Lock::Timeout=300 -o Dpkg::Use-Pty=0)
-    if [[ $EUID -ne 0 ]]; then
-        command -v sudo >/dev/null || die 1 "install as root: apt-get install ${missing[*]}"
-        apt=(sudo DEBIAN_FRONTEND=noninteractive "${apt[@]}")
-    fi
-    export DEBIAN_FRONTEND=noninteractive
-    # A stale or unreachable secondary source must not stop what the others can install.
-    "${apt[@]}" update >&2 || echo "iot-ledger: apt-get update failed, trying to install all the same" >&2
-    "${apt[@]}" install --yes --no-install-recommends "${missing[@]}" </dev/null >&2 ||
-        die 1 "could not install: ${missing[*]}"
-}
-
-# Fetches a source package of Debian into FOLDER/source, leaving the system's apt configuration and lists alone.
-fetch_source() { # fetch_source PACKAGE FOLDER
-    [[ ! -d $2/source ]] || return 0
-    set_up dpkg-dev python3
-    echo "iot-ledger: fetching the source of $1" >&2
-    local work=$2/fetch list
-    rm -rf -- "$work"
-    mkdir -p "$work/lists/partial" "$work/cache/archives/partial" "$work/source"
-    "$python" "$root/tools/deb_src.py" "$work/mirrors" || return 1
-    for list in "$work"/mirrors/*.sources; do
-        local apt=(apt-get -qq -o "Dir::Etc::SourceList=$list" -o Dir::Etc::SourceParts=/dev/null
-            -o "Dir::State::Lists=$work/lists" -o "Dir::Cache=$work/cache"
-            -o APT::Sandbox::User=)
-        if (cd "$work/source" && "${apt[@]}" update && "${apt[@]}" source "$1") >"$work/log" 2>&1; then
-            mv -- "$work/source" "$2/source" # only a whole tree gets this name
-            rm -rf -- "$work"
-            return
-        fi
-    done
-    cat "$work/log" >&2
-    return 1
-}
-
 configure() { # configure [--fresh]
-    cmake "$@" "${cmake_options[@]}" -G Ninja -S "$root" -B "$build" >"$build/configure.log" 2>&1 ||
+    (leave_conda && cmake "$@" "${cmake_options[@]}" -G Ninja -S "$root" -B "$build") >"$build/configure.log" 2>&1 ||
         { cat "$build/configure.log" >&2 && die 1 "CMake could not configure the build"; }
     grep --after-context=3 '^CMake Warning' "$build/configure.log" >&2 || true
 }
@@ -96,7 +31,8 @@ compile_python() {
 }
 
 # Brings the named targets up to date; silent when they are.
-build_targets() { # build_targets TARGET...
+build_targets() ( # build_targets TARGET...
+    leave_conda
     set_up "${packages[@]}"
     if ! mkdir -p "$build" 2>/dev/null || [[ ! -w $build ]]; then # another user's folder serves as it is
         [[ $(ninja -C "$build" -n "$@" 2>&1) == *"ninja: no work to do."* ]] ||
@@ -105,20 +41,16 @@ build_targets() { # build_targets TARGET...
     fi
     {
         flock 9 # two commands started together build once
-        if ! is_configured "$root" "$build"; then
-            echo "iot-ledger: configuring" >&2
-            configure --fresh
-        fi
-        local plan
+        is_configured "$root" "$build" || configure --fresh
         # A plan cannot be made when, say, a library that was there is gone: look for it anew.
         plan=$(ninja -C "$build" -n "$@" 2>&1) || configure --fresh
         if [[ $plan != *"ninja: no work to do."* ]]; then
-            echo "iot-ledger: building" >&2
-            ninja -C "$build" -j "$(nproc)" "$@" >&2 9>&- || die 1 "the build failed"
+            with_progress "compiling (minutes, the first time)" ninja -C "$build" -j "$(nproc)" "$@" 9>&- ||
+                die 1 "the build failed"
         fi
         compile_python
     } 9>"$build/.lock"
-}
+)
 
 # Does so for the Python module too, and for every component that is there: all libraries must fit each other.
 build_runtime() { # build_runtime [TARGET]...
@@ -130,10 +62,40 @@ build_runtime() { # build_runtime [TARGET]...
     build_targets runtime "${components[@]}" "$@"
 }
 
+# Prints the targets of the components that a command's scenario will probably need. Only the simulator knows them, and
+# it is not built yet: this guess lets ninja build all in one pass. The simulator builds a component that it misses.
+guess_components() { # guess_components ARGUMENT...
+    local argument file text=""
+    for argument in "$@"; do
+        text+=$'\n'${argument/=/: } # a setting
+        for file in "$argument" "$argument.yaml" "$root/scenarios/${argument%.yaml}.yaml"; do
+            if [[ $file =~ \.(ya?ml|json)$ && -f $file && -r $file ]]; then
+                text+=$'\n'$(head -c 100000 -- "$file" | tr -d "\0\"'" | sed -E 's/(^| )#.*//')
+                break
+            fi
+        done
+    done
+    local top=$'\n' component # begins a key at the top level
+    local ledger="$top(fabric|workload|test)[:.]"
+    local -A signs=(
+        [mqtt]="$top(traffic|keyVerification|devices|mqtt)[:.]"
+        [python]=": +[[:alpha:]_][[:alnum:]_.]*:[[:alpha:]_][[:alnum:]_]*($|[][:space:],}])" # module:function
+        [ledger]=$ledger
+        [ledger-extras]="BFT|CouchDB|[ {.]path: |[.]js($|[^o])|$top--chaincode"
+        [contracts]="iot-service-platform"
+        [platform]="$top(platform|storage)[:.]"
+        [wifi]="${top}wifi[:.]"
+    )
+    [[ ! $text =~ $ledger ]] || signs[platform]+="|${top}devices[:.]|[ {.]anchor:"
+    for component in "${!signs[@]}"; do
+        [[ ! $text =~ ${signs[$component]} ]] || echo "component-$component"
+    done
+}
+
 # Builds the site of the manual in build/manual. Any warning fails it.
 build_manual() {
-    set_up python3-sphinx python3-myst-parser python3-sphinx-rtd-theme
     build_runtime _core # some docstrings are in this module
+    set_up python3-sphinx python3-myst-parser python3-sphinx-rtd-theme
     # Sphinx would neither repeat the warnings of an unchanged page nor delete a removed one.
     rm -rf -- "$build/manual" "$build/manual-doctrees"
     "$python" -P -m sphinx -q -W --keep-going -c "$root/doc/site" -d "$build/manual-doctrees" \

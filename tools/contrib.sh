@@ -69,6 +69,7 @@ test_contrib() { # test_contrib REPORT (without .xml) [NS3]
     touch -- "$CCACHE_CONFIGPATH"
     (
         cd "$tree" || exit 1
+        leave_conda
         PATH=/usr/bin:$PATH # ns-3 takes the first python3 there is
         build_tree "$flags" "${options[@]}" || exit 1
         local status=0

@@ -5,10 +5,6 @@
 # The install and package commands, for the driver (which sets root, build, python, die and build_targets).
 # shellcheck shell=bash disable=SC2154
 
-tell_version() {
-    sed -n 's/^version: //p' "$root/CITATION.cff"
-}
-
 # Where Python looks for packages below a prefix, as seen from there.
 find_python_folder() { # find_python_folder PREFIX
     set_up "${packages[@]}" # a new machine has no Python yet
@@ -99,7 +95,7 @@ make_package() { # make_package [--quick | --conda]
         cmake_options=(-DIOT_LEDGER_OPTIMIZATION=-O3)
     fi
     [[ $# -eq 0 ]] || die 2 "'package' takes --quick or --conda, got '$1'"
-    set_up dpkg-dev
+    set_up "${packages[@]}" dpkg-dev
     rm -rf -- "$build/package"
     with_layout /usr "$(find_python_folder /usr)" "" \
         cpack --config "$build/CPackConfig.cmake" -B "$build/package" \

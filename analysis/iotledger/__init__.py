@@ -20,9 +20,13 @@ import sys
 from typing import TYPE_CHECKING, Any
 
 from . import _moved
+from ._base import machine as _machine
 from ._base.places import DATA, VERSION
 
 __version__ = VERSION
+
+if sys.version_info < (3, 11):
+    raise _machine.explain_import_error(ImportError("iotledger needs Python 3.11 or later"))
 
 # The build puts the compiled part, _core, there; installed, it is beside this file.
 _BUILT = DATA / "build" / "python" / "iotledger"
@@ -97,7 +101,10 @@ else:
             return importlib.import_module(f"{__name__}.{name}")
         if name not in _PUBLIC:
             raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-        value = getattr(importlib.import_module(f".{_PUBLIC[name]}", __name__), name)
+        try:
+            value = getattr(importlib.import_module(f".{_PUBLIC[name]}", __name__), name)
+        except ImportError as error:
+            raise _machine.explain_import_error(error) from None
         globals()[name] = value
         return value
 

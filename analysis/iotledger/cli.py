@@ -17,9 +17,9 @@ import sys
 import warnings
 from typing import Sequence
 
-from ._base import interrupts, places
+from ._base import interrupts
 from ._commands import bench, calibrate, compare, find, report, reproduce, run, sensitivity, serve, trace
-from ._commands import caliper_options, check, explain, explore, init, listing
+from ._commands import caliper_options, check, explain, explore, helping, init, listing
 from ._commands.arguments import Parser
 from ._commands.errors import BAD_INPUT, FAILED, BadInput, one_line, warn
 
@@ -67,10 +67,10 @@ def main(arguments: Sequence[str] | None = None, run_point: str = RUN_POINT) -> 
 
 def make_parser() -> argparse.ArgumentParser:
     """The commands and their arguments."""
-    parser = Parser(prog="iot-ledger", description="Runs scenarios and shows their results.")
-    parser.add_argument("--version", action="version", version=f"iot-ledger {places.VERSION}")
+    parser = helping.MainParser(prog="iot-ledger")
+    parser.add_argument("--version", action=helping.PrintVersion, nargs=0)
     commands = parser.add_subparsers(required=True, metavar="COMMAND", parser_class=Parser)
-    for command in (listing, init, check, explain):
+    for command in (helping, listing, init, check, explain):
         command.add_parser(commands)
     for command in (run, serve, find, explore, sensitivity, report, trace, compare, calibrate, bench, reproduce):
         command.add_parser(commands)

@@ -173,6 +173,21 @@ if not os.path.exists(os.environ["CCACHE_DIR"]):
     assert bench_build.measure(tmp_path)["cpu_s"] > 0.1
 
 
+def test_a_build_is_scheduled_by_the_dependencies_and_times_of_its_steps(tmp_path):
+    (tmp_path / "build.ninja").write_text(
+        "build h h2: cc h.in\nbuild order: phony || h2\nbuild a: cc a.in | h\n"
+        "build b: cc b.in || order\nbuild lib: link a b\nbuild unused: cc h\n"
+    )
+    times_ms = {"h": 1000, "h2": 1000, "a": 4000, "b": 8000, "lib": 2000}
+    lines = [f"0\t{time}\t0\t{output}\t0\n" for output, time in times_ms.items()]
+    (tmp_path / ".ninja_log").write_text("# ninja log v5\n" + "".join(lines))
+
+    steps = bench_build.read_steps(tmp_path)
+
+    assert bench_build.schedule(steps, 1) == 1 + 4 + 8 + 2
+    assert bench_build.schedule(steps, 8) == 1 + 8 + 2
+
+
 def test_the_simpy_model_delivers_every_reading_after_its_three_stages():
     pytest.importorskip("simpy")
     count, p95 = subprocess.run(

@@ -46,7 +46,11 @@ def prefix(tmp_path_factory):
 
 def check_program(program, folder, user=()):
     (folder / "platform.py").touch()  # a user's file must not replace Python's module
-    assert run(*user, program, "--version", cwd=folder) == f"iot-ledger {VERSION}\n"
+    version = run(*user, program, "--version", cwd=folder)
+    assert version.split()[:2] == ["iot-ledger", VERSION]
+    assert version == run(*user, DRIVER, "--version", cwd=folder)
+    for command in (["help"], ["help", "run"]):
+        assert run(*user, program, *command, cwd=folder) == run(DRIVER, *command, cwd=folder)
     assert "key verification" in run(*user, program, "run", "quickstart", cwd=folder)
     assert "transfer" in run(*user, program, "run", "fabric-quickstart", cwd=folder)
     assert (folder / "results" / "fabric-quickstart" / "report.html").is_file()

@@ -9,9 +9,11 @@ import tempfile
 from pathlib import Path
 from typing import Any
 
+from .._base.machine import count_cores
 from .._base.places import DRIVER
 from .bench_commands import HEAD, ROOT, compare, to_cells
 from .bench_goals import Goal, in_turn, publish
+from .build_schedule import read_steps, schedule
 from .stopwatch import time_command
 
 SCENARIO = "fabric-quickstart"
@@ -23,6 +25,13 @@ METHOD = (
     "starting with an empty compiler\n"
     "  cache. The figures are the first run's minus the second's, measured once.\n"
     "- The reference is the release in the folder that --baseline names."
+)
+UNITS_LIMIT = 1 / 3  # of the time on eight cores to that on two
+UNITS_METHOD = (
+    "Method\n"
+    "- What `run quickstart` needs is compiled without a cache, once with each size of unit.\n"
+    "- The times are computed from the measured time of each step, by list scheduling. They assume "
+    "that cores do not slow\n  each other down."
 )
 
 
@@ -60,3 +69,34 @@ def measure(release: Path) -> dict[str, Any]:
         first = time_command([driver, "run", SCENARIO, "--out", folder / "first"], variables)
         second = time_command([driver, "run", SCENARIO, "--out", folder / "second"], variables)
     return {"release": str(release), **{cost: first[cost] - second[cost] for cost in COSTS}}
+
+
+def run_units(out: Path) -> None:
+    """Measures both sizes of unit, prints the table and writes units.json and units.md."""
+    out.mkdir(parents=True, exist_ok=True)
+    large, small = in_turn([False, True], measure_units)
+    cells = [
+        [str(cores), f"{seconds:.0f} s", f"{small['wall_s'][cores]:.0f} s"]
+        for cores, seconds in large["wall_s"].items()
+    ]
+    ratio = small["wall_s"][8] / large["wall_s"][2]
+    goal = Goal("small units on eight cores to large ones on two; at most", ratio, UNITS_LIMIT)
+    head = ("cores", "large units", "small units")
+    publish(out / "units", [large, small], [], head, cells, [goal], UNITS_METHOD)
+
+
+def measure_units(are_small: bool) -> dict[str, Any]:
+    """Return the time of each step of the quickstart's build, and of all on some cores [s].
+
+    @throws BenchError
+    """
+    with tempfile.TemporaryDirectory(prefix="iot-ledger-") as build:
+        option = f"-DIOT_LEDGER_SMALL_UNITS={are_small}"
+        time_command(["cmake", "-G", "Ninja", "-S", ROOT, "-B", build, option])
+        ninja = ["ninja", "-C", build, f"-j{count_cores()}", "runtime", "component-mqtt"]
+        time_command(ninja, {"CCACHE_DIR": f"{build}/cache"})
+        steps = read_steps(Path(build))
+    return {
+        "steps_s": {step.output: step.seconds for step in steps},
+        "wall_s": {cores: schedule(steps, cores) for cores in (2, 4, 8, 16)},
+    }

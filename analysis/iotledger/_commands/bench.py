@@ -11,12 +11,15 @@ from pathlib import Path
 
 from .._base import places
 from .arguments import Commands, to_count, to_path
-from .errors import DONE, FAILED, NOT_INSTALLED, BadInput, one_line
+from .errors import DONE, FAILED, NOT_INSTALLED, BadInput, one_line, require_linux
 
 
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
-    bench = commands.add_parser("bench", help="benchmark the simulator's run time and memory use")
+    bench = commands.add_parser(
+        "bench",
+        description="Benchmark the simulator's run time and memory use.",
+    )
     bench.add_argument(
         "what",
         nargs="?",
@@ -32,6 +35,7 @@ def add_parser(commands: Commands) -> None:
             "explore",
             "commands",
             "build",
+            "units",
             "peers",
             "growth",
             "all",
@@ -42,10 +46,12 @@ def add_parser(commands: Commands) -> None:
         "programs in Python, compared with C++; chaincode: a call of a real chaincode; bft: BFT "
         "ordering, compared with Raft; explore: a fault schedule, compared with a whole run; "
         "commands: whole commands, compared with a model in SimPy, "
-        "which this benchmark installs; build: the compile time of a first run; peers: the "
+        "which this benchmark installs; build: the compile time of a first run; units: the same "
+        "for 2 to 16 cores, computed from the times of the compilation units; peers: the "
         "benchmark 'commands', and a comparison with the simulator SimGrid, which this benchmark "
         "installs; growth: 'check' and 'run' with ten times as many nodes, links, faults and so "
-        "on; all (the default): every benchmark except 'commands', 'build', 'peers' and 'growth'",
+        "on; all (the default): every benchmark except 'commands', 'build', 'units', 'peers' and "
+        "'growth'",
     )
     bench.add_argument(
         "--repetitions",
@@ -97,6 +103,7 @@ def execute(options: argparse.Namespace) -> int:
     )
     from .._bench.bench_goals import BenchError
 
+    require_linux("bench")  # /proc
     if not places.DRIVER.is_file():
         raise BadInput(f"bench: {NOT_INSTALLED}")
     baseline = options.baseline.absolute() if options.baseline else None
@@ -128,6 +135,8 @@ def execute(options: argparse.Namespace) -> int:
             bench_commands.run(options.out, options.repetitions, baseline)
         elif options.what == "build":
             bench_build.run(options.out, baseline)
+        elif options.what == "units":
+            bench_build.run_units(options.out)
         elif options.what == "peers":
             bench_peers.run(options.out, options.repetitions, baseline=baseline)
         elif options.what == "growth":

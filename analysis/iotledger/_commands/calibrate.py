@@ -15,15 +15,15 @@ from .._base.files import replacing
 from . import calibrate_fabric
 from .arguments import Commands, to_count, to_path
 from .common import simulator
-from .errors import DONE, FAILED, BadInput, one_line
+from .errors import DONE, FAILED, BadInput, one_line, require_linux
 
 
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     calibrate = commands.add_parser(
         "calibrate",
-        help="write a profile for scenarios: measure the CPU times of OpenSSL or of an "
-        "MQTT broker on this machine, or fit Fabric's costs to a real network",
+        description="Write a profile for scenarios: measure the CPU times of OpenSSL or of an "
+        "MQTT broker on this machine, or fit Fabric's costs to a real network.",
     )
     calibrate.add_argument(
         "-o",
@@ -100,6 +100,8 @@ def execute(options: argparse.Namespace) -> int:
             raise BadInput(f"--{flag}: expected {expected} with it")
     if options.fabric:
         return calibrate_fabric.execute(options)
+    if options.broker:
+        require_linux("calibrate --broker")  # epoll and /proc
     kind = options.broker or "profile"
     output = options.output or Path(f"{kind}-{platform.node() or 'host'}.yaml")
     if output.is_dir() or not output.parent.is_dir():

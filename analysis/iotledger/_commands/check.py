@@ -6,11 +6,11 @@
 from __future__ import annotations
 
 import argparse
-import os
 import sys
 from functools import partial
 from typing import Any
 
+from .._base.machine import count_cores
 from . import caliper_options
 from .arguments import Commands, add_scenario
 from .common import read_scenario, simulator
@@ -23,8 +23,8 @@ def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     command = commands.add_parser(
         "check",
-        help="report a scenario's errors and warnings, and describe what the scenario would "
-        "simulate",
+        description="Report a scenario's errors and warnings, and describe what the scenario "
+        "would simulate.",
         epilog="This command simulates nothing, but it imports the scenario's Python plug-ins. "
         "Exit code: 0 no errors, though there may be warnings; 2 errors.",
     )
@@ -58,7 +58,7 @@ def execute(options: argparse.Namespace) -> int:
         print(summary)
         return BAD_INPUT
     print(f"{options.scenario or options.benchmark}: {counts}.")
-    _describe(found.scenario, found.points, options.jobs or len(os.sched_getaffinity(0)))
+    _describe(found.scenario, found.points, options.jobs or count_cores())
     return DONE
 
 

@@ -13,6 +13,7 @@ import os
 import sys
 from typing import Any, Callable, Sequence
 
+from .._base import machine
 from . import caliper_options
 from .errors import FAILED, BadInput, one_line
 
@@ -84,10 +85,11 @@ def simulator() -> Any:
 
 
 def _not_built(error: ImportError) -> SystemExit:
-    print(
-        f"iot-ledger: the simulator is not built ({one_line(error)}); run ./iot-ledger build",
-        file=sys.stderr,
-    )
+    error = machine.explain_import_error(error)
+    reason = one_line(error)
+    if not isinstance(error, machine.WrongPython):
+        reason = f"the simulator is not built ({reason}); run ./iot-ledger build"
+    print(f"iot-ledger: {reason}", file=sys.stderr)
     return SystemExit(FAILED)
 
 

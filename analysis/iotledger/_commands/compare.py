@@ -18,8 +18,8 @@ def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     compare = commands.add_parser(
         "compare",
-        help="compare two results, or a result with a Caliper report or a peer's "
-        "log of a real network",
+        description="Compare two results, or a result with a Caliper report or a peer's log of a "
+        "real network.",
     )
     compare.add_argument("a", metavar="A", type=to_path, help="folder of the baseline result")
     compare.add_argument(

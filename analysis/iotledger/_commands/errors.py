@@ -25,6 +25,12 @@ class BadInput(Exception):
     """What the user has to put right, in one line."""
 
 
+def require_linux(feature: str) -> None:
+    """Raises BadInput on any other system."""
+    if sys.platform != "linux":
+        raise BadInput(f"{feature}: this needs Linux; doc/install.rst shows how to use a container")
+
+
 def one_line(error: BaseException) -> str:
     """The text of an error, without line breaks."""
     if isinstance(error, OSError) and error.strerror:

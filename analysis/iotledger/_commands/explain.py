@@ -14,7 +14,8 @@ from .errors import DONE, BadInput
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     command = commands.add_parser(
-        "explain", help="describe a key, fault type, table, column, event or quantity"
+        "explain",
+        description="Describe a key, fault type, table, column, event or quantity.",
     )
     command.add_argument(
         "name",

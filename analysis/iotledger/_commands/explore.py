@@ -22,8 +22,8 @@ def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     explore = commands.add_parser(
         "explore",
-        help="search for faults that break the scenario's check or requirement, and shrink each "
-        "failure to a scenario that replays it",
+        description="Search for faults that break the scenario's check or requirement, and shrink "
+        "each failure to a scenario that replays it.",
         epilog="Exit code: 0 no failure was found; 1 a failure was found, or the search was "
         "interrupted; 2 bad usage or bad input.",
     )

@@ -21,8 +21,8 @@ def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     find = commands.add_parser(
         "find",
-        help="search for the maximum or minimum value of a scenario key at which the results meet "
-        "a condition, and name the bottleneck",
+        description="Search for the maximum or minimum value of a scenario key at which the "
+        "results meet a condition, and name the bottleneck.",
         epilog="Exit code: 0 at least one value meets the condition; 1 no value meets it, or a run "
         "failed; 2 bad usage or bad input.",
     )

@@ -14,7 +14,10 @@ from .errors import DONE, FAULTS, BadInput, one_line
 
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
-    command = commands.add_parser("init", help="write a short commented scenario to start from")
+    command = commands.add_parser(
+        "init",
+        description="Write a short commented scenario to start from.",
+    )
     command.add_argument(
         "name",
         metavar="NAME",

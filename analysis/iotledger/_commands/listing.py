@@ -6,8 +6,8 @@
 from __future__ import annotations
 
 import argparse
-import os
 
+from .._base.machine import count_cores
 from .arguments import Commands
 from .errors import DONE
 
@@ -15,7 +15,8 @@ from .errors import DONE
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     command = commands.add_parser(
-        "list", help="list the shipped scenarios with their questions and run times"
+        "list",
+        description="List the shipped scenarios with their questions and run times.",
     )
     command.add_argument(
         "word",
@@ -32,7 +33,7 @@ def execute(options: argparse.Namespace) -> int:
     from .._base.text import noun, print_table
     from .._writing import shipped
 
-    cores = len(os.sched_getaffinity(0))
+    cores = count_cores()
     rows = []
     for name, question, effort in shipped.scenarios():
         if options.word.lower() in f"{name} {question}".lower():

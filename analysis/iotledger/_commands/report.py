@@ -16,8 +16,8 @@ def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     report = commands.add_parser(
         "report",
-        help="rebuild the summary, report and plots; for a running or "
-        "interrupted sweep, use the finished runs; also for the results of iot-ledger-run",
+        description="Rebuild the summary, report and plots; for a running or interrupted sweep, "
+        "use the finished runs; also for the results of iot-ledger-run.",
     )
     report.add_argument("folder", metavar="DIR", type=to_path)
     add_all(report)

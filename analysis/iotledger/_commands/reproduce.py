@@ -19,7 +19,8 @@ from .errors import DONE, FAILED, NOT_INSTALLED, BadInput, tell_failures, unwrit
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     reproduce = commands.add_parser(
-        "reproduce", help="compare the simulator with published and measured results"
+        "reproduce",
+        description="Compare the simulator with published and measured results.",
     )
     reproduce.add_argument(
         "what",

@@ -33,7 +33,7 @@ def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     run = commands.add_parser(
         "run",
-        help="run a scenario; with a parameter sweep, run every combination of values",
+        description="Run a scenario; with a parameter sweep, run every combination of values.",
         epilog="Exit code: 0 success; 1 the required condition (--require, or the scenario's key "
         "'require') is not met, the scenario's check fails, a run failed, or not a single "
         "operation succeeded; 2 bad usage or bad input.",

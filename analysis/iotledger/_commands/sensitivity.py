@@ -21,8 +21,8 @@ def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     command = commands.add_parser(
         "sensitivity",
-        help="vary each uncertain cost and each main setting in turn, and show which of them "
-        "change the scenario's answer",
+        description="Vary each uncertain cost and each main setting in turn, and show which of "
+        "them change the scenario's answer.",
         epilog="Exit code: 0 success, also if some variants were refused or failed; 1 a run of the "
         "unmodified scenario failed; 2 bad usage or bad input.",
     )

@@ -14,14 +14,15 @@ from typing import Any
 from .._base.blame import is_blamed
 from .arguments import Commands, add_pcap, add_scenario, to_path
 from .common import Printer, add_all, load_scenario, simulator
-from .errors import DONE, FAILED, BadInput, one_line, refuse, unwritable, warn
+from .errors import DONE, FAILED, BadInput, one_line, refuse, require_linux, unwritable, warn
 
 
 def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     serve = commands.add_parser(
         "serve",
-        help="run a scenario in real time, with ports for real MQTT clients and Fabric SDKs",
+        description="Run a scenario in real time, with ports for real MQTT clients and Fabric "
+        "SDKs.",
         epilog="By default, the command opens the standard port for MQTT, for a Fabric peer, or "
         "both, depending on the scenario. Ctrl-C ends the run and writes its results. Exit code: 0 "
         "success; 1 the run failed, or does not meet the scenario's requirement; 2 bad usage or "
@@ -92,6 +93,7 @@ def add_parser(commands: Commands) -> None:
 
 def execute(options: argparse.Namespace) -> int:
     """Executes the command. @return the exit code"""
+    require_linux("serve")  # epoll
     core = simulator()
     from .._base.traces import Traces
     from .._serve import serve

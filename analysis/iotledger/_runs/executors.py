@@ -7,13 +7,14 @@ from __future__ import annotations
 
 import contextlib
 import logging
-import os
 import re
 from concurrent.futures import ThreadPoolExecutor
 from functools import cache
 from itertools import pairwise
 from pathlib import Path
 from typing import Any, Iterator, Sequence
+
+from .._base.machine import count_cores
 
 MPI = "mpi"
 DASK = re.compile(r"dask://([^/:]+:\d+)")
@@ -27,7 +28,7 @@ class ExecutorError(ValueError):
 
 def default_jobs() -> int:
     """@return how many processor cores this process may use."""
-    return len(os.sched_getaffinity(0))
+    return count_cores()
 
 
 @contextlib.contextmanager

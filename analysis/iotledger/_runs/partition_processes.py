@@ -18,6 +18,7 @@ from typing import Any, Mapping, NamedTuple, NoReturn
 
 from .. import _core
 from .._base.interrupts import end_with_parent, how_ended
+from .._base.machine import count_cores
 from .._store import manifest
 
 
@@ -66,7 +67,7 @@ class Processes:
         self._steps: dict[int, deque[Step]] = {partition: deque() for partition in folders}
         self._statistics: dict[int, dict[str, Any]] = {}
         self._poll = select.poll()
-        spares_cores = cores < len(os.sched_getaffinity(0))
+        spares_cores = cores < count_cores()
         task = _Task(scenario, run, self.board, reports_steps, spares_cores, os.getpid())
         for partition, folder in folders.items():
             self._pipes[partition], child_end = Pipe(duplex=False)

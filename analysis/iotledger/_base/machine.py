@@ -1,0 +1,42 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""What the program needs of the machine and of the Python that run it."""
+
+from __future__ import annotations
+
+import os
+import shlex
+import sys
+
+from . import places
+
+SYSTEM_PYTHON = "/usr/bin/python3"  # for which the script ./iot-ledger compiles and installs
+
+
+class WrongPython(ImportError):
+    """The package was imported by another Python than the one that it was built for."""
+
+
+def count_cores() -> int:
+    """Return the number of processor cores that this process may use."""
+    if sys.platform == "linux":
+        return len(os.sched_getaffinity(0))
+    return os.cpu_count() or 1
+
+
+def explain_import_error(error: ImportError) -> ImportError:
+    """Return an error that names the right Python if another one is running, or else `error`."""
+    if isinstance(error, WrongPython) or not os.path.exists(SYSTEM_PYTHON):
+        return error
+    is_virtual = sys.prefix != sys.base_prefix
+    is_system = os.path.realpath(sys.executable) == os.path.realpath(SYSTEM_PYTHON)
+    is_installed_here = places.PACKAGE.is_relative_to(sys.prefix)  # by pip or conda
+    if is_installed_here or (is_system and not is_virtual):
+        return error
+    version = f"{sys.version_info.major}.{sys.version_info.minor}"
+    return WrongPython(
+        f"iot-ledger is built for the system's Python, but this is {sys.executable}, "
+        f"version {version} ({error}). Start your script with: "
+        f"PYTHONPATH={shlex.quote(str(places.PACKAGE.parent))} {SYSTEM_PYTHON}"
+    )

@@ -1,0 +1,143 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The Dockerfile and the README's commands work in a minimal Debian that debootstrap makes.
+
+Both get the latest commit, and a copy of this machine's compiler cache. ccache uses an entry only
+if the compiler and all headers are the same, so a missing package still shows.
+"""
+
+import json
+import re
+import shlex
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+ROOT = Path(__file__).resolve().parents[2]
+IMAGE = "debian:12-slim"
+SUITE = "bookworm"
+# The mounts exist only in the namespace of one command, so deleting a system cannot reach them.
+ENTER = """
+mount --bind "$0" "$0" && mount -t proc proc "$0/proc" && mount --rbind /dev "$0/dev" &&
+mount --rbind /sys "$0/sys" && chroot "$0" "$@"
+exit $?
+"""
+
+
+def execute(system, script, variables=()):
+    """Run a script as the root of a system, and return what it printed."""
+    environment = ["PATH=/usr/local/bin:/usr/sbin:/usr/bin", "HOME=/root", *variables]
+    namespace = ["unshare", "--mount", "--pid", "--kill-child", "bash", "-c", ENTER, system]
+    done = subprocess.run(
+        [*namespace, "/usr/bin/env", "-i", *environment, "sh", "-ec", script],
+        stdin=subprocess.DEVNULL,
+        stdout=subprocess.PIPE,
+        stderr=subprocess.STDOUT,
+        text=True,
+    )
+    assert done.returncode == 0, f"{script}\n{done.stdout[-50_000:]}"
+    return done.stdout
+
+
+def copy_compiler_cache(home):
+    cache = Path(subprocess.check_output(["ccache", "--get-config=cache_dir"], text=True).strip())
+    if cache.is_dir():
+        shutil.copytree(cache, home / ".cache" / "ccache", ignore=shutil.ignore_patterns("*tmp*"))
+
+
+def clone(folder):
+    subprocess.run(["git", "clone", "--quiet", "--no-hardlinks", ROOT, folder], check=True)
+
+
+@pytest.fixture(scope="module")
+def minimal_debian(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("debian")
+    subprocess.run([sys.executable, ROOT / "tools" / "deb_src.py", folder], check=True)
+    mirror = re.search(r"URIs: (\S+)", (folder / "1.sources").read_text())[1]
+    system = folder / "system"
+    subprocess.run(["debootstrap", "--variant=minbase", SUITE, system, mirror], check=True)
+    # As in Debian's image: no package lists, no services, and no waiting for the disk.
+    shutil.copy("/etc/hosts", system / "etc")
+    execute(
+        system,
+        """rm -r /var/lib/apt/lists/*
+        printf '#!/bin/sh\\nexit 101\\n' >/usr/sbin/policy-rc.d
+        chmod +x /usr/sbin/policy-rc.d
+        echo force-unsafe-io >/etc/dpkg/dpkg.cfg.d/unsafe-io""",
+    )
+    # This machine's own sources of Debian, which include the security updates.
+    for name in ("sources.list", "sources.list.d/debian.sources"):
+        if Path("/etc/apt", name).is_file():
+            (system / "etc/apt/sources.list").write_text("")
+            shutil.copy(Path("/etc/apt", name), system / "etc/apt" / name)
+    yield system
+    shutil.rmtree(folder)
+
+
+@pytest.fixture
+def system(minimal_debian, tmp_path):
+    subprocess.run(["cp", "--archive", minimal_debian, tmp_path / "system"], check=True)
+    yield tmp_path / "system"
+    shutil.rmtree(tmp_path / "system")
+
+
+def test_the_commands_of_the_readme_work_for_a_user_with_sudo(system):
+    execute(
+        system,
+        """apt-get update
+        apt-get install --yes --no-install-recommends sudo
+        useradd --create-home --shell /bin/bash user
+        echo 'user ALL=(ALL) NOPASSWD: ALL' >/etc/sudoers.d/user""",
+    )
+    clone(system / "home/user/iot-ledger")
+    copy_compiler_cache(system / "home/user")
+    execute(system, "chown --recursive user: /home/user")
+    commands = re.findall(r"(?m)^\$ (.+)$", (ROOT / "README.md").read_text())
+
+    def execute_as_user(command):
+        printed = execute(
+            system, f"su --login user -c {shlex.quote(f'cd iot-ledger && {command}')}"
+        )
+        print(f"$ {command}\n{printed}")
+        return printed
+
+    first = execute_as_user(commands[0])
+    assert "report.html" in first
+    assert first.count("iot-ledger: compiling") == 1
+    assert not re.search("Unpacking|Building CXX", first)
+    assert re.search(r"\n[1-9]\d* passed, 0 failed\n$", execute_as_user(commands[1]))
+
+
+def test_the_steps_of_the_dockerfile_give_a_program_that_any_user_can_run(system):
+    copy_compiler_cache(system / "root")
+    variables = []
+    folder = "/"
+    for step in re.findall(r"(?m)^[^#\n].*", (ROOT / "Dockerfile").read_text()):
+        instruction, argument = step.split(maxsplit=1)
+        if instruction == "FROM":
+            assert argument == IMAGE
+        elif instruction == "RUN":
+            execute(system, f"cd {folder}; {argument}", variables)
+        elif instruction == "COPY" and argument.startswith(". /"):
+            clone(system / argument.removeprefix(". /"))
+        elif instruction == "ENV":
+            variables.append(argument)
+        elif instruction == "WORKDIR":
+            folder = argument
+            execute(system, f"mkdir -p {folder}")
+        elif instruction == "ENTRYPOINT":
+            program = shlex.join(json.loads(argument))
+        else:
+            pytest.fail(f"this test cannot execute: {step}")
+
+    # As `docker run --user 1234:1234 --volume …` does.
+    execute(system, f"chown 1234:1234 {folder}")
+    run = f"cd {folder}; setpriv --reuid=1234 --regid=1234 --clear-groups {program}"
+    assert re.search(r"\(commit [0-9a-f]+\)", execute(system, f"{run} --version", variables))
+    for name in ("quickstart", "fabric-quickstart"):
+        execute(system, f"{run} run {name}", variables)
+        assert (system / folder.lstrip("/") / "results" / name / "report.html").is_file()

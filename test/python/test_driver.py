@@ -1,0 +1,267 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The script ./iot-ledger on a machine where nothing is built yet, and on other systems."""
+
+import os
+import pty
+import re
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+import iotledger as il
+from iotledger import cli
+from iotledger._base import machine
+from iotledger._base.points import expand
+
+ROOT = Path(__file__).resolve().parents[2]
+COMMANDS = sorted(cli.make_parser().parse_args(["help"]).parsers)
+
+
+def write_program(path, script):
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_text(f"#!/bin/bash\n{script}\n")
+    path.chmod(0o755)
+
+
+class Checkout:
+    """A copy of the driver, with stand-ins for apt, CMake and ninja that note their calls."""
+
+    def __init__(self, folder):
+        self.folder = folder
+        self.calls = folder / "calls"
+        self.calls.touch()
+        shutil.copy(ROOT / "iot-ledger", folder)
+        for name in ("CITATION.cff", "analysis", "scenarios", "tools"):
+            (folder / name).symlink_to(ROOT / name)
+        for name in ("apt-get", "cmake", "ninja"):
+            self.replace(name, f'echo {name} "$@" >>calls')
+        self.replace("sudo", 'env "$@"')
+
+    def replace(self, name, script):
+        write_program(self.folder / "bin" / name, script)
+
+    def offer(self, ns3, python):
+        """Make it a system that has this Python, and none of the other packages."""
+        self.replace("dpkg-query", "exit 1")
+        self.replace("apt-cache", f"echo '  Candidate: {ns3}'")
+        self.replace("python", f"echo Python {python}")
+        driver = self.folder / "iot-ledger"
+        driver.write_text(driver.read_text().replace("=/usr/bin/python3", "=bin/python"))
+
+    def run(self, *arguments, first_on_path="", **variables):
+        path = f"{first_on_path}{self.folder}/bin:{os.environ['PATH']}"
+        return subprocess.run(
+            ["./iot-ledger", *arguments],
+            cwd=self.folder,
+            env={**os.environ, "PATH": path, **variables},
+            capture_output=True,
+            text=True,
+        )
+
+
+@pytest.fixture
+def checkout(tmp_path):
+    return Checkout(tmp_path)
+
+
+def test_the_script_and_the_package_have_one_help_that_lists_every_command(checkout):
+    text = checkout.run("help").stdout
+
+    assert text == checkout.run("--help").stdout == cli.make_parser().format_help()
+    assert sorted([*re.findall(r"(?m)^  (\w+)", text), "help"]) == COMMANDS
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("command", COMMANDS)
+def test_the_help_of_a_command_installs_and_compiles_nothing(checkout, command):
+    done = checkout.run(command, "--help")
+
+    assert (done.returncode, done.stderr) == (0, "")
+    assert re.match(rf"usage: (\./)?iot-ledger {command}\b.*?\n\n[A-Z]", done.stdout, re.DOTALL)
+    assert checkout.run("help", command).stdout == done.stdout
+    assert checkout.calls.read_text() == ""
+
+
+def test_the_version_is_the_latest_of_the_change_log_and_has_the_commit(capsys):
+    printed = subprocess.check_output([ROOT / "iot-ledger", "--version"], text=True)
+    with pytest.raises(SystemExit):
+        cli.make_parser().parse_args(["--version"])
+    latest = re.search(r"(?m)^## (\d\S+)", (ROOT / "CHANGELOG.md").read_text())[1]
+
+    assert printed == capsys.readouterr().out
+    assert printed.split()[1] == il.__version__ == latest
+    if (ROOT / ".git").exists():
+        commit = subprocess.check_output(["git", "rev-parse", "HEAD"], cwd=ROOT, text=True)
+        assert commit[:8] in printed
+
+
+@pytest.mark.parametrize("command", ["run quickstart", "test", "install", "package", "docs"])
+@pytest.mark.parametrize(
+    "ns3, python, reason",
+    [
+        ("3.35+dfsg-1ubuntu1", "3.10.12", "Python 3.11 or later .* 3.10.12"),
+        ("3.35+dfsg-1ubuntu1", "3.11.2", "ns-3 3.37 or later .* 3.35"),
+        ("(none)", "3.13.5", "ns-3 3.37 or later .* none"),
+    ],
+)
+def test_an_old_system_is_refused_before_anything_is_installed(
+    checkout, command, ns3, python, reason
+):
+    checkout.offer(ns3, python)
+
+    done = checkout.run(*command.split())
+
+    assert done.returncode == 1
+    assert re.match(f"iot-ledger: {reason}", done.stderr)
+    assert done.stderr.count("docker build") == 1
+    assert not re.search("install|cmake", checkout.calls.read_text())
+
+
+def test_macos_gets_the_command_that_works_there(checkout):
+    checkout.replace("uname", "echo Darwin")
+
+    assert re.search("(?s)needs Linux.*docker run", checkout.run("run", "quickstart").stderr)
+
+
+def test_a_newer_system_installs_its_packages_and_builds_in_one_pass(checkout):
+    checkout.offer("3.41-1.1build1", "3.12.3")
+
+    assert checkout.run("run", "quickstart").returncode == 0
+
+    calls = checkout.calls.read_text()
+    assert re.search("apt-get .* install .* libns3-dev", calls)
+    assert re.findall(r"ninja .* -j \d+ (.*)", calls) == ["runtime component-mqtt"]
+
+
+@pytest.mark.parametrize("program", ["apt-get", "ninja"])
+@pytest.mark.parametrize("code", [0, 1])
+def test_the_output_of_apt_and_ninja_shows_only_if_they_fail(checkout, program, code):
+    checkout.offer("3.37-2", "3.11.2")
+    checkout.replace(program, f'[[ $* != *update ]] || exit 0; echo "details" >&2; exit {code}')
+
+    done = checkout.run("build")
+
+    assert (done.returncode, done.stderr.count("details")) == (code, code)
+
+
+def test_a_terminal_gets_one_progress_line():
+    terminal, other_end = pty.openpty()
+    lines = ["pmstatus:libc6:amd64:42.8571:Unpacking", "details", "[2/9] Building"]
+    script = 'source tools/progress.sh; with_progress work printf "%s\\n" "$@"'
+    subprocess.run(["bash", "-c", script + "; echo >&2", "-", *lines], cwd=ROOT, stderr=other_end)
+    with open(terminal, "rb") as screen, open(other_end):
+        states = screen.readline().decode().split("\r\x1b[K")
+
+    assert states[1:] == [
+        "iot-ledger: work: 42 % installed",
+        "iot-ledger: work: step 2 of 9",
+        "\r\n",
+    ]
+
+
+@pytest.mark.long
+def test_the_guessed_components_are_those_that_the_simulator_needs():
+    cmake = (ROOT / "cmake" / "components.cmake").read_text()
+    links = re.findall(r"(?m)^ *iot_ledger_add_component\((.*)\)", cmake)
+    script = 'root=.; source tools/build.sh; guess_components "$1"'
+    wrong = {}
+    for path in (ROOT / "scenarios").glob("*.yaml"):
+        printed = subprocess.check_output(
+            ["bash", "-c", script, "-", path.stem], cwd=ROOT, text=True
+        )
+        guessed = set(printed.replace("component-", "").split())
+        for link in reversed(links):
+            if link.split()[0] in guessed:
+                guessed.update(link.split())
+        needed = {"base"}
+        for point in expand(il.Scenario.load(path).core):
+            needed.update(point.components)
+        if guessed != needed:
+            wrong[path.stem] = (guessed - needed, needed - guessed)
+
+    assert wrong == {}
+
+
+def test_the_programs_and_flags_of_conda_do_not_reach_the_build(checkout, tmp_path):
+    conda = tmp_path / "conda"
+    write_program(conda / "bin" / "cmake", "exit 1")
+    (conda / "conda-meta").mkdir()
+    checkout.offer("3.37-2", "3.11.2")
+    checkout.replace("cmake", 'echo "cmake with [$CXX] [$LDFLAGS] [$CXXFLAGS]" >>calls')
+    variables = {
+        "CXX": "x86_64-conda-linux-gnu-c++",
+        "LDFLAGS": f"-L{conda}/lib",
+        "CXXFLAGS": "-g1",
+    }
+
+    checkout.run("build", first_on_path=f"{conda}/bin:", **variables)
+
+    assert "cmake with [] [] [-g1]" in checkout.calls.read_text()
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("is_named", [False, True])
+def test_cmake_takes_the_libraries_of_conda_only_if_it_is_told_to(tmp_path, is_named):
+    conda = tmp_path / "conda"
+    for folder in ("bin", "conda-meta", "lib/cmake/protobuf"):
+        (conda / folder).mkdir(parents=True)
+    (conda / "lib/cmake/protobuf/protobuf-config.cmake").write_text("message(FATAL_ERROR leaked)")
+    options = [f"-DCMAKE_PREFIX_PATH={conda}"] if is_named else []
+
+    done = subprocess.run(
+        ["cmake", "-G", "Ninja", "-S", ROOT, "-B", tmp_path / "build", *options],
+        env={**os.environ, "PATH": f"{conda}/bin:{os.environ['PATH']}", "CONDA_PREFIX": conda},
+        capture_output=True,
+        text=True,
+    )
+
+    assert ("leaked" in done.stderr, done.returncode != 0) == (is_named, is_named)
+
+
+@pytest.mark.parametrize(
+    "difference",
+    [
+        "sys.version_info = collections.namedtuple('Version', 'major minor')(3, 10)",
+        "sys.modules['iotledger._core'] = None",
+        "sys.modules['numpy'] = sys.modules['pandas'] = sys.modules['yaml'] = None",
+    ],
+    ids=["too old", "another version", "without libraries"],
+)
+def test_the_wrong_python_is_told_the_right_one(difference):
+    script = (
+        f"import collections, sys; sys.executable = '/opt/python'; {difference}\n"
+        "import iotledger as il; il.run({'keyVerification': {}}).operations"
+    )
+
+    done = subprocess.run([sys.executable, "-c", script], capture_output=True, text=True)
+
+    assert done.stderr.endswith(" /usr/bin/python3\n")
+    assert "ImportError:" not in done.stderr
+
+
+@pytest.mark.parametrize("command", ["serve quickstart", "calibrate --broker mosquitto", "bench"])
+def test_a_command_that_needs_linux_says_so(monkeypatch, command):
+    options = cli.make_parser().parse_args(command.split())
+    monkeypatch.setattr(sys, "platform", "darwin")
+    monkeypatch.delattr(os, "sched_getaffinity")
+
+    assert machine.count_cores() == os.cpu_count()
+    with pytest.raises(cli.BadInput, match="needs Linux"):
+        options.command(options)
+
+
+def test_the_git_settings_of_windows_leave_the_line_ends_alone(tmp_path):
+    names = [".gitattributes", "iot-ledger", "CITATION.cff"]
+    git = ["git", "-C", tmp_path, "-c", "core.autocrlf=true", "-c", "core.eol=crlf"]
+    for name in names:
+        shutil.copy(ROOT / name, tmp_path)
+    for command in ("init", "add .", "checkout-index --all --prefix=clone/"):
+        subprocess.run([*git, *command.split()], check=True, capture_output=True)
+
+    for name in names:
+        assert (tmp_path / "clone" / name).read_bytes() == (ROOT / name).read_bytes()

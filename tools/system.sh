@@ -1,0 +1,150 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+
+# Checks the machine and installs Debian packages, for the driver (which sets root, python and die).
+# The bash 3 of macOS must be able to read this file.
+# shellcheck shell=bash disable=SC2154,SC2034
+
+# shellcheck source=tools/progress.sh
+source "$root/tools/progress.sh"
+
+oldest_ns3=3.37
+oldest_python=3.11
+
+# The CMake targets of libns3-dev name files of ns3 and of the GSL, SQLite, libxml2 and Python packages
+# without depending on them.
+packages=(
+    ca-certificates g++ cmake ninja-build ccache
+    libns3-dev ns3 libgsl-dev libsqlite3-dev libxml2-dev
+    libssl-dev libprotobuf-dev protobuf-compiler libnghttp2-dev libpcre2-dev pkg-config
+    libyaml-cpp-dev nlohmann-json3-dev libboost-dev libjemalloc2
+    pybind11-dev python3-dev libgtest-dev
+    python3 python3-numpy python3-pandas python3-matplotlib python3-pil
+    python3-jinja2 python3-yaml python3-rich python3-cloudpickle python3-pytest
+)
+
+# What a sweep on several machines needs: `run --executor`.
+dask_packages=(python3-distributed)
+mpi_packages=(python3-mpi4py openmpi-bin)
+
+refuse_system() { # refuse_system REASON
+    die 1 "$1. Nothing was installed. Use a container:
+  docker build --tag iot-ledger $(printf %q "$root")
+  docker run --rm --user \"\$(id -u):\$(id -g)\" --volume \"\$PWD:/work\" iot-ledger run quickstart
+doc/install.rst has the other ways: conda, and your own ns-3 source tree."
+}
+
+require_version() { # require_version NAME OLDEST FOUND
+    [[ $(printf '%s\n' "$2" "$3" | sort -V | sed -n 1p) == "$2" ]] ||
+        refuse_system "$1 $2 or later is needed, but this system offers ${3:-none}"
+}
+
+has_apt() {
+    command -v apt-get >/dev/null && command -v dpkg-query >/dev/null
+}
+
+run_apt() { # run_apt ARGUMENT...
+    local apt=(apt-get -qq -o DPkg::Lock::Timeout=300 -o Dpkg::Use-Pty=0 "$@")
+    if [[ $EUID -eq 0 ]]; then
+        DEBIAN_FRONTEND=noninteractive "${apt[@]}" </dev/null
+    else
+        sudo DEBIAN_FRONTEND=noninteractive "${apt[@]}" </dev/null
+    fi
+}
+
+can_install() {
+    [[ $EUID -eq 0 ]] || command -v sudo >/dev/null
+}
+
+# A stale or unreachable secondary source must not stop what the others can install.
+update_package_lists() {
+    run_apt update >&2 || echo "iot-ledger: apt-get update failed, trying to install all the same" >&2
+}
+
+# Prints the upstream version that apt has installed or would install; nothing if it knows none.
+find_offered_version() { # find_offered_version PACKAGE
+    LC_ALL=C apt-cache policy "$1" | sed -En 's/^ *Candidate: ([0-9]+:)?([0-9]+(\.[0-9]+)*).*/\2/p'
+}
+
+require_package() { # require_package NAME OLDEST PACKAGE
+    local version
+    version=$(find_offered_version "$3")
+    if [[ -z $version ]]; then # a new container has no package lists
+        can_install || die 1 "run as root first: ./iot-ledger setup"
+        run_apt update >&2 || die 1 "could not update the package lists"
+        version=$(find_offered_version "$3")
+    fi
+    require_version "$1" "$2" "$version"
+}
+
+# Ends the driver unless the system has, or can install, a Python that runs the commands.
+require_python() {
+    local version
+    [[ $(uname -s) == Linux ]] || refuse_system "this script needs Linux"
+    if [[ ! -x $python ]] && has_apt; then
+        require_package Python "$oldest_python" python3
+    else
+        version=$("$python" --version 2>/dev/null) || true
+        require_version Python "$oldest_python" "${version#Python }"
+    fi
+}
+
+# Installs those of the named Debian packages that are missing. Silent when none is.
+set_up() { # set_up PACKAGE...
+    has_apt || return 0 # CMake and Python name what is missing
+    local installed package missing=()
+    installed=$(dpkg-query --show --showformat='${db:Status-Status} ${Package}\n' "$@" 2>/dev/null) || true
+    for package in "$@"; do
+        [[ $'\n'$installed$'\n' == *$'\n'"installed $package"$'\n'* ]] || missing+=("$package")
+    done
+    [[ ${#missing[@]} -gt 0 ]] || return 0
+
+    [[ " $* " != *" libns3-dev "* ]] || require_package ns-3 "$oldest_ns3" libns3-dev
+    can_install || die 1 "install as root: apt-get install ${missing[*]}"
+    [[ $EUID -eq 0 ]] || echo "iot-ledger: sudo is needed to install ${missing[*]}" >&2
+    update_package_lists # sudo asks for the password here, where no progress line covers its prompt
+    with_progress "installing system packages" \
+        run_apt -o APT::Status-Fd=1 install --yes --no-install-recommends "${missing[@]}" ||
+        die 1 "could not install: ${missing[*]}"
+}
+
+# Takes conda's programs off PATH, and unsets the build variables that lead into its environments.
+leave_conda() {
+    local folder folders variable kept=""
+    IFS=: read -ra folders <<<"$PATH"
+    for folder in "${folders[@]}"; do
+        folder=${folder%/}
+        if [[ ! -d ${folder%/*}/conda-meta ]]; then
+            kept+=${kept:+:}$folder
+            continue
+        fi
+        for variable in CC CXX {C,CPP,CXX,LD}FLAGS {C,CMAKE_PREFIX_,LD_LIBRARY_,LIBRARY_,PKG_CONFIG_}PATH; do
+            [[ ${!variable:-} != *"${folder%/*}"* && ${!variable:-} != *-conda-* ]] || unset "$variable"
+        done
+    done
+    PATH=$kept
+}
+
+# Fetches a source package of Debian into FOLDER/source, leaving the system's apt configuration and lists alone.
+fetch_source() { # fetch_source PACKAGE FOLDER
+    [[ ! -d $2/source ]] || return 0
+    set_up dpkg-dev python3
+    echo "iot-ledger: fetching the source of $1" >&2
+    local work=$2/fetch list
+    rm -rf -- "$work"
+    mkdir -p "$work/lists/partial" "$work/cache/archives/partial" "$work/source"
+    "$python" "$root/tools/deb_src.py" "$work/mirrors" || return 1
+    for list in "$work"/mirrors/*.sources; do
+        local apt=(apt-get -qq -o "Dir::Etc::SourceList=$list" -o Dir::Etc::SourceParts=/dev/null
+            -o "Dir::State::Lists=$work/lists" -o "Dir::Cache=$work/cache"
+            -o APT::Sandbox::User=)
+        if (cd "$work/source" && "${apt[@]}" update && "${apt[@]}" source "$1") >"$work/log" 2>&1; then
+            mv -- "$work/source" "$2/source" # only a whole tree gets this name
+            rm -rf -- "$work"
+            return
+        fi
+    done
+    cat "$work/log" >&2
+    return 1
+}
