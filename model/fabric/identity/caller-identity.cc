@@ -179,7 +179,7 @@ ReadAttributes(const X509* certificate)
         return attributes;
     }
     const auto* data = X509_EXTENSION_get_data(X509_get_ext(certificate, place));
-    const auto* text = ASN1_STRING_get0_data(data);
+    const auto* text = reinterpret_cast<const char*>(ASN1_STRING_get0_data(data));
     const auto json = nlohmann::json::parse(text, text + ASN1_STRING_length(data), nullptr, false);
     if (const auto all = json.find("attrs"); all != json.end())
     {
