@@ -201,3 +201,36 @@ def test_the_same_single_run_keeps_its_traces():
     il.run("small.yaml", out="out")
 
     assert len(os.listdir("out/traces")) == 3
+
+
+FILLS_A_DISK = """\
+mount -t tmpfs -o size=400k none disk || exit
+touch mounted
+"$@" 2>said
+ls -i disk/s/0001/run*/manifest.json >before
+mount -o remount,size=20m disk && "$@" && ls -i disk/s/0001/run*/manifest.json >after
+"""
+
+
+@pytest.mark.long
+@pytest.mark.skipif(not shutil.which("unshare"), reason="needs a file system of its own")
+def test_a_sweep_names_a_full_disk_and_resumes():
+    Path("disk").mkdir()
+    Path("sweep.yaml").write_text(
+        "network: { fidelity: message }\ncrypto: { execution: modelled }\n"
+        "keyVerification:\n"
+        "  { devices: 5, payload: 1KB, registration: provisioned, duration: 10s, rate: 50 }\n"
+        "sweep: { repetitions: 4 }\n"
+    )
+    run = [sys.executable, "-m", "iotledger", "run", "sweep.yaml", "--jobs=1", "--out=disk/s"]
+
+    subprocess.run(["unshare", "-rm", "sh", "-c", FILLS_A_DISK, "-", *run], check=False)
+
+    if not Path("mounted").exists():
+        pytest.skip("cannot mount a file system")
+    said, before, after = (Path(n).read_text().splitlines() for n in ("said", "before", "after"))
+    failures = [line for line in said if line.startswith("failed: ")]
+    assert before and failures and len(before) + len(failures) == len(after) == 4
+    assert set(before) < set(after)
+    for line in failures:
+        assert "disk/s/0001/run" in line and line.endswith("No space left on device")

@@ -153,7 +153,10 @@ def main() -> int:
     threading.Thread(target=_report, args=(Path(task.mark),), daemon=True).start()
     try:
         execute(task, pipes)
-    except (ValueError, RuntimeError, OSError) as error:
+    except OSError as error:
+        print(f"{error.filename or task.out}: {error.strerror}" if error.strerror else error, file=sys.stderr)
+        return 1
+    except (ValueError, RuntimeError) as error:
         if isinstance(error, _core.RunError) and error.log:  # of a real chaincode
             from .workers import OWN_ERROR
 

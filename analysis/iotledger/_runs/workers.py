@@ -143,7 +143,7 @@ def run_in_process(task: Task) -> Outcome:
         task.mark.touch()
         shutil.rmtree(part, ignore_errors=True)
         part.mkdir()
-        task.log.write_bytes(b"")
+        task.log.write_bytes(b"\n")  # reserves a block, in which the run can still report a full disk
         with SERVERS.kept(), _temporary_folder(task) as temporary:
             start = partial(_start_worker, task, part, temporary)
             code = run_on_all(start) if task.has_ranks else start().wait()
@@ -152,14 +152,15 @@ def run_in_process(task: Task) -> Outcome:
             os.replace(part, folder)
             os.truncate(task.log, 0)
             add_modules(folder, task.parcel.roots if task.parcel else ())
-        error = "" if code == 0 else _failure(code, task.log)
+        said = task.log.read_text(encoding="utf-8", errors="replace").removeprefix("\n").rstrip()
+        error = "" if code == 0 else _failure(code, said.replace(str(part), task.folder))
         if code == OWN_ERROR:
-            traceback = task.log.read_text(encoding="utf-8", errors="replace").rstrip()
+            traceback = said
             error = ", ".join(filter(None, traceback.splitlines()[-2:]))
-        if not task.log.stat().st_size:
+        if not said:
             task.log.unlink()
     except OSError as problem:
-        error = f"{problem.filename2 or problem.filename}: {problem.strerror}"
+        error = f"{problem.filename2 or problem.filename or task.folder}: {problem.strerror}"
     finally:
         shutil.rmtree(part, ignore_errors=True)
         task.mark.unlink(missing_ok=True)
@@ -208,10 +209,9 @@ def _start_worker(task: Task, part: Path, temporary: str, rank: tuple[int, int, 
         return server.fork(request.encode(), log.fileno(), rank[2:] if rank else ())
 
 
-def _failure(code: int, log: Path) -> str:
+def _failure(code: int, log: str) -> str:
     """What to tell the user about a process that ended with @p code."""
-    lines = log.read_text(encoding="utf-8", errors="replace").splitlines()
-    said = " | ".join(line.strip() for line in lines[-STDERR_LINES:] if line.strip())
+    said = " | ".join(line.strip() for line in log.splitlines()[-STDERR_LINES:] if line.strip())
     return f"{how_ended(code)}: {said}" if said else how_ended(code)
 
 
