@@ -15,6 +15,7 @@ import math
 import os
 import re
 from dataclasses import dataclass, field
+from functools import lru_cache
 from typing import TYPE_CHECKING, Any, Collection, Iterable, Iterator, Mapping, Sequence
 
 import yaml
@@ -106,6 +107,11 @@ def cells(points: Sequence[Point]) -> dict[int, dict[str, str]]:
 
 def yaml_value(text: str) -> Any:
     """What a text in YAML says. A date stays a text, as in a scenario and in JSON."""
+    return copy.deepcopy(_read_yaml(text))
+
+
+@lru_cache(maxsize=4)  # a command reads its scenario many times, and a large one takes seconds
+def _read_yaml(text: str) -> Any:
     return yaml.load(text, _Loader)
 
 

@@ -13,9 +13,9 @@ import json
 import re
 from dataclasses import dataclass, field
 from enum import Enum
-from functools import cache
+from functools import cache, lru_cache
 from itertools import accumulate
-from typing import Any, Callable, Iterator, NamedTuple
+from typing import Any, Callable, Iterator, NamedTuple, Sequence
 
 import yaml
 
@@ -58,7 +58,8 @@ class Mention(NamedTuple):
     node: yaml.Node
 
 
-def find(scenario_yaml: str) -> list[Mention]:
+@lru_cache(maxsize=4)
+def find(scenario_yaml: str) -> Sequence[Mention]:
     """Return the mentions in a resolved scenario that its runs read, in the order of the text."""
     found = _in_scenario(_compose(scenario_yaml), _key_tree(is_resolved=True))
     return sorted(found, key=lambda mention: mention.node.start_mark.index)
