@@ -7,9 +7,9 @@
 #include "result-record.h"
 
 #include "ns3/diagnostic-code.h"
+#include "ns3/resolved-yaml.h"
 #include "ns3/rng-seed-manager.h"
 #include "ns3/scenario-point.h"
-#include "ns3/scenario-yaml.h"
 #include "ns3/simulation.h"
 #include "ns3/write-error.h"
 
@@ -273,7 +273,7 @@ ResultRecorder::Run(const Scenario& point,
     WriteRecordFile(path,
                     {
                         {"sweep", ToJsonString(m_id)},
-                        {"scenario", ToJsonString(WriteYamlBlock(point.GetPoint().Print()))},
+                        {"scenario", ToJsonString(WriteResolvedYaml(point.GetPoint()))},
                         {"run", std::to_string(run)},
                         {"written", ToJsonArray(m_written, ToJsonString)},
                         {"profileDigests", ToJsonTexts(statistics.profileDigests)},

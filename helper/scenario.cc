@@ -10,6 +10,7 @@
 #include "ns3/input-file.h"
 #include "ns3/omissions.h"
 #include "ns3/released-defaults.h"
+#include "ns3/resolved-yaml.h"
 #include "ns3/scenario-file.h"
 #include "ns3/scenario-overrides.h"
 #include "ns3/scenario-quantity.h"
@@ -222,7 +223,7 @@ Scenario::ToYaml() const
 {
     if (GetAxes().empty())
     {
-        return WriteYamlBlock(m_point->Print());
+        return WriteResolvedYaml(*m_point);
     }
     ScenarioValue sweep = *m_written.Find("sweep");
     for (auto& axis : sweep.entries)
@@ -234,7 +235,7 @@ Scenario::ToYaml() const
     }
     sweep.Erase("repetitions");
     sweep.Put("repetitions", ScenarioValue::MakeScalar(std::to_string(GetRepetitions())));
-    return WriteYamlBlock(m_point->Print(&sweep));
+    return WriteResolvedYaml(*m_point, &sweep);
 }
 
 std::set<std::string>

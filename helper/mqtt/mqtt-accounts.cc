@@ -204,12 +204,13 @@ MqttAccounts::ReadRule(const ScenarioFields& rule, const std::vector<std::string
         return;
     }
     const NodeSelection glob({user});
+    const bool hasWildcard = user.find_first_of("*?[\\") != std::string::npos;
     bool isUsed = false;
-    for (const auto& name : users)
+    for (auto name = users.begin(); hasWildcard && name != users.end(); ++name)
     {
-        if (glob.Matches(name))
+        if (glob.Matches(*name))
         {
-            m_access->AddRule(name, access, topic);
+            m_access->AddRule(*name, access, topic);
             isUsed = true;
         }
     }

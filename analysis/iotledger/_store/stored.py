@@ -10,7 +10,9 @@ default has changed since.
 
 from __future__ import annotations
 
+import contextlib
 import json
+import re
 from dataclasses import dataclass, field
 from functools import lru_cache
 from typing import Any, Collection, Iterator, Mapping
@@ -40,6 +42,7 @@ def compare(there: Mapping[str, Any], written: Collection[str] | None, here: str
     new = settings_in(here)
     if _differing(flat(there), new) == []:
         return Difference()
+    there = _with_texts(there, yaml_value(here))
     old = read_today(yaml_text(there))
     if old is None:  # it cannot be read any more: what it has in common with today's must do
         common = {key: value for key, value in flat(there) if key in new}
@@ -53,6 +56,24 @@ def compare(there: Mapping[str, Any], written: Collection[str] | None, here: str
         kind = found.defaults if unsaid.get(key) == new.get(key) else found.said
         kind[key] = (old.get(key), new.get(key))
     return found
+
+
+def _with_texts(there: Any, here: Any) -> Any:
+    """Return a stored value with today's texts where earlier releases have read them as numbers: 007 for 7."""
+    if isinstance(there, dict) and isinstance(here, dict):
+        names = {str(_as_number(name)): name for name in here if name not in there}
+        return {names.get(key, key): _with_texts(value, here.get(names.get(key, key))) for key, value in there.items()}
+    if isinstance(there, list) and isinstance(here, list) and len(there) == len(here):
+        return list(map(_with_texts, there, here))
+    return here if type(there) in (int, float) and _as_number(here) == there else there
+
+
+def _as_number(value: Any) -> Any:
+    """Return the number that YAML reads a text without quotes as, or else the same value."""
+    with contextlib.suppress(ValueError):
+        if isinstance(value, str) and re.fullmatch(r"\.?[0-9][\w.+-]*", value):
+            return yaml_value(value)
+    return value
 
 
 def _differing(there: Any, here: Mapping[str, Any]) -> list[str]:

@@ -10,6 +10,7 @@
 #include "ns3/text-pattern.h"
 #include "ns3/utf8.h"
 #include "ns3/written-text.h"
+#include "ns3/yaml-limits.h"
 
 #include <algorithm>
 #include <cstdint>
@@ -30,12 +31,6 @@ namespace iotledger
 
 namespace
 {
-
-// Much more than a scenario needs. Through aliases a text of a few lines can stand for a tree of
-// billions of values, or for one without end.
-constexpr uint32_t MAX_DEPTH = 64;
-constexpr uint32_t MAX_VALUES = 200'000;
-constexpr std::size_t MAX_TEXT = 4096; //!< [B] as long as a path may be
 
 constexpr char TOO_DEEP[] = "64 levels of lists and maps";
 constexpr char ONE_DOCUMENT[] = "one YAML document";
@@ -148,7 +143,7 @@ class TreeBuilder : public YAML::EventHandler
     {
         auto value = ScenarioValue::MakeScalar(text);
         value.location = GetLocation(mark);
-        Require(text.size() <= MAX_TEXT, value.location, "strings of up to 4096 bytes");
+        Require(text.size() <= YamlLimits::TEXT, value.location, "strings of up to 4096 bytes");
         WatchCommas(value, static_cast<std::size_t>(mark.pos));
         Add(std::move(value), anchor);
     }
@@ -206,7 +201,7 @@ class TreeBuilder : public YAML::EventHandler
         Unfinished unfinished{{}, anchor};
         unfinished.value.kind = kind;
         unfinished.value.location = GetLocation(mark);
-        Require(m_open.size() < MAX_DEPTH, unfinished.value.location, TOO_DEEP);
+        Require(m_open.size() < YamlLimits::DEPTH, unfinished.value.location, TOO_DEEP);
         m_open.push_back(std::move(unfinished));
     }
 
@@ -266,7 +261,7 @@ class TreeBuilder : public YAML::EventHandler
     /// Puts a value that is complete where it belongs. @param anchor 0: none
     void Add(ScenarioValue value, YAML::anchor_t anchor)
     {
-        Count(value.location);
+        Require(++m_values <= YamlLimits::VALUES, value.location, "1000000 keys and values");
         if (anchor != 0)
         {
             m_anchored[anchor] = Copy(value, value.location, 0);
@@ -330,13 +325,13 @@ class TreeBuilder : public YAML::EventHandler
                        const ScenarioLocation& location,
                        std::size_t depth)
     {
-        Count(location);
+        Require(++m_copies <= YamlLimits::COPIES, location, "200000 keys and values in aliases");
         ScenarioValue copy;
         copy.kind = value.kind;
         copy.location = value.location;
         copy.text = value.text;
         const bool hasMore = !value.items.empty() || !value.entries.empty();
-        Require(!hasMore || depth < MAX_DEPTH, location, TOO_DEEP);
+        Require(!hasMore || depth < YamlLimits::DEPTH, location, TOO_DEEP);
         for (const auto& item : value.items)
         {
             copy.items.push_back(Copy(item, location, depth + 1));
@@ -349,11 +344,6 @@ class TreeBuilder : public YAML::EventHandler
         return copy;
     }
 
-    void Count(const ScenarioLocation& location)
-    {
-        Require(++m_values <= MAX_VALUES, location, "200000 keys and values");
-    }
-
     ScenarioLocation m_location;
     RepeatedKeys m_repeated;
     ScenarioValue m_root;
@@ -361,7 +351,8 @@ class TreeBuilder : public YAML::EventHandler
     std::map<YAML::anchor_t, ScenarioValue> m_anchored;
     std::string m_number;       //!< the last value, if it was a whole number
     std::size_t m_numberEnd{0}; //!< where it ended in the text
-    uint32_t m_values{0};       //!< read or copied so far
+    uint32_t m_values{0};       //!< read so far
+    uint32_t m_copies{0};       //!< values copied so far
 };
 
 /// @throws ScenarioError if @p text is not UTF-8 or holds what YAML does not take.

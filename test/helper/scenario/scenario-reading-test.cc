@@ -262,7 +262,7 @@ TEST(Scenario, AliasesMayStandForMuchButNotForTooMuch)
         billions += "]\n";
     }
     EXPECT_EQ(ErrorOf(billions),
-              "f.yaml:6: the text may have only 200000 keys and values");
+              "f.yaml:6: the text may have only 200000 keys and values in aliases");
 }
 
 TEST(Scenario, LongAndDeepTextsAreRefused)
