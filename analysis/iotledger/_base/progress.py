@@ -245,13 +245,13 @@ class Steps:
                 TextColumn("{task.description}"), BarColumn(bar_width=None),
                 TextColumn("{task.percentage:>3.0f} %"), TimeRemainingColumn(),
                 console=Console(file=stream), transient=True, expand=True)
-            self._bar.start()
             self._bar.add_task("", total=1.0)
 
     def update(self, step: str, share: float) -> None:
         """@p step is under way, @p share of the whole is done, 0 to 1."""
         if self._bar:
             self._bar.update(self._bar.task_ids[0], description=step, completed=share)
+            self._bar.start()  # not earlier: it takes over the terminal, where a command may first ask a question
         elif step != self._step:
             print(f"{share:4.0%} {step}", file=self._stream, flush=True)
         self._step = step

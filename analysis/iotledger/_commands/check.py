@@ -14,7 +14,7 @@ from .._base.machine import count_cores
 from . import caliper_options
 from .arguments import Commands, add_scenario
 from .common import read_scenario, simulator
-from .errors import BAD_INPUT, DONE, FAILED, one_line, warn
+from .errors import BAD_INPUT, DONE, FAILED, one_line, printable, warn
 
 MOST_ROWS = 40  # of the table of nodes
 
@@ -40,12 +40,12 @@ def execute(options: argparse.Namespace) -> int:
     from .._writing import findings
 
     try:
-        found = findings.check(str(options.scenario), partial(read_scenario, options))
+        found = findings.check(str(options.scenario), partial(_read, options))
     except ImportError as error:
         print(f"iot-ledger: {one_line(error)}", file=sys.stderr)
         return FAILED
     for line in found.errors:
-        print(line, file=sys.stderr)
+        print(printable(line), file=sys.stderr)
     warn(found.warnings)
     counts = ", ".join(
         f"{count or 'no'} {noun(count, name)}"
@@ -60,6 +60,20 @@ def execute(options: argparse.Namespace) -> int:
     print(f"{options.scenario or options.benchmark}: {counts}.")
     _describe(found.scenario, found.points, options.jobs or count_cores())
     return DONE
+
+
+def _read(options: argparse.Namespace) -> Any:
+    """Return the scenario, once its plug-ins may be imported, as they are even if it has errors."""
+    from .consent import confirm
+
+    try:
+        scenario = read_scenario(options)
+    except simulator().ScenarioError as error:
+        if error.partial:
+            confirm(error.partial, options.scenario, only_imports=True)
+        raise
+    confirm(scenario, options.scenario, only_imports=True)
+    return scenario
 
 
 def _describe(scenario: Any, points: Any, jobs: int) -> None:

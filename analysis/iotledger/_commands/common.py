@@ -41,13 +41,19 @@ def read_scenario(options: argparse.Namespace, defaults: str = "", more: Sequenc
 
 
 def load_scenario(options: argparse.Namespace, defaults: str = "", more: Sequence[Any] = ()) -> Any:
-    """Return what `read_scenario` does, and check --pcap-nodes. @throws BadInput"""
+    """Return what `read_scenario` does, for a command that runs it.
+
+    @throws BadInput also for wrong --pcap-nodes, and if the user declines a result's code
+    """
     core = simulator()
+    from .consent import confirm
+
     try:
         scenario = read_scenario(options, defaults, more)
         options.set_keys = scenario.overridden  # by their full names
         if options.pcap:
             core.check_nodes(options.pcap, "--pcap-nodes", scenario)
+        confirm(scenario, options.scenario)
     except ImportError as error:
         raise _not_built(error) from None
     except ValueError as error:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import errno
 import sys
+import unicodedata
 from pathlib import Path
 from typing import Any, Iterable
 
@@ -29,19 +30,26 @@ def require_linux(feature: str) -> None:
     """Raises BadInput on any other system."""
     if sys.platform != "linux":
         raise BadInput(f"{feature}: this needs Linux; doc/install.rst shows how to use a container")
+def printable(text: str) -> str:
+    """Return a text with escapes such as \\x1b for the characters that would control a terminal."""
+    return "".join(
+        ascii(letter)[1:-1] if unicodedata.category(letter) in ("Cc", "Cf") else letter
+        for letter in text
+    )
 
 
 def one_line(error: BaseException) -> str:
     """The text of an error, without line breaks."""
     if isinstance(error, OSError) and error.strerror:
-        return f"{error.filename}: {error.strerror}" if error.filename else error.strerror
-    return " ".join(str(error).split())
+        place = f"{error.filename}: " if error.filename else ""
+        return printable(place + error.strerror)
+    return printable(" ".join(str(error).split()))
 
 
 def warn(lines: Iterable[object]) -> None:
     """Prints warnings."""
     for line in lines:
-        print(f"warning: {line}", file=sys.stderr)
+        print(printable(f"warning: {line}"), file=sys.stderr)
 
 
 def refuse(error: BaseException) -> int:

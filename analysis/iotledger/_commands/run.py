@@ -106,6 +106,7 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     from .._base.traces import Traces
     from .._runs import block_export, executors, sweeps
     from .._store import folders, manifest
+    from .consent import confirm
 
     began = time.monotonic()
     if options.jobs and options.executor:
@@ -119,6 +120,10 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     try:
         exports_blocks = options.export_blocks is not None
         traces = Traces(tuple(options.pcap), options.netanim, options.messages, exports_blocks)
+        if options.keep:  # the sweep may then continue with the scenario that it has stored
+            older, _ = folders.with_older_defaults(out, scenario)
+            if older is not scenario:
+                confirm(older, out)
         plan = sweeps.make_plan(
             scenario, out, options.run_point, traces, options.keep, cores=options.cores
         )

@@ -18,6 +18,9 @@ def add_parser(commands: Commands) -> None:
         "trace",
         help="repeat a finished run, and show what one transaction, message or "
         "operation waited for",
+        epilog="Repeating the run executes the result's plug-ins, chaincode and Caliper modules. "
+        "This command names them first. On a terminal it also asks, unless they match your own "
+        "files. 'report' and 'compare' never execute a result's code (see doc/results.rst).",
     )
     trace.add_argument(
         "folder", metavar="RESULTS", type=to_path, help="the folder of a finished result"
@@ -62,12 +65,15 @@ def execute(options: argparse.Namespace) -> int:
     simulator()
     from .._base.blame import is_blamed
     from .._store.trace_files import FOLDER
-    from .._trace.critical_path import trace
+    from .._trace.critical_path import follow, select
+    from .consent import confirm
 
     try:
-        path = trace(
-            options.folder, options.id, table=options.table, point=options.point, run=options.run
+        tables, row, folder, scenario = select(
+            options.folder, options.id, options.table, options.point, options.run
         )
+        confirm(scenario.core, options.folder)
+        path = follow(tables, row, folder, scenario)
     except Exception as error:  # also whatever a plug-in raises
         if isinstance(error, FileNotFoundError) and not is_blamed(error):
             raise BadInput(one_line(error)) from None

@@ -11,8 +11,9 @@ from pathlib import Path
 import pandas as pd
 
 from .._results.result import Result
-from .._runs.scenario import ScenarioLike
+from .._runs.scenario import Scenario, ScenarioLike
 from .._store import manifest, trace_files
+from .._subjects.tables import Tables
 from . import faults, page, picture, repeat, rows, spans, terminal, trace_events
 from .story import Story
 
@@ -139,6 +140,18 @@ def trace(
         ValueError: There is no such row, the row has no latency, the repeated run does not
             reproduce it, or too many simulation events occur during the operation to trace it.
     """
+    return follow(*select(result, id, table, point, run, scenario))
+
+
+def select(
+    result: Result | str | os.PathLike[str],
+    id: str | None,
+    table: str | None,
+    point: int | None,
+    run: int | None,
+    scenario: ScenarioLike | None = None,
+) -> tuple[Tables, rows.Row, Path, Scenario]:
+    """Return the tables, the row to trace, and its run's folder and scenario. No code runs yet."""
     if id is not None and (table, point, run) != (None, None, None):
         raise ValueError(
             "expected either the id of a row, or a table, point or run from which to take the "
@@ -148,6 +161,11 @@ def trace(
     tables = result._tables()
     row = rows.slowest(tables, table, point, run) if id is None else rows.by_id(tables, id)
     folder, repeated = repeat.run_of(result, row, scenario)
+    return tables, row, folder, repeated
+
+
+def follow(tables: Tables, row: rows.Row, folder: Path, repeated: Scenario) -> CriticalPath:
+    """Repeat the run that `select` has returned, and return the row's critical path."""
     path = spans.of_steps(repeat.steps_of(row, folder, repeated), row.source)
     values = [f"{name} {value}" for name, value in zip(tables.names, tables.values[row.point])]
     setting = ", ".join([repeated.name, *values, f"run {row.run}"])

@@ -1,0 +1,150 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Finds the code that a result would have a run execute, and whether it is the user's own.
+
+Someone else may have made the result. So its digests prove nothing, and a file counts as the user's
+own only outside all results. Nothing here executes or imports the code.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import os
+import re
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Iterable, Iterator
+
+from . import cpp_results, inputs, manifest, mentions, modules, workspaces
+from .folders import POINTS
+from .mentions import Kind
+
+RUN_MANIFESTS = f"{POINTS}/run*/{manifest.NAME}"
+# A folder is a result if it has all files of one of these entries.
+SIGNS = (
+    (inputs.COPIES,),
+    (cpp_results.RUN_RECORD,),
+    (cpp_results.SWEEP_RECORD,),
+    ("scenario.yaml", RUN_MANIFESTS),
+    ("report.html", "explore.json"),
+    ("report.html", "limit.csv"),
+    ("report.html", "sensitivity.csv"),
+)
+PLUG_IN = re.compile(r"(?!python:[^:]*$).+:[A-Za-z_][\w.-]*", re.DOTALL)  # no object of a script
+
+
+@dataclass(frozen=True)
+class Code:
+    """A plug-in, a real chaincode or a Caliper module."""
+
+    kind: Kind
+    name: str  # its path; MODULE:NAME if it is installed
+    is_own: bool  # whether it is the user's own file, or equal to it with all its companions
+    companions: tuple[Path, ...] = ()  # the other files of the result that it may load
+
+
+def find(scenario_yamls: Iterable[str], plug_ins: Iterable[str], result: Path | None) -> list[Code]:
+    """Return the code that is stored in any result, and all code that a result's scenario names.
+
+    @param scenario_yamls resolved
+    @param plug_ins the names of further ones
+    @param result the one that the scenarios come from, if any
+    """
+    names = set(plug_ins)
+    files = set()  # the kind, the path, and the folder from which it loads more
+    for text in scenario_yamls:
+        for mention in mentions.find(text):
+            path = Path(mention.value)
+            if mention.kind is Kind.CODE and PLUG_IN.fullmatch(mention.value):
+                names.add(mention.value)
+            elif mention.kind is Kind.PROGRAM:
+                files.add((Kind.PROGRAM, path, path))
+            elif mention.kind is Kind.WORKSPACE:
+                files.update((Kind.MODULE, file, path) for file in _list_modules(text, path))
+    found = []
+    for name in filter(PLUG_IN.fullmatch, names):
+        if module := modules.locate(name):
+            files.add((Kind.CODE, module.path.absolute(), module.root.absolute()))
+        elif result:
+            found.append(Code(Kind.CODE, name, is_own=False))
+    if names and result and Path.cwd().is_relative_to(result.resolve()):  # `import` looks here too
+        files.update((Kind.CODE, file, file) for file in Path.cwd().glob("*.py"))
+    for kind, path, root in files:
+        if holder := find_result(path, result) or find_result(root, result):
+            found.append(_describe_copy(kind, path, root, holder))
+        elif result:
+            is_installed = kind is Kind.CODE and not modules.is_users(str(path))
+            found.append(Code(kind, str(path), _is_own(path, result) and not is_installed))
+    return sorted(found, key=lambda code: code.name)
+
+
+def find_result(path: Path, known: Path | None) -> Path | None:
+    """Return the innermost result that has a path, with or without following links.
+
+    @param known a folder that is a result whatever files it has
+    """
+    for spelled in (Path(os.path.abspath(path)), Path(os.path.realpath(path))):
+        for folder in (spelled, *spelled.parents):
+            if _is_result(folder) or (known and folder == known.resolve()):
+                return folder
+    return None
+
+
+def _is_result(folder: Path) -> bool:
+    with contextlib.suppress(OSError, manifest.ResultError):
+        has_signs = any(all(any(folder.glob(name)) for name in names) for names in SIGNS)
+        return has_signs or bool(manifest.load(folder))
+    return False
+
+
+def _is_own(path: Path, result: Path) -> bool:
+    is_owned = os.path.exists(path) and path.stat().st_uid == os.getuid()
+    return is_owned and not find_result(path, result)
+
+
+def _list_modules(scenario_yaml: str, workspace: Path) -> Iterator[Path]:
+    for module in mentions.find_modules(scenario_yaml):
+        path = os.path.normpath(workspace / module.value)
+        spellings = (path + ending for ending in workspaces.ENDINGS)
+        yield Path(next(filter(os.path.isfile, spellings), path))
+
+
+def _describe_copy(kind: Kind, path: Path, root: Path, result: Path) -> Code:
+    """Return code in a result. @param root the folder from which it loads more"""
+    part = inputs.PART.match(f"{os.path.relpath(root, result)}/")
+    top = result / part[0] if part else root
+    files = {file for file in (path, *top.rglob("*")) if file.is_symlink() or not file.is_dir()}
+    is_own = False
+    with contextlib.suppress(OSError, ValueError, LookupError, TypeError):  # it has no original
+        if kind is Kind.MODULE:
+            note = json.loads((root / workspaces.ORIGIN).read_bytes())
+            files.remove(root / workspaces.ORIGIN)
+            files.update(Path(os.path.normpath(root / name)) for name in note["files"])
+            is_own = _are_copies(files, root, root.resolve() / note["origin"], result)
+        else:
+            is_own = _are_copies(files, path, _find_origin(path, result), result)
+    return Code(kind, str(path), is_own, tuple(sorted(files - {path})))
+
+
+def _find_origin(copy: Path, result: Path) -> Path:
+    """Return where a result says that it has a file from. @throws LookupError"""
+    name = os.path.relpath(copy, result)
+    for pattern in (manifest.NAME, RUN_MANIFESTS):
+        for file in result.glob(pattern):
+            for stored, origin in dict(manifest.load(file.parent).get("origins", {})).items():
+                if name in (stored, stored.rpartition(":")[0]):
+                    return Path(result, origin)
+    raise LookupError(name)
+
+
+def _are_copies(files: Iterable[Path], copy: Path, original: Path, result: Path) -> bool:
+    """Return whether the files around a copy equal the user's files around its original."""
+    for file in files:
+        theirs = Path(os.path.normpath(original / os.path.relpath(file, copy)))
+        if not (file.is_file() and _is_own(theirs, result)):
+            return False
+        if manifest.file_digest(file) != inputs.digest_of(Kind.FILE, theirs):
+            return False
+    return True
