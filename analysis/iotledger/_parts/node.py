@@ -454,8 +454,7 @@ class Node(Participant):
         def take(ok: bool, code: str, value: bytes, payload: bytes, *others: Any) -> None:
             payload = payload or call.payload
             prepared = replace(call, payload=payload) if payload else None
-            transaction = Transaction(ok, code, to_text(value), *others)
-            future._finish(transaction._replace(prepared=prepared))
+            future._finish(Transaction._make((ok, code, to_text(value), *others, prepared)))
 
         self._device.invoke(
             list(call.arguments),

@@ -6,9 +6,10 @@
 from __future__ import annotations
 
 import math
-from typing import NamedTuple, Sequence
+from typing import NamedTuple, Self, Sequence
 
 from .._base.definitions import GENERAL, LATENCY, MEMORY, OVERALL
+from .._base.extra_fields import ExtraFields
 from .._base.text import listed
 from .._subjects.publishes import ACKS
 from . import conditions
@@ -19,18 +20,39 @@ from .value import LeftOut, Metric, Value
 Limited = set[tuple[str, bool]]  # operations whose loss is limited, and whether only when steady
 
 
-class Check(NamedTuple):
-    """How a point meets one clause."""
-
+class _Check(NamedTuple):
     clause: Clause
     value: float  # of the worst run, as the answer has it; NaN if a run has no such quantity
     run: int  # that run
     error: str = ""  # why there is no value
     flow: str = ""  # which has the value, if the clause fails and is about several flows
+
+
+class Check(ExtraFields, _Check):
+    """How a point meets one clause. Users get it from `Answer.checks`."""
+
+    __match_args__ = (*_Check._fields, "label", "unended", "left_out", "caveat")
+
     label: str = ""  # of the metric that has the value
     unended: str = ""  # what stands in place of an infinite value
     left_out: LeftOut | None = None  # what the value leaves out, if the clause counts that too
     caveat: str = ""  # why a longer run may give the other verdict
+
+    def __new__(
+        cls,
+        clause: Clause,
+        value: float,
+        run: int,
+        error: str = "",
+        flow: str = "",
+        label: str = "",
+        unended: str = "",
+        left_out: LeftOut | None = None,
+        caveat: str = "",
+    ) -> Self:
+        check = tuple.__new__(cls, (clause, value, run, error, flow))
+        vars(check).update(label=label, unended=unended, left_out=left_out, caveat=caveat)
+        return check
 
     @property
     def judged(self) -> float:
