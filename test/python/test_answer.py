@@ -367,6 +367,41 @@ def test_the_loss_in_a_sampled_table_is_that_of_all_rows_of_the_run(monkeypatch)
     assert (rare.checks[1][0].value, entries.checks[1][0].value) == (1, 0.5)
 
 
+def test_json_has_no_healthy_value_for_a_latency_that_fails_by_its_losses(capfd):
+    Path("crash.yaml").write_text(
+        "traffic: { duration: 5s, publishers: { count: 2, interval: 1s } }\n"
+        "network: { fidelity: message }\n"
+        "faults: [{ type: crash, node: broker, at: 1s, until: 4s }]\n"
+    )
+
+    assert cli.main(["run", "crash.yaml", "--require", "p95 latency < 1s", "--json"]) == 1
+
+    printed = strict(capfd.readouterr().out)
+    (check,) = printed["points"][0]["checks"]
+    successes = il.Result(printed["results"]).publishes.query("outcome == 'ok'")["latency_s"]
+    assert (printed["format"], check["passed"], check["value"]) == (1, False, None)
+    assert check.popitem() == ("measured", pytest.approx(successes.quantile(0.95)))
+
+
+@pytest.mark.parametrize(
+    "first, second, value",
+    [
+        (2.0, [0.1, 0.1, "lost", "lost", "lost"], None),
+        (0.5, [0.1, 0.2, 0.9, "lost", "lost"], 0.9),
+        (0.5, [0.1, 0.2, 0.7, 0.8, 0.9], 0.7),
+    ],
+)
+def test_json_has_the_value_of_the_run_that_is_worst_with_its_losses(first, second, value):
+    runs = {1: [first] * 5, 2: second}
+    found = answer_of({"design": ["a"]}, lambda _, run: runs[run], 2, require="p50 latency < 1s")
+
+    (check,) = found.to_dict()["points"][0]["checks"]
+
+    delivered = [latency for latency in second if latency != "lost"]
+    assert (check["value"], check["run"]) == (value, 2)
+    assert check["measured"] == max(first, np.median(delivered))
+
+
 def test_a_mean_is_infinite_only_if_over_5_percent_are_lost():
     found = answer_of(
         {"lost": ["4", "6"]},

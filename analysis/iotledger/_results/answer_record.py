@@ -169,17 +169,20 @@ def _figure_fields(figure: Figure, point: int) -> dict[str, Any]:
 
 
 def _check_fields(check: gate.Check) -> dict[str, Any]:
+    decisive = check.decisive or check
+    has_value = math.isfinite(decisive.judged) and not math.isnan(decisive.value)
     return {
         "label": check.clause.text,
         "sign": check.clause.sign,
         "bound": check.clause.bound,
         "unit": check.clause.unit,
-        "value": check.value if math.isfinite(check.value) else None,
-        "run": check.run,
-        "flow": check.flow or None,
+        "value": decisive.judged if has_value else None,
+        "run": decisive.run,
+        "flow": decisive.flow if check.flow else None,
         "passed": check.passed,
         "left_out": check.left_out.reason if check.left_out and check.fails_by_left_out else None,
         "unreliable": check.caveat or None,
+        "measured": check.value if math.isfinite(check.value) else None,
     }
 
 

@@ -31,12 +31,13 @@ class _Check(NamedTuple):
 class Check(ExtraFields, _Check):
     """How a point meets one clause. Users get it from `Answer.checks`."""
 
-    __match_args__ = (*_Check._fields, "label", "unended", "left_out", "caveat")
+    __match_args__ = (*_Check._fields, "label", "unended", "left_out", "caveat", "decisive")
 
     label: str = ""  # of the metric that has the value
     unended: str = ""  # what stands in place of an infinite value
     left_out: LeftOut | None = None  # what the value leaves out, if the clause counts that too
     caveat: str = ""  # why a longer run may give the other verdict
+    decisive: Check | None = None  # of the run and flow with the worst `judged`
 
     def __new__(
         cls,
@@ -49,9 +50,12 @@ class Check(ExtraFields, _Check):
         unended: str = "",
         left_out: LeftOut | None = None,
         caveat: str = "",
+        decisive: Check | None = None,
     ) -> Self:
         check = tuple.__new__(cls, (clause, value, run, error, flow))
-        vars(check).update(label=label, unended=unended, left_out=left_out, caveat=caveat)
+        vars(check).update(
+            label=label, unended=unended, left_out=left_out, caveat=caveat, decisive=decisive
+        )
         return check
 
     @property
@@ -122,9 +126,10 @@ def _check_point(
         checks += of_run
     if not checks:
         return Check(clause, math.nan, runs[0], f"{clause.text}: no run has a value of it")
-    worst = max(checks, key=_badness)
+    checks.sort(key=_badness, reverse=True)
+    worst = checks[0]._replace(decisive=max(checks, key=judged_badness))
     if worst.passed:  # any flow and any run may be the one that a longer run would fail
-        caveats = (check.caveat for check in sorted(checks, key=_badness, reverse=True))
+        caveats = (check.caveat for check in checks)
         return worst._replace(flow="", caveat=next(filter(None, caveats), ""))
     if any(not check.passed and not check.caveat for check in checks):
         worst = worst._replace(caveat="")
@@ -166,6 +171,13 @@ def _badness(check: Check) -> tuple[bool, float, float]:
     sign = 1 if check.clause.is_upper else -1
     value = math.inf if math.isnan(check.value) else sign * check.value
     return not check.passed, value, sign * check.judged
+
+
+def judged_badness(check: Check) -> tuple[bool, float]:
+    """Order checks by the numbers that decide."""
+    if math.isnan(check.judged):
+        return True, -math.inf
+    return not check.passed, check.judged if check.clause.is_upper else -check.judged
 
 
 def _tell_mismatch(evaluator: Evaluator, clause: Clause, metrics: Sequence[Metric]) -> str:

@@ -12,7 +12,7 @@ from .._base.definitions import LATENCY
 from .._base.text import shortened
 from .._subjects.tables import Tables
 from .answer_sentences import Places
-from .gate import Check
+from .gate import Check, judged_badness
 from .value import NEVER_ENDED
 
 MOST_CLAUSES = 2  # that the sentence names
@@ -68,7 +68,7 @@ def write(
 def told_checks(checks: Mapping[int, Sequence[Check]]) -> list[tuple[int, Check]]:
     """Return the worst point and check of the clauses that fail, or of all if none does."""
     worst = [
-        max(zip(checks, of_clause), key=lambda entry: _badness(entry[1]))
+        max(zip(checks, of_clause), key=lambda entry: judged_badness(entry[1]))
         for of_clause in zip(*checks.values())
     ]
     return ([entry for entry in worst if not entry[1].passed] or worst)[:MOST_CLAUSES]
@@ -83,12 +83,6 @@ def find_unreliable(checks: Mapping[int, Sequence[Check]]) -> tuple[int, Check] 
         if not deciding and (unsure := [check for check in of_point if check.caveat]):
             return point, unsure[0]
     return None
-
-
-def _badness(check: Check) -> tuple[bool, float]:
-    if math.isnan(check.judged):
-        return True, -math.inf
-    return not check.passed, check.judged if check.clause.is_upper else -check.judged
 
 
 def tell(check: Check, place: str, repetitions: int) -> str:

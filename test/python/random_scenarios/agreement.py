@@ -124,8 +124,10 @@ def _faults_of_answer(
         if len(values[text]) != 1 or not _same(values[text][0], value):
             yield f"the answer differs from the summary: {text} is {values[text]}, and not {value}"
     for text, check, fields in zip(limited, found.checks[1], point["checks"], strict=True):
-        if not _same(fields["value"], _finite(check.value)):
+        if not _same(fields["measured"], _finite(check.value)):
             yield f"--json differs from the gate: {fields}, {check}"
+        if fields["passed"] != (fields["value"] is not None and fields["value"] <= 0):
+            yield f"the value in --json contradicts its verdict: {fields}"
         is_upper_limit_natural = check.clause.quantity != definitions.SUCCESS
         if is_upper_limit_natural and not check.error and not math.isnan(check.value):
             if not _same(check.value, max(values[text], default=None)):
