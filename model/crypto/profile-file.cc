@@ -209,11 +209,14 @@ ProfileFile::GetRoot(std::initializer_list<std::string_view> known) const
         ProfileValue{m_root, m_kind, nullptr}.Refuse("a map");
     }
     ProfileValue root{m_root, "", nullptr};
+    const std::string readable = "1"; // it rises if a key is removed or changes its meaning
+    if (const auto format = root.Find("format"); format && format->value.text != readable)
+    {
+        format->Refuse(readable + " (a higher format needs a newer iot-ledger)");
+    }
     auto keys = m_root; // those that the simulator reads
-    keys.entries.erase(std::remove_if(keys.entries.begin(),
-                                      keys.entries.end(),
-                                      [](const auto& entry) { return entry.key == "measured"; }),
-                       keys.entries.end());
+    keys.Erase("format");
+    keys.Erase("measured");
     ProfileValue{keys, "", nullptr}.CheckKeys(known);
     return root;
 }

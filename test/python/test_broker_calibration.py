@@ -92,6 +92,7 @@ def test_the_profile_says_what_was_measured():
     text = broker_profile.write_profile("small", made_up_costs())
     assert all(len(line) <= 100 for line in text.splitlines())
     profile = yaml.safe_load(text)
+    assert profile["format"] == 1
     assert profile["name"] == "small" and str(profile["date"]) == "2026-01-02"
     assert list(profile["cpu"]) == ["busy", "isolated", "connect", "subscribe", "ping"]
     assert profile["cpu"]["busy"]["publish"] == ["14us", "17us", "23us"]

@@ -158,6 +158,7 @@ def test_the_costs_of_peers_with_half_the_speed_are_recovered_from_their_log(fol
     assert cli.main(["calibrate", "--fabric", *files]) == 0
 
     profile = yaml.safe_load(Path("mine-costs.yaml").read_text())
+    assert profile["format"] == 1
     assert profile["factors"] == pytest.approx(
         {**{name.title(): 2 for name in OF_PEER}, "Disk": 1, "Ordering": 1, "Client": 1}, rel=0.1
     )

@@ -283,3 +283,27 @@ def test_shipped_scenarios_with_boards_on_a_ledger_say_what_they_assume(name):
         for line in il.Scenario.load(ROOT / "scenarios" / f"{name}.yaml").warnings
         if "not slower" in line
     ]
+
+
+@pytest.mark.parametrize(
+    "key, shipped",
+    [
+        ("crypto.profile", "x86-server.yaml"),
+        ("mqtt.profile", "brokers/mosquitto.yaml"),
+        ("fabric.costs", "fabric/epyc-2-core.yaml"),
+        ("network.link.profile", "links/lte-m.yaml"),
+    ],
+)
+def test_a_profile_of_a_newer_format_is_refused_in_one_line(key, shipped, tmp_path, capfd):
+    scenario, profile = tmp_path / "plant.yaml", tmp_path / "mine.yaml"
+    scenario.write_text(yaml.safe_dump({**TRAFFIC, **LEDGER}))
+    arguments = [str(scenario), "--set", f"{key}={profile}"]
+    profile.write_text("format: 1\n" + (PROFILES / shipped).read_text())
+    assert cli.main(["check", *arguments]) == 0
+    capfd.readouterr()
+
+    profile.write_text("laterKey: 1\nformat: 2\n")
+
+    assert cli.main(["run", *arguments, "--out", str(tmp_path / "out")]) == 2
+    (line,) = capfd.readouterr().err.splitlines()
+    assert "mine.yaml:2: format: expected 1 (a higher format needs a newer iot-ledger)" in line

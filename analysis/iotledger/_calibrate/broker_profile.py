@@ -8,6 +8,7 @@ from __future__ import annotations
 import json
 import statistics
 
+from .._base.formats import PROFILE_FORMAT
 from .broker_calibration import BUSY, LOADS, PAYLOADS, PUBLISHERS, BrokerCosts
 from .broker_fit import FanOutCosts
 
@@ -34,7 +35,7 @@ def show_time(seconds: float) -> str:
 
 def write_profile(name: str, costs: BrokerCosts) -> str:
     """The text of the profile."""
-    lines = [HEAD.rstrip(), f"name: {name}"]
+    lines = [HEAD.rstrip(), f"format: {PROFILE_FORMAT}", f"name: {name}"]
     lines += [f'{key}: "{costs.about[key]}"' for key in ("machine", "kernel", "broker")]
     lines += [f"date: {costs.about['date']}", "cpu:"]
     for load in reversed(LOADS):

@@ -15,6 +15,7 @@ from typing import Any, Mapping
 import numpy as np
 import yaml
 
+from .._base.formats import PROFILE_FORMAT
 from .._base.points import parse_quantity, yaml_text, yaml_value
 from .._base.text_encoding import decode
 from .fabric_costs import COMMIT, COSTS, DELAY, WAKING, Vector
@@ -85,14 +86,14 @@ class Profile:
         @param caveats sentences for its `note`, of which the first lists the costs that were not
             determined
         """
-        keys = dict(self._keys)
+        keys: dict[str, Any] = {"format": PROFILE_FORMAT, **self._keys}
         head = self._head
         if not (output and self.path and output.resolve() == self.path.resolve()):
             head = HEAD.format(
                 origin="those of the starting profile" if self.path else "the built-in defaults"
             )
             keys = {
-                **{key: "" for key in ("name", "description", "library")},
+                **{key: "" for key in ("format", "name", "description", "library")},
                 **keys,
                 "name": output.stem if output else "trial",
                 "description": setup,

@@ -14,10 +14,9 @@ import sys
 from typing import Any, Callable, Sequence
 
 from .._base import machine
+from .._base.formats import JSON_FORMAT
 from . import caliper_options
 from .errors import FAILED, BadInput, one_line
-
-JSON_FORMAT = 1  # of what --json prints; it rises if a field goes or changes its meaning
 
 
 def read_scenario(options: argparse.Namespace, defaults: str = "", more: Sequence[Any] = ()) -> Any:

@@ -20,6 +20,7 @@ from random import Random
 from typing import Any, Callable, Iterator, Mapping, Sequence
 
 from .._base import files, places
+from .._base.formats import JSON_FORMAT
 from .._base.heading import read_heading
 from .._base.progress import Steps
 from .._results import conditions
@@ -110,7 +111,8 @@ class Search:
             if folder != out:
                 exploration = _without_files(exploration)
             if out:
-                files.write_bytes(out / SUMMARY, json_text(exploration.to_dict()).encode() + b"\n")
+                summary = {"format": JSON_FORMAT, **exploration.to_dict()}
+                files.write_bytes(out / SUMMARY, json_text(summary).encode() + b"\n")
                 page.write(out, self._scenario.name, exploration)
         return exploration
 

@@ -17,6 +17,7 @@ from __future__ import annotations
 import json
 from typing import Any
 
+from .._base.formats import TRACE_FORMAT
 from .._store.trace_files import BLANK
 from .story import Story
 
@@ -90,8 +91,8 @@ def json_of(story: Story) -> str:
         end = max(begin, row.end if fault.end is None else min(fault.end, row.end))
         details = {"begin_s": fault.begin / 1e9, "end_s": fault.end and fault.end / 1e9}
         add(fault.name, "fault", track(fault.node, fault.name), begin, end, details)
-    document = {"traceEvents": events, "otherData": {"row": story.origin, "writer": BLANK}}
-    return json.dumps(document) + "\n"
+    metadata = {"format": TRACE_FORMAT, "row": story.origin, "writer": BLANK}
+    return json.dumps({"traceEvents": events, "otherData": metadata}) + "\n"
 
 
 def _microseconds(nanoseconds: int) -> float:

@@ -85,6 +85,7 @@ CalibrationFile::CalibrationFile(const std::string& name, double tolerance)
     m_text.imbue(std::locale::classic());
     m_text << "# CPU time on one core of this machine. Factors are quantiles of the time over the\n"
            << "# cost; they are those of batches where a single operation is too short to time.\n"
+           << "format: 1\n"
            << "name: " << std::quoted(name) << "\n"
            << "description: " << std::quoted(DescribeHost()) << "\n"
            << "library: " << std::quoted(OpenSSL_version(OPENSSL_VERSION)) << "\n"

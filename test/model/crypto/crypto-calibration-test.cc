@@ -6,6 +6,7 @@
 
 #include "ns3/crypto-calibration.h"
 #include "ns3/crypto-profile.h"
+#include "ns3/profile-file.h"
 
 #include <filesystem>
 #include <fstream>
@@ -53,6 +54,7 @@ TEST(CryptoCalibration, MeasuresAProfileThatMakesSense)
 
     const auto profile = CryptoProfile::Load(path);
 
+    EXPECT_EQ(ProfileFile(HOST_PROFILES, path).GetCheckedRoot().Get("format").GetText(), "1");
     const auto cost = [&](Operation operation, uint64_t size) {
         return profile.GetCost(operation, size, 0.5);
     };
