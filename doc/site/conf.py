@@ -23,7 +23,16 @@ extensions = [
 ]
 
 root_doc = "README"
-include_patterns = ["README.md", "scenarios", "scenarios/README.md", "doc", "doc/**"]
+include_patterns = [
+    "README.md",
+    "CHANGELOG.md",
+    "CONTRIBUTING.md",
+    "scenarios",
+    "scenarios/README.md",
+    "doc",
+    "doc/**",
+]
+myst_all_links_external = True  # repository_pages resolves them, with GitHub's anchors
 highlight_language = "text"
 default_role = "literal"  # docstrings quote code with single backticks
 smartquotes = False  # they would turn the two hyphens of a flag into a dash

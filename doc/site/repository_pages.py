@@ -22,7 +22,9 @@ from sphinx.util import logging
 from iotledger._base.described import TABLES
 
 CONTENTS = "doc/README"
-HEADING_OR_ROW = re.compile(r"^(?P<heading>.+)\n[-~]{4,}$|^`[^<`]+<(?P<page>[^>]+)\.rst>`_", re.M)
+HEADING_OR_ROW = re.compile(
+    r"^(?P<heading>.+)\n[-~]{4,}$|^`[^<`]+<(?P<page>[^>]+)\.(?:rst|md)>`_", re.M
+)
 
 logger = logging.getLogger(__name__)
 
@@ -35,7 +37,7 @@ def read_chapters(contents: str) -> dict[str, list[str]]:
         if found["heading"]:
             heading = found["heading"]
         else:
-            chapters.setdefault(heading, []).append(f"doc/{found['page']}")
+            chapters.setdefault(heading, []).append(posixpath.normpath(f"doc/{found['page']}"))
     return chapters
 
 

@@ -30,6 +30,8 @@ def require_linux(feature: str) -> None:
     """Raises BadInput on any other system."""
     if sys.platform != "linux":
         raise BadInput(f"{feature}: this needs Linux; doc/install.rst shows how to use a container")
+
+
 def printable(text: str) -> str:
     """Return a text with escapes such as \\x1b for the characters that would control a terminal."""
     return "".join(

@@ -16,8 +16,8 @@ def add_parser(commands: Commands) -> None:
     """Adds the command and its arguments."""
     trace = commands.add_parser(
         "trace",
-        help="repeat a finished run, and show what one transaction, message or "
-        "operation waited for",
+        description="Repeat a finished run, and show what one transaction, message or operation "
+        "waited for.",
         epilog="Repeating the run executes the result's plug-ins, chaincode and Caliper modules. "
         "This command names them first. On a terminal it also asks, unless they match your own "
         "files. 'report' and 'compare' never execute a result's code (see doc/results.rst).",
