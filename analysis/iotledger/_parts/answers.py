@@ -49,7 +49,7 @@ class _Message(NamedTuple):
     """
 
 
-class Message(ExtraFields, _Message):
+class Message(ExtraFields, _Message):  # type: ignore[misc]  # for _make and _replace
     """A message that a device has received. It unpacks into six fields, without `mid` and `dup`."""
 
     __match_args__ = ("topic", "payload", "time", "qos", "retain", "sender", "mid", "dup")
@@ -151,7 +151,7 @@ class _Transaction(NamedTuple):
     """Time from the call until the transaction ended [s]."""
 
 
-class Transaction(ExtraFields, _Transaction):
+class Transaction(ExtraFields, _Transaction):  # type: ignore[misc]  # for _make and _replace
     """The outcome of `Node.submit`, `endorse` or `evaluate`. It is truthy if `ok` is true.
 
     It unpacks into seven fields, without `prepared`.

@@ -28,10 +28,21 @@ class _Check(NamedTuple):
     flow: str = ""  # which has the value, if the clause fails and is about several flows
 
 
-class Check(ExtraFields, _Check):
+class Check(ExtraFields, _Check):  # type: ignore[misc]  # for _make and _replace
     """How a point meets one clause. Users get it from `Answer.checks`."""
 
-    __match_args__ = (*_Check._fields, "label", "unended", "left_out", "caveat", "decisive")
+    __match_args__ = (
+        "clause",
+        "value",
+        "run",
+        "error",
+        "flow",
+        "label",
+        "unended",
+        "left_out",
+        "caveat",
+        "decisive",
+    )
 
     label: str = ""  # of the metric that has the value
     unended: str = ""  # what stands in place of an infinite value
