@@ -378,7 +378,7 @@ def test_json_has_no_healthy_value_for_a_latency_that_fails_by_its_losses(capfd)
 
     printed = strict(capfd.readouterr().out)
     (check,) = printed["points"][0]["checks"]
-    successes = il.Result(printed["results"]).publishes.query("outcome == 'ok'")["latency_s"]
+    successes = il.Result(printed["results"]).telemetry.query("outcome == 'ok'")["latency_s"]
     assert (printed["format"], check["passed"], check["value"]) == (1, False, None)
     assert check.popitem() == ("measured", pytest.approx(successes.quantile(0.95)))
 
