@@ -74,8 +74,8 @@ class ProfileFile
 
     const std::string& GetDigest() const; //!< @return hexadecimal SHA-256 of the file
 
-    /// @return the whole file as a map, which has no keys but @p known and `measured`. That one
-    /// says how accurate the profile is; only the analysis reads it (doc/trust.rst).
+    /// @return the whole file as a map, which has no keys but @p known, `format` and `measured`.
+    /// The last says how accurate the profile is; only the analysis reads it (doc/trust.rst).
     ProfileValue GetRoot(std::initializer_list<std::string_view> known) const;
 
     ProfileValue GetCheckedRoot() const; //!< @return the same, of a file that was accepted before
