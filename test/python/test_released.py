@@ -13,9 +13,13 @@ import tarfile
 from pathlib import Path
 
 import iotledger as il
+import numpy
 import pandas
 import pytest
+import yaml
 from iotledger import cli, sweeps
+from iotledger._calibrate.fabric_costs import COSTS
+from iotledger._calibrate.fabric_profile import Profile
 
 RELEASED = Path(__file__).resolve().parents[1] / "released"
 RELEASES = sorted(path.parent.name for path in RELEASED.glob("*/stored.tar.xz"))
@@ -36,11 +40,23 @@ def tables_in(folder):
     return {path.stem: pandas.read_csv(path) for path in folder.glob("*.csv")}
 
 
+def as_documented(path):
+    """A table with the types that it has in Python, where read_csv would guess others."""
+    converters = {
+        "state": {"collection": str, "policy": str, "key": lambda cell: cell.replace("\\x00", "\0"),
+                  "attributes": lambda cell: tuple(json.loads(cell))},
+        "responses": {"payload": str, "error": str, "arguments": lambda cell: tuple(json.loads(cell))}}
+    return pandas.read_csv(path, dtype={"link_entries": str}, converters=converters.get(path.stem))
+
+
 def test_results_open_whole(stored):
     result, there = il.Result(stored / "result"), tables_in(stored / "result")
     assert len(result.manifest["points"]) >= 2
-    for name, table in there.items():
-        pandas.testing.assert_frame_equal(getattr(result, name), table, check_exact=False,
+    for name in there:
+        table, opened = as_documented(stored / "result" / f"{name}.csv"), getattr(result, name)
+        if name == "state":
+            opened = opened.astype({"key": object})  # composite keys are categories
+        pandas.testing.assert_frame_equal(opened, table, check_exact=False,
                                           check_dtype=len(table) > 0)  # without rows, read_csv cannot tell text
     assert cli.main(["report", str(stored / "result")]) == 0
     for name, table in tables_in(stored / "result").items():
@@ -143,7 +159,7 @@ def test_a_served_result_replays_its_own_recording_whatever_lies_at_its_old_plac
     assert list(again["from_program_bytes"]) == list(served["from_program_bytes"]) == [29]
 
 
-WITH_STUDIES = pytest.mark.parametrize("stored", ["d7b8fd1f"], indirect=True)  # traces, sensitivity and --json
+WITH_STUDIES = pytest.mark.parametrize("stored", ["d7b8fd1f", "d1a68f24"], indirect=True)  # traces, sensitivity, --json
 
 
 def fields_in(value, path=""):
@@ -180,6 +196,69 @@ def test_the_trust_of_a_stored_result_names_the_same_costs(stored):
 
     titles = {cost["title"].replace("default Fabric", "built-in Fabric") for cost in then["costs"]}
     assert {cost.title for cost in today.costs} == titles
+
+
+WITH_RECORDS = pytest.mark.parametrize("stored", ["d1a68f24"], indirect=True)  # of iot-ledger-run and explore
+
+
+@WITH_RECORDS
+def test_a_sweep_of_the_cpp_program_opens(stored):
+    runs = sorted((stored / "cpp").glob("*/run1"))
+    assert [json.loads((run / "iot-ledger-run.json").read_text())["format"] for run in runs] == [1, 1]
+
+    rows = il.Result(stored / "cpp").telemetry
+
+    for point, run in enumerate(runs, 1):
+        written = pandas.read_csv(run / "telemetry.csv")["latency_s"]
+        assert len(written) == 10 and list(rows[rows["point"] == point]["latency_s"]) == pytest.approx(list(written))
+
+
+@pytest.mark.long
+@WITH_RECORDS
+def test_a_stored_failure_replays_and_explore_goes_on_in_its_folder(stored, monkeypatch):
+    monkeypatch.chdir(stored)
+    summary = stored / "explore" / "explore.json"
+    then = json.loads(summary.read_text())
+    (failure,) = then["failures"]
+
+    assert il.run(failure["file"]).answer.violations == {1: failure["text"]}
+    assert cli.main(["explore", "billing.yaml", "--schedules", "6", "--out", "explore"]) == 1
+
+    today = json.loads(summary.read_text())
+    assert "format" not in then and today["format"] == 1 and fields_in(then) <= fields_in(today)
+
+
+@pytest.mark.long
+@WITH_RECORDS
+def test_a_trace_is_written_again_with_the_same_fields_and_a_format(stored):
+    (path,) = (stored / "result" / "traces").glob("*.json")
+    then = json.loads(path.read_text())
+
+    assert cli.main(["trace", str(stored / "result"), "--id", path.stem.replace("-", ":")]) == 0
+
+    today = json.loads(path.read_text())
+    assert "format" not in then["otherData"] and today["otherData"]["format"] == 1
+    assert fields_in(then) <= fields_in(today)
+
+
+@WITH_STUDIES
+def test_a_fitted_profile_without_a_format_is_the_start_of_another_fit(stored):
+    path = stored / "profiles" / "fabric" / "fitted.yaml"
+    then = yaml.safe_load(path.read_text())
+
+    path.write_text(Profile(path).to_text(numpy.zeros(len(COSTS)), path))
+
+    today = yaml.safe_load(path.read_text())
+    assert "format" not in then and today["format"] == 1 and today["factors"] == then["factors"]
+    assert il.Scenario.load(stored / "sweep.yaml").set("fabric.costs", str(path)).get("fabric.costs") == str(path)
+
+
+def test_public_tuples_keep_their_length_and_order():
+    import tuples
+
+    released = (RELEASED / "tuples.txt").read_text(encoding="utf-8").splitlines()
+
+    assert tuples.list_tuples() == released, "a new tuple gets a line; a new field needs ExtraFields"
 
 
 @pytest.mark.long
