@@ -106,3 +106,12 @@ def test_a_check_reads_the_ledgers_state_without_a_further_key():
 
     assert result.answer.violations == {1: "state: ['red']"}
     assert result.disks == {"writer1": {}}
+
+
+def test_a_trace_does_not_show_the_check_its_shortened_run(tmp_path):
+    (tmp_path / "whole.py").write_text("def check(result):\n    result.telemetry.iloc[9]\n")
+    (tmp_path / "s.yaml").write_text(
+        "check: whole:check\ntraffic: { duration: 10s, publishers: { count: 1, interval: 1s } }\n"
+    )
+
+    assert "publisher1" in str(il.trace(il.run(tmp_path / "s.yaml"), id="telemetry:1"))

@@ -105,6 +105,7 @@ def _repeat(scenario: Scenario, row: Row, folder: Path, is_whole: bool) -> list[
                 )
             while is_whole and session.advance():
                 pass
+            session.cast.check = None  # it expects the tables of a whole run
             session.finish()
         return steps
     finally:
