@@ -15,6 +15,7 @@
 #include <sstream>
 #include <stdlib.h>
 #include <string>
+#include <unistd.h> // mkdtemp on macOS
 #include <vector>
 
 namespace ns3

@@ -21,12 +21,18 @@ namespace
 
 struct RoutingByValue // ns-3.38
 {
-    bool RouteInput(int packet, std::string callback);
+    bool RouteInput(int, std::string)
+    {
+        return true;
+    }
 };
 
 struct RoutingByReference // ns-3.39
 {
-    bool RouteInput(int packet, const std::string& callback);
+    bool RouteInput(int, const std::string&)
+    {
+        return true;
+    }
 };
 
 struct StackHelperWithTcp // ns-3.38
