@@ -62,6 +62,15 @@ build_runtime() { # build_runtime [TARGET]...
     build_targets runtime "${components[@]}" "$@"
 }
 
+# Prints the start of a scenario without quotes and comments, and then the files that it includes.
+read_scenario() { # read_scenario FILE MOST_INCLUDES
+    [[ -f $1 && -r $1 && $2 -ge 0 ]] || return 0
+    local text include=$'\ninclude: +([^[:space:]]+)'
+    text=$'\n'$(head -c 100000 -- "$1" | tr -d "\0\"'" | sed -E 's/(^| )#.*//')
+    echo "$text"
+    [[ ! $text =~ $include ]] || read_scenario "$(dirname -- "$1")/${BASH_REMATCH[1]}" $(($2 - 1))
+}
+
 # Prints the targets of the components that a command's scenario will probably need. Only the simulator knows them, and
 # it is not built yet: this guess lets ninja build all in one pass. The simulator builds a component that it misses.
 guess_components() { # guess_components ARGUMENT...
@@ -69,8 +78,8 @@ guess_components() { # guess_components ARGUMENT...
     for argument in "$@"; do
         text+=$'\n'${argument/=/: } # a setting
         for file in "$argument" "$argument.yaml" "$root/scenarios/${argument%.yaml}.yaml"; do
-            if [[ $file =~ \.(ya?ml|json)$ && -f $file && -r $file ]]; then
-                text+=$'\n'$(head -c 100000 -- "$file" | tr -d "\0\"'" | sed -E 's/(^| )#.*//')
+            if [[ $file =~ \.(ya?ml|json)$ && -f $file ]]; then
+                text+=$'\n'$(read_scenario "$file" 4)
                 break
             fi
         done
@@ -79,14 +88,14 @@ guess_components() { # guess_components ARGUMENT...
     local ledger="$top(fabric|workload|test)[:.]"
     local -A signs=(
         [mqtt]="$top(traffic|keyVerification|devices|mqtt)[:.]"
-        [python]=": +[[:alpha:]_][[:alnum:]_.]*:[[:alpha:]_][[:alnum:]_]*($|[][:space:],}])" # module:function
+        [python]="(program|check|chaincode|source|verification): +[[:alnum:]_.]+:[[:alpha:]_]" # module:function
         [ledger]=$ledger
-        [ledger-extras]="BFT|CouchDB|[ {.]path: |[.]js($|[^o])|$top--chaincode"
+        [ledger-extras]="BFT|CouchDB|[ {.](path|module): |$top--chaincode"
         [contracts]="iot-service-platform"
-        [platform]="$top(platform|storage)[:.]"
+        [platform]="$top(platform|storage)[:.]|verification(.type)?:[^$top]*ledger"
         [wifi]="${top}wifi[:.]"
     )
-    [[ ! $text =~ $ledger ]] || signs[platform]+="|${top}devices[:.]|[ {.]anchor:"
+    [[ ! $text =~ $ledger ]] || signs[platform]+="|${top}devices[:.]|anchorEvery"
     for component in "${!signs[@]}"; do
         [[ ! $text =~ ${signs[$component]} ]] || echo "component-$component"
     done

@@ -25,8 +25,7 @@ from ._base.places import DATA, VERSION
 
 __version__ = VERSION
 
-if sys.version_info < (3, 11):
-    raise _machine.explain_import_error(ImportError("iotledger needs Python 3.11 or later"))
+_machine.check_python()
 
 # The build puts the compiled part, _core, there; installed, it is beside this file.
 _BUILT = DATA / "build" / "python" / "iotledger"

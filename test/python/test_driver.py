@@ -244,6 +244,14 @@ def test_the_wrong_python_is_told_the_right_one(difference):
     assert "ImportError:" not in done.stderr
 
 
+def test_a_python_without_pandas_is_told_so_before_it_simulates():
+    script = "import sys; sys.executable = '/opt/python'; import iotledger"
+
+    done = subprocess.run([sys.executable, "-S", "-c", script], capture_output=True, text=True)
+
+    assert re.search("no pandas.* /usr/bin/python3", done.stderr)
+
+
 @pytest.mark.parametrize("command", ["serve quickstart", "calibrate --broker mosquitto", "bench"])
 def test_a_command_that_needs_linux_says_so(monkeypatch, command):
     options = cli.make_parser().parse_args(command.split())

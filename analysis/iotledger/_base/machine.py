@@ -5,9 +5,11 @@
 
 from __future__ import annotations
 
+import importlib.util
 import os
 import shlex
 import sys
+import warnings
 
 from . import places
 
@@ -23,6 +25,16 @@ def count_cores() -> int:
     if sys.platform == "linux":
         return len(os.sched_getaffinity(0))
     return os.cpu_count() or 1
+
+
+def check_python() -> None:
+    """Raises an ImportError if this Python is too old, and warns if it cannot read results."""
+    if sys.version_info < (3, 11):
+        raise explain_import_error(ImportError("iotledger needs Python 3.11 or later"))
+    if "pandas" not in sys.modules and not importlib.util.find_spec("pandas"):
+        hint = explain_import_error(ImportError("it has no pandas"))
+        if isinstance(hint, WrongPython):  # a run needs no pandas, so the error would come late
+            warnings.warn(str(hint), stacklevel=3)
 
 
 def explain_import_error(error: ImportError) -> ImportError:
