@@ -16,10 +16,8 @@ show_progress() { # show_progress TITLE
     while IFS= read -r line || [[ -n $line ]]; do
         if [[ $line =~ ^\[([0-9]+)/([0-9]+)\] ]]; then # ninja
             state="step ${BASH_REMATCH[1]} of ${BASH_REMATCH[2]}"
-        elif [[ $line =~ ^dlstatus:[^:]*:([0-9]+) ]]; then # apt's README.progress-reporting
-            state="${BASH_REMATCH[1]} % downloaded"
-        elif [[ $line =~ ^pmstatus:.*:([0-9]+)[.,][0-9]+: ]]; then
-            state="${BASH_REMATCH[1]} % installed"
+        elif [[ $line =~ ^(Unpacking|Setting\ up)\ [^\ :]{1,25} ]]; then # dpkg
+            state=${BASH_REMATCH[0]}
         else
             printf '%s\n' "$line"
             continue

@@ -104,8 +104,7 @@ set_up() { # set_up PACKAGE...
     can_install || die 1 "install as root: apt-get install ${missing[*]}"
     [[ $EUID -eq 0 ]] || echo "iot-ledger: sudo is needed to install ${missing[*]}" >&2
     update_package_lists # sudo asks for the password here, where no progress line covers its prompt
-    with_progress "installing system packages" \
-        run_apt -o APT::Status-Fd=1 install --yes --no-install-recommends "${missing[@]}" ||
+    with_progress "installing system packages" run_apt install --yes --no-install-recommends "${missing[@]}" ||
         die 1 "could not install: ${missing[*]}"
 }
 

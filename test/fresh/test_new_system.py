@@ -32,15 +32,16 @@ def execute(system, script, variables=()):
     """Run a script as the root of a system, and return what it printed."""
     environment = ["PATH=/usr/local/bin:/usr/sbin:/usr/bin", "HOME=/root", *variables]
     namespace = ["unshare", "--mount", "--pid", "--kill-child", "bash", "-c", ENTER, system]
-    done = subprocess.run(
-        [*namespace, "/usr/bin/env", "-i", *environment, "sh", "-ec", script],
-        stdin=subprocess.DEVNULL,
-        stdout=subprocess.PIPE,
-        stderr=subprocess.STDOUT,
-        text=True,
-    )
-    assert done.returncode == 0, f"{script}\n{done.stdout[-50_000:]}"
-    return done.stdout
+    log = system.with_suffix(".log")  # to watch a command that takes long
+    with open(log, "w") as output:
+        code = subprocess.call(
+            [*namespace, "/usr/bin/env", "-i", *environment, "sh", "-ec", script],
+            stdin=subprocess.DEVNULL,
+            stdout=output,
+            stderr=output,
+        )
+    assert code == 0, f"{script}\n{log.read_text()[-50_000:]}"
+    return log.read_text()
 
 
 def copy_compiler_cache(home):

@@ -151,14 +151,14 @@ def test_the_output_of_apt_and_ninja_shows_only_if_they_fail(checkout, program, 
 
 def test_a_terminal_gets_one_progress_line():
     terminal, other_end = pty.openpty()
-    lines = ["pmstatus:libc6:amd64:42.8571:Unpacking", "details", "[2/9] Building"]
+    lines = ["Unpacking libc6:amd64 (2.36-9) ...", "details", "[2/9] Building"]
     script = 'source tools/progress.sh; with_progress work printf "%s\\n" "$@"'
     subprocess.run(["bash", "-c", script + "; echo >&2", "-", *lines], cwd=ROOT, stderr=other_end)
     with open(terminal, "rb") as screen, open(other_end):
         states = screen.readline().decode().split("\r\x1b[K")
 
     assert states[1:] == [
-        "iot-ledger: work: 42 % installed",
+        "iot-ledger: work: Unpacking libc6",
         "iot-ledger: work: step 2 of 9",
         "\r\n",
     ]
