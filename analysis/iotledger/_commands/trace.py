@@ -64,13 +64,15 @@ def execute(options: argparse.Namespace) -> int:
     """Executes the command. @return the exit code"""
     simulator()
     from .._base.blame import is_blamed
+    from .._results.result import Result
     from .._store.trace_files import FOLDER
     from .._trace.critical_path import follow, select
     from .consent import confirm
 
     try:
+        result = Result(options.folder)
         tables, row, folder, scenario = select(
-            options.folder, options.id, options.table, options.point, options.run
+            result, options.id, options.table, options.point, options.run
         )
         confirm(scenario.core, options.folder)
         path = follow(tables, row, folder, scenario)

@@ -140,24 +140,27 @@ def trace(
         ValueError: There is no such row, the row has no latency, the repeated run does not
             reproduce it, or too many simulation events occur during the operation to trace it.
     """
+    result = result if isinstance(result, Result) else Result(result)
     return follow(*select(result, id, table, point, run, scenario))
 
 
 def select(
-    result: Result | str | os.PathLike[str],
+    result: Result,
     id: str | None,
     table: str | None,
     point: int | None,
     run: int | None,
     scenario: ScenarioLike | None = None,
 ) -> tuple[Tables, rows.Row, Path, Scenario]:
-    """Return the tables, the row to trace, and its run's folder and scenario. No code runs yet."""
+    """Return the tables, the row to trace, and its run's folder and scenario. No code runs yet.
+
+    The folder may be a temporary one, which lasts only as long as the result does.
+    """
     if id is not None and (table, point, run) != (None, None, None):
         raise ValueError(
             "expected either the id of a row, or a table, point or run from which to take the "
             "slowest row"
         )
-    result = result if isinstance(result, Result) else Result(result)
     tables = result._tables()
     row = rows.slowest(tables, table, point, run) if id is None else rows.by_id(tables, id)
     folder, repeated = repeat.run_of(result, row, scenario)
