@@ -7,7 +7,7 @@
 # shellcheck shell=bash disable=SC2154
 
 lint_packages=(clang-format clang-tidy shellcheck git black isort flake8 mypy
-    python3-typeshed) # the last has the types of setuptools
+    python3-{nbclient,typeshed}) # the types of notebooks and of setuptools
 
 list_linted() { # list_linted PATTERN...
     git ls-files "$@" | grep -vxFf tools/not-linted.txt

@@ -12,7 +12,8 @@ from pathlib import Path
 
 PACKAGE = Path(__file__).resolve().parents[1]
 try:
-    from ..installed import COMMIT, DATA, VERSION
+    from ..installed import COMMIT, DATA
+    from ..installed import VERSION as VERSION
 except ImportError:
     COMMIT = None  # `find_commit` asks git
     DATA = PACKAGE.parents[1]
