@@ -68,7 +68,8 @@ foreach(component module python)
 endforeach()
 target_compile_definitions(module-warm PRIVATE IOT_LEDGER_NS3_VERSION="${ns3_VERSION}")
 
-foreach(component base mqtt tools helpers ledger ledger-extras contracts platform ledger-helpers)
+# base follows mqtt, because its short units should end the first build.
+foreach(component mqtt base tools helpers ledger ledger-extras contracts platform ledger-helpers)
   iot_ledger_compile(${component} ${iot_ledger_libraries})
 endforeach()
 if(TARGET ns3::wifi)
