@@ -44,11 +44,14 @@ def prefix(tmp_path_factory):
     return folder
 
 
-def check_program(program, folder, user=()):
+def check_program(program, folder, user=(), is_from_git=True):
     (folder / "platform.py").touch()  # a user's file must not replace Python's module
     version = run(*user, program, "--version", cwd=folder)
     assert version.split()[:2] == ["iot-ledger", VERSION]
-    assert version == run(*user, DRIVER, "--version", cwd=folder)
+    if is_from_git:
+        assert version == run(*user, DRIVER, "--version", cwd=folder)
+    else:
+        assert version == f"iot-ledger {VERSION}\n"
     for command in (["help"], ["help", "run"]):
         assert run(*user, program, *command, cwd=folder) == run(DRIVER, *command, cwd=folder)
     assert "key verification" in run(*user, program, "run", "quickstart", cwd=folder)
@@ -124,7 +127,7 @@ def test_by_pip(tmp_path):
     )
     shutil.rmtree(source)
 
-    check_program(tmp_path / "own" / "bin" / "iot-ledger", tmp_path)
+    check_program(tmp_path / "own" / "bin" / "iot-ledger", tmp_path, is_from_git=False)
     python = tmp_path / "own" / "bin" / "python"
     assert (
         run(python, "-c", "import iotledger; print(iotledger.__version__)", cwd=tmp_path)
