@@ -23,7 +23,7 @@ from .mentions import Kind
 
 RUN_MANIFESTS = f"{POINTS}/run*/{manifest.NAME}"
 # A folder is a result if it has all files of one of these entries.
-SIGNS = (
+MARKER_FILES = (
     (inputs.COPIES,),
     (cpp_results.RUN_RECORD,),
     (cpp_results.SWEEP_RECORD,),
@@ -94,8 +94,10 @@ def find_result(path: Path, known: Path | None) -> Path | None:
 
 def _is_result(folder: Path) -> bool:
     with contextlib.suppress(OSError, manifest.ResultError):
-        has_signs = any(all(any(folder.glob(name)) for name in names) for names in SIGNS)
-        return has_signs or bool(manifest.load(folder))
+        for patterns in MARKER_FILES:
+            if all(any(folder.glob(pattern)) for pattern in patterns):
+                return True
+        return bool(manifest.load(folder))
     return False
 
 
@@ -142,9 +144,9 @@ def _find_origin(copy: Path, result: Path) -> Path:
 def _are_copies(files: Iterable[Path], copy: Path, original: Path, result: Path) -> bool:
     """Return whether the files around a copy equal the user's files around its original."""
     for file in files:
-        theirs = Path(os.path.normpath(original / os.path.relpath(file, copy)))
-        if not (file.is_file() and _is_own(theirs, result)):
+        own_file = Path(os.path.normpath(original / os.path.relpath(file, copy)))
+        if not (file.is_file() and _is_own(own_file, result)):
             return False
-        if manifest.file_digest(file) != inputs.digest_of(Kind.FILE, theirs):
+        if manifest.file_digest(file) != inputs.digest_of(Kind.FILE, own_file):
             return False
     return True
