@@ -83,6 +83,16 @@ DescribeScenario(const std::vector<SectionDescription>& others)
             "A condition that every run has to meet, such as p95 latency < 1s and loss < 0.1%. If "
             "a run does not meet the condition, the exit code is 1. The value none removes a "
             "condition inherited from an included file.").NotSwept(),
+        Own("precision", Form::NUMBER, "0",
+            "Adds repetitions, and lengthens a steady load, until the condition of 'require' is "
+            "decided for the long run. Without a condition, runs are added until the 95 % "
+            "confidence interval of each figure of the answer is within this fraction of its "
+            "value, such as 5%. The value 0 runs the scenario as written.")
+            .Optional().NotSwept(),
+        Own("budget", Form::TIME, "60s",
+            "Estimated CPU time that 'precision' may spend on each point of a sweep. Default: one "
+            "minute, or about 50 runs of the scenario if that is more.")
+            .AtLeast(MilliSeconds(1)).Optional().NotSwept(),
         Own("check", Form::TEXT, "none",
             "A Python function that judges each run, such as design:check for the function check "
             "in design.py. It gets the run's result, and returns None if all is well, or else a "

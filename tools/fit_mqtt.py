@@ -25,7 +25,7 @@ import tempfile
 from pathlib import Path
 
 from iotledger._runs.scenario import Scenario
-from iotledger._runs.sweeps import sweep
+from iotledger._runs.sweep_api import sweep
 from iotledger.reproduce import mqtt
 
 import testbed_profile

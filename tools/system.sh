@@ -20,7 +20,7 @@ packages=(
     libssl-dev libprotobuf-dev protobuf-compiler libnghttp2-dev libpcre2-dev pkg-config
     libyaml-cpp-dev nlohmann-json3-dev libboost-dev libjemalloc2
     pybind11-dev python3-dev libgtest-dev
-    python3 python3-numpy python3-pandas python3-matplotlib python3-pil
+    python3 python3-numpy python3-pandas python3-matplotlib python3-pil python3-scipy
     python3-jinja2 python3-yaml python3-rich python3-cloudpickle python3-pytest
 )
 

@@ -64,7 +64,8 @@ if TYPE_CHECKING:
     from ._results.result import Result
     from ._runs.scenario import Scenario
     from ._runs.single import Simulation, run
-    from ._runs.sweeps import SweepError, sweep
+    from ._runs.sweep_api import sweep
+    from ._runs.sweeps import SweepError
     from ._sensitivity.study import Sensitivity, sensitivity
     from ._trace.critical_path import CriticalPath, trace
 else:
@@ -86,7 +87,8 @@ else:
         "_results.result": "Result",
         "_runs.scenario": "Scenario",
         "_runs.single": "Simulation run",
-        "_runs.sweeps": "SweepError sweep",
+        "_runs.sweep_api": "sweep",
+        "_runs.sweeps": "SweepError",
         "_sensitivity.study": "Sensitivity sensitivity",
         "_parts.tasks": "Crashed Future Participant Task",
         "_parts.verifier": "Verifier",

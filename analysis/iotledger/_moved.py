@@ -50,7 +50,7 @@ PATHS = {
     for name in names.split()
 }
 PATHS |= {
-    "iotledger.limit_backlog": "iotledger._results.backlog",
+    "iotledger.limit_backlog": "iotledger._results.stability",
     "iotledger.limit_condition": "iotledger._results.conditions",
     "iotledger.limit_outcome": "iotledger._results.outcome",
     "iotledger.reproduce.saved_table": "iotledger._base.saved_table",

@@ -78,10 +78,8 @@ For `require <ci.rst>`_, these rules apply too:
 * **A latency does not pass by losing its slow operations.** If a clause fails for that reason, the
   table also shows the ``overall`` latency, in which they count as infinite.
 * **A clause fails if its quantity was not measured.** A count of which nothing happened is 0.
-* **A verdict is marked as unreliable if a longer run or another sampling interval may change it**,
-  with the reason: too few samples or cycles, a cold start, a growing queue, a rate limit's burst
-  allowance, senders that stopped after a failure, a load that ends during or soon after a fault, or
-  a peak. This does not change the exit code. Only ``find`` fails a run for a growing queue alone.
+* **A verdict is marked as unreliable** if `its interval <precision.rst#intervals-and-marks>`__
+  allows the other one.
 * **An unfinished sweep never passes.** While runs are missing, ``iot-ledger report`` marks the
   condition ``undecided``, unless a finished run already violates it.
 """

@@ -380,7 +380,7 @@ def test_json_has_no_healthy_value_for_a_latency_that_fails_by_its_losses(capfd)
     (check,) = printed["points"][0]["checks"]
     successes = il.Result(printed["results"]).telemetry.query("outcome == 'ok'")["latency_s"]
     assert (printed["format"], check["passed"], check["value"]) == (1, False, None)
-    assert check.popitem() == ("measured", pytest.approx(successes.quantile(0.95)))
+    assert check["measured"] == pytest.approx(successes.quantile(0.95))
 
 
 @pytest.mark.parametrize(

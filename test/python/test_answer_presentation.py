@@ -130,7 +130,7 @@ def test_a_report_has_its_name_one_verdict_and_failures_first(tmp_path: Path) ->
 
 
 def test_an_unreliable_verdict_is_not_green() -> None:
-    answer = il.run({**TRAFFIC, "require": "loss < 1%"}).answer
+    answer = il.run({**TRAFFIC, "require": "loss = 0"}).answer
     unsure = {1: [check._replace(caveat="the run is short") for check in answer.checks[1]]}
 
     assert report._split_verdict(answer)[0] == ("Yes:", True)

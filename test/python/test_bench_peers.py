@@ -32,6 +32,8 @@ else:
 print(json.dumps(dict(cpu_s=cpu, wall_s=1, simulated_s=1, events=1, rss_bytes=7 * 1024 ** 3)))
 """
 DRIVER = """
+if sys.argv[1] == "report":
+    sys.exit()
 out = pathlib.Path(sys.argv[sys.argv.index("--out") + 1])
 cores = int(sys.argv[-1]) if "--cores" in sys.argv else 0
 out.mkdir()
@@ -86,12 +88,13 @@ def test_peers_are_compared_and_every_goal_is_judged(bench, tmp_path, capfd):
     assert bench(repetitions=2) == 0
 
     found = json.loads((tmp_path / "peers.json").read_text(encoding="utf-8"))
-    *goals, simpy, cores = found["goals"]
+    *goals, simpy, cores, stages = found["goals"]
     assert [goal["value"] for goal in goals] == pytest.approx(
         [1.51 / 3, 2.5 / 1.51, 0.2, 0.4, 1.8, 90, 7]
     )
     assert [goal["holds"] for goal in goals] == [True, False, True, True, True, True, False]
     assert "SimPy" in simpy["goal"] and "--cores 2" in cores["goal"]
+    assert "precision" in stages["goal"]
     cases = [said["case"] for said in found["measurements"]]
     assert (cases.count(bench_peers.TWO_CORES), cases.count(bench_peers.MILLION)) == (2, 1)
     page = (tmp_path / "peers.md").read_text(encoding="utf-8")

@@ -91,7 +91,7 @@ def test_interval_and_verdict_agree_where_chance_could_make_a_zero(true, is_pair
 
 @pytest.mark.parametrize("b", [[0.5, 0.72], [2.0, 2.75]])
 def test_two_rays_of_positive_ratios_leave_no_ratio_out(b):
-    assert ratios.of_pairs([1.0, 1.4], b)[1:] == (0, math.inf, "unclear")
+    assert ratios.of_pairs([1.0, 1.4], b)[1:4] == (0, math.inf, "unclear")
 
 
 def test_the_verdict_is_that_of_the_t_test():
@@ -119,8 +119,8 @@ def test_the_verdict_is_that_of_the_t_test():
     ],
 )
 def test_zeros_and_runs_that_do_not_differ(a, b, expected):
-    assert ratios.of_pairs(a, b) == pytest.approx(expected)
-    assert ratios.of_means(Mean.of(a), Mean.of(b)) == pytest.approx(expected)
+    assert ratios.of_pairs(a, b)[:4] == pytest.approx(expected)
+    assert ratios.of_means(Mean.of(a), Mean.of(b))[:4] == pytest.approx(expected)
 
 
 def test_the_interval_of_a_ratio_to_a_constant_is_students():
@@ -129,7 +129,7 @@ def test_the_interval_of_a_ratio_to_a_constant_is_students():
     ).iloc[0]
 
     half = 4.3026527 / math.sqrt(3)  # of 5, 6 and 7
-    assert list(found["a":]) == pytest.approx(
+    assert list(found["a":"basis"]) == pytest.approx(
         [2, 6, 3, (6 - half) / 2, (6 + half) / 2, "higher", "pairs"]
     )
 

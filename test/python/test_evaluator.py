@@ -70,7 +70,8 @@ def test_the_gate_has_the_percentile_of_the_answer_and_of_pandas():
     assert expected > 1 and not check.passed
     assert check.value == result.answer.figures[0].values[1] == pytest.approx(expected)
     assert result.answer.sentences[0] == (
-        f"No: the p95 latency is {expected:.3g} s, against the limit of 1 s."
+        f"No: the p95 latency is {expected:.3g} s, against the limit of 1 s. "
+        "This verdict is unreliable: it rests on only 12 values; try --precision 5%."
     )
 
 
@@ -220,7 +221,6 @@ workload:
     assert number(result, "steady p95 latency") == pytest.approx(steady)
     assert steady < 2 < number(result, "p95 latency")
     assert "This verdict is unreliable" in result.answer.sentences[0]
-    assert any("'steady p95 latency'" in note for note in result.answer.warnings)
 
 
 def test_a_run_that_is_shorter_than_one_batch_is_unreliable():
@@ -234,7 +234,7 @@ def test_a_run_that_is_shorter_than_one_batch_is_unreliable():
 
 
 def test_a_verdict_with_a_wide_margin_has_no_caveat():
-    answer = run(QUIET, require="p99 latency < 1s and loss < 0.1% and throughput > 10").answer
+    answer = run(QUIET, require="p99 latency < 1s and loss < 1% and throughput > 10").answer
 
     assert answer.sentences[0].startswith("Yes: ") and "unreliable" not in str(answer)
 
@@ -351,7 +351,7 @@ def test_a_utilization_is_unreliable_if_its_time_has_few_operations():
     (short,), (longer,) = (
         checks(result, f"link < {1.5 * number(result, 'link'):.12f}") for result in results
     )
-    assert short.passed and "after the warm-up" in short.caveat
+    assert short.passed and "confidence interval" in short.caveat
     assert longer.passed and not longer.caveat
 
 
@@ -372,7 +372,7 @@ def test_a_steady_throughput_of_few_random_arrivals_is_unreliable():
     result = run(MESSAGES + text)
 
     (check,) = checks(result, f"steady throughput > {1.3 * number(result, 'steady throughput')}")
-    assert not check.passed and "rests on only" in check.caveat
+    assert not check.passed and "confidence interval" in check.caveat
 
 
 def test_a_condition_can_name_the_preparation_of_a_round():
@@ -486,7 +486,7 @@ def test_a_few_messages_on_a_lossy_link_do_not_show_a_small_loss():
     result = run(TWELVE, network_link_loss=0.001)
 
     small, none = checks(result, "loss < 0.1% and loss = 0")
-    assert small.passed and "only 12 messages" in small.caveat and not none.caveat
+    assert small.passed and "0 to 26.5 %" in small.caveat and not none.caveat
 
 
 def test_the_steady_max_latency_covers_all_rows_of_a_long_table(monkeypatch):

@@ -449,4 +449,3 @@ def test_a_further_clause_asks_no_less_of_a_trial(condition, further):
     both = conditions.demand(conditions.parse(f"{condition} and {further}"))
 
     assert alone.samples == both.samples == 20 / 0.0001
-    assert both.fatal_growth(3600) <= alone.fatal_growth(3600)

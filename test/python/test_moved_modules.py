@@ -20,7 +20,7 @@ def test_each_module_of_a_release_is_the_module_of_today():
 
     assert len(names) > 100
     renamed = {
-        "limit_backlog": "backlog",
+        "limit_backlog": "stability",
         "limit_condition": "conditions",
         "limit_outcome": "outcome",
     }

@@ -134,7 +134,7 @@ def test_texts_are_bars_and_stay_as_users_wrote_them(tmp_path):
     assert [bar.get_height() for bar in figure.axes[0].patches] == pytest.approx([150] * 5)
     low, high = figure.axes[0].collections[0].get_segments()[0][:, 1]
     # Student's t for one degree of freedom; the values are 100 and 200 ms.
-    assert (high - low) / 2 == pytest.approx(12.706 * 50, rel=1e-4)
+    assert (low, high) == pytest.approx((0, 150 + 12.706 * 50), rel=1e-4)
 
 
 def test_a_legend_keeps_users_texts(tmp_path):

@@ -106,19 +106,19 @@ def said(found):
             "a queue is still growing",
         ),
         (rate_limited(60), rate_limited(240), "loss < 1%", "only the burst allowance"),
-        (rate_limited(90), rate_limited(360), "loss < 8%", "fail near the end"),
+        (rate_limited(90), rate_limited(360), "loss < 8%", "confidence interval"),
         (crashing(200), crashing(260), "max outage.heard < 30s", "the load ends 10."),
         (bursty("20s"), bursty("100ms"), "max broker cpu < 40%", "results.interval"),
         (bursty("20s"), bursty("100ms"), "max broker.cpu < 40%", "results.interval"),
         (full_window(20), full_window(80), "p95 latency < 500ms", "a queue is still growing"),
         (one_camera(30), one_camera(120), "max latency < 10s", "a queue is still growing"),
-        (late(100, DELAYED), late(400, DELAYED), "p95 latency < 1s", "a fault lasts beyond"),
-        (late(110, FROZEN), late(400, FROZEN), "loss < 20%", "a fault lasts beyond"),
+        (late(100, DELAYED), late(400, DELAYED), "p95 latency < 1s", "confidence interval"),
+        (late(110, FROZEN), late(400, FROZEN), "loss < 20%", "confidence interval"),
         pytest.param(
             ledger(10, 76, **SLOW_PEERS),
             ledger(40, 76, **SLOW_PEERS),
             "throughput > 65",
-            "the wait for the first and last results",
+            "--precision",
             marks=pytest.mark.long,
         ),
     ],
@@ -144,11 +144,11 @@ def test_a_verdict_that_changes_was_called_unreliable(first, second, condition, 
 
 
 def test_the_utilization_of_a_rate_limit_is_the_rate_over_the_limit():
-    result = il.run({**rate_limited(60, interval="500ms"), "require": "loss < 1%"})
+    result = il.run({**rate_limited(60, interval="500ms"), "require": "loss < 2%"})
 
     rows = result.load.query("kind == 'throttle' and begin_s >= 12 and time_s <= 59")
     assert rows["busy"].mean() == pytest.approx(2 / 5, rel=0.02)
-    assert result.answer.sentences[0] == "Yes: the loss is 0 %, against the limit of 1 %."
+    assert result.answer.sentences[0] == "Yes: the loss is 0 %, against the limit of 2 %."
 
 
 def test_senders_that_wait_for_a_dead_broker_do_not_show_a_small_loss():
@@ -254,13 +254,13 @@ def test_a_bft_leader_that_is_back_before_an_election_ends_the_wait():
 def test_the_utilization_of_a_round_that_is_shorter_than_its_latency_is_unreliable():
     found = answer(ledger(5, 6, **{"network.link.delay": "200ms"}), "cpu < 20%")
 
-    assert "unreliable: the warm-up ends before the first result" in said(found)
+    assert "unreliable: no operation succeeds while it is measured" in said(found)
 
 
 def test_a_steady_throughput_of_two_blocks_is_unreliable():
     found = answer(ledger(5, 6, **{"fabric.BatchTimeout": "2s"}), "steady throughput > 5.9")
 
-    assert "unreliable: latencies differ by" in said(found)
+    assert "unreliable: the start and the end of the run" in said(found)
 
 
 def test_a_latency_in_a_saturated_wifi_cell_is_unreliable():
@@ -278,7 +278,7 @@ def test_five_caught_keys_do_not_show_a_share_of_95_percent():
         "faults": [{"type": "tamper-key", "device": 1, "target": 2}],
     }
 
-    assert "it rests on only 5 attempts" in said(answer(scenario, "pubcheck.caught > 95%"))
+    assert "is 47.8 to 100 %" in said(answer(scenario, "pubcheck.caught > 95%"))
     assert "unreliable" not in said(answer(scenario, "pubcheck.caught >= 100%"))
 
 

@@ -12,7 +12,7 @@ from __future__ import annotations
 from functools import lru_cache
 from typing import Any, Mapping, NamedTuple
 
-from .points import yaml_value
+from .points import parse_quantity, yaml_value
 
 NO_CONDITION = "none"  # as the value of `require`
 
@@ -28,6 +28,8 @@ class Heading(NamedTuple):
     has_faults: bool  # failures then lead the default answer
     is_parquet: bool  # the format of the merged tables
     swept: tuple[str, ...]  # the keys of `sweep`, in their order
+    precision: float = 0.0  # the relative half-width that is asked for; 0: none
+    budget: float = 0.0  # [s] of estimated CPU time that it may cost for each point; 0: the default
 
     @classmethod
     def of(cls, scenario: Mapping[str, Any]) -> Heading:
@@ -42,6 +44,8 @@ class Heading(NamedTuple):
             bool(scenario.get("faults")),
             scenario.get("results", {}).get("format") == "parquet",
             tuple(map(str, scenario.get("sweep") or ())),
+            _to_number(scenario.get("precision")),
+            _to_number(scenario.get("budget")),
         )
 
 
@@ -49,6 +53,11 @@ class Heading(NamedTuple):
 def read_heading(scenario_yaml: str) -> Heading:
     """Return the heading of a scenario's text."""
     return Heading.of(yaml_value(scenario_yaml) or {})
+
+
+def _to_number(value: object) -> float:
+    quantity = parse_quantity(str(value)) if value else None
+    return quantity[0] if quantity else 0.0
 
 
 def _one_line(text: object) -> str:

@@ -33,7 +33,7 @@ DAY, YEAR = 86400.0, 365.25 * 86400  # [s]
 
 PLAIN_BASES = ("", "s", "bit/s", "B")  # base units of the keys that are a number, a time, a rate or a size
 ENDINGS = {"s": "s", "bit/s": "bps", "B": "bytes", "d": "d"}  # of columns, by base unit
-ASKING = ("question", "answer", "require", "explore")  # keys that say what is asked of the results; they change no run
+ASKING = ("question", "answer", "require", "explore", "precision", "budget")  # keys that say what is asked of the results
 ASKING_LINES = re.compile(rf"^(?:{'|'.join(ASKING)}):.*\n(?:[ -].*\n)*", re.MULTILINE)  # in a resolved scenario
 
 
@@ -49,6 +49,8 @@ class Point:
     own_parts: Sequence[Any] = field(default=(), repr=False, compare=False)  # as `_core.Scenario` lists them
     components: tuple[str, ...] = field(default=(), repr=False, compare=False)  # of the program, that its runs need
     is_open_ended: bool = False  # whether its load is not known before a run, so that `cost` is a guess
+    runs: int = 0  # that `precision` has chosen; 0: the sweep's repetitions
+    stretch: int = 1  # the factor by which it has lengthened their load
 
     @classmethod
     def of(cls, number: int, values: Mapping[str, str], folder: str, scenario: Any) -> Point:

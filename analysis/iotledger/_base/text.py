@@ -108,6 +108,16 @@ def amount(value: float, unit: str, is_share: bool = False) -> str:
     return f"{number} {'per second' if name == '1/s' else name}".strip()
 
 
+def tell_interval(low: str, high: str) -> str:
+    """`288 to 325 ms` of two ends with their units, or `at least 288 ms`; nothing if they are written alike."""
+    if low == high:
+        return ""
+    if high == "infinite":
+        return f"at least {low}"
+    number, _, unit = low.partition(" ")
+    return f"{number if unit == high.partition(' ')[2] else low} to {high}"
+
+
 def listed(words: Sequence[str], last: str = "and") -> str:
     """`a, b and c`."""
     return f" {last} ".join(filter(None, [", ".join(words[:-1]), *words[-1:]]))

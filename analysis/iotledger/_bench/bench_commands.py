@@ -31,6 +31,7 @@ class Runner(Enum):
     BASELINE = "baseline"
     SIMPY = "SimPy"
     TWO_CORES = "--cores 2"
+    STAGES = "precision"
 
 
 class Row(NamedTuple):
@@ -43,6 +44,7 @@ class Row(NamedTuple):
     here: Runner
     reference: Runner
     limit: float  # of the ratio. Those of rows with a baseline are meant for commit b5a53e74.
+    reference_cost: str = ""  # if it is not `cost`
 
 
 ROWS = (
@@ -100,13 +102,23 @@ ROWS = (
         Runner.CURRENT,
         1 / 1.5,
     ),
+    Row(
+        "40 small runs with precision: CPU without start and report, compared with simulating",
+        "bench/precision.yaml",
+        "stages_s",
+        "s",
+        Runner.STAGES,
+        Runner.STAGES,
+        2.0,
+        "simulating_s",
+    ),
 )
 HEAD = ("", "iot-ledger", "reference", "ratio")
 METHOD = (
     "- A whole command is `./iot-ledger run SCENARIO` with its summary and report, "
     "measured from outside with all its\n"
-    "  processes. The scenarios are plant.yaml, day.yaml, idle-ledger.yaml and cores.yaml "
-    "in bench/, and quickstart.\n"
+    "  processes. The scenarios are plant.yaml, day.yaml, idle-ledger.yaml, cores.yaml and "
+    "precision.yaml in bench/, and quickstart.\n"
     "- The SimPy model is bench/plant_in_simpy.py: two link delays, a broker's core and a row "
     "per reading, with no protocol.\n"
     "- Where a row names no other reference, the reference is the release in the folder that "
@@ -167,9 +179,12 @@ def _measure(scenario: str, runner: Runner, baseline: Path | None) -> dict[str, 
         out = Path(folder, "results")
         costs = time_command([driver, "run", source, "--out", out, *options])
         simulating = json.loads((out / "manifest.json").read_text(encoding="utf-8"))["cpuSeconds"]
+        if runner is Runner.STAGES:
+            costs["stages_s"] = costs["cpu_s"] - time_command([driver, "report", out])["cpu_s"]
         return {
             **case,
             **costs,
+            "simulating_s": simulating,
             "outside_s": costs["cpu_s"] - simulating,
             "disk_mb": disk_space(out) / MB,
         }
@@ -178,11 +193,14 @@ def _measure(scenario: str, runner: Runner, baseline: Path | None) -> dict[str, 
 def summarize(raw: Sequence[Mapping[str, Any]]) -> list[Costs]:
     """Return for each of ROWS the median `here`, and `beside` and `ratio` if they were measured."""
 
-    def series(row: Row, runner: Runner) -> list[float]:
+    def series(row: Row, runner: Runner, cost: str = "") -> list[float]:
         case = _case_name(row.scenario, runner)
-        return [sample[row.cost] for sample in raw if sample["case"] == case]
+        return [sample[cost or row.cost] for sample in raw if sample["case"] == case]
 
-    return [compare(series(row, row.here), series(row, row.reference)) for row in ROWS]
+    return [
+        compare(series(row, row.here), series(row, row.reference, row.reference_cost))
+        for row in ROWS
+    ]
 
 
 def compare(here: Sequence[float], beside: Sequence[float]) -> Costs:

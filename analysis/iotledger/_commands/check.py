@@ -78,6 +78,7 @@ def _read(options: argparse.Namespace) -> Any:
 
 def _describe(scenario: Any, points: Any, jobs: int) -> None:
     from .._base import passwords
+    from .._base.heading import read_heading
     from .._base.progress import LONG_SECONDS
     from .._base.text import clipped, noun, print_table
     from .._writing import overview
@@ -103,6 +104,9 @@ def _describe(scenario: Any, points: Any, jobs: int) -> None:
         f"{noun(scenario.repetitions, 'repetitions')})"
     )
     print(f"runs:  {effort.runs}{product if effort.runs > 1 else ''}")
+    if read_heading(scenario.to_yaml()).precision:
+        print("time:  cannot tell, because the key precision adds runs, up to its budget")
+        return
     jobs = min(jobs, effort.runs)
     if effort.is_guess:
         print(

@@ -80,6 +80,26 @@ def read_requirement(options: argparse.Namespace) -> list[Any]:
     return [simulator().Override("require", condition, "--require")]
 
 
+def add_precision(command: argparse.ArgumentParser, meaning: str) -> None:
+    """Adds --precision and --budget."""
+    command.add_argument("--precision", metavar="PERCENT", help=f"{meaning} (doc/precision.rst)")
+    command.add_argument(
+        "--budget",
+        metavar="TIME",
+        help="estimated CPU time that --precision may spend on each point or value, such as 10min "
+        "(default: 1min, or about 50 runs if that is more)",
+    )
+
+
+def read_precision(options: argparse.Namespace) -> list[Any]:
+    """Return the overrides that --precision and --budget stand for."""
+    return [
+        simulator().Override(key, text, f"--{key}")
+        for key, text in (("precision", options.precision), ("budget", options.budget))
+        if text is not None
+    ]
+
+
 def simulator() -> Any:
     """The compiled simulator."""
     try:

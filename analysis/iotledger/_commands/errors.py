@@ -17,6 +17,7 @@ from .._base.blame import is_blamed, print_blamed
 DONE = 0
 FAILED = 1
 BAD_INPUT = 2
+UNDECIDED = 3
 
 NOT_INSTALLED = "its programs are not installed; run it as ./iot-ledger in the source directory"
 FAULTS = (errno.ENOSPC, errno.EDQUOT, errno.EFBIG, errno.EIO, errno.EPIPE)  # no user's mistake

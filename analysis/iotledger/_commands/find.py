@@ -13,8 +13,8 @@ from typing import Any
 
 from . import caliper_options
 from .arguments import Commands, add_scenario, to_count, to_path
-from .common import add_json, load_scenario, with_json
-from .errors import DONE, FAILED, BadInput, refuse, tell_failures, unwritable, warn
+from .common import add_json, add_precision, load_scenario, read_precision, with_json
+from .errors import DONE, FAILED, UNDECIDED, BadInput, refuse, tell_failures, unwritable, warn
 
 
 def add_parser(commands: Commands) -> None:
@@ -24,7 +24,7 @@ def add_parser(commands: Commands) -> None:
         description="Search for the maximum or minimum value of a scenario key at which the "
         "results meet a condition, and name the bottleneck.",
         epilog="Exit code: 0 at least one value meets the condition; 1 no value meets it, or a run "
-        "failed; 2 bad usage or bad input.",
+        "failed; 2 bad usage or bad input; 3 no value meets it, but one is undecided.",
     )
     add_scenario(find)
     find.add_argument(
@@ -86,6 +86,11 @@ def add_parser(commands: Commands) -> None:
         help="folder for limit.csv and the results of the trial runs (default: results/<scenario "
         "name>-limit)",
     )
+    add_precision(
+        find,
+        "add and lengthen runs until the condition is decided for the values near the limit, in "
+        "steps of this size, such as 5%%",
+    )
     add_json(find)
     caliper_options.add(find)
     find.set_defaults(command=with_json(execute), pcap=[])
@@ -98,7 +103,7 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     from .._runs import sweeps
 
     began = time.monotonic()
-    core = load_scenario(options)
+    core = load_scenario(options, more=read_precision(options))
     from .._find import limits
     from .._results import terminal
     from .._runs.scenario import Scenario
@@ -154,5 +159,8 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
         results=str(out),
         trust=limit.trust.to_dict(),
         worst=limit.worst,
+        range=list(limit.range),
     )
+    if limit.is_undecided:
+        return UNDECIDED
     return FAILED if limit.value is None else DONE

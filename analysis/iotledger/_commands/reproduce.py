@@ -26,14 +26,28 @@ def add_parser(commands: Commands) -> None:
         "what",
         nargs="?",
         default="all",
-        choices=("mqtt", "fabric", "validation", "tcp", "storm", "fidelity", "all"),
+        choices=("mqtt", "fabric", "validation", "tcp", "storm", "fidelity", "theory", "all"),
         help="what to compare the simulator with. mqtt: the key verification latencies published "
         "by Hsu and Lu (WACV workshops 2024); fabric: the figures of the paper 'Secure "
         "Decentralized IoT Service Platform using Consortium Blockchain'; validation: measurements "
         "of a real Fabric network; tcp: Linux TCP over lossy links; storm: measurements of many "
         "clients reconnecting at once to a real mosquitto broker, with and without "
         "countermeasures; fidelity: a small version of every shipped scenario, simulated at packet "
-        "level and at message level; all (the default): all of these",
+        "level and at message level; all (the default): all of these; theory: the error rates of "
+        "intervals and verdicts, in scenarios with known answers",
+    )
+    reproduce.add_argument(
+        "--seeds",
+        metavar="FIRST-LAST",
+        type=_to_seeds,
+        help="for 'reproduce theory': the seeds, each of which takes minutes (default: 101-104)",
+    )
+    reproduce.add_argument(
+        "--only",
+        metavar="NAME",
+        action="append",
+        default=[],
+        help="for 'reproduce theory': only this scenario, such as md1-70 or find; can be repeated",
     )
     reproduce.add_argument(
         "--runs",
@@ -62,6 +76,14 @@ def add_parser(commands: Commands) -> None:
     reproduce.set_defaults(command=execute)
 
 
+def _to_seeds(text: str) -> range:
+    first, _, last = text.partition("-")
+    seeds = range(to_count(first), to_count(last or first) + 1)
+    if not seeds:
+        raise argparse.ArgumentTypeError(f"expected a range such as 1-10, got '{text}'")
+    return seeds
+
+
 def execute(options: argparse.Namespace) -> int:
     """Executes the command. @return the exit code"""
     from ..reproduce import (
@@ -86,6 +108,8 @@ def execute(options: argparse.Namespace) -> int:
         raise BadInput("reproduce: --figure applies only to 'fabric'")
     if options.figure not in (None, *fabric_runs.VARIED):
         raise BadInput(f"--figure: expected a figure from 9 to 20, got '{options.figure}'")
+    if (options.seeds or options.only) and options.what != "theory":
+        raise BadInput("reproduce: --seeds and --only apply only to 'theory'")
     has_tcp = options.what in ("tcp", "all")
     if has_tcp and not places.DRIVER.is_file():
         if options.what == "tcp":
@@ -94,6 +118,11 @@ def execute(options: argparse.Namespace) -> int:
         has_tcp = False
     simulator()
     code = DONE
+    if options.what == "theory":
+        from ..reproduce import theory
+
+        out, seeds = options.out / "theory", options.seeds or range(101, 105)
+        code = _reproduce(out, lambda: theory.run(out, options.jobs, seeds, options.only))
     if options.what in ("mqtt", "all"):
         out = options.out / "mqtt"
         code = _reproduce(out, lambda: mqtt.run(out, options.jobs))

@@ -10,6 +10,7 @@ import fnmatch
 import itertools
 import sys
 import time
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -19,12 +20,24 @@ from .common import (
     Printer,
     add_all,
     add_json,
+    add_precision,
     add_requirement,
     load_scenario,
+    read_precision,
     read_requirement,
     with_json,
 )
-from .errors import DONE, FAILED, BadInput, one_line, refuse, tell_failures, unwritable, warn
+from .errors import (
+    DONE,
+    FAILED,
+    UNDECIDED,
+    BadInput,
+    one_line,
+    refuse,
+    tell_failures,
+    unwritable,
+    warn,
+)
 
 PRINTED_LINES = 10  # that are shown of what the user's code has printed
 
@@ -36,10 +49,15 @@ def add_parser(commands: Commands) -> None:
         description="Run a scenario; with a parameter sweep, run every combination of values.",
         epilog="Exit code: 0 success; 1 the required condition (--require, or the scenario's key "
         "'require') is not met, the scenario's check fails, a run failed, or not a single "
-        "operation succeeded; 2 bad usage or bad input.",
+        "operation succeeded; 2 bad usage or bad input; 3 undecided, with --precision.",
     )
     add_scenario(run, is_optional=True)
     add_requirement(run)
+    add_precision(
+        run,
+        "add and lengthen runs until the required condition is decided or, without one, until each "
+        "figure of the answer is this precise, such as 5%%",
+    )
     add_all(run)
     add_json(run)
     run.add_argument(
@@ -104,7 +122,7 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     from .._base import progress
     from .._base.points import file_name
     from .._base.traces import Traces
-    from .._runs import block_export, executors, sweeps
+    from .._runs import block_export, executors, precision, sweeps
     from .._store import folders, manifest
     from .consent import confirm
 
@@ -114,7 +132,7 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
             "--jobs: expected without --executor, whose workers decide how many runs execute in "
             "parallel"
         )
-    scenario = load_scenario(options, more=read_requirement(options))
+    scenario = load_scenario(options, more=read_requirement(options) + read_precision(options))
     out = options.out or Path("results") / file_name(scenario.name)
     printer = Printer(options.prints_all, options.is_benchmark)
     try:
@@ -124,9 +142,15 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
             older, _ = folders.with_older_defaults(out, scenario)
             if older is not scenario:
                 confirm(older, out)
-        plan = sweeps.make_plan(
-            scenario, out, options.run_point, traces, options.keep, cores=options.cores
+        planner = partial(
+            sweeps.make_plan,
+            scenario,
+            run_point=options.run_point,
+            traces=traces,
+            keep=options.keep,
+            cores=options.cores,
         )
+        plan = planner(out)
         if options.export_blocks:
             block_export.prepare(options.export_blocks)
     except (Exception, SystemExit) as error:
@@ -134,12 +158,13 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     _keep_source(options.scenario, plan)
     warn(scenario.warnings)
     try:
-        shown = progress.for_stream(
-            advise=lambda: _faster_way(scenario, options.pcap or options.netanim)
+        shown = partial(
+            progress.for_stream,
+            advise=lambda: _faster_way(scenario, options.pcap or options.netanim),
         )
         edited = plan.inputs.edited_programs(out)
-        tables = sweeps.execute(
-            plan, options.jobs, options.executor, shown, options.replace, printer
+        tables = precision.execute(
+            scenario, plan, planner, options.jobs, options.executor, shown, options.replace, printer
         )
         for path in edited:
             print(
@@ -188,8 +213,13 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
             results=str(out),
             report=str(out / "report.html"),
         )
-        fields["trust"] = fields.pop("trust")  # a new field goes last
-    return max(_tell_broken(tables), FAILED if printer.has_failed else DONE)
+        for name in ("trust", "precision"):  # a new field goes last
+            fields[name] = fields.pop(name)
+    if _tell_broken(tables):
+        return FAILED
+    if printer.has_failed:
+        return FAILED if printer.answer.failed else UNDECIDED
+    return DONE
 
 
 def _tell_printed(plan: Any) -> None:

@@ -50,18 +50,24 @@ class Answer(NamedTuple):
 
 
 def of(
-    a: str, b: str, rows: Sequence[Row], keys: Sequence[str], losses: Sequence[str] = ()
+    a: str,
+    b: str,
+    rows: Sequence[Row],
+    keys: Sequence[str],
+    losses: Sequence[str] = (),
+    marks: Sequence[str] = (),
 ) -> Answer:
     """Return the answer for some rows.
 
     @param a, b the names of the results
     @param keys that are swept
     @param losses the sentences about failures, which come first
+    @param marks those about overload, which come last
     """
     sentences = list(losses)
     if losses and any(row["quantity"].endswith(".latency") for row in rows):
         sentences.append("Latencies cover only what succeeded.")
-    sentences += _sentences(rows, keys)
+    sentences += [*_sentences(rows, keys), *marks]
     return Answer(f"How does {b} (B) differ from {a} (A)?", _verdict(rows), sentences)
 
 

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What a comparison says about failures, before any latency or throughput."""
+"""What a comparison says about failures and overload, before any latency or throughput."""
 
 from __future__ import annotations
 
@@ -11,14 +11,16 @@ from typing import Sequence
 from .._base.definitions import LOSS
 from .._base.points import short_labels, short_names
 from .._base.text import amount
-from .._results import conditions
+from .._results import answer_marks, conditions
+from .._results.answer_sentences import Places
 from .._results.evaluator import Evaluator
 from .._results.value import Metric
+from .._subjects.tables import Tables
 from .pairing import Pair
 
 
 def tell(a: Evaluator, b: Evaluator, pairs: Sequence[Pair]) -> list[str]:
-    """Return a sentence about the failure rate that differs most, and any advice about it.
+    """Return a sentence about the failure rate that differs most.
 
     There is none if nothing fails.
     """
@@ -35,10 +37,10 @@ def tell(a: Evaluator, b: Evaluator, pairs: Sequence[Pair]) -> list[str]:
             first, second = _loss(of_a.get(flow), pair.a), _loss(of_b.get(flow), pair.b)
             if first or second:
                 difference = abs((second or 0.0) - (first or 0.0))
-                found.append((difference, second or 0.0, label, flow, pair, first, second))
+                found.append((difference, second or 0.0, label, pair, first, second))
     if not found:
         return []
-    _, _, label, flow, pair, first, second = max(found, key=lambda entry: entry[:2])
+    _, _, label, pair, first, second = max(found, key=lambda entry: entry[:2])
     place = ", ".join(
         f"{name} {short_labels(other.values[key] for other in pairs)[pair.values[key]]}"
         for key, name in short_names(list(pair.values)).items()
@@ -48,10 +50,33 @@ def tell(a: Evaluator, b: Evaluator, pairs: Sequence[Pair]) -> list[str]:
         for share in (second, first)
     )
     shares = f"{in_b} in both" if in_a == in_b else f"{in_b} in B and {in_a} in A"
-    sentences = [f"The {label}{place and f' with {place}'} is {shares}."]
-    for letter, metrics, point in (("A", of_a, pair.a), ("B", of_b, pair.b)):
-        if flow in metrics and (advice := metrics[flow].evaluate(point, None).advice):
-            sentences.append(f"{advice} ({letter}).")
+    return [f"The {label}{place and f' with {place}'} is {shares}."]
+
+
+def tell_lengths(a: Tables, b: Tables, pairs: Sequence[Pair]) -> list[str]:
+    """Return a sentence about the first pair whose runs `precision` has lengthened differently."""
+    stretches = [{point.number: point.stretch for point in tables.points} for tables in (a, b)]
+    for pair in pairs:
+        if stretches[0][pair.a] != stretches[1][pair.b]:
+            runs_a, runs_b = answer_marks.tell_runs(a, pair.a), answer_marks.tell_runs(b, pair.b)
+            place = Places(a).one(pair.a)
+            return [
+                f"The length of the runs may explain a difference{place and f' with {place}'}: "
+                f"A has {runs_a}, and B has {runs_b}."
+            ]
+    return []
+
+
+def tell_overloads(a: Tables, b: Tables, pairs: Sequence[Pair]) -> list[str]:
+    """Return a sentence about the first point of each result whose figures would not last."""
+    sentences = []
+    sides = (("A", a, [pair.a for pair in pairs]), ("B", b, [pair.b for pair in pairs]))
+    for letter, tables, points in sides:
+        for point in points:
+            if mark := answer_marks.tell_overload(tables, point):
+                place = Places(tables).one(point)
+                sentences.append(f"{mark} ({letter}{place and f' with {place}'}).")
+                break
     return sentences
 
 

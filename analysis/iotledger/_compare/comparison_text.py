@@ -95,6 +95,8 @@ def print_rows(rows: pd.DataFrame, keys: Sequence[str]) -> None:
     )
     if len(rows) > MOST_ROWS:
         print(f"and {len(rows) - MOST_ROWS} more rows: select a quantity or a statistic")
+    if ((rows["verdict"] == "unclear") & ((rows["low"] > 1) | (rows["high"] < 1))).any():
+        print("unclear: among so many rows, an interval can miss 1 by chance (Holm's correction).")
     if (rows["verdict"] == "untested").any():
         print(SINGLE)
 

@@ -12,7 +12,11 @@ from __future__ import annotations
 import math
 from typing import NamedTuple, Sequence
 
+from scipy.special import stdtr
+
 from .._base.quantities import ROUNDING, mean_of, stddev_of, student_t
+
+SIGNIFICANCE = 0.05
 
 
 class Mean(NamedTuple):
@@ -41,6 +45,7 @@ class Ratio(NamedTuple):
     high: float
     # b is: same, higher, lower, unclear (within chance), or untested (nothing tells chance)
     verdict: str
+    p_value: float = math.nan  # of the test that tells b from a
 
 
 def of_pairs(a: Sequence[float], b: Sequence[float]) -> Ratio:
@@ -69,7 +74,7 @@ def at(a: float, b: float, of_runs: Ratio) -> Ratio:
     A percentile of all runs together need not change as those of the single runs do. A difference
     is significant only if both agree.
     """
-    ratio, _, _, pooled_verdict = _fieller(Mean(a), Mean(b), 0.0, 1)
+    ratio, _, _, pooled_verdict, _ = _fieller(Mean(a), Mean(b), 0.0, 1)
     if math.isnan(of_runs.low):
         return Ratio(ratio, math.nan, math.nan, pooled_verdict)
     verdict = of_runs.verdict
@@ -77,7 +82,7 @@ def at(a: float, b: float, of_runs: Ratio) -> Ratio:
         verdict = "same"
     elif verdict != ("higher" if b > a else "lower"):
         verdict = "unclear"
-    return Ratio(ratio, min(of_runs.low, ratio), max(of_runs.high, ratio), verdict)
+    return Ratio(ratio, min(of_runs.low, ratio), max(of_runs.high, ratio), verdict, of_runs.p_value)
 
 
 def of_unended(a: float, b: float, are_alike: bool) -> Ratio:
@@ -90,6 +95,14 @@ def of_unended(a: float, b: float, are_alike: bool) -> Ratio:
     return Ratio(b / a if a else math.inf, math.nan, math.nan, "untested")
 
 
+def holm_limit(p_values: Sequence[float]) -> float:
+    """Return the lowest p-value that is not significant in Holm's step-down test of them all."""
+    for rank, p_value in enumerate(sorted(p_values)):
+        if p_value > SIGNIFICANCE / (len(p_values) - rank):
+            return p_value
+    return math.inf
+
+
 def _fieller(a: Mean, b: Mean, covariance: float, freedom: int) -> Ratio:
     difference = b.value - a.value
     is_same = abs(difference) <= ROUNDING * abs(a.value)
@@ -97,7 +110,9 @@ def _fieller(a: Mean, b: Mean, covariance: float, freedom: int) -> Ratio:
     if math.isnan(a.variance + b.variance):
         return Ratio(ratio, math.nan, math.nan, "same" if is_same else "untested")
     t = student_t(freedom)
-    is_certain = abs(difference) > t * math.sqrt(max(a.variance - 2 * covariance + b.variance, 0.0))
+    error = math.sqrt(max(a.variance - 2 * covariance + b.variance, 0.0))
+    is_certain = abs(difference) > t * error
+    p_value = 2 * float(stdtr(freedom, -abs(difference) / error)) if error else float(is_same)
     verdict = (
         "same"
         if is_same
@@ -119,7 +134,7 @@ def _fieller(a: Mean, b: Mean, covariance: float, freedom: int) -> Ratio:
         b.variance * scale,
         ratio,
     )
-    return Ratio(ratio, min(low, ratio), max(high, ratio), verdict)
+    return Ratio(ratio, min(low, ratio), max(high, ratio), verdict, p_value)
 
 
 def _ends(

@@ -30,7 +30,19 @@ if TYPE_CHECKING:
     from matplotlib.figure import Figure
 
 STATISTICS = ("mean", "p50", "p95", "p99", "max")
-COLUMNS = ("quantity", "unit", "statistic", "a", "b", "ratio", "low", "high", "verdict", "basis")
+COLUMNS = (
+    "quantity",
+    "unit",
+    "statistic",
+    "a",
+    "b",
+    "ratio",
+    "low",
+    "high",
+    "verdict",
+    "basis",
+    "p_value",
+)
 # What is shown unless somebody chooses: ends of the names of quantities. Of the shares, only those
 # that are not all 1.
 MAIN = ("latency", "throughput", "lost", "heard", "resume", "pause", "life", "shortest-life")
@@ -46,7 +58,7 @@ class Comparison:
     with a: same, higher, lower, unclear (the difference is not significant), untested (there is no
     interval), or `only A` or `only B` if the other result lacks the quantity. `basis` names the
     test behind the interval: `pairs` for paired runs, or `runs` for independent ones. A single run
-    has no interval.
+    has no interval. `p_value` is that of the row by itself.
 
     `differences` lists the keys whose values differ between the scenarios. `notes` explains how
     points were matched.
@@ -113,6 +125,8 @@ class Comparison:
         rates that are not 100 % everywhere. `statistic` is mean, p50, p95, p99, max, or a list. The
         default is the mean, and for latencies also p95. An unknown name raises a ValueError that
         lists the valid names.
+
+        A difference is `unclear` here unless it is significant among all selected rows (Holm).
         """
         table = self.table
         names, statistics = _listed(quantity), _listed(statistic)
@@ -137,11 +151,9 @@ class Comparison:
             if rows["ratio"].isna().all():
                 rows = table[table["ratio"].notna() | table.index.isin(rows.index)]
         if statistics:
-            return rows[rows["statistic"].isin(statistics)]
-        return rows[
-            (rows["statistic"] == "mean")
-            | (rows["statistic"] == "p95") & _ends_with(rows, ["latency"])
-        ]
+            return _corrected(rows[rows["statistic"].isin(statistics)])
+        is_tail = (rows["statistic"] == "p95") & _ends_with(rows, ["latency"])
+        return _corrected(rows[(rows["statistic"] == "mean") | is_tail])
 
     def answer(
         self, quantity: str | Iterable[str] = (), statistic: str | Iterable[str] = ()
@@ -150,12 +162,14 @@ class Comparison:
         `select` returns.
         """
         rows: list[Any] = self._labelled(self.select(quantity, statistic)).to_dict("records")
+        sides = (self.a._evaluated, self.b._evaluated, self._pairs)
         return comparison_answer.of(
             self.a.folder.resolve().name,
             self.b.folder.resolve().name,
             rows,
             self._keys,
             comparison_losses.tell(self.a._evaluator, self.b._evaluator, self._pairs),
+            comparison_losses.tell_lengths(*sides) + comparison_losses.tell_overloads(*sides),
         )
 
     def print(
@@ -250,6 +264,14 @@ class Comparison:
         return f"<iotledger.Comparison of {str(self.a.folder)!r} and {str(self.b.folder)!r}>"
 
 
+def _corrected(rows: pd.DataFrame) -> pd.DataFrame:
+    """Return some rows, with `unclear` for each difference that their number explains."""
+    tested = rows.loc[rows["verdict"] != "same", "p_value"].dropna()
+    is_explained = rows["p_value"] >= ratios.holm_limit(tested.tolist())
+    is_different = rows["verdict"].isin(comparison_answer.SIGNIFICANT)
+    return rows.assign(verdict=rows["verdict"].mask(is_different & is_explained, "unclear"))
+
+
 def _listed(chosen: str | Iterable[str]) -> list[str]:
     return [chosen] if isinstance(chosen, str) else list(chosen)
 
@@ -286,4 +308,14 @@ def _cells(a: Value, b: Value, is_paired: bool) -> tuple[Any, ...]:
     else:
         tested = ratios.of_means(Mean.of(first), Mean.of(second))
         ratio, basis = ratios.at(a.number, b.number, tested), "runs"
-    return a.number, b.number, *ratio, "" if math.isnan(ratio.low) else basis
+    basis = "" if math.isnan(ratio.low) else basis
+    return (
+        a.number,
+        b.number,
+        ratio.ratio,
+        ratio.low,
+        ratio.high,
+        ratio.verdict,
+        basis,
+        ratio.p_value,
+    )

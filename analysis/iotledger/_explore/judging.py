@@ -57,12 +57,12 @@ def of_error(error: BaseException) -> Violation:
 
 def of_requirement(tables: Tables, requirement: str) -> Iterator[Violation]:
     """Yield a violation for each clause of a condition that a run does not meet."""
-    (checks,) = gate.judge(evaluator.of(tables), conditions.parse(requirement)).values()
+    ((point, checks),) = gate.judge(evaluator.of(tables), conditions.parse(requirement)).items()
     for check in checks:
         if check.error:
             yield Violation(f"{check.clause.text} not measured", check.error)
         elif not check.passed:
-            yield Violation(check.clause.text, verdict.tell(check, "", 1))
+            yield Violation(check.clause.text, verdict.tell(check, "", tables, point))
 
 
 def measure(tables: Tables, quantity: str) -> Measure | None:

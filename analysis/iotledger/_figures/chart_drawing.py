@@ -222,7 +222,9 @@ def _draw_panel(axes: Axes, panel: Panel) -> list[Any]:
     halves = estimates[..., 1] / factor
     is_log = figures.wide(known)
     # A logarithmic axis cannot show zero, so bands are cut off somewhere below its end.
-    floor = min(known) / factor / 4 if is_log else -math.inf
+    floor = 0.0 if min(known, default=0.0) >= 0 else -math.inf
+    if is_log:
+        floor = min(known) / factor / 4
     places = np.array(_draw_across(axes, panel.across))
     width = 0.8 / len(means)
     handles = []
@@ -266,7 +268,7 @@ def _draw_panel(axes: Axes, panel: Panel) -> list[Any]:
             axes.errorbar(
                 positions[has_bar],
                 mean[has_bar],
-                half[has_bar],
+                [np.minimum(half, mean - floor)[has_bar], half[has_bar]],
                 fmt="none",
                 ecolor="#222222",
                 elinewidth=0.8,

@@ -118,6 +118,10 @@ def bars(
         if any(bar_set.ci95.get(text) for text in texts):
             trace["error_x"] = {
                 "array": [bar_set.ci95.get(text, 0.0) / factor for text in texts],
+                "arrayminus": [  # no bar reaches beyond zero
+                    min(bar_set.ci95.get(text, 0.0), abs(bar_set.values.get(text, 0.0))) / factor
+                    for text in texts
+                ],
                 "thickness": 1,
                 "width": 3,
                 "color": "#7F7F7F",

@@ -39,6 +39,7 @@ class Finding(NamedTuple):
     is_confirmed: bool
     caveats: Sequence[str]
     worst: Trial | None  # if the key is the start of a fault, which has no limit
+    span: str = ""  # the range of the long-run limit, in words
 
 
 def write(
@@ -81,6 +82,8 @@ def write(
                 else sentence(finding.check),
             )
         )
+    if finding.span:
+        facts.append(Fact("Range", sentence(finding.span)))
     facts += [Fact("Caveat", sentence(line)) for line in finding.caveats]
     facts += [Fact("Estimate", sentence(line)) for line in finding.outlook]
     if best:
@@ -179,7 +182,7 @@ def _tell(key: Key, finding: Finding) -> str:
         return "No limit was found among the values that were tried."
     return (
         f"The condition is met {'down' if finding.is_least else 'up'} to {key.write(best.value)}, "
-        f"and fails with {key.write(over.value)}."
+        f"and {'is undecided' if over.is_undecided else 'fails'} with {key.write(over.value)}."
     )
 
 
@@ -188,7 +191,7 @@ def _table(key: Key, clauses: Sequence[Clause], trials: Sequence[tuple[Trial, bo
         [
             number,
             key.write(trial.value),
-            _result(trial),
+            "undecided" if trial.is_undecided else _result(trial),
             "unmodified" if is_as_written else "modified",
             trial.overload,
             "".join(f"{use.name}: {percent(use.busy)}" for use in trial.outcome.uses[:1]),

@@ -9,17 +9,17 @@ import contextlib
 import math
 import warnings
 from dataclasses import dataclass
+from functools import partial
 from pathlib import Path
 from typing import Callable, Sequence
 
 from .._base.points import file_name
 from .._base.progress import Progress
 from .._base.text import human, percent
-from .._results import conditions, evaluator, gate
-from .._results.backlog import GROWING
+from .._results import evaluator, gate, pooled_gate
 from .._results.conditions import Clause
 from .._results.outcome import SENT, Outcome
-from .._runs import sweeps
+from .._runs import precision, sweeps
 from .._store import manifest
 from .._subjects.tables import Tables
 from . import limit_cost, limit_length
@@ -46,6 +46,7 @@ class Trial:
     broken: list[Clause]
     overload: str  # why it would not last, if it would not
     caveats: Sequence[str] = ()  # why a longer run may give the other verdict on a clause
+    is_sure: bool = False  # whether the long run gives the same verdict
 
     @property
     def value(self) -> float:
@@ -58,6 +59,11 @@ class Trial:
         return not self.broken and not self.overload
 
     @property
+    def is_undecided(self) -> bool:
+        """Whether the runs of `precision` allow both verdicts."""
+        return self.outcome.tables.is_staged and not self.is_sure
+
+    @property
     def fails_only_by_overload(self) -> bool:
         """Whether it meets the condition, but would not last."""
         return not self.broken and bool(self.overload)
@@ -68,7 +74,7 @@ class Trial:
         uses = self.outcome.uses
         return not self.holds and (
             self.variant.is_prolonged
-            or (self.outcome.growth >= GROWING and bool(uses) and uses[0].busy >= SATURATED)
+            or (self.outcome.growth > 0 and bool(uses) and uses[0].busy >= SATURATED)
         )
 
 
@@ -85,7 +91,7 @@ class Runner:
     say: Callable[[str], None] | None  # None: only a high cost is told, as a warning
 
     def __post_init__(self) -> None:
-        self._made: dict[tuple[float, str], Trial] = {}
+        self._made: dict[tuple[float, str, int], Trial] = {}
         self._measured: list[limit_cost.Measured] = []  # of the first trial of each value
         self._valid: set[Clause] = set()  # whose quantities a trial has had
         self._digests: dict[str, str] = {}  # of the files that the latest trials have named
@@ -178,21 +184,9 @@ class Runner:
             self._digests[file.resolved] = file.digest
 
     def _judge(self, variant: Variant, plan: sweeps.Plan) -> Trial:
-        folder, demand = Path(plan.tasks[0].folder), conditions.demand(self.clauses)
-        outcome = Outcome(
-            Tables(folder, plan.points), demand.fatal_growth(variant.written), demand.tail
-        )
+        folder = Path(plan.tasks[0].folder)
+        outcome = Outcome(Tables(folder, plan.points))
         (checks,) = gate.judge(evaluator.of(outcome.tables), self.clauses).values()
-        measured = [self._measure(check, outcome) for check in checks]
-        overload = (
-            str(outcome.backlog)
-            if outcome.backlog
-            else f"a queue grows by {human(outcome.growth, 's')} per second"
-            if outcome.growth
-            else f"the clients send only {percent(outcome.sent)}"
-            if outcome.sent < SENT
-            else ""
-        )
         load = self.load(variant.value)
         if all(earlier.load != load for earlier in self._measured):
             traffic = float(outcome.tables.resources[["rx_bytes", "tx_bytes"]].sum().sum()) / 2
@@ -205,15 +199,50 @@ class Runner:
                     limit_cost.count_calls(folder),
                 )
             )
-        return Trial(
-            variant,
-            plan,
-            outcome,
-            measured,
-            [clause for clause, value in zip(self.clauses, measured) if not clause.holds(value)],
-            overload,
-            [f"{check.clause.text}: {check.caveat}" for check in checks if check.caveat],
+        return self._to_trial(variant, plan, outcome, checks)
+
+    def decide(self, variant: Variant) -> Trial:
+        """Runs a variant with the keys `require` and `precision`, until its condition is decided.
+
+        An undecided value counts as failing, but not surely.
+        """
+        value = self.key.write(variant.value)
+        if self.say:
+            self.say(f"deciding {value}")
+        scenario = variant.scenario.copy().set("sweep", None)
+        planner = partial(sweeps.make_plan, scenario.core, objects=scenario.objects)
+        plan = planner(self.out / "tries" / file_name(f"{value}-{variant.label}"))
+        self._check_inputs(plan, value)
+        tables = precision.execute(
+            scenario.core, plan, planner, self.jobs, progress=self.progress, may_replace=True
         )
+        (checks,) = pooled_gate.judge(evaluator.of(tables), self.clauses).values()
+        return self._to_trial(variant, plan, Outcome(tables), checks)
+
+    def _to_trial(
+        self, variant: Variant, plan: sweeps.Plan, outcome: Outcome, checks: Sequence[gate.Check]
+    ) -> Trial:
+        measured = [self._measure(check, outcome) for check in checks]
+        broken = [
+            check
+            for check, value in zip(checks, measured)
+            if check.is_undecided or not check.clause.holds(value)
+        ]
+        caveats = [f"{check.clause.text}: {check.caveat}" for check in checks if check.caveat]
+        is_sure = any(not check.caveat for check in broken) if broken else not caveats
+        overload = ""
+        if outcome.growth:
+            overload = f"a queue grows by {human(outcome.growth, 's')} per second"
+            if outcome.tables.is_staged or not outcome.saturated:  # or else it may be chance
+                is_sure = True
+            elif not broken:
+                is_sure = False
+        elif outcome.sent < SENT:
+            overload, is_sure = f"the clients send only {percent(outcome.sent)}", True
+        elif outcome.saturated and not broken:
+            overload, is_sure = "too close to saturation for a run of this length", False
+        clauses = [check.clause for check in broken]
+        return Trial(variant, plan, outcome, measured, clauses, overload, caveats, is_sure)
 
     def _measure(self, check: gate.Check, outcome: Outcome) -> float:
         """A value with which a flow does not even begin, as when no client can connect, has the
@@ -229,5 +258,5 @@ class Runner:
         raise ValueError(f"condition: {check.error}")
 
 
-def _identify(variant: Variant) -> tuple[float, str]:
-    return variant.value, repr(sorted(variant.changes.items()))
+def _identify(variant: Variant) -> tuple[float, str, int]:
+    return variant.value, repr(sorted(variant.changes.items())), variant.scenario.core.seed

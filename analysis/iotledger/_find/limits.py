@@ -16,10 +16,13 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, Callable, Collection, Mapping, NamedTuple, Sequence
 
 from .._base.definitions import BATTERY, UTILIZATIONS
+from .._base.heading import read_heading
 from .._base.points import ENDINGS
 from .._base.progress import Progress, for_caller
+from .._base.scenario_error import ScenarioError
 from .._base.text import listed, percent
-from .._results import conditions, merge, trust_focus
+from .._results import answer_marks, conditions, merge, trust_focus
+from .._results.answer_marks import TRY_BUDGET, TRY_PRECISION
 from .._results.bottleneck import Bottleneck
 from .._results.result import Result
 from .._runs import sweeps
@@ -27,7 +30,15 @@ from .._runs.fork_server import SERVERS
 from .._runs.scenario import Scenario, ScenarioLike
 from .._subjects import load
 from .._trust.trust import Trust
-from . import limit_battery, limit_cause, limit_length, limit_probe, limit_report, limit_search
+from . import (
+    limit_battery,
+    limit_cause,
+    limit_length,
+    limit_probe,
+    limit_range,
+    limit_report,
+    limit_search,
+)
 from .limit_key import Key
 from .limit_scenario import CRYPTO, DURATION, Variant, Variants, within_load
 from .limit_trial import Runner, Trial
@@ -37,6 +48,8 @@ if TYPE_CHECKING:
 
 NOT_MONOTONIC = 2.0  # factor by which a value may improve under more load by chance; our choice
 MOST_TRIES = 10
+RANGE_STEP = 1.2  # the factor from the limit at which the ends of its range are sought; our choice
+FRESH_SEEDS = 2  # that confirm a limit, in addition to the scenario's own
 TABLE = "limit.csv"
 RATE_LIMIT = "mqtt.rateLimit."
 LONG_LEAP, SLOW_TRIAL = 30, 5.0  # times the greatest load so far, and expected CPU time [s]
@@ -68,8 +81,8 @@ class Limit:
     text: str = field(repr=False)
     """The output of the command `find`, without the entry for `trust`."""
     confirmed: bool = False
-    """Whether the unmodified scenario met the condition with `value`. If not, `text` says what was
-    run."""
+    """Whether the unmodified scenario met the condition with `value`, and fresh seeds agreed. If
+    not, `text` says why."""
     groups: Mapping[str, float] = field(default_factory=dict)
     """If the key stands for several groups or entries: the value of each at the limit, by its own
     key."""
@@ -79,6 +92,11 @@ class Limit:
     worst: float | None = None
     """If the key is the start of a fault: the tried value with the worst result. Such a key has no
     limit, so values on both sides of `value` may fail."""
+    range: tuple[float | None, float | None] = (None, None)
+    """The long-run limit lies between these values: the last that passed beyond doubt, and the
+    first that failed beyond doubt. Either is None if no tried value did."""
+    is_undecided: bool = False
+    """With `precision`: whether no value met the condition, but one was undecided."""
 
     def __str__(self) -> str:
         return self.text
@@ -115,6 +133,8 @@ class Search:
             warnings.warn(f"find ignores the sweep over {', '.join(scenario.axes)}", stacklevel=3)
         self._repetitions = scenario.repetitions
         scenario = scenario.at_point({})
+        conditions.refuse_errors(scenario)
+        self._precision = read_heading(scenario.to_yaml()).precision
         self.clauses = conditions.parse(condition)
         self.key = Key.of(scenario, key)
         self._condition = " ".join(condition.split())
@@ -167,7 +187,58 @@ class Search:
                 self._try(variants, runner)
                 values = self._next(list(self._quick.values()), most - len(self._quick))
                 variants = self._shorten_leap(self._fitting(values, runner), runner)
-            return self._conclude(*self._enclosing(self._confirm(runner, most)), runner)
+            trials = self._decide(runner, most) if self._precision else self._confirm(runner, most)
+            under, over = self._enclosing(trials)
+            if under and over and not self._precision:
+                self._bound(under, over, runner, most)
+            return self._conclude(under, over, runner)
+
+    def _bound(self, under: Trial, over: Trial, runner: Runner, most: int) -> None:
+        """Spends spare tries on values that may be beyond doubt, to narrow the limit's range."""
+        passing, failing = self._find_range(under, over)
+        low, high = self._load(under.value) / RANGE_STEP, self._load(over.value) * RANGE_STEP
+        loads = []
+        if not failing or self._load(failing) > high:
+            loads.append(high)
+        if not passing or self._load(passing) < low:
+            loads.append(low)
+        values = [self.key.near(self._load(load)) for load in loads]
+        untried = [value for value in values if value not in self._verdicts]
+        self._try(self._fitting(untried[: max(most - len(self._verdicts), 0)], runner), runner)
+
+    def _decide(self, runner: Runner, most: int) -> list[Trial]:
+        """Decides values around the trials' limit with `precision`. @return their trials"""
+        under, over = self._enclosing(list(self._quick.values()))
+        first = under or over
+        load = self._load(first.value) if first else None
+        verdicts: dict[float, bool | None] = {}
+        trials: list[Trial] = []
+        while load and len(trials) < most:
+            value = self.key.near(self._load(load))
+            try:
+                trials.append(self._decide_value(value, runner))
+            except ScenarioError as error:
+                self._refusal = f"the scenario rejects {self.key.write(value)} ({error})"
+                break
+            is_over = self._for_search(trials[-1]).is_over
+            verdicts[load] = not is_over if trials[-1].is_sure else None
+            if not over and not is_over or not under and verdicts[load] is False:
+                break  # the trials have found no limit either
+            load = limit_range.next_load(
+                verdicts, self._precision, lambda load: self._load(self.key.near(self._load(load)))
+            )
+        if over and all(verdicts.values()) and self._load(over.value) > max(verdicts, default=0):
+            trials.append(over)  # the tries ran out before a value failed
+        return trials
+
+    def _decide_value(self, value: float, runner: Runner) -> Trial:
+        checks = self._variants.checks(value, lambda variant: runner.expect(variant).seconds)
+        closest = max(checks, key=lambda variant: variant.is_as_written)
+        variant = closest._replace(label="precise").with_fresh_seed(1)
+        variant.scenario.set("require", self._condition)
+        trial = runner.decide(variant)
+        self._note(_Verdict(trial, [variant]), runner)
+        return trial
 
     def _try(self, variants: Sequence[Variant], runner: Runner) -> None:
         for trial in runner.run(variants, "trying {}"):
@@ -245,6 +316,10 @@ class Search:
         return [verdict.trial for value, verdict in self._verdicts.items() if value in trusted]
 
     def _check(self, values: Sequence[float], runner: Runner) -> None:
+        if self._precision:
+            for value in values:
+                self._decide_value(value, runner)
+            return
         checks = {
             value: self._variants.checks(value, lambda variant: runner.expect(variant).seconds)
             for value in values
@@ -271,6 +346,16 @@ class Search:
             self._note(
                 verdict, runner, next((trial for trial in others if verdict.trial.holds), None)
             )
+
+    def _refute(self, best: Trial, runner: Runner) -> int:
+        """Repeats a limit with fresh seeds, as a search favors luck. @return the failures"""
+        fresh = [best.variant.with_fresh_seed(number + 1) for number in range(FRESH_SEEDS)]
+        trials = runner.run(fresh, f"checking {{}} with {FRESH_SEEDS} fresh seeds")
+        failures = sum(not trial.holds for trial in trials)
+        if failures:
+            verdict = self._verdicts[best.value]
+            self._verdicts[best.value] = verdict._replace(trial=replace(best, is_sure=False))
+        return failures
 
     def _note(self, verdict: _Verdict, runner: Runner, shown: Trial | None = None) -> None:
         """Keeps what a value has shown, and says it if it is new.
@@ -383,6 +468,8 @@ class Search:
             f"{use.name.removeprefix('the ')} {percent(use.busy)}" for use in trial.outcome.uses[:1]
         ]
         result = "passes" if trial.holds else "fails "
+        if trial.is_undecided:
+            again, result = "", "undecided"
         return f"{self.key.write(trial.value):>10}  {again}{result}  {', '.join(said)}"
 
     def _table(self, out: Path) -> str:
@@ -440,20 +527,27 @@ class Search:
         if worst:
             checked = worst if worst.holds else None
         check = self._tell_check(checked, is_limit, runner) if checked else ""
+        is_confirmed = bool(best and self._verdicts[best.value].is_as_written)
+        if best and is_limit and not self._precision and (failures := self._refute(best, runner)):
+            value = self.key.write(best.value)
+            check = f"not confirmed: {value} fails with {failures} of {FRESH_SEEDS} fresh seeds"
+            is_confirmed = False
         caveats = self._tell_caveats([worst] if worst else [best, over])
         if best and over and not worst:
-            caveats += self._tell_exceptions(best, over)
+            caveats += [] if self._precision else self._tell_exceptions(best, over)
             if cause.remedy.startswith(f"twice {RATE_LIMIT}"):
                 caveats += _tell_of_burst(best)
         outlook = self._foretell(best) if best and not over and not worst else []
+        ends = (None, None) if worst else self._find_range(best, over)
+        span = self._tell_range(*ends) if is_limit else ""
         raised = None
         if best and is_limit and cause.remedy and not limit_cause.changes_key(cause, self.key.name):
             raised, effect = self._estimate_remedy(cause, best)
             outlook.append(f"{cause.remedy} {effect}")
         if best:
             outlook += limit_battery.tell_loss(self.clauses, best)
+        if best and not self._precision:
             sweeps.execute(best.plan, replace=True)  # its run is there: this makes the report
-        is_confirmed = bool(best and self._verdicts[best.value].is_as_written)
         limit_report.write(
             runner.out,
             self.key,
@@ -470,12 +564,13 @@ class Search:
                 is_confirmed,
                 caveats,
                 worst,
+                span,
             ),
             [(verdict.trial, verdict.is_as_written) for verdict in self._verdicts.values()],
         )
         lines = [
             limit,
-            *filter(None, [check]),
+            *filter(None, [check, span and f"range: {span}"]),
             *(f"caveat: {caveat}" for caveat in caveats),
             *([f"bottleneck: {cause.text}"] if over else []),
             *outlook,
@@ -497,7 +592,40 @@ class Search:
                 [*(clause.text for clause in self.clauses), "core"],
             ),
             worst.value if worst else None,
+            ends,
+            not best and any(trial.is_undecided for trial in self._trials),
         )
+
+    def _find_range(
+        self, best: Trial | None, over: Trial | None
+    ) -> tuple[float | None, float | None]:
+        """Return the values nearest to the limit that pass and that fail beyond doubt."""
+        passing, failing = [], []
+        for trial in self._trials:
+            load = self._load(trial.value)
+            if not trial.is_sure or trial.outcome.tables.is_staged != bool(self._precision):
+                continue
+            if best and trial.holds and load <= self._load(best.value):
+                passing.append(trial.value)
+            elif over and not trial.holds and load >= self._load(over.value):
+                failing.append(trial.value)
+        last_passing = max(passing, key=self._load, default=None)
+        return last_passing, min(failing, key=self._load, default=None)
+
+    def _tell_range(self, passing: float | None, failing: float | None) -> str:
+        low, high = (failing, passing) if self._is_least else (passing, failing)
+        write = self.key.write
+        advice = TRY_BUDGET if self._precision else TRY_PRECISION
+        if low and high:
+            text = f"the long-run limit is between {write(low)} and {write(high)}"
+            close = 1 + self._precision if self._precision else limit_search.CLOSE
+            is_close = high / low <= close**2 or (self.key.is_whole and high - low == 1)
+            return text if is_close else f"{text}; {advice}"
+        if low:
+            return f"the long-run limit is at least {write(low)}; {advice}"
+        if high:
+            return f"the long-run limit is at most {write(high)}; {advice}"
+        return f"no trial is beyond doubt; {advice}"
 
     def _explain(self, over: Trial, under: Trial | None, runner: Runner) -> Bottleneck:
         quick = self._quick.get(over.value, over)
@@ -520,7 +648,7 @@ class Search:
             f"a longer run with {self.key.write(trial.value)} may "
             f"{'fail' if trial.holds else 'pass'} ({trial.caveats[0]})"
             for trial in deciding
-            if trial and trial.caveats and not trial.overload
+            if trial and trial.caveats and not trial.overload and not self._precision
         ]
 
     def _tell_exceptions(self, best: Trial, over: Trial) -> list[str]:
@@ -560,6 +688,9 @@ class Search:
         """@param is_limit whether a failing value encloses it; else there is nothing to confirm"""
         word = "confirmed" if is_limit else "checked"
         verdict, value = self._verdicts[best.value], self.key.write(best.value)
+        if verdict.is_as_written and self._precision:
+            runs = answer_marks.tell_runs(best.outcome.tables, 1)
+            return f"{word}: {runs} with a fresh seed meet the condition with {value}"
         if verdict.is_as_written and (extended := best.variant.extended):
             return (
                 f"{word}: the scenario meets the condition with {value}, and with "
@@ -657,10 +788,10 @@ class Search:
         is_close = ratio <= limit_search.CLOSE or (
             self.key.is_whole and abs(over.value - best.value) == 1
         )
-        more = "" if is_close else "; a higher --tries would narrow this down"
+        more = "" if is_close or self._precision else "; a higher --tries would narrow this down"
         return (
             f"limit: {self.key.tell(best.value)} meets {self._condition}, "
-            f"but {write(over.value)} does not{more}\n"
+            f"but {write(over.value)} {'is undecided' if over.is_undecided else 'does not'}{more}\n"
             f"key: {name}"
         )
 
@@ -714,6 +845,7 @@ def find(
     out: str | os.PathLike[str] | None = None,
     devices: Mapping[str, Any] | None = None,
     progress: bool = False,
+    precision: float | str | None = None,
 ) -> Limit:
     """Searches for the maximum value of a key that meets a condition, to within 5 %, and names the
     bottleneck.
@@ -722,8 +854,8 @@ def find(
         print(limit.value, limit.cause)
 
     A value also fails if a queue is still growing at the end of its run. Short trials narrow down
-    the limit, and a run of the unmodified scenario confirms it. If the confirmation run would take
-    too long, it is skipped, and the result's `confirmed` is False.
+    the limit, and runs of the unmodified scenario with three seeds confirm it. If these would take
+    too long, the result's `confirmed` is False.
 
     The start of a fault has no limit. For such a key, `find` tries evenly spaced times, and the
     result's `worst` is the one with the worst result.
@@ -751,14 +883,17 @@ def find(
             runs in it.
         devices: As in `run`.
         progress: Whether to print a line before and after each trial, and show its progress.
+        precision: Such as "5%" or 0.05. The values near the limit, in steps of this size, then get
+            the runs that decide the condition for the long run. Default: the scenario's value.
 
     Raises:
         ValueError: The key or the condition does not fit the scenario.
         SweepError: A run failed.
     """
-    search = Search(
-        Scenario.of(scenario, devices), key, condition, start, least, None if as_written else ()
-    )
+    scenario = Scenario.of(scenario, devices)
+    if precision is not None:
+        scenario.set("precision", precision)
+    search = Search(scenario, key, condition, start, least, None if as_written else ())
     temporary = tempfile.TemporaryDirectory(prefix="iot-ledger-") if out is None else None
     limit = search.run(
         Path(temporary.name if temporary else out or ""),

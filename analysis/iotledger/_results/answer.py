@@ -19,12 +19,14 @@ from .._subjects import failures, offline, transactions
 from .._subjects.tables import Tables
 from . import (
     answer_failures,
+    answer_marks,
     answer_sentences,
     answer_table,
     bottleneck,
     conditions,
     evaluator,
     gate,
+    pooled_gate,
     trust_focus,
     verdict,
 )
@@ -58,9 +60,17 @@ def of(tables: Tables, summary: pd.DataFrame, scenario: Mapping[str, Any]) -> An
     return _made[tables][1]
 
 
-def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
-    heading = Heading.of(scenario)
-    reader, places = Reader(tables), Places(tables)
+def choose_figures(tables: Tables, heading: Heading) -> list[Figure]:
+    """Return the figures that the answer has."""
+    reader = Reader(tables)
+    _, entries = _read_entries(reader, heading, tables)
+    return [figure for entry in (*entries, _losses_to_lead(reader, entries)) for figure in entry]
+
+
+def _read_entries(
+    reader: Reader, heading: Heading, tables: Tables
+) -> tuple[dict[str, list[Figure]], list[list[Figure]]]:
+    """Return the figures of each entry of `answer`, and the entries that the answer has."""
     named = {text: reader.read(conditions.parse_term(text)) for text in heading.terms}
     entries = [entry for entry in named.values() if entry] or _choose(reader, heading, tables)
     if not any(conditions.parse_term(text).quantity == BATTERY for text in named):
@@ -68,6 +78,13 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
             life for text in OF_BATTERIES if (life := reader.read(conditions.parse_term(text)))
         ]
         entries = [*entries, *lives] if named else [*lives, *entries]
+    return named, entries
+
+
+def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
+    heading = Heading.of(scenario)
+    reader, places = Reader(tables), Places(tables)
+    named, entries = _read_entries(reader, heading, tables)
     figures = [figure for entry in entries for figure in entry]
     if figures and len(tables.points) > 1:
         main = answer_sentences.lead(entries[0])
@@ -79,7 +96,8 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
     entries = [entry for entry in entries if entry is not losses]
     requirement = heading.requirement
     clauses = conditions.parse(requirement) if requirement else []
-    checks = gate.judge(evaluator.of(tables), clauses) if clauses else {}
+    judge = pooled_gate.judge if tables.is_staged else gate.judge
+    checks = judge(evaluator.of(tables), clauses) if clauses else {}
     violations = verdict.find_violations(tables)
     sentences = _write(losses, entries, checks, violations, places, tables)
     warnings = []
@@ -94,7 +112,7 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
             if clause_check.error
         ),
         *(f"require: {wrong}" for wrong in map(conditions.without_percent, clauses) if wrong),
-        *_advice(figures, places),
+        *answer_marks.write(tables, figures, heading, places),
         *transactions.tell_of_default_chaincode(tables, scenario),
         *(line for subject in tables.subjects for line in subject.warnings(tables)),
         *offline.notes(tables),
@@ -123,9 +141,7 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
     slow = [
         point
         for point, every in checks.items()
-        if any(
-            not check.passed and check.clause.quantity in (LATENCY, THROUGHPUT) for check in every
-        )
+        if any(check.fails and check.clause.quantity in (LATENCY, THROUGHPUT) for check in every)
     ]
     limit = bottleneck.tell(tables, places, [point for point in passed if not passed[point]], slow)
     return Answer(
@@ -148,6 +164,9 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
         bool(heading.question),
         is_near_limit=limit.is_near_limit,
         violations=violations,
+        precision=heading.precision if tables.is_staged else 0.0,
+        runs={point: len(runs) for point, runs in tables.runs.items()},
+        stage=answer_marks.tell_runs(tables, 1) if tables.is_staged and not tables.keys else "",
     )
 
 
@@ -192,9 +211,10 @@ def _write(
     repetitions = max(map(len, tables.runs.values()))
     said = []
     if (checks or violations) and not tables.unfinished:
-        said.append(verdict.write(checks, violations, places, repetitions))
+        said.append(verdict.write(checks, violations, places, tables))
         # The verdict has these numbers.
-        if len(tables.points) == repetitions == 1 and not any(violations.values()):
+        is_one_value = len(tables.points) == 1 and (repetitions == 1 or tables.is_staged)
+        if is_one_value and not any(violations.values()):
             told = {check.label for _, check in verdict.told_checks(checks) if check.is_told}
             losses = [] if {figure.label for figure in losses} <= told else losses
             entries = [entry for entry in entries if {figure.label for figure in entry} - told]
@@ -209,16 +229,6 @@ def _write(
     for part in ([losses] if losses else [], entries):
         said += answer_sentences.write(part, places)
     return said
-
-
-def _advice(figures: Sequence[Figure], places: Places) -> list[str]:
-    """Return the advice about the first figure that has any, with the first point that it is of."""
-    for figure in figures:
-        for point, value in figure.evaluated.items():
-            if value.advice:
-                place = places.one(point)
-                return [f"With {place}: {value.advice}." if place else f"{value.advice}."]
-    return []
 
 
 def _choose(reader: Reader, heading: Heading, tables: Tables) -> list[list[Figure]]:

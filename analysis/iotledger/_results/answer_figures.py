@@ -83,6 +83,17 @@ class Figure:
     evaluated: dict[int, Value] = field(default_factory=dict, repr=False)
     """All that is known of its value at each point, such as why it may be unreliable."""
 
+    def is_precise(self, point: int, precision: float) -> bool:
+        """Whether both ends of its interval at a point are within a share of its value.
+
+        No number of runs gives that for a value of 0, or for none.
+        """
+        if not self.values.get(point) or point not in self.evaluated:
+            return True
+        low, high = self.evaluated[point].interval()
+        value = self.values[point]
+        return max(high - value, value - low) <= precision * abs(value)
+
     @property
     def wording(self) -> str:
         """What a sentence calls it."""

@@ -19,6 +19,7 @@ from . import gate
 from .answer_figures import Figure
 from .answer_table import notes_on
 from .terminal import RULE, draw, trust_lines, wrap
+from .value import Value
 from .verdict import find_unreliable
 
 LINES = 22  # without the three of results, report and time
@@ -85,6 +86,20 @@ class Answer:
     """Whether anything is near its limit. Otherwise, the terminal omits `bottleneck`."""
     violations: Mapping[int, str] = field(default_factory=dict, repr=False)
     """What the scenario's `check` objects to at each point; an empty text where it passes."""
+    precision: float = field(default=0.0, repr=False)
+    """The key `precision`, if it has chosen the runs. `repetitions` is then the highest number."""
+    runs: Mapping[int, int] = field(default_factory=dict, repr=False)
+    """The number of runs of each point."""
+    stage: str = field(default="", repr=False)
+    """With `precision` and a single point: the number and the length of its runs, in words."""
+
+    @property
+    def undecided(self) -> list[int]:
+        """The points that neither pass nor fail, for lack of runs."""
+        failed = set(self.failed)
+        return [
+            point for point, passed in self.passed.items() if not passed and point not in failed
+        ]
 
     @property
     def failed(self) -> list[int]:
@@ -93,15 +108,15 @@ class Answer:
             point
             for point in self.passed
             if self.violations.get(point)
-            or not all(check.passed for check in self.checks.get(point, ()))
+            or any(check.fails for check in self.checks.get(point, ()))
         ]
 
     @property
     def is_met(self) -> bool | None:
-        """Whether all points meet the requirement. None without one, or if runs are missing and
+        """Whether all points meet the requirement. None without one, or if some are undecided and
         none has failed.
         """
-        return False if self.failed else True if self.passed and not self.unfinished else None
+        return False if self.failed else True if self.passed and not self.undecided else None
 
     @property
     def verdict(self) -> str:
@@ -118,10 +133,17 @@ class Answer:
             return ""
         if self.unfinished:
             return f"undecided, as only {self.unfinished}"
+        if self.undecided:
+            return (
+                f"undecided at {len(self.undecided)} of {count} points"
+                if count > 1
+                else "undecided"
+            )
         return f"passed at all {count} points" if count > 1 else "passed"
 
     def to_dict(self) -> dict[str, Any]:
         """What `run --json` prints of the answer. A number that is not finite is None."""
+        undecided = set(self.undecided)
         return {
             "question": self.question,
             "answer": list(self.sentences),
@@ -135,16 +157,16 @@ class Answer:
                 {
                     "point": point,
                     "values": dict(values),
-                    "passed": None
-                    if self.unfinished and point not in self.failed
-                    else self.passed.get(point),
+                    "passed": None if point in undecided else self.passed.get(point),
                     "figures": [_figure_fields(figure, point) for figure in self.figures],
                     "checks": [_check_fields(check) for check in self.checks.get(point, ())],
                     "violation": self.violations.get(point) or None,
+                    "runs": self.runs.get(point),
                 }
                 for point, values in self.points.items()
             ],
             "trust": self.trust.to_dict(),
+            "precision": self.precision or None,
         }
 
     def __str__(self) -> str:
@@ -165,7 +187,16 @@ def _figure_fields(figure: Figure, point: int) -> dict[str, Any]:
         "count": value.count if value else None,
         "failed": value.failed if value else None,
         "unreliable": (value.unreliable or None) if value else None,
+        "interval": _interval_field(value),
     }
+
+
+def _interval_field(value: Value | None) -> list[float | None] | None:
+    if not value or not value.spread or not math.isfinite(value.number):
+        return None
+    if value.spread.parts < 2 and not value.spread.trials:
+        return None
+    return [end if math.isfinite(end) else None for end in value.interval()]
 
 
 def _check_fields(check: gate.Check) -> dict[str, Any]:
@@ -177,12 +208,14 @@ def _check_fields(check: gate.Check) -> dict[str, Any]:
         "bound": check.clause.bound,
         "unit": check.clause.unit,
         "value": decisive.judged if has_value else None,
-        "run": decisive.run,
+        "run": decisive.run or None,
         "flow": decisive.flow if check.flow else None,
-        "passed": check.passed,
+        "passed": None if check.is_undecided else check.passed,
         "left_out": check.left_out.reason if check.left_out and check.fails_by_left_out else None,
         "unreliable": check.caveat or None,
         "measured": check.value if math.isfinite(check.value) else None,
+        "interval": _interval_field(check.pooled),
+        "overload": check.overload or None,
     }
 
 
@@ -252,7 +285,7 @@ def _requirement(answer: Answer) -> list[str]:
     # Points that fail come first.
     shown = sorted(sorted(range(len(passed)), key=passed.__getitem__)[:MOST_VERDICTS])
     notes = []
-    if answer.repetitions > 1:
+    if answer.repetitions > 1 and not answer.precision:
         notes.append(f"the worst of {answer.repetitions} runs")
     if len(shown) < len(passed):
         notes.append(f"{len(shown)} of {len(passed)} points; --json has all")
@@ -295,7 +328,9 @@ def _table(answer: Answer, table: Table, room: int | None = None, rest: str = ""
         left_out.append(rest)
     rows = [rows[place] for place in shown]
     notes = []
-    if answer.repetitions > 1:
+    if answer.precision:
+        notes += filter(None, [answer.stage, "in parentheses: 95 % confidence interval"])
+    elif answer.repetitions > 1:
         runs = f"{answer.repetitions} runs"
         notes.append(f"{runs} each" if len(answer.points) > 1 else runs)
     if any(" ± " in row for row in rows):

@@ -10,14 +10,16 @@ import statistics
 from typing import Iterable, Mapping, Sequence
 
 from .._base.definitions import ATTACKS, LATENCY, STAGE
-from .._base.text import digits, shortened
+from .._base.text import digits, shortened, tell_interval
 from .._figures.report_page import Table
 from .._figures.units import scale_of
 from .._subjects.tables import Tables
 from .answer_figures import Figure
+from .answer_marks import tell_runs
 from .answer_sentences import lead
 from .conditions import distinct_digits
 from .gate import Check
+from .intervals import DECIDING
 
 NO_VALUE = "–"
 PASSED, FAILED, UNDECIDED = "pass", "FAIL", "undecided"
@@ -67,6 +69,7 @@ def of_figures(
                 )
                 for measure, by_subject in by_measure.items()
             ],
+            tables,
         )
     if (
         len(figures) > MOST_COLUMNS
@@ -85,21 +88,15 @@ def of_figures(
             )
             for figure in figures
         ],
+        tables,
     )
 
 
 def of_checks(checks: Mapping[int, Sequence[Check]], tables: Tables) -> Table:
     """A row for each point: whether it passes, and the measured value of each clause."""
-    good = UNDECIDED if tables.unfinished else PASSED
     texts = [
         *_swept(tables),
-        (
-            "result",
-            [
-                good if all(check.passed for check in of_point) else FAILED
-                for of_point in checks.values()
-            ],
-        ),
+        ("result", [_result(of_point, tables) for of_point in checks.values()]),
     ]
     columns = []
     for of_clause in zip(*checks.values()):
@@ -116,6 +113,12 @@ def of_checks(checks: Mapping[int, Sequence[Check]], tables: Tables) -> Table:
     return _joined(texts, columns)
 
 
+def _result(checks: Sequence[Check], tables: Tables) -> str:
+    if any(check.fails for check in checks):
+        return FAILED
+    return PASSED if all(check.passed for check in checks) and not tables.unfinished else UNDECIDED
+
+
 def notes_on(checks: Mapping[int, Sequence[Check]]) -> list[str]:
     """What the table of `of_checks` needs explained."""
     is_infinite = any(
@@ -123,7 +126,10 @@ def notes_on(checks: Mapping[int, Sequence[Check]]) -> list[str]:
         for of_point in checks.values()
         for check in of_point
     )
-    return [INFINITE] if is_infinite else []
+    notes = [INFINITE] if is_infinite else []
+    if any(check.pooled for of_point in checks.values() for check in of_point):
+        notes.append("in parentheses: the 99 % confidence interval, which decides")
+    return notes
 
 
 def _measured(check: Check, factor: float, unit: str) -> str:
@@ -143,7 +149,13 @@ def _measured(check: Check, factor: float, unit: str) -> str:
     if check.fails_by_left_out:
         counted = "overall" if check.clause.quantity == LATENCY else "worst case"
         text += f" ({counted}: {write(check.judged)})"
-    if not check.passed:
+    elif check.overload:
+        text += " (overloaded)"
+    elif check.pooled and (interval := tell_interval(*map(write, check.pooled.interval(DECIDING)))):
+        text += f" ({interval})"
+    if check.is_undecided:
+        return f"{UNDECIDED} {text}"
+    if check.fails:
         text = f"{FAILED} {text}"
     return f"{text} (unreliable)" if check.caveat else text
 
@@ -186,12 +198,17 @@ def _of_parts(figure: Figure, point: int) -> Table:
 
 
 def _table(
-    texts: Sequence[tuple[str, Sequence[str]]], columns: Sequence[tuple[str, Sequence[Cell]]]
+    texts: Sequence[tuple[str, Sequence[str]]],
+    columns: Sequence[tuple[str, Sequence[Cell]]],
+    tables: Tables,
 ) -> Table:
-    return _joined(texts, [_column(label, cells) for label, cells in columns])
+    written = [_column(label, cells, tables.is_staged) for label, cells in columns]
+    if tables.is_staged and len(tables.points) > 1:
+        written.insert(0, ("runs", [tell_runs(tables, point) for point in tables.runs]))
+    return _joined(texts, written)
 
 
-def _column(label: str, cells: Sequence[Cell]) -> tuple[str, list[str]]:
+def _column(label: str, cells: Sequence[Cell], is_staged: bool) -> tuple[str, list[str]]:
     known = [cell for cell in cells if cell]
     first = known[0][0]
     if first.names:
@@ -210,12 +227,17 @@ def _column(label: str, cells: Sequence[Cell]) -> tuple[str, list[str]]:
         value = figure.values[point] / factor
         if is_count:
             return f"{value:,.0f}"
-        return digits(
-            value,
-            figure.ci95.get(point, 0.0) / factor,
-            whole=100.0 if figure.is_share else math.nan,
-        )
+        half_width = figure.ci95.get(point, 0.0) / factor
+        if not is_staged and not 0 <= value < half_width:  # ± would reach below zero
+            return digits(value, half_width, whole=whole)
+        ends = [
+            digits(end / factor, whole=whole) if math.isfinite(end) else "infinite"
+            for end in figure.evaluated[point].interval()
+        ]
+        interval = tell_interval(*ends)
+        return digits(value, whole=whole) + (f" ({interval})" if interval else "")
 
+    whole = 100.0 if first.is_share else math.nan
     return f"{label} [{unit}]" if unit and known else label, [
         write(*cell) if cell else NO_VALUE for cell in cells
     ]

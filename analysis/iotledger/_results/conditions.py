@@ -278,17 +278,6 @@ class Demand(NamedTuple):
     is_steady: bool  # no quantity adds up over a run, as energy and memory may
     samples: float  # how many operations a trial needs
 
-    def fatal_growth(self, length: float) -> float:
-        """How fast a queue has to grow to break the condition within some time [s/s].
-
-        @param length [s]; 0: never
-        """
-        return (
-            min(filter(None, (self.latency / length, self.loss)), default=math.inf)
-            if length
-            else math.inf
-        )
-
 
 def demand(clauses: Sequence[Clause]) -> Demand:
     """Of all clauses together."""
@@ -544,6 +533,9 @@ def find_errors(scenario: Any) -> list[_core.Diagnostic]:
                         raise unknown
         except Mismatch as error:
             errors.append(_locate(error, core, key))
+    if not 0 <= heading.precision < 1:
+        mismatch = Mismatch("a share below 100%, such as 5%", f"{heading.precision:g}")
+        errors.append(_locate(mismatch, core, "precision"))
     return errors
 
 

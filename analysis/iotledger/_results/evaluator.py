@@ -19,22 +19,25 @@ from functools import cached_property, partial
 from typing import Sequence
 
 import numpy as np
+import pandas as pd
 
 from .._base import definitions
 from .._base.definition import HIGHER, LOWER
 from .._base.definitions import BATTERY, DISORDER, GENERAL, MEMORY, OF_FLOWS, UTILIZATIONS
 from .._base.described import EVENTS
-from .._subjects import load
+from .._subjects import flows, load
 from .._subjects.subject import Tables, once
-from . import flow_caveats
+from . import batches, flow_caveats
 from . import samples as all_samples
 from .conditions import BUSIEST_NODE, OF_EVENTS, Term, is_host, split_variants
 from .flow_metrics import FlowMetrics
-from .samples import Row, Sample
-from .value import INFINITE, Caveat, Metric, Value
+from .intervals import Spread
+from .samples import Row, Sample, statistic_of
+from .value import INFINITE, NOTABLE, Caveat, Metric, Value
 
 LIFE = re.compile(r"battery\.(.+)\.life")
 LIFE_STATISTICS = {"min": "shortest", "max": "longest"}
+ALIKE = "in a short run, identical nodes differ by chance"
 FEW_SAMPLES = "its time has too few samples; shorten results.interval"
 
 
@@ -98,14 +101,25 @@ class Evaluator:
 
     def _evaluate_row(self, row: Row, statistic: str, point: int, run: int | None) -> Value:
         value = self.samples.evaluate(row, statistic, point, run)
+        sample = self.samples.at(row, point)
+        if run is not None or not sample or not value.spread:
+            return value
         caveats = list(value.caveats)
+        definition = row.definition
         if value.unended:
-            caveats += flow_caveats.of_unended(self.tables, self.flows.main, point, run)
-        elif row.definition.name == "<role>.cpu" and statistic != "mean" and value.count:
-            mean = self.samples.evaluate(row, "mean", point, run).number
+            caveats += flow_caveats.of_unended(self.tables, self.flows.main, point)
+        elif definition.name == "<role>.cpu" and statistic != "mean":
+            mean = sample.statistic("mean")
             caveats.append(flow_caveats.of_peak(self.tables, point, value.number, mean))
-        elif row.definition.name == "pubcheck.caught" and statistic == "mean" and value.count:
-            caveats.append(flow_caveats.of_share(value.number, value.count, "attempts"))
+        elif definition.is_share and statistic == "mean" and sample.is_of_attempts:
+            return value.as_share(sample.size)
+        elif definition.is_count and statistic == "mean" and definition.better == LOWER:
+            return replace(value, spread=replace(value.spread, exposure=value.count))
+        elif row.unit == "s" and (flow := self.flows.of_stage(row.family.table, row.name)):
+            place = (self.tables, flow, point)
+            value = replace(value, caveats=list(flow_caveats.of_latency(*place, value.number)))
+            is_steady = batches.has_steady_load(*place)
+            return batches.of_series(value, statistic, sample.values, sample.runs, is_steady)
         return replace(value, caveats=caveats)
 
     def choices(self, term: Term) -> list[str]:
@@ -198,10 +212,12 @@ class Evaluator:
     def _life(self, host: str, statistic: str, point: int, run: int | None) -> Value:
         row = self.samples.rows.get(f"battery.{host}.life")
         value = self.samples.evaluate(row, statistic, point, run) if row else Value()
-        if value.count:
+        if value.count and (run is not None or statistic == "mean" or math.isinf(value.number)):
             return replace(value, unended=INFINITE if math.isinf(value.number) else "")
         rows = self.tables.battery
         rows = rows[(rows["point"] == point) & (rows["host"] == host)]
+        if value.count:
+            return _with_alike_nodes(value, statistic, rows.dropna(subset="life_d"), self.tables)
         if rows.empty:
             return value
         if rows["is_down"].all():
@@ -220,6 +236,8 @@ class Evaluator:
             if not covered:
                 return Value()
             number = max(use.peak if is_peak else use.busy for use in covered)
+            if run is not None:
+                return Value(number, 1)
             caveats = [*_thread_caveats(uses, term)]
             if is_peak:
                 mean = max(use.busy for use in covered)
@@ -227,8 +245,17 @@ class Evaluator:
             else:
                 low, high = max(use.low for use in covered), max(use.high for use in covered)
                 caveats.append(Caveat(FEW_SAMPLES, low, high))
-            caveats += flow_caveats.of_utilization(self.tables, self.flows.main, point, number)
-            return Value(number, 1, caveats=caveats)
+            return with_spread(Value(number, 1, caveats=caveats, highest=1.0), point)
+
+        def with_spread(value: Value, point: int) -> Value:
+            runs = self.tables.runs[point]
+            if len(runs) > 1:
+                figures = [evaluate(point, run).number for run in runs]
+                spread = Spread.of(value.number, statistic, figures, [1.0] * len(runs))
+                return replace(value, spread=spread)
+            places = [(self.tables, flow, point) for flow in self.flows.main]
+            largest = max(places, key=lambda place: len(flows.operations(*place)), default=None)
+            return batches.of_utilization(value, largest) if largest else value
 
         subject = term.subject.lower()
         if not any(
@@ -254,7 +281,10 @@ class Evaluator:
         }
 
         def evaluate(point: int, run: int | None) -> Value:
-            return samples[point].evaluate("mean", run)
+            value = samples[point].evaluate("mean", run)
+            if value.spread and (value.spread.error or not value.number):  # or else it is scheduled
+                return replace(value, spread=replace(value.spread, exposure=value.count))
+            return value
 
         label = definitions.EVENT_LABELS.get(name, f"'{name}' events")
         return Metric(evaluate, f"number of {label}", "mean", "1")
@@ -274,6 +304,23 @@ def among(uses: Sequence[load.Use], quantity: str, subject: str) -> list[load.Us
         if use.kind in UTILIZATIONS[quantity]
         and (not subject or subject in (use.role.lower(), f"{use.role.lower()}s", use.node.lower()))
     ]
+
+
+def _with_alike_nodes(value: Value, statistic: str, rows: pd.DataFrame, tables: Tables) -> Value:
+    """Add the caveat that the battery lives of alike nodes approach their mean in a long run.
+
+    @param rows of battery.csv. Nodes are alike if they share a row of nodes.csv and run no program
+    """
+    means = rows["life_d"].groupby(tables.find_nodes(rows)).transform("mean")
+    lives = means.where(
+        tables.of_nodes(rows, "pattern").isin(flows.STEADY_PATTERNS), rows["life_d"]
+    )
+    low, high = sorted((value.number, statistic_of(lives.to_numpy(), statistic)))
+    advice = ""
+    if high - low > NOTABLE * value.number:
+        name = f"{LIFE_STATISTICS.get(statistic, statistic)} {BATTERY}"
+        advice = f"The {name} is uncertain: {ALIKE}"
+    return replace(value, caveats=[*value.caveats, Caveat(ALIKE, low, high, advice)])
 
 
 def _thread_caveats(uses: Sequence[load.Use], term: Term) -> list[Caveat]:

@@ -22,9 +22,9 @@ from .._subjects import flows, telemetry
 from .._subjects.flows import Flow, Operations
 from .._subjects.publishes import ACKS
 from .._subjects.subject import Tables, once
-from . import flow_caveats
-from .flow_caveats import statistic_of
-from .samples import Sample, Samples
+from . import batches, flow_caveats
+from .intervals import Spread
+from .samples import Sample, Samples, statistic_of
 from .value import INFINITE, LeftOut, Metric, Value
 
 # Above this share of operations without an answer, a mean meets no upper limit, as with a p95.
@@ -92,6 +92,10 @@ class FlowMetrics:
                 return replace(self.make(flow, SUCCESS, statistic), evaluate=evaluate, row=name)
         return None
 
+    def of_stage(self, table: str, name: str) -> Flow | None:
+        """Return the flow to which a row of the summary belongs, if there is one."""
+        return next(iter(self._by_row_prefix.get((table, name.rpartition(".")[0]), ())), None)
+
     def make(
         self, flow: Flow, quantity: str, statistic: str, variants: Collection[str] = ()
     ) -> Metric:
@@ -145,8 +149,9 @@ class FlowMetrics:
     ) -> Value:
         operations = self._operations(flow, point, run, STEADY in variants)
         is_overall = OVERALL in variants
+        counts_all = is_overall or operations.is_good.all()
+        counted = operations if counts_all else operations[operations.is_good]
         if is_overall or STEADY in variants:
-            counted = operations if is_overall else operations[operations.is_good]
             value = _evaluate(counted.latencies, counted.runs, statistic)
             if statistic == "max" and flow.activity.name in self._tables.shares:
                 slowest = self._slowest_success(flow, STEADY in variants, point, run)
@@ -159,9 +164,10 @@ class FlowMetrics:
         failed = 0.0
         if not is_overall and has_ended.any():
             failed = 1 - operations.is_good.sum() / has_ended.sum()
-        caveats = flow_caveats.of_latency(
-            self._tables, flow, point, operations, statistic, value.number
-        )
+        if run is None and math.isfinite(value.number):
+            place = (self._tables, flow, point)
+            value = replace(value, caveats=list(flow_caveats.of_latency(*place, value.number)))
+            value = batches.of_operations(value, statistic, counted.latencies, counted, place)
         left_out = in_flight = self._in_flight(flow, operations, statistic, value.number)
         if SUCCESSFUL not in variants:
             least = in_flight.number if in_flight else value.number
@@ -172,7 +178,6 @@ class FlowMetrics:
             unended=INFINITE if math.isinf(value.number) else "",
             left_out=left_out,
             in_flight=in_flight,
-            caveats=list(caveats),
         )
 
     def _slowest_success(self, flow: Flow, is_steady: bool, point: int, run: int | None) -> Value:
@@ -200,8 +205,15 @@ class FlowMetrics:
             failures = value.number * len(ended) if len(ended) else 0.0
             worst = (failures + overdue) / (len(ended) + overdue)
             left_out = LeftOut(f"{self._tell_count(flow, overdue)} overdue", worst)
-        caveats = flow_caveats.of_loss(self._tables, flow, point, operations, value.number)
-        return replace(value, left_out=left_out, caveats=list(caveats))
+        if run is None and len(ended) and not math.isnan(value.number):
+            place = (self._tables, flow, point)
+            caveats = flow_caveats.of_overload(*place, value.number, 1.0)
+            value = replace(value, caveats=list(caveats))
+            value = batches.of_operations(value, "mean", 1.0 - ended.is_good, ended, place)
+            if len(value.runs) == 1 and batches.has_passing_outage(self._tables, point, ended):
+                value = replace(value, spread=Spread(value.number))
+            value = value.as_share(len(ended) / self._tables.shares.get(flow.activity.name, 1.0))
+        return replace(value, left_out=left_out)
 
     def _in_flight(
         self, flow: Flow, operations: Operations, statistic: str, number: float
@@ -247,7 +259,8 @@ class FlowMetrics:
         for group in self._tables.balance["group"].unique():
             is_meant = subject == group.lower() if subject else group != ATTACKERS
             if is_meant and group not in covered and not is_steady:
-                losses[group] = partial(self._of_row, BALANCE, f"balance.{group}.{LOSS}", "mean")
+                row = self._samples.by_table.get((BALANCE, f"balance.{group}.{LOSS}"))
+                losses[group] = partial(_entry_loss, row.samples if row else {})
         has_traffic = not subject and "publisher" in (*covered, *losses)
         if has_traffic or subject.startswith(telemetry.PUBLISHERS):
             for entry, samples in _entry_losses(self._tables, is_steady).items():
@@ -277,14 +290,14 @@ class FlowMetrics:
             runs = np.unique(operations.runs)
             rates = np.array([self._steady_rate(flow, point, int(number)) for number in runs])
             value = _evaluate(rates[~np.isnan(rates)], runs[~np.isnan(rates)], statistic)
-            steady = operations[operations.is_steady]
-            caveats = flow_caveats.of_steady_rate(self._tables, flow, point, steady, value.number)
-            return replace(value, caveats=list(caveats))
-        value = self._of_row(
-            flow.activity.name, f"{flow.prefix}.{THROUGHPUT}", statistic, point, run
-        )
-        caveats = flow_caveats.of_throughput(self._tables, flow, point, operations, value.number)
-        return replace(value, caveats=list(caveats))
+        else:
+            row = f"{flow.prefix}.{THROUGHPUT}"
+            value = self._of_row(flow.activity.name, row, statistic, point, run)
+        if run is not None or not value.number > 0:
+            return value
+        place = (self._tables, flow, point)
+        value = replace(value, caveats=list(flow_caveats.of_throughput(*place, value.number)))
+        return batches.of_throughput(value, is_steady, place) if statistic == "mean" else value
 
     def _steady_rate(self, flow: Flow, point: int, run: int) -> float:
         """Return the successes per second after the warm-up; NaN if that leaves no time."""
@@ -316,7 +329,9 @@ def _entry_losses(tables: Tables, is_steady: bool) -> dict[str, dict[int, Sample
 
 
 def _entry_loss(samples: Mapping[int, Sample], point: int, run: int | None) -> Value:
-    return samples[point].evaluate("mean", run) if point in samples else Value()
+    if point not in samples:
+        return Value()
+    return samples[point].evaluate("mean", run).as_share(samples[point].size)
 
 
 def _evaluate(values: NDArray[np.float64], runs: NDArray[np.int64], statistic: str) -> Value:
@@ -350,6 +365,8 @@ def _complement(value: Value) -> Value:
         number=round(1 - value.number, 15),
         runs={run: round(1 - number, 15) for run, number in value.runs.items()},
         left_out=left_out,
+        spread=value.spread and replace(value.spread, number=1 - value.spread.number),
+        phases=value.phases and replace(value.phases, number=1 - value.phases.number),
         caveats=[
             caveat._replace(low=1 - caveat.high, high=1 - caveat.low) for caveat in value.caveats
         ],

@@ -6,16 +6,17 @@
 from __future__ import annotations
 
 import math
-from typing import NamedTuple, Self, Sequence
+from typing import Callable, NamedTuple, Self, Sequence
 
 from .._base.definitions import GENERAL, LATENCY, MEMORY, OVERALL
 from .._base.extra_fields import ExtraFields
-from .._base.text import listed
+from .._base.text import listed, noun, tell_interval
 from .._subjects.publishes import ACKS
 from . import conditions
 from .conditions import Clause
 from .evaluator import Evaluator
-from .value import LeftOut, Metric, Value
+from .intervals import PRINTED
+from .value import CHANCE, LeftOut, Metric, Value
 
 Limited = set[tuple[str, bool]]  # operations whose loss is limited, and whether only when steady
 
@@ -42,6 +43,8 @@ class Check(ExtraFields, _Check):  # type: ignore[misc]  # for _make and _replac
         "left_out",
         "caveat",
         "decisive",
+        "pooled",
+        "overload",
     )
 
     label: str = ""  # of the metric that has the value
@@ -49,6 +52,8 @@ class Check(ExtraFields, _Check):  # type: ignore[misc]  # for _make and _replac
     left_out: LeftOut | None = None  # what the value leaves out, if the clause counts that too
     caveat: str = ""  # why a longer run may give the other verdict
     decisive: Check | None = None  # of the run and flow with the worst `judged`
+    pooled: Value | None = None  # with `precision`: the value of all runs. `run` is then 0
+    overload: str = ""  # with `precision`: the queue that grows, for which every clause fails
 
     def __new__(
         cls,
@@ -62,11 +67,14 @@ class Check(ExtraFields, _Check):  # type: ignore[misc]  # for _make and _replac
         left_out: LeftOut | None = None,
         caveat: str = "",
         decisive: Check | None = None,
+        pooled: Value | None = None,
+        overload: str = "",
     ) -> Self:
         check = tuple.__new__(cls, (clause, value, run, error, flow))
         vars(check).update(
             label=label, unended=unended, left_out=left_out, caveat=caveat, decisive=decisive
         )
+        vars(check).update(pooled=pooled, overload=overload)
         return check
 
     @property
@@ -82,23 +90,38 @@ class Check(ExtraFields, _Check):  # type: ignore[misc]  # for _make and _replac
     @property
     def passed(self) -> bool:
         """What was not measured does not pass."""
+        if self.overload or self.is_undecided:
+            return False
         return not math.isnan(self.value) and self.clause.holds(self.judged)
+
+    @property
+    def is_undecided(self) -> bool:
+        """Whether the runs of `precision` allow both verdicts."""
+        return bool(self.pooled and self.caveat)
+
+    @property
+    def fails(self) -> bool:
+        """Whether it neither passes nor is undecided."""
+        return not self.passed and not self.is_undecided
 
     @property
     def is_told(self) -> bool:
         """Whether the verdict states its value, and not only what that leaves out."""
-        return not self.error and not self.fails_by_left_out
+        return not self.error and not self.overload and not self.fails_by_left_out
 
     @property
     def fails_by_left_out(self) -> bool:
         """Whether it fails only because of the operations that its value leaves out."""
-        if not self.left_out or self.passed:
-            return False
-        return math.isnan(self.value) or self.clause.holds(self.value)
+        if not self.left_out or math.isnan(self.value):
+            return bool(self.left_out)
+        return self.clause.holds(self.value) and not self.clause.holds(self.judged)
 
 
-def judge(evaluator: Evaluator, clauses: Sequence[Clause]) -> dict[int, list[Check]]:
-    """Return the check of each clause at each point."""
+def judge(
+    evaluator: Evaluator, clauses: Sequence[Clause], check_point: Callable[..., Check] | None = None
+) -> dict[int, list[Check]]:
+    """Return the check of each clause at each point. @param check_point like `_check_point`"""
+    check_point = check_point or _check_point
     metrics = [evaluator.find(clause.term) for clause in clauses]
     # A latency need not answer for failures that another clause limits.
     limited = {
@@ -114,7 +137,7 @@ def judge(evaluator: Evaluator, clauses: Sequence[Clause]) -> dict[int, list[Che
             if error:
                 found[point].append(Check(clause, math.nan, runs[0], error))
             else:
-                found[point].append(_check_point(clause, of_clause, limited, point, runs))
+                found[point].append(check_point(clause, of_clause, limited, point, runs))
     return found
 
 
@@ -122,12 +145,15 @@ def _check_point(
     clause: Clause, metrics: Sequence[Metric], limited: Limited, point: int, runs: Sequence[int]
 ) -> Check:
     """Return the check of the worst metric in the worst run."""
+    pooled = [(metric, metric.evaluate(point, None)) for metric in metrics]
     checks = []
     for run in runs:
-        values = [(metric, metric.evaluate(point, run)) for metric in metrics]
+        values = pooled
+        if len(runs) > 1:
+            values = [(metric, metric.evaluate(point, run)) for metric in metrics]
         missing = next((value.missing for _, value in values if value.missing), "")
         of_run = [
-            _check(clause, metric, value, run, _is_limited(metric, limited))
+            check_value(clause, metric, value, run, limited)
             for metric, value in values
             if value.count or value.left_out
         ]
@@ -139,11 +165,15 @@ def _check_point(
         return Check(clause, math.nan, runs[0], f"{clause.text}: no run has a value of it")
     checks.sort(key=_badness, reverse=True)
     worst = checks[0]._replace(decisive=max(checks, key=judged_badness))
-    if worst.passed:  # any flow and any run may be the one that a longer run would fail
-        caveats = (check.caveat for check in checks)
-        return worst._replace(flow="", caveat=next(filter(None, caveats), ""))
-    if any(not check.passed and not check.caveat for check in checks):
-        worst = worst._replace(caveat="")
+    pooled.sort(key=lambda entry: entry[0].label != worst.label)
+    doubts = [tell_doubt(clause, value, worst.passed) for _, value in pooled if value.count]
+    if worst.passed:  # any flow may be the one that a longer run would fail
+        return worst._replace(flow="", caveat=next(filter(None, doubts), ""))
+    fails_by_left_out = any(
+        check_value(clause, metric, value, 0, limited).fails_by_left_out for metric, value in pooled
+    )
+    if doubts and all(doubts) and not fails_by_left_out:
+        worst = worst._replace(caveat=doubts[0])
     return worst if len(metrics) > 1 else worst._replace(flow="")
 
 
@@ -156,9 +186,11 @@ def _is_limited(metric: Metric, limited: Limited) -> bool:
     return any((name, steady) in limited for name in names for steady in (False, metric.is_steady))
 
 
-def _check(clause: Clause, metric: Metric, value: Value, run: int, is_limited: bool) -> Check:
+def check_value(clause: Clause, metric: Metric, value: Value, run: int, limited: Limited) -> Check:
+    """Return how one value meets a clause, without regard to chance."""
+    is_limited = _is_limited(metric, limited)
     is_excused = is_limited and clause.quantity == LATENCY and OVERALL not in metric.measure
-    check = Check(
+    return Check(
         clause,
         value.number,
         run,
@@ -167,14 +199,25 @@ def _check(clause: Clause, metric: Metric, value: Value, run: int, is_limited: b
         unended=value.unended,
         left_out=value.in_flight if is_excused and value.count else value.left_out,
     )
-    if check.fails_by_left_out:
-        return check
-    for caveat in value.caveats:
-        if clause.bound in (0, 1) and caveat.is_of_sampling:  # no number of samples would do
+
+
+def tell_doubt(clause: Clause, value: Value, verdict: bool, confidence: float = PRINTED) -> str:
+    """Say why the long-run figure may not get a verdict; empty if its whole interval does."""
+    # No number of operations shows that nothing can fail, so such a clause is about what happened.
+    is_absolute = clause.bound == 0 or (clause.bound == 1 and clause.unit == "1")
+    for caveat in value.doubts(confidence):
+        if is_absolute and (caveat.is_of_sampling or not verdict):
             continue
-        if clause.holds(caveat.low) != clause.holds(caveat.high):
-            return check._replace(caveat=caveat.reason)
-    return check
+        if clause.holds(caveat.low) == clause.holds(caveat.high) == verdict:
+            continue
+        if caveat.reason != CHANCE:
+            return caveat.reason
+        if math.isinf(caveat.high):
+            return f"it rests on only {value.count:,} {noun(value.count, 'values')}"
+        low, high = map(clause.write, value.interval(confidence))
+        interval = tell_interval(low, high) or low
+        return f"its {100 * confidence:.0f} % confidence interval is {interval}"
+    return ""
 
 
 def _badness(check: Check) -> tuple[bool, float, float]:

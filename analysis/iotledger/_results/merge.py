@@ -37,6 +37,7 @@ BLOCK = 1 << 18  # bytes that are copied at a time
 MOST_STORED_TWICE = 16_000_000  # bytes of the tables of a result with a single run
 POINT = "point"  # the first column of a merged table
 UNFINISHED = "unfinished"  # folder in that of a sweep
+STAGES = "stages"  # another one, with all runs that `precision` has made
 AS_PARQUET = {name: name.replace(".csv", ".parquet") for name in TABLES if name != "caliper.csv"}  # if asked for
 DERIVED = ("summary.csv", "report.html", "latency.png", "parts.png", *AS_PARQUET.values())
 
@@ -51,7 +52,7 @@ def publish(out: Path, points: Sequence[Point], repetitions: int, scenario_yaml:
     @param answer called with the tables, their summary and the scenario, before there are a report and plots
     @return the merged tables, as far as they were read
     """
-    runs = _runs_of(out, points, repetitions)
+    runs = runs_of(out, points, repetitions)
     tables = publish_runs(out, runs, repetitions, scenario_yaml, answer=answer, are_checked=True)
     if len(runs) == 1 and not points[0].values and not wants_parquet(scenario_yaml):
         merged = {name: written for name, written in manifest.load(out)["files"].items() if name in TABLES}
@@ -60,8 +61,10 @@ def publish(out: Path, points: Sequence[Point], repetitions: int, scenario_yaml:
     return tables
 
 
-def _runs_of(out: Path, points: Sequence[Point], repetitions: int) -> list[tuple[Point, Path]]:
-    return [(point, out / point.folder / f"run{run}") for point in points for run in range(1, repetitions + 1)]
+def runs_of(out: Path, points: Sequence[Point], repetitions: int) -> list[tuple[Point, Path]]:
+    """The point and the folder of each run of a sweep."""
+    return [(point, out / point.folder / f"run{run}")
+            for point in points for run in range(1, (point.runs or repetitions) + 1)]
 
 
 def publish_runs(out: Path, runs: Sequence[tuple[Point, Path]], repetitions: int, scenario_yaml: str, state: str = "",
@@ -74,6 +77,7 @@ def publish_runs(out: Path, runs: Sequence[tuple[Point, Path]], repetitions: int
 
     to_parquet = wants_parquet(scenario_yaml)
     points = list({point.number: point for point, _ in runs}.values())
+    repetitions = max(point.runs or repetitions for point in points)
     manifests = [_checked(folder, are_checked) for _, folder in runs]
     merge_tables(out, runs)
     secured = _secure_meanwhile(out, [] if to_parquet else [name for name in TABLES if (out / name).is_file()])
@@ -126,6 +130,8 @@ def _checked(folder: Path, was_checked: bool) -> dict[str, Any]:
 
 def rebuild(out: Path, answer: Callable[..., None] | None = None) -> Tables:
     """Makes the merged files anew from a sweep's runs. @param answer as `publish` has it @throws ResultError"""
+    if not (out / manifest.NAME).exists() and (out / STAGES).is_dir():
+        raise ResultError(f"{out}: expected a finished result, got stages of --precision; repeat its command to resume")
     if not (out / manifest.NAME).exists() and any(out.glob(f"{folders.POINTS}/run*/{manifest.NAME}")):
         return _publish_unfinished(out, answer)
     if not (out / manifest.NAME).exists() and (reason := cpp_results.explain_missing(out)):
@@ -140,7 +146,7 @@ def rebuild(out: Path, answer: Callable[..., None] | None = None) -> Tables:
         points = points_of(facts, text)
     except (KeyError, TypeError):
         raise ResultError(f"{out / manifest.NAME}: expected the manifest of a sweep") from None
-    return publish_runs(out, _runs_of(out, points, repetitions), repetitions, text, answer=answer)
+    return publish_runs(out, runs_of(out, points, repetitions), repetitions, text, answer=answer)
 
 
 def _publish_unfinished(out: Path, answer: Callable[..., None] | None) -> Tables:
@@ -194,7 +200,8 @@ def points_of(facts: Mapping[str, Any], scenario_yaml: str) -> list[Point]:
     """The points that a sweep's manifest lists, their keys in the order of the scenario."""
     keys = read_heading(scenario_yaml).swept
     return [Point(entry["point"], {key: entry["values"][key] for key in keys if key in entry["values"]},
-                  entry["folder"], "") for entry in facts["points"]]
+                  entry["folder"], "", runs=entry.get("runs", 0), stretch=entry.get("stretch", 1))
+            for entry in facts["points"]]
 
 
 def merge_tables(out: Path, runs: Sequence[tuple[Point, Path]]) -> None:

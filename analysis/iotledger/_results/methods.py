@@ -7,11 +7,13 @@ from __future__ import annotations
 
 from typing import Any, Mapping
 
+from .._base.heading import Heading
 from .._base.places import DIRTY
-from .._base.text import listed, noun
+from .._base.text import listed, noun, percent
 from .._subjects.tables import Tables
 from .._trust import trust
 from .._trust.remarks import Cost, capital
+from .answer_marks import tell_runs
 
 # As CITATION.cff has them.
 AUTHORS = "The iot-ledger authors"
@@ -31,7 +33,7 @@ def of(tables: Tables, facts: Mapping[str, Any]) -> str:
         _tell_fidelity(tables),
         _tell_cryptography(facts),
         _tell_runs(tables, facts),
-        _tell_intervals(tables),
+        _tell_stages(tables, facts) if tables.is_staged else _tell_intervals(tables),
         *_tell_costs(tables),
     ]
     title = f"{TITLE}, version {version}" if version else TITLE
@@ -101,6 +103,21 @@ def _tell_intervals(tables: Tables) -> str:
         "of a mean uses Student's t distribution and the jackknife standard error over the runs. "
         "That of a percentile is the wider of Student's t interval of the runs' percentiles and "
         "the distribution-free interval from the ranks of all samples."
+    )
+
+
+def _tell_stages(tables: Tables, facts: Mapping[str, Any]) -> str:
+    heading = Heading.of(facts["scenario"])
+    goal = f"each 95 % confidence interval was within {percent(heading.precision)} of its figure"
+    if heading.requirement:
+        goal = f"99 % confidence intervals decided the condition '{heading.requirement}'"
+    runs = listed(list(dict.fromkeys(tell_runs(tables, point) for point in tables.runs)), "or")
+    return (
+        f"Runs were added, and steady loads lengthened, until {goal}, or a budget was spent; the "
+        f"figures pool {runs}. Intervals use Student's t distribution over the runs, on a "
+        "cube-root scale; shares have Clopper-Pearson intervals and random counts Garwood "
+        "intervals, both with an effective sample size. For steady loads, they are widened by the "
+        "effect of omitting the first and last fifth of each run."
     )
 
 

@@ -15,11 +15,10 @@ from .._base.frames import extended
 from .._store.measures import is_pending
 from .._subjects import flows, load
 from .._subjects.tables import Tables
-from . import backlog as backlogs
-from . import evaluator, summary
-from .backlog import FEWEST
+from . import evaluator, stability, summary
 
 SENT = 0.97  # of the rate that was asked for: clients that send less do not keep up
+FEWEST = 40  # transactions of a round that tell its send rate
 
 
 class Flow:
@@ -45,16 +44,11 @@ class Flow:
 
 
 class Outcome:
-    """One point of a result. Its flows, and so their growth, are those of its first run."""
+    """One point of a result. Its flows are those of its first run."""
 
-    def __init__(
-        self, tables: Tables, fatal: float = math.inf, tail: float = 0.0, point: int | None = None
-    ):
-        """@param fatal, tail as `backlog.latency_growth` has them
-        @param point by default the first
-        """
+    def __init__(self, tables: Tables, point: int | None = None):
+        """@param point by default the first"""
         self.tables = tables
-        self._fatal, self._tail = fatal, tail
         self.point = min(tables.runs) if point is None else point
         self._run = tables.runs[self.point][0]
 
@@ -118,26 +112,22 @@ class Outcome:
 
     @cached_property
     def growth(self) -> float:
-        """Of the flow whose latency rises fastest, or would if its pending messages had arrived."""
-        growths = [
-            backlogs.growth_of(self.tables, flow, self.point, self._run, self._fatal, self._tail)
-            for flow in evaluator.of(self.tables).flows.main
-        ]
-        return max(growths, default=0.0) or (self.backlog.growth if self.backlog else 0.0)
+        """Of the flow whose work in progress grows fastest [s/s]; 0 if none does."""
+        main = evaluator.of(self.tables).flows.main
+        return max((stability.growth_of(self.tables, flow, self.point) for flow in main), default=0)
 
     @cached_property
-    def backlog(self) -> backlogs.Backlog | None:
-        """The worst of any group of publishers, if one grows or is old."""
-        tables = self.tables
-        found = [
-            backlogs.of_flow(tables, flow, self.point, self._run, self._tail)
-            for flow in self._flows
-            if flow.group != "attacker"
-        ]
-        balance = self.of_run(tables.balance)
-        if is_pending(balance).any():
-            found += backlogs.without_subscriber(balance)
-        return max(filter(None, found), default=None)
+    def saturated(self) -> load.Use | None:
+        """A resource that may or may not be overloaded, for all that a run tells."""
+        balance = self.of_run(self.tables.balance)
+        # Messages without a subscriber have no times, by which a growing queue would show.
+        if (is_pending(balance) & (balance["subscriber"] == "")).any():
+            return next((use for use in self.uses if use.busy >= stability.SATURATED), None)
+        for flow in evaluator.of(self.tables).flows.main:
+            if flows.RANDOM in flows.patterns(self.tables, flow, self.point):
+                if use := stability.find_saturated(self.tables, flow, self.point):
+                    return use
+        return None
 
     @property
     def answered(self) -> float:

@@ -72,9 +72,10 @@ def page(tables: Tables, numbers: pd.DataFrame, repetitions: int, scenario_yaml:
     has_headings = sum(bool(sections) for title, sections in chapters.items() if title != WHOLE_RUN) > 1
     swept = " × ".join(_swept(name, {point.values[key] for point in tables.points})
                        for key, name in zip(tables.keys, tables.names))
+    most = "up to " if len({point.runs for point in tables.points}) > 1 else ""
     return {
         "name": heading.name,
-        "swept": " · ".join(filter(None, [swept, f"{repetitions} {noun(repetitions, 'repetitions')}",
+        "swept": " · ".join(filter(None, [swept, f"{most}{repetitions} {noun(repetitions, 'repetitions')}",
                                           f"seed {heading.seed}"])),
         "opening": _opening(answer, tables, numbers),
         "leading": list(_show_answer(answer)),
@@ -113,12 +114,14 @@ def _split_verdict(answer: answers.Answer) -> tuple[Verdict | None, Sequence[str
 
 def _show_answer(answer: answers.Answer) -> Iterator[Section]:
     """The tables behind the first screen."""
+    rule = "The runs of a sweep point are pooled." if answer.precision else "A sweep point passes only if all its runs pass."
     for heading, note, table in (
             ("Key figures",
-             "The value after ± is the half-width of the 95 % confidence interval."
+             ("Parentheses have the 95 % confidence interval." if answer.precision else
+              "The value after ± is the half-width of the 95 % confidence interval.")
              * any(own.ci95 for own in answer.figures),
              answer.table if answer.figures else None),
-            ("Requirement", " ".join([f"{answer.requirement}. A sweep point passes only if all its runs pass.",
+            ("Requirement", " ".join([f"{answer.requirement}. {rule}",
                                       *map(sentence, answer_table.notes_on(answer.checks))]), answer.verdicts)):
         if table:
             is_long = len(table.rows) > MOST_OPEN

@@ -32,12 +32,23 @@ from .._store.records import INFIX
 from .._store.whole import Moments
 from .._subjects import devices
 from .._subjects.subject import Tables, once
+from .intervals import Spread
 from .value import NEVER_ENDED, Caveat, Value
 
 
 def share_of(statistic: str) -> float | None:
     """Return the share of the values below a percentile such as p99.9; None for another word."""
     return float(statistic[1:]) / 100 if statistic[1:2].isdigit() else None
+
+
+def statistic_of(values: NDArray[np.float64], statistic: str) -> float:
+    """Return mean, min, max or a percentile of some values; NaN if there are none."""
+    if not len(values):
+        return math.nan
+    share = share_of(statistic)
+    if share is not None:
+        return percentile_of(values, share)
+    return float(getattr(values, statistic)())
 
 
 @dataclass(frozen=True, eq=False)
@@ -74,6 +85,16 @@ class Sample:
             }
         return {run: replace(part, caveat=self.caveat) for run, part in parts.items()}
 
+    @property
+    def size(self) -> float:
+        """The number of operations behind its mean."""
+        return self.statistic("count") if self.weights is None else float(self.weights.sum())
+
+    @property
+    def is_of_attempts(self) -> bool:
+        """Whether the mean of a share counts attempts, and is not one of time."""
+        return self.weights is not None or bool(np.isin(self.values, (0, 1)).all())
+
     def statistic(self, name: str) -> float:
         """Return mean, min, max, or any percentile such as p99.9."""
         share = share_of(name)
@@ -87,6 +108,7 @@ class Sample:
             return self.by_run[run].evaluate(statistic) if run in self.by_run else Value()
         number = self.statistic(statistic)
         runs = {run: part.statistic(statistic) for run, part in self.by_run.items()}
+        sizes = [part.statistic("count") for part in self.by_run.values()]
         return Value(
             number,
             int(self.statistics["count"]),
@@ -94,6 +116,7 @@ class Sample:
             runs,
             unended=self._tell_unended() if math.isinf(number) else "",
             caveats=[Caveat(self.caveat)] if self.caveat else [],
+            spread=Spread.of(number, statistic, list(runs.values()), sizes),
         )
 
     def _half_width(self, statistic: str, number: float, of_runs: list[float]) -> float:

@@ -11,7 +11,7 @@ from functools import partial
 from typing import Iterator, Mapping, Sequence
 
 from .._base.definitions import BATTERY, LATENCY, LOSS, THROUGHPUT
-from .._base.text import amount
+from .._figures.units import amount
 from .._subjects import flows
 from .._subjects.tables import Tables
 from .._trust import trust
@@ -91,7 +91,7 @@ def _of_checks(tables: Tables, checks: Mapping[int, Sequence[Check]]) -> Iterato
                 yield replace(
                     _focus(tables, figure, point, check.value),
                     write=check.clause.write,
-                    judge=partial(_judge, check, others_pass),
+                    judge=None if check.is_undecided else partial(_judge, check, others_pass),
                 )
 
 

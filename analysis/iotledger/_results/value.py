@@ -7,11 +7,17 @@ from __future__ import annotations
 
 import enum
 import math
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Callable, Mapping, NamedTuple, Sequence
+
+from .._base.quantities import ROUNDING
+from .intervals import PRINTED, Interval, Spread
 
 NEVER_ENDED, INFINITE = "never ended", "infinite"
 WIDE = 1.25  # a value is unreliable if a longer run may give this many times more, or less
+NOTABLE = 0.05  # the share of a value from which a note says how far a longer run may move it
+CHANCE = "its confidence interval is wide"
+PHASES = "the senders' phases are drawn only once per run"
 
 
 class Status(enum.Enum):
@@ -69,11 +75,63 @@ class Value:
     caveats: Sequence[Caveat] = ()
     missing: str = ""
     """Why there is no number, if a reason is known."""
+    spread: Spread | None = None
+    """How much its runs differ, or the batches of its only run."""
+    phases: Spread | None = None
+    """How much the parts of a cycle differ, in a single run of periodic senders."""
+    highest: float = math.inf
+    """What it cannot exceed."""
+
+    def chance(self, confidence: float) -> Interval:
+        """Return the confidence interval for runs of this length."""
+        ends = [self.number]
+        for spread in filter(None, (self.spread, self.phases)):
+            ends += spread.interval(confidence)
+        return Interval(min(ends), min(max(ends), self.highest))
+
+    def interval(self, confidence: float = PRINTED) -> Interval:
+        """Return the interval of the long-run figure: that of chance, widened by the caveats."""
+        low = min([self.number, *(caveat.low for caveat in self.caveats)])
+        high = max([self.number, *(caveat.high for caveat in self.caveats)])
+        if math.isfinite(self.number):
+            chance = self.chance(confidence)
+            low += chance.low - self.number
+            high += chance.high - self.number
+        return Interval(max(low, 0.0) if self.number >= 0 else low, min(high, self.highest))
+
+    def reaching(self, other: float, reason: str) -> Value:
+        """Return this value with the caveat that a longer run may give another number."""
+        if not abs(other - self.number) > ROUNDING * abs(self.number):
+            return self
+        caveat = Caveat(reason, min(self.number, other), max(self.number, other))
+        return replace(self, caveats=[*self.caveats, caveat])
+
+    def as_share(self, trials: float) -> Value:
+        """Return this value as a share of some attempts, which has exact bounds."""
+        return replace(
+            self,
+            spread=self.spread and replace(self.spread, trials=trials),
+            phases=self.phases and replace(self.phases, trials=trials),
+            highest=1.0,
+        )
+
+    def doubts(self, confidence: float) -> list[Caveat]:
+        """Return the caveats together with those of chance. The last one combines them all."""
+        of_chance = [
+            Caveat(reason, *spread.interval(confidence), is_of_sampling=True)
+            for reason, spread in ((CHANCE, self.spread), (PHASES, self.phases))
+            if spread
+        ]
+        grave = [caveat for caveat in self.caveats if caveat.advice or math.isinf(caveat.high)]
+        others = [caveat for caveat in self.caveats if caveat not in grave]
+        combined = Caveat(CHANCE, *self.interval(confidence), is_of_sampling=True)
+        return [*grave, *of_chance, *others, combined]
 
     @property
     def unreliable(self) -> str:
         """Why a longer run may give a very different number; empty if nothing suggests that."""
-        return next((caveat.reason for caveat in self.caveats if caveat.is_wide), "")
+        doubts = self.doubts(PRINTED) if self.number > 0 else self.caveats
+        return next((caveat.reason for caveat in doubts if caveat.is_wide), "")
 
     @property
     def advice(self) -> str:
@@ -97,7 +155,8 @@ class Metric:
     """One statistic of one quantity of a result, such as the p95 latency of the round `create`."""
 
     evaluate: Callable[[int, int | None], Value]
-    """Returns the value at a point: of one run, or of all runs if the run is None."""
+    """Returns the value at a point: of one run, or of all runs if the run is None. Only the
+    latter has its spread and caveats."""
     label: str  # such as "p95 latency of create"; a condition can use it
     statistic: str
     unit: str  # as in summary.csv

@@ -16,6 +16,7 @@ from typing import Any, Callable, Iterable, Mapping
 
 from .. import _core
 from .._base.blame import is_blamed
+from .._base.heading import read_heading
 from .._base.traces import Traces
 from .._parts import listeners
 from .._parts.listeners import Trace
@@ -37,7 +38,7 @@ def run(scenario: ScenarioLike, run: int = 1,
         pcap: bool | str | Iterable[str] = False, netanim: bool = False,
         messages: bool = False, export_blocks: bool = False, replace: bool = False, *,
         devices: Mapping[str, Any] | None = None,
-        on: Mapping[str, Callable[[Trace], Any]] | None = None) -> Result:
+        on: Mapping[str, Callable[[Trace], Any]] | None = None, precision: float | str | None = None) -> Result:
     """Simulates a scenario once and returns its `Result`. The scenario's sweep is ignored; see `sweep`.
 
         result = il.run({"devices": {"duration": "10min", "meter": {"program": meter, "count": 40}}})
@@ -58,6 +59,7 @@ def run(scenario: ScenarioLike, run: int = 1,
         replace: Whether to delete results in `out` that belong to another scenario, seed or run number.
         devices: Device programs by group name, such as `{"meter": meter}`. See `Node`.
         on: Callbacks by trace source name. See `Simulation.on`.
+        precision: As in `sweep`, which then makes the runs. It excludes `run` and `on`. Default: the scenario's value.
 
     Raises:
         ScenarioError: The scenario is invalid.
@@ -66,7 +68,17 @@ def run(scenario: ScenarioLike, run: int = 1,
         OSError: `out` is not writable, contains other results, or contains other files with the names of results.
         Exception: Any exception from your own code, with a note that names the node and the simulated time.
     """
-    with _Run(scenario, run, out, pcap, netanim, messages, export_blocks, replace, devices=devices) as simulation:
+    scenario = Scenario.of(scenario, devices)
+    if precision is not None:
+        scenario.set("precision", precision)
+    if "precision" in scenario.core.written and read_heading(scenario.to_yaml()).precision:
+        from .sweep_api import sweep
+
+        if run != 1 or on:
+            raise ValueError("precision: expected 0 with the argument run or on, which are for a single run")
+        return sweep(scenario.at_point({}), out=out, pcap=pcap, netanim=netanim, messages=messages,
+                     export_blocks=export_blocks, replace=replace)
+    with _Run(scenario, run, out, pcap, netanim, messages, export_blocks, replace) as simulation:
         for source, callback in (on or {}).items():
             simulation.on(source, callback)
         return simulation.finish()

@@ -17,7 +17,6 @@ import fcntl
 import os
 import shutil
 import sys
-import tempfile
 import threading
 import warnings
 from concurrent.futures import FIRST_COMPLETED, CancelledError, Future, wait
@@ -29,7 +28,7 @@ from typing import TYPE_CHECKING, Any, Callable, Iterable, Iterator, Mapping, Se
 
 from .._base import interrupts
 from .._base.points import Point, expand
-from .._base.progress import Progress, Silent, TimeLeft, for_caller
+from .._base.progress import Progress, Silent, TimeLeft
 from .._base.text import noun
 from .._base.traces import Traces
 from .._results import conditions, merge
@@ -40,10 +39,8 @@ from .fork_server import SERVERS
 from .workers import Outcome, Parcel, Task, UnderWay, run_in_process
 
 if TYPE_CHECKING:
-    from .._results.result import Result
     from .._subjects.tables import Tables
     from .partition_estimate import Estimate
-    from .scenario import ScenarioLike
 
 FIRST_SHARE = 0.1  # of a sweep's work, for its smallest points
 REFRESH_SECONDS = 0.5
@@ -101,7 +98,8 @@ class Plan:
 
 def make_plan(scenario: Any, out: str | Path,
               run_point: str = "iotledger._runs.worker:run_point", traces: Traces = Traces(),
-              keep: bool | None = None, objects: Mapping[str, Any] | None = None, cores: int = 0) -> Plan:
+              keep: bool | None = None, objects: Mapping[str, Any] | None = None, cores: int = 0,
+              points: list[Point] | None = None) -> Plan:
     """Checks a sweep's every point and lays out its runs.
 
     @param scenario as `iotledger._core.Scenario`
@@ -110,6 +108,7 @@ def make_plan(scenario: Any, out: str | Path,
            other defaults then goes on with those
     @param objects of a script, by the names that the scenario has for them
     @param cores for each run, which is then cut into partitions; 0: it is not
+    @param points in place of those of the scenario
     @throws ScenarioError if a value does not fit the scenario, ValueError if a trace does not, or
             if nothing here writes the format of the merged tables; what a module of the user's raises
     """
@@ -120,12 +119,12 @@ def make_plan(scenario: Any, out: str | Path,
     written = (*scenario.written, *(axis.key for axis in scenario.axes))
     diagnostics = tuple(scenario.diagnostics)
     given = scenario
-    if keep:
+    if keep and not points:
         scenario, changed = folders.with_older_defaults(Path(out), scenario)
         if changed:
             warnings.warn(f"{out}: continues with its original defaults "
                           f"({folders.describe(changed)})", stacklevel=2)
-    points = expand(scenario)
+    points = points or expand(scenario)
     estimates = [_estimate_cut(scenario.at_point(point.values)) for point in points] if cores else []
     if given is not scenario and [axis.key for axis in given.axes] == [axis.key for axis in scenario.axes]:
         points = [replace_fields(own, values=named.values, folder=named.folder)  # swept files, as they were written
@@ -168,7 +167,7 @@ def plan_points(points: list[Point], repetitions: int, out: Path, scenario_yaml:
         folder = out / point.folder
         parcel = parcels.get(point.number)
         origins = tuple(inputs.origins(resolved[point.number], out).items())
-        for run in range(1, repetitions + 1):
+        for run in range(1, (point.runs or repetitions) + 1):
             digest = manifest.run_digest(point.yaml, run, parcel.digest if parcel else "", cores > 0, point.components)
             costs[Task(point.number, run, str(folder / "scenario.yaml"), str(folder / f"run{run}"), digest,
                        traces=traces.of_run(run), parcel=parcel, cores=cores, origins=origins,
@@ -247,9 +246,7 @@ def begin(plan: Plan, replace: bool) -> list[Task]:
 
     Traces stay as long as their runs do. @return as `prepare` does @throws as `execute` does
     """
-    _check_place(plan.out)
-    changed = {} if replace else folders.check_same(plan.out, plan.inputs.scenario_yaml, inputs=plan.inputs)
-    plan.inputs.check_place(plan.out)
+    changed = check_folder(plan, replace)
     has_traces = (plan.out / trace_files.FOLDER).is_dir()
     earlier = folders.identify_runs(plan.out.glob(f"{folders.POINTS}/run*")) if has_traces else set()
     cpp_results.forget(plan.out)
@@ -266,6 +263,14 @@ def begin(plan: Plan, replace: bool) -> list[Task]:
     return waiting
 
 
+def check_folder(plan: Plan, replace: bool) -> folders.Pairs:
+    """Refuses a folder that a plan may not write to. @return the defaults that have changed since its results"""
+    _check_place(plan.out)
+    changed = {} if replace else folders.check_same(plan.out, plan.inputs.scenario_yaml, inputs=plan.inputs)
+    plan.inputs.check_place(plan.out)
+    return changed
+
+
 def is_finished(plan: Plan) -> bool:
     """Whether a plan's folder has all its runs, as this build makes them."""
     return all(map(_is_finished, plan.tasks))
@@ -278,7 +283,7 @@ def prepare(plan: Plan, changed: folders.Pairs | None = None, replace: bool = Tr
     @param replace whether runs beyond the plan's repetitions go, too
     @return the runs that are not there yet, or that another build made and that are not to be kept
     """
-    planned = {point.folder: plan.repetitions if replace else sys.maxsize for point in plan.points}
+    planned = {point.folder: (point.runs or plan.repetitions) if replace else sys.maxsize for point in plan.points}
     plan.inputs.write(plan.out)
     for point in plan.points:
         folder = plan.out / point.folder
@@ -479,60 +484,8 @@ def locked(out: Path) -> Iterator[None]:
         os.close(handle)
 
 
-def sweep(scenario: ScenarioLike, axes: Mapping[str, Iterable[Any]] | None = None,
-          repetitions: int | None = None, jobs: int | None = None, executor: Any = None,
-          out: str | os.PathLike[str] | None = None,
-          pcap: bool | str | Iterable[str] = False, netanim: bool = False,
-          messages: bool = False, export_blocks: bool = False, replace: bool = False,
-          keep: bool = False, *, devices: Mapping[str, Any] | None = None, progress: bool = False,
-          cores: int | None = None) -> Result:
-    """Runs a scenario with every combination of values, and returns a `Result` with the merged tables.
-
-        study = il.sweep("scenarios/telemetry.yaml", {"network.link.loss": [0, 0.01, 0.05]}, repetitions=5)
-        study.plot("latency", "p95").savefig("loss.pdf")
-
-    Each run has its own process, and Ctrl-C stops them all. With `out`, a repeated call executes only the missing runs,
-    unless your code has changed.
-
-    Args:
-        scenario: A `Scenario`, a file, or a dict with the structure of a scenario file.
-        axes: Values by key, such as `{"keyVerification.devices": [3, 10]}`. Default: the scenario's own sweep.
-        repetitions: Number of runs per point. Default: the scenario's value.
-        jobs: Number of parallel processes on this machine. Default: one per core.
-        executor: Where to execute the runs instead: `dask://HOST:PORT`, `mpi`, or a `concurrent.futures` executor
-            whose workers can import iotledger. All workers must see `out` under the same path.
-        out: Folder for the results. Without it, the files are temporary, and are deleted with the `Result`.
-        pcap, netanim, messages, devices: As in `run`.
-        export_blocks: As in `run`, for the first run of each point.
-        replace: Whether to delete results in `out` that belong to another scenario. Runs that match this scenario are
-            kept.
-        keep: Whether to keep finished runs from another build of the simulator. Otherwise they are repeated, with a
-            warning.
-        progress: Whether to show the progress of the sweep, as the command does. This also works in a notebook.
-        cores: Number of CPU cores per run. The run's sites or bridged brokers are then simulated in parallel. The
-            results are the same for any number. A warning says beforehand if this will probably not be faster.
-
-    Raises:
-        ScenarioError: A point of the sweep is invalid, or cannot be partitioned for `cores`. No run has started.
-        FileExistsError: `out` contains other results.
-        SweepError: Some runs failed. It includes the traceback if an exception in your code ended a run.
-    """
-    from .._results.result import Result
-    from .scenario import Scenario
-
-    if cores is not None and cores < 1:
-        raise ValueError(f"cores: expected a whole number from 1, got '{cores}'")
-    scenario = Scenario.of(scenario, devices)
-    if axes is not None:
-        scenario.set("sweep", {**{key: list(values) for key, values in axes.items()},
-                               "repetitions": scenario.repetitions})
-    if repetitions is not None:
-        scenario.set("sweep.repetitions", repetitions)
-    temporary = tempfile.TemporaryDirectory(prefix="iot-ledger-") if out is None else None
-    folder = Path(temporary.name if temporary else out or "")
-    traces = Traces.chosen(pcap, netanim, messages, export_blocks)
-    execute(make_plan(scenario.core, folder, traces=traces, keep=keep, objects=scenario.objects, cores=cores or 0),
-            jobs, executor, for_caller() if progress else None, replace)
-    result = Result(folder)
-    result.temporary_folder = temporary
-    return result
+def __getattr__(name: str) -> Any:
+    """`sweep` is a deprecated alias of `iotledger.sweep`."""
+    if name != "sweep":
+        raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+    return sys.modules["iotledger"].sweep

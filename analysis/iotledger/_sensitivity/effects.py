@@ -45,6 +45,7 @@ class Effect(NamedTuple):
     change: float = math.nan  # from the baseline's value, in the figure's unit
     ci95: float = math.nan  # half the width of the change's interval
     note: str = ""
+    mark: str = ""  # as `Reading` has it
 
 
 class Finding(NamedTuple):

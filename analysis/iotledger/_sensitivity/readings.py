@@ -33,6 +33,7 @@ class Reading(NamedTuple):
     value: float  # over all repetitions; NaN if there is none
     runs: Sequence[float] = ()  # likewise, of each
     missing: str = ""  # why there is no value
+    mark: str = ""  # why a longer run may give a very different one
 
 
 class _Runs(NamedTuple):
@@ -138,7 +139,7 @@ def _read(tables: Tables, figures: Sequence[Figure]) -> Iterator[list[Reading]]:
             why = ""
             if not math.isfinite(value.number):
                 why = value.unended or failures.find(tables).get(point, "not measured")
-            readings.append(Reading(_finite(value.number), numbers, why))
+            readings.append(Reading(_finite(value.number), numbers, why, value.advice))
         yield readings
 
 

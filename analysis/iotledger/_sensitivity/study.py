@@ -22,7 +22,7 @@ from .._base.progress import Progress, for_caller
 from .._base.refusals import without_place
 from .._base.text import listed, noun, percent
 from .._find.limit_scenario import CRYPTO
-from .._results import conditions, terminal, trust_focus
+from .._results import answer_marks, conditions, terminal, trust_focus
 from .._results.answer_figures import Figure
 from .._results.result import Result
 from .._runs import sweeps
@@ -221,6 +221,7 @@ class Study:
                 self._lossless,
                 self._is_modelled,
                 failures.find(tables).get(1, ""),
+                answer_marks.tell_overload(tables, 1),
             )
             return self._conclude(findings, trust_focus.of_answer(tables, figures), out)
 
@@ -293,7 +294,8 @@ class Study:
             for variant, plan, error in ran:
                 if variant.name in read:
                     reading = read[variant.name][place]
-                    judged.append(effects.judge(variant, base, reading, least, is_amount))
+                    effect = effects.judge(variant, base, reading, least, is_amount)
+                    judged.append(effect._replace(mark=reading.mark))
                 else:
                     verdict = Verdict.FAILED if plan else Verdict.REFUSED
                     judged.append(Effect(variant, verdict, note=error or variant.refusal))

@@ -37,6 +37,7 @@ class Findings:
     lossless: Sequence[str]  # keys of packet loss that are 0, and were not varied
     is_modelled: bool = False  # whether the study has replaced real cryptography
     broken: str = ""  # what went wrong, if no operation of the baseline succeeded
+    mark: str = ""  # why the figures of the baseline would not last
 
     @property
     def main(self) -> Tornado:
@@ -103,6 +104,7 @@ class Findings:
             if self.main.of_kind(kind):
                 yield from self._advice_on(kind, verb)
         yield from self._doubts()
+        yield from self._marks()
         for finding in self.main.findings:
             for effect in finding.effects:
                 if effect.note:
@@ -132,6 +134,19 @@ class Findings:
                 f"For this figure, you need not {verb} {listed(names, 'or')}. "
                 f"{subject} changes the figure {size}.",
             )
+
+    def _marks(self) -> Iterator[Fact]:
+        """Yield why the main figure would not last: in the baseline, or else in some variants."""
+        if self.mark:
+            yield Fact("Note", f"In the baseline: {self.mark}.")
+            return
+        factors: dict[str, dict[str, None]] = {}
+        for finding in self.main.findings:
+            for effect in finding.effects:
+                if effect.mark:
+                    factors.setdefault(effect.mark, {})[finding.range.factor.name] = None
+        for mark, names in factors.items():
+            yield Fact("Note", f"In a variant of {listed(list(names))}: {mark}.")
 
     def _doubts(self) -> Iterator[Fact]:
         """Yield the factors whose effect chance could hide or explain, the main figure's first."""

@@ -247,7 +247,8 @@ def of_sweep(scenario_yaml: str, points: Sequence[Any], repetitions: int,
         **{key: join(run.get(key, 0) for run in runs) for key, join in TOTALS.items()
            if any(key in run for run in runs)},
         "repetitions": repetitions,
-        "points": [{"point": point.number, "folder": point.folder, "values": dict(point.values)}
+        "points": [{"point": point.number, "folder": point.folder, "values": dict(point.values),
+                    **({"runs": point.runs, "stretch": point.stretch} if point.runs else {})}
                    for point in points],
         "runs": [{key: run[key] for key in ("run", "digest", "wallSeconds", "peakRssBytes",
                                             "eventsExecuted", "simulatedSeconds") if key in run}

@@ -22,6 +22,18 @@ from .subject import Tables, once
 
 # A message in flight is overdue if it is older than this [s], and than twice the slowest success.
 OVERDUE = 1.0
+# How operations arrive: the patterns of nodes.csv, and what they do not distinguish.
+PERIODIC, IRREGULAR, RANDOM = "periodic", "irregular", "random"
+RECORDED, CLOSED, CHANGING = "recorded", "closed", "changing"
+OPEN_PATTERNS = {PERIODIC, IRREGULAR, RANDOM, RECORDED}  # which do not wait for answers
+STEADY_PATTERNS = {PERIODIC, IRREGULAR, RANDOM, CLOSED}
+CONTROLLER_PATTERNS = {  # of the rate controllers whose load is steady
+    "fixed-rate": PERIODIC,
+    "poisson": RANDOM,
+    "fixed-load": CLOSED,
+    "fixed-feedback-rate": CLOSED,
+    "closed-loop": CLOSED,
+}
 
 
 class Flow(NamedTuple):
@@ -143,12 +155,30 @@ def operations(tables: Tables, flow: Flow, point: int) -> Operations:
     return Operations(runs, begins, latencies, is_good, is_waiting, is_overdue, is_steady)
 
 
-def publishers(tables: Tables, flow: Flow, point: int) -> pd.Series[str] | None:
-    """Return the publisher of each of a flow's `operations`, or None if they are no messages."""
-    rows = tables.rows(flow.activity)
-    if "publisher" not in rows:
-        return None
-    return rows["publisher"].iloc[_positions(tables, flow.activity).get((point, flow.group), [])]
+def senders(tables: Tables, flow: Flow, point: int) -> pd.DataFrame:
+    """Return the rows of nodes.csv of the nodes that send a flow."""
+    return periods.senders(tables, point, flow.activity.sender(flow.group))
+
+
+@once
+def patterns(tables: Tables, flow: Flow, point: int) -> set[str]:
+    """Return how the operations of a flow arrive."""
+    if flow.is_sequential(tables, point):
+        return {CLOSED}
+    if flow.activity.name == "transactions":
+        for load in tables.scenario(point).get("workload", {}).get("rounds", ()):
+            if str(load.get("label")) == flow.group:
+                return {CONTROLLER_PATTERNS.get(load.get("rateControl", {}).get("type"), CHANGING)}
+    nodes = senders(tables, flow, point)
+    return {
+        RECORDED if arrivals == RECORDED else pattern
+        for arrivals, pattern in zip(nodes["arrivals"], nodes["pattern"])
+    }
+
+
+def has_phases(nodes: pd.DataFrame) -> bool:
+    """Return whether rows of nodes.csv have several senders that keep their phase for a run."""
+    return bool(nodes["count"][nodes["pattern"].isin((PERIODIC, IRREGULAR))].sum() > 1)
 
 
 @once

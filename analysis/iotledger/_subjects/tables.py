@@ -89,6 +89,11 @@ class Tables:
                 found[point].add(int(run))
         return {point: sorted(runs) or [1] for point, runs in found.items()}
 
+    @property
+    def is_staged(self) -> bool:
+        """Whether `precision` has chosen the runs."""
+        return bool(self.points[0].runs)
+
     def scenario(self, number: int) -> Mapping[str, Any]:
         """The resolved scenario of a point; empty if the result does not have it."""
         if number not in self._scenarios:

@@ -77,6 +77,8 @@ class Draw:
 
     def _is_open(self, key: str) -> bool:
         """Whether a key has a single value, nobody has set it and it means something here."""
+        if key in ("precision", "budget"):  # they make many runs; invariance.py sets them
+            return False
         if any(f"{key}.".startswith(f"{done}.") for done in self.settings):
             return False
         try:

@@ -158,6 +158,19 @@ def find_changed_verdicts(steady: Steady, sampling: str) -> Iterator[str]:
                 )
 
 
+def find_wrong_decisions(steady: Steady, term: str) -> Iterator[str]:
+    """Yield each verdict of `precision` that one long run with another seed clearly contradicts."""
+    longer = replace(steady, seed=steady.seed + 1, duration=LONGER**2 * steady.duration)
+    reference = _run(longer.settings())
+    for condition in _conditions(reference, MARGIN):
+        expected = _check(reference, condition)
+        if condition.startswith(term) and not expected.caveat:
+            asking = {"require": condition, "precision": "5%", "budget": "3s"}
+            (check,) = _run({**steady.settings(), **asking}).answer.checks[1]
+            if not (check.is_undecided or check.overload or check.passed == expected.passed):
+                yield f"precision decides {condition} with {check.judged}, not {expected.judged}"
+
+
 def find_improvements(steady: Steady, fault: dict[str, str], length: int) -> Iterator[str]:
     """Yield what is better after a longer outage than after one of some seconds.
 
@@ -191,6 +204,8 @@ def find_faults(number: int) -> list[str]:
             "node": source.choice(("broker", "subscriber1", f"publisher1.{steady.name}")),
         }
         faults += find_improvements(steady, fault, source.choice((1, 5, 20)))
+    if source.random() < 0.25:
+        faults += find_wrong_decisions(steady, source.choice(TERMS))
     return [*faults, to_yaml(steady.settings())] if faults else []
 
 

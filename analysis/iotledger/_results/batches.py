@@ -1,0 +1,167 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Gives the value of a flow its spread, from its runs or from the batches of its only run.
+
+The first and the last batch also show how much the start and the end of a run change the value,
+which more repetitions would not.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import Sequence
+
+import numpy as np
+from numpy.typing import NDArray
+
+from .._base.frames import places
+from .._base.quantities import by_run
+from .._subjects import flows, periods
+from .._subjects.flows import Flow, Operations
+from .._subjects.subject import Tables
+from . import stability
+from .intervals import BATCHES, Ranks, Spread
+from .samples import share_of, statistic_of
+from .value import Caveat, Value
+
+EDGES = "the start and the end of the run change it"
+NO_RESULT = "no operation succeeds while it is measured"
+PART_OF_CYCLE = "the run ends within a cycle of the traffic"
+
+Numbers = NDArray[np.float64]
+
+
+def of_series(
+    value: Value, statistic: str, series: Numbers, runs: NDArray[np.int64], is_steady: bool
+) -> Value:
+    """Return a statistic of some numbers with its spread.
+
+    @param series in the order of time within each run
+    @param is_steady as `has_steady_load` says
+    """
+    if not len(series):
+        return value
+    of_runs = list(by_run(series, runs).values())
+    parts = of_runs if len(of_runs) > 1 else np.array_split(series, BATCHES)
+    spread = _spread(value, statistic, parts)
+    if share := share_of(statistic):  # parts that all lack the tail would agree
+        spread = replace(spread, ranks=Ranks(np.sort(series), share))
+    value = replace(value, spread=spread)
+    if not is_steady or statistic in ("min", "max"):
+        return value
+    middles = [part[len(part) // BATCHES : len(part) - len(part) // BATCHES] for part in of_runs]
+    return _reaching_part(value, statistic, series, np.concatenate(middles), EDGES)
+
+
+def _reaching_part(
+    value: Value, statistic: str, series: Numbers, part: Numbers, reason: str
+) -> Value:
+    """Add the caveat that a longer run may be like a part. The series may be only a sample."""
+    change = statistic_of(part, statistic) - statistic_of(series, statistic)
+    return value.reaching(value.number + change, reason)
+
+
+def of_operations(
+    value: Value,
+    statistic: str,
+    series: Numbers,
+    operations: Operations,
+    place: tuple[Tables, Flow, int],
+) -> Value:
+    """Return the same of a number for each of a flow's operations, with the caveats of cycles."""
+    if not len(series):
+        return value
+    tables, flow, point = place
+    order = np.lexsort((operations.begins, operations.runs))
+    series, begins, runs = series[order], operations.begins[order], operations.runs[order]
+    nodes = flows.senders(*place)
+    cycle, duration = nodes["cycle_s"].max(), nodes["duration_s"].max()
+    if (nodes["cycle_s"] > nodes["interval_s"]).any() and cycle <= duration:
+        is_in_whole_cycle = begins < begins.min() + duration // cycle * cycle
+        value = _reaching_part(value, statistic, series, series[is_in_whole_cycle], PART_OF_CYCLE)
+    if len(tables.runs[point]) == 1 and flows.has_phases(nodes):
+        # Every cycle repeats the first, so these batches are parts of the cycle.
+        parts = np.array_split(series[np.argsort(begins % cycle, kind="stable")], BATCHES)
+        value = replace(value, phases=_spread(value, statistic, parts))
+    return of_series(value, statistic, series, runs, has_steady_load(*place))
+
+
+def of_throughput(value: Value, is_steady: bool, place: tuple[Tables, Flow, int]) -> Value:
+    """Return a mean throughput with its spread. @param is_steady whether it omits the warm-up"""
+    tables, flow, point = place
+    # In a stable flow, what starts also ends, and starts are not bunched by blocks.
+    rates = _rates(place, is_steady, counts_ends=bool(stability.growth_of(*place)))
+    if not len(rates) or not value.number > 0:
+        return value
+    figures = list(value.runs.values()) if len(value.runs) > 1 else rates[0].tolist()
+    spread = Spread.of(value.number, "mean", figures, [1.0] * len(figures))
+    if flows.RANDOM in flows.patterns(*place):
+        operations = flows.operations(*place)
+        is_counted = operations.is_good & operations.is_steady if is_steady else operations.is_good
+        count = is_counted.sum() / tables.shares.get(flow.activity.name, 1.0)
+        spread = replace(spread, exposure=count / value.number)
+    value = replace(value, spread=spread)
+    return value.reaching(float(rates[:, 1:-1].mean()), EDGES) if has_steady_load(*place) else value
+
+
+def of_utilization(value: Value, place: tuple[Tables, Flow, int]) -> Value:
+    """Return a utilization in one run with its spread, which is that of a flow's throughput."""
+    rates = _rates(place, is_steady=True, counts_ends=True)
+    if not len(rates):
+        return value
+    if not rates.any():
+        return replace(value, caveats=[*value.caveats, Caveat(NO_RESULT, 0.0, 1.0)])
+    figures = (value.number * rates[0] / rates.mean()).tolist()
+    return replace(value, spread=Spread.of(value.number, "mean", figures, [1.0] * BATCHES))
+
+
+def has_steady_load(tables: Tables, flow: Flow, point: int) -> bool:
+    """Return whether the middle of a flow stands for a longer run.
+
+    Repetitions of faults, recordings and programs stand for the run as it was written.
+    """
+    if flow.is_sequential(tables, point):
+        return False
+    if len(tables.runs[point]) == 1:
+        return True
+    has_faults = (tables.faults["point"] == point).any()
+    return not has_faults and flows.patterns(tables, flow, point) <= flows.STEADY_PATTERNS
+
+
+def has_passing_outage(tables: Tables, point: int, operations: Operations) -> bool:
+    """Return whether operations of a run failed during faults, all of which ended under load.
+
+    The failures of its batches then differ by the schedule of the faults, and not by chance.
+    """
+    faults = tables.faults[tables.faults["point"] == point]
+    if faults.empty or not (faults["end_s"] < operations.begins.max()).all():
+        return False
+    failures = np.sort(operations.begins[~operations.is_good])
+    before, until = (np.searchsorted(failures, faults[end]) for end in ("begin_s", "end_s"))
+    return bool((before < until).any())
+
+
+def _spread(value: Value, statistic: str, parts: Sequence[Numbers]) -> Spread:
+    parts = [part for part in parts if len(part)]
+    figures = [statistic_of(part, statistic) for part in parts]
+    return Spread.of(value.number, statistic, figures, [len(part) for part in parts])
+
+
+def _rates(place: tuple[Tables, Flow, int], is_steady: bool, counts_ends: bool) -> Numbers:
+    """Return the successes per second, with a row for each run and a column for each batch."""
+    tables, flow, point = place
+    operations = flows.operations(*place)
+    duration, _ = periods.load_of(tables, point, flow.activity.sender(flow.group))
+    share = tables.shares.get(flow.activity.name, 1.0)
+    times = operations.begins + operations.latencies if counts_ends else operations.begins
+    rates = []
+    for (run,), in_run in places(operations.runs).items():
+        period = flows.period_of(tables, flow, point, run)
+        begin = period.warm if is_steady else period.first
+        end = np.fmax(period.last, period.first + np.minimum(duration, period.length))
+        if end > begin and not flow.is_sequential(tables, point):
+            successes = times[in_run][operations.is_good[in_run]]
+            counts, _ = np.histogram(successes, BATCHES, (begin, end))
+            rates.append(counts / share * BATCHES / (end - begin))
+    return np.array(rates)

@@ -1,0 +1,112 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""`il.sweep`."""
+
+from __future__ import annotations
+
+import os
+import tempfile
+from functools import partial
+from pathlib import Path
+from typing import Any, Iterable, Mapping
+
+from .._base.progress import Silent, for_caller
+from .._base.traces import Traces
+from .._results.result import Result
+from .precision import execute
+from .scenario import Scenario, ScenarioLike
+from .sweeps import make_plan
+
+
+def sweep(
+    scenario: ScenarioLike,
+    axes: Mapping[str, Iterable[Any]] | None = None,
+    repetitions: int | None = None,
+    jobs: int | None = None,
+    executor: Any = None,
+    out: str | os.PathLike[str] | None = None,
+    pcap: bool | str | Iterable[str] = False,
+    netanim: bool = False,
+    messages: bool = False,
+    export_blocks: bool = False,
+    replace: bool = False,
+    keep: bool = False,
+    *,
+    devices: Mapping[str, Any] | None = None,
+    progress: bool = False,
+    cores: int | None = None,
+    precision: float | str | None = None,
+) -> Result:
+    """Runs a scenario with every combination of values, and returns the merged `Result`.
+
+        study = il.sweep("telemetry", {"network.link.loss": [0, 0.01, 0.05]}, repetitions=5)
+        study.plot("latency", "p95").savefig("loss.pdf")
+
+    Each run has its own process, and Ctrl-C stops them all. With `out`, a repeated call executes
+    only the missing runs, unless your code has changed.
+
+    Args:
+        scenario: A `Scenario`, a file, or a dict with the structure of a scenario file.
+        axes: Values by key, such as `{"keyVerification.devices": [3, 10]}`. Default: the scenario's
+            own sweep.
+        repetitions: Number of runs per point. Default: the scenario's value.
+        jobs: Number of parallel processes on this machine. Default: one per core.
+        executor: Where to execute the runs instead: `dask://HOST:PORT`, `mpi`, or a
+            `concurrent.futures` executor whose workers can import iotledger. All workers must see
+            `out` under the same path.
+        out: Folder for the results. Without it, the files are temporary, and are deleted with the
+            `Result`.
+        pcap, netanim, messages, devices: As in `run`.
+        export_blocks: As in `run`, for the first run of each point.
+        replace: Whether to delete results in `out` that belong to another scenario. Runs that match
+            this scenario are kept.
+        keep: Whether to keep finished runs from another build of the simulator. Otherwise they are
+            repeated, with a warning.
+        progress: Whether to show the progress of the sweep, as the command does. This also works in
+            a notebook.
+        cores: Number of CPU cores per run. The run's sites or bridged brokers are then simulated in
+            parallel. The results are the same for any number. A warning says beforehand if this
+            will probably not be faster.
+        precision: Such as "5%" or 0.05. Each point then gets the runs that it needs to decide the
+            scenario's condition, or else to make the figures of its answer this precise. Default:
+            the scenario's value.
+
+    Raises:
+        ScenarioError: A point of the sweep is invalid, or cannot be partitioned for `cores`. No run
+            has started.
+        FileExistsError: `out` contains other results.
+        SweepError: Some runs failed. It includes the traceback if an exception in your code ended a
+            run.
+    """
+    if cores is not None and cores < 1:
+        raise ValueError(f"cores: expected a whole number from 1, got '{cores}'")
+    scenario = Scenario.of(scenario, devices)
+    if axes is not None:
+        scenario.set(
+            "sweep",
+            {
+                **{key: list(values) for key, values in axes.items()},
+                "repetitions": scenario.repetitions,
+            },
+        )
+    if repetitions is not None:
+        scenario.set("sweep.repetitions", repetitions)
+    if precision is not None:
+        scenario.set("precision", precision)
+    temporary = tempfile.TemporaryDirectory(prefix="iot-ledger-") if out is None else None
+    folder = Path(temporary.name if temporary else out or "")
+    traces = Traces.chosen(pcap, netanim, messages, export_blocks)
+    planner = partial(
+        make_plan,
+        scenario.core,
+        traces=traces,
+        keep=keep,
+        objects=scenario.objects,
+        cores=cores or 0,
+    )
+    display = for_caller if progress else Silent
+    execute(scenario.core, planner(folder), planner, jobs, executor, display, replace)
+    result = Result(folder)
+    result.temporary_folder = temporary
+    return result

@@ -1,0 +1,219 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""`reproduce theory`: how often intervals and verdicts are wrong where the truth is known."""
+
+from __future__ import annotations
+
+import math
+import sys
+import tempfile
+from dataclasses import dataclass
+from functools import partial
+from pathlib import Path
+from typing import Iterator, Sequence
+
+import pandas as pd
+
+from .._base.heading import read_heading
+from .._base.text import digits, percent, print_table
+from .._find import limits
+from .._results import conditions, evaluator, gate, pooled_gate
+from .._results.intervals import PRINTED
+from .._runs import precision, sweeps
+from .._runs.fork_server import SERVERS
+from .._runs.scenario import Scenario
+from .._runs.stages import Course, Stage, find_need
+from .._subjects.tables import Tables
+from . import known_answers
+from .known_answers import Known
+
+FACTORS = (0.5, 0.8, 0.9, 1.1, 1.25, 2.0)  # of the truth, which give the bounds: hard on purpose
+OVERLOAD_BOUNDS = (1, 2, 3, 5, 10, 20)  # [s] where the truth is infinite
+PLAIN_SEEDS = 10  # for each seed with `precision`, which costs far more
+NEGLECTED = 1e-6  # share of a truth: the formulas omit the microseconds of a packet on its link
+PRECISION = "5%"
+PLAIN, PRECISE, FIND = "plain run", "--precision", "find --precision"
+
+
+@dataclass(frozen=True)
+class Observation:
+    """A row of theory.csv: an interval, or the verdict on a bound."""
+
+    method: str
+    scenario: str
+    load: float
+    seed: int
+    figure: str
+    truth: float
+    value: float
+    low: float = math.nan
+    high: float = math.nan
+    bound: float = math.nan
+    is_wrong: bool = False  # and neither marked nor undecided
+    is_doubted: bool = False  # marked, or undecided
+
+
+def run(out: Path, jobs: int | None, seeds: range, only: Sequence[str] = ()) -> pd.DataFrame:
+    """Runs the scenarios, prints the error rates, and writes theory.csv. @return its rows
+
+    @param only the names of some scenarios, and `find` for the searches; none: all
+    @throws ValueError for another name
+    """
+    scenarios = known_answers.all_known()
+    names = [*(known.name for known in scenarios), "find"]
+    for name in only:
+        if name not in names:
+            raise ValueError(f"--only: expected one of {', '.join(names)}, got '{name}'")
+    out.mkdir(parents=True, exist_ok=True)
+    observations: list[Observation] = []
+    with SERVERS.kept():
+        for seed in seeds:
+            for known in scenarios:
+                if known.name in (only or names):
+                    print(f"seed {seed}: {known.name}", file=sys.stderr, flush=True)
+                    plain_seeds = range(PLAIN_SEEDS * seed, PLAIN_SEEDS * (seed + 1))
+                    observations += observe_plain(known, plain_seeds, jobs)
+                    observations += observe_precise(known, seed, jobs)
+            if "find" in (only or names):
+                print(f"seed {seed}: find", file=sys.stderr, flush=True)
+                observations += observe_limits(seed, jobs)
+            rows = pd.DataFrame(observations)
+            rows.to_csv(out / "theory.csv", index=False, float_format="%.6g")
+    print_rates(rows)
+    print(f"table: {out / 'theory.csv'}")
+    return rows
+
+
+def observe_plain(known: Known, seeds: range, jobs: int | None) -> Iterator[Observation]:
+    """Yield the intervals and verdicts of a single run with each seed."""
+    scenario = Scenario.of({**known.scenario, "sweep": {"seed": list(seeds)}})
+    with tempfile.TemporaryDirectory(prefix="iot-ledger-") as folder:
+        plan = sweeps.make_plan(scenario.core, folder)
+        precision.make_runs([plan], jobs)
+        tables = precision.merge_runs(plan, plan.out)
+        for figure in known.truths:
+            for point, seed in enumerate(seeds, 1):
+                yield _observe_interval(PLAIN, known, seed, figure, tables, point)
+            for condition in _conditions(known, figure):
+                checks = gate.judge(evaluator.of(tables), conditions.parse(condition))
+                for seed, (check,) in zip(seeds, checks.values()):
+                    yield _observe_verdict(PLAIN, known, seed, figure, check)
+
+
+def observe_precise(known: Known, seed: int, jobs: int | None) -> Iterator[Observation]:
+    """Yield what `precision` gives for each figure and bound. Equal stages are run only once."""
+    scenario = Scenario.of({**known.scenario, "seed": seed, "precision": PRECISION}).core
+    heading = read_heading(scenario.to_yaml())
+    planner = partial(sweeps.make_plan, scenario)
+    stages: dict[Stage, Tables] = {}
+
+    def answer(figure: str, condition: str = "") -> Tables:
+        course = Course(scenario, 1, heading.budget)
+        question = heading._replace(terms=(figure,), requirement=condition)
+        while True:
+            if course.stage not in stages:
+                plan = precision.plan_stage(planner, Path(folder), point, course)
+                precision.make_runs([plan], jobs)
+                stages[course.stage] = precision.merge_runs(plan, Path(folder, str(len(stages))))
+            if not course.advance(find_need(stages[course.stage], question)):
+                return stages[course.stage]
+
+    with tempfile.TemporaryDirectory(prefix="iot-ledger-") as folder:
+        (point,) = planner(folder).points
+        for figure in known.truths:
+            yield _observe_interval(PRECISE, known, seed, figure, answer(figure), 1)
+            for condition in _conditions(known, figure):
+                tables = answer(figure, condition)
+                (check,) = pooled_gate.judge(evaluator.of(tables), conditions.parse(condition))[1]
+                yield _observe_verdict(PRECISE, known, seed, figure, check)
+
+
+def observe_limits(seed: int, jobs: int | None) -> Iterator[Observation]:
+    """Yield the range that `find` gives for each known limit."""
+    scenario, key, truths = known_answers.known_limit()
+    for condition, truth in truths.items():
+        # A small budget makes the range wider, and no more likely to be wrong.
+        settings = {"seed": seed, "precision": PRECISION, "budget": "5s"}
+        limit = limits.find({**scenario, **settings}, key, condition, jobs=jobs)
+        low, high = (math.nan if end is None else end for end in limit.range)
+        yield Observation(FIND, "find", 0.0, seed, condition, truth, low, low, high)
+
+
+def _conditions(known: Known, figure: str) -> list[str]:
+    truth = known.truths[figure]
+    bounds = OVERLOAD_BOUNDS if math.isinf(truth) else [factor * truth for factor in FACTORS]
+    sign = ">" if figure == "throughput" else "<"
+    unit = "" if figure in ("throughput", "loss") else "s"
+    return [f"{figure} {sign} {bound:.9f}{unit}" for bound in bounds]
+
+
+def _observe_interval(
+    method: str, known: Known, seed: int, figure: str, tables: Tables, point: int
+) -> Observation:
+    (metric,) = evaluator.of(tables).find(conditions.parse_term(figure))
+    value = metric.evaluate(point, None)
+    place = (method, known.name, known.load, seed, figure)
+    return Observation(*place, known.truths[figure], value.number, *value.interval(PRINTED))
+
+
+def _observe_verdict(
+    method: str, known: Known, seed: int, figure: str, check: gate.Check
+) -> Observation:
+    truth = known.truths[figure]
+    return Observation(
+        *(method, known.name, known.load, seed, figure, truth, check.value),
+        bound=check.clause.bound,
+        is_wrong=not check.caveat and check.passed != check.clause.holds(truth),
+        is_doubted=bool(check.caveat),
+    )
+
+
+def print_rates(rows: pd.DataFrame) -> None:
+    """Prints the figures and error rates of each scenario, and then the totals."""
+    lows, highs = rows["low"] * (1 - NEGLECTED), rows["high"] * (1 + NEGLECTED)
+    rows = rows.assign(covers=rows["truth"].between(lows, highs))
+    for method, of_method in rows.groupby("method", sort=False):
+        cells = []
+        for names, of_figure in of_method.groupby(["scenario", "figure"], sort=False):
+            intervals, verdicts = _split(of_figure)
+            figures = (intervals["truth"].iloc[0], intervals["value"].mean())
+            flags = (intervals["covers"], verdicts["is_wrong"], verdicts["is_doubted"])
+            numbers = [digits(number) if math.isfinite(number) else "∞" for number in figures]
+            cells.append([*names, *numbers, *map(_count, flags)])
+        doubted = "marked" if method == PLAIN else "undecided"
+        head = ["scenario", "figure", "theory", "simulated", "covered", "wrong", doubted]
+        print_table(f"{method} (times in seconds)", head, cells, head[:2])
+    totals = []
+    for text, flags in find_totals(rows).items():
+        if len(flags):
+            totals.append([text, _count(flags), percent(flags.mean())])
+    print_table("in total", ["measure", "count", "share"], totals, ["measure"])
+
+
+def find_totals(rows: pd.DataFrame) -> dict[str, pd.Series[bool]]:
+    """Return the cases of each error rate, with whether each case counts toward it."""
+    plain_intervals, plain = _split(rows[rows["method"] == PLAIN])
+    intervals, precise = _split(rows[rows["method"] == PRECISE])
+    is_far = (plain["bound"] / plain["truth"]).round(3).isin([0.5, 2.0])
+    clear = plain[is_far & plain["scenario"].isin(["md1-30", "md1-70"])]
+    coverage = "coverage of 95 % intervals, up to 90 % load"
+    return {
+        f"{PLAIN}: wrong and unmarked": plain["is_wrong"],
+        f"{PLAIN}: marked": plain["is_doubted"],
+        f"{PLAIN}: marked, of M/D/1 up to 70 % load with a bound off by 2": clear["is_doubted"],
+        f"{PLAIN}: {coverage}": plain_intervals.query("load <= 0.9")["covers"],
+        f"{PRECISE}: wrong": precise["is_wrong"],
+        f"{PRECISE}: undecided": precise["is_doubted"],
+        f"{PRECISE}: {coverage}": intervals.query("load <= 0.9")["covers"],
+        f"{FIND}: the range contains the limit": rows.loc[rows["method"] == FIND, "covers"],
+    }
+
+
+def _split(rows: pd.DataFrame) -> tuple[pd.DataFrame, pd.DataFrame]:
+    """Return the intervals and the verdicts."""
+    return rows[rows["bound"].isna()], rows[rows["bound"].notna()]
+
+
+def _count(flags: pd.Series[bool]) -> str:
+    return f"{flags.sum():,} of {len(flags):,}" if len(flags) else ""
