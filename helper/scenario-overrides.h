@@ -9,7 +9,6 @@
 
 #include "ns3/scenario-value.h"
 
-#include <set>
 #include <string>
 #include <vector>
 
@@ -31,17 +30,9 @@ struct AppliedOverrides
  * Edits a scenario as a user would edit its file, so that defaults still follow other keys. The
  * scenario need not be valid, before or afterwards: it is validated once, by Scenario. That also
  * refuses a wrong value, and a key that means nothing.
- *
- * A full key costs no reading of the scenario. For others, KeyPlaces needs its defaults, which are
- * worked out again only after an override that may have changed which keys there are.
  */
 AppliedOverrides ApplyOverrides(ScenarioValue& written,
                                 const std::vector<ScenarioOverride>& overrides);
-
-/// Adds the dotted keys of the scalars, and of the empty lists, in a value. @param name its key
-void ListWrittenKeys(const ScenarioValue& value,
-                     const std::string& name,
-                     std::set<std::string>& keys);
 
 } // namespace iotledger
 } // namespace ns3

@@ -8,6 +8,7 @@
 
 #include "ns3/error-list.h"
 #include "ns3/input-file.h"
+#include "ns3/key-editor.h"
 #include "ns3/omissions.h"
 #include "ns3/released-defaults.h"
 #include "ns3/resolved-yaml.h"
@@ -78,12 +79,13 @@ Scenario::Scenario(ScenarioValue written)
         errors.Add(error);
     }
     ExpandShortForms(m_written);
+    ValuesByType cache;
+    KeyEditor(m_written, cache, ForgetReleasedDefaults).SpellOutAxes();
     ScenarioValue scenario = m_written;
     const auto changes = ForgetReleasedDefaults(scenario);
     m_sweep = ScenarioSweep::Read(scenario, errors);
     const bool isPoint = m_sweep.IsPoint();
     const auto relations = isPoint ? ScenarioRelations::CHECKED : ScenarioRelations::IGNORED;
-    ValuesByType cache;
     const auto point = std::make_shared<ScenarioPoint>(scenario, relations, cache, &errors);
     m_point = point;
     if (!IsFileName(GetName())) // the folder keeps the results
@@ -208,13 +210,14 @@ Scenario::AtPoint(const std::map<std::string, std::string>& values) const
                  std::back_inserter(written.entries),
                  [](const ScenarioEntry& entry) { return entry.key != "sweep"; });
     m_point->Get<SweepDefaults>().ApplyTo(written);
+    ScenarioValue point;
     for (const auto& [key, yaml] : values)
     {
         const auto* swept = m_sweep.FindValue(key, yaml); // names files relative to its own
-        ScenarioSweep::Put(written,
-                           key,
-                           swept ? *swept : ReadScenarioYaml(yaml, {"sweep", 0}, key));
+        point.Put(key, swept ? *swept : ReadScenarioYaml(yaml, {"sweep", 0}, key));
     }
+    ValuesByType cache;
+    KeyEditor(written, cache, ForgetReleasedDefaults).SetPoint(point.entries);
     return Scenario(std::move(written));
 }
 
@@ -230,7 +233,13 @@ Scenario::ToYaml() const
     {
         for (auto& value : axis.value.items)
         {
-            ResolveFiles(value, axis.key);
+            const auto expanded = ExpandValue(axis.key, value);
+            auto resolved = expanded;
+            ResolveFiles(resolved, ToSchemaName(axis.key));
+            if (WriteYamlLine(resolved) != WriteYamlLine(expanded)) // else a short form stays
+            {
+                value = std::move(resolved);
+            }
         }
     }
     sweep.Erase("repetitions");

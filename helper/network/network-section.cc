@@ -161,20 +161,6 @@ ExpandDelays(ScenarioValue& written)
     written.PutPath(DELAYS, std::move(matrix));
 }
 
-/// Makes a map of `battery: 2400mAh`. The values of a sweep come after ExpandShortForms.
-void
-ExpandSweptBatteries(ScenarioValue& written)
-{
-    const auto hosts = GetField(written, "hosts");
-    for (const auto& host : hosts.entries)
-    {
-        if (const auto* battery = host.value.Find("battery"); battery && battery->IsScalar())
-        {
-            written.PutPath("hosts." + host.key + ".battery.capacity", *battery);
-        }
-    }
-}
-
 /// Checks the hosts, and then what depends on their profiles.
 void
 CheckMachines(ScenarioPoint& point)
@@ -259,7 +245,6 @@ class NetworkSection : public Section
     {
         AddRoleHosts(written, parts);
         ExpandDelays(written);
-        ExpandSweptBatteries(written);
         const auto* faults = written.Find("faults");
         for (std::size_t i = 0; faults && i < faults->items.size(); ++i)
         {

@@ -9,6 +9,7 @@
 #include "ns3/diagnostic-code.h"
 #include "ns3/near-names.h"
 #include "ns3/scenario-fields.h"
+#include "ns3/unknown-key.h"
 
 namespace ns3
 {
@@ -38,11 +39,12 @@ IneffectiveKeys::ReportUnknown(const ScenarioEntry& entry,
         Warn(Diagnostic::Because(DiagnosticCode::IGNORED, entry.location, map + "." + entry.key, reason));
         return;
     }
+    const auto absent = ExplainAbsentKey(map, entry.key);
     throw ScenarioError(DiagnosticCode::UNKNOWN_KEY, entry.location,
                         map + "." + entry.key,
                         "a known key",
                         entry.key,
-                        known.empty() ? "there is none" : SuggestName(entry.key, known));
+                        !absent.empty() ? absent : known.empty() ? "there is none" : SuggestName(entry.key, known));
 }
 
 void

@@ -45,7 +45,7 @@ struct KeyPlace
  * A key names the last step of a place and any earlier steps, in their order and in any case of
  * letters: `create.tps`. An entry of a list is named by its position, label or name:
  * `publishers[1].payload`, `publishers.1.payload`. `[]` and `[*]` name all entries. A single group
- * that stands without a list is also entry 0. ApplyOverrides sets what is found here.
+ * that stands without a list is also entry 0. KeyEditor sets what is found here.
  */
 class KeyPlaces
 {

@@ -12,6 +12,7 @@
 #include "ns3/scenario-key.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-yaml.h"
+#include "ns3/unknown-key.h"
 
 #include <algorithm>
 
@@ -110,6 +111,7 @@ ReadScalar(const ScenarioKey& key, const ScenarioValue& value, const std::string
                             name,
                             key.GetExpected(),
                             QuoteValue(value),
+                            !value.items.empty() ? SuggestSweep(name, value) :
                             key.GetChoices().empty() ? ExplainComma(key, value.text) : ExplainSpelling(key, value.text));
     }
     return *text;

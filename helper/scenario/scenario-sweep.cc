@@ -7,6 +7,8 @@
 #include "scenario-sweep.h"
 
 #include "ns3/error-list.h"
+#include "ns3/key-editor.h"
+#include "ns3/name-list.h"
 #include "ns3/node-group.h"
 #include "ns3/scenario-fields.h"
 #include "ns3/scenario-point.h"
@@ -14,7 +16,6 @@
 #include "ns3/scenario-schema.h"
 #include "ns3/scenario-yaml.h"
 #include "ns3/sweep-warnings.h"
-#include "ns3/text-pattern.h"
 
 #include <algorithm>
 #include <optional>
@@ -27,58 +28,16 @@ namespace iotledger
 namespace
 {
 
-/// A key such as faults[1].at.
-struct FaultField
-{
-    std::size_t position;
-    std::string field;
-};
-
-/// @return nothing if @p key is no field of one fault.
-std::optional<FaultField>
-ParseFaultField(const std::string& key)
-{
-    static const TextPattern pattern(R"(faults\[(0|[1-9][0-9]{0,8})\]\.[A-Za-z]+)");
-    if (!pattern.Matches(key))
-    {
-        return std::nullopt;
-    }
-    return FaultField{std::stoul(key.substr(key.find('[') + 1)), key.substr(key.find('.') + 1)};
-}
-
-/// @throws ScenarioError unless the scenario has the fault whose field @p axis sweeps.
-void
-CheckFaultField(const FaultField& swept, const ScenarioEntry& axis, const ScenarioValue& scenario)
-{
-    if (!ScenarioSchema::Find("faults[]." + swept.field))
-    {
-        ScenarioSchema::RefuseUnknown(axis.location, "faults[]." + swept.field);
-    }
-    if (scenario.Find("sweep")->Find("faults"))
-    {
-        throw ScenarioError(axis.location, "sweep", "no key below one that is swept", axis.key);
-    }
-    const auto* faults = scenario.Find("faults");
-    if (!faults || swept.position >= faults->items.size())
-    {
-        throw ScenarioError(DiagnosticCode::UNKNOWN_ENTRY,
-                            axis.location,
-                            "sweep",
-                            "one of the scenario's faults, of which the first is faults[0]",
-                            axis.key);
-    }
-}
-
 /// @return whether it depends on other keys which values this key may have.
 bool
 IsRelated(const std::string& key)
 {
-    return ParseFaultField(key) ||
-           std::any_of(GetSections().begin(), GetSections().end(), [&key](const auto& section) {
-               return std::any_of(section.related.begin(),
-                                  section.related.end(),
-                                  [&key](const auto& own) { return IsWithin(key, own); });
-           });
+    const auto list = key.substr(0, key.find('['));
+    return std::any_of(GetSections().begin(), GetSections().end(), [&list](const auto& section) {
+        return std::any_of(section.related.begin(), section.related.end(), [&list](const auto& related) {
+            return IsWithin(list, related) || IsWithin(related, list);
+        });
+    });
 }
 
 /// @throws ScenarioError if there are too many combinations, or repetitions of them.
@@ -107,21 +66,42 @@ CheckCount(const std::vector<SweepAxis>& axes,
 void
 CheckSweepable(const std::string& key, const ScenarioLocation& location)
 {
-    const auto* found = ScenarioSchema::Find(key);
-    if (IsWithin(key, "sweep") || key.find_first_of("[*") != std::string::npos ||
-        (found ? !found->IsSweepable() : ScenarioSchema::IsSection(key)))
+    const auto list = key.substr(0, key.find('['));
+    const bool isMap = !ScenarioSchema::Find(key) && ScenarioSchema::IsSection(key);
+    const auto& keys = ScenarioSchema::GetKeys();
+    const auto fixed = std::find_if(keys.begin(), keys.end(), [&](const ScenarioKey& known) {
+        return !known.IsSweepable() &&
+               (IsWithin(list, known.GetName()) || (isMap && IsWithin(known.GetName(), key)));
+    });
+    const bool isSection = isMap && key.find('.') == std::string::npos;
+    if (IsWithin(key, "sweep") || isSection || fixed != keys.end())
     {
         // Before the sweep, the contents of a section's file have become other keys.
-        const bool isFile = found && found->GetDefault() == "none";
+        const bool isFile = !isMap && fixed != keys.end() && fixed->GetDefault() == "none";
         throw ScenarioError(location,
                             "sweep",
                             isFile ? "keys that such a file sets, not the file"
                                    : "a key with a value of its own",
                             key);
     }
-    if (!found)
+}
+
+/// Refuses an axis that sets the same place as an earlier one, or an entry of a swept list.
+void
+CheckOverlap(const ScenarioEntry& axis, const std::string& earlier, KeyEditor& editor)
+{
+    const auto places = editor.Locate(axis.key, axis.location);
+    const auto others = editor.Locate(earlier, axis.location);
+    const bool isBelow = CountPlacesWithin(places, others) > 0;
+    const bool isAbove = CountPlacesWithin(others, places) > 0;
+    if (isBelow && isAbove)
     {
-        ScenarioSchema::RefuseUnknown(location, key);
+        throw ScenarioError(axis.location, "sweep", "each key once", axis.key, earlier + " sets it too");
+    }
+    const auto& inner = isBelow ? axis.key : earlier;
+    if ((isBelow || isAbove) && inner.find('[') != std::string::npos)
+    {
+        throw ScenarioError(axis.location, "sweep", "no key below one that is swept", inner);
     }
 }
 
@@ -200,18 +180,28 @@ ScenarioSweep::ReadEntry(const ScenarioEntry& entry,
         m_repetitions = static_cast<uint32_t>(*quantity::ParseCount(text));
         return;
     }
-    if (const auto swept = ParseFaultField(entry.key))
+    CheckSweepable(entry.key, entry.location);
+    if (parts)
     {
-        CheckFaultField(*swept, entry, scenario);
+        parts->Check(entry.key, entry.location);
     }
-    else
+    auto written = scenario;
+    ValuesByType cache;
+    KeyEditor editor(written, cache);
+    if (editor.Locate(entry.key, entry.location).empty())
     {
-        CheckSweepable(entry.key, entry.location);
-        if (parts)
+        const auto first = entry.key.substr(0, entry.key.find('.'));
+        if (!IsAmong(first, ScenarioSchema::GetFields("")) && !editor.IsValid())
         {
-            parts->Check(entry.key, entry.location);
+            m_lacksAxis = true; // it may abbreviate a key that the scenario's own error hides
+            return;
         }
         CheckGroupKey(scenario, entry.key, entry.location);
+        ScenarioSchema::RefuseUnknown(entry.location, entry.key);
+    }
+    for (const auto& earlier : m_axes)
+    {
+        CheckOverlap(entry, earlier.key, editor);
     }
     SweepAxis axis{entry.key, {}};
     std::map<std::string, std::size_t> places;
@@ -304,16 +294,7 @@ ScenarioSweep::Diagnose(const ScenarioValue& scenario,
         }
     }
     SweepWarnings warnings(std::move(axes));
-    const auto check = [&](const ScenarioValue& point) {
-        const ScenarioPoint checked(point, relations, cache, &errors);
-        visit(checked);
-        warnings.AddPoint(checked.GetSureWarnings());
-    };
-    ScenarioValue first = scenario;
-    for (const auto& axis : m_values)
-    {
-        Put(first, axis.key, axis.values.front());
-    }
+    ScenarioValue base = scenario;
     if (const auto* written = scenario.Find("sweep"))
     {
         // Each point copies the scenario, and needs only the keys of the sweep, not their lists.
@@ -322,7 +303,28 @@ ScenarioSweep::Diagnose(const ScenarioValue& scenario,
         {
             axis.value.items.clear();
         }
-        first.Put("sweep", std::move(keys));
+        base.Put("sweep", std::move(keys));
+    }
+    const auto check = [&](const ScenarioValue& values) { // a map with the key of each axis
+        ScenarioValue point = base;
+        try
+        {
+            KeyEditor(point, cache).SetPoint(values.entries);
+        }
+        catch (const ScenarioError& refusal)
+        {
+            errors.Add(refusal);
+        }
+        const ScenarioPoint checked(point, relations, cache, &errors);
+        visit(checked);
+        warnings.AddPoint(checked.GetSureWarnings());
+    };
+    ScenarioValue first;
+    ScenarioValue last;
+    for (const auto& axis : m_values)
+    {
+        first.Put(axis.key, axis.values.front());
+        last.Put(axis.key, axis.values.back());
     }
     for (const auto& axis : m_values)
     {
@@ -331,7 +333,7 @@ ScenarioSweep::Diagnose(const ScenarioValue& scenario,
             for (const auto& value : axis.values)
             {
                 ScenarioValue point = first;
-                Put(point, axis.key, value);
+                point.Put(axis.key, value);
                 check(point);
             }
         }
@@ -339,11 +341,6 @@ ScenarioSweep::Diagnose(const ScenarioValue& scenario,
     CheckCombinations(first, 0, check);
     if (m_values.size() > 1) // the opposite corner, where the last values of all axes meet
     {
-        ScenarioValue last = scenario;
-        for (const auto& axis : m_values)
-        {
-            Put(last, axis.key, axis.values.back());
-        }
         check(last);
     }
     return warnings.Get();
@@ -360,7 +357,7 @@ ScenarioSweep::CheckCombinations(ScenarioValue& point,
         {
             for (const auto& value : m_values[i].values)
             {
-                Put(point, m_values[i].key, value);
+                point.Put(m_values[i].key, value);
                 CheckCombinations(point, i + 1, check);
             }
             return;
@@ -372,15 +369,8 @@ ScenarioSweep::CheckCombinations(ScenarioValue& point,
 void
 ScenarioSweep::Put(ScenarioValue& scenario, const std::string& key, const ScenarioValue& value)
 {
-    const auto swept = ParseFaultField(key);
-    auto faults = swept ? GetField(scenario, "faults") : ScenarioValue();
-    if (!swept || swept->position >= faults.items.size())
-    {
-        scenario.PutPath(key, value);
-        return;
-    }
-    faults.items[swept->position].Put(swept->field, value);
-    scenario.Put("faults", std::move(faults));
+    ValuesByType cache;
+    KeyEditor(scenario, cache).SetPoint({{key, value.location, value}});
 }
 
 void
@@ -388,27 +378,8 @@ ScenarioSweep::Fix(ScenarioValue& scenario,
                    const std::string& key,
                    const ScenarioLocation& location)
 {
-    const ScenarioValue* written = scenario.Find("sweep");
-    if (!written || !written->IsMap())
-    {
-        return;
-    }
-    ScenarioValue rest = *written;
-    for (const auto& entry : written->entries)
-    {
-        const auto swept = ParseFaultField(entry.key);
-        const auto dotted =
-            swept ? "faults." + std::to_string(swept->position) + "." + swept->field : entry.key;
-        if (key != dotted && IsWithin(key, dotted))
-        {
-            throw ScenarioError(location, key, "no key below one that is swept", entry.key);
-        }
-        if (IsWithin(dotted, key))
-        {
-            rest.Erase(entry.key);
-        }
-    }
-    scenario.Put("sweep", std::move(rest));
+    ValuesByType cache;
+    KeyEditor(scenario, cache).FixAxes(key, location);
 }
 
 } // namespace iotledger

@@ -59,6 +59,21 @@ MayBeSupplied(const ScenarioValue& value)
     return !value.items.empty() && value.items.front().location.line == 0;
 }
 
+/// @return the hint that a value, or a list of values, belongs to the key @p name; empty if it does
+/// not fit there, or if any text would.
+std::string
+SuggestOtherKey(const std::string& name, const ScenarioValue& value)
+{
+    const auto* key = ScenarioSchema::Find(name);
+    if (!key || key->GetShape() != ScenarioShape::SCALAR || key->GetForm() == ScenarioForm::TEXT)
+    {
+        return "";
+    }
+    return value.IsScalar() && key->Canonicalize(value.text)
+               ? "did you mean '" + name + ": " + value.text + "'?"
+               : SuggestSweep(name, value);
+}
+
 /// Removes the items for which @p keep returns false. It may change them, and sees them in order.
 template <typename Item, typename Keep>
 void
@@ -230,13 +245,36 @@ class ShapeCheck
         const auto section = name.substr(0, dot);
         const bool lacksName = pattern.size() > 1 && pattern.back() == '*' &&
                                IsAmong(word, ScenarioSchema::GetFields(pattern));
+        auto hint = ExplainSwitch(pattern);
+        if (hint.empty() && dot != std::string::npos && pattern == name && name.back() != ']')
+        {
+            for (const auto& field : ScenarioSchema::GetFields(pattern))
+            {
+                hint = hint.empty() ? SuggestOtherKey(JoinKey(name, field), written) : hint;
+            }
+        }
         throw ScenarioError(written.location,
                             name,
                             "a map of keys and values",
                             QuoteValue(written),
                             lacksName ? "each entry of " + section + " needs a name, as in " +
                                             section + ".NAME." + word
-                                      : ExplainSwitch(pattern));
+                                      : hint);
+    }
+
+    /// @return the hint that a key belongs in one of the scenario's sections; empty if in none.
+    std::string SuggestSection(const std::string& name, const ScenarioValue& written) const
+    {
+        std::string hint;
+        for (const auto& section : ScenarioSchema::GetFields(""))
+        {
+            const auto key = JoinKey(section, name);
+            if (hint.empty() && m_parts && m_parts->Know(key))
+            {
+                hint = SuggestOtherKey(key, written);
+            }
+        }
+        return hint;
     }
 
     /// @return which key turns a map on, if all of its keys depend on that one; otherwise nothing.
@@ -326,7 +364,11 @@ class ShapeCheck
         case ScenarioShape::NAMED:
             if (!written.IsMap())
             {
-                RefuseValue(written, name, key.GetExpected());
+                throw ScenarioError(written.location,
+                                    name,
+                                    key.GetExpected(),
+                                    QuoteValue(written),
+                                    SuggestSection(name, written));
             }
             return key.GetShape() == ScenarioShape::FREE ? written
                                                          : ResolveNamed(key, written, name);

@@ -10,6 +10,7 @@
 #include "ns3/near-names.h"
 #include "ns3/scenario-parts.h"
 #include "ns3/scenario-schema.h"
+#include "ns3/scenario-yaml.h"
 
 #include <algorithm>
 #include <map>
@@ -115,6 +116,27 @@ RefuseUnknownKey(const ScenarioLocation& location,
                         "a known key",
                         word,
                         SuggestKey(section, word, parts));
+}
+
+std::string
+SuggestSweep(const std::string& name, const ScenarioValue& value)
+{
+    constexpr std::size_t LONGEST = 60; // [B] of a list that is repeated
+    const auto* key = ScenarioSchema::Find(name);
+    const auto fits = [key](const ScenarioValue& item) {
+        return item.IsScalar() && (!key || key->Canonicalize(item.text));
+    };
+    // A text may be a secret.
+    if ((key && (!key->IsSweepable() || key->GetForm() == ScenarioForm::TEXT)) ||
+        !IsAmong(name.substr(0, name.find_first_of(".[")), ScenarioSchema::GetFields("")) ||
+        IsWithin(name, "sweep") || value.items.size() < 2 ||
+        !std::all_of(value.items.begin(), value.items.end(), fits))
+    {
+        return "";
+    }
+    const auto list = WriteYamlLine(value);
+    return "to run each value, write sweep: { " + WriteYamlLine(ScenarioValue::MakeScalar(name)) +
+           ": " + (list.size() > LONGEST ? "[...]" : list) + " }";
 }
 
 } // namespace iotledger

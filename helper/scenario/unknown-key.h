@@ -16,6 +16,7 @@ namespace iotledger
 
 class ScenarioParts;
 struct ScenarioLocation;
+struct ScenarioValue;
 
 /**
  * Refuses an unknown key. The error names the key that it misspells, or the place where a key of
@@ -33,6 +34,10 @@ struct ScenarioLocation;
 /// @return what to tell a user who expects a key that scenarios do not have; empty for any other
 /// name. helper/absent-keys.cc lists them. @param section pattern of the map that @p word is in
 std::string ExplainAbsentKey(const std::string& section, const std::string& word);
+
+/// @return the hint for a list where the key @p name takes one number or choice: how to sweep it.
+/// It is empty for any other value, and for a key that cannot be swept.
+std::string SuggestSweep(const std::string& name, const ScenarioValue& value);
 
 } // namespace iotledger
 } // namespace ns3

@@ -214,6 +214,23 @@ OutlinePublishers(ScenarioPoint& point, const TrafficReach& reach)
     }
 }
 
+/// @return the hint for a filter with *, which is no wildcard (MQTT 5.0, 4.7.1); otherwise nothing.
+std::string
+SuggestWildcards(std::string filter)
+{
+    if (filter.find('*') == std::string::npos)
+    {
+        return "";
+    }
+    for (auto star = filter.find('*'); star != std::string::npos; star = filter.find('*'))
+    {
+        const auto begin = filter.rfind('/', star) + 1;
+        const auto end = filter.find('/', star);
+        filter.replace(begin, end - begin, end == std::string::npos ? "#" : "+");
+    }
+    return "MQTT's wildcards are + and #; did you mean '" + filter + "'?";
+}
+
 /// Warns of filters that no publisher's topic fits.
 void
 WarnOfSilence(const ScenarioPoint& point, const TrafficReach& reach)
@@ -226,7 +243,10 @@ WarnOfSilence(const ScenarioPoint& point, const TrafficReach& reach)
             const bool isBrokers = (shared ? shared->filter : filter).front() == '$';
             if (entry.FindWritten("topics") && !isBrokers && reach.silentFilters.count(filter) > 0)
             {
-                entry.Warn("topics", "nobody publishes on " + filter + ", no effect");
+                entry.Warn(DiagnosticCode::NO_EFFECT,
+                           "topics",
+                           "nobody publishes on " + filter + ", no effect",
+                           SuggestWildcards(filter));
             }
         }
     }

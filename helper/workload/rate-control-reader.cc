@@ -13,6 +13,7 @@
 #include "ns3/rate-recording.h"
 #include "ns3/scenario-fields.h"
 #include "ns3/scenario-quantity.h"
+#include "ns3/unknown-key.h"
 
 #include <algorithm>
 #include <cmath>
@@ -51,7 +52,11 @@ ReadNumber(const ScenarioValue& value, const std::string& name)
     const auto number = value.IsScalar() ? quantity::ParseNumber(value.text) : std::nullopt;
     if (!number || *number < 0 || *number > LARGEST)
     {
-        RefuseValue(value, name, "a number from 0 to 1e9");
+        throw ScenarioError(value.location,
+                            name,
+                            "a number from 0 to 1e9",
+                            QuoteValue(value),
+                            SuggestSweep(name, value));
     }
     return *number;
 }

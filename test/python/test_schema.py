@@ -77,6 +77,8 @@ def test_a_random_scenario_is_valid(number):
         LEDGER + "fabric: { organizations: 16 }",
         LEDGER + "fabric: { organizations: [Farm, { name: Mill }] }",
         LEDGER + "fabric: {}\nsweep: { fabric.organizations: [2, 4] }",
+        LEDGER + "fabric: {}\nsweep: { a.tps: [5, 40], fabric.MaxMessageCount: [1] }",
+        SENSOR + "sweep: { 'traffic.publishers[0].qos': [0, 1], network.link: [wifi] }",
     ],
 )
 def test_it_accepts_the_short_forms_that_the_simulator_accepts(text):

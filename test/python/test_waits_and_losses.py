@@ -48,7 +48,7 @@ def test_a_fault_with_a_duration_moves_with_its_start(tmp_path: Path) -> None:
         ({"faults": [crash(duration="5s", until="15s")]}, "either until or duration"),
         ({"faults": [crash(duration="0s")]}, "above 0s"),
         ({"faults": [crash(type="restart", duration="5s")]}, "with restart"),
-        ({"faults": [crash()], "sweep": {"faults[1].at": ["1s"]}}, "one of the scenario's faults"),
+        ({"faults": [crash()], "sweep": {"faults[1].at": ["1s"]}}, "an entry that this scenario"),
     ],
 )
 def test_wrong_times_of_faults_are_refused(more: dict[str, Any], error: str) -> None:

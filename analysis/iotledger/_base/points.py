@@ -148,17 +148,30 @@ _Dumper.add_representer(None, _Dumper.represent_undefined)
 
 
 def short_names(keys: Sequence[str]) -> dict[str, str]:
-    """The shortest ends of dotted keys that still tell them apart, of what there is a count, and which fault."""
+    """The shortest ends of dotted keys that still tell them apart, of what there is a count, and which list entry."""
     names = {}
-    for key in keys:
+    of_entries = [_name_by_entry(key) for key in keys]
+    for key, of_entry in zip(keys, of_entries):
+        if of_entry:
+            names[key] = of_entry if of_entries.count(of_entry) == 1 else key
+            continue
         parts = key.split(".")
-        least = len(parts) if key.startswith("faults[") else 2 if parts[-1] == "count" else 1
+        least = 2 if parts[-1] == "count" else 1
         for length in range(least, len(parts) + 1):
             name = ".".join(parts[-length:])
             if not any(other != key and f".{other}".endswith(f".{name}") for other in keys):
                 break
         names[key] = name
     return names
+
+
+def _name_by_entry(key: str) -> str:
+    """The key of one list entry's field as `write.tps` or `faults[1].at`; empty for any other key."""
+    found = re.search(r"\w+\[(?:\d+|([^]]+))\]", key)
+    if not found:
+        return ""
+    last_step = re.sub(r".*\.", ".", key[found.end():])
+    return (found[1] or found[0]) + last_step
 
 
 def short_label(text: str) -> str:

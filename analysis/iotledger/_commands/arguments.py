@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import argparse
+import re
 from pathlib import Path
 from typing import Any, NoReturn, TypeAlias
 
@@ -56,6 +57,29 @@ def add_scenario(
             type=to_count,
             help="number of parallel runs (default: one per core)",
         )
+
+
+def add_sweep(command: argparse.ArgumentParser) -> None:
+    """Adds --sweep."""
+    command.add_argument(
+        "--sweep",
+        metavar="KEY=A,B,...",
+        type=to_axis,
+        action="append",
+        default=[],
+        dest="axes",
+        help="run with each of these values, such as write.tps=50,100,200; takes the keys of "
+        "--set, and adds an axis to the scenario's sweep or replaces the one with this key",
+    )
+
+
+def to_axis(text: str) -> tuple[str, str]:
+    """The type of --sweep: the key, and its list of values in YAML."""
+    key, _, values = (part.strip() for part in text.partition("="))
+    if not key or not values:
+        raise argparse.ArgumentTypeError("expected KEY=A,B,..., such as mqtt.qos=0,1")
+    is_one_list = re.fullmatch(r"\[[^][]*\]", values)
+    return key, values if is_one_list or key == "repetitions" else f"[{values}]"
 
 
 def add_pcap(command: argparse.ArgumentParser) -> None:

@@ -12,7 +12,7 @@ from typing import Any
 
 from .._base.machine import count_cores
 from . import caliper_options
-from .arguments import Commands, add_scenario
+from .arguments import Commands, add_scenario, add_sweep
 from .common import read_scenario, simulator
 from .errors import BAD_INPUT, DONE, FAILED, one_line, printable, warn
 
@@ -29,6 +29,7 @@ def add_parser(commands: Commands) -> None:
         "Exit code: 0 no errors, though there may be warnings; 2 errors.",
     )
     add_scenario(command, is_optional=True)
+    add_sweep(command)
     caliper_options.add(command, has_benchconfig=True)
     command.set_defaults(command=execute)
 

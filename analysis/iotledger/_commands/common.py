@@ -30,6 +30,8 @@ def read_scenario(options: argparse.Namespace, defaults: str = "", more: Sequenc
     from .._store import relocation
 
     overrides = [core.Override.parse(setting) for setting in options.settings]
+    for key, values in getattr(options, "axes", ()):
+        overrides.append(core.Override(f"sweep.{key}", values, "--sweep"))
     if options.seed is not None:
         overrides.append(core.Override("seed", options.seed))
     overrides += more

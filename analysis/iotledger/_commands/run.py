@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import Any
 
 from . import caliper_options
-from .arguments import Commands, add_pcap, add_scenario, to_count, to_executor, to_path
+from .arguments import Commands, add_pcap, add_scenario, add_sweep, to_count, to_executor, to_path
 from .common import (
     Printer,
     add_all,
@@ -52,6 +52,7 @@ def add_parser(commands: Commands) -> None:
         "operation succeeded; 2 bad usage or bad input; 3 undecided, with --precision.",
     )
     add_scenario(run, is_optional=True)
+    add_sweep(run)
     add_requirement(run)
     add_precision(
         run,

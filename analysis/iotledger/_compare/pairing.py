@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import Any, Iterator, Mapping, NamedTuple
 
 from .._base import passwords
@@ -33,18 +34,41 @@ class Side(NamedTuple):
 
     def fixed(self, key: str) -> str:
         """What the scenario says of a key that it does not sweep."""
-        value: Any = self.manifest["scenario"]
-        for name in key.split("."):
-            if (
-                isinstance(value, list) and len(value) == 1
-            ):  # of one group, which a key need not number
-                value = value[0]
-            value = value.get(name) if isinstance(value, dict) else None
-        return NOT_SET if value is None else yaml_text(value)
+        texts = [
+            NOT_SET if value is None else yaml_text(value) for value in self.places(key).values()
+        ]
+        return ", ".join(dict.fromkeys(texts)) or NOT_SET
+
+    def places(self, key: str) -> dict[str, Any]:
+        """The stored values of the full key of an axis, by the names that `differences` has."""
+        found = {"": self.manifest["scenario"]}
+        for entry, field in re.findall(r"\[([^]]*)\]|([^.[]+)", key):
+            found = {
+                name + number: item
+                for name, value in found.items()
+                for number, item in _select_entries(value, entry)
+            }
+            if field:
+                found = {
+                    f"{name}.{step}": value.get(step)
+                    for name, value in found.items()
+                    if isinstance(value, dict)
+                    for step in (value if field == "*" else [field])
+                }
+        return {name[1:]: value for name, value in found.items()}
 
     def has_written(self, key: str) -> bool:
         """Whether somebody wrote a key, or what it is part of."""
         return any(f"{key}.".startswith(f"{name}.") for name in self.manifest.get("written", ()))
+
+
+def _select_entries(value: Any, entry: str) -> Iterator[tuple[str, Any]]:
+    """Yield a list's entries with a position, label or name, or else all, each with its number."""
+    items = value if isinstance(value, list) else [value]
+    for position, item in enumerate(items):
+        labels = (item.get("label"), item.get("name")) if isinstance(item, dict) else ()
+        if entry in ("", str(position), *labels):
+            yield f".{position + 1}" if len(items) > 1 else "", item
 
 
 class Pair(NamedTuple):
@@ -156,11 +180,13 @@ def differences(a: Side, b: Side, swept: Mapping[str, str]) -> dict[str, tuple[s
     @param swept keys that tell the pairs apart
     """
     first, second = (dict(_settings(side)) for side in (a, b))
+    ignored = [*NO_SETTINGS, *swept]
+    ignored += [name for key in swept for side in (a, b) for name in side.places(key)]
     found = {}
     for key in {**first, **second}:
         values = first.get(key, NOT_SET), second.get(key, NOT_SET)
         is_known = key in first and key in second or (a if key in first else b).has_written(key)
-        is_setting = not any(f"{key}.".startswith(f"{name}.") for name in (*NO_SETTINGS, *swept))
+        is_setting = not any(f"{key}.".startswith(f"{name}.") for name in ignored)
         if set(values) == {"[]", NOT_SET}:  # the other's entries have keys of their own
             continue
         if is_known and is_setting and meaning(values[0]) != meaning(values[1]):
@@ -181,4 +207,6 @@ def _settings(side: Side) -> Iterator[tuple[str, str]]:
                 yield key, yaml_text(value)
 
     yield from walk(side.manifest["scenario"], "")
-    yield from ((key, values[0]) for key, values in side.swept.items() if len(values) == 1)
+    for key, values in side.swept.items():
+        if len(values) == 1:
+            yield from ((name, values[0]) for name in side.places(key) or [key])

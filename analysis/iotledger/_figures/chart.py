@@ -15,7 +15,7 @@ from typing import Iterable, Mapping, NamedTuple, Protocol, Sequence
 
 import pandas as pd
 
-from .._base.points import parse_quantity, short_labels, yaml_value
+from .._base.points import parse_quantity, short_labels, short_names, yaml_value
 from .._base.quantities import COLUMNS
 from . import figures
 
@@ -170,7 +170,8 @@ def _key(argument: str, name: str, keys: Sequence[str]) -> str:
         raise ValueError(
             f"{argument}: expected no key, because this result is not a sweep, got {name!r}"
         )
-    found = _matches(argument, name, keys)
+    found = [key for key, short in short_names(keys).items() if short == name]
+    found = found or _matches(argument, name, keys)
     if len(found) > 1:
         raise ValueError(
             f"{argument}: expected one of {', '.join(found)}, got {name!r}, "

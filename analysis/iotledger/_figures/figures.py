@@ -214,7 +214,7 @@ def _order(value: str) -> tuple:
 
 def spoken(name: str) -> str:
     """`link.delay` as `link delay`, `gateways.count` as `number of gateways`."""
-    if name.startswith("faults["):
+    if "[" in name:
         return name
     return f"number of {name.removesuffix('.count')}" if name.endswith(".count") else name.replace(".", " ")
 

@@ -651,7 +651,9 @@ def _not_applicable(term: Term, scenario: _core.Scenario) -> Mismatch | None:
 
 def _unknown_flow(term: Term, scenario: _core.Scenario) -> Mismatch | None:
     """Return what is wrong if a scenario cannot have the flow of a term."""
-    renaming = r"^(devices(\.[^.]+)?|workload(\.(rounds|caliper))?)$|\.(label|operation)$"
+    renaming = (
+        r"^(devices(\.[^.]+)?|workload(\.(rounds(\[[^]]*\])?|caliper))?)$|\.(label|operation)$"
+    )
     subject = split_variants(term.subject.lower(), term.quantity)[0]
     if not subject or _sweeps(scenario, renaming):
         return None

@@ -223,6 +223,18 @@ class _Maker:
                     found[f"{key}.**"] = {}
         return found
 
+    def _axis_pattern(self) -> str:
+        """Matches all keys but those that begin with a section and end in a word that it lacks."""
+        words = {field for fields in self.fields.values() for field in fields} - {"*"}
+        with_own_words = {"workload"}  # the options and arguments of rounds
+        for key, row in self.rows.items():
+            if row["shape"] in ("free", "named", "own"):
+                with_own_words.add(key.rpartition(".")[2])
+        sections, known, free = (
+            "|".join(sorted(names)) for names in (self.fields[""], words, with_own_words)
+        )
+        return rf"^(?!({sections})\.)|\]$|\.({known})$|\b({free})[.\[]"
+
     def _sweep(self) -> Schema:
         axes = {
             key: {"type": "array", "minItems": 1, "items": form}
@@ -231,9 +243,12 @@ class _Maker:
         }
         return {
             "type": ["object", "null"],
-            "additionalProperties": False,
+            # Only the scenario tells what an abbreviation or the label of an entry means.
+            "additionalProperties": {"type": "array", "minItems": 1},
+            "propertyNames": {"pattern": self._axis_pattern()},
             "properties": {
                 "repetitions": _ref("sweep.repetitions"),
+                **{key: False for key, row in self.rows.items() if not row.get("sweepable")},
                 **{key: form for key, form in axes.items() if "*" not in key},
             },
             "patternProperties": {_pattern(key): form for key, form in axes.items() if "*" in key},

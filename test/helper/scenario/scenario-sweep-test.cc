@@ -74,8 +74,8 @@ TEST(Scenario, SweepIsCheckedWhenItIsRead)
     EXPECT_EQ(ErrorOf(sweep("keyVerification.devcies: [3, 10]")),
               "f.yaml:3: keyVerification.devcies: expected a known key, got 'devcies' "
               "(did you mean 'devices'?)");
-    EXPECT_ERROR(sweep("network.link: [1, 2]"),
-                 "f.yaml:3: sweep: expected a key with a value of its own, got 'network.link'");
+    EXPECT_ERROR(sweep("network: [1, 2]"),
+                 "f.yaml:3: sweep: expected a key with a value of its own, got 'network'");
     EXPECT_ERROR(sweep("include: [a, b]"),
                  "f.yaml:3: sweep: expected a key with a value of its own, got 'include'");
     EXPECT_ERROR(sweep("results.format: [csv, parquet]"),

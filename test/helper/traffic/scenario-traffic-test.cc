@@ -97,7 +97,7 @@ TEST(ScenarioTraffic, FieldsOfTheOnlyGroupCanBeSwept)
     EXPECT_ERROR(
         "traffic: { publishers: [{ count: 1 }, { count: 2 }] }\n"
         "sweep: { traffic.publishers.count: [10, 100] }\n",
-        "f.yaml:2: traffic.publishers.count: expected a scenario with a single group there");
+        "f.yaml:2: traffic.publishers.count: expected one key, found traffic.publishers[0].count");
 }
 
 TEST(ScenarioTraffic, HostsAreRefusedWhenTheyCannotBe)
