@@ -4,8 +4,26 @@
 """What all tests in Python share."""
 
 import gc
+from pathlib import Path
 
 import pytest
+
+
+def pytest_addoption(parser):
+    parser.addoption("--rewrite", action="store_true", help="rewrite the files of expected text")
+
+
+@pytest.fixture
+def expect(request):
+    """Compares a text with a file of the folder `expected`."""
+
+    def compare(name, text):
+        path = Path(__file__).with_name("expected") / f"{name}.txt"
+        if request.config.getoption("--rewrite", default=False):
+            path.write_text(f"{text}\n", encoding="utf-8")
+        assert f"{text}\n" == path.read_text(encoding="utf-8"), "if it is right, use --rewrite"
+
+    return compare
 
 
 def pytest_sessionstart():

@@ -95,36 +95,6 @@ def strict(printed):
     return json.loads(printed, parse_constant=lambda word: pytest.fail(word))
 
 
-@pytest.mark.parametrize(
-    "values, said",
-    [
-        (
-            {"10": 1, "2": 0.5, "30": 4},
-            "rises from 500 ms with 2 devices to 4.00 s with 30 devices",
-        ),
-        ({"1": 3, "2": 2, "3": 2}, "falls from 3.00 s with 1 device to 2.00 s with 3 devices"),
-        (
-            {"1": 2, "2": 1, "3": 3},
-            "is lowest with 2 devices (1.00 s), and highest with 3 devices (3.00 s)",
-        ),
-        (
-            {"a": 2, "b": 1, "c": 1.0001},
-            "is lowest with devices b or c (1.00 s each), and highest with devices a (2.00 s)",
-        ),
-        ({"a": 2, "b": 2.001}, "is 2.00 s in every configuration"),
-        (
-            {"a": 2, "b": "lost"},
-            "of delivered messages is 2.00 s with devices a; 1 of 2 points has no value",
-        ),
-    ],
-)
-def test_the_sentence_of_a_sweep_says_what_its_values_show(values, said):
-    found = answer_of({"devices": list(values)}, lambda value, run: [values[value]])
-
-    assert found.sentences[-1] == f"The mean latency {said}."
-    assert len(found.sentences) == 1 + ("lost" in values.values())
-
-
 @pytest.mark.parametrize("entry", ["mean latency", "p95 latency"])
 def test_what_lies_within_the_confidence_intervals_is_no_difference(entry):
     # Three runs, one apart, have an interval of 4.30 / sqrt(3) = 2.48.
@@ -133,7 +103,7 @@ def test_what_lies_within_the_confidence_intervals_is_no_difference(entry):
     close, far = (
         answer_of(
             {"design": designs},
-            lambda design, run: [means[design] + run - 2] * 50,
+            lambda design, run: [means[design] + (run - 2 if design == "a" else 2 - run)] * 50,
             3,
             answer=[entry],
         )
@@ -141,12 +111,10 @@ def test_what_lies_within_the_confidence_intervals_is_no_difference(entry):
     )
 
     assert close.figures[0].ci95 == pytest.approx({1: 2.484, 2: 2.484}, abs=0.001)
-    assert close.sentences[0].endswith("the differences are within the 95 % confidence intervals.")
-    assert "lowest with design a or b (" in far.sentences[0]
-    assert "a tie), and highest with design c" in far.sentences[0]
+    assert close.best == far.best == [1, 2]
 
 
-def test_designs_are_named_by_what_they_share_and_never_added_up():
+def test_designs_are_never_added_up():
     lost = {("0", "false"): 3, ("0", "true"): 3, ("1", "false"): 2, ("1", "true"): 0}
 
     found = answer_of(
@@ -155,9 +123,7 @@ def test_designs_are_named_by_what_they_share_and_never_added_up():
         answer=["loss"],
     )
 
-    assert found.sentences == [
-        "The loss is lowest with qos 1 and disk true (0 %), and highest with qos 0 (30.0 % each)."
-    ]
+    assert found.figures[0].values == pytest.approx({1: 0.3, 2: 0.3, 3: 0.2, 4: 0})
     assert [line.split()[0] for line in found.failures] == ["3"]
 
 
@@ -166,8 +132,7 @@ def test_where_nothing_succeeded_the_answer_says_so():
         {"design": ["a", "b"]}, lambda design, run: ["lost"] * 2, require="p95 latency < 1s"
     )
 
-    assert found.sentences[0].startswith("No at both points")
-    assert found.sentences[1].startswith("Nothing succeeded at any point")
+    assert found.sentences[0].startswith("Nothing succeeded at any point")
     assert found.passed == {1: False, 2: False}
     assert strict(json.dumps(found.to_dict()))["points"][0]["checks"][0]["value"] is None
 
@@ -182,7 +147,7 @@ def test_a_point_passes_only_if_each_of_its_runs_does():
 
     assert found.figures[0].values[2] < 1 and found.passed == {1: True, 2: False}
     assert (found.checks[2][0].value, found.checks[2][0].run) == (1.0001, 2)
-    assert "FAIL 1.0001 s" in str(found) and "FAILED at 1 of 2 points" in str(found)
+    assert "FAIL 1.0001 s" in found.verdicts.rows[1][-1] and "1.0001 s" in str(found)
 
 
 def test_a_requirement_on_what_the_result_lacks_fails():
@@ -203,19 +168,6 @@ def test_the_maximum_of_a_sampled_table_is_that_of_all_rows(monkeypatch):
     )
 
     assert found.checks[1][0].value == 2 and "of publishes.csv" in " ".join(str(found).split())
-
-
-@pytest.mark.parametrize(
-    "axes, shown",
-    [
-        ({"devices": list(map(str, range(1, 25)))}, "more rows in the report"),
-        ({"design": list("abcdef"), "devices": list("12345")}, "a column for each value of design"),
-    ],
-)
-def test_a_large_sweep_is_capped_and_says_where_the_rest_is(axes, shown):
-    lines = str(answer_of(axes, lambda *point: [int(point[-2])])).splitlines()
-
-    assert len(lines) <= 22 and max(map(len, lines)) <= 100 and shown in "\n".join(lines)
 
 
 @pytest.mark.parametrize(
@@ -410,8 +362,8 @@ def test_a_mean_is_infinite_only_if_over_5_percent_are_lost():
     )
 
     assert [checks[0].judged for checks in found.checks.values()] == [0.5, math.inf]
-    assert found.sentences[-1].startswith("The mean latency of delivered messages is 500 ms")
-    assert "count as infinite)" in " ".join(str(found).split())
+    assert found.sentences[0].startswith("The mean latency of delivered messages is 500 ms")
+    assert "the overall latency is infinite" in " ".join(str(found).split())
 
 
 @pytest.mark.parametrize(
@@ -504,7 +456,9 @@ def test_the_gate_and_its_json_agree_with_the_rows_and_rerun_nothing(capfd):
     assert result.answer.to_dict().items() <= said.items()
     assert cli.main(["report", "results/plant"]) == 0
     assert capfd.readouterr().out.startswith(str(result.answer))
-    assert run(asked) == 0 and "passed at all 2 points: loss = 0" in capfd.readouterr().out
+    assert run(asked) == 0 and "Every point meets loss = 0" in " ".join(
+        capfd.readouterr().out.split()
+    )
 
 
 def test_a_stored_result_in_which_devices_only_register_is_no_failure():
@@ -701,15 +655,6 @@ def test_each_point_of_a_sweep_has_its_own_groups_of_publishers(tmp_path):
     found = il.sweep(scenario, {"traffic.publishers": groups}, out=tmp_path / "out").answer
 
     assert [check.flow for (check,) in found.checks.values()] == ["traffic.publishers[1]"] * 2
-
-
-def test_a_trivial_difference_between_single_runs_is_no_trend():
-    found = answer_of(
-        {"network.link.delay": ["1ms", "2ms"]},
-        lambda values, _: [0.502 if "2ms" in str(values) else 0.5],
-    )
-
-    assert "about the same in every configuration (500 ms to 502 ms)" in found.sentences[0]
 
 
 def test_no_node_is_given_the_utilization_of_many_that_take_turns():

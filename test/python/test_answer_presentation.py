@@ -149,7 +149,7 @@ def test_an_outage_that_never_ends_is_plotted_beyond_the_bound(tmp_path: Path) -
     il.sweep(scenario, {"faults[0].duration": ["2s", "5000s"]}, out=tmp_path, jobs=1)
 
     (bars,) = first_screen(tmp_path)[1]["data"]
-    assert bars["x"][0] < 30 < bars["x"][1] and bars["text"][1] == "infinite"
+    assert bars["x"][0] < 30 < bars["x"][1] and bars["text"][1] == "infinite ✕"
 
 
 def test_plots_have_no_infinite_coordinates() -> None:

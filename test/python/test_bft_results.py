@@ -173,12 +173,7 @@ def test_a_pause_that_never_ended_is_no_number_in_the_answer(tmp_path):
     ).answer
     assert list(answer.figures[0].values) == [1]
     assert [row[1] for row in answer.table.rows[1:]] == ["never ended"] * 2
-    assert answer.sentences[0].startswith(
-        "No at 2 of 3 points: the longest pause in ordering never"
-    )
-    assert answer.sentences[1].startswith(
-        "The longest pause in ordering never ended with the crash or the freeze; "
-    )
+    assert answer.sentences[1].endswith("it fails with the crash or the freeze.")
     assert answer.passed == {1: True, 2: False, 3: False}
     assert [point["figures"][0]["name"] for point in answer.to_dict()["points"]] == [
         None,
@@ -189,7 +184,7 @@ def test_a_pause_that_never_ended_is_no_number_in_the_answer(tmp_path):
     answer = il.sweep(
         {**scenario, "sweep": {"faults": faults[1:]}}, out=tmp_path / "all", jobs=1
     ).answer
-    assert answer.sentences[-1] == "The longest pause in ordering never ended in any configuration."
+    assert answer.sentences[0] == "The longest pause in ordering is infinite at every point."
 
     answer = il.run({**scenario, "faults": [crash]}, out=tmp_path / "one").answer
     assert answer.sentences[0].startswith("No: the longest pause in ordering never ended, ")

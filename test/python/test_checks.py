@@ -63,7 +63,7 @@ def test_each_point_and_repetition_is_judged(run):
     code, out, _ = run(check, more="sweep: { seed: [1, 2], repetitions: 3 }")
 
     assert code == 1
-    assert "No at 1 of 2 points: odd (run 3) with seed 2." in out
+    assert "It fails with seed 2: odd (run 3)." in out
 
 
 def test_a_met_requirement_does_not_hide_a_failed_check(run):

@@ -30,7 +30,7 @@ OWN_SMALL = {"battery-life": {"network.fidelity": "packet", "traffic.publishers.
                               "traffic.publishers.interval": "1min", "network.link.psm": False},
              "broker-access": {"network.fidelity": "packet", "traffic.publishers[*].count": 1, "mqtt.credentials": [],
                                "mqtt.acl": [], "mqtt.users": [{"name": "all", "password": "secret", "nodes": "*"}]},
-             **dict.fromkeys(("mtp-capacity", "mtp-load", "mtp-payload"),
+             **dict.fromkeys(("key-verification-scale", "mtp-capacity", "mtp-load", "mtp-payload"),
                              {"network.fidelity": "packet", "keyVerification.duration": "1s", "keyVerification.rate": 8}),
              "broker-rate-limit": {"network.fidelity": "packet", "traffic.publishers.count": 3},
              "broker-stop": {"network.fidelity": "packet"},

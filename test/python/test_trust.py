@@ -245,8 +245,7 @@ def test_speeds_factors_and_built_in_models_are_named():
         "CouchDB (measured: LevelDB)",
     ]
     assert "extrapolated to fabric.costFactors.commit 5" in str(result.answer.trust)
-    assert len(terminal.trust_lines(result.answer.trust)) == 3
-    assert len(terminal.trust_lines(result.answer.trust, is_brief=True)) == 2
+    assert len(terminal.trust_lines(result.answer.trust)) == 2
 
 
 def test_own_profiles_without_the_key_and_those_of_calibrate(tmp_path):

@@ -54,26 +54,10 @@ def numbers(pattern: str, result: il.Result) -> list[float]:
     return [float(number.replace(",", "")) for number in found.groups()]
 
 
-@pytest.mark.long
-@pytest.mark.parametrize("operation, least", [("get", 0.99), ("CreateAsset", 0.5)])
-def test_the_part_of_the_default_delay_is_what_a_run_without_it_saves(
-    operation: str, least: float
-) -> None:
-    scenario = {**ledger(operation), "fabric.costs": "none"}  # which add no delay, and do not vary
-    assumed = il.run(scenario)
-    written = il.run({**scenario, "network.link.delay": "1us"})
-
-    (part,) = numbers(r"At least ([\d.]+) ms of .* of 5 ms; see network\.link\.delay\.", assumed)
-    means = [result.transactions["latency_s"].mean() for result in (assumed, written)]
-    saved = 1e3 * (means[0] - means[1])
-    assert least * saved <= part <= 1.01 * saved
-    assert "network.link.delay" not in written.answer.trust.text
-
-
 def test_the_throughput_of_a_closed_loop_rests_on_the_default_delay() -> None:
     closed = il.run({**ledger("get", FIXED_LOAD), "answer": "throughput"})
 
-    assert numbers(r"At least ([\d.]+) ms of the mean latency", closed) == [4 * 5]
+    assert numbers(r"link.delay\D+([\d.]+) ms", closed) == [5]
 
 
 @pytest.mark.parametrize(
@@ -154,7 +138,7 @@ def test_compare_names_the_default_delay(tmp_path: Path) -> None:
 
     text = il.compare(result, tmp_path / "real.csv").trust[0].text
 
-    assert text.startswith("At least 20.0 ms of the mean latency")
+    assert "network.link.delay" in text
 
 
 def test_a_time_that_is_far_too_low_is_the_largest_error(tmp_path: Path) -> None:

@@ -34,21 +34,19 @@ def execute(options: argparse.Namespace) -> int:
     from .._writing import shipped
 
     cores = count_cores()
-    rows = []
+    rows = {}
     for name, question, effort in shipped.scenarios():
         if options.word.lower() in f"{name} {question}".lower():
             runs = str(effort.runs) if effort else ""
             duration = effort.duration(cores) if effort and not effort.is_guess else "unknown"
-            rows.append((name, question, runs, duration))
+            rows[name] = (name, question, runs, duration)
     if not rows:
         print(f"No shipped scenario has '{options.word}' in its name or question.")
         return DONE
-    print_table(
-        "Shipped scenarios",
-        ("scenario", "question", "runs", "time"),
-        rows,
-        ("scenario", "question"),
-    )
+    head = ("scenario", "question", "runs", "time")
+    for subject, names in shipped.by_subject().items():
+        if of_subject := [rows[name] for name in names if name in rows]:
+            print_table(subject, head, of_subject, head[:2])
     print(
         f"Times are rough estimates for {cores} {noun(cores, 'cores')}, not measurements.\n"
         "Run one with `iot-ledger run SCENARIO`, or copy it with `iot-ledger init NAME --from "

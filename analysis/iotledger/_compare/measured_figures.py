@@ -109,7 +109,11 @@ def sections(rows: Sequence[Row]) -> list[Section]:
                         for row in group
                         if not math.isnan(value := getattr(row, side))
                     },
-                    {row.name: half for row in group if (half := _half_width(row, side)) > 0},
+                    {
+                        row.name: (min(half, getattr(row, side)), half)
+                        for row in group
+                        if (half := _half_width(row, side)) > 0
+                    },
                     colour,
                 )
                 for side, colour in COLOURS.items()

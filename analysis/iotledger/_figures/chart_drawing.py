@@ -224,7 +224,7 @@ def _draw_panel(axes: Axes, panel: Panel) -> list[Any]:
     # A logarithmic axis cannot show zero, so bands are cut off somewhere below its end.
     floor = 0.0 if min(known, default=0.0) >= 0 else -math.inf
     if is_log:
-        floor = min(known) / factor / 4
+        floor = _lowest_positive(means, halves) / 2
     places = np.array(_draw_across(axes, panel.across))
     width = 0.8 / len(means)
     handles = []
@@ -282,11 +282,17 @@ def _draw_panel(axes: Axes, panel: Panel) -> list[Any]:
     return handles
 
 
+def _lowest_positive(means: Any, halves: Any) -> float:
+    """Return the lowest end of an interval. Half its mean stands for one that is not above zero."""
+    lows = means - np.nan_to_num(halves)
+    return float(np.nanmin(np.where(lows > 0, lows, means / 2)))
+
+
 def _limit(axes: Axes, means: Any, halves: Any, is_log: bool, is_percent: bool) -> None:
     """Limit the vertical axis to possible values, and to what a logarithmic scale can show."""
     top = min(np.nanmax(means + halves), 100 if is_percent else math.inf)
     if is_log:
-        bottom = max(np.nanmin(means - halves), np.nanmin(means) / 2)
+        bottom = _lowest_positive(means, halves)
         axes.set_yscale("log")
         axes.set_ylim(bottom / 1.3, top * 1.3)
         if figures.few_decades([bottom, top]):

@@ -152,7 +152,7 @@ def few_decades(values: Sequence[float]) -> bool:
 
 def lows_on(means: Sequence[float], lows: Sequence[float]) -> list[float]:
     """Lower ends of intervals as the axis of some means shows them: a logarithmic one has no place for nothing."""
-    return [max(low, min(means) / 2) for low in lows] if wide(means) else list(lows)
+    return [low if low > 0 else min(means) / 2 for low in lows] if wide(means) else list(lows)
 
 
 def rows_of(summary: pd.DataFrame, quantities: Iterable[str]) -> list[Row]:
@@ -201,8 +201,8 @@ def _curve(frame: Frame, values: Sequence[str], rows: list[Row]) -> Curve:
         label, x, texts = label_of(frame, values), [x_of[row[key]] for row in rows], [row[key] for row in rows]
     mean = [row["mean"] for row in rows]
     half = [row["ci95"] if math.isfinite(row["ci95"]) else 0.0 for row in rows]
-    # A mean's interval may reach below what a latency can be: stop at the least one seen.
-    low = [max(m - h, row["min"]) for m, h, row in zip(mean, half, rows)]
+    # A mean's interval may reach below what a latency can be.
+    low = [(max(m - h, 0.0) if row["min"] >= 0 else m - h) for m, h, row in zip(mean, half, rows)]
     return Curve(label, [int(row["point"]) for row in rows], x, texts, mean, low,
                  [m + h for m, h in zip(mean, half)], rows)
 

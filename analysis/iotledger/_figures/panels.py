@@ -22,6 +22,8 @@ MOST_BARS = 24  # that a first screen has room for
 LABEL_LETTERS = 22  # in a line of a bar's label
 BOUND_COLOUR = "#D62728"
 INFINITE_BAR = 1.1  # its length, as a multiple of the longest finite one
+BEST, FAILING = "★", "✕"
+SYMBOLS = {BEST: "star", FAILING: "x", "": "circle"}  # of plotly.js
 PALE = 0.3  # the opacity of that bar
 # How the title of an axis spells out a unit.
 UNITS = {
@@ -40,8 +42,9 @@ class Series(NamedTuple):
 
     name: str
     values: Mapping[str, float]
-    ci95: Mapping[str, float] = {}
+    errors: Mapping[str, tuple[float, float]] = {}  # how far an interval reaches down and up
     colour: str = ""
+    marks: Mapping[str, str] = {}  # BEST or FAILING
 
 
 class Bound(NamedTuple):
@@ -89,7 +92,7 @@ def bars(
     ends = _bar_ends(series, shown, is_stacked)
     spanned = [*figures.finite(ends), *(bound.value for bound in bounds)]
     factor, name = scale_of(max((abs(end) for end in spanned), default=0.0), unit, is_share)
-    longest = max([*spanned, 0.0]) / factor or 1.0
+    longest = max([*spanned, *_interval_ends(series), 0.0]) / factor or 1.0
     if math.inf in ends:
         longest *= INFINITE_BAR
     data: list[Figure] = []
@@ -97,6 +100,9 @@ def bars(
         texts = [text for text in shown if text in bar_set.values]
         values = [bar_set.values[text] for text in texts]
         amounts = [amount(value, unit, is_share).replace(" per second", "/s") for value in values]
+        amounts = [
+            f"{value} {bar_set.marks.get(text, '')}".strip() for value, text in zip(amounts, texts)
+        ]
         trace: Figure = {
             "type": "bar",
             "orientation": "h",
@@ -115,17 +121,8 @@ def bars(
             "textfont": {"size": 12 if len(ends) <= MOST_BARS // 2 else 10},
             "hovertemplate": "%{fullData.name} %{text}<extra></extra>",
         }
-        if any(bar_set.ci95.get(text) for text in texts):
-            trace["error_x"] = {
-                "array": [bar_set.ci95.get(text, 0.0) / factor for text in texts],
-                "arrayminus": [  # no bar reaches beyond zero
-                    min(bar_set.ci95.get(text, 0.0), abs(bar_set.values.get(text, 0.0))) / factor
-                    for text in texts
-                ],
-                "thickness": 1,
-                "width": 3,
-                "color": "#7F7F7F",
-            }
+        if (error_bars := _error_bars(bar_set, texts, factor))["visible"]:
+            trace["error_x"] = {**error_bars, "color": "#7F7F7F"}
             if len(ends) <= MOST_BARS // 3:
                 # Moves the value to the bar's edge, so that the error bar does not cross it.
                 trace["text"] = [text + "<br> " for text in amounts]
@@ -232,24 +229,16 @@ def lines(
     """
     all_values = figures.finite(value for curve in series for value in curve.values.values())
     all_values += [bound.value for bound in bounds]
+    all_values += _interval_ends(series)
     is_log = figures.wide(all_values)
     typical = (
         math.sqrt(min(all_values) * max(all_values)) if is_log else max(all_values, default=0.0)
     )
     factor, name = scale_of(typical, unit, is_share)
-    reach = 0.5 if is_log else 1  # how far an error bar may reach down, as a share of its value
     data: list[Figure] = []
     for curve, colour in zip(series, _colours(series)):
-        texts = [text for text in frame.texts if math.isfinite(curve.values.get(text, math.nan))]
+        texts = _drawn(curve, frame)
         values = [curve.values[text] / factor for text in texts]
-        halves = [curve.ci95.get(text, 0.0) / factor for text in texts]
-        error_bars = {
-            "array": halves,
-            "thickness": 1,
-            "width": 3,
-            "visible": any(halves),
-            "arrayminus": [min(half, value * reach) for value, half in zip(values, halves)],
-        }
         tooltips = [
             f"{literal(text)}: {amount(curve.values[text], unit, is_share)}" for text in texts
         ]
@@ -263,13 +252,16 @@ def lines(
             "cliponaxis": False,
             "line": {"color": colour, "width": 2},
             "marker": {"size": 7},
-            "error_y": error_bars,
+            "error_y": _error_bars(curve, texts, factor),
             "text": tooltips,
             "hovertemplate": "%{fullData.name} %{text}<extra></extra>",
         }
         data.append(trace)
     spanned = [value / factor for value in all_values]
     widen_hidden(data, spanned)
+    for curve, line in zip(series, data):
+        if any(curve.marks.values()):
+            _mark_points(line["marker"], [curve.marks[text] for text in _drawn(curve, frame)])
     vertical: Figure = {**AXIS, **plain_scale(spanned)}
     # plotly.js would put a bound at the very edge. On a logarithmic axis, its option to include a
     # value cuts off all that is higher.
@@ -283,6 +275,36 @@ def lines(
     look = {**layout(""), "xaxis": x_axis(frame), "yaxis": vertical}
     figure = {"data": data, "layout": {**look, **_bound_lines(bounds, "y", factor)}}
     return panel(heading, figure, _legend(series))
+
+
+def _drawn(curve: Series, frame: Frame) -> list[str]:
+    return [text for text in frame.texts if math.isfinite(curve.values.get(text, math.nan))]
+
+
+def _mark_points(marker: Figure, marks: Sequence[str]) -> None:
+    marker["symbol"] = [SYMBOLS[mark] for mark in marks]
+    marker["size"] = [marker["size"] + (5 if mark else 0) for mark in marks]
+    marker.update(opacity=1, line={"width": 0})  # plotly.js takes several sizes for a bubble chart
+
+
+def _error_bars(series: Series, texts: Sequence[str], factor: float) -> Figure:
+    errors = [series.errors.get(text, (0.0, 0.0)) for text in texts]
+    return {
+        "array": [above / factor for _, above in errors],
+        "arrayminus": [below / factor for below, _ in errors],
+        "visible": any(map(any, errors)),
+        "thickness": 1,
+        "width": 3,
+    }
+
+
+def _interval_ends(series: Sequence[Series]) -> list[float]:
+    """Return the ends of all error bars, which the axis has to include."""
+    ends = []
+    for curve in series:
+        for text, (below, above) in curve.errors.items():
+            ends += [curve.values[text] - below, curve.values[text] + above]
+    return figures.finite(ends)
 
 
 def plain_scale(values: Sequence[float]) -> Figure:

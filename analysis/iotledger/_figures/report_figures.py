@@ -61,19 +61,31 @@ def surface(summary: pd.DataFrame, frame: Frame, quantity: str, heading: str) ->
         return None
     y, means = rows[key].tolist(), rows["mean"].tolist()
     x, columns = ([figures.value_text(frame, text) for text in texts] for texts in (rows[frame.x_key], frame.texts))
-    shades = [math.log(mean) for mean in means] if figures.wide(means) else means
-    least, span = min(shades), (max(shades) - min(shades)) or 1.0
-    shares = [(shade - least) / span for shade in shades]
+    texts = [human(mean, rows["unit"].iloc[0]) for mean in means]
+    return heat_map(dict(zip(zip(x, y), zip(texts, shades_of(means)))), (frame.title, columns),
+                    (figures.spoken(short_names([frame.x_key, key])[key]), heights), heading)
+
+
+def shades_of(values: Sequence[float]) -> list[float]:
+    """How dark each of some values is in a map, from 0 to 1."""
+    scaled = [math.log(value) for value in values] if figures.wide(values) else values
+    least, span = min(scaled), (max(scaled) - min(scaled)) or 1.0
+    return [(value - least) / span for value in scaled]
+
+
+def heat_map(cells: Mapping[tuple[str, str], tuple[str, float]], across: tuple[str, list[str]],
+             up: tuple[str, list[str]], heading: str) -> Figure:
+    """A map over two keys. @param cells text and shade, by column and row @param across, up title and labels"""
+    (x_title, columns), (y_title, rows) = across, up
     return {"data": [
-        {"type": "scatter", "mode": "text", "x": x, "y": y, "hoverinfo": "skip",
-         "text": [human(mean, rows["unit"].iloc[0]) for mean in means],
-         "textfont": {"size": 11, "color": ["#ffffff" if share > 0.5 else "#24313f" for share in shares]}}],
+        {"type": "scatter", "mode": "text", "hoverinfo": "skip", "text": [text for text, _ in cells.values()],
+         "x": [literal(column) for column, _ in cells], "y": [literal(row) for _, row in cells],
+         "textfont": {"size": 11, "color": ["#ffffff" if shade > 0.5 else "#24313f" for _, shade in cells.values()]}}],
         "layout": {**layout(heading),
-                   "shapes": [_cell(columns.index(column), heights.index(row), share)
-                              for column, row, share in zip(x, y, shares)],
-                   "xaxis": {**_categories(columns), "title": title(frame.title)},
-                   "yaxis": {**_categories(heights),
-                             "title": title(figures.spoken(short_names([frame.x_key, key])[key]))}}}
+                   "shapes": [_cell(columns.index(column), rows.index(row), shade)
+                              for (column, row), (_, shade) in cells.items()],
+                   "xaxis": {**_categories([*map(literal, columns)]), "title": title(x_title)},
+                   "yaxis": {**_categories([*map(literal, rows)]), "title": title(y_title)}}}
 
 
 def _categories(names: list[str]) -> Figure:

@@ -8,7 +8,7 @@ requirement.
 from __future__ import annotations
 
 import weakref
-from typing import Any, Mapping, Sequence
+from typing import Any, Iterator, Mapping, Sequence
 
 import pandas as pd
 
@@ -27,6 +27,7 @@ from . import (
     evaluator,
     gate,
     pooled_gate,
+    sweep_sentences,
     trust_focus,
     verdict,
 )
@@ -34,6 +35,7 @@ from .answer_figures import Figure, Reader
 from .answer_record import Answer
 from .answer_sentences import Places
 from .conditions import check
+from .standings import Standings
 
 __all__ = ["Answer", "Figure", "check", "of"]
 
@@ -67,6 +69,31 @@ def choose_figures(tables: Tables, heading: Heading) -> list[Figure]:
     return [figure for entry in (*entries, _losses_to_lead(reader, entries)) for figure in entry]
 
 
+def choose_main(tables: Tables, heading: Heading) -> list[Figure]:
+    """Return the figure of each flow. The points of a sweep compete by the worst of them."""
+    reader = Reader(tables)
+    return _choose_main(reader, heading, _read_entries(reader, heading, tables)[1])
+
+
+def _choose_main(reader: Reader, heading: Heading, entries: Sequence[list[Figure]]) -> list[Figure]:
+    """Return the first entry of `answer`, or else the quantity of the first clause of `require`."""
+    if heading.requirement and not heading.terms:
+        if required := reader.read(conditions.parse(heading.requirement)[0].term):
+            return required
+    return entries[0] if entries else []
+
+
+def _read_required(
+    reader: Reader, clauses: Sequence[conditions.Clause], known: Sequence[Figure]
+) -> Iterator[list[Figure]]:
+    """Yield the figures of each clause, without those that are known."""
+    labels = {figure.label for figure in known}
+    for clause in clauses:
+        if entry := [figure for figure in reader.read(clause.term) if figure.label not in labels]:
+            labels.update(figure.label for figure in entry)
+            yield entry
+
+
 def _read_entries(
     reader: Reader, heading: Heading, tables: Tables
 ) -> tuple[dict[str, list[Figure]], list[list[Figure]]]:
@@ -87,9 +114,10 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
     named, entries = _read_entries(reader, heading, tables)
     figures = [figure for entry in entries for figure in entry]
     if figures and len(tables.points) > 1:
-        main = answer_sentences.lead(entries[0])
-        figures.sort(key=lambda figure: figure is not main)
+        first = answer_sentences.lead(entries[0])
+        figures.sort(key=lambda figure: figure is not first)
     question = heading.question or _ask(entries, tables)
+    competing = _choose_main(reader, heading, entries)
     losses = _losses_to_lead(reader, entries)
     if losses and not any(losses is entry for entry in entries):
         figures += losses
@@ -99,10 +127,20 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
     judge = pooled_gate.judge if tables.is_staged else gate.judge
     checks = judge(evaluator.of(tables), clauses) if clauses else {}
     violations = verdict.find_violations(tables)
-    sentences = _write(losses, entries, checks, violations, places, tables)
     warnings = []
     if tables.unfinished:
         warnings.append(f"Only {tables.unfinished}. The results cover only the finished runs.")
+    main = answer_sentences.lead(competing) if competing else None
+    marks, full = {}, []
+    if places.axes:
+        standings = Standings(tables, main, checks, violations)
+        marks, full = standings.marks(), [*standings.overloaded, *standings.saturated]
+        condition = " and ".join(filter(None, [requirement, "the check" if violations else ""]))
+        sentences = _write_sweep(standings, [losses, *entries], condition, places, tables)
+        warnings += sweep_sentences.write_notes(standings, checks, violations, places, tables)
+        entries += _read_required(reader, clauses, figures)
+    else:
+        sentences = _write(losses, entries, checks, violations, tables)
     warnings += [
         *(f"answer: this result has no '{text}'" for text, entry in named.items() if not entry),
         *dict.fromkeys(
@@ -112,7 +150,7 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
             if clause_check.error
         ),
         *(f"require: {wrong}" for wrong in map(conditions.without_percent, clauses) if wrong),
-        *answer_marks.write(tables, figures, heading, places),
+        *answer_marks.write(tables, figures, heading, places, full),
         *transactions.tell_of_default_chaincode(tables, scenario),
         *(line for subject in tables.subjects for line in subject.warnings(tables)),
         *offline.notes(tables),
@@ -148,7 +186,7 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
         question,
         figures,
         sentences or ["No latency, loss or utilization was measured."],
-        answer_table.of_figures(entries, tables, sentences),
+        answer_table.with_marks(answer_table.of_figures(entries, tables, sentences), marks),
         limit.text,
         answer_failures.write(tables, places, limit.text),
         requirement,
@@ -167,6 +205,8 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
         precision=heading.precision if tables.is_staged else 0.0,
         runs={point: len(runs) for point, runs in tables.runs.items()},
         stage=answer_marks.tell_runs(tables, 1) if tables.is_staged and not tables.keys else "",
+        main=main,
+        marks=marks,
     )
 
 
@@ -199,35 +239,56 @@ def _has_failed(loss: Figure) -> bool:
     return any(loss.values.values())
 
 
+def _write_sweep(
+    standings: Standings,
+    entries: Sequence[list[Figure]],
+    condition: str,
+    places: Places,
+    tables: Tables,
+) -> list[str]:
+    """Return the sentences of a sweep. Further figures are of the main one's flow, if possible."""
+    main = standings.figure
+    others = []
+    for entry in entries:
+        if main and entry and all(figure.label != main.label for figure in entry):
+            of_flow = [figure for figure in entry if figure.subject == main.subject]
+            others.append(answer_sentences.lead(of_flow or entry))
+    said = sweep_sentences.write(standings, others, "" if tables.unfinished else condition, places)
+    if len(broken := failures.find(tables)) < len(tables.points):
+        return said
+    point = min(broken)
+    cause = f"Nothing succeeded at any point; with {places.one(point)}: {broken[point]}."
+    return [cause, *(said[-1:] if condition else said[:1])]
+
+
 def _write(
     losses: list[Figure],
     entries: Sequence[list[Figure]],
     checks: Mapping[int, Sequence[gate.Check]],
     violations: Mapping[int, str],
-    places: Places,
     tables: Tables,
 ) -> list[str]:
     """Return the verdict, the failures, and then the sentences about the first entries."""
-    repetitions = max(map(len, tables.runs.values()))
+    point = min(tables.runs)
+    of_point = checks.get(point, ())
     said = []
     if (checks or violations) and not tables.unfinished:
-        said.append(verdict.write(checks, violations, places, tables))
+        said.append(verdict.write(of_point, violations.get(point), tables, point))
         # The verdict has these numbers.
-        is_one_value = len(tables.points) == 1 and (repetitions == 1 or tables.is_staged)
+        is_one_value = len(tables.runs[point]) == 1 or tables.is_staged
         if is_one_value and not any(violations.values()):
-            told = {check.label for _, check in verdict.told_checks(checks) if check.is_told}
+            told = {check.label for check in verdict.told_checks(of_point) if check.is_told}
             losses = [] if {figure.label for figure in losses} <= told else losses
             entries = [entry for entry in entries if {figure.label for figure in entry} - told]
-    if len(broken := failures.find(tables)) == len(tables.points):
-        where = f" at any point; with {places.one(min(broken))}" if len(broken) > 1 else ""
-        said.append(f"Nothing succeeded{where}: {broken[min(broken)]}.")
-        return said + answer_sentences.write(entries, places)[:1]
+    if broken := failures.find(tables):
+        said.append(f"Nothing succeeded: {broken[point]}.")
+        return said + answer_sentences.write(entries, point)[:1]
     if any(_quantity_of(entry) in (LOSS, SUCCESS) for entry in entries):  # "Nothing is lost."
         entries = [
             entry for entry in entries if _quantity_of(entry) != CAUSE or _has_failed(entry[0])
         ]
     for part in ([losses] if losses else [], entries):
-        said += answer_sentences.write(part, places)
+        said += answer_sentences.write(part, point)
     return said
 
 

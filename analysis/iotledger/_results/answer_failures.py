@@ -32,8 +32,7 @@ def write(tables: Tables, places: Places, bottleneck: str) -> list[str]:
     of_messages = {balance.label(str(group)) for group in tables.balance["group"].unique()}
     lines = []
     for (kind, how), ((count, point, nodes), *others) in list(kinds.items())[:MOST_KINDS]:
-        more = f"; also at {len(others)} more {noun(len(others), 'points')}" if others else ""
-        place = places.one(point)
+        place = f"most with {places.one(point)}" if others else places.one(point)
         whom = failures.name_all(nodes, failures.organizations_of(tables, point))
         key = (
             CAUSES[causes.CODES[how]]["key"] if kind in of_messages and how in causes.CODES else ""
@@ -41,6 +40,6 @@ def write(tables: Tables, places: Places, bottleneck: str) -> list[str]:
         what = re.sub(r"^\w+(?= of | from |$)", lambda nouns: noun(count, nouns[0]), kind)
         lines.append(
             f"{count:,} {what}: {how}{'' if key in how or key in bottleneck else f' ({key})'}"
-            f"{place and f' ({place}{more})'}{whom and AFFECTED}{whom}"
+            f"{place and f' ({place})'}{whom and AFFECTED}{whom}"
         )
     return lines

@@ -23,6 +23,7 @@ from .._subjects.operations import CAUGHT, MISSED
 from .._subjects.tables import Tables
 from . import evaluator
 from .conditions import Term
+from .intervals import PRINTED, Interval
 from .samples import Row
 from .value import Metric, Value
 
@@ -82,6 +83,21 @@ class Figure:
     """
     evaluated: dict[int, Value] = field(default_factory=dict, repr=False)
     """All that is known of its value at each point, such as why it may be unreliable."""
+    is_staged: bool = field(default=False, repr=False)
+    """Whether `precision` has chosen the runs."""
+
+    def is_symmetric(self, point: int) -> bool:
+        """Whether its interval at a point is shown as ± `ci95`, which must not reach below zero."""
+        return not self.is_staged and not 0 <= self.values[point] < self.ci95.get(point, 0.0)
+
+    def interval(self, point: int) -> Interval:
+        """Return its 95 % interval at a point as the table has it, or else from batch means."""
+        if not self.is_symmetric(point):
+            return self.evaluated[point].interval()
+        if point not in self.ci95:
+            return self.evaluated[point].chance(PRINTED)
+        value, half_width = self.values[point], self.ci95[point]
+        return Interval(value - half_width, value + half_width)
 
     def is_precise(self, point: int, precision: float) -> bool:
         """Whether both ends of its interval at a point are within a share of its value.
@@ -195,6 +211,7 @@ class Reader:
             and any(value.failed for value in evaluated.values()),
             unended={point: value.unended for point, value in evaluated.items() if value.unended},
             evaluated=evaluated,
+            is_staged=self._tables.is_staged,
         )
 
     def _stage(self, flow: Flow) -> Figure:

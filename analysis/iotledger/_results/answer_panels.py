@@ -22,9 +22,14 @@ from .._subjects.tables import Tables
 from .answer import Answer, Figure
 from .answer_figures import Reader
 from .conditions import Clause
+from .standings import BEST, FAILS, OVERLOADED
 
 MOST_PANELS = 2  # as many as the answer has sentences
 SHORT_STAGE = 0.03  # of the longest bar: stages below it are drawn as one
+MEANINGS = {
+    panels.BEST: "The best choice, or not distinguishable from it.",
+    panels.FAILING: "Fails, or is overloaded.",
+}
 COLOURS = {name: PART_COLOURS[part] for part, name in STAGE_LABELS.items()}  # of stages
 
 
@@ -44,9 +49,11 @@ def draw(answer: Answer, tables: Tables, summary: pd.DataFrame) -> list[Section]
         first = [_against_bounds(entry, clauses, answer) for entry, clauses in required]
         rest = _of_one_point(list(entries.values()), tables, plotted)
     else:
-        first = [_of_sweep(entry, tables, frame, _bounds(clauses)) for entry, clauses in required]
+        first = [
+            _of_sweep(answer, entry, tables, frame, _bounds(clauses)) for entry, clauses in required
+        ]
         rest = (
-            _of_sweep(entry, tables, frame)
+            _of_sweep(answer, entry, tables, frame)
             for entry in entries.values()
             if entry[0].label not in plotted
         )
@@ -116,12 +123,38 @@ def _against_bounds(entry: Sequence[Figure], clauses: Sequence[Clause], answer: 
     point = min(main.values)
     if len(named) == 1:
         name = "limit" if clauses[0].is_upper else "required"
-        named[name] = replace(main, values={point: clauses[0].bound}, ci95={})
+        named[name] = replace(main, values={point: clauses[0].bound}, ci95={}, is_staged=False)
     return _beside(main.measure, named, point, _bounds(clauses))
 
 
+def _errors(figure: Figure, point: int) -> tuple[float, float]:
+    """Return how far the table's interval reaches down and up. An endless one has no error bar."""
+    if point not in figure.values or not (point in figure.ci95 or figure.is_staged):
+        return 0.0, 0.0
+    low, high = figure.interval(point)
+    value = figure.values[point]
+    return (value - low, high - value) if math.isfinite(high - low) else (0.0, 0.0)
+
+
+def symbol_of(answer: Answer, figure: Figure, point: int) -> str:
+    """Return the sign that a point has in the plots of a figure; empty if none."""
+    words = answer.marks.get(point, ())
+    if BEST in words:
+        return panels.BEST if answer.main and figure.label == answer.main.label else ""
+    return panels.FAILING if FAILS in words or OVERLOADED in words else ""
+
+
+def explain_symbols(symbols: Collection[str]) -> str:
+    """Return the legend of the signs in a plot."""
+    return " ".join(f"{symbol} {text}" for symbol, text in MEANINGS.items() if symbol in symbols)
+
+
 def _of_sweep(
-    entry: Sequence[Figure], tables: Tables, frame: Frame, bounds: Sequence[Bound] = ()
+    answer: Answer,
+    entry: Sequence[Figure],
+    tables: Tables,
+    frame: Frame,
+    bounds: Sequence[Bound] = (),
 ) -> Section:
     main = entry[0]
     if any(main.parts.values()):
@@ -146,7 +179,10 @@ def _of_sweep(
                     Series(
                         curve or (figure.subject if len(shown) > 1 else ""),
                         {text: values[point] for point, text in texts.items()},
-                        {text: figure.ci95.get(point, 0.0) for point, text in texts.items()},
+                        {text: _errors(figure, point) for point, text in texts.items()},
+                        marks={
+                            text: symbol_of(answer, figure, point) for point, text in texts.items()
+                        },
                     )
                 )
     heading = main.measure if len(shown) > 1 else main.label
@@ -159,8 +195,11 @@ def _of_sweep(
         heading += f" ({len(CURVE_COLOURS)} of {len(series)} series)"
     series = series[: len(CURVE_COLOURS)]
     if is_line:
-        return panels.lines(heading, series, frame, main.unit, main.is_share, bounds)
-    return panels.bars(heading, series, main.unit, main.is_share, across=frame.title, bounds=bounds)
+        panel = panels.lines(heading, series, frame, main.unit, main.is_share, bounds)
+    else:
+        panel = panels.bars(heading, series, main.unit, main.is_share, False, frame.title, bounds)
+    legend = explain_symbols({symbol for curve in series for symbol in curve.marks.values()})
+    return replace(panel, note=f"{panel.note} {legend}".strip())
 
 
 def _of_parts(figure: Figure, labels: dict[int, str]) -> Section:
@@ -266,7 +305,7 @@ def _beside(
             Series(
                 "",
                 {name: figure.values[point] for name, figure in named.items()},
-                {name: figure.ci95.get(point, 0.0) for name, figure in named.items()},
+                {name: _errors(figure, point) for name, figure in named.items()},
             )
         ],
         first.unit,

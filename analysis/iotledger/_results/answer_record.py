@@ -9,23 +9,23 @@ An answer fits into 25 lines of 100 columns, with the paths that the command add
 from __future__ import annotations
 
 import math
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any, Mapping, Sequence
 
 from .._base.text import INDENT, WIDTH, listed, noun, shortened
 from .._figures.report_page import Table
 from .._trust.trust import Trust
-from . import gate
+from . import answer_grid, gate
 from .answer_figures import Figure
 from .answer_table import notes_on
-from .terminal import RULE, draw, trust_lines, wrap
+from .standings import BEST
+from .terminal import RULE, draw, table_lines, trust_lines, wrap
 from .value import Value
 from .verdict import find_unreliable
 
 LINES = 22  # without the three of results, report and time
 FEWEST_ROWS = 6  # that a table keeps, however much else there is to say
 MOST_FAILING = 15  # rows of flows with failures that it keeps likewise
-MOST_VERDICTS = 20  # rows of the requirement's table
 MOST_FAILURES = 3
 MOST_LETTERS = 150  # of a failure: two lines
 AFFECTED = "; affected: "  # in a line of failures, before the nodes
@@ -92,6 +92,15 @@ class Answer:
     """The number of runs of each point."""
     stage: str = field(default="", repr=False)
     """With `precision` and a single point: the number and the length of its runs, in words."""
+    main: Figure | None = field(default=None, repr=False)
+    """The figure by which the points of a sweep compete."""
+    marks: Mapping[int, Sequence[str]] = field(default_factory=dict, repr=False)
+    """The words of the table's column `result` for each point of a sweep, such as `overloaded`."""
+
+    @property
+    def best(self) -> list[int]:
+        """The best design for each size, load and delay, and those not distinguishable from it."""
+        return [point for point, words in self.marks.items() if BEST in words]
 
     @property
     def undecided(self) -> list[int]:
@@ -162,6 +171,7 @@ class Answer:
                     "checks": [_check_fields(check) for check in self.checks.get(point, ())],
                     "violation": self.violations.get(point) or None,
                     "runs": self.runs.get(point),
+                    "marks": list(self.marks.get(point, ())),
                 }
                 for point, values in self.points.items()
             ],
@@ -225,36 +235,27 @@ def _lines(answer: Answer) -> list[str]:
     """
     top = wrap(answer.question) if answer.is_asked else []
     top += wrap(" ".join(answer.sentences))
-    table = _table(answer, answer.table)
-    for most, is_brief in ((MOST_FAILURES, False), (MOST_FAILURES, True), (2, True), (1, True)):
-        bottom = _bottom(answer, most, is_brief)
-        if len(top) + len(table) + len(bottom) + 2 <= LINES:
+    lines = 2 * LINES if answer.marks and answer.passed else LINES  # to show each point's verdict
+    table = _table(answer)
+    if len(answer.figures) == 1 or len(top) + len(table) + len(_bottom(answer, 1)) + 2 > LINES:
+        table = _grid(answer, lines - len(top) - len(_bottom(answer, 1, True))) or table
+    for most in range(MOST_FAILURES, 0, -1):
+        bottom = _bottom(answer, most)
+        if len(top) + len(table) + len(bottom) + 2 <= lines:
             gap = [""] if table else []
             return [*top, "", *table, *gap, *bottom, *_requirement(answer)]
-    bottom = _bottom(answer, 1, is_brief=True, is_clipped=True)
-    room = LINES - len(top) - len(bottom)
+    bottom = _bottom(answer, 1, is_clipped=True)
+    room = lines - len(top) - len(bottom)
     if len(table) > room:
-        without_rule = [line for line in table if not line.startswith(RULE)]
-        table = without_rule if len(without_rule) <= room else _grid(answer) or table
+        table = [line for line in table if not line.startswith(RULE)]
     if len(table) > room:
-        table = _table(answer, answer.table, room)
-    if len(table) > room:  # it is down to its fewest rows
-        trust = trust_lines(answer.trust, is_brief=True)
-        bottom = [line for line in bottom if line not in trust[1:]]
-        bottom = [
-            shortened(f"{line} …", WIDTH) if trust[1:] and line == trust[0] else line
-            for line in bottom
-        ]
+        table = _table(answer, room)
     gap = [""] if len(table) + 2 <= room else []
     return [*top, *gap, *table, *gap, *bottom, *_requirement(answer)]
 
 
-def _bottom(answer: Answer, most: int, is_brief: bool, is_clipped: bool = False) -> list[str]:
-    """@param most kinds of failures
-
-    @param is_clipped whether each has only one line
-    @param is_brief of trust
-    """
+def _bottom(answer: Answer, most: int, is_clipped: bool = False) -> list[str]:
+    """@param most kinds of failures @param is_clipped whether each has only one line"""
     said = []
     for place, line in enumerate(answer.failures[:most], 1):
         more = ""
@@ -269,64 +270,73 @@ def _bottom(answer: Answer, most: int, is_brief: bool, is_clipped: bool = False)
         )
     if answer.bottleneck and answer.is_near_limit:
         said += wrap(answer.bottleneck, "bottleneck:")
-    said += trust_lines(answer.trust, is_brief=is_brief)
+    said += trust_lines(answer.trust)
     return [*said, *(line for warning in answer.warnings for line in wrap(warning, "note:"))]
 
 
 def _requirement(answer: Answer) -> list[str]:
-    """The table of the clauses, and the verdict on these and on the check."""
+    """Of a single point: the table of the clauses, and the verdict on these and on the check."""
+    if answer.marks:
+        return []
     verdict = answer.verdict.replace("failed", "FAILED")
     if not answer.verdicts:
         return wrap(verdict, "check:") if answer.violations else []
-    table, failed = answer.verdicts, set(answer.failed)
-    passed = [point not in failed for point in answer.checks]
-    if find_unreliable(answer.checks) and not any(answer.violations.values()):
+    if any(map(find_unreliable, answer.checks.values())) and not any(answer.violations.values()):
         verdict += " (unreliable)"
-    # Points that fail come first.
-    shown = sorted(sorted(range(len(passed)), key=passed.__getitem__)[:MOST_VERDICTS])
     notes = []
     if answer.repetitions > 1 and not answer.precision:
         notes.append(f"the worst of {answer.repetitions} runs")
-    if len(shown) < len(passed):
-        notes.append(f"{len(shown)} of {len(passed)} points; --json has all")
     notes += notes_on(answer.checks)
-    head, rows = draw(
-        Table(table.head, [table.rows[place] for place in shown], table.text_columns),
-        len(table.head),
-    )
     asked = answer.requirement + (", and the check" if answer.violations else "")
-    return ["", *head, *rows, *_note(notes), *wrap(f"{verdict}: {asked}", "require:")]
+    table = table_lines(answer.verdicts)
+    return ["", *table, *_note(notes), *wrap(f"{verdict}: {asked}", "require:")]
 
 
-def _table(answer: Answer, table: Table, room: int | None = None, rest: str = "") -> list[str]:
-    """The first columns of a table, as many as fit, and a note.
-    @param rest what else only the report has
+def _table(answer: Answer, room: int | None = None) -> list[str]:
+    """The first columns of the table, as many as fit, with the marks and a legend.
 
-    @param room lines at most; the rows that are shown then reach from the first to the last, or are
-        those that failed
+    @param room lines at most; the rows that are shown then reach from the first to the last
     """
-    if not answer.figures:
+    table, has_marks = answer.table, any(answer.marks.values())
+    if not answer.figures and not has_marks:
         return []
-    columns = len(table.head)
-    while columns > table.text_columns + 1 and max(map(len, draw(table, columns)[0])) > WIDTH:
-        columns -= 1
-    head, rows = draw(table, columns)
-    count = len(rows) if room is None else min(max(room - len(head) - 1, FEWEST_ROWS), len(rows))
-    failing = _failing_rows(answer, table)[:MOST_FAILING]
-    count = max(count, len(failing))
-    shown = (
-        sorted(list(dict.fromkeys([*failing, *range(len(rows))]))[:count])
-        if failing
-        else [round(place * (len(rows) - 1) / max(count - 1, 1)) for place in range(count)]
-    )
-    left_out = [
-        f"{number} more {noun(number, nouns)}"
-        for number, nouns in ((len(rows) - count, "rows"), (len(table.head) - columns, "columns"))
-        if number
-    ]
-    if rest:
-        left_out.append(rest)
-    rows = [rows[place] for place in shown]
+    last = len(table.head) - 1 - has_marks
+    while last > table.text_columns and max(map(len, table_lines(table))) > WIDTH:
+        head, *cells = ([*row[:last], *row[last + 1 :]] for row in (table.head, *table.rows))
+        table = replace(table, head=head, rows=cells)
+        last -= 1
+    head, rows = draw(table, len(table.head))
+    count = len(rows)
+    if room is not None:
+        legend = _legend(answer, rows, {"rows": len(rows), "columns": len(table.head)})
+        count = min(max(room - len(head) - len(legend), FEWEST_ROWS), count)
+    if failing := _failing_rows(answer, table)[:MOST_FAILING]:
+        count = max(count, len(failing))
+        wanted = [*failing, *range(len(rows))]
+    else:
+        by_marks = {tuple(words): place for place, words in enumerate(answer.marks.values())}
+        even = [round(place * (len(rows) - 1) / max(count - 1, 1)) for place in range(count)]
+        wanted = [*even[-1:], *by_marks.values(), *even]
+    left_out = {"rows": len(rows) - count, "columns": len(answer.table.head) - len(table.head)}
+    rows = [rows[place] for place in sorted(list(dict.fromkeys(wanted))[:count])]
+    return [*head, *rows, *_legend(answer, rows, left_out)]
+
+
+def _grid(answer: Answer, room: int) -> list[str]:
+    """A sweep of several keys with as many figures as fit; nothing if the main one does not."""
+    if not answer.main or not answer.marks:
+        return []
+    count = len(answer.table.head) - answer.table.text_columns - any(answer.marks.values())
+    for shown in range(count, 0, -1):
+        lines = answer_grid.draw_grid(answer.table, answer.main, [*answer.marks.values()], shown)
+        legend = _legend(answer, lines, {"figures": count - shown})
+        if lines and len(lines) + len(legend) <= room:
+            return [*lines, *legend]
+    return []
+
+
+def _legend(answer: Answer, rows: Sequence[str], left_out: Mapping[str, int]) -> list[str]:
+    """@param left_out the numbers of things that only the report has, by their noun"""
     notes = []
     if answer.precision:
         notes += filter(None, [answer.stage, "in parentheses: 95 % confidence interval"])
@@ -335,9 +345,11 @@ def _table(answer: Answer, table: Table, room: int | None = None, rest: str = ""
         notes.append(f"{runs} each" if len(answer.points) > 1 else runs)
     if any(" ± " in row for row in rows):
         notes.append("±: 95 % confidence interval")
-    if left_out:
-        notes.append(f"{listed(left_out)} in the report")
-    return [*head, *rows, *_note(notes)]
+    if answer.best:
+        notes.append(f"{BEST}: the best choice, or not distinguishable from it")
+    if more := [f"{count} more {noun(count, nouns)}" for nouns, count in left_out.items() if count]:
+        notes.append(f"{listed(more)} in the report")
+    return _note(notes)
 
 
 def _failing_rows(answer: Answer, table: Table) -> list[int]:
@@ -353,43 +365,6 @@ def _failing_rows(answer: Answer, table: Table) -> list[int]:
         place: share for place, row in enumerate(table.rows) if (share := shares.get(row[0]))
     }
     return sorted(failing, key=lambda place: -failing[place])
-
-
-def _grid(answer: Answer) -> list[str]:
-    """The main figure alone, with a column for each value of one swept key; nothing unless several
-    are swept.
-    """
-    table, keys = answer.table, answer.table.text_columns
-    if keys < 2 or len(answer.points) < 2 or not answer.figures:
-        return []
-    main = next(
-        place
-        for place, head in enumerate(table.head)
-        if place >= keys and head.partition(" [")[0] == answer.figures[0].label.partition(" [")[0]
-    )
-    axes = [list(dict.fromkeys(row[key] for row in table.rows)) for key in range(keys)]
-    for key in sorted(range(keys), key=lambda axis: (-len(axes[axis]), -axis)):
-        cells: dict[tuple[str, ...], dict[str, str]] = {}
-        for row in table.rows:
-            cells.setdefault((*row[:key], *row[key + 1 : keys]), {})[row[key]] = row[main]
-        grid = Table(
-            [*table.head[:key], *table.head[key + 1 : keys], *axes[key]],
-            [
-                [*others, *(by_value.get(value, "") for value in axes[key])]
-                for others, by_value in cells.items()
-            ],
-            keys - 1,
-        )
-        if (
-            sum(map(len, cells.values())) == len(table.rows)
-            and max(map(len, draw(grid, len(grid.head))[0])) <= WIDTH
-        ):
-            rest = "the other figures" if len(table.head) > keys + 1 else ""
-            return [
-                *wrap(f"{table.head[main]}, with a column for each value of {table.head[key]}:"),
-                *_table(answer, grid, rest=rest),
-            ]
-    return []
 
 
 def _note(notes: Sequence[str]) -> list[str]:

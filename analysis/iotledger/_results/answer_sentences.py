@@ -1,27 +1,22 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The answer in one or two sentences, which say no more than the figures show.
-
-Two values differ only if they are written differently and their confidence intervals do not
-overlap.
-"""
+"""Words for the points and values of a result, and the sentences about a single point."""
 
 from __future__ import annotations
 
 import itertools
 import math
 import re
-from typing import Callable, Collection, Iterable, Sequence
+from typing import Collection, Iterable, Sequence
 
 from .._base import fault_labels
 from .._base.definitions import ATTACKS, STAGE
-from .._base.points import parse_quantity
 from .._base.text import listed, noun, setting, shortened
 from .._figures.units import amount
 from .._subjects.tables import Tables
 from .answer_figures import ONLY_DELIVERED, Figure
-from .value import INFINITE, NEVER_ENDED
+from .value import NEVER_ENDED
 
 COUNTED = (
     "devices",
@@ -35,7 +30,6 @@ COUNTED = (
 TIME_OF_FAULT = re.compile(rf"faults\[[^]]*\]\.({'|'.join(fault_labels.TIMES)})")
 MOST_NAMED = 3  # points, flows or groups of them in one sentence
 MOST_LETTERS = 40  # of a swept value
-TRIVIAL = 0.02  # a relative difference that is not called one without confidence intervals
 
 
 def tell(figure: Figure, point: int) -> str:
@@ -116,23 +110,6 @@ class Places:
                 return self._phrase(chosen.values(), axis)
         return ""
 
-    def along_axis(self, points: Collection[int]) -> list[int]:
-        """Some points in the order of the only swept key; none unless its values are quantities of
-        one unit.
-        """
-        if len(self.axes) != 1:
-            return []
-        numbers = {
-            point: quantity
-            for point in points
-            if (quantity := parse_quantity(self._texts[point][self.axes[0]]))
-        }
-        is_numeric = (
-            len(numbers) == len(points)
-            and len({unit for size, unit in numbers.values() if size}) == 1
-        )
-        return sorted(points, key=numbers.__getitem__) if is_numeric else []
-
 
 def lead(figures: Sequence[Figure]) -> Figure:
     """The worst of the figures of one entry, which is the one that a condition would judge."""
@@ -146,35 +123,22 @@ def lead(figures: Sequence[Figure]) -> Figure:
     )
 
 
-def write(entries: Sequence[Sequence[Figure]], places: Places) -> list[str]:
-    """The sentences about the first two entries of `answer`. @param entries the figures of each"""
-    if len(places.points) == 1:
-        clauses = [_of_one_point(figures, places.points[0]) for figures in entries[:MOST_NAMED]]
-        plain = [clause for clause, entry in zip(clauses, entries) if not entry[0].names]
-        # These share a sentence.
-        if plain and all(len(entry) == 1 for entry in entries[:MOST_NAMED]):
-            clauses = list(
-                dict.fromkeys(listed(plain) if clause in plain else clause for clause in clauses)
-            )
-    else:
-        told = [lead(entry) for entry in entries[:1]]
-        for figures in entries[1:2]:
-            told.append(
-                lead([figure for figure in figures if figure.subject == told[0].subject] or figures)
-            )
-        if len(entries) == 1:
-            told += [figure for figure in entries[0] if figure is not told[0]][:1]
-        clauses = [
-            _of_names(figure, places) if figure.names else _of_sweep(figure, places)
-            for figure in told
-        ]
+def write(entries: Sequence[Sequence[Figure]], point: int) -> list[str]:
+    """The sentences about the first entries of `answer`. @param entries the figures of each"""
+    clauses = [_of_one_point(figures, point) for figures in entries[:MOST_NAMED]]
+    plain = [clause for clause, entry in zip(clauses, entries) if not entry[0].names]
+    # These share a sentence.
+    if plain and all(len(entry) == 1 for entry in entries[:MOST_NAMED]):
+        clauses = list(
+            dict.fromkeys(listed(plain) if clause in plain else clause for clause in clauses)
+        )
     return [f"{clause[:1].upper()}{clause[1:]}." for clause in clauses[:2]]
 
 
 def _of_one_point(figures: Sequence[Figure], point: int) -> str:
     first = lead(figures)
     if first.names:
-        return _naming(first, point) + _share_of_stage(first, point)
+        return tell_name(first, point) + _share_of_stage(first, point)
     if len(figures) == 1:
         verb = "" if first.unended.get(point, "").startswith(NEVER_ENDED) else " is"
         return f"the {first.wording}{verb} {tell(first, point)}"
@@ -206,7 +170,8 @@ def _some(names: Sequence[str]) -> str:
     )
 
 
-def _naming(figure: Figure, point: int) -> str:
+def tell_name(figure: Figure, point: int) -> str:
+    """Return which stage, cause or attack a figure is of at a point."""
     name = figure.names[point]
     if figure.label == ATTACKS:
         attacks = name.split(", ") if figure.values[point] else list(figure.parts[point])
@@ -225,148 +190,3 @@ def _share_of_stage(figure: Figure, point: int) -> str:
     if figure.measure == STAGE:
         return f", with {tell(figure, point)} of a mean of {amount(total, figure.unit)}"
     return f", with {tell(figure, point)} of all failures"
-
-
-def _of_names(figure: Figure, places: Places) -> str:
-    """Which stage, cause or attack it is at which points."""
-    groups: dict[str, list[int]] = {}
-    for point in sorted(figure.values, key=lambda point: -figure.values[point]):
-        groups.setdefault(figure.names[point], []).append(point)
-    ordered = list(groups.values())
-    if len(ordered[0]) == len(places.points):
-        return f"{_naming(figure, ordered[0][0])} in every configuration"
-    if figure.label == ATTACKS:  # the most and the fewest
-        told = ordered if len(ordered) <= 2 else [ordered[0], ordered[-1]]
-        return "; ".join(
-            f"{_naming(figure, points[0])} {_where(points, places)}" for points in told
-        )
-    told = sorted(
-        (points for name, points in groups.items() if name != "none"),
-        key=lambda points: (-len(points), min(points)),
-    )
-    parts = [
-        f"'{figure.names[points[0]]}' {_where(points, places)}" for points in told[:MOST_NAMED]
-    ]
-    return (
-        f"the {figure.label} is {', '.join(parts)}"
-        if parts
-        else f"nothing is lost {_where(ordered[0], places)}"
-    )
-
-
-def _where(points: Sequence[int], places: Places) -> str:
-    """Names some points, or else the first of them."""
-    if name := places.some(points):
-        return f"with {name}"
-    word = "points" if len(points) > 2 else "point"
-    return f"with {places.one(points[0])} and at {len(points) - 1} more {word}"
-
-
-def _of_sweep(figure: Figure, places: Places) -> str:
-    if not figure.unended:
-        return _of_values(figure, places)
-    subject, points = f"the {figure.wording}", sorted(figure.unended)
-    texts = set(figure.unended.values())
-    if texts == {INFINITE}:
-        verb, everywhere = f"is {INFINITE}", "in every configuration"
-    elif texts == {NEVER_ENDED}:
-        verb, everywhere = NEVER_ENDED, "in any configuration"
-    else:
-        nouns = "cases" if any(text.endswith("cases") for text in texts) else "runs"
-        verb, everywhere = f"{NEVER_ENDED} in some {nouns}", "of every configuration"
-    where = everywhere if points == places.points else _where(points, places)
-    text = f"{subject} {verb} {where}"
-    return (
-        f"{text}; otherwise it{_of_values(figure, places).removeprefix(subject)}"
-        if figure.values
-        else text
-    )
-
-
-def _of_values(figure: Figure, places: Places) -> str:
-    values = figure.values
-    lacking = len(places.points) - len(values) - len(figure.unended)
-    rest = ""
-    if lacking:
-        verb = "has" if lacking == 1 else "have"
-        rest = f"; {lacking} of {len(places.points)} points {verb} no value"
-
-    def differ(one: int, other: int) -> bool:
-        halves = figure.ci95.get(one, 0.0) + figure.ci95.get(other, 0.0)
-        return (
-            tell(figure, one) != tell(figure, other) and abs(values[one] - values[other]) > halves
-        )
-
-    ordered = sorted(values, key=values.__getitem__)
-    low, high = ordered[0], ordered[-1]
-    if tell(figure, low) == tell(figure, high):
-        where = _where(ordered, places) if lacking or figure.unended else "in every configuration"
-        return f"the {figure.wording} is {tell(figure, low)} {where}{rest}"
-    if (
-        not figure.ci95
-        and not figure.is_share
-        and values[high] - values[low] < TRIVIAL * abs(values[low])
-    ):
-        where = _where(ordered, places) if lacking or figure.unended else "in every configuration"
-        return f"the {figure.wording} is about the same {where} ({_range(figure, ordered)}){rest}"
-    if not differ(low, high):
-        is_flat = not any(differ(*pair) for pair in itertools.combinations(ordered, 2))
-        return (
-            f"the {figure.wording} is {_range(figure, ordered)}; the "
-            f"{'differences are' if is_flat else 'difference between these two is'} "
-            f"within the 95 % confidence intervals{rest}"
-        )
-    if trend := _trend(figure, places.along_axis(values), differ):
-        verb, first, last = trend
-        return (
-            f"the {figure.wording} {verb} from {tell(figure, first)} with {places.one(first)} "
-            f"to {tell(figure, last)} with {places.one(last)}{rest}"
-        )
-    lows = [
-        point
-        for point in ordered
-        if not differ(point, low) and (point == low or differ(point, high))
-    ]
-    highs = [
-        point
-        for point in reversed(ordered)
-        if not differ(point, high) and (point == high or differ(point, low))
-    ]
-    wheres = [_where(points, places) for points in (lows, highs)]
-    if len(lows) + len(highs) == len(places.points) and bool(places.some(lows)) != bool(
-        places.some(highs)
-    ):
-        wheres = [
-            where if places.some(points) else f"at the other {len(points)} points"
-            for where, points in zip(wheres, (lows, highs))
-        ]
-    ends = [
-        f"{word} {where} ({_range(figure, points)}{_tie(figure, points)})"
-        for word, where, points in zip(("lowest", "highest"), wheres, (lows, highs))
-    ]
-    if wheres[0].startswith("at") or (figure.better == "higher" and not wheres[1].startswith("at")):
-        ends.reverse()  # the best comes first, and the others come last
-    return f"the {figure.wording} is {', and '.join(ends)}{rest}"
-
-
-def _trend(
-    figure: Figure, points: Sequence[int], differ: Callable[[int, int], bool]
-) -> tuple[str, int, int] | None:
-    """The verb and both ends, if all differences along a numeric axis go the same way."""
-    if not points or not differ(points[0], points[-1]):
-        return None
-    rises = {
-        figure.values[later] > figure.values[earlier]
-        for earlier, later in itertools.combinations(points, 2)
-        if differ(earlier, later)
-    }
-    return ("rises" if rises.pop() else "falls", points[0], points[-1]) if len(rises) == 1 else None
-
-
-def _range(figure: Figure, points: Sequence[int]) -> str:
-    ends = (tell(figure, choose(points, key=figure.values.__getitem__)) for choose in (min, max))
-    return " to ".join(dict.fromkeys(ends))
-
-
-def _tie(figure: Figure, points: Sequence[int]) -> str:
-    return "" if len(points) == 1 else ", a tie" if " to " in _range(figure, points) else " each"

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import math
 import statistics
+from dataclasses import replace
 from typing import Iterable, Mapping, Sequence
 
 from .._base.definitions import ATTACKS, LATENCY, STAGE
@@ -90,6 +91,14 @@ def of_figures(
         ],
         tables,
     )
+
+
+def with_marks(table: Table, marks: Mapping[int, Sequence[str]]) -> Table:
+    """Return the table of a sweep with a last column for the marks of its points, if any."""
+    if not any(marks.values()):
+        return table
+    rows = [[*row, " ".join(words)] for row, words in zip(table.rows, marks.values())]
+    return replace(table, head=[*table.head, "result"], rows=rows)
 
 
 def of_checks(checks: Mapping[int, Sequence[Check]], tables: Tables) -> Table:
@@ -202,13 +211,13 @@ def _table(
     columns: Sequence[tuple[str, Sequence[Cell]]],
     tables: Tables,
 ) -> Table:
-    written = [_column(label, cells, tables.is_staged) for label, cells in columns]
+    written = [_column(label, cells) for label, cells in columns]
     if tables.is_staged and len(tables.points) > 1:
-        written.insert(0, ("runs", [tell_runs(tables, point) for point in tables.runs]))
+        written.append(("runs", [tell_runs(tables, point) for point in tables.runs]))
     return _joined(texts, written)
 
 
-def _column(label: str, cells: Sequence[Cell], is_staged: bool) -> tuple[str, list[str]]:
+def _column(label: str, cells: Sequence[Cell]) -> tuple[str, list[str]]:
     known = [cell for cell in cells if cell]
     first = known[0][0]
     if first.names:
@@ -228,11 +237,11 @@ def _column(label: str, cells: Sequence[Cell], is_staged: bool) -> tuple[str, li
         if is_count:
             return f"{value:,.0f}"
         half_width = figure.ci95.get(point, 0.0) / factor
-        if not is_staged and not 0 <= value < half_width:  # ± would reach below zero
+        if figure.is_symmetric(point):
             return digits(value, half_width, whole=whole)
         ends = [
             digits(end / factor, whole=whole) if math.isfinite(end) else "infinite"
-            for end in figure.evaluated[point].interval()
+            for end in figure.interval(point)
         ]
         interval = tell_interval(*ends)
         return digits(value, whole=whole) + (f" ({interval})" if interval else "")

@@ -22,7 +22,7 @@ from .._figures.units import human
 from .._subjects import SUBJECTS, chaincode_times, events, failures, network
 from .._subjects.subject import WHOLE_RUN
 from .._subjects.tables import Tables
-from . import answer as answers, answer_panels, answer_table, summary
+from . import answer as answers, answer_maps, answer_panels, answer_table, summary
 from .verdict import find_unreliable
 
 MOST_FAILURES = 2  # kinds that the first screen names
@@ -78,7 +78,7 @@ def page(tables: Tables, numbers: pd.DataFrame, repetitions: int, scenario_yaml:
         "swept": " · ".join(filter(None, [swept, f"{most}{repetitions} {noun(repetitions, 'repetitions')}",
                                           f"seed {heading.seed}"])),
         "opening": _opening(answer, tables, numbers),
-        "leading": list(_show_answer(answer)),
+        "leading": [*answer_maps.show(answer, tables), *_show_answer(answer)],
         # A sum over different designs would describe none of them.
         "cards": [card for subject in tables.subjects if len(tables.points) == 1 for card in subject.cards(tables)],
         "chapters": [(title if has_headings else "", sections) for title, sections in chapters.items()],
@@ -104,10 +104,12 @@ def _split_verdict(answer: answers.Answer) -> tuple[Verdict | None, Sequence[str
     """The badge, and the sentences that follow it. The badge of an unreliable verdict has no color."""
     if not answer.passed:
         return None, answer.sentences
-    is_good = None if find_unreliable(answer.checks) else answer.is_met
+    is_good = None if any(map(find_unreliable, answer.checks.values())) else answer.is_met
     if answer.unfinished:  # no sentence has the verdict
         said = answer.verdict
         return Verdict(f"{said[0].upper()}{said[1:]}: {answer.requirement or 'the check'}", is_good), answer.sentences
+    if answer.marks:
+        return Verdict(answer.verdict.capitalize(), is_good), answer.sentences
     opening, colon, reason = answer.sentences[0].partition(":")
     return Verdict(opening + colon, is_good), [reason.strip(), *answer.sentences[1:]]
 
@@ -124,7 +126,7 @@ def _show_answer(answer: answers.Answer) -> Iterator[Section]:
             ("Requirement", " ".join([f"{answer.requirement}. {rule}",
                                       *map(sentence, answer_table.notes_on(answer.checks))]), answer.verdicts)):
         if table:
-            is_long = len(table.rows) > MOST_OPEN
+            is_long = len(table.rows) > MOST_OPEN or (table is answer.verdicts and bool(answer.marks))
             yield Section(heading, note, tables=[replace(table, heading="Table" * is_long, is_folded=is_long)])
 
 

@@ -21,14 +21,9 @@ NUMBER = re.compile(r"(FAIL )?-?\d")  # how a cell begins that is aligned to the
 RULE = "─"
 
 
-def trust_lines(
-    trust: Trust, label: str = "trust:", indent: int = INDENT, is_brief: bool = False
-) -> list[str]:
-    """The entry that says how far to trust a result, if there is anything to say.
-
-    @param is_brief whether room is short
-    """
-    return wrap(trust.brief if is_brief else trust.text, label, indent)
+def trust_lines(trust: Trust, label: str = "trust:", indent: int = INDENT) -> list[str]:
+    """The entry that says how far to trust a result, if there is anything to say."""
+    return wrap(trust.text, label, indent)
 
 
 def draw(table: Table, columns: int) -> tuple[list[str], list[str]]:

@@ -12,7 +12,7 @@ from typing import Iterator, Mapping, Sequence
 
 from .._base.definitions import BATTERY, LATENCY, LOSS, THROUGHPUT
 from .._figures.units import amount
-from .._subjects import flows
+from .._subjects import flows, load
 from .._subjects.tables import Tables
 from .._trust import trust
 from .._trust.shares import ENERGY, TIME, UTILIZATION, Focus
@@ -54,10 +54,14 @@ def of_terms(tables: Tables, terms: Sequence[str] = COMPARED, measured_point: in
 
 
 def _of_figures(tables: Tables, figures: Sequence[Figure], only: int = 0) -> Iterator[Focus]:
-    """Yield each figure at the points with its highest and lowest values, or only at one."""
+    """Yield each figure at the points with its extreme values and the busiest, or only at one."""
+    busy = {point: uses[0].busy for point, uses in load.of_points(tables).items() if uses}
     for figure in figures[:MOST_FIGURES]:
         points = sorted(figure.values, key=figure.values.__getitem__)
-        wanted = [point for point in points if point == only] if only else points[-1:] + points[:1]
+        busiest = sorted(points, key=lambda point: busy.get(point, 0.0))[-1:]
+        wanted = [*points[-1:], *points[:1], *busiest]
+        if only:
+            wanted = [point for point in points if point == only]
         for point in dict.fromkeys(wanted):
             yield _focus(tables, figure, point, figure.values[point])
 

@@ -1,19 +1,18 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""The sentence with which an answer begins if there is a condition."""
+"""The sentence with which the answer of a single point begins if there is a condition."""
 
 from __future__ import annotations
 
 import math
-from typing import Mapping, Sequence
+from typing import Sequence
 
 from .._base.definitions import LATENCY
 from .._base.text import shortened, tell_interval
 from .._subjects.tables import Tables
 from .answer_marks import TRY_BUDGET, TRY_PRECISION, tell_runs
-from .answer_sentences import Places
-from .gate import Check, judged_badness
+from .gate import Check
 from .value import NEVER_ENDED
 
 MOST_CLAUSES = 2  # that the sentence names
@@ -31,74 +30,48 @@ def find_violations(tables: Tables) -> dict[int, str]:
     return violations
 
 
-def write(
-    checks: Mapping[int, Sequence[Check]],
-    violations: Mapping[int, str],
-    places: Places,
-    tables: Tables,
-) -> str:
-    """Return a sentence such as `No: the loss is 3.46 %, against the limit of 1 %.`"""
+def write(checks: Sequence[Check], violation: str | None, tables: Tables, point: int) -> str:
+    """Return a sentence such as `No: the loss is 3.46 %, against the limit of 1 %.`
+
+    @param violation as `find_violations` has it; None without a check
+    """
     told = told_checks(checks)
-    points = len({*checks, *violations})
-    violated = [point for point, text in violations.items() if text]
-    missed = [point for point, every in checks.items() if any(check.fails for check in every)]
-    failed = len({*violated, *missed})
-    undecided = sum(not all(check.passed for check in every) for every in checks.values())
-    opening, count = "Yes", points
-    if failed:
-        opening, count = "No", failed
-    elif undecided:
-        opening, count = "Undecided", undecided
-    if count < points:
-        opening += f" at {count} of {points} points"
-    elif points > 1:
-        opening += " at both points" if points == 2 else f" at all {points} points"
-    parts = list(
-        dict.fromkeys(tell(check, places.one(point), tables, point) for point, check in told)
-    )
-    if violated:
-        place = places.one(violated[0])
-        objection = shortened(violations[violated[0]], MOST_LETTERS).rstrip(".")
-        parts = [objection + (f" with {place}" if place else ""), *(parts if missed else ())]
-    elif violations and not missed:
+    fails = any(check.fails for check in checks)
+    parts = list(dict.fromkeys(tell(check, "", tables, point) for check in told))
+    if violation:
+        return f"No: {'; '.join([tell_violation(violation), *(parts if fails else ())])}."
+    if violation is not None and not fails:
         parts.insert(0, "the check passes")
-    sentence = f"{opening}: {'; '.join(parts)}."
-    if undecided and not failed:
-        reason = told[0][1].caveat
-        sentence += f" {reason[0].upper()}{reason[1:]}; {TRY_BUDGET}."
-    elif undecided > failed:
-        sentence += f" Undecided at {undecided - failed} of {points} points; {TRY_BUDGET}."
-    elif not violated and (unreliable := find_unreliable(checks)):
-        point, check = unreliable
-        place = places.one(point)
-        which = f"The verdict with {place}" if place else "This verdict"
-        is_only_label = {check.label} == {other.label for _, other in told}
-        subject = "" if is_only_label else f"for the {check.label}, "
-        sentence += f" {which} is unreliable: {subject}{check.caveat}; {TRY_PRECISION}."
+    reasons = "; ".join(parts)
+    if not fails and not all(check.passed for check in checks):
+        doubt = told[0].caveat
+        return f"Undecided: {reasons}. {doubt[0].upper()}{doubt[1:]}; {TRY_BUDGET}."
+    sentence = f"{'No' if fails else 'Yes'}: {reasons}."
+    if unsure := find_unreliable(checks):
+        is_only_label = {unsure.label} == {check.label for check in told}
+        subject = "" if is_only_label else f"for the {unsure.label}, "
+        sentence += f" This verdict is unreliable: {subject}{unsure.caveat}; {TRY_PRECISION}."
     return sentence
 
 
-def told_checks(checks: Mapping[int, Sequence[Check]]) -> list[tuple[int, Check]]:
-    """Return the worst point and check of the clauses that fail, or of all if none does."""
-    worst = [
-        max(zip(checks, of_clause), key=lambda entry: (entry[1].fails, judged_badness(entry[1])))
-        for of_clause in zip(*checks.values())
-    ]
-    failing = [entry for entry in worst if entry[1].fails]
-    return (failing or [entry for entry in worst if not entry[1].passed] or worst)[:MOST_CLAUSES]
+def tell_violation(violation: str) -> str:
+    """Return what a check objects to, as a part of a sentence."""
+    return shortened(violation, MOST_LETTERS).rstrip(".")
 
 
-def find_unreliable(checks: Mapping[int, Sequence[Check]]) -> tuple[int, Check] | None:
-    """Return a point whose verdict a longer run may change, and the check that would change it."""
-    for point, of_point in checks.items():
-        if any(check.pooled for check in of_point):  # it would be undecided instead
-            continue
-        deciding = [check for check in of_point if not check.passed]
-        if deciding and all(check.caveat for check in deciding):
-            return point, deciding[0]
-        if not deciding and (unsure := [check for check in of_point if check.caveat]):
-            return point, unsure[0]
-    return None
+def told_checks(checks: Sequence[Check]) -> list[Check]:
+    """Return the first checks that fail, or else that are undecided, or else that pass."""
+    failing = [check for check in checks if check.fails]
+    return (failing or [check for check in checks if not check.passed] or [*checks])[:MOST_CLAUSES]
+
+
+def find_unreliable(checks: Sequence[Check]) -> Check | None:
+    """Return the check by which a longer run may change a point's verdict, if there is one."""
+    if any(check.pooled for check in checks):  # it would be undecided instead
+        return None
+    if deciding := [check for check in checks if not check.passed]:
+        return deciding[0] if all(check.caveat for check in deciding) else None
+    return next((check for check in checks if check.caveat), None)
 
 
 def tell(check: Check, place: str, tables: Tables, point: int) -> str:

@@ -76,7 +76,8 @@ def _run_stages(
     progress: Callable[[], Progress | None],
 ) -> tuple[list[Point], list[Plan]]:
     """Return each point as its last stage has it, and the plans of those stages."""
-    from .stages import Course, find_need
+    from .._results import ranking
+    from .stages import Course, Entrant, find_need, find_open_contests
 
     heading = read_heading(plan.scenario_yaml)
     courses = {}
@@ -84,6 +85,8 @@ def _run_stages(
         of_point = scenario.at_point({**point.values, "results.format": "csv"})
         courses[point.number] = Course(of_point, plan.repetitions, heading.budget)
     stages: dict[int, Plan] = {}
+    rivals = ranking.find_rivals(ranking.axes_of(plan.points))
+    entrants = {}
     unanswered = plan.points
     while unanswered:
         for point in unanswered:
@@ -92,10 +95,19 @@ def _run_stages(
         continuing = []
         for point in unanswered:
             stage = stages[point.number]
-            need = find_need(merge_runs(stage, stage.out / merge.UNFINISHED), heading)
+            tables = merge_runs(stage, stage.out / merge.UNFINISHED)
+            need = find_need(tables, heading)
+            if rivals:
+                entrants[point.number] = Entrant.of(tables, heading)
             shutil.rmtree(stage.out / merge.UNFINISHED)
             if courses[point.number].advance(need):
                 continuing.append(point)
+        if not continuing:
+            contenders = set(find_open_contests(entrants, rivals, heading.precision))
+            for point in plan.points:
+                number = point.number
+                if number in contenders and courses[number].advance(entrants[number].need):
+                    continuing.append(point)
         unanswered = continuing
     points = [_at_stage(point, courses[point.number]) for point in plan.points]
     return points, list(stages.values())

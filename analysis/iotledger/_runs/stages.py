@@ -9,12 +9,16 @@ It depends only on results and on estimated costs, so every machine makes the sa
 from __future__ import annotations
 
 import enum
-from typing import Any, NamedTuple
+from dataclasses import dataclass, replace
+from typing import Any, Iterator, Mapping, NamedTuple, Sequence
 
 from .._base.effort import expected_seconds
 from .._base.heading import Heading
-from .._results import answer, conditions, evaluator, pooled_gate, verdict
+from .._results import answer, conditions, evaluator, pooled_gate, ranking, verdict
+from .._results.answer_figures import Figure
+from .._results.answer_sentences import lead
 from .._results.intervals import PRINTED
+from .._results.value import Value
 from .._subjects import flows
 from .._subjects.tables import Tables
 from . import stretching
@@ -62,6 +66,59 @@ def find_need(tables: Tables, heading: Heading) -> Need:
             figure for figure in figures if not figure.is_precise(point, heading.precision)
         ]
         values = [figure.evaluated[point] for figure in imprecise]
+    return _choose_need(tables, values)
+
+
+@dataclass(frozen=True)
+class Entrant:
+    """What the runs of one point have shown about the figure by which the points compete."""
+
+    figures: Sequence[Figure]  # of each flow
+    fails: bool
+    is_overloaded: bool
+    need: Need  # to make these figures more precise
+
+    @classmethod
+    def of(cls, tables: Tables, heading: Heading) -> Entrant:
+        """Return that of a single point's tables."""
+        (point,) = tables.runs
+        figures = answer.choose_main(tables, heading)
+        clauses = conditions.parse(heading.requirement) if heading.requirement else []
+        checks = pooled_gate.judge(evaluator.of(tables), clauses)[point]
+        values = [value for figure in figures for value in figure.evaluated.values()]
+        return cls(
+            figures,
+            any(check.fails for check in checks) or any(verdict.find_violations(tables).values()),
+            bool(pooled_gate.tell_overload(evaluator.of(tables), point)),
+            _choose_need(tables, values),
+        )
+
+
+def find_open_contests(
+    entrants: Mapping[int, Entrant], groups: Sequence[Sequence[int]], precision: float
+) -> Iterator[int]:
+    """Yield the points that can still win, until the difference between two of them is precise.
+
+    @param groups as `ranking.find_rivals` has them
+    """
+    figures: dict[str, Figure] = {}
+    for entrant in entrants.values():
+        for figure in entrant.figures:
+            whole = figures.setdefault(figure.label, replace(figure, values={}, evaluated={}))
+            whole.values.update(figure.values)
+            whole.evaluated.update(figure.evaluated)
+    if not figures:
+        return
+    main = replace(lead(list(figures.values())), unended={})
+    failed = {point for point, entrant in entrants.items() if entrant.fails}
+    overloaded = {point for point, entrant in entrants.items() if entrant.is_overloaded}
+    for rivals in groups:
+        contenders = ranking.find_contenders(main, rivals, failed, overloaded)
+        if len(contenders) > 1:
+            yield from (point for point in contenders if not main.is_precise(point, precision / 2))
+
+
+def _choose_need(tables: Tables, values: Sequence[Value]) -> Need:
     if not values:
         return Need.NOTHING
     for value in values:

@@ -9,18 +9,19 @@ import math
 from dataclasses import dataclass
 from typing import Any, Mapping, NamedTuple, Sequence
 
-from .._base.definitions import BATTERY, LATENCY
-from .._base.text import amount, human, listed, noun, shortened, wrapped
+from .._base.definitions import BATTERY
+from .._base.text import human, listed, noun, shortened, wrapped
 from . import ranges
 from .ranges import OPERATIONS, Departure
-from .shares import ENERGY, REAL, Focus, Shares
+from .shares import ENERGY, Focus, Shares
 
 NOTABLE = ranges.ABOVE  # a caveat of less weight is only in the table
 MOST_NAMED = 3  # departures or estimates in a sentence
 MOST_SETUP, MOST_COMPARED = 70, 60  # letters of a profile's own texts in a sentence
-MORE = "The report has more."
-# What comes first, before any share: a verdict that may change, and an operation without a basis.
-MAY_CHANGE, UNCOMPARED, PLAIN, MINOR = 2, 1, 0, -1
+LINES = 2  # of the terminal
+# What comes first, before any share: a saturated resource, a cost outside its measured range, and a
+# verdict that may change.
+SATURATED, EXTRAPOLATED, MAY_CHANGE, PLAIN, MINOR = 3, 2, 1, 0, -1
 
 
 @dataclass(frozen=True)
@@ -59,18 +60,16 @@ class Remark(NamedTuple):
     versions: Sequence[str]  # ever shorter
 
 
-def write(remarks: Sequence[Remark], lines: int) -> str:
+def write(remarks: Sequence[Remark]) -> str:
     """Return the most important remarks, each in its longest version that leaves room for all."""
     ordered = sorted(remarks, key=lambda remark: (remark.rank, remark.share), reverse=True)
     ordered = [remark for remark in ordered if remark.rank > MINOR] or ordered[:1]
 
     def fits(sentences: Sequence[str]) -> bool:
-        return len(wrapped(" ".join(sentences))) <= lines
+        return len(wrapped(" ".join(sentences))) <= LINES
 
     for count in range(len(ordered), 0, -1):
         said = [remark.versions[-1] for remark in ordered[:count]]
-        if count < len(ordered):
-            said.append(MORE)
         if fits(said):
             for place, remark in enumerate(ordered[:count]):
                 said[place] = next(
@@ -85,22 +84,13 @@ def write(remarks: Sequence[Remark], lines: int) -> str:
     return next(text for most in (400, 140, 60) if fits([text := shortened(first, most)]))
 
 
-def of_delay(shares: Shares) -> Remark | None:
-    """Return the remark about a built-in link delay, if that is a real share of a latency."""
-    assumed, focus = shares.assumed_delay, shares.focus
-    if not assumed or assumed.total < REAL * assumed.latency:
-        return None
-    label = focus.label if focus.kind == LATENCY else f"mean latency behind the {focus.label}"
-    total, latency = amount(assumed.total, "s"), amount(assumed.latency, "s")
-    delay = human(assumed.delay, "s").replace(".00 ", " ")
-    cause = f"the assumed link delay of {delay}; see {assumed.key}."
+def of_delay(key: str, seconds: float) -> Remark:
+    """Return the remark about a built-in link delay."""
+    delay = human(seconds, "s").replace(".00 ", " ")
     return Remark(
         PLAIN,
-        assumed.total / assumed.latency,
-        [
-            f"At least {total} of the {label}{focus.place} ({latency}) come from {cause}",
-            f"At least {total} of {latency} come from {cause}",
-        ],
+        0.0,
+        [f"The link delay of {delay} is assumed; see {key}.", f"{key} is assumed ({delay})."],
     )
 
 
@@ -122,7 +112,7 @@ def of_cost(
     if compared and (others := [name for name in shares.operations if name not in compared]):
         never = f"was never compared with a real system for {ranges.spoken(OPERATIONS, others)}"
         return Remark(
-            UNCOMPARED,
+            EXTRAPOLATED,
             share,
             [f"{title} {never}, only for {listed(compared)}.", f"{title} {never}."],
         )
@@ -143,7 +133,7 @@ def of_cost(
 
     known = _tell_basis(cost, measured, error)
     if not outside and not estimated:
-        briefly = _tell_error(error) if error else "is not validated"
+        briefly = _tell_error(error, is_brief=True) if error else "is not validated"
         if cost.error and not error:
             briefly += " for this figure"
         rank = MINOR if is_minor else PLAIN
@@ -154,7 +144,7 @@ def of_cost(
     if error:
         where = "In the measured range, it" if outside else "It"
         versions.append(f"{leads[-1]} {where} {_tell_error(error)}.")
-    return Remark(PLAIN, share, [*versions, leads[-1]])
+    return Remark(EXTRAPOLATED if outside else PLAIN, share, [*versions, leads[-1]])
 
 
 def _real_range(focus: Focus, error: Mapping[str, Any], share: float) -> list[float]:
@@ -189,7 +179,9 @@ def _of_range(
             verdict = "; the verdict is the opposite across that range"
     real = f"The real {focus.label}{focus.place} may be {low} to {high}{verdict}."
     return Remark(
-        MAY_CHANGE if may_change else PLAIN, share, [f"{real} {title} {_tell_error(error)}.", real]
+        MAY_CHANGE if may_change else PLAIN,
+        share,
+        [f"{real} {title} {_tell_error(error, is_brief=True)}.", real],
     )
 
 
@@ -208,7 +200,7 @@ def _tell_basis(cost: Cost, measured: Mapping[str, Any] | None, error: Mapping[s
     return f"was {shortened(cost.basis, len('estimated from ') + MOST_SETUP)}; {accuracy}"
 
 
-def _tell_error(error: Mapping[str, Any]) -> str:
+def _tell_error(error: Mapping[str, Any], is_brief: bool = False) -> str:
     """Return an error, what it is of, and how many values it rests on."""
     compared = shortened(error.get("of", "values"), MOST_COMPARED)
     scope = f" ({scope_of(error)})" if scope_of(error) else ""
@@ -224,9 +216,10 @@ def _tell_error(error: Mapping[str, Any]) -> str:
         if key == "ratios":
             return f"gave {ratios_of(error)} times the measured {compared}{scope}"
         size = phrase.format(percent(error[key]))
-        if key in ("median", "mean") and "ratios" in error:
+        tells_spread = key in ("median", "mean") and not is_brief
+        if tells_spread and "ratios" in error:
             size += f" (ratios: {ratios_of(error)})"
-        elif key in ("median", "mean") and "largest" in error:
+        elif tells_spread and "largest" in error:
             size += f" (largest: {percent(error['largest'])})"
         return f"had {size} in {compared}{scope}" if "of" in error else f"had {size}{scope}"
     raise AssertionError("`accuracy.read` asks for one of them")

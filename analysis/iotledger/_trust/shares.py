@@ -1,9 +1,9 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""How much of a figure rests on each cost and on the default link delay.
+"""Which costs a figure contains, by the recorded stages, utilizations and energies.
 
-The shares are estimates, which decide what is worth saying. doc/trust.rst has the rules.
+The shares only decide what is worth saying. doc/trust.rst has the rules.
 """
 
 from __future__ import annotations
@@ -11,7 +11,7 @@ from __future__ import annotations
 import math
 from dataclasses import dataclass
 from functools import cached_property
-from typing import TYPE_CHECKING, Any, Callable, Mapping, NamedTuple, Sequence
+from typing import TYPE_CHECKING, Any, Callable, Mapping, Sequence
 
 import pandas as pd
 
@@ -20,7 +20,6 @@ from .._base.frames import records
 from .._subjects import flows, load, restrictions
 from .._subjects.flows import Flow
 from .._subjects.transactions import Transactions
-from . import ranges
 from .costs import HOST, Use
 from .ranges import BROKER, LEDGER, RATE_LIMIT, READS, WRITES
 
@@ -30,6 +29,7 @@ if TYPE_CHECKING:
 ENERGY, TIME, UTILIZATION = "energy", "time", "utilization"  # further kinds of figures
 REAL = 0.1  # the least share of a figure that is worth a sentence; a less busy CPU is idle
 NEAR_LIMIT = 0.5  # the utilization from which a resource's costs may decide a throughput or a loss
+KEYGEN = "rsa-keygen"
 OF_HOST = ("idle", "busy", "sleep", "wake")  # uses of energy
 LINKS = ("link", "Wi-Fi")  # kinds of costs in profiles.csv
 OF_LEDGER = (LEDGER, "CouchDB", "chaincode")
@@ -59,15 +59,6 @@ class Focus:
     is_measured: bool = False  # whether the real value is known, so that it needs no range
 
 
-class AssumedDelay(NamedTuple):
-    """The part of a latency that a built-in link delay makes up."""
-
-    key: str
-    delay: float  # [s] of one link
-    total: float  # [s] on an operation's shortest path
-    latency: float  # [s]
-
-
 class Shares:
     """What one figure is made of."""
 
@@ -93,29 +84,32 @@ class Shares:
         if self.focus.kind in (BATTERY, ENERGY):
             state, _, rest = name.partition(" ")
             return rest == "power" and self._energies[1].get(state, 0.0) >= REAL
-        # Key verification takes its time for cryptography.
-        is_minor = self._table == "operations" and name.startswith("socket")
-        return not name.endswith("power") and not is_minor
+        if self._table != "operations":
+            return not name.endswith("power") and not (self._flow and name.startswith(KEYGEN))
+        # Key verification takes its time for cryptography, and records it in two stages.
+        stage = "keygen" if name.startswith(KEYGEN) else "crypto"
+        is_crypto = not name.endswith("power") and not name.startswith("socket")
+        return is_crypto and self._stages[stage] > 0
+
+    def is_saturated(self, use: Use) -> bool:
+        """Return whether a resource that has a cost is saturated."""
+        return self._busy(use) >= load.FULL
 
     @property
-    def assumed_delay(self) -> AssumedDelay | None:
-        """The built-in link delay with the largest part of the latency, if any has a part."""
+    def assumed_delay(self) -> tuple[str, float] | None:
+        """The key and the value [s] of the longest built-in link delay, if the figure is a time."""
         if not self._latency > 0:
             return None
         rows = self._at_point(self._tables.described("parameters"))
         rows = rows[(rows["source"] == "built-in") & rows["key"].str.endswith(".delay")]
         found = []
         for key, delay, roles in zip(rows["key"], rows["value"], rows["roles"]):
-            nodes = [
-                node
-                for node in self._nodes
-                if node["role"] in roles.split()
-                and math.isclose(node["delay_s"], delay)
-                and not node["link_profile"]
-            ]
-            if total := self._on_path(nodes):
-                found.append(AssumedDelay(key, delay, min(total, self._latency), self._latency))
-        return max(found, key=lambda assumed: assumed.total) if found else None
+            for node in self._nodes:
+                is_used = node["role"] in self._roles and node["role"] in roles.split()
+                has_delay = math.isclose(node["delay_s"], delay) and not node["link_profile"]
+                if is_used and has_delay and delay > 0:
+                    found.append((key, delay))
+        return max(found, key=lambda assumed: assumed[1], default=None)
 
     @cached_property
     def operations(self) -> dict[str, float]:
@@ -170,62 +164,14 @@ class Shares:
         return bool(rates.isna().any())
 
     @cached_property
-    def _sender(self) -> str:
-        """The role that starts the flow's operations; empty if it is not known."""
-        return self._flow.activity.sender(self._flow.group) if self._flow else ""
-
-    @cached_property
-    def _crossings(self) -> dict[str, float]:
-        """How often an operation crosses the link of each role, at the least."""
-        crossings: dict[str, float] = {}
-
-        def add(path: Sequence[str], share: float = 1.0) -> None:
-            for hop in zip(path, path[1:]):
-                for role in hop:
-                    crossings[role] = crossings.get(role, 0.0) + share
-
-        caller = self._sender  # of the ledger
-        if self._table in ("telemetry", "anchors"):
-            caller = "subscriber"
-            add([self._sender, BROKER, caller])
-        elif self._table == "operations":  # each has a request and an answer, or two devices
-            add([self._sender, BROKER, self._sender])
-        elif self._flow and self._flow.activity.are_messages:
-            add([self._sender, BROKER])
-        for operation, share in self.operations.items():
-            add([caller, "peer", caller], share)
-            if operation == WRITES:
-                add([caller, *self._commit_path, caller], share)
-        return crossings
-
-    @property
-    def _commit_path(self) -> list[str]:
-        """The roles that an endorsed transaction passes, until its caller has the status."""
-        ledger = ranges.of_ledger(self._tables, self.focus.point)
-        has_gateway = ledger.get("sdk") in (["fabric-gateway"], ["fabric-gateway-node"])
-        gateway = ["peer"] if has_gateway else []
-        consensus = ["orderer"] * (3 if ledger.get("orderers", 1) > 1 else 1)
-        return [*gateway, *consensus, "peer"]
-
-    def _on_path(self, nodes: Sequence[Node], columns: Sequence[str] = ("delay_s",)) -> float:
-        """Return the time that the links of some nodes add to an operation [s].
-
-        It is a mean over the senders. An operation may use any server, so the least counts there.
-        """
-        total = 0.0
-        chosen = set(map(id, nodes))
-        for role, crossings in self._crossings.items():
-            of_role = [node for node in self._nodes if node["role"] == role]
-            delays = [
-                sum(node[name] for name in columns if node[name] > 0) if id(node) in chosen else 0.0
-                for node in of_role
-            ]
-            if role == self._sender and of_role:
-                counts = [node["count"] for node in of_role]
-                total += crossings * sum(map(math.prod, zip(delays, counts))) / sum(counts)
-            else:
-                total += crossings * min(delays, default=0.0)
-        return total
+    def _roles(self) -> set[str]:
+        """The roles that work for the flow."""
+        assert self._flow
+        activity = self._flow.activity
+        roles = {activity.sender(self._flow.group), *activity.workers}
+        if self._table in LEDGER_TABLES:
+            roles.update(SERVERS)
+        return roles if self._table == "transactions" else {*roles, BROKER}
 
     def _roles_of(self, use: Use) -> Sequence[str]:
         """Return the roles whose CPUs or links have a cost."""
@@ -281,27 +227,24 @@ class Shares:
         if not self._is_on_path(use):
             return 0.0
         if use.kind in LINKS:
-            nodes = self._nodes_of(use)
-            if self._table not in ("transactions", *PLATFORM_TABLES):  # its rate counts, too
-                return float(any(node["role"] in self._crossings for node in nodes))
-            return self._on_path(nodes, ("delay_s", "wake_time_s")) / self._latency
+            return float(any(node["role"] in self._roles for node in self._nodes_of(use)))
         if use.kind in (HOST, BROKER):
             return max(map(self._cpu_time, self._roles_of(use)), default=0.0) / self._latency
         if use.kind == RATE_LIMIT or self._table == "operations":
             return 0.0
-        # What neither the links nor the wait for a block explain.
+        # All stages but these have costs of the ledger.
         waits = sum(self._stages.get(name, 0.0) for name in ("cut", "to-broker"))
         mean = float(self._rows["latency_s"].mean())
-        return 1 - (waits + self._on_path(self._nodes)) / mean if mean > 0 else 0.0
+        return 1 - waits / mean if mean > 0 else 0.0
 
     def _cpu_time(self, role: str) -> float:
         """Return the CPU time of a role for one operation [s]: utilization divided by rate."""
         assert self._flow
         if self._table == "operations":
             names = ("broker",) if role == BROKER else ("keygen", "crypto", "device")
-            return sum(self._stages[name] for name in names) if role in self._crossings else 0.0
+            return sum(self._stages[name] for name in names) if role in self._roles else 0.0
         operations = flows.operations(self._tables, self._flow, self.focus.point)
-        if role not in self._crossings or not len(operations):
+        if role not in self._roles or not len(operations):
             return 0.0
         run = int(operations.runs[0])
         seconds = flows.period_of(self._tables, self._flow, self.focus.point, run).length

@@ -20,7 +20,6 @@ from .shares import REAL, Focus, Shares
 if TYPE_CHECKING:
     from .._subjects.tables import Tables
 
-SHORT, LONG = 2, 3  # lines of the terminal
 HEADING = "How far to trust this result"
 
 _made: weakref.WeakKeyDictionary[Tables, list[tuple[_Row, Cost]]] = weakref.WeakKeyDictionary()
@@ -37,11 +36,11 @@ class Trust:
 
     text: str = ""
     """The assumptions that make up a real share of the main figure and the verdict, in at most
-    three lines. Empty if there are none."""
+    two lines. Empty if there are none."""
     costs: Sequence[Cost] = field(default=(), repr=False)
     """Each profile and built-in cost model in use, that with the most important caveat first."""
     brief: str = field(default="", repr=False)
-    """The same as `text` in at most two lines, for a full screen."""
+    """Deprecated: the same as `text`."""
     table: Table | None = field(default=None, repr=False)
     """The costs as text: `head` and `rows`."""
 
@@ -144,13 +143,8 @@ def of(tables: Tables, foci: Sequence[Focus] = ()) -> Trust:
         for title, remark in _remarks(rows, Shares(tables, focus)):
             if title not in found or remark.rank > found[title].rank:
                 found[title] = remark
-    said = list(found.values())
-    return Trust(
-        remarks.write(said, LONG),
-        [cost for _, cost in rows],
-        remarks.write(said, SHORT),
-        _table(rows, len(tables.points)),
-    )
+    text = remarks.write(list(found.values()))
+    return Trust(text, [cost for _, cost in rows], text, _table(rows, len(tables.points)))
 
 
 def _rows(tables: Tables) -> list[tuple[_Row, Cost]]:
@@ -163,8 +157,9 @@ def _rows(tables: Tables) -> list[tuple[_Row, Cost]]:
 
 def _remarks(rows: Sequence[tuple[_Row, Cost]], shares: Shares) -> Iterator[tuple[str, Remark]]:
     """Yield the name of each assumption that makes up a real share of a figure, with its remark."""
-    if delay := remarks.of_delay(shares):
-        yield "delay", delay
+    if delay := shares.assumed_delay:
+        yield "delay", remarks.of_delay(*delay)
+    has_saturated = False  # then the profile of its host needs no remark without a caveat
     for row, cost in rows:
         uses = [use for point, use in row.uses if point == shares.focus.point]
         share = max(map(shares.of, uses), default=0.0)
@@ -172,9 +167,11 @@ def _remarks(rows: Sequence[tuple[_Row, Cost]], shares: Shares) -> Iterator[tupl
             facts = row.first.facts
             measured = None if facts is None else facts.get("measured", {})
             is_minor = row.first.kind == costs.HOST and row.weight < NOTABLE
-            yield cost.title, remarks.of_cost(
-                cost, row.departures, measured, shares, share, is_minor
-            )
+            remark = remarks.of_cost(cost, row.departures, measured, shares, share, is_minor)
+            if any(map(shares.is_saturated, uses)) and not (is_minor and has_saturated):
+                remark = remark._replace(rank=remarks.SATURATED)
+                has_saturated = True
+            yield cost.title, remark
 
 
 def _of(count: int, points: int) -> str:

@@ -7,6 +7,7 @@
 from __future__ import annotations
 
 import json
+import re
 from pathlib import Path
 from typing import Any, Callable, NamedTuple, Sequence
 
@@ -54,6 +55,18 @@ def scenarios() -> list[tuple[str, str, Effort | None]]:
         )
         for path in _paths()
     ]
+
+
+def by_subject() -> dict[str, list[str]]:
+    """The names of the scenarios by the headings of their README.md, and in its order."""
+    unlisted = [path.stem for path in _paths()]
+    subjects: dict[str, list[str]] = {}
+    for section in (SCENARIOS / "README.md").read_text(encoding="utf-8").split("\n## ")[1:]:
+        for name in re.findall(r"(?m)^\| \[(.+?)\.yaml\]", section):
+            if name in unlisted:
+                unlisted.remove(name)
+                subjects.setdefault(section.partition("\n")[0], []).append(name)
+    return {**subjects, "Other scenarios": unlisted}
 
 
 def estimates_text(load: Callable[[str], Any]) -> str:

@@ -131,7 +131,7 @@ def _faults_of_trust(found: trust.Trust, tree: dict[str, Any]) -> Iterator[str]:
     """
     json.dumps(found.to_dict(), allow_nan=False)
     titles = " ".join(cost.title for cost in found.costs)
-    if len(terminal.trust_lines(found)) > 3 or any("is gone" in cost.note for cost in found.costs):
+    if len(terminal.trust_lines(found)) > 2 or any("is gone" in cost.note for cost in found.costs):
         yield f"the entry trust is badly written: {found}"
     for section, word in (("fabric", "Fabric"), ("mqtt", "broker")):
         if (section in tree) != (word in titles):

@@ -1,0 +1,67 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+
+"""The table of a sweep over several keys, with a column for each value of one key."""
+
+from __future__ import annotations
+
+from typing import Sequence
+
+from .._base.text import WIDTH
+from .._figures.report_page import Table
+from .answer_figures import Figure
+from .standings import FAILS, OVERLOADED, PASSES
+from .terminal import draw, wrap
+
+
+def draw_grid(table: Table, main: Figure, marks: Sequence[Sequence[str]], count: int) -> list[str]:
+    """Return the lines of the main figure with its marks, and below it those of other figures.
+
+    @param table with a row for each point @param count of figures
+    @return nothing if only one key is swept, or if no key's columns fit
+    """
+    keys = range(table.text_columns)
+    values = [list(dict.fromkeys(row[key] for row in table.rows)) for key in keys]
+    if sum(len(texts) > 1 for texts in values) < 2:
+        return []
+    if len({tuple(row[: len(keys)]) for row in table.rows}) < len(table.rows):
+        return []  # long values were shortened to the same text
+    columns = sorted(
+        range(len(keys), len(table.head)),
+        key=lambda column: not f"{table.head[column]} [".startswith(f"{main.label} ["),
+    )[:count]
+    for across in sorted(keys, key=lambda key: (-len(values[key]), -key)):
+        others = [key for key in keys if key != across]
+        cells: dict[tuple[int, tuple[str, ...]], dict[str, str]] = {}
+        for column in columns:
+            for row, words in zip(table.rows, marks):
+                text = mark(row[column], words, main) if column == columns[0] else row[column]
+                cells.setdefault((column, tuple(row[key] for key in others)), {})[
+                    row[across]
+                ] = text
+        names = [table.head[key] for key in others]
+        names += [f"{table.head[across]} {value}" for value in values[across]]
+        grid = [
+            [*labels, *(by_value.get(value, "") for value in values[across])]
+            for (_, labels), by_value in cells.items()
+        ]
+        head, rows = draw(Table(names, grid, len(names)), len(names))
+        if max(map(len, head)) <= WIDTH:
+            height = len(rows) // len(columns)
+            lines = []
+            for place, column in enumerate(columns):
+                lines += wrap(f"{table.head[column]}:")
+                if place == 0:
+                    lines += head
+                lines += rows[place * height : (place + 1) * height]
+            return lines
+    return []
+
+
+def mark(value: str, words: Sequence[str], figure: Figure) -> str:
+    """Return a value with its marks. Under overload, a time only shows how long the run was."""
+    words = [word for word in words if word != PASSES]
+    if OVERLOADED in words and figure.unit == "s":
+        return f"{OVERLOADED}, {FAILS}" if FAILS in words else OVERLOADED
+    return " ".join([value, *words])

@@ -1,0 +1,162 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+
+"""What a sweep prints and plots. `pytest --rewrite` updates the texts in the folder `expected`."""
+
+import numpy as np
+import pytest
+
+import iotledger as il
+from fake_results import published, write_sweep
+from iotledger._figures import figures
+from iotledger._results import answer, answer_maps, answer_panels, summary, terminal
+from iotledger.reproduce import known_answers
+
+long = pytest.mark.long
+DEVICES, DELAY = "keyVerification.devices", "network.link.delay"
+SIZE, TIMEOUT = "fabric.BatchSize.MaxMessageCount", "fabric.BatchTimeout"
+GROWING = np.linspace(1, 40, 80).tolist()
+FAST = {"require": "mean latency < 500ms"}
+
+
+def runs(*means):
+    return [[mean] * 20 for mean in means]
+
+
+BATCHES = (
+    {SIZE: ["1", "10", "50"], TIMEOUT: ["50ms", "2s"]},
+    [
+        [GROWING] * 3,
+        [GROWING] * 3,
+        runs(0.25, 0.26, 0.27),
+        runs(0.28, 0.25, 0.27),
+        runs(0.37, 0.38, 0.39),
+        runs(0.66, 0.67, 0.68),
+    ],
+    FAST,
+)
+# Each has its axes, the latencies of each run of each point, and further keys.
+SWEEPS = {
+    "best-design": BATCHES,
+    "best-for-each-size": (
+        {"design": ["a", "b"], DEVICES: ["3", "30", "300"]},
+        [runs(0.1), runs(0.4), runs(0.9), runs(0.2), runs(0.3), runs(0.8)],
+        FAST,
+    ),
+    "rising": ({DEVICES: ["10", "2", "30"]}, [runs(1), runs(0.4), runs(4)], FAST),
+    "falling": ({DEVICES: ["1", "2", "3"]}, [runs(3), runs(2), runs(2)], {}),
+    "valley": ({DEVICES: ["1", "2", "3"]}, [runs(2), runs(1), runs(3)], {}),
+    "overload": ({DEVICES: ["1", "2", "3", "4"]}, [runs(0.1), runs(0.2), [GROWING], [GROWING]], {}),
+    "constant": ({"design": ["a", "b"]}, [runs(2), runs(2.001)], {}),
+    "no-difference": ({"design": ["a", "b"]}, [runs(4, 5, 6), runs(6.5, 4.5, 5.5)], {}),
+    "wide-but-different": ({"design": ["a", "b"]}, [runs(1, 4, 7), runs(13, 47, 85)], {}),
+    "fast-but-lossy": ({"design": ["a", "b"]}, [[[0.1, "lost"] * 10], runs(0.3)], {}),
+    "fastest-fails": ({"design": ["a", "b"]}, [[[0.1, "lost"] * 10], runs(0.3)], FAST),
+    "one-run-fails": ({"design": ["a", "b"]}, [runs(0.1, 0.1), runs(0.1, 0.5001)], FAST),
+    "one-point-lost": ({DEVICES: ["1", "2"]}, [runs(2), runs("lost")], {}),
+    "all-lost": ({"design": ["a", "b"]}, [runs("lost"), runs("lost")], FAST),
+    "other-quantity-required": (
+        {DELAY: ["1ms", "2ms"]},
+        [runs(0.1), [[0.1, 0.3] * 10]],
+        {"require": "max latency < 200ms"},
+    ),
+    "many-points": (
+        {DEVICES: list(map(str, range(1, 25)))},
+        [runs(devices / 100) for devices in range(1, 25)],
+        {},
+    ),
+    "two-figures": (
+        {DEVICES: list("123456"), DELAY: ["1ms", "2ms", "3ms"]},
+        [runs(point / 100) for point in range(1, 19)],
+        {"answer": ["latency", "throughput"]},
+    ),
+}
+
+
+def answer_of(folder, axes, latencies, keys):
+    waiting = iter(run for point in latencies for run in point)
+    _, tables = write_sweep(
+        folder, axes, len(latencies[0]), lambda *_: {"publishes": published(next(waiting))}
+    )
+    return answer.of(tables, None, {"answer": ["latency"], **keys}), tables
+
+
+def first_plot(found, tables):
+    panels = answer_panels.draw(found, tables, tables.labelled(summary.summarise(tables)))
+    return panels[0].plots[""]
+
+
+@pytest.mark.parametrize("name", SWEEPS)
+def test_the_text_of_a_sweep(tmp_path, expect, name):
+    found, _ = answer_of(tmp_path, *SWEEPS[name])
+
+    expect(f"sweep-{name}", found)
+    assert len(found.sentences) <= 2 and len(str(found).splitlines()) <= 22
+
+
+def test_the_report_marks_the_best_and_the_failing_points(tmp_path):
+    found, tables = answer_of(tmp_path, *BATCHES)
+
+    (section,) = answer_maps.show(found, tables)
+    (cells,) = section.plots["heat-map-0"]["data"]
+    texts = dict(zip(zip(cells["y"], cells["x"]), cells["text"]))
+    assert found.best == [3, 4] and found.failed == [1, 2, 6]
+    assert (texts["10", "50ms"], texts["50", "2s"]) == ("260 ms ★", "670 ms ✕")
+    assert [line["marker"]["symbol"] for line in first_plot(found, tables)["data"]] == [
+        ["x", "star", "circle"],
+        ["x", "star", "x"],
+    ]
+
+
+def test_no_error_bar_is_cut_on_a_logarithmic_axis(tmp_path):
+    latencies = [runs(0.005, 0.005, 0.005), runs(0.45, 0.69, 0.93)]
+
+    plot = first_plot(*answer_of(tmp_path, {DEVICES: ["3", "2000"]}, latencies, FAST))
+
+    half_width = 4.303 * 240 / 3**0.5  # Student's t for three runs [ms]
+    assert plot["data"][0]["error_y"]["arrayminus"][1] == pytest.approx(half_width, rel=1e-3)
+    assert plot["layout"]["yaxis"]["type"] == "log"
+    assert 10 ** plot["layout"]["yaxis"]["range"][1] > 690 + half_width
+    assert figures.lows_on([1, 100], [0.1, 90]) == [0.1, 90]
+
+
+@long
+def test_further_runs_go_to_the_points_that_can_still_win(quick):
+    queue = next(known for known in known_answers.all_known() if known.name == "md1-70").scenario
+    asked = {**queue, "require": "mean latency < 10s", "budget": "5s"}
+
+    result = il.sweep(asked, {"mqtt.packetCost": ["20ms", "20.1ms", "24ms"]}, precision="5%")
+
+    messages = result.telemetry.groupby("point").size()
+    assert result.answer.best == [1, 2]
+    assert min(messages[1], messages[2]) > 3 * messages[3]
+
+
+@long
+def test_a_point_with_a_wide_interval_does_not_hide_the_best(quick):
+    control = {"type": "poisson", "opts": {"tps": 120}}
+    write = {"label": "write", "operation": "CreateAsset", "txDuration": 8, "rateControl": control}
+    asked = {
+        "require": "p95 latency < 500ms",
+        "network.fidelity": "message",
+        "fabric": {"organizations": 2, "orderers": 3, "BatchTimeout": "250ms"},
+        "hosts.peer.cores": 2,
+        "workload.rounds": [write],
+    }
+
+    result = il.sweep(asked, {SIZE: [1, 10, 50]}, repetitions=3)
+
+    lowest = result.transactions.groupby("point")["latency_s"].quantile(0.95).idxmin()
+    assert result.answer.best == [lowest] == [2] and result.answer.failed == [1]
+
+
+@long
+def test_trust_names_the_saturated_broker_first_and_no_key_generation(quick):
+    asked = il.Scenario.load("mtp-load").set("keyVerification.duration", "2s")
+    asked.set("answer", ["pubcheck latency"])
+
+    trust = il.sweep(asked, {DEVICES: [3, 2000], "keyVerification.rate": [20]}).answer.trust
+
+    assert trust.text.startswith("The broker profile mosquitto is extrapolated to 2,000")
+    assert "keygen" not in trust.text and len(terminal.trust_lines(trust)) <= 2
