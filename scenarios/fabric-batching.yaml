@@ -1,8 +1,7 @@
 # Small blocks cost CPU time, and large blocks make transactions wait. The best choice depends on the offered load.
 name: fabric-batching
 question: Which batch size and batch timeout give the lowest latency at each offered load?
-answer: [p95 latency]
-require: p95 latency < 500ms
+answer: [median latency]
 seed: 1
 
 network: { fidelity: message, link: { delay: 1ms } }
@@ -12,10 +11,10 @@ fabric: { organizations: 2, orderers: 3 }
 
 workload:
   rounds:
-    - { label: write, operation: CreateAsset, txDuration: 10s, rateControl: { type: fixed-rate, opts: { tps: 50 } } }
+    - { label: write, operation: CreateAsset, txDuration: 6s, rateControl: { type: fixed-rate, opts: { tps: 50 } } }
 
 sweep:
   fabric.BatchSize.MaxMessageCount: [1, 10, 50]
-  fabric.BatchTimeout: [100ms, 2s]
-  write.tps: [20, 60, 150]
+  fabric.BatchTimeout: [100ms, 500ms]
+  write.tps: [10, 25, 60, 150]
   repetitions: 3

@@ -21,6 +21,7 @@ from . import conditions, evaluator
 from .answer_figures import Figure, Reader
 from .answer_sentences import Places
 from .gate import Check
+from .pooled_gate import tell_overload
 
 MOST_FIGURES = 4  # of one term, such as the latencies of several rounds
 KINDS = {"1/s": THROUGHPUT, "d": BATTERY, "J": ENERGY, "W": ENERGY}  # by unit
@@ -124,6 +125,7 @@ def _focus(tables: Tables, figure: Figure, point: int, number: float) -> Focus:
         figure.quantity,
         figure.statistic,
         named[0] if named else None,
+        may_grow=figure.unit == "s" and bool(tell_overload(evaluator.of(tables), point)),
     )
 
 

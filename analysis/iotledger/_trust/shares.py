@@ -57,6 +57,7 @@ class Focus:
     # Returns the point's verdict if the figure had another number; None without a condition.
     judge: Callable[[float], bool] | None = None
     is_measured: bool = False  # whether the real value is known, so that it needs no range
+    may_grow: bool = False  # in a longer run, so that it has no range
 
 
 class Shares:

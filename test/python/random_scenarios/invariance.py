@@ -171,6 +171,22 @@ def find_wrong_decisions(steady: Steady, term: str) -> Iterator[str]:
                 yield f"precision decides {condition} with {check.judged}, not {expected.judged}"
 
 
+def find_wrong_winner(steady: Steady) -> Iterator[str]:
+    """Yield a fault if a sweep's best points lack the one with the lowest latency in its rows."""
+    scenario = il.Scenario.parse(to_yaml({**steady.settings(), "answer": "mean latency"}))
+    key = "hosts.peer.speed" if steady.is_ledger else "hosts.broker.speed"
+    result = il.sweep(scenario, {key: [1, 4, 2]}, jobs=1)
+    if steady.is_ledger:
+        rows = result.transactions.query("code == 'VALID'")
+    else:
+        rows = result.telemetry.query("outcome == 'ok'")
+    answer = result.answer
+    stable = [point for point, marks in answer.marks.items() if "overloaded" not in marks]
+    means = rows[rows["point"].isin(stable)].groupby("point")["latency_s"].mean()
+    if len(answer.sentences) > 2 or (len(means) and means.idxmin() not in answer.best):
+        yield f"the sweep over {key} has the mean latencies {means.tolist()}, but says: {answer}"
+
+
 def find_improvements(steady: Steady, fault: dict[str, str], length: int) -> Iterator[str]:
     """Yield what is better after a longer outage than after one of some seconds.
 
@@ -206,6 +222,8 @@ def find_faults(number: int) -> list[str]:
         faults += find_improvements(steady, fault, source.choice((1, 5, 20)))
     if source.random() < 0.25:
         faults += find_wrong_decisions(steady, source.choice(TERMS))
+    if number % 4 == 3:
+        faults += find_wrong_winner(steady)
     return [*faults, to_yaml(steady.settings())] if faults else []
 
 
