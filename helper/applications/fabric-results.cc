@@ -9,6 +9,7 @@
 #include "ns3/abort.h"
 #include "ns3/caliper-report.h"
 #include "ns3/connection-traces.h"
+#include "ns3/ledger-waits.h"
 #include "ns3/simulator.h"
 #include "ns3/trace-handlers.h"
 
@@ -79,6 +80,7 @@ void
 FabricResults::Start()
 {
     m_recorder.Watch(m_fabric->network);
+    WatchLedgerWaits(m_results.load.GetWaits(), m_fabric->network);
     ProfileRow costs{0, "Fabric", "", "", "", "", ""};
     if (const auto* profile = m_fabric->costs.GetProfile())
     {

@@ -6,6 +6,7 @@
 
 #include "mqtt-results.h"
 
+#include "ns3/broker-waits.h"
 #include "ns3/cause-code.h"
 #include "ns3/mqtt-topic-levels.h"
 #include "ns3/simulator.h"
@@ -43,6 +44,7 @@ MqttResults::AddBroker(const Ptr<Installation>& installation)
     source.isSampled = true;
     m_results.Watch(installation, "mqtt", source);
     m_results.AddCosts({0, "broker", "", "", "", "", ""});
+    WatchBrokerWaits(m_results.load.GetWaits(), broker, name);
     m_results.load.Watch("inbox", name, "broker", [broker] { return broker->GetInboxWait(); });
     m_results.load.Watch("outbox", name, "broker", [broker] { return broker->GetOutboxWait(); });
 }
@@ -62,6 +64,12 @@ MqttResults::AddClient(const Ptr<Installation>& installation,
     const auto& name = installation->environment.name;
     m_results.connections.Watch(client, name, "broker");
     m_results.Watch(installation, section, ProgramResults::MakeSource(*installation));
+    const auto getTotals = [client] { return client->GetWindowTotals(); };
+    m_results.load.GetWaits().Watch("window",
+                                    name,
+                                    installation->role,
+                                    "mqtt.sendMaximum",
+                                    getTotals);
     m_results.load.WatchLoad("window", name, installation->role, [client] {
         return ResourceLoad{Time(), client->GetWindowWait()};
     });

@@ -15,6 +15,7 @@
 #include "ns3/simulator.h"
 #include "ns3/string.h"
 #include "ns3/uinteger.h"
+#include "ns3/wait-recorder.h"
 #include "ns3/work-rhythm.h"
 
 #include <algorithm>
@@ -218,6 +219,7 @@ ProgramResults::Write(const std::string& folder)
     events.Write(folder);
     resources->GetTable().Write(folder + "/resources.csv");
     m_load->Write(folder + "/load.csv");
+    load.GetWaits().GetTable().Write(folder + "/waits.csv");
     MakeNodes().Write(folder + "/nodes.csv");
     MakeCharges().Write(folder + "/charges.csv");
     auto profiles = MakeCsvTable(ProfileRow::Describe());

@@ -451,6 +451,12 @@ FabricNetwork::FindLeader(const std::string& channel) const
     return "";
 }
 
+bool
+FabricNetwork::IsBft() const
+{
+    return m_settings.config.IsBft();
+}
+
 const std::vector<Ptr<FabricPeer>>&
 FabricNetwork::GetPeers() const
 {

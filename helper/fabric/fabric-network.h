@@ -226,6 +226,8 @@ class FabricNetwork
 
     const std::vector<Ptr<FabricOrderer>>& GetOrderers() const; //!< orderer1 first
     const std::vector<Ptr<FabricPeer>>& GetPeers() const;       //!< one organisation after another
+
+    bool IsBft() const; //!< @return whether its orderers use BFT
     const std::vector<Ptr<FabricClient>>& GetClients() const;   //!< client1 first
     const std::vector<Participant>& GetParticipants() const;    //!< orderers, peers, clients
     const Participant& GetParticipant(const std::string& name) const; //!< also one of AddClient

@@ -20,6 +20,7 @@
 #include "ns3/fabric-peer-costs.h"
 #include "ns3/freezer.h"
 #include "ns3/ledger-settings.h"
+#include "ns3/ledger-waits.h"
 #include "ns3/module-workers.h"
 #include "ns3/own-consensus.h"
 #include "ns3/peer-logs.h"
@@ -556,6 +557,7 @@ LedgerPart::EndConnections()
 void
 LedgerPart::WatchResources()
 {
+    WatchLedgerWaits(m_network.load.GetWaits(), m_fabric);
     std::size_t orderers = 0;
     std::size_t peers = 0;
     uint32_t clients = 0;

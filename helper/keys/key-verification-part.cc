@@ -18,6 +18,7 @@
 #include "ns3/sscp-course.h"
 #include "ns3/timeout-waits.h"
 #include "ns3/uinteger.h"
+#include "ns3/wait-recorder.h"
 
 #include <numeric>
 
@@ -156,6 +157,7 @@ void
 KeyVerificationPart::BeginRounds()
 {
     m_members.Open();
+    m_network.load.GetWaits().EndPeriod();
     if (m_network.scenario.Get<KeySettings>().load)
     {
         m_network.BeginLoad("keyVerification");
@@ -382,6 +384,14 @@ KeyVerificationPart::MakeLoadCourse(std::unique_ptr<ExperimentCourse> protocol)
         m_network.load.Watch("verification", name, "device", [sender] {
             return sender->GetQueueWait();
         });
+        for (const bool ofTimeouts : {false, true})
+        {
+            const char* key =
+                ofTimeouts ? "keyVerification.verificationTimeout" : "keyVerification.verification";
+            m_network.load.GetWaits().Watch("verification", name, "device", key, [=] {
+                return sender->GetQueueTotals(ofTimeouts);
+            });
+        }
         const auto enterDropped = [this, client = PeekPointer(device->GetClient())](
                                       uint32_t /* sender */,
                                       uint32_t /* operation */,

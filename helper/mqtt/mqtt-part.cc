@@ -9,6 +9,7 @@
 #include "ns3/bridged-topic.h"
 #include "ns3/broker-events.h"
 #include "ns3/broker-settings.h"
+#include "ns3/broker-waits.h"
 #include "ns3/carrier-nat.h"
 #include "ns3/handshake-recorder.h"
 #include "ns3/message-tracker.h"
@@ -52,8 +53,12 @@ void
 WatchWindow(LoadRecorder& load,
             Ptr<const MqttClient> client,
             const std::string& node,
-            const std::string& role)
+            const std::string& role,
+            const char* key)
 {
+    load.GetWaits().Watch("window", node, role, key, [client] {
+        return client->GetWindowTotals();
+    });
     load.WatchLoad("window", node, role, [client] {
         return ResourceLoad{Time(), client->GetWindowWait()};
     });
@@ -160,11 +165,15 @@ MqttPart::Install(int64_t stream)
     }
     const auto& outline = m_network.scenario.Get<ScenarioOutline>().mqtt;
     const bool hasWindows = !outline || outline->mayAcknowledge;
-    m_mqtt->SetClientWatcher([this, hasWindows](auto& client, const auto& environment) {
+    // No key sets the broker's Receive Maximum, but MQTT 3.1.1 has none.
+    const bool isBrokers = outline && outline->protocolVersion == 5 &&
+                           outline->sendMaximum >= outline->receiveMaximum;
+    const char* key = isBrokers ? "mqtt.protocolVersion" : "mqtt.sendMaximum";
+    m_mqtt->SetClientWatcher([this, hasWindows, key](auto& client, const auto& environment) {
         if (const auto* group =
                 hasWindows ? m_network.description->Find(environment.name) : nullptr)
         {
-            WatchWindow(m_network.load, &client, environment.name, group->set->role);
+            WatchWindow(m_network.load, &client, environment.name, group->set->role, key);
         }
         LogIn(client, m_settings->accounts.GetCredentials(environment.name));
         if (m_tracker)
@@ -345,7 +354,7 @@ MqttPart::Watch(std::size_t number)
         const auto& first = m_mqtt->GetBrokerEnvironment().name;
         m_network.connections.Watch(broker.toFirst, environment.name, first);
         m_events.back()->Watch(broker.toFirst, first);
-        WatchWindow(m_network.load, broker.toFirst->GetClient(), environment.name, "broker");
+        WatchWindow(m_network.load, broker.toFirst->GetClient(), environment.name, "broker", "");
     }
     auto source = ResourceRecorder::Source::Of(environment.node,
                                                environment.name,
@@ -356,6 +365,7 @@ MqttPart::Watch(std::size_t number)
     };
     source.isSampled = true;
     m_network.resources->Watch(source);
+    WatchBrokerWaits(m_network.load.GetWaits(), broker.program, environment.name);
     m_network.load.Watch("inbox", environment.name, "broker", [program = broker.program] {
         return program->GetInboxWait();
     });

@@ -72,6 +72,31 @@ AccessLinks::Describe(const std::vector<std::size_t>& entries,
     return description;
 }
 
+std::string
+AccessLinks::GetRateKey(const std::string& node, bool hasTrunk, bool isDown) const
+{
+    std::string key = hasTrunk ? "network.trunk.rate" : "network.link.rate";
+    const auto apply = [&](const Settings& settings, const std::string& place) {
+        if (isDown && settings.downRate)
+        {
+            key = place + ".downRate";
+        }
+        else if (settings.rate)
+        {
+            key = place + ".rate";
+        }
+    };
+    if (!hasTrunk)
+    {
+        apply(m_general, "network.link");
+    }
+    for (const auto number : FindEntries(node))
+    {
+        apply(m_entries[number], "network.links[" + std::to_string(number) + "]");
+    }
+    return key;
+}
+
 void
 AccessLinks::Adjust(uint32_t node,
                     const std::string& name,

@@ -82,6 +82,9 @@ class AccessLinks
                              bool hasTrunk,
                              FlowNetwork::LinkSpec link) const;
 
+    /// @return the key that sets the rate of a node's link. @param isDown towards the node
+    std::string GetRateKey(const std::string& node, bool hasTrunk, bool isDown) const;
+
     /// Changes the link of a node. @param node its id @param hasTrunk `network.link` is not for it
     void Adjust(uint32_t node, const std::string& name, bool hasTrunk, FlowNetwork::LinkSpec& link);
 

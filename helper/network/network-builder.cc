@@ -26,6 +26,7 @@
 #include "ns3/string.h"
 #include "ns3/trace-handlers.h"
 
+#include <algorithm>
 #include <cmath>
 #include <limits>
 
@@ -84,7 +85,7 @@ class Outage : public ErrorModel
 };
 
 /// ns-3's device, which parses its broadcast address from a text for every packet; this one does
-/// not.
+/// not. It also totals the waits of its packets.
 class LinkDevice : public PointToPointNetDevice
 {
   public:
@@ -93,6 +94,39 @@ class LinkDevice : public PointToPointNetDevice
         static const Address broadcast = Mac48Address::GetBroadcast();
         return broadcast;
     }
+
+    void SetRate(const DataRate& rate)
+    {
+        SetDataRate(rate);
+        m_byteTime = 8 * Seconds(1).GetDouble() / static_cast<double>(rate.GetBitRate());
+    }
+
+    bool Send(Ptr<Packet> packet, const Address& to, uint16_t protocol) override
+    {
+        const double now = Simulator::Now().GetDouble();
+        const double queued = m_byteTime * GetQueue()->GetNBytes();
+        if (!PointToPointNetDevice::Send(packet, to, protocol))
+        {
+            ++m_totals.drops;
+            return false;
+        }
+        // Lindley's recursion, which the queue corrects after a change of the rate.
+        const double wait = std::clamp(m_free - now, queued, queued + m_byteTime * GetMtu());
+        const double duration = m_byteTime * packet->GetSize();
+        m_free = now + wait + duration;
+        m_totals += {1, wait, duration};
+        return true;
+    }
+
+    const QueueTotals& GetTotals() const
+    {
+        return m_totals;
+    }
+
+  private:
+    double m_byteTime{0}; //!< [steps of Time]
+    double m_free{0};     //!< [steps of Time] when the last packet so far has left
+    QueueTotals m_totals;
 };
 
 /// @return what installs an end node's Internet stack.
@@ -110,7 +144,7 @@ MakeDevice(const DataRate& rate, uint16_t mtu, uint32_t queue)
 {
     auto device = CreateObject<LinkDevice>();
     device->SetAddress(Mac48Address::Allocate());
-    device->SetDataRate(rate);
+    device->SetRate(rate);
     device->SetMtu(mtu);
     auto packets = CreateObject<DropTailQueue<Packet>>();
     packets->SetMaxSize(QueueSize(QueueSizeUnit::PACKETS, queue));
@@ -270,6 +304,12 @@ PacketNetworkBuilder::GetLoad(std::size_t direction)
             NanoSeconds(std::llround(byteTime * queue->GetNBytes()))};
 }
 
+QueueTotals
+PacketNetworkBuilder::GetTotals(std::size_t direction) const
+{
+    return static_cast<const LinkDevice*>(m_ports.at(direction).device)->GetTotals();
+}
+
 void
 PacketNetworkBuilder::Degrade(std::size_t link,
                               const DegradationTimeline& timeline,
@@ -306,7 +346,7 @@ PacketNetworkBuilder::Pace(Port& port, uint32_t size)
     {
         rate = DataRate(static_cast<uint64_t>(std::ceil(8.0 * size / (end - now).GetSeconds())));
     }
-    port.device->SetDataRate(rate);
+    static_cast<LinkDevice*>(port.device)->SetRate(rate);
     port.free = now + rate.CalculateBytesTxTime(size);
     port.busy += port.free - now;
 }
@@ -405,6 +445,12 @@ ResourceLoad
 FlowNetworkBuilder::GetLoad(std::size_t direction)
 {
     return m_flows->GetLoad(direction);
+}
+
+QueueTotals
+FlowNetworkBuilder::GetTotals(std::size_t direction) const
+{
+    return m_flows->GetTotals(direction);
 }
 
 void

@@ -62,6 +62,12 @@ class NetworkBuilder
         return {};
     }
 
+    /// @return of the packets or trains of a direction; see GetLoad.
+    virtual QueueTotals GetTotals(std::size_t /* direction */) const
+    {
+        return {};
+    }
+
     /// Replaces the degradation of the n-th link, from 0. @param random draws the packets' losses
     virtual void Degrade(std::size_t /* link */,
                          const DegradationTimeline& /* timeline */,
@@ -93,6 +99,7 @@ class PacketNetworkBuilder : public NetworkBuilder
     int64_t AssignStreams(int64_t stream) override;
 
     ResourceLoad GetLoad(std::size_t direction) override;
+    QueueTotals GetTotals(std::size_t direction) const override;
     void Degrade(std::size_t link,
                  const DegradationTimeline& timeline,
                  Ptr<UniformRandomVariable> random) override;
@@ -159,6 +166,7 @@ class FlowNetworkBuilder : public NetworkBuilder
     int64_t AssignStreams(int64_t stream) override;
 
     ResourceLoad GetLoad(std::size_t direction) override;
+    QueueTotals GetTotals(std::size_t direction) const override;
     void Degrade(std::size_t link,
                  const DegradationTimeline& timeline,
                  Ptr<UniformRandomVariable> random) override;

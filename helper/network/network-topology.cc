@@ -166,6 +166,12 @@ NetworkTopology::GetLoad(std::size_t link, bool isBack)
     return m_builder->GetLoad(2 * link + (isBack ? 1 : 0));
 }
 
+QueueTotals
+NetworkTopology::GetTotals(std::size_t link, bool isBack) const
+{
+    return m_builder->GetTotals(2 * link + (isBack ? 1 : 0));
+}
+
 void
 NetworkTopology::Degrade(std::size_t link,
                          const DegradationTimeline& timeline,

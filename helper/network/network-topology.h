@@ -91,6 +91,7 @@ class NetworkTopology : public Object
 
     /// @param link its place in GetLinks @param isBack from the switch `to`, not towards it
     ResourceLoad GetLoad(std::size_t link, bool isBack);
+    QueueTotals GetTotals(std::size_t link, bool isBack) const; //!< see GetLoad
 
     /// Replaces the degradations of a link from now on. Packets keep their order.
     /// @param link its place in GetLinks @param random draws the losses at packet level

@@ -10,6 +10,7 @@
 #include "ns3/node-list.h"
 #include "ns3/run-rows.h"
 #include "ns3/simulator.h"
+#include "ns3/wait-recorder.h"
 
 #include <algorithm>
 #include <cmath>
@@ -23,7 +24,8 @@ namespace iotledger
 
 LoadRecorder::LoadRecorder(uint64_t run)
     : m_run(run),
-      m_table(MakeCsvTable(LoadRow::Describe()))
+      m_table(MakeCsvTable(LoadRow::Describe())),
+      m_waits(std::make_shared<WaitRecorder>(run))
 {
 }
 
@@ -84,6 +86,7 @@ void
 LoadRecorder::BeginPeriod()
 {
     SampleAll();
+    m_waits->EndPeriod();
     m_period = Simulator::Now();
     for (auto& [key, group] : m_groups)
     {
@@ -112,7 +115,14 @@ const CsvTable&
 LoadRecorder::Finish()
 {
     SampleAll();
+    m_waits->EndPeriod();
     return m_table;
+}
+
+WaitRecorder&
+LoadRecorder::GetWaits()
+{
+    return *m_waits;
 }
 
 void
@@ -147,10 +157,18 @@ LoadRecorder::WatchMachines()
         const auto disk = m_sources[source]->disk->GetDisk();
         return ResourceLoad{disk->GetBusyTime(), disk->GetWait()};
     };
-    std::set<std::pair<std::string, std::string>> shared; // kinds and names of machines
+    std::set<std::pair<std::string, std::string>> shared;        // kinds and names of machines
+    std::map<std::string, std::vector<Ptr<Executor>>> processes; // by machine
     for (std::size_t number = 0; number < m_sources.size(); ++number)
     {
         const auto& source = *m_sources[number];
+        for (const auto& process : source.processes)
+        {
+            if (process != source.host)
+            {
+                processes[source.hostName].push_back(process);
+            }
+        }
         if (!source.node)
         {
             continue;
@@ -175,6 +193,23 @@ LoadRecorder::WatchMachines()
                 [this](std::size_t own) { return ReadThreads(own); });
         }
     }
+    const auto shareable = std::make_shared<decltype(processes)>(std::move(processes));
+    WatchWaits("cpu", WaitRecorder::SPEED, [this, shareable](std::size_t number) {
+        const auto& source = *m_sources[number];
+        QueueTotals totals = source.host->GetTotals();
+        totals.waited += source.host->GetStrandWaits();
+        if (const auto machine = shareable->find(source.hostName); machine != shareable->end())
+        {
+            for (const auto& process : machine->second)
+            {
+                totals.waited += process->GetStrandWaits();
+            }
+        }
+        return totals;
+    });
+    WatchWaits("disk", WaitRecorder::DISK, [this](std::size_t source) {
+        return m_sources[source]->disk->GetDisk()->GetTotals();
+    });
 }
 
 void
@@ -214,6 +249,32 @@ LoadRecorder::WatchLinks(NetworkTopology& topology)
         {
             Add("sending", source->role, source->name, 2 * number, read);
             Add("receiving", source->role, source->name, 2 * number + 1, read);
+        }
+    }
+    const auto readTotals = [&topology](std::size_t way) {
+        return topology.GetTotals(way / 2, way % 2 == 1);
+    };
+    WatchWaits("trunk", "network.trunk.rate", readTotals);
+    WatchWaits("sending", WaitRecorder::UP_RATE, readTotals);
+    WatchWaits("receiving", WaitRecorder::DOWN_RATE, readTotals);
+}
+
+void
+LoadRecorder::WatchWaits(const std::string& kind,
+                         const std::string& key,
+                         const std::function<QueueTotals(std::size_t)>& read)
+{
+    for (const auto& [names, group] : m_groups)
+    {
+        if (names.first == kind)
+        {
+            std::vector<WaitRecorder::Member> members;
+            members.reserve(group.gauges.size());
+            for (const auto& gauge : group.gauges)
+            {
+                members.push_back({gauge.name, gauge.number});
+            }
+            m_waits->WatchGroup(kind, names.second, key, std::move(members), read);
         }
     }
 }

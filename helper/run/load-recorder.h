@@ -15,6 +15,7 @@
 #include <deque>
 #include <functional>
 #include <map>
+#include <memory>
 #include <set>
 #include <string>
 #include <vector>
@@ -23,6 +24,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+class WaitRecorder;
 
 /**
  * @ingroup iot-ledger
@@ -75,6 +78,8 @@ class LoadRecorder
 
     const CsvTable& Finish(); //!< adds the last rows: the run ends now
 
+    WaitRecorder& GetWaits(); //!< which has the same machines, links and periods
+
   private:
     /// What a group has of each member.
     struct Gauge
@@ -99,6 +104,10 @@ class LoadRecorder
              const std::function<ResourceLoad(std::size_t)>& read);
     void WatchMachines();
     void WatchLinks(NetworkTopology& topology);
+    /// Has the WaitRecorder watch all groups of a kind.
+    void WatchWaits(const std::string& kind,
+                    const std::string& key,
+                    const std::function<QueueTotals(std::size_t)>& read);
     ResourceLoad ReadThreads(std::size_t source);
     void Sample();
     void SampleAll(); //!< whether or not a group is due
@@ -110,6 +119,7 @@ class LoadRecorder
     Time m_period;               //!< when it began
     std::set<Time> m_boundaries; //!< the times for which SampleAll is scheduled
     CsvTable m_table;
+    std::shared_ptr<WaitRecorder> m_waits;
     std::map<std::pair<std::string, std::string>, Group> m_groups; //!< by kind and role
     std::vector<const ResourceRecorder::Source*> m_sources;
     std::deque<std::string> m_names;                      //!< that no source has

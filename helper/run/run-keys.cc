@@ -108,6 +108,7 @@ DescribeResults()
                       CheckRow::Describe(),
                       ResourceRow::Describe(),
                       LoadRow::Describe(),
+                      WaitRow::Describe(),
                       BatteryRow::Describe(),
                       ParameterRow::Describe(),
                       ProfileRow::Describe(),
@@ -308,6 +309,48 @@ LoadRow::Describe()
         Column("top_busy_s", &Row::topBusy, "s",
             "How long top_node was busy from since_s to time_s. Divided by the length of that "
             "time, it is the utilization of the role's busiest node."),
+    });
+    // clang-format on
+    return table;
+}
+
+const ResultTable&
+WaitRow::Describe()
+{
+    using Row = WaitRow;
+    // clang-format off
+    static const auto table = DescribeTable("waits", ResultTable::Join::BY_TIME,
+        "One row per period, kind of queue, node role and key, with totals over the role's nodes. "
+        "Work counts as soon as its wait is known. A queue with several causes of waiting has a "
+        "row for the key of each, with all arrivals and a part of the time. Queues in which no "
+        "time was spent have no row. With --cores, each partition has its own rows.", {
+        Column("run", &Row::run, "", "Number of the run."),
+        Column("begin_s", &Row::begin, "s",
+            "Start of the period: one of load.csv, or the rounds of key verification."),
+        Column("time_s", &Row::time, "s", "End of the period."),
+        Column("kind", &Row::kind, "",
+            "Kind of queue. The kinds disk, sending, receiving, trunk, channel, inbox, outbox, "
+            "throttle, window, private-data and verification are those of load.csv. The others "
+            "are cpu (tasks that wait for a core or their thread), fan-out (a broker's deliveries "
+            "behind other deliveries), thread (transactions that wait for a Raft orderer's "
+            "thread), replication and consensus (for Raft's or BFT's agreement on earlier "
+            "blocks), batch (for their block to be cut) and pipeline (for a peer to validate and "
+            "commit blocks, one at a time)."),
+        Column("role", &Row::role, "", "Role of the nodes, or the name of a Wi-Fi cell."),
+        Column("nodes", &Row::nodes, "", "Number of nodes at which work spent time."),
+        Column("node", &Row::node, "",
+            "The node or shared machine at which work spent the most time."),
+        Column("arrivals", &Row::arrivals, "",
+            "Number of tasks, packets, messages or transactions, including those that did not "
+            "wait. At message level, packets that are sent together count as one."),
+        Column("waited_s", &Row::waited, "s", "Sum of their waiting times."),
+        Column("served_s", &Row::served, "s",
+            "Sum of their service times; 0 for a queue that only holds work back."),
+        Column("drops", &Row::drops, "",
+            "Number of packets for which a switch port or a Wi-Fi device had no room, counted like "
+            "arrivals. Dropped messages and operations are in balance.csv and events.csv."),
+        Column("key", &Row::key, "",
+            "The scenario key that relieves the queue at that node. Empty if there is none."),
     });
     // clang-format on
     return table;

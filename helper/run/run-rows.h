@@ -86,6 +86,25 @@ struct LoadRow
     TimeCell topBusy;
 };
 
+/// A row of waits.csv. @ingroup iot-ledger
+struct WaitRow
+{
+    static const ResultTable& Describe(); //!< in run-keys.cc
+
+    uint64_t run{0};
+    TimeCell begin;
+    TimeCell time;
+    std::string_view kind;
+    std::string_view role;
+    uint64_t nodes{0};
+    std::string_view node;
+    uint64_t arrivals{0};
+    std::optional<double> waited; //!< [s]
+    std::optional<double> served; //!< [s]
+    uint64_t drops{0};
+    std::string key;
+};
+
 } // namespace iotledger
 } // namespace ns3
 

@@ -13,6 +13,7 @@
 #include "ns3/direct-simulator.h"
 #include "ns3/flow-transport.h"
 #include "ns3/global-value.h"
+#include "ns3/host-placement.h"
 #include "ns3/link-nats.h"
 #include "ns3/map-scheduler.h"
 #include "ns3/names.h"
@@ -23,6 +24,7 @@
 #include "ns3/simulated-clock.h"
 #include "ns3/simulator.h"
 #include "ns3/timeout-waits.h"
+#include "ns3/wait-recorder.h"
 
 #include <algorithm>
 
@@ -139,6 +141,19 @@ Simulation::Start(const std::string& folder)
         m_network.batteries =
             std::make_shared<BatteryRecorder>(m_network.scenario, *m_network.resources);
     }
+    m_network.load.GetWaits().SetKeyResolver([this](std::string key, const std::string& node) {
+        const auto* group = m_network.description->Find(node); // null: it is a shared machine
+        if (group && (key == WaitRecorder::UP_RATE || key == WaitRecorder::DOWN_RATE))
+        {
+            const bool isDown = key == WaitRecorder::DOWN_RATE;
+            return m_network.links->GetRateKey(node, group->set->hasTrunk, isDown);
+        }
+        if (key == WaitRecorder::SPEED || key == WaitRecorder::DISK)
+        {
+            key.replace(key.find('*'), 1, group && group->host ? group->host->name : node);
+        }
+        return key;
+    });
     m_network.load.Start(*m_network.resources,
                          *m_network.topology,
                          m_network.scenario.GetTime("results.interval"));
@@ -342,6 +357,7 @@ Simulation::Finish()
     m_network.events.Write(m_folder);
     m_network.resources->GetTable().Write(m_folder + "/resources.csv");
     load.Write(m_folder + "/load.csv");
+    m_network.load.GetWaits().GetTable().Write(m_folder + "/waits.csv");
     MakeChargeTable(m_network.hosts, *m_network.description, m_network.run)
         .Write(m_folder + "/charges.csv");
     if (m_network.batteries)

@@ -8,6 +8,7 @@
 #include "ns3/scenario-point.h"
 #include "ns3/simulation.h"
 #include "ns3/simulator.h"
+#include "ns3/wait-recorder.h"
 #include "ns3/wifi-rows.h"
 #include "ns3/wifi-section.h"
 
@@ -83,6 +84,13 @@ class WifiPart : public SimulationPart
             m_network.load.WatchLoad("channel", cell.spec.name, cell.spec.name, [&cell] {
                 return cell.radios.GetLoad();
             });
+            const auto& name = cell.spec.name;
+            const auto getTotals = [&cell] { return cell.radios.GetTotals(); };
+            m_network.load.GetWaits().Watch("channel",
+                                            name,
+                                            name,
+                                            "wifi." + name + ".rate",
+                                            getTotals);
         }
     }
 

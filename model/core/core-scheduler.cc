@@ -64,6 +64,7 @@ CoreScheduler::Add(const Ptr<RunQueue>& queue,
         Simulator::ScheduleDestroy(&CoreScheduler::DropCallbacks, Ptr<CoreScheduler>(this));
     }
     RunQueue::Work work{duration, std::move(done), m_submitted++};
+    work.queued = DirectSimulator::GetSteps();
     if (queue->IsIdle())
     {
         work.left += queue->GetWakeUpCost(GetNow(), m_busy < m_settings.cores);
@@ -158,6 +159,7 @@ CoreScheduler::Run(RunQueue& queue)
     if (work.kind == RunQueue::Work::Kind::NEW_TASK)
     {
         work.kind = RunQueue::Work::Kind::TASK;
+        ++m_totals.arrivals;
         queue.starts = isReturn ? 0 : queue.starts + 1;
         if (queue.Collect(work))
         {
@@ -167,6 +169,11 @@ CoreScheduler::Run(RunQueue& queue)
     work.life = queue.life;
     const Time run = m_settings.fair ? std::min(work.left, m_settings.slice) : work.left;
     work.left -= run;
+    if (work.kind == RunQueue::Work::Kind::TASK)
+    {
+        m_totals.waited += static_cast<double>(DirectSimulator::GetSteps() - work.queued);
+        m_totals.served += static_cast<double>(run.GetTimeStep());
+    }
     if (!work.begun)
     {
         work.begun = GetNow();
@@ -285,6 +292,12 @@ CoreScheduler::GetWaitingWork() const
         }
     }
     return work;
+}
+
+const QueueTotals&
+CoreScheduler::GetTotals() const
+{
+    return m_totals;
 }
 
 } // namespace iotledger

@@ -68,6 +68,8 @@ class CoreScheduler : public SimpleRefCount<CoreScheduler>
     Time GetBusyTime() const;
     Time GetWaitingWork() const; //!< [core-time] of the tasks that have no core
 
+    const QueueTotals& GetTotals() const; //!< of the tasks, and their waits for a core
+
   private:
     void Add(const Ptr<RunQueue>& queue,
              std::deque<RunQueue::Work>& line,
@@ -91,6 +93,7 @@ class CoreScheduler : public SimpleRefCount<CoreScheduler>
     uint32_t m_busy{0};      //!< cores that run a task
     uint64_t m_submitted{0}; //!< tasks so far, which numbers the next one
     Time m_leastVirtualTime; //!< of the active processes; it never falls
+    QueueTotals m_totals;
     std::function<void()> m_changed;
     bool m_isBound{false}; //!< whether Simulator::Destroy will call DropCallbacks
 };

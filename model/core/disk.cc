@@ -120,6 +120,8 @@ Disk::Read(uint64_t bytes, Task done)
 void
 Disk::Serve(Time duration, Task done)
 {
+    m_totals.Add(GetWait().GetTimeStep());
+    m_totals.served += static_cast<double>(duration.GetTimeStep());
     m_freeAt = std::max(m_freeAt, Simulator::Now()) + duration;
     m_reserved += duration;
     if (auto* causes = CauseObserver::Get())
@@ -157,6 +159,12 @@ Time
 Disk::GetWait() const
 {
     return std::max(m_freeAt - Simulator::Now(), Time(0));
+}
+
+const QueueTotals&
+Disk::GetTotals() const
+{
+    return m_totals;
 }
 
 } // namespace iotledger

@@ -66,6 +66,8 @@ class Disk : public Object
     Time GetBusyTime() const;
     Time GetWait() const; //!< @return for how long the requests so far still take
 
+    const QueueTotals& GetTotals() const; //!< @return of the requests
+
   private:
     void Serve(Time duration, Task done);
 
@@ -77,6 +79,7 @@ class Disk : public Object
     DataRate m_writeBandwidth;
     DataRate m_readBandwidth;
     Time m_freeAt;
+    QueueTotals m_totals;
     Time m_reserved;        //!< time of all requests so far, waiting ones included
     uint64_t m_written{0};  //!< [B]
     uint64_t m_read{0};     //!< [B]

@@ -51,10 +51,17 @@ class Executor : public Object
         return m_strandLoads;
     }
 
+    /// @return [steps of Time] the sum of the times that tasks have waited in its strands.
+    double GetStrandWaits() const
+    {
+        return m_strandWaits;
+    }
+
   private:
     friend class Strand;
 
     std::vector<ResourceLoad> m_strandLoads;
+    double m_strandWaits{0}; //!< [steps of Time]
 };
 
 } // namespace iotledger

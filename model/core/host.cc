@@ -196,6 +196,7 @@ inline int64_t
 Host::Reserve(int64_t duration)
 {
     const int64_t now = DirectSimulator::GetSteps();
+    ++m_tasks;
     if (m_unfinished++ == 0) // all cores are free
     {
         m_freeAt.resize(1);
@@ -211,6 +212,7 @@ Host::Reserve(int64_t duration)
         std::pop_heap(m_freeAt.begin(), m_freeAt.end(), std::greater<>());
     }
     const int64_t end = m_freeAt.back() = std::max(now, m_freeAt.back()) + duration;
+    m_waited += static_cast<double>(end - duration - now);
     if (m_freeAt.size() > 1)
     {
         std::push_heap(m_freeAt.begin(), m_freeAt.end(), std::greater<>());
@@ -281,6 +283,13 @@ Host::GetWait() const
         return m_scheduler->GetWaitingWork() / static_cast<int64_t>(m_cores);
     }
     return m_unfinished > m_cores ? TimeStep(m_freeAt.front()) - GetNow() : Time();
+}
+
+QueueTotals
+Host::GetTotals() const
+{
+    return m_scheduler ? m_scheduler->GetTotals()
+                       : QueueTotals{m_tasks, m_waited, static_cast<double>(m_submitted)};
 }
 
 } // namespace iotledger

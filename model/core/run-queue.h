@@ -45,6 +45,7 @@ class RunQueue : public SimpleRefCount<RunQueue>
         } kind{Kind::NEW_TASK};
         std::optional<Time> begun{}; //!< when it got its thread, if it has one
         uint64_t life{0};            //!< RunQueue::life when it ran; after a kill it is outdated
+        int64_t queued{0};           //!< [steps of Time] when a task last began to wait
     };
 
     uint32_t threads{0};       //!< tasks that run at once; 0: as many as there are cores
@@ -88,6 +89,7 @@ class RunQueue : public SimpleRefCount<RunQueue>
     /// has had it for preemptAfter.
     void Resume(Work work, Time now)
     {
+        work.queued = now.GetTimeStep();
         if (preemptAfter.IsStrictlyPositive() && now - *work.begun >= preemptAfter)
         {
             work.begun.reset();

@@ -94,7 +94,7 @@ Strand::Submit(Time duration, Executor::Task done)
     }
     else
     {
-        m_queue.push_back({duration, std::move(done)});
+        m_queue.push_back({duration, std::move(done), DirectSimulator::GetSteps()});
         GetLoad().wait += duration;
     }
 }
@@ -130,6 +130,8 @@ Strand::Finish()
     {
         const Time duration = m_queue.front().duration;
         m_done.swap(m_queue.front().done);
+        m_executor->m_strandWaits +=
+            static_cast<double>(DirectSimulator::GetSteps() - m_queue.front().queued);
         m_queue.pop_front();
         GetLoad().wait -= duration;
         Start(duration);

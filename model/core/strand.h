@@ -61,6 +61,7 @@ class Strand : public Object
     {
         Time duration;
         Executor::Task done;
+        int64_t queued; //!< [steps of Time]
     };
 
     enum class State : uint8_t

@@ -14,6 +14,8 @@
 #include "ns3/simulator.h"
 #include "ns3/uinteger.h"
 
+#include <algorithm>
+
 namespace ns3
 {
 namespace iotledger
@@ -118,6 +120,7 @@ MtpSender::Begin(Outgoing outgoing)
     const KeyOwner recipient = outgoing.recipient.owner;
     m_verification->Cancel();
     m_isVerifying = true;
+    m_waits.Edit().began = Simulator::Now();
     m_number = outgoing.offered > 0 ? outgoing.offered : ++m_numbered;
     const uint32_t number = m_number;
     IOT_LOG_INFO(MtpSender,
@@ -191,6 +194,12 @@ MtpSender::GetQueueWait() const
     return m_waiting.empty() ? Time() : Simulator::Now() - m_waiting.front().due;
 }
 
+const QueueTotals&
+MtpSender::GetQueueTotals(bool ofTimeouts) const
+{
+    return ofTimeouts ? m_waits->behindTimeouts : m_waits->behindAnswers;
+}
+
 void
 MtpSender::ClearQueue()
 {
@@ -257,6 +266,11 @@ MtpSender::SendNext()
     }
     auto next = std::move(m_waiting.front());
     m_waiting.pop_front();
+    auto& waits = m_waits.Edit();
+    const double wait = (Simulator::Now() - next.due).GetDouble();
+    const double share = waits.timingOut.GetDouble() / std::max(waits.verifying.GetDouble(), 1.0);
+    waits.behindAnswers += {1, wait * (1 - share)};
+    waits.behindTimeouts += {1, wait * share};
     if (auto* causes = CauseObserver::Get(); causes && next.offered > 0)
     {
         causes->Resume({this, next.offered},
@@ -279,6 +293,10 @@ void
 MtpSender::EndVerification(const Outgoing& outgoing, VerificationResult result)
 {
     m_isVerifying = false;
+    auto& waits = m_waits.Edit();
+    const Time took = Simulator::Now() - waits.began;
+    waits.verifying += took;
+    waits.timingOut += result.outcome == VerificationOutcome::TIMEOUT ? took : Time();
     result.isAlone = !outgoing.payload;
     IOT_LOG_INFO(MtpSender,
                  "device" << m_settings.number

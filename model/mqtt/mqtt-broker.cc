@@ -549,6 +549,19 @@ MqttBroker::GetRateLimitWait() const
     return longest;
 }
 
+MqttBrokerTotals
+MqttBroker::GetTotals() const
+{
+    return m_dispatcher.GetTotals();
+}
+
+QueueTotals
+MqttBroker::GetRateLimitTotals(MqttRestriction delay) const
+{
+    const auto totals = m_rateLimitTotals.find(delay);
+    return totals == m_rateLimitTotals.end() ? QueueTotals() : totals->second;
+}
+
 Time
 MqttBroker::GetRateLimitBusyTime() const
 {
@@ -706,6 +719,7 @@ MqttBroker::Accept(Ptr<MessageChannel> channel)
     MqttConnection& connection = m_connections.Add();
     const MqttSlotId id = connection.id;
     connection.loop = m_accepted++ % m_dispatcher.GetLoops();
+    connection.accepted = DirectSimulator::GetSteps();
     if (m_rateLimits)
     {
         const auto throttle = CreateObject<MqttThrottle>(
@@ -713,7 +727,8 @@ MqttBroker::Accept(Ptr<MessageChannel> channel)
             *m_rateLimits,
             [this, &connection](MqttRestriction how) {
                 m_restrictedTrace(connection.clientId, how, "");
-            });
+            },
+            m_rateLimitTotals);
         connection.throttle = PeekPointer(throttle);
         channel = throttle;
     }

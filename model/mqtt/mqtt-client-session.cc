@@ -218,6 +218,10 @@ MqttClientSession::Next()
     if (outgoing)
     {
         outgoing->copy = copy;
+        if (&line != &m_others)
+        {
+            outgoing->since = waiting.since;
+        }
         if (auto* causes = CauseObserver::Get(); causes && publish)
         {
             causes->Resume({&waiting}, CauseObserver::Kind::QUEUE, "wait for the in-flight window");

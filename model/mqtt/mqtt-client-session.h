@@ -60,6 +60,7 @@ class MqttClientSession
         Done sent{};       //!< what to call when it has been sent, or refused; may be null
         MqttReasonCode refusal{MqttReasonCode::SUCCESS}; //!< why it must not be sent
         Ptr<MqttCopy> copy{};                            //!< of a PUBLISH: an observer's
+        std::optional<Time> since{}; //!< when it was published, if it needed room in the window
     };
 
     /// A received message of QoS 2 whose PUBREL has not come.

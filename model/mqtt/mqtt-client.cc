@@ -539,6 +539,12 @@ MqttClient::GetWindowWait() const
     return std::min(m_session.GetWindowWait(now), now - m_connectedAt);
 }
 
+const QueueTotals&
+MqttClient::GetWindowTotals() const
+{
+    return *m_windowTotals;
+}
+
 std::size_t
 MqttClient::GetInFlight() const
 {
@@ -932,6 +938,11 @@ MqttClient::SendWaiting()
 {
     while (auto packet = m_session.Next())
     {
+        if (packet->since)
+        {
+            const Time wait = GetNow() - std::max(*packet->since, m_connectedAt);
+            m_windowTotals.Edit().Add(wait.GetTimeStep());
+        }
         if (!IsFailure(packet->refusal))
         {
             MqttCopy::Report(packet->copy, MqttCopy::Step::SENT);

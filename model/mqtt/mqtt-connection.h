@@ -79,6 +79,7 @@ struct MqttConnection
     /// Messages of QoS 2 that came on this connection and wait for their PUBREL.
     uint16_t unreleased{0};
     MqttThrottle* throttle{nullptr}; //!< the channel, if the server has rate limits
+    int64_t accepted{0};             //!< [steps of Time] when the server accepted it
 
     bool IsV5() const
     {

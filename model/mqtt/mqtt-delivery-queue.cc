@@ -64,7 +64,8 @@ MqttDeliveryQueue::FanOut::FanOut(MqttMessagePtr what,
     : message(std::move(what)),
       publish(message->publish),
       recipients(std::move(whom)),
-      done(std::move(afterwards))
+      done(std::move(afterwards)),
+      queued(DirectSimulator::GetSteps())
 {
 }
 
@@ -166,6 +167,7 @@ MqttDeliveryQueue::Advance()
             if (Prepare(*fanOut, fanOut->recipients[fanOut->next++]))
             {
                 m_current = fanOut;
+                m_totals.fanOut.Add(DirectSimulator::GetSteps() - fanOut->queued);
                 if (auto* causes = CauseObserver::Get())
                 {
                     const bool isAgain = fanOut->publish.dup;
@@ -239,6 +241,7 @@ MqttDeliveryQueue::Prepare(FanOut& fanOut, MqttRecipient& recipient)
         if (delivery.qos > 0)
         {
             m_sessions.NoteReceiver(*session);
+            delivery.offered = DirectSimulator::GetSteps();
         }
         const std::size_t unsent =
             connection && delivery.qos == 0 ? connection->unsent.Count(*connection->channel) : 0;
@@ -253,6 +256,7 @@ MqttDeliveryQueue::Prepare(FanOut& fanOut, MqttRecipient& recipient)
         {
             return false;
         }
+        m_totals.outbox.arrivals += delivery.qos > 0 ? 1 : 0;
     }
     m_receiver = recipient.session;
     m_connection = connection->id;

@@ -9,6 +9,7 @@
 
 #include "ns3/mqtt-message.h"
 #include "ns3/mqtt-sessions.h"
+#include "ns3/resource-load.h"
 
 #include <array>
 #include <cstddef>
@@ -34,6 +35,14 @@ struct MqttRecipient
     MqttSlotId connection{};        //!< for which packetId was allocated
     MqttSlotId group{NO_MQTT_SLOT}; //!< whose message it is, if of a shared subscription
     Ptr<MqttCopy> copy{};           //!< an observer's
+};
+
+/// The queues of a broker, or of one of its event loops. @ingroup iot-ledger
+struct MqttBrokerTotals
+{
+    QueueTotals inbox;  //!< packets, until they are read
+    QueueTotals fanOut; //!< deliveries, behind other deliveries
+    QueueTotals outbox; //!< deliveries of QoS 1 and 2, for the window of a connected client
 };
 
 /**
@@ -81,6 +90,11 @@ class MqttDeliveryQueue
     const MqttPublish& GetPublish() const;
     const SharedBytes& GetBytes() const;
 
+    MqttBrokerTotals& GetTotals() //!< of its event loop; Clear keeps them
+    {
+        return m_totals;
+    }
+
   private:
     /// A message and its recipients.
     struct FanOut
@@ -93,6 +107,7 @@ class MqttDeliveryQueue
         std::size_t next{0};
         DoneCallback done;
         std::array<SharedBytes, 4> shared; //!< QoS 0, by version and RETAIN flag
+        int64_t queued;                    //!< [steps of Time]
     };
 
     FanOut* GetFront();
@@ -106,6 +121,7 @@ class MqttDeliveryQueue
     Handlers m_handlers;
     std::deque<FanOut> m_numbered; //!< deliveries that have their packet ids
     std::deque<FanOut> m_fanOuts;
+    MqttBrokerTotals m_totals;
     // The current delivery:
     const FanOut* m_current{nullptr}; //!< null: none
     MqttSlotId m_receiver;

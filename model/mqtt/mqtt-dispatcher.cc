@@ -6,6 +6,7 @@
 
 #include "mqtt-dispatcher.h"
 
+#include "ns3/direct-simulator.h"
 #include "ns3/message-traces.h"
 #include "ns3/simulator.h"
 
@@ -162,7 +163,10 @@ MqttDispatcher::SendNext(const MqttConnection& to)
 {
     while (auto next = to.session->outbox.Next())
     {
-        m_loops[to.loop]->GetDeliveries().Add(to.session->id, std::move(*next));
+        auto& deliveries = m_loops[to.loop]->GetDeliveries();
+        const int64_t since = std::max(next->offered, to.accepted);
+        deliveries.GetTotals().outbox.Add(DirectSimulator::GetSteps() - since);
+        deliveries.Add(to.session->id, std::move(*next));
     }
 }
 
@@ -289,6 +293,20 @@ MqttDispatcher::GetWait() const
         longest = std::max(longest, loop->GetWait());
     }
     return longest;
+}
+
+MqttBrokerTotals
+MqttDispatcher::GetTotals() const
+{
+    MqttBrokerTotals sums;
+    for (const auto& loop : m_loops)
+    {
+        const auto& totals = loop->GetDeliveries().GetTotals();
+        sums.inbox += totals.inbox;
+        sums.fanOut += totals.fanOut;
+        sums.outbox += totals.outbox;
+    }
+    return sums;
 }
 
 } // namespace iotledger

@@ -70,6 +70,8 @@ class MqttDispatcher
     void Flush();   //!< forgets the packets, and makes the deliveries now and at no cost
 
     Time GetWait() const; //!< @return the longest MqttEventLoop::GetWait
+
+    MqttBrokerTotals GetTotals() const; //!< @return the sums over its loops
     uint32_t GetLoops() const;
     MqttRouter& GetRouter();
     const MqttRouter& GetRouter() const;

@@ -7,6 +7,7 @@
 #include "mqtt-event-loop.h"
 
 #include "ns3/cause-observer.h"
+#include "ns3/direct-simulator.h"
 #include "ns3/simulator.h"
 
 #include <utility>
@@ -125,6 +126,9 @@ MqttEventLoop::StartRead()
         causes->Dequeue({this, next.from.slot, next.arrived.GetTimeStep()},
                         "wait to be read by the broker");
     }
+    const int64_t arrived = m_inbox.front().arrived.GetTimeStep();
+    const int64_t wait = m_inbox.front().closed ? 0 : DirectSimulator::GetSteps() - arrived;
+    m_deliveries.GetTotals().inbox.Add(wait);
     Run(Task::READ, m_handlers.readCost(m_inbox.front()));
     return true;
 }

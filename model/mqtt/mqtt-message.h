@@ -77,6 +77,7 @@ struct MqttDelivery
     std::vector<uint32_t> identifiers; //!< Subscription Identifiers (3.3.2.3.8)
     MqttSlotId group{NO_MQTT_SLOT};    //!< whose message it is, if of a shared subscription
     Ptr<MqttCopy> copy{};              //!< an observer's
+    int64_t offered{0};                //!< [steps of Time] when it came to the session
 };
 
 } // namespace iotledger

@@ -18,9 +18,13 @@ namespace ns3
 namespace iotledger
 {
 
-MqttThrottle::MqttThrottle(Ptr<MessageChannel> below, const MqttRateLimits& limits, Reporter report)
+MqttThrottle::MqttThrottle(Ptr<MessageChannel> below,
+                           const MqttRateLimits& limits,
+                           Reporter report,
+                           std::map<MqttRestriction, QueueTotals>& totals)
     : LayeredChannel(below),
       m_report(std::move(report)),
+      m_totals(totals),
       m_drops(limits.action == "drop"),
       m_in{{limits.publishes, limits.burst}, {static_cast<double>(limits.bytesIn), limits.burst}},
       m_out{{limits.deliveries, limits.burst}, {static_cast<double>(limits.bytesOut), limits.burst}}
@@ -149,14 +153,16 @@ MqttThrottle::Offer(Direction& way, const SharedBytes& packet)
     const Time turn = way.queue.empty() ? now : std::max(now, way.queue.back().due);
     const Time paid = way.bytes.Reserve(turn, packet.GetSize());
     const Time due = !m_drops && packet[0] >> 4 == PUBLISH ? way.messages.Reserve(paid, 1) : paid;
-    if (due > paid)
+    const R byMessages = isIn ? R::PUBLISH_DELAYED : R::DELIVERY_DELAYED;
+    const R byBytes = isIn ? R::BYTES_IN_DELAYED : R::BYTES_OUT_DELAYED;
+    if (due > turn)
     {
-        m_report(isIn ? R::PUBLISH_DELAYED : R::DELIVERY_DELAYED);
+        way.lacksBytes = due == paid;
+        m_report(way.lacksBytes ? byBytes : byMessages);
     }
-    else if (paid > turn)
-    {
-        m_report(isIn ? R::BYTES_IN_DELAYED : R::BYTES_OUT_DELAYED);
-    }
+    const int64_t wait = (due - now).GetTimeStep();
+    m_totals[byMessages].Add(way.lacksBytes ? 0 : wait);
+    m_totals[byBytes].Add(way.lacksBytes ? wait : 0);
     if (way.queue.empty() && due == now)
     {
         Pass(way, packet);

@@ -11,10 +11,12 @@
 #include "ns3/layered-channel.h"
 #include "ns3/mqtt-rate-limits.h"
 #include "ns3/mqtt-server-limits.h"
+#include "ns3/resource-load.h"
 
 #include <cstdint>
 #include <functional>
 #include <list>
+#include <map>
 #include <optional>
 
 namespace ns3
@@ -37,8 +39,11 @@ class MqttThrottle : public LayeredChannel
     using Reporter = std::function<void(MqttRestriction)>;
 
     /// @param below a connected channel with MqttFraming @param report hears of each packet that is
-    /// dropped or delayed
-    MqttThrottle(Ptr<MessageChannel> below, const MqttRateLimits& limits, Reporter report);
+    /// dropped or delayed @param totals get the waits, by the limit that causes them
+    MqttThrottle(Ptr<MessageChannel> below,
+                 const MqttRateLimits& limits,
+                 Reporter report,
+                 std::map<MqttRestriction, QueueTotals>& totals);
 
     /// @return false if a PUBLISH from the client is to be dropped
     bool AdmitPublish(Time arrived);
@@ -72,6 +77,7 @@ class MqttThrottle : public LayeredChannel
         std::list<Delayed> queue{};
         uint64_t queuedBytes{0}; //!< [B]
         Alarm alarm{};           //!< for the first of the queue
+        bool lacksBytes{false};  //!< the last delay was for `bytes`, not for `messages`
     };
 
     void Offer(Direction& way, const SharedBytes& packet); //!< passes it on, now or later
@@ -82,6 +88,7 @@ class MqttThrottle : public LayeredChannel
     static void Discard(Direction& way);
 
     Reporter m_report;
+    std::map<MqttRestriction, QueueTotals>& m_totals;
     bool m_drops;
     bool m_isReading{true};
     bool m_isClosed{false}; //!< by the broker

@@ -21,7 +21,7 @@ ATTACKS = (  # those that are attacks
 )
 
 TEXTS = (  # columns that are text in every table that has them
-    "Name", "application", "arguments", "arrivals", "attributes", "broker", "cause", "cause_code", "cell", "chaincode",
+    "Name", "application", "arguments", "attributes", "broker", "cause", "cause_code", "cell", "chaincode",
     "changed_in", "channel", "client", "collection", "detail", "difference", "digest", "end", "error", "event",
     "exchange", "factor", "fidelity", "figure", "from", "function", "gateway", "group", "host", "host_profile", "index",
     "key", "kind", "leader", "link", "link_entries", "link_profile", "meaning", "message", "names", "namespace",
@@ -2052,6 +2052,41 @@ TABLES: dict[str, dict[str, Any]] = {
                 "integer", "",
                 "Number of the block that contains the transaction, if an orderer has that block but no peer has "
                 "the transaction."),
+        },
+    },
+    "waits": {
+        "row": (
+            "One row per period, kind of queue, node role and key, with totals over the role's nodes. Work counts"
+            " as soon as its wait is known. A queue with several causes of waiting has a row for the key of each,"
+            " with all arrivals and a part of the time. Queues in which no time was spent have no row. With "
+            "--cores, each partition has its own rows."),
+        "join": "by-time",
+        "columns": {
+            "run": ("integer", "", "Number of the run."),
+            "begin_s": ("real", "s", "Start of the period: one of load.csv, or the rounds of key verification."),
+            "time_s": ("real", "s", "End of the period."),
+            "kind": (
+                "text", "",
+                "Kind of queue. The kinds disk, sending, receiving, trunk, channel, inbox, outbox, throttle, "
+                "window, private-data and verification are those of load.csv. The others are cpu (tasks that wait"
+                " for a core or their thread), fan-out (a broker's deliveries behind other deliveries), thread "
+                "(transactions that wait for a Raft orderer's thread), replication and consensus (for Raft's or "
+                "BFT's agreement on earlier blocks), batch (for their block to be cut) and pipeline (for a peer "
+                "to validate and commit blocks, one at a time)."),
+            "role": ("text", "", "Role of the nodes, or the name of a Wi-Fi cell."),
+            "nodes": ("integer", "", "Number of nodes at which work spent time."),
+            "node": ("text", "", "The node or shared machine at which work spent the most time."),
+            "arrivals": (
+                "integer", "",
+                "Number of tasks, packets, messages or transactions, including those that did not wait. At "
+                "message level, packets that are sent together count as one."),
+            "waited_s": ("real", "s", "Sum of their waiting times."),
+            "served_s": ("real", "s", "Sum of their service times; 0 for a queue that only holds work back."),
+            "drops": (
+                "integer", "",
+                "Number of packets for which a switch port or a Wi-Fi device had no room, counted like arrivals. "
+                "Dropped messages and operations are in balance.csv and events.csv."),
+            "key": ("text", "", "The scenario key that relieves the queue at that node. Empty if there is none."),
         },
     },
     "wifi": {

@@ -95,6 +95,7 @@ class Result:
     resources = _described("resources")
     battery = _described("battery")
     load = _described("load")
+    waits = _described("waits")
     messages = _described("messages")
     checks = _described("checks")
 

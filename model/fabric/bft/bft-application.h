@@ -29,7 +29,8 @@ using BftRequestId = std::string;
 struct BftBatch
 {
     std::vector<SharedBytes> requests;
-    bool isFull{false}; //!< by count or by bytes
+    bool isFull{false};           //!< by count or by bytes
+    std::vector<Time> arrivals{}; //!< of the requests, at the pool
 };
 
 /// A batch of requests that a leader proposes. Equal digests mean equal proposals. Internal.

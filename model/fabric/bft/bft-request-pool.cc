@@ -206,6 +206,7 @@ BftRequestPool::GetBatch() const
                 return batch;
             }
             batch.requests.push_back(item.request);
+            batch.arrivals.push_back(item.arrival);
         }
     }
     return batch;

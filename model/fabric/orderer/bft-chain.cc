@@ -367,7 +367,16 @@ BftChain::Assemble(const fabric::BftViewMetadata& metadata, BftBatch batch, Time
     m_fill = batch.isFull
                  ? 1.0
                  : static_cast<double>(batch.requests.size()) / config.batchSize.maxMessageCount;
-    const auto cut = CutBlock(std::move(batch), config.batchSize.maxMessageCount);
+    // Until the last block was decided, a request waited for the consensus; then for the batch.
+    Time pending;
+    for (const Time& arrival : batch.arrivals)
+    {
+        const Time ready = std::max(arrival, m_decided);
+        m_observer.admitted(ready - arrival, Time());
+        pending += m_assembled - ready;
+    }
+    auto cut = CutBlock(std::move(batch), config.batchSize.maxMessageCount);
+    cut.waited = pending;
     const auto number = m_last.GetNumber() + 1;
     const auto block = OrderedBlock::Make(number, m_last.GetHash(), cut.envelopes);
     if (auto* causes = CauseObserver::Get())
@@ -463,6 +472,7 @@ BftChain::Deliver(const BftDecision& decision)
             m_observer.decided(block.GetNumber(), m_ownProposal.sent);
             done = m_life.Bind([this, written = std::move(done)] {
                 m_busy += ScaleTime(Simulator::Now() - m_assembled, m_fill);
+                m_decided = Simulator::Now();
                 written();
             });
         }

@@ -114,6 +114,7 @@ class BftChain : public ConsensusChain, private BftApplication
     Time m_assembled; //!< when its last own block was
     double m_fill{0}; //!< of that block, from 0 to 1
     Time m_busy;      //!< see GetLoad
+    Time m_decided;   //!< when its last proposal was written
     BftVerifier m_verifier;
     BftEquivocator m_equivocator;
     std::map<uint64_t, Ptr<Strand>> m_ingress; //!< by sender: the goroutine that reads its stream

@@ -135,6 +135,7 @@ BlockCutter::Cut(const std::string& reason, std::size_t count)
     for (uint32_t i = 0; i < taken; ++i)
     {
         batch.bytes += m_pending.envelopes.front().size;
+        batch.waited += m_pending.now - m_pending.envelopes.front().arrived;
         m_pending.envelopes.pop_front();
     }
     m_pending.bytes -= batch.bytes;

@@ -69,6 +69,7 @@ class BlockCutter
         uint64_t bytes{0}; //!< sum of the messages' sizes [B]
         BlockCutReason reason{BlockCutReason::TIMEOUT};
         std::string ownReason{}; //!< with BlockCutReason::RULE
+        Time waited{};           //!< sum of the times that the envelopes were pending
 
         std::string GetReason() const; //!< @return as blocks.csv has it
     };

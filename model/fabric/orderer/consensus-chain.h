@@ -43,6 +43,8 @@ class ConsensusChain
 
         /// Answers the sender; to be called once. An empty error acknowledges the envelope.
         std::function<void(const std::string& error)> done;
+
+        Time queued{}; //!< when the chain has put it into its queue
     };
 
     virtual ~ConsensusChain() = default;

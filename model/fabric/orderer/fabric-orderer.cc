@@ -422,6 +422,12 @@ FabricOrderer::GetConsensusLoad() const
     return most;
 }
 
+const FabricOrderer::Totals&
+FabricOrderer::GetTotals() const
+{
+    return m_totals;
+}
+
 uint32_t
 FabricOrderer::GetConnections() const
 {
@@ -515,6 +521,17 @@ FabricOrderer::StartChannel(const std::string& name)
                                                 << transactions << " transactions, "
                                                 << batch.GetReason());
         m_blockCut(name, number, batch.GetReason(), transactions, batch.bytes);
+        const auto getWaits = [&](BlockCutReason reason) {
+            return QueueTotals{transactions, batch.reason == reason ? batch.waited.GetDouble() : 0};
+        };
+        m_totals.timer += getWaits(BlockCutReason::TIMEOUT);
+        m_totals.count += getWaits(BlockCutReason::COUNT);
+        m_totals.bytes += getWaits(BlockCutReason::BYTES);
+        m_totals.rule += getWaits(BlockCutReason::RULE);
+    };
+    observer.admitted = [this](Time forBlocks, Time forThread) {
+        m_totals.consensus.Add(forBlocks.GetTimeStep());
+        m_totals.thread.Add(forThread.GetTimeStep());
     };
     observer.agreed = [this, name](uint64_t number) { m_blockAgreed(name, number); };
     observer.decided = [this, name](uint64_t number, Time proposed) {

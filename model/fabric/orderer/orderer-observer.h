@@ -40,6 +40,9 @@ struct OrdererObserver
 
     /// See FabricOrderer::ProposalDecidedCallback.
     std::function<void(uint64_t number, Time proposed)> decided;
+
+    /// An envelope is taken up, after it has waited for earlier blocks and for the chain's thread.
+    std::function<void(Time forBlocks, Time forThread)> admitted;
 };
 
 } // namespace iotledger

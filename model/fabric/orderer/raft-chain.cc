@@ -135,6 +135,7 @@ RaftChain::Enqueue(Submission submission)
         return;
     }
     HoldEnvelope(submission.envelope);
+    submission.queued = Simulator::Now();
     m_submissions.push_back(std::move(submission));
     Next();
 }
@@ -279,6 +280,8 @@ RaftChain::TakeSubmission()
     auto submission = std::move(m_submissions.front());
     m_submissions.pop_front();
     ResumeEnvelope(submission.envelope);
+    const Time ready = std::max(submission.queued, m_reopened);
+    m_observer.admitted(ready - submission.queued, Simulator::Now() - ready);
     const Time cost = m_context.costs->order.Of(submission.envelope.GetSize());
     Begin(cost,
           [this, submission = std::move(submission)] { Handle(submission); });
@@ -566,6 +569,7 @@ RaftChain::StartAccepting()
         m_nextNumber = m_ledger.GetLast().GetNumber() + 1;
         m_nextPrevious = m_ledger.GetLast().GetHash();
         m_justElected = false;
+        m_reopened = m_accepts ? m_reopened : Simulator::Now();
         m_accepts = true;
     }
     else if (m_configInflight)
@@ -574,6 +578,7 @@ RaftChain::StartAccepting()
     }
     else if (m_inflight < m_maxInflight)
     {
+        m_reopened = m_accepts ? m_reopened : Simulator::Now();
         m_accepts = true;
     }
 }
@@ -608,6 +613,7 @@ RaftChain::HandleSoftState(const RaftSoftState& state)
     {
         auto submission = std::move(*std::exchange(m_abdication, std::nullopt));
         submission.done = [](const std::string&) {}; // its sender has been answered
+        submission.queued = Simulator::Now();
         m_submissions.push_back(std::move(submission));
     }
     const bool foundLeader = before.leader == 0 && state.leader != 0;

@@ -158,6 +158,7 @@ class RaftChain : public ConsensusChain
 
     RaftSoftState m_soft;
     bool m_accepts{true}; //!< submissions
+    Time m_reopened; //!< when the end of a block in flight last set m_accepts
     bool m_justElected{false};
     uint32_t m_inflight{0}; //!< [blocks] proposed, not agreed
     bool m_configInflight{false};

@@ -199,6 +199,7 @@ FlowNetwork::Occupy(uint32_t node, uint64_t bytes, Time& alone)
     const int64_t duration = link.GetTime(bytes);
     const int64_t start = link.FindStart(now, duration);
     link.Reserve({start, start + duration}, now);
+    m_totals[m_nodes[node].down].Add(start - now);
     alone = std::max(alone, TimeStep(now)) + TimeStep(duration);
     return std::max(TimeStep(start + duration) - alone, Time());
 }
@@ -215,6 +216,7 @@ FlowNetwork::PrefetchLinks(const Route& route) const
     for (const uint32_t link : route.links)
     {
         Prefetch(&m_links[link]);
+        Prefetch(&m_totals[link]);
     }
 }
 
@@ -301,10 +303,12 @@ FlowNetwork::Follow(const Route& route, const Train& train)
             if (waiting > link.queue)
             {
                 dropped = train.packets; // a train that finds a full queue is lost as a whole
+                ++m_totals[place].drops;
                 break;
             }
         }
         link.Reserve({start, start + duration}, now);
+        m_totals[place].Add(start - ready);
         int64_t delay = link.delay;
         int64_t pauses = 0; // between the packets
         if (hasRadio)
@@ -446,6 +450,14 @@ FlowNetwork::GetLoad(std::size_t direction) const
     return {TimeStep(link.reserved - ahead), TimeStep(ahead)};
 }
 
+QueueTotals
+FlowNetwork::GetTotals(std::size_t direction) const
+{
+    QueueTotals totals = m_totals.at(direction + 1);
+    totals.served = static_cast<double>(m_links[direction + 1].reserved);
+    return totals;
+}
+
 bool
 FlowNetwork::Draw(double probability)
 {
@@ -544,6 +556,7 @@ uint32_t
 FlowNetwork::AddLink(const LinkSpec& link, uint32_t queue)
 {
     m_links.push_back({GetStepsPerByte(link.rate), link.delay.GetTimeStep(), link.loss, queue});
+    m_totals.emplace_back();
     return static_cast<uint32_t>(m_links.size() - 1);
 }
 

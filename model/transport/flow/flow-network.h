@@ -175,6 +175,8 @@ class FlowNetwork : public Object
     /// way back
     ResourceLoad GetLoad(std::size_t direction) const;
 
+    QueueTotals GetTotals(std::size_t direction) const; //!< @return of its trains; see GetLoad
+
     bool Draw(double probability); //!< @return true with this probability
 
     int64_t AssignStreams(int64_t stream); //!< @return how many were taken
@@ -264,6 +266,8 @@ class FlowNetwork : public Object
     Ptr<UniformRandomVariable> m_random;
     std::vector<Ptr<Radio>> m_radios{nullptr};
     std::unordered_map<uint32_t, Change> m_changes; //!< by place in m_links
+
+    std::vector<QueueTotals> m_totals{QueueTotals()}; //!< likewise; a Link fills its cache line
 };
 
 } // namespace iotledger

@@ -259,6 +259,17 @@ WifiCell::GetLoad() const
     return load;
 }
 
+QueueTotals
+WifiCell::GetTotals() const
+{
+    QueueTotals sums;
+    for (const auto& transceiver : m_transceivers)
+    {
+        sums += transceiver.GetTotals();
+    }
+    return sums;
+}
+
 WifiTransceiver&
 WifiCell::Add(const Vector& position, const Listener& listener)
 {

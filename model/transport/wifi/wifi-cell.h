@@ -99,6 +99,8 @@ class WifiCell
     /// Unlike the air time, this includes backoff, so that it is all the time in saturation.
     ResourceLoad GetLoad() const;
 
+    QueueTotals GetTotals() const; //!< @return the sums over its transceivers
+
   private:
     WifiTransceiver& Add(const Vector& position, const Listener& listener);
     void CountQueue(bool hasPackets);

@@ -126,6 +126,14 @@ WifiTransceiver::GetFrameTime() const
     return m_frameTime;
 }
 
+QueueTotals
+WifiTransceiver::GetTotals() const
+{
+    QueueTotals totals = m_totals;
+    totals.drops = m_counters.queueDrops;
+    return totals;
+}
+
 void
 WifiTransceiver::WatchDevice()
 {
@@ -188,6 +196,9 @@ WifiTransceiver::Finish(uint64_t uid)
         return;
     }
     m_sending.reset();
+    const Time since = m_queue.front().since;
+    const Time began = Max(since, std::exchange(m_finished, Simulator::Now()));
+    m_totals += {1, (began - since).GetDouble(), (m_finished - began).GetDouble()};
     m_queue.pop_front();
     m_queue.empty() ? m_listener.queueChanged(false) : SendFirst();
 }

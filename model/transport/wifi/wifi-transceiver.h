@@ -9,6 +9,7 @@
 
 #include "ns3/address.h"
 #include "ns3/nstime.h"
+#include "ns3/resource-load.h"
 
 #include <cstdint>
 #include <deque>
@@ -78,6 +79,7 @@ class WifiTransceiver
     uint32_t CountWaiting() const; //!< @return the packets in the queue, with the one being sent
     Time GetWait() const;          //!< @return the age of the oldest of them; zero if none
     Time GetFrameTime() const;     //!< @return the air time of the last frame that it transmitted
+    QueueTotals GetTotals() const; //!< @return of the packets that the MAC is done with
 
   private:
     struct Waiting
@@ -99,6 +101,8 @@ class WifiTransceiver
     bool m_isOn{true};
     Counters m_counters;
     Time m_frameTime;
+    QueueTotals m_totals;
+    Time m_finished; //!< when the MAC was done with the last packet
 };
 
 } // namespace iotledger

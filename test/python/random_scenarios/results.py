@@ -112,7 +112,7 @@ def _check_times(folder: Path, end: Decimal, settings: Collection[str]) -> Itera
             # At a core, a disk or a link, the wait is that of work which arrives now: it may end after the run.
             ahead = "wait_s" if path.stem == "load" and row["kind"] not in ("inbox", "outbox", "window", "verification") else ""
             wrong = [column for column, time in times.items() if time < 0 or (time > end and column != ahead)]
-            if wrong and path.stem != "resources":  # core-time adds up over cores
+            if wrong and path.stem not in ("resources", "waits"):  # their times are sums
                 yield f"{path.name}: {wrong[0]} is {times[wrong[0]]} in a run of {end} s: {row}"
                 break
     times = [Decimal(row["time_s"]) for row in _read(folder, "events")]

@@ -1,0 +1,37 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "broker-waits.h"
+
+namespace ns3
+{
+namespace iotledger
+{
+
+void
+WatchBrokerWaits(WaitRecorder& waits, Ptr<const MqttBroker> broker, const std::string& name)
+{
+    const auto watch =
+        [&](const char* kind, const char* key, QueueTotals MqttBrokerTotals::*queue) {
+            waits.Watch(kind, name, "broker", key, [=] { return broker->GetTotals().*queue; });
+        };
+    watch("inbox", WaitRecorder::SPEED, &MqttBrokerTotals::inbox);
+    watch("fan-out", WaitRecorder::SPEED, &MqttBrokerTotals::fanOut);
+    watch("outbox", "mqtt.maxInflightMessages", &MqttBrokerTotals::outbox);
+
+    const auto watchLimit = [&](const char* key, MqttRestriction delay) {
+        waits.Watch("throttle", name, "broker", key, [=] {
+            return broker->GetRateLimitTotals(delay);
+        });
+    };
+    watchLimit("mqtt.rateLimit.publishes", MqttRestriction::PUBLISH_DELAYED);
+    watchLimit("mqtt.rateLimit.deliveries", MqttRestriction::DELIVERY_DELAYED);
+    watchLimit("mqtt.rateLimit.bytesIn", MqttRestriction::BYTES_IN_DELAYED);
+    watchLimit("mqtt.rateLimit.bytesOut", MqttRestriction::BYTES_OUT_DELAYED);
+}
+
+} // namespace iotledger
+} // namespace ns3
