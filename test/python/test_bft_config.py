@@ -349,5 +349,5 @@ def test_find_names_the_single_decision_at_a_time_as_the_limit_of_bft(quick, tmp
     # A decision takes three messages, each over two links, and holds two transactions.
     capacity = 2 / (3 * 2 * 0.05)
     assert capacity / 2 < limit.value < 1.5 * capacity
-    assert "BFT ordering" in limit.cause and "one block at a time" in limit.cause
+    assert "BFT ordering" in limit.cause and "MaxMessageCount" in limit.cause
     assert limit.raised == pytest.approx(2 * limit.value, rel=0.05)

@@ -3,6 +3,7 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """An answer names where work waits, why operations fail, and the key to change."""
 
+import json
 import re
 from pathlib import Path
 from typing import Any
@@ -10,6 +11,7 @@ from typing import Any
 import pytest
 
 import iotledger as il
+import planted_bottlenecks
 
 pytestmark = pytest.mark.usefixtures("quick")
 
@@ -132,12 +134,12 @@ def test_a_full_window_has_its_key() -> None:
 
     text = il.run(scenario).answer.bottleneck
 
-    assert text.startswith("the in-flight window of publisher1 is full")
+    assert text.startswith("the in-flight window of publisher1 adds")
     assert text.endswith("; see mqtt.sendMaximum")
 
 
 @pytest.mark.long
-def test_a_growing_queue_without_a_row_in_load_csv_has_its_stage() -> None:
+def test_a_growing_queue_without_a_row_in_load_csv_is_reported() -> None:
     """A duty cycle of 1 % of 1 Mbps carries 7 messages of 175 B per second."""
     scenario = sender(1, "100ms", **{"network.link.rate": "1Mbps", "mqtt.keepAlive": "0s"})
     scenario["network.links"] = [{"nodes": "publisher1", "duty": 0.01}]
@@ -145,7 +147,7 @@ def test_a_growing_queue_without_a_row_in_load_csv_has_its_stage() -> None:
 
     text = il.sweep(scenario, jobs=1).answer.bottleneck
 
-    assert text.startswith("a queue in the stage 'reach the broker' of telemetry grows by")
+    assert text.startswith("the backlog grows by")
     assert text.endswith("with interval 100ms")
 
 
@@ -154,3 +156,104 @@ def test_only_the_fields_say_that_nothing_is_near_its_limit(tmp_path: Path) -> N
 
     assert "bottleneck" not in str(answer) and not answer.is_near_limit
     assert answer.to_dict()["bottleneck"].startswith("none; the busiest resource is")
+
+
+def queue_at_a_link(duration: str, **more: Any) -> dict[str, Any]:
+    publishers = {"count": 1, "arrivals": "poisson", "interval": "50ms", "payload": "1000B"}
+    return {
+        "network": {"fidelity": "message", "link": {"rate": "200kbps", "delay": "1ms"}},
+        "mqtt": {"qos": 0},
+        "traffic": {"duration": duration, "publishers": publishers},
+        **more,
+    }
+
+
+def test_a_link_that_is_not_saturated_is_named_for_its_queue() -> None:
+    result = il.run(queue_at_a_link("10min", require="mean latency < 100ms"))
+
+    assert result.answer.bottleneck.startswith("the link from publisher1 adds")
+    assert result.answer.bottleneck.endswith("; see network.link.rate")
+    # A message that does not wait has the minimum latency.
+    latencies = result.telemetry["latency_s"]
+    rows = result.waits.query("kind == 'sending' and role == 'publisher'")
+    assert rows["waited_s"].sum() == pytest.approx((latencies - latencies.min()).sum(), rel=0.02)
+
+
+@pytest.mark.long
+def test_run_and_find_name_the_same_bottleneck() -> None:
+    condition = "mean latency < 100ms"
+
+    text = il.run(queue_at_a_link("1min", require=condition)).answer.bottleneck
+    limit = il.find(queue_at_a_link("1min"), "publishers.interval", condition, tries=1)
+
+    assert limit.kind == "link" and limit.cause.split()[-1] == text.split()[-1]
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    "kind, role, keys",
+    [
+        ("sending", "publisher", {"network.link.rate": "400kbps"}),
+        ("sending", "publisher", {"network.link.rate": "400kbps", "network.fidelity": "packet"}),
+        ("inbox", "broker", {"network.link.rate": "1Gbps", "mqtt.packetCost": "22ms"}),
+    ],
+)
+def test_waits_are_those_of_an_m_d_1_queue(kind: str, role: str, keys: dict[str, str]) -> None:
+    """Pollaczek-Khinchine: the mean wait is rho * S / (2 * (1 - rho)), here with S = 22 ms."""
+    waits = il.run(queue_at_a_link("5min", **keys)).waits
+
+    rows = waits[(waits["kind"] == kind) & (waits["role"] == role)]
+    expected = 0.44 * 0.022 / (2 * (1 - 0.44))
+    assert rows["waited_s"].sum() / rows["arrivals"].sum() == pytest.approx(expected, rel=0.1)
+
+
+@pytest.mark.long
+def test_the_peers_are_named_although_an_orderer_is_busier() -> None:
+    """Twice the speed lowers the p95 of 922 ms to 300 ms at the peers, and 837 ms at orderers."""
+    control = {"type": "poisson", "opts": {"tps": 120}}
+    write = {"label": "write", "operation": "CreateAsset", "txDuration": 8, "rateControl": control}
+    scenario = {
+        **MESSAGES,
+        "fabric": {"organizations": 2, "orderers": 3, "BatchTimeout": "250ms"},
+        "fabric.BatchSize.MaxMessageCount": 1,
+        "hosts.peer.cores": 2,
+        "workload": {"rounds": [write]},
+    }
+
+    assert il.run(scenario).answer.bottleneck.endswith("; see hosts.peer.speed")
+
+
+@pytest.mark.long
+def test_the_key_is_that_of_the_entry_that_sets_the_rate() -> None:
+    links = [{"nodes": "publisher1", "rate": "190kbps"}, {"nodes": "publisher1", "delay": "2ms"}]
+
+    answer = il.run(queue_at_a_link("20s", **{"network.links": links})).answer
+
+    assert answer.bottleneck.endswith("; see network.links[0].rate")
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("fault", ["freeze", "link-down"])
+def test_the_wait_for_the_end_of_a_fault_is_no_bottleneck(fault: str) -> None:
+    faults = [{"type": fault, "node": "broker", "at": "3s", "until": "7s"}]
+
+    assert il.run(sender(2, "50ms", 1, faults=faults)).answer.bottleneck.startswith("none")
+
+
+@pytest.mark.long
+def test_a_result_without_waits_falls_back_on_utilization(tmp_path: Path) -> None:
+    il.run(sender(12, "100ms", **{"mqtt.packetCost": "10ms"}), out=tmp_path)
+    for table in tmp_path.glob("**/waits.*"):
+        table.unlink()
+    manifest = json.loads((tmp_path / "manifest.json").read_text(encoding="utf-8"))
+    del manifest["files"]["waits.csv"]
+    (tmp_path / "manifest.json").write_text(json.dumps(manifest), encoding="utf-8")
+
+    assert il.Result(tmp_path).answer.bottleneck == (
+        "the CPU of broker is busy 100 % of the time; see hosts.broker.speed"
+    )
+
+
+@pytest.mark.long
+def test_following_the_advice_gains_nearly_as_much_as_the_best_key() -> None:
+    assert planted_bottlenecks.count_good_advice(seed=1) >= 27

@@ -287,7 +287,7 @@ def test_a_closed_loop_that_fills_no_block_is_held_back_by_the_batch_timeout():
     only = {"label": "a", "operation": "CreateAsset", "txNumber": 30, "rateControl": control}
     found = answer({**MESSAGES, "fabric.orderers": 1, "workload.rounds": [only]}, "throughput > 20")
 
-    assert "the batch timeout cuts most blocks, with" in said(found)
+    assert "the block cutter of orderer1" in said(found) and "fabric.BatchTimeout" in said(found)
 
 
 def test_find_blames_the_cause_in_the_balance_for_the_loss_of_an_outage():

@@ -11,16 +11,16 @@ from typing import Callable, Sequence
 
 from .. import _core
 from .._base import causes
-from .._base.definitions import BATTERY, UTILIZATIONS
+from .._base.definitions import BATTERY, LATENCY, THROUGHPUT, UTILIZATIONS
 from .._base.described import CAUSES, Cause
 from .._base.text import clipped, human, percent
 from .._results import bottleneck
-from .._results.bottleneck import QUEUE, Bottleneck
+from .._results.bottleneck import Bottleneck
 from .._results.conditions import Clause
 from .._results.evaluator import among
 from .._results.outcome import SENT, Outcome
 from .._subjects import failures, offline, reconnects
-from .._subjects.load import FAMILIES, FULL, Use
+from .._subjects.load import FAMILIES, Use
 from .._subjects.outcomes import other_reasons, reasons_of
 from .._subjects.transactions import error_messages
 from . import limit_battery
@@ -40,7 +40,6 @@ EVENT_KINDS = {
     ),
 }
 RECOVERIES = ("heard", "wait", "last")  # the last steps of the names of times after an outage
-NO_PARTS = ("latency", "cpu_time")  # among the times in a summary
 
 
 def find(
@@ -64,66 +63,42 @@ def find(
                 return bottleneck.of_use(over, use)
     if broken and all(clause.quantity == BATTERY for clause in broken):
         return Bottleneck("battery", limit_battery.tell_cause(broken[0], over))
-    failure = _of_failures(over)
     fails_more = over.answered < (under.answered if under else 1.0) - 0.005
     is_loss = fails_more or any(clause.quantity in ("loss", "success") for clause in broken)
-    found = bottleneck.find(over, is_loss)
-    if found and not found.may_be_symptom:
-        # Those that gave up come back, and so saturate a resource all at once.
-        is_sudden = found.use and under and all(use.busy < FULL * 0.8 for use in under.uses)
-        if failure and fails_more and is_sudden and failure.kind == "time-out":
-            subject = f"{failure.text}; they wait for {found.subject}"
-            return found._replace(kind="time-out", subject=subject)
+    missed = [clause for clause in broken if clause.quantity in (LATENCY, THROUGHPUT)]
+    found = bottleneck.find(over, () if is_loss else missed)
+    if found and (not found.may_be_symptom or key in found.key.split()):
         return found
-    if under and (cut_off := _of_offline(over, under)):
-        return cut_off
-    if broken and all(clause.quantity in RECOVERIES for clause in broken):
-        if retries := _of_retries(over):
-            return retries
-    if is_loss and (lost := _of_balance(over, under, broken)):
-        # A queue also overflows behind a full window, or under a load that grows it: then that is
-        # the cause.
-        if key == QUEUE or not (over.growth or (found and found.use and lost.kind == "queue")):
-            return lost
-    if not is_loss and not over.growth and (batches := _of_batches(over, outline)):
-        return batches
-    if held_back := probe():
-        return held_back
-    if found and found.key:
-        return found
-    if cut_off := _of_offline(over, None):
-        return cut_off
-    if failure and is_loss:
-        is_unexplained = failure.kind == "failure"
-        return (is_unexplained and _of_balance(over, under, broken, None)) or failure
-    if over.sent < SENT:
-        return Bottleneck(
-            "clients",
-            "the clients",
-            "twice workload.workers",
-            predicate=f"send only {percent(over.sent)} of the target rate",
-            key="workload.workers",
-        )
-    named = {clause.subject.lower() for clause in broken}
-    return found or _of_busiest(over) or _of_parts(over, named, outline.ledger)
+    # What remains is no measured queue, or may lie behind the one that was found.
+    is_recovery = bool(broken) and all(clause.quantity in RECOVERIES for clause in broken)
+    return (
+        (_of_offline(over, under) if under else None)
+        or (_of_retries(over) if is_recovery else None)
+        or (_of_balance(over, under, broken) if is_loss and not over.growth else None)
+        or (None if is_loss or over.growth else _of_batches(over, outline))
+        or probe()
+        or found
+        or _of_offline(over, None)
+        or (_of_losses(over, under, broken) if is_loss else None)
+        or _of_clients(over)
+        or bottleneck.of_growth(over)
+        or Bottleneck("latency", "nothing is saturated, and no queue explains the latency")
+    )
 
 
-def _of_busiest(over: Outcome) -> Bottleneck | None:
-    """A resource that is not saturated on average, but at which operations wait."""
-    slowest = max(over.uses, key=lambda use: use.wait, default=None)
-    if slowest and slowest.wait > bottleneck.SHARE_OF_LATENCY * over.highest_latency:
-        same = [use for use in over.uses if (use.kind, use.role) == ("cpu", slowest.role)]
-        use = same[0] if slowest.kind == "inbox" and same else slowest
-        predicate = f"has a queueing delay of up to {human(slowest.wait, 's')}"
-        return bottleneck.of_use(over, use)._replace(predicate=predicate)
-    if over.uses and over.uses[0].busy >= 0.5:
-        return bottleneck.of_use(over, over.uses[0])
-    for use in over.uses:
-        # A large message waits at its sender, not at the link.
-        if use.peak >= FULL and use.kind in FAMILIES["link"]:
-            predicate = f"is saturated intermittently (mean utilization {percent(use.busy)})"
-            return bottleneck.of_use(over, use)._replace(predicate=predicate)
-    return None
+def _of_losses(over: Outcome, under: Outcome | None, broken: Sequence[Clause]) -> Bottleneck | None:
+    """The most frequent failure, or its cause in the balance if events.csv has none."""
+    failure = _of_failures(over)
+    if failure and failure.kind == "failure":
+        return _of_balance(over, under, broken, None) or failure
+    return failure
+
+
+def _of_clients(over: Outcome) -> Bottleneck | None:
+    if over.sent >= SENT:
+        return None
+    predicate, key = f"send only {percent(over.sent)} of the target rate", "workload.workers"
+    return Bottleneck("clients", "the clients", f"twice {key}", None, predicate, key)
 
 
 def _of_offline(over: Outcome, under: Outcome | None) -> Bottleneck | None:
@@ -196,7 +171,7 @@ def _of_balance(
     ):
         return None
     if code == Cause.MESSAGE_DROPPED:
-        return bottleneck.overflow(over)
+        return bottleneck.find(over)
     rows = over.tables.balance[over.tables.balance["cause"] == cause]
     node, count = rows.groupby("node")["count"].sum().idxmax(), f"{rows['count'].sum():,}"
     return Bottleneck(
@@ -246,43 +221,6 @@ def _of_failures(outcome: Outcome) -> Bottleneck | None:
         f"{'timeouts: ' if is_late else ''}{percent(share)} end as {end}"
         f"{reason and f' ({reason})'}",
     )
-
-
-def _of_parts(outcome: Outcome, named: set[str], ledger: _core.LedgerOutline | None) -> Bottleneck:
-    """Nothing is full: the step that takes longest.
-
-    @param named flows that broken clauses are of
-    """
-    rows = outcome.summary
-    flows = [flow for flow in outcome.flows if flow.name.lower() in named] or outcome.main
-    names = tuple(f"{flow.name}." for flow in flows)
-    times = rows[rows["unit"] == "s"]
-    parts = times.loc[
-        [name for name in times.index if name.startswith(names) and not name.endswith(NO_PARTS)]
-    ]
-    parts = parts.drop(
-        [name.removesuffix("cut") + "commit" for name in parts.index if name.endswith(".cut")],
-        errors="ignore",
-    )  # the sum of three stages
-    if parts.empty:
-        return Bottleneck(
-            "latency",
-            "nothing is saturated: the latency comes from the links' rates, delays and losses",
-        )
-    part = parts["mean"].idxmax()
-    text = f"{part} takes {human(parts['mean'].max(), 's')} on average"
-    blocks = outcome.tables.blocks
-    if (
-        ledger
-        and re.search(r"\.cut$|commit|order", part)
-        and len(blocks)
-        and (blocks["reason"] == "timeout").mean() > 0.5
-    ):
-        return Bottleneck(
-            "time-out",
-            f"the batch timeout ({ledger.batch_timer_key}), for which blocks wait: {text}",
-        )
-    return Bottleneck("latency", f"nothing is saturated: {text}")
 
 
 def changes_key(cause: Bottleneck, key: str) -> bool:

@@ -7,6 +7,7 @@ requirement.
 
 from __future__ import annotations
 
+import math
 import weakref
 from typing import Any, Iterator, Mapping, Sequence
 
@@ -176,11 +177,16 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
         and all(clause_check.passed for clause_check in checks.get(point, ()))
         for point in sorted({*checks, *violations})
     }
-    slow = [
-        point
+    slow = {
+        point: [
+            check.clause
+            for check in every
+            if check.fails
+            and check.clause.quantity in (LATENCY, THROUGHPUT)
+            and math.isfinite(check.value)
+        ]
         for point, every in checks.items()
-        if any(check.fails and check.clause.quantity in (LATENCY, THROUGHPUT) for check in every)
-    ]
+    }
     limit = bottleneck.tell(tables, places, [point for point in passed if not passed[point]], slow)
     return Answer(
         question,

@@ -7,15 +7,17 @@ from __future__ import annotations
 
 import math
 from functools import cached_property
+from typing import Collection
 
 import numpy as np
 import pandas as pd
 
 from .._base.frames import extended
 from .._store.measures import is_pending
-from .._subjects import flows, load
+from .._subjects import flows, load, waits
 from .._subjects.tables import Tables
-from . import evaluator, stability, summary
+from .._subjects.waits import Wait
+from . import evaluator, stability
 
 SENT = 0.97  # of the rate that was asked for: clients that send less do not keep up
 FEWEST = 40  # transactions of a round that tell its send rate
@@ -94,9 +96,15 @@ class Outcome:
         return load.of_points(self.tables).get(self.point, [])
 
     @cached_property
-    def summary(self) -> pd.DataFrame:
-        """By quantity."""
-        return summary.summarise(self.tables).set_index("quantity")
+    def waits(self) -> list[Wait]:
+        """The queues, by their share of the main flows' latency."""
+        return waits.of_flows(self.tables, self.point, evaluator.of(self.tables).flows.main)
+
+    def waits_of(self, subjects: Collection[str]) -> list[Wait]:
+        """Return the same for the flows that the subjects of clauses name, if they name any."""
+        every = flows.of(self.tables)
+        named = [flow for name in subjects if name for flow in flows.named(every, name.lower())]
+        return waits.of_flows(self.tables, self.point, named) if named else self.waits
 
     @cached_property
     def sent(self) -> float:

@@ -27,6 +27,7 @@ from . import (
     streams,
     telemetry,
     transactions,
+    waits,
     wifi,
 )
 
@@ -56,5 +57,6 @@ SUBJECTS = (  # in the order of the report and of the terminal
     battery.Battery(),
     wifi.Wifi(),
     load.Load(),
+    waits.Waits(),
     resources.Resources(),
 )

@@ -19,7 +19,7 @@ from . import events, steady
 from .periods import RUN
 from .subject import Subject, Tables, once
 
-# What the kinds of load.csv are called, and to which family they belong.
+# What the kinds of load.csv and waits.csv are called, and to which family they belong.
 NAMES = {
     "cpu": "the CPU of {}",
     "thread": "a thread of {}",
@@ -36,6 +36,10 @@ NAMES = {
     "private-data": "the wait for private data at {}",
     "consensus": "BFT ordering at {}",
     "verification": "the verification queue of {}",
+    "fan-out": "the delivery queue of {}",
+    "batch": "the block cutter of {}",
+    "replication": "the window of blocks in flight at {}",
+    "pipeline": "the commit pipeline of {}",
 }
 FAMILIES = {
     "core": ("cpu", "thread"),

@@ -9,9 +9,8 @@ from typing import Iterator
 
 import pandas as pd
 
-from .._base.described import CAUSES
 from .._base.quantities import Quantity
-from .._base.text import human, print_table
+from .._base.text import print_table
 from .._figures.report_page import Section, Table, caption
 from .failures import name_all
 from .subject import Tables
@@ -19,7 +18,6 @@ from .subject import Tables
 DENIED = "denied"  # an event
 RATE_LIMITED = "rate-limited"  # an event
 TITLE = "broker restrictions: packets that were denied by access control or exceeded a limit"
-ACTIONS = {"delay": "delayed", "overload": "dropped", "refusal": "refused"}  # by kind of cause
 COLUMNS = ("cause", "clients", "packets")
 
 
@@ -39,21 +37,11 @@ def quantities(tables: Tables) -> Iterator[Quantity]:
             yield Quantity(point, f"broker.{event}", totals, totals.index.to_frame())
 
 
-def tell_exceeded(rows: pd.DataFrame, wait: float) -> tuple[str, str]:
-    """The key of the rate limit that affects most packets, and that limit as a bottleneck in words.
-
-    @param rows events `rate-limited`, at least one
-    @param wait [s] the longest delay by a rate limit
-    """
-    code = str(rows.groupby("cause_code")["count"].sum().idxmax())
-    rows = rows[rows["cause_code"] == code]
-    action, key = ACTIONS[CAUSES[code]["kind"]], CAUSES[code]["key"]
+def tell_exceeded(rows: pd.DataFrame) -> str:
+    """Describe a rate limit as a bottleneck, from the events of the packets that it dropped."""
     client = rows.groupby("peer")["count"].sum().idxmax() or "a client"
-    delay = f", by up to {human(wait, 's')}" if action == "delayed" and wait > 0 else ""
-    return key, (
-        f"the broker's rate limit ({key}), which {client} exceeds; packets {action}: "
-        f"{rows['count'].sum():,.0f}{delay}"
-    )
+    count = rows["count"].sum()
+    return f"the broker's rate limit, which {client} exceeds; packets dropped: {count:,.0f}"
 
 
 def _table(tables: Tables) -> Table:
