@@ -1,7 +1,7 @@
 # Small blocks cost CPU time, and large blocks make transactions wait. The best choice depends on the offered load.
 name: fabric-batching
 question: Which batch size and batch timeout give the lowest latency at each offered load?
-answer: [median latency]
+answer: [mean latency]
 seed: 1
 
 network: { fidelity: message, link: { delay: 1ms } }
@@ -16,5 +16,5 @@ workload:
 sweep:
   fabric.BatchSize.MaxMessageCount: [1, 10, 50]
   fabric.BatchTimeout: [100ms, 500ms]
-  write.tps: [10, 25, 60, 150]
+  write.tps: [25, 60, 150]
   repetitions: 3

@@ -11,6 +11,8 @@ from pathlib import Path
 
 import pytest
 
+import iotledger as il
+
 ROOT = Path(__file__).resolve().parents[2]
 BLOCK = re.compile(r"^\.\. code-block:: (\w+)\n\n((?:   .*\n|\n)+)", re.MULTILINE)
 COMMAND = re.compile(r"^\$ (.+)\n", re.MULTILINE)
@@ -74,7 +76,7 @@ def test_the_readme_prints_what_it_says(tmp_path):
     _, *parts = COMMAND.split("".join(re.findall(r"(?s)```console\n(.*?)```", text)))
     shown = {command: printed for command, printed in zip(parts[::2], parts[1::2]) if printed}
 
-    assert len(shown) == 5
+    assert len(shown) == 6
     for command, printed in shown.items():
         said = (
             tutorial.partition(f"$ {command}\n")[2]
@@ -89,3 +91,8 @@ def test_the_readme_prints_what_it_says(tmp_path):
             ).stdout
         )
         assert re.match(".*".join(map(re.escape, printed.split("...\n"))), said, re.DOTALL), said
+    for study in ("key-verification-scale", "fabric-batching"):
+        answer = il.Result(tmp_path / "results" / study).answer
+        stable = [point for point, marks in answer.marks.items() if "overloaded" not in marks]
+        for figure in answer.figures:
+            assert max(figure.ci95[point] / figure.values[point] for point in stable) < 0.1
