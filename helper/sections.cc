@@ -110,7 +110,7 @@ DescribeScenario(const std::vector<SectionDescription>& others)
             "included file.").NotSwept(),
         Structure("sweep", Shape::OWN, "a map",
             "Parameter sweep: keys with lists of values. Each combination of values is one point "
-            "of the sweep."),
+            "of the sweep. As with --set, a key can be abbreviated or select a list entry."),
         Own("sweep.repetitions", Form::COUNT, "1",
             "Number of runs for each point of the sweep (each combination of values). The runs of "
             "a point use different random numbers."),

@@ -38,12 +38,14 @@ __all__ = [
     "Collection", "Comparison", "Crashed", "CriticalPath", "Cut", "Diagnostic", "Exploration", "Fault", "Finding",
     "Future",
     "KeyModification", "Limit", "Load", "Message", "Node", "Page", "Participant", "Queue", "Refused", "Reply",
-    "Request", "Result", "RunError", "Scenario", "ScenarioError", "Sensitivity", "Simulation", "State", "SweepError",
+    "Request", "Result", "RunError", "Scenario", "ScenarioError", "ScenarioWarning",
+    "Sensitivity", "Simulation", "State", "SweepError",
     "Task", "Trace", "Transaction", "Verdict", "Verifier", "World", "compare", "explore", "find", "run", "schema",
     "sensitivity", "sweep", "trace", "trace_sources",
 ]
 
 if TYPE_CHECKING:
+    from ._base.caller import ScenarioWarning
     from ._compare.comparison import Comparison, compare
     from ._core import Code, Diagnostic, RunError, ScenarioError, schema
     from ._explore.exploration import Exploration, Finding
@@ -71,6 +73,7 @@ if TYPE_CHECKING:
 else:
     # Loaded when first used: a worker process needs none of the frames, a report no simulator.
     _PUBLIC = {name: module for module, names in {
+        "_base.caller": "ScenarioWarning",
         "_core": "Code Diagnostic RunError ScenarioError schema",
         "_parts.answers": "Ack Message Refused Reply Transaction Verdict",
         "_parts.chaincode": "ChaincodeResponse ClientIdentity Collection KeyModification Page State",

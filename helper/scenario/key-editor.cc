@@ -437,9 +437,15 @@ KeyEditor::Search(const std::string& key)
     {
         if (!m_isEdited)
         {
+            // A user who names no entry may not mean one, so that gets only a hint.
+            const auto meant = FindWritten(key);
+            if (meant && meant->name == meant->key)
+            {
+                return {meant->steps};
+            }
             auto refusal = error.GetDiagnostics().front();
             refusal.location = m_location;
-            refusal.hint = SuggestWritten(key);
+            refusal.hint = meant ? "did you mean '" + meant->name + "'?" : "";
             throw ScenarioError(refusal);
         }
     }
@@ -447,17 +453,18 @@ KeyEditor::Search(const std::string& key)
     return Search(key);
 }
 
-std::string
-KeyEditor::SuggestWritten(const std::string& key) const
+std::optional<KeyPlace>
+KeyEditor::FindWritten(const std::string& key) const
 {
     if (key.find('[') != std::string::npos)
     {
-        return "";
+        return std::nullopt;
     }
     KeyPlaces::Keys written;
     ListWrittenKeys(m_written, "", written);
+    ListWrittenKeys(GetField(m_written, "sweep"), "", written);
     const auto found = m_places->Match(key, written, true);
-    return found.size() == 1 && found[0].name != key ? "did you mean '" + found[0].name + "'?" : "";
+    return found.size() == 1 ? std::optional(found.front()) : std::nullopt;
 }
 
 const KeyPlaces&

@@ -91,8 +91,9 @@ class KeyEditor
 
     std::vector<KeyPath> Search(const std::string& key);
 
-    /// @return a hint for an ambiguous key, if the scenario sets only one key that it may mean.
-    std::string SuggestWritten(const std::string& key) const;
+    /// @return the only place of an ambiguous key that the scenario sets or sweeps, if there is
+    /// one.
+    std::optional<KeyPlace> FindWritten(const std::string& key) const;
 
     /// @return those of the resolved scenario, or else of what can be said about an invalid one.
     const KeyPlaces& GetPlaces();

@@ -188,14 +188,14 @@ ScenarioSweep::ReadEntry(const ScenarioEntry& entry,
     auto written = scenario;
     ValuesByType cache;
     KeyEditor editor(written, cache);
+    const auto first = entry.key.substr(0, entry.key.find_first_of(".["));
+    if (!IsAmong(first, ScenarioSchema::GetFields("")) && !editor.IsValid())
+    {
+        m_lacksAxis = true; // what it abbreviates is known once the scenario's error is corrected
+        return;
+    }
     if (editor.Locate(entry.key, entry.location).empty())
     {
-        const auto first = entry.key.substr(0, entry.key.find('.'));
-        if (!IsAmong(first, ScenarioSchema::GetFields("")) && !editor.IsValid())
-        {
-            m_lacksAxis = true; // it may abbreviate a key that the scenario's own error hides
-            return;
-        }
         CheckGroupKey(scenario, entry.key, entry.location);
         ScenarioSchema::RefuseUnknown(entry.location, entry.key);
     }

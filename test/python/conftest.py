@@ -26,6 +26,11 @@ def expect(request):
     return compare
 
 
+def pytest_configure(config):
+    # Many tests run doubtful scenarios on purpose.
+    config.addinivalue_line("filterwarnings", "ignore::iotledger.ScenarioWarning")
+
+
 def pytest_sessionstart():
     gc.set_threshold(10_000)  # as the command has it
 

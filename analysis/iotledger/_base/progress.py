@@ -182,7 +182,7 @@ class Bar:
     def begin(self, total: int, kept: int, jobs: int, expected: float = 0.0) -> None:
         self._total, self._kept = total, kept
         if expected >= LONG_SECONDS:
-            self._bar.console.print(foretell(expected, self._advise()), highlight=False)
+            self._bar.console.print(foretell(expected, self._advise()), highlight=False, markup=False)
         self._task = self._bar.add_task("running", total=1.0, counts=self._counts(0, 0))
         self._bar.start()
 
@@ -202,8 +202,9 @@ class Bar:
 class Line:
     """A bar of text in one line that is written over, for notebooks: they know a carriage return, but no cursor."""
 
-    def __init__(self, stream: TextIO):
+    def __init__(self, stream: TextIO, advise: Callable[[], str] = str):
         self._stream = stream
+        self._advise = advise
         self._total = 0
         self._kept = 0
         self._shown = ""
@@ -211,7 +212,7 @@ class Line:
     def begin(self, total: int, kept: int, jobs: int, expected: float = 0.0) -> None:
         self._total, self._kept = total, kept
         if expected >= LONG_SECONDS:
-            print(foretell(expected, ""), file=self._stream)
+            print(foretell(expected, self._advise()), file=self._stream)
         self.update(0, 0, None, 0.0)
 
     def update(self, done: int, failed: int, left: float | None, share: float,
@@ -271,7 +272,8 @@ def for_stream(stream: TextIO | None = None, advise: Callable[[], str] = str) ->
     return Bar(stream, advise) if stream.isatty() else PlainLines(stream, advise)
 
 
-def for_caller() -> Progress:
+def for_caller(advise: Callable[[], str] = str) -> Progress:
     """The progress display for a sweep that Python code asked for: the command's, or one line in a notebook."""
     in_notebook = any(kind.__module__.startswith("ipykernel.") for kind in type(sys.stdout).__mro__)
-    return Line(sys.stdout) if in_notebook else for_stream()  # a notebook shows standard error in red
+    # A notebook shows standard error in red.
+    return Line(sys.stdout, advise) if in_notebook else for_stream(advise=advise)

@@ -82,6 +82,7 @@ def _describe(scenario: Any, points: Any, jobs: int) -> None:
     from .._base.heading import read_heading
     from .._base.progress import LONG_SECONDS
     from .._base.text import clipped, noun, print_table
+    from .._runs import speedups
     from .._writing import overview
     from .._writing.shipped import Effort
 
@@ -118,6 +119,8 @@ def _describe(scenario: Any, points: Any, jobs: int) -> None:
     print(
         f"time:  about {effort.duration(jobs)} on {jobs} {noun(jobs, 'cores')} (a rough estimate)"
     )
+    if effort.total > speedups.SLOW_SECONDS and (advice := speedups.advise(scenario, points)):
+        print(f"       {advice}")
     if effort.longest >= LONG_SECONDS and _is_mostly_wifi(scenario.at_point(points[-1].values)):
         print(
             "       Wi-Fi frames take most of it. The link profile wifi is much faster, but has no "

@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 import argparse
-import fnmatch
 import itertools
 import sys
 import time
@@ -123,7 +122,7 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     from .._base import progress
     from .._base.points import file_name
     from .._base.traces import Traces
-    from .._runs import block_export, executors, precision, sweeps
+    from .._runs import block_export, executors, precision, run_warnings, speedups, sweeps
     from .._store import folders, manifest
     from .consent import confirm
 
@@ -161,7 +160,7 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
     try:
         shown = partial(
             progress.for_stream,
-            advise=lambda: _faster_way(scenario, options.pcap or options.netanim),
+            advise=lambda: speedups.advise(scenario, plan.points, traces),
         )
         edited = plan.inputs.edited_programs(out)
         tables = precision.execute(
@@ -191,15 +190,7 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
         ) from None
     except OSError as error:
         raise unwritable(error, out) from None
-    already_warned = set(scenario.warnings)
-    warn(line for line in manifest.load(out)["warnings"] if line not in already_warned)
-    recorded = {path.stem for path in out.glob("*/run*/pcap/*.pcap")}
-    warn(
-        f"--pcap-nodes: no node with packets is called {nodes}, so nothing is recorded for that "
-        "name"
-        for nodes in options.pcap
-        if not fnmatch.filter(recorded, nodes)
-    )
+    warn(run_warnings.of_result(out, scenario.warnings, options.pcap))
     _tell_printed(plan)
     if logs := sorted(out.glob("*/run*/caliper.log")):
         print(f"log:     {logs[0]}")
@@ -237,21 +228,6 @@ def _tell_printed(plan: Any) -> None:
     print(f"printed: {paths[0]}")
 
 
-def _faster_way(scenario: Any, needs_packets: bool) -> str:
-    """Return advice to simulate at message level, or "" if that does not apply to the scenario."""
-    if (
-        needs_packets
-        or scenario.has("wifi")
-        or scenario.outline.transport.fidelity != "packet"
-        or any(axis.key == "network.fidelity" for axis in scenario.axes)
-    ):
-        return ""
-    from .._base.effort import expected_gain
-
-    gain = expected_gain(scenario)
-    return f"about {gain:.0f} times faster with --set network.fidelity=message (doc/fidelity.rst)"
-
-
 def _keep_source(source: Path | None, plan: Any) -> None:
     """Refuses to write over the scenario that is being run."""
     target = plan.out / "scenario.yaml"
@@ -266,17 +242,11 @@ def _keep_source(source: Path | None, plan: Any) -> None:
 
 def _tell_broken(tables: Any) -> int:
     """Names the points at which nothing worked. @return the exit code"""
-    from .._subjects import failures
+    from .._runs import run_warnings
 
     sys.stdout.flush()  # the table comes first
-    broken = failures.find(tables)
-    code = FAILED if len(broken) == len(tables.points) else DONE
-    for point in tables.points:
-        if point.number in broken:
-            where = f" at {point.folder}" if point.values else ""
-            print(
-                f"{'failed' if code else 'warning'}: no operation succeeded{where}: "
-                f"{broken[point.number]}",
-                file=sys.stderr,
-            )
+    lines = run_warnings.of_broken_points(tables)
+    code = FAILED if len(lines) == len(tables.points) else DONE
+    for line in lines:
+        print(f"{'failed' if code else 'warning'}: {line}", file=sys.stderr)
     return code

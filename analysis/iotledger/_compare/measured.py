@@ -16,6 +16,7 @@ from urllib.parse import quote
 
 import pandas as pd
 
+from .._base import notebook
 from .._base.points import file_name
 from .._base.text import WIDTH, listed, noun, percent, print_table
 from .._figures import report_page
@@ -329,6 +330,17 @@ class MeasuredComparison(Comparison):
             cell = f"{100 * error:.1f} %" if math.isfinite(error) else ""
             rows.append([*self._tables.values[point], cell, verdict_of(match)])
         return [*self._tables.names, "mean error", "verdict"], rows
+
+    def _repr_html_(self) -> str:
+        answer, rows = self.answer(), self._rows((), ())
+        return notebook.output(
+            notebook.heading(answer.question),
+            notebook.paragraph(" ".join(answer.said)),
+            *map(notebook.paragraph, self.notes),
+            notebook.table([self._subject, *HEAD], list(map(cells_of, rows)), text_columns=2),
+            notebook.paragraph(self.trust[0].text, "trust"),
+            *(notebook.paragraph(warning, "warning") for warning in self.warnings),
+        )
 
     def __repr__(self) -> str:
         return f"<iotledger.Comparison of {str(self.a.folder)!r} and {str(self.path)!r}>"

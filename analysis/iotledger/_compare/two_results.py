@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Any, Iterable, Sequence
 
 import pandas as pd
 
+from .._base import notebook
 from .._base.files import replacing
 from .._base.points import file_name, short_labels
 from .._base.text import WIDTH
@@ -258,6 +259,23 @@ class Comparison:
         """With short labels for swept lists and maps."""
         return rows.assign(
             **{key: rows[key].map(short_labels(self.table[key].unique())) for key in self._keys}
+        )
+
+    def _repr_html_(self) -> str:
+        answer, rows = self.answer(), self._labelled(self.select())
+        differences = [
+            [key, *comparison_text.tell_apart(values)] for key, values in self.differences.items()
+        ]
+        return notebook.output(
+            notebook.heading(answer.question),
+            notebook.paragraph(" ".join(answer.said)),
+            notebook.table(["key", "A", "B"], differences, text_columns=3),
+            *map(notebook.paragraph, self.notes),
+            notebook.table(*comparison_text.table_of(rows, self._keys), len(self._keys) + 1),
+            *(
+                notebook.paragraph(text, "trust")
+                for text in dict.fromkeys(trust.text for trust in self.trust)
+            ),
         )
 
     def __repr__(self) -> str:

@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, NamedTuple, Sequence
 
-from .._base import places
+from .._base import notebook, places
 from .._base.text import listed, noun, percent, shortened
 from .._results.terminal import wrap
 from .._runs.scenario import Scenario
@@ -203,6 +203,12 @@ class Exploration:
             "interrupted": self.is_interrupted,
             "notes": list(self.notes),
         }
+
+    def _repr_html_(self) -> str:
+        return notebook.of_exploration(self)
+
+    def _repr_pretty_(self, printer: Any, is_cycle: bool) -> None:
+        printer.text(str(self))
 
     def __str__(self) -> str:
         paragraphs = [wrap(sentence) for sentence in self.tell_verdict()]

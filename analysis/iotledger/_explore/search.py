@@ -20,6 +20,7 @@ from random import Random
 from typing import Any, Callable, Iterator, Mapping, Sequence
 
 from .._base import files, places
+from .._base.caller import brief_errors
 from .._base.formats import JSON_FORMAT
 from .._base.heading import read_heading
 from .._base.progress import Steps
@@ -65,7 +66,7 @@ class Search:
         @throws ValueError, or what a module of the user's raises
         """
         if scenario.axes or scenario.repetitions > 1:
-            warnings.warn("explore ignores the sweep, and searches in run 1", stacklevel=3)
+            warnings.warn("explore ignores the sweep, and searches in run 1", stacklevel=4)
         self._scenario = scenario = scenario.at_point({})
         conditions.refuse_errors(scenario)
         if quantity:
@@ -311,6 +312,7 @@ def _without_files(exploration: Exploration) -> Exploration:
     )
 
 
+@brief_errors
 def explore(
     scenario: ScenarioLike,
     schedules: int | None = None,

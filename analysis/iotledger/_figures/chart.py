@@ -33,6 +33,17 @@ class Estimate(NamedTuple):
     half: float = math.nan  # half the width of the 95 % confidence interval; NaN for one run
 
 
+@dataclass(frozen=True)
+class Measured:
+    """A statistic of one quantity."""
+
+    subject: str  # as the report calls it
+    measure: str  # what is measured of that
+    statistic: str  # empty if the measure names it
+    unit: str  # PERCENT for a share
+    estimates: Mapping[int, Estimate]  # at each point that has it
+
+
 class Quantities(Protocol):
     """The numbers that a chart can show."""
 
@@ -40,14 +51,11 @@ class Quantities(Protocol):
     def names(self) -> list[str]:
         """The quantities of the summary."""
 
-    def unit(self, name: str) -> str:
-        """Return a quantity's unit, which is PERCENT for a share."""
+    def of_row(self, name: str, statistic: str) -> Measured:
+        """Return a statistic of one of these."""
 
-    def words(self, name: str) -> tuple[str, str]:
-        """Return what the report calls a quantity's subject, and what it measures of that."""
-
-    def estimates(self, name: str, statistic: str) -> dict[int, Estimate]:
-        """Return a quantity's statistic at each point that has it."""
+    def of_term(self, text: str, statistic: str) -> dict[str, Measured]:
+        """Return what the words of a condition name, by label; nothing if the result lacks it."""
 
 
 @dataclass(frozen=True)
@@ -92,28 +100,18 @@ def make(
 
     @throws ValueError
     """
-    available = quantities.names
-    matches = []
-    for name in _listed(quantity) or [""]:
-        matches += _matches("quantity", name, available)
-    names = list(dict.fromkeys(matches))
     if statistic not in STATISTICS:
         raise ValueError(f"statistic: expected one of {', '.join(STATISTICS)}, got {statistic!r}")
-    estimates = {name: quantities.estimates(name, statistic) for name in names}
-    units = {name: "1" if statistic == "count" else quantities.unit(name) for name in names}
-    words = {name: quantities.words(name) for name in names}
+    found: dict[str, Measured] = {}
+    for name in _listed(quantity) or [""]:
+        found.update(_find(quantities, name, statistic))
     swept = pd.DataFrame(list(points.values()))
     x, lines, is_line = _arrange(swept, _listed(by), x)
     if x is None:
         panels = []
-        for unit in dict.fromkeys(units.values()):
-            only_point = next(iter(points))
-            of_unit = {
-                name: estimates[name].get(only_point, Estimate())
-                for name in names
-                if units[name] == unit
-            }
-            panels.append(_beside(of_unit, words, statistic, unit))
+        for unit in dict.fromkeys(measured.unit for measured in found.values()):
+            of_unit = [measured for measured in found.values() if measured.unit == unit]
+            panels.append(_beside(of_unit, next(iter(points))))
         return Chart(panels, "", [""])
 
     spoken = {key: figures.axis_name(key, list(swept)) for key in swept}
@@ -128,13 +126,12 @@ def make(
     )
     across = _across(spoken[x], shown[x], is_line, figures.UNITS.get(x, ""))
     panels = []
-    for name in names:
+    for measured in found.values():
         curves = []
         for values in series:
             curve_points = [point_at.get((*values, value), 0) for value in shown[x]]
-            curves.append([estimates[name].get(point, Estimate()) for point in curve_points])
-        title, measure = words[name]
-        panels.append(Panel(title, _name([measure], statistic), units[name], across, curves))
+            curves.append([measured.estimates.get(point, Estimate()) for point in curve_points])
+        panels.append(Panel(measured.subject, _name(measured), measured.unit, across, curves))
     legend = ", ".join(
         f"{spoken[key]} [{figures.UNITS[key]}]" if key in figures.UNITS else spoken[key]
         for key in lines
@@ -143,6 +140,17 @@ def make(
         ", ".join(shown[key][value] for key, value in zip(lines, values)) for values in series
     ]
     return Chart(panels, legend, labels)
+
+
+def _find(quantities: Quantities, name: str, statistic: str) -> dict[str, Measured]:
+    """Return the summary's rows of a name, or else what it means in a condition."""
+    try:
+        rows = _matches("quantity", name, quantities.names)
+    except ValueError:
+        if found := quantities.of_term(name, statistic):
+            return found
+        raise
+    return {row: quantities.of_row(row, statistic) for row in rows}
 
 
 def _listed(names: str | Iterable[str] | None) -> list[str]:
@@ -195,30 +203,27 @@ def _arrange(
     return x, lines + [key for key in rest if key != x], True
 
 
-def _name(measures: Iterable[str], statistic: str) -> str:
-    """Return a name like `p95 latency`, or only the statistic if the measures differ."""
-    measure, *others = set(measures)
-    if others:
-        return statistic
+def _name(measured: Measured) -> str:
+    """Return a name like `p95 latency`."""
+    measure, statistic = measured.measure, measured.statistic
     if statistic == "count":
         return f"count of {measure} values"
     is_implied = statistic == "mean" and measure.endswith(("throughput", " rate", "loss"))
-    return measure if is_implied else f"{statistic} {measure}"
+    return measure if is_implied or not statistic else f"{statistic} {measure}"
 
 
-def _beside(
-    estimates: Mapping[str, Estimate],
-    words: Mapping[str, tuple[str, str]],
-    statistic: str,
-    unit: str,
-) -> Panel:
+def _beside(quantities: Sequence[Measured], point: int) -> Panel:
     """Return a panel with quantities of one unit side by side."""
-    name = _name((words[quantity][1] for quantity in estimates), statistic)
-    texts = []
-    for quantity in estimates:
-        subject, measure = words[quantity]
-        texts.append(f"{subject} {measure}".strip() if name == statistic else subject)
-    return Panel("", name, unit, Across("", texts), [list(estimates.values())])
+    name, *others = set(map(_name, quantities))
+    texts = [measured.subject for measured in quantities]
+    if others:
+        name = min(measured.statistic for measured in quantities)  # empty unless all share it
+        texts = [
+            f"{measured.subject} {measured.measure if name else _name(measured)}".strip()
+            for measured in quantities
+        ]
+    estimates = [measured.estimates.get(point, Estimate()) for measured in quantities]
+    return Panel("", name, quantities[0].unit, Across("", texts), [estimates])
 
 
 def _shown(written: Iterable[str]) -> dict[str, str]:

@@ -13,7 +13,7 @@ from typing import Any, Mapping, NamedTuple, Sequence
 
 from markupsafe import Markup
 
-from .._base import files
+from .._base import files, notebook
 from .._base import passwords
 from .._base.text import noun
 
@@ -43,6 +43,9 @@ class Table:
     text_columns: int = 0
     heading: str = ""
     is_folded: bool = False  # away, below its heading
+
+    def _repr_html_(self) -> str:
+        return notebook.output(notebook.heading(self.heading), notebook.table(self.head, self.rows, self.text_columns))
 
 
 @dataclass(frozen=True)

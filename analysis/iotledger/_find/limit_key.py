@@ -15,6 +15,7 @@ from itertools import takewhile
 from typing import Any, Mapping, Sequence
 
 from .. import _core
+from .._base.key_values import Amount
 from .._base.points import PLAIN_BASES, parse_quantity, yaml_texts
 from .._runs.scenario import Scenario
 
@@ -135,9 +136,7 @@ class Key:
                     "hosts.publisher.battery: 2400mAh"
                 )
             if "*" not in plain:
-                scenario.copy().core.set(
-                    plain, "1", "Scenario.set"
-                )  # it knows which key may have been meant
+                _check_known(scenario, plain)
             raise NoNumber(
                 f"{written}: expected a key that has a value in this scenario; set a starting value"
             )
@@ -270,6 +269,14 @@ class Key:
         if math.isclose(number, round(number)):
             return f"{round(number)}{unit}"
         return f"{float(f'{number:.9g}')}{unit}"
+
+    def amount(self, value: float) -> float:
+        """The same number, in a form that a scenario takes as this key's value."""
+        is_plain = isinstance(value, int) or not (self.unit or self.is_whole)
+        if (is_plain and self.unit in ("", "B")) or not math.isfinite(value):
+            return value
+        is_whole = self.is_whole or self.unit == BASES["rate"]
+        return Amount.of(value, self.write(round(value, 0 if is_whole else 9)))
 
     def _unit_for(self, value: float) -> tuple[float, str]:
         units = LONG_TIMES if self.is_long else UNITS[self.unit]
@@ -415,6 +422,15 @@ def _pattern(found: Sequence[_core.Place]) -> str:
         )
         for column in steps
     )[1:]
+
+
+def _check_known(scenario: Scenario, key: str) -> None:
+    """Refuses an unknown key as an override does, which knows the key that may have been meant."""
+    try:
+        scenario.copy().core.set(key, "1", "Scenario.set")
+    except _core.ScenarioError as error:
+        if error.value != "1":  # otherwise only this trial value is wrong
+            raise
 
 
 def _check_single(scenario: Scenario, place: _core.Place) -> None:

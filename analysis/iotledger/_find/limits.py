@@ -15,6 +15,8 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Callable, Collection, Mapping, NamedTuple, Sequence
 
+from .._base import notebook
+from .._base.caller import brief_errors
 from .._base.definitions import BATTERY, UTILIZATIONS
 from .._base.heading import read_heading
 from .._base.points import ENDINGS
@@ -57,7 +59,11 @@ LONG_LEAP, SLOW_TRIAL = 30, 5.0  # times the greatest load so far, and expected 
 
 @dataclass(frozen=True)
 class Limit:
-    """The capacity limit that `find` returns. `print(limit)` describes it and its cause."""
+    """The capacity limit that `find` returns. `print(limit)` describes it and its cause.
+
+    `Scenario.set` and `sweep` take its values as they are: `scenario.set(limit.key, limit.value)`.
+    For several groups, use `scenario.update(limit.groups)`.
+    """
 
     key: str
     """The full name of the searched key."""
@@ -98,6 +104,12 @@ class Limit:
     is_undecided: bool = False
     """With `precision`: whether no value met the condition, but one was undecided."""
 
+    def _repr_html_(self) -> str:
+        return notebook.of_limit(self)
+
+    def _repr_pretty_(self, printer: Any, is_cycle: bool) -> None:
+        printer.text(str(self))
+
     def __str__(self) -> str:
         return self.text
 
@@ -130,7 +142,7 @@ class Search:
     ):
         """Checks what is asked. @param fixed as `Variants` has it @throws ValueError"""
         if scenario.axes:
-            warnings.warn(f"find ignores the sweep over {', '.join(scenario.axes)}", stacklevel=3)
+            warnings.warn(f"find ignores the sweep over {', '.join(scenario.axes)}", stacklevel=4)
         self._repetitions = scenario.repetitions
         scenario = scenario.at_point({})
         conditions.refuse_errors(scenario)
@@ -575,24 +587,26 @@ class Search:
             *([f"bottleneck: {cause.text}"] if over else []),
             *outlook,
         ]
+        groups = self.key.by_group(best.value) if best else {}
+        passing, failing = (end and self.key.amount(end) for end in ends)
         return Limit(
             self.key.name,
-            best.value if best else None,
-            over.value if over else None,
+            self.key.amount(best.value) if best else None,
+            self.key.amount(over.value) if over else None,
             cause.kind,
             cause.text,
-            raised,
+            raised and self.key.amount(raised),
             columns.read(runner.out / TABLE),
             Result(best.plan.out) if best else None,
             "\n".join(lines),
             is_confirmed,
-            self.key.by_group(best.value) if best else {},
+            {name: self.key.amount(value) for name, value in groups.items()},
             trust_focus.of_terms(
                 (best or over or list(self._verdicts.values())[-1].trial).outcome.tables,
                 [*(clause.text for clause in self.clauses), "core"],
             ),
-            worst.value if worst else None,
-            ends,
+            self.key.amount(worst.value) if worst else None,
+            (passing, failing),
             not best and any(trial.is_undecided for trial in self._trials),
         )
 
@@ -832,6 +846,7 @@ def _tell_of_burst(best: Trial) -> list[str]:
     ]
 
 
+@brief_errors
 def find(
     scenario: ScenarioLike,
     key: str,

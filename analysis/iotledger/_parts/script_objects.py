@@ -17,22 +17,31 @@ import sys
 from functools import partial
 from typing import Any, Collection, Mapping
 
+from .._base.key_values import Amount, write_duration
+from .._base.points import yaml_value
+
 # What stands before the colon in the names of the objects. The simulator looks for no such file.
 MODULE = "python"
 PLAIN = (str, bytes, int, float, type(None), set, datetime.date)
+OF_PLUG_IN = re.compile(r"[pP]arameters\b|\bopts\b")  # in the keys whose values a plug-in gets
 
 
 class Objects(dict[str, Any]):
     """Such objects, by the names that stand for them in the scenario: python:meter."""
 
-    def put(self, value: Any) -> Any:
+    def put(self, value: Any, key: str = "") -> Any:
         """Return a value that YAML can express: other objects are added here, and replaced with
-        their names.
+        their names. A duration becomes a time, unless its dotted @p key hands it to a plug-in.
         """
         if isinstance(value, Mapping):
-            return {key: self.put(entry) for key, entry in value.items()}
-        if isinstance(value, (list, tuple, range)):
-            return [self.put(entry) for entry in value]
+            return {name: self.put(entry, f"{key}.{name}") for name, entry in value.items()}
+        has_durations = getattr(getattr(value, "dtype", None), "kind", "") == "m" and value.ndim
+        if isinstance(value, (list, tuple, range)) or has_durations:
+            return [self.put(entry, key) for entry in value]
+        if isinstance(value, Amount):
+            return yaml_value(value.text)
+        if (duration := write_duration(value)) and not OF_PLUG_IN.search(key):
+            return duration
         if isinstance(value, os.PathLike):
             return os.fspath(value)
         if isinstance(value, PLAIN) or (hasattr(value, "tolist") and not inspect.isclass(value)):

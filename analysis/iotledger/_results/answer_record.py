@@ -12,6 +12,7 @@ import math
 from dataclasses import dataclass, field, replace
 from typing import Any, Mapping, Sequence
 
+from .._base import notebook
 from .._base.text import INDENT, WIDTH, listed, noun, shortened
 from .._figures.report_page import Table
 from .._trust.trust import Trust
@@ -178,6 +179,12 @@ class Answer:
             "trust": self.trust.to_dict(),
             "precision": self.precision or None,
         }
+
+    def _repr_html_(self) -> str:
+        return notebook.of_answer(self)
+
+    def _repr_pretty_(self, printer: Any, is_cycle: bool) -> None:
+        printer.text(str(self))
 
     def __str__(self) -> str:
         return "\n".join(_lines(self))

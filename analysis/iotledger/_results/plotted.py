@@ -9,7 +9,9 @@ import math
 
 from .._base.definitions import GENERAL, STAGE_LABELS, UTILIZATIONS
 from .._base.quantities import half_width, mean_of
-from .._figures.chart import PERCENT, Estimate
+from .._figures.chart import PERCENT, Estimate, Measured
+from .answer_figures import Reader
+from .conditions import parse_term
 from .evaluator import Evaluator
 
 OF_SINGLE_RUNS = ("count", "stddev")  # statistics that describe a run's values, not the design
@@ -22,6 +24,27 @@ class Plotted:
         self._samples, self._runs = evaluator.samples, evaluator.tables.runs
         self._evaluator = evaluator
         self.names = list(dict.fromkeys(row.name for _, row in self._samples.listed))
+
+    def of_row(self, name: str, statistic: str) -> Measured:
+        """Return a statistic of a quantity of the summary."""
+        unit = "1" if statistic == "count" else self.unit(name)
+        return Measured(*self.words(name), statistic, unit, self.estimates(name, statistic))
+
+    def of_term(self, text: str, statistic: str) -> dict[str, Measured]:
+        """Return the figures that an answer has for some words, by label."""
+        try:
+            term = parse_term(text if statistic == "mean" else f"{statistic} {text}")
+        except ValueError:
+            return {}
+        found = {}
+        for figure in Reader(self._evaluator.tables).read(term):
+            estimates = {
+                point: Estimate(value, figure.ci95.get(point, math.nan))
+                for point, value in figure.values.items()
+            }
+            unit = PERCENT if figure.is_share else figure.unit
+            found[figure.label] = Measured(figure.subject, figure.measure, "", unit, estimates)
+        return found
 
     def unit(self, name: str) -> str:
         """Return a quantity's unit, which is PERCENT for a share."""

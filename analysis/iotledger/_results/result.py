@@ -13,8 +13,9 @@ from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Iterable
 
+import yaml
+
 from .._base.described import TABLES
-from .._base.points import yaml_text
 from .._store import cpp_results, manifest
 
 if TYPE_CHECKING:
@@ -188,9 +189,10 @@ class Result:
              ax: Axes | Iterable[Axes] | None = None) -> Figure:
         """Plots a statistic of one or more quantities against a swept key, as a figure for a paper.
 
-            study.plot("latency", "p95", by="mqtt.qos").savefig("loss.pdf")
+            study.plot("p95 latency", by="mqtt.qos").savefig("loss.pdf")
 
         `quantity` is a name from `summary` (`pubcheck.latency`), a suffix of such names (`latency`),
+        a quantity in the words of a condition (`p95 latency of create`, `broker cpu`),
         or a list of these. Each quantity gets a panel; without a sweep, quantities with the same unit
         share a panel. `statistic` is mean, p50, p95, p99, min, max, stddev or count.
 
@@ -212,6 +214,29 @@ class Result:
         from .plotted import Plotted
 
         return chart_drawing.draw(chart.make(Plotted(self._evaluator), self._swept, quantity, statistic, by, x), ax)
+
+    def write_report(self, out: str | os.PathLike[str]) -> Path:
+        """Writes the report as one HTML page that needs no other file, and returns its path.
+
+        `out` is a file whose name ends in .html, or else a folder for report.html.
+        """
+        from .._figures import report_page
+        from . import report, summary
+
+        path = Path(out) if Path(out).suffix == ".html" else Path(out, "report.html")
+        if path.name in self.manifest["files"] and path.parent.resolve() == self._files.resolve():
+            return path  # it is part of the result
+        tables = self._tables()
+        repetitions = max(map(len, tables.runs.values()))
+        page = report.page(tables, summary.summarise(tables), repetitions, self._read_scenario())
+        path.parent.mkdir(parents=True, exist_ok=True)
+        return report_page.write(path.parent, path.name, state=tables.unfinished, **page)
+
+    def _read_scenario(self) -> str:
+        path = self._files / "scenario.yaml"  # has the keys in their order; an unfinished sweep has none
+        if "points" in self.manifest and path.is_file():
+            return path.read_text(encoding="utf-8")
+        return yaml.safe_dump(self.manifest["scenario"], default_flow_style=None, sort_keys=False, allow_unicode=True)
 
     @cached_property
     def _evaluated(self) -> Tables:
@@ -244,9 +269,7 @@ class Result:
 
         if "points" not in self.manifest:
             return Tables(self._files)
-        scenario = self._files / "scenario.yaml"  # has the keys in their order; an unfinished sweep has none
-        text = scenario.read_text(encoding="utf-8") if scenario.is_file() else yaml_text(self.manifest["scenario"])
-        tables = Tables(self._files, merge.points_of(self.manifest, text))
+        tables = Tables(self._files, merge.points_of(self.manifest, self._read_scenario()))
         tables.unfinished = self.manifest.get(merge.UNFINISHED, "")
         return tables
 
@@ -346,6 +369,12 @@ class Result:
                 (self.folder / name).parent.mkdir(parents=True, exist_ok=True)
                 (self.folder / name).write_bytes(content)
         self._files, self._places, self._links = self.folder, [self.folder], None
+
+    def _repr_html_(self) -> str:
+        return self.answer._repr_html_()
+
+    def _repr_pretty_(self, printer: Any, is_cycle: bool) -> None:
+        printer.text(str(self.answer))
 
     def __repr__(self) -> str:
         return f"<iotledger.Result {str(self.folder)!r}>"

@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Any, Mapping
 import yaml
 
 from .. import _core
+from .._base.caller import brief_errors
 from .._base.places import explain_misspelled, find_scenario
 from .._base.points import expand, yaml_text
 from .._parts.script_objects import Objects
@@ -36,6 +37,7 @@ class Scenario:
         self.objects = Objects(objects or {})  # of a script, by the names that the scenario has for them
 
     @classmethod
+    @brief_errors
     def of(cls, given: ScenarioLike, devices: Mapping[str, Any] | None = None) -> Scenario:
         """Creates a scenario from another scenario, a file, or a dict with the structure of a scenario file.
 
@@ -56,6 +58,7 @@ class Scenario:
         return cls.load(given, settings)
 
     @classmethod
+    @brief_errors
     def load(cls, path: str | os.PathLike[str], overrides: Mapping[str, Any] | None = None) -> Scenario:
         """Reads a YAML file and the files that it includes. A plain name, such as `quickstart`, is looked up as on
         the command line: first in the current folder, then among the bundled scenarios.
@@ -74,10 +77,12 @@ class Scenario:
         return cls(relocation.load(_core, given if found == Path(given) else str(found), changes), objects)
 
     @classmethod
+    @brief_errors
     def parse(cls, text: str, source: str = "text") -> Scenario:
         """Reads a YAML string. Error messages use `source` as the file name."""
         return cls(_core.Scenario.parse(text, source))
 
+    @brief_errors
     def set(self, key: str, value: Any) -> Scenario:
         """Overrides a key such as `keyVerification.devices`, or a whole section, and returns self.
 
@@ -86,11 +91,13 @@ class Scenario:
         Setting a swept key removes it from the sweep. To sweep it over other values, set `sweep.KEY`
         to a list. To remove the whole sweep, set `sweep` to None.
 
-        `value` is any YAML-serializable value, such as 50, "5ms", [[1, 3]] or {"cores": 4}, or a plug-in function
-        or class. An invalid value raises ScenarioError immediately, and leaves the scenario unchanged.
+        `value` is any YAML-serializable value, such as 50, "5ms", [[1, 3]] or {"cores": 4}, a NumPy value, a
+        `timedelta`, a value of a `Limit`, or a plug-in function or class.
+        An invalid value raises ScenarioError immediately, and leaves the scenario unchanged.
         """
         return self.update({key: value})
 
+    @brief_errors
     def update(self, overrides: Mapping[str, Any]) -> Scenario:
         """Overrides several keys, in their order and as `set` does, and returns self.
 
@@ -108,10 +115,11 @@ class Scenario:
         except RuntimeError:
             raise KeyError(key) from None
 
+    @brief_errors
     def at_point(self, values: Mapping[str, Any]) -> Scenario:
         """Returns a new scenario without the sweep, in which the given keys have the given values."""
         objects = Objects(self.objects)
-        texts = {key: yaml_text(objects.put(value)) for key, value in values.items()}
+        texts = {key: yaml_text(objects.put(value, key)) for key, value in values.items()}
         return Scenario(self.core.at_point(texts), objects)
 
     def copy(self) -> Scenario:
@@ -187,7 +195,7 @@ class Scenario:
 
 def _to_overrides(values: Mapping[str, Any], objects: Objects) -> list[_core.Override]:
     """Returns an override for each key. Functions and classes among the values are added to `objects`."""
-    return [_core.Override(key, yaml_text(objects.put(value)), "Scenario.set") for key, value in values.items()]
+    return [_core.Override(key, yaml_text(objects.put(value, key)), "Scenario.set") for key, value in values.items()]
 
 
 ScenarioLike = Scenario | str | os.PathLike[str] | Mapping[str, Any]

@@ -15,8 +15,11 @@ from pathlib import Path
 from typing import Any, Callable, Iterable, Mapping
 
 from .. import _core
+from .._base.caller import brief_errors, warn_caller
 from .._base.blame import is_blamed
+from .._base.effort import expected_seconds
 from .._base.heading import read_heading
+from .._base.points import expand
 from .._base.traces import Traces
 from .._parts import listeners
 from .._parts.listeners import Trace
@@ -27,12 +30,14 @@ from .._results.merge import TABLES
 from .._results.result import Result
 from .._store import cpp_results, folders, manifest, profile_facts, trace_files
 from .._store.inputs import Inputs, add_modules, leave_out_present
+from . import run_warnings, speedups
 from .scenario import Scenario, ScenarioLike
 from .session import Session
 
 _latest = threading.local()  # `close`: what ends this thread's latest simulation
 
 
+@brief_errors
 def run(scenario: ScenarioLike, run: int = 1,
         out: str | os.PathLike[str] | None = None,
         pcap: bool | str | Iterable[str] = False, netanim: bool = False,
@@ -45,7 +50,7 @@ def run(scenario: ScenarioLike, run: int = 1,
         print(result.summary)
 
     A Python process simulates only one run at a time, but the run does not block its other threads. Ctrl-C stops the
-    run.
+    run. Warnings are issued as `ScenarioWarning`.
 
     Args:
         scenario: A `Scenario`, a file, or a dict with the structure of a scenario file.
@@ -99,6 +104,7 @@ class Simulation(Controls):
 
     _takes_faults = True
 
+    @brief_errors
     def __init__(self, scenario: ScenarioLike, run: int = 1, out: str | os.PathLike[str] | None = None,
                  pcap: bool | str | Iterable[str] = False, netanim: bool = False, messages: bool = False,
                  export_blocks: bool = False, replace: bool = False, *, devices: Mapping[str, Any] | None = None):
@@ -112,6 +118,10 @@ class Simulation(Controls):
         point = scenario.at_point({})
         resolved = point.to_yaml()
         profile_facts.refuse_errors(resolved)
+        self._warnings, self._captured = point.warnings, traces.pcap
+        warn_caller(self._warnings)
+        notice = speedups.WarnIfSlow(lambda: speedups.advise(point.core, expand(point.core), traces))
+        notice.begin(1, 0, 1, expected_seconds(point.core))
         self._inputs = inputs = Inputs(resolved, is_single=True)
         text = inputs.stored(resolved)
         getattr(_latest, "close", lambda: None)()
@@ -189,6 +199,7 @@ class Simulation(Controls):
         result = Result(self._named if self._named.absolute() == self._folder else self._folder)
         result.temporary_folder = self._temporary
         result.disks = self._session.disks
+        warn_caller(run_warnings.of_result(self._folder, self._warnings, self._captured))
         return result
 
     def close(self) -> None:

@@ -23,17 +23,7 @@ def stretch(scenario: Any, factor: int) -> Any | None:
     """
     if not _is_steady(scenario):
         return None
-    outline = scenario.outline
-    settings = {
-        f"{section}.duration": f"{factor * seconds:.9f}s"
-        for section, seconds in outline.durations_s.items()
-    }
-    # All rounds grow alike, because a later one may read what an earlier one has created.
-    for place, load in enumerate(outline.rounds):
-        if not load.tx_number:
-            settings[f"workload.rounds[{place}].txDuration"] = f"{factor * load.duration_s:.9f}s"
-        elif load.tx_number > 1:  # a single call, such as InitLedger, is no load
-            settings[f"workload.rounds[{place}].txNumber"] = str(factor * load.tx_number)
+    settings = scale_load(scenario.outline, factor)
     longer = copy.copy(scenario)
     try:
         longer.set_all([_core.Override(key, text, "precision") for key, text in settings.items()])
@@ -41,6 +31,23 @@ def stretch(scenario: Any, factor: int) -> Any | None:
         return None
     fits = longer.work.duration_s < longer.outline.time_limit_s
     return longer if fits and longer.to_yaml() != scenario.to_yaml() else None
+
+
+def scale_load(outline: Any, factor: float) -> dict[str, str]:
+    """Return the settings that make each load of a scenario's outline some times as long."""
+    durations = {f"{section}.duration": seconds for section, seconds in outline.durations_s.items()}
+    settings = {}
+    # All rounds change alike, because a later one may read what an earlier one has created.
+    for place, load in enumerate(outline.rounds):
+        if not load.tx_number:
+            durations[f"workload.rounds[{place}].txDuration"] = load.duration_s
+        elif load.tx_number > 1:  # a single call, such as InitLedger, is no load
+            settings[f"workload.rounds[{place}].txNumber"] = str(
+                max(round(factor * load.tx_number), 1)
+            )
+    for key, seconds in durations.items():
+        settings[key] = f"{factor * seconds:.9f}".rstrip("0").rstrip(".") + "s"
+    return settings
 
 
 def _is_steady(scenario: Any) -> bool:

@@ -11,14 +11,17 @@ from functools import partial
 from pathlib import Path
 from typing import Any, Iterable, Mapping
 
-from .._base.progress import Silent, for_caller
+from .._base.caller import brief_errors, warn_caller
+from .._base.progress import for_caller
 from .._base.traces import Traces
 from .._results.result import Result
+from . import run_warnings, speedups
 from .precision import execute
 from .scenario import Scenario, ScenarioLike
 from .sweeps import make_plan
 
 
+@brief_errors
 def sweep(
     scenario: ScenarioLike,
     axes: Mapping[str, Iterable[Any]] | None = None,
@@ -44,12 +47,12 @@ def sweep(
         study.plot("latency", "p95").savefig("loss.pdf")
 
     Each run has its own process, and Ctrl-C stops them all. With `out`, a repeated call executes
-    only the missing runs, unless your code has changed.
+    only the missing runs, unless your code has changed. Warnings are issued as `ScenarioWarning`.
 
     Args:
         scenario: A `Scenario`, a file, or a dict with the structure of a scenario file.
-        axes: Values by key, such as `{"keyVerification.devices": [3, 10]}`. Default: the scenario's
-            own sweep.
+        axes: Values by key, such as `{"write.tps": range(50, 201, 50)}`. Keys and values are those
+            of `Scenario.set`. Default: the scenario's own sweep.
         repetitions: Number of runs per point. Default: the scenario's value.
         jobs: Number of parallel processes on this machine. Default: one per core.
         executor: Where to execute the runs instead: `dask://HOST:PORT`, `mpi`, or a
@@ -83,13 +86,8 @@ def sweep(
         raise ValueError(f"cores: expected a whole number from 1, got '{cores}'")
     scenario = Scenario.of(scenario, devices)
     if axes is not None:
-        scenario.set(
-            "sweep",
-            {
-                **{key: list(values) for key, values in axes.items()},
-                "repetitions": scenario.repetitions,
-            },
-        )
+        lists = {key: _listed(values) for key, values in axes.items()}
+        scenario.set("sweep", {**lists, "repetitions": scenario.repetitions})
     if repetitions is not None:
         scenario.set("sweep.repetitions", repetitions)
     if precision is not None:
@@ -105,8 +103,26 @@ def sweep(
         objects=scenario.objects,
         cores=cores or 0,
     )
-    display = for_caller if progress else Silent
-    execute(scenario.core, planner(folder), planner, jobs, executor, display, replace)
+    plan = planner(folder)
+    warn_caller(scenario.warnings)
+    advise = partial(speedups.advise, scenario.core, plan.points, traces)
+    tables = execute(
+        scenario.core,
+        plan,
+        planner,
+        jobs,
+        executor,
+        lambda: for_caller(advise) if progress else speedups.WarnIfSlow(advise),
+        replace,
+    )
+    warn_caller(run_warnings.of_result(folder, scenario.warnings, traces.pcap))
+    if len(plan.points) > 1:
+        warn_caller(run_warnings.of_broken_points(tables))
     result = Result(folder)
     result.temporary_folder = temporary
     return result
+
+
+def _listed(values: Any) -> Any:
+    """Return the values of an axis as a list. Anything else is left for the scenario to refuse."""
+    return list(values) if isinstance(values, Iterable) and not isinstance(values, str) else values

@@ -16,6 +16,7 @@ from typing import Any, Callable, Iterable, Mapping, Sequence
 
 import pandas as pd
 
+from .._base.caller import brief_errors
 from .._base.heading import read_heading
 from .._base.points import yaml_text
 from .._base.progress import Progress, for_caller
@@ -118,6 +119,9 @@ class Sensitivity:
             "rows": self.table.to_dict("records"),
             "trust": self.trust.to_dict(),
         }
+
+    def _repr_pretty_(self, printer: Any, is_cycle: bool) -> None:
+        printer.text(str(self))
 
     def __str__(self) -> str:
         return self.text
@@ -389,6 +393,7 @@ def _make_runs(plans: Sequence[sweeps.Plan], jobs: int | None, progress: Progres
         sweeps.make_runs(sweeps.Plan(plans[0].out, [], 1, costs), waiting, jobs, progress=progress)
 
 
+@brief_errors
 def sensitivity(
     scenario: ScenarioLike,
     figure: str | Iterable[str] | None = None,

@@ -10,6 +10,7 @@ from pathlib import Path
 
 import pandas as pd
 
+from .._base.caller import brief_errors
 from .._results.result import Result
 from .._runs.scenario import Scenario, ScenarioLike
 from .._store import manifest, trace_files
@@ -110,6 +111,7 @@ class CriticalPath:
         return picture.svg_of(self._story)
 
 
+@brief_errors
 def trace(
     result: Result | str | os.PathLike[str],
     id: str | None = None,

@@ -241,8 +241,9 @@ ParseCount(const std::string& text)
     uint64_t value = 0;
     const auto* end = text.data() + text.size();
     const auto [stop, error] = std::from_chars(text.data(), end, value);
-    return error == std::errc() && stop == end && !text.empty() ? std::make_optional(value)
-                                                                : std::nullopt;
+    const std::string_view rest(stop, end - stop); // NumPy and others write 10 as 10.0
+    return error == std::errc() && (rest.empty() || rest == ".0") ? std::make_optional(value)
+                                                                  : std::nullopt;
 }
 
 std::optional<double>
