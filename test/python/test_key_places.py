@@ -90,6 +90,7 @@ def test_a_round_is_named_by_its_label(name, tmp_path):
         ("traffic.publishers.payload=1B", "expected one key, found"),
         ("count=1", "expected one key, found"),
         ("network.rate=1Mbps", "expected one key, found"),
+        ("network.rate=1Mbps", "; did you mean 'network.links[0].rate'?"),
     ],
 )
 def test_bad_input_is_one_line(setting, words, tmp_path, capsys):

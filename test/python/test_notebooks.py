@@ -20,6 +20,7 @@ from in_process import call
 from iotledger._base.points import expand
 from iotledger._find.limit_key import Key
 from iotledger._runs import speedups
+from test_doc import ROOT
 from test_sweep_keys import LEDGER
 
 BASE = {
@@ -109,6 +110,7 @@ def test_python_issues_the_warnings_of_the_command_once(function, tmp_path, quic
     assert {warning.filename for warning in issued} == {__file__}
 
 
+@pytest.mark.long
 def test_a_slow_run_names_settings_that_make_it_fast(tmp_path):
     text = LEDGER.replace("message", "packet").replace("txDuration: 2", "txDuration: 600")
     (tmp_path / "a.yaml").write_text(text + "sweep: { write.tps: [100, 500], repetitions: 5 }")
@@ -203,3 +205,23 @@ def test_an_exploration_shows_its_findings():
     text, rows = shown(found)
 
     assert rows[1][1] == found.failures[0].tell_faults() and "tried:" in text
+
+
+@pytest.mark.long
+def test_the_shipped_notebook_shows_answers_and_plots(tmp_path, monkeypatch):
+    import nbformat
+    from nbclient.client import execute
+
+    monkeypatch.setenv("PYTHONPATH", str(ROOT / "analysis"))
+    source = nbformat.read(ROOT / "examples" / "studies.ipynb", as_version=4)
+
+    cells = execute(source, cwd=str(tmp_path)).cells
+
+    outputs = [output for cell in cells for output in cell.get("outputs", [])]
+    assert [output.text for output in outputs if output.get("name") == "stderr"] == []
+    values = [output.data for output in outputs if "data" in output]
+    assert sum("image/png" in value for value in values) == 2
+    tables = [value for value in values if "<table" in value.get("text/html", "")]
+    assert len(tables) == 3 and tables[0]["text/plain"].startswith("How does key verification")
+    assert "write.tps" in tables[1]["text/html"]
+    assert (tmp_path / "batching.html").is_file()

@@ -47,6 +47,7 @@ def points_of(scenario):
     ]
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(
     "text, key, values, name",
     [

@@ -284,7 +284,6 @@ def test_the_nodes_and_links_are_those_of_a_run():
         ),
         ("telemetry", "ledger.orderers=3", "(did you mean 'fabric'?)"),
         ("telemetry", "colour=red", "(known here: name, "),
-        ("telemetry", "count=5", "; did you mean 'traffic.publishers.count'?"),
         ("telemetry", "network.link.latency=1ms", "(did you mean 'delay'?)"),
         ("telemetry", "network.trunk.colour=red", "(known here: rate, delay, loss, queue)"),
         ("telemetry", "traffic.publishers.payloadSize=1KB", "(did you mean 'payload'?)"),

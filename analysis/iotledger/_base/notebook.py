@@ -44,20 +44,22 @@ def output(*blocks: str) -> str:
     return f'<div class="tex2jax_ignore mathjax_ignore">{"".join(blocks)}</div>'
 
 
-def of_answer(answer: Any) -> str:
+def of_answer(answer: Any, legend: str) -> str:
     """Return an `Answer` with what the terminal shows of it."""
-    figures = answer.table._repr_html_() if answer.figures else ""
+    figures = answer.table._repr_html_() if answer.figures or answer.marks else ""
+    verdicts = answer.verdicts._repr_html_() if answer.verdicts and not answer.marks else ""
     asked = ": ".join(filter(None, [answer.verdict, answer.requirement]))
     return output(
         heading(answer.question if answer.is_asked else ""),
         paragraph(" ".join(answer.sentences)),
         figures,
-        paragraph("±: 95 % confidence interval" if " ± " in figures else ""),
+        paragraph(legend),
         *(paragraph(line, "failed") for line in answer.failures),
         paragraph(answer.bottleneck if answer.is_near_limit else "", "bottleneck"),
         paragraph(answer.trust.text, "trust"),
         *(paragraph(line, "note") for line in answer.warnings),
-        paragraph(asked, "require" if answer.requirement else "check"),
+        verdicts,
+        paragraph("" if answer.marks else asked, "require" if answer.requirement else "check"),
     )
 
 

@@ -181,7 +181,8 @@ class Answer:
         }
 
     def _repr_html_(self) -> str:
-        return notebook.of_answer(self)
+        legend = _legend(self, [str(cell) for row in self.table.rows for cell in row], {})
+        return notebook.of_answer(self, " ".join(legend))
 
     def _repr_pretty_(self, printer: Any, is_cycle: bool) -> None:
         printer.text(str(self))
