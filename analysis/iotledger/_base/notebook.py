@@ -65,7 +65,7 @@ def of_answer(answer: Any, legend: str) -> str:
 
 def of_limit(limit: Any) -> str:
     """Return a `Limit` with the values that were tried."""
-    tries = limit.tries.loc[:, :"growth"].drop(columns="growth")
+    tries = limit.tries.iloc[:, : list(limit.tries).index("growth")]  # up to the measured values
     return output(
         *map(paragraph, limit.text.splitlines()),
         table(list(tries), list(tries.itertuples(index=False))),

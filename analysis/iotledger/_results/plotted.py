@@ -6,10 +6,12 @@
 from __future__ import annotations
 
 import math
+from typing import cast
 
 from .._base.definitions import GENERAL, STAGE_LABELS, UTILIZATIONS
 from .._base.quantities import half_width, mean_of
 from .._figures.chart import PERCENT, Estimate, Measured
+from .._subjects.tables import Tables
 from .answer_figures import Reader
 from .conditions import parse_term
 from .evaluator import Evaluator
@@ -37,7 +39,7 @@ class Plotted:
         except ValueError:
             return {}
         found = {}
-        for figure in Reader(self._evaluator.tables).read(term):
+        for figure in Reader(cast(Tables, self._evaluator.tables)).read(term):
             estimates = {
                 point: Estimate(value, figure.ci95.get(point, math.nan))
                 for point, value in figure.values.items()
