@@ -417,7 +417,7 @@ def test_an_interrupt_ends_a_run_that_would_last(scenario, tmp_path):
         "-c",
         textwrap.dedent(
             f"""
-        import _thread, sys, threading
+        import _thread, sys, threading, warnings
         import iotledger as il
 
         async def spin(node):
@@ -436,6 +436,7 @@ def test_an_interrupt_ends_a_run_that_would_last(scenario, tmp_path):
             if sys.stdin.readline():
                 _thread.interrupt_main()
 
+        warnings.simplefilter("ignore", il.ScenarioWarning)  # that the run is so large
         threading.Thread(target=stop, daemon=True).start()
         for how in ("Ctrl-C", "an editor"):
             try:

@@ -23,13 +23,13 @@ class ScenarioWarning(UserWarning):
     __module__ = "iotledger"
 
 
-def warn_caller(lines: Iterable[str]) -> None:
+def warn_caller(lines: Iterable[str], category: type[Warning] = ScenarioWarning) -> None:
     """Issue each distinct line as a warning of the code that has called this package."""
     frame, level = inspect.currentframe(), 1
     while frame and frame.f_code.co_filename.startswith(OURS):
         frame, level = frame.f_back, level + 1
     for line in dict.fromkeys(lines):
-        warnings.warn(line, ScenarioWarning, stacklevel=level)
+        warnings.warn(line, category, stacklevel=level)
 
 
 def brief_errors(function: Callable[Arguments, Returned]) -> Callable[Arguments, Returned]:

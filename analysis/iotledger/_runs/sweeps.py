@@ -27,6 +27,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, Callable, Iterable, Iterator, Mapping, Sequence
 
 from .._base import interrupts
+from .._base.caller import warn_caller
 from .._base.points import Point, expand
 from .._base.progress import Progress, Silent, TimeLeft
 from .._base.text import noun
@@ -230,7 +231,7 @@ def execute(plan: Plan, jobs: int | None = None, executor: Any = None, progress:
     with executors.opened(executor, jobs) as (executor, jobs), locked(plan.out):
         waiting = begin(plan, replace)
         if advice and len(waiting) == len(plan.tasks):  # without --cores, finished runs would be repeated
-            warnings.warn(advice, stacklevel=3)
+            warn_caller([advice], UserWarning)
         make_runs(plan, waiting, jobs, executor, progress)
         try:
             tables = merge.publish(plan.out, plan.points, plan.repetitions, plan.scenario_yaml, answer)
