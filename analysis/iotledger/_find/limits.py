@@ -624,7 +624,8 @@ class Search:
             elif over and not trial.holds and load >= self._load(over.value):
                 failing.append(trial.value)
         last_passing = max(passing, key=self._load, default=None)
-        return last_passing, min(failing, key=self._load, default=None)
+        first_failing = min(failing, key=self._load, default=None)
+        return last_passing, first_failing
 
     def _tell_range(self, passing: float | None, failing: float | None) -> str:
         low, high = (failing, passing) if self._is_least else (passing, failing)

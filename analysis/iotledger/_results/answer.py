@@ -125,8 +125,11 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
     entries = [entry for entry in entries if entry is not losses]
     requirement = heading.requirement
     clauses = conditions.parse(requirement) if requirement else []
-    judge = pooled_gate.judge if tables.is_staged else gate.judge
-    checks = judge(evaluator.of(tables), clauses) if clauses else {}
+    checks = {}
+    if clauses and tables.is_staged:
+        checks = pooled_gate.judge(evaluator.of(tables), clauses)
+    elif clauses:
+        checks = gate.judge(evaluator.of(tables), clauses)
     violations = verdict.find_violations(tables)
     warnings = []
     if tables.unfinished:

@@ -345,7 +345,7 @@ def _grid(answer: Answer, room: int) -> list[str]:
 
 def _legend(answer: Answer, rows: Sequence[str], left_out: Mapping[str, int]) -> list[str]:
     """@param left_out the numbers of things that only the report has, by their noun"""
-    notes = []
+    notes: list[str] = []
     if answer.precision:
         notes += filter(None, [answer.stage, "in parentheses: 95 % confidence interval"])
     elif answer.repetitions > 1:

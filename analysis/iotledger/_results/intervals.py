@@ -50,10 +50,12 @@ class Ranks:
         from scipy.special import bdtr
 
         count, tail = len(self.ordered), (1 - confidence) / 2
-        low, high = (
-            bisect.bisect_left(range(count), level, key=lambda rank: bdtr(rank, count, self.share))
-            for level in (tail, 1 - tail)
-        )
+
+        def at_most(rank: int) -> float:
+            return float(bdtr(rank, count, self.share))
+
+        low = bisect.bisect_left(range(count), tail, key=at_most)
+        high = bisect.bisect_left(range(count), 1 - tail, key=at_most)
         return Interval(
             float(self.ordered[low - 1]) if low else -math.inf,
             float(self.ordered[high]) if high < count else math.inf,

@@ -52,6 +52,10 @@ class Caveat(NamedTuple):
         return self.high > WIDE * self.low
 
 
+def _of_sampling(reason: str, interval: Interval) -> Caveat:
+    return Caveat(reason, interval.low, interval.high, is_of_sampling=True)
+
+
 @dataclass(frozen=True)
 class Value:
     """A statistic of a quantity at one point of a sweep, over one run or all of them."""
@@ -118,13 +122,13 @@ class Value:
     def doubts(self, confidence: float) -> list[Caveat]:
         """Return the caveats together with those of chance. The last one combines them all."""
         of_chance = [
-            Caveat(reason, *spread.interval(confidence), is_of_sampling=True)
+            _of_sampling(reason, spread.interval(confidence))
             for reason, spread in ((CHANCE, self.spread), (PHASES, self.phases))
             if spread
         ]
         grave = [caveat for caveat in self.caveats if caveat.advice or math.isinf(caveat.high)]
         others = [caveat for caveat in self.caveats if caveat not in grave]
-        combined = Caveat(CHANCE, *self.interval(confidence), is_of_sampling=True)
+        combined = _of_sampling(CHANCE, self.interval(confidence))
         return [*grave, *of_chance, *others, combined]
 
     @property

@@ -110,7 +110,7 @@ class Shares:
                 has_delay = math.isclose(node["delay_s"], delay) and not node["link_profile"]
                 if is_used and has_delay and delay > 0:
                     found.append((key, delay))
-        return max(found, key=lambda assumed: assumed[1], default=None)
+        return max(found, key=lambda assumed: assumed[1]) if found else None
 
     @cached_property
     def operations(self) -> dict[str, float]:

@@ -178,9 +178,9 @@ def print_rates(rows: pd.DataFrame) -> None:
         for names, of_figure in of_method.groupby(["scenario", "figure"], sort=False):
             intervals, verdicts = _split(of_figure)
             figures = (intervals["truth"].iloc[0], intervals["value"].mean())
-            flags = (intervals["covers"], verdicts["is_wrong"], verdicts["is_doubted"])
+            cases = (intervals["covers"], verdicts["is_wrong"], verdicts["is_doubted"])
             numbers = [digits(number) if math.isfinite(number) else "∞" for number in figures]
-            cells.append([*names, *numbers, *map(_count, flags)])
+            cells.append([*names, *numbers, *map(_count, cases)])
         doubted = "marked" if method == PLAIN else "undecided"
         head = ["scenario", "figure", "theory", "simulated", "covered", "wrong", doubted]
         print_table(f"{method} (times in seconds)", head, cells, head[:2])
