@@ -141,7 +141,8 @@ def test_a_timeout_blocks_the_queue_and_the_answer_names_it():
     )
 
     answer = " ".join(str(blocked.answer).split())
-    assert f"for up to {rows_of(blocked)['queue_s'].max():.3g} s" in answer
+    waited = blocked.waits.query("kind == 'verification'")["waited_s"].sum()
+    assert waited == pytest.approx(rows_of(blocked)["queue_s"].sum())
     assert "see keyVerification.verificationTimeout" in answer
     assert rows_of(brief)["queue_s"].max() < 0.2 and rows_of(blocked)["queue_s"].max() > 29
 

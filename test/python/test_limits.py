@@ -380,7 +380,7 @@ def test_bad_input_is_one_line(folder, key, condition, words):
 
 @pytest.mark.long
 def test_a_remedy_does_not_help_if_another_link_is_as_full():
-    # The broker's link and the subscriber's have the same rate, and carry the same messages.
+    # The trunk, where the queue forms, has the rate and the messages of the subscriber's link.
     scenario = {
         "network": {"fidelity": "message", "trunk": {"rate": "200kbps"}},
         "traffic": {
@@ -393,4 +393,4 @@ def test_a_remedy_does_not_help_if_another_link_is_as_full():
 
     assert limit.raised == limit.value and "would move" not in str(limit)
     assert "would not help: the link" in str(limit) and "saturates next" in str(limit)
-    assert all(node in str(limit).splitlines()[-1] for node in ("broker", "subscriber1"))
+    assert all(node in str(limit).splitlines()[-1] for node in ("switch2", "subscriber1"))

@@ -35,9 +35,10 @@ REMEDIES = {
     "thread": "twice the core speed of {node}",
     "commit": "twice the core speed of the peer hosts",
     "disk": "twice the disk speed of the {role} hosts",
+    "trunk": "twice the rate of the link from {node} alone",
     "channel": "a second channel for half of the stations of {node}",
     **dict.fromkeys(("sending", "receiving"), "twice the link rate of {node}"),
-    **dict.fromkeys(("trunk", "throttle", "outbox", "consensus"), "twice {key}"),
+    **dict.fromkeys(("throttle", "outbox", "consensus"), "twice {key}"),
 }
 
 
@@ -159,7 +160,8 @@ def _rank_waits(
         return None
     wait = waits[0]
     use = next((use for use in outcome.uses if _serves(use, wait)), None)
-    if is_disturbed and wait.kind != "batch" and not (use and use.busy >= NEAR):
+    has_timer = wait.kind in ("batch", "verification")
+    if is_disturbed and not has_timer and not (use and use.busy >= NEAR):
         return None  # work also waits at an idle resource, until a fault ends
     found = of_use(outcome, use, wait.key) if use else Bottleneck("queue", "", key=wait.key)
     if use and use.busy >= FULL:
