@@ -147,7 +147,7 @@ def test_a_growing_queue_without_a_row_in_load_csv_is_reported() -> None:
 
     text = il.sweep(scenario, jobs=1).answer.bottleneck
 
-    assert text.startswith("the backlog grows by")
+    assert text.startswith("a queue grows by")
     assert text.endswith("with interval 100ms")
 
 

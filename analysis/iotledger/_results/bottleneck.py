@@ -82,13 +82,15 @@ def find(outcome: Outcome, missed: Sequence[Clause] = ()) -> Bottleneck | None:
 
     @param missed the clauses on latency or throughput that fail for another reason than losses
     """
-    saturated = next((use for use in outcome.uses if use.busy >= FULL), None)
+    # A rate limit can be used up without delaying anything.
+    uses = (use for use in outcome.uses if use.kind != "throttle" or use.wait)
+    saturated = next((use for use in uses if use.busy >= FULL), None)
     busiest = of_use(outcome, saturated) if saturated else None
     slowest = _rank_waits(outcome, missed, saturated)
     is_throughput = any(clause.quantity == THROUGHPUT for clause in missed)
     found = (busiest or slowest) if is_throughput else (slowest or busiest)
     _, dropping = max(_count_drops(outcome), key=lambda drops: drops[0], default=(0, None))
-    if not dropping or (found and missed):
+    if not dropping or (found and missed and (saturated or not is_throughput)):
         return found
     if not found or not dropping.may_be_symptom:
         return dropping
@@ -121,7 +123,9 @@ def tell(
 
 def of_use(outcome: Outcome, use: Use, key: str = "") -> Bottleneck:
     """Return a resource of load.csv as a bottleneck, by default with its longest queue's key."""
-    declared = (wait.key for wait in outcome.waits if _serves(use, wait))
+    rows = outcome.of_point(outcome.tables.waits).sort_values("waited_s", ascending=False)
+    queues = zip(rows["kind"], rows["role"], rows["key"])
+    declared = (queue[2] for queue in queues if _serves(use, *queue))
     key = key or next(declared, old_results.relieving_key(use.kind, use.role))
     if (use.kind, use.role) == ("thread", "broker"):
         key = f"mqtt.threads and {key}"
@@ -135,12 +139,11 @@ def of_use(outcome: Outcome, use: Use, key: str = "") -> Bottleneck:
 def of_growth(outcome: Outcome) -> Bottleneck | None:
     """Return the growth of the work in progress, for a run in which `find` names nothing."""
     predicate = f"grows by {human(outcome.growth, 's')} per second"
-    return Bottleneck("queue", "the backlog", predicate=predicate) if outcome.growth else None
+    return Bottleneck("queue", "a queue", predicate=predicate) if outcome.growth else None
 
 
-def _serves(use: Use, wait: Wait) -> bool:
-    kinds = SERVERS.get(wait.key.rpartition(".")[2], (wait.kind,))
-    return use.role == wait.role and use.kind in kinds
+def _serves(use: Use, kind: str, role: str, key: str) -> bool:
+    return use.role == role and use.kind in SERVERS.get(key.rpartition(".")[2], (kind,))
 
 
 def _rank_waits(
@@ -152,14 +155,16 @@ def _rank_waits(
     for wait in outcome.waits_of({clause.subject for clause in missed}):
         if not (saturated and wait.kind in WINDOWS):
             by_key[wait.key].append(wait)
-    waits = max(by_key.values(), key=lambda some: sum(wait.share for wait in some), default=[])
+    if not by_key:
+        return None
+    waits = max(by_key.values(), key=lambda of_key: sum(wait.share for wait in of_key))
     # Service times and batching are there by design, so only a missed clause makes them a limit.
     queueing = sum(wait.queueing_share for wait in waits if wait.kind != "batch")
     share = sum(wait.share for wait in waits) if missed else queueing
     if share < (SMALLEST_SHARE if missed and not saturated else SHARE_OF_LATENCY):
         return None
     wait = waits[0]
-    use = next((use for use in outcome.uses if _serves(use, wait)), None)
+    use = next((use for use in outcome.uses if _serves(use, wait.kind, wait.role, wait.key)), None)
     has_timer = wait.kind in ("batch", "verification")
     if is_disturbed and not has_timer and not (use and use.busy >= NEAR):
         return None  # work also waits at an idle resource, until a fault ends

@@ -95,16 +95,12 @@ class Outcome:
         """What was used in the flow that used it most, the fullest first."""
         return load.of_points(self.tables).get(self.point, [])
 
-    @cached_property
-    def waits(self) -> list[Wait]:
-        """The queues, by their share of the main flows' latency."""
-        return waits.of_flows(self.tables, self.point, evaluator.of(self.tables).flows.main)
-
     def waits_of(self, subjects: Collection[str]) -> list[Wait]:
-        """Return the same for the flows that the subjects of clauses name, if they name any."""
+        """Return the queues of the flows that some subjects name, or else of the main flows."""
         every = flows.of(self.tables)
         named = [flow for name in subjects if name for flow in flows.named(every, name.lower())]
-        return waits.of_flows(self.tables, self.point, named) if named else self.waits
+        main = evaluator.of(self.tables).flows.main
+        return waits.of_flows(self.tables, self.point, named or main)
 
     @cached_property
     def sent(self) -> float:

@@ -39,7 +39,9 @@ def find_fault(folder: Path, run: Callable[[Path, Path], bool]) -> str:
         value = value[int(step)] if isinstance(value, list) else (value or {}).get(step)
     values = ALTERNATIVES.get(step, [])
     if amount := re.fullmatch(r"(\d[\d.]*(?:e-?\d+)?)(\w*)", str(value)):
-        values = [f"{float(amount[1]) * by:.12g}{amount[2]}" for by in (2, 0.5)] + values
+        size = float(amount[1])  # a limit may be so low that twice as much changes nothing
+        sizes = (2 * size, size / 2, 2 * size + 1000)
+        values = [f"{new:.12g}{amount[2]}" for new in sizes] + values
     for number, other in enumerate(values):
         try:
             changed = scenario.set(key, other).to_yaml()
