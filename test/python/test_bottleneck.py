@@ -139,7 +139,7 @@ def test_a_full_window_has_its_key() -> None:
 
 
 @pytest.mark.long
-def test_a_growing_queue_without_a_row_in_load_csv_is_reported() -> None:
+def test_a_growing_queue_without_a_row_in_load_csv_has_its_stage() -> None:
     """A duty cycle of 1 % of 1 Mbps carries 7 messages of 175 B per second."""
     scenario = sender(1, "100ms", **{"network.link.rate": "1Mbps", "mqtt.keepAlive": "0s"})
     scenario["network.links"] = [{"nodes": "publisher1", "duty": 0.01}]
@@ -147,7 +147,7 @@ def test_a_growing_queue_without_a_row_in_load_csv_is_reported() -> None:
 
     text = il.sweep(scenario, jobs=1).answer.bottleneck
 
-    assert text.startswith("a queue grows by")
+    assert text.startswith("a queue in the stage 'reach the broker' of telemetry grows by")
     assert text.endswith("with interval 100ms")
 
 
@@ -257,3 +257,27 @@ def test_a_result_without_waits_falls_back_on_utilization(tmp_path: Path) -> Non
 @pytest.mark.long
 def test_following_the_advice_gains_nearly_as_much_as_the_best_key() -> None:
     assert planted_bottlenecks.count_good_advice(seed=1) >= 27
+
+
+def test_no_wait_limits_the_throughput_of_a_load_that_gets_through():
+    traffic = {"duration": "5s", "publishers": {"interval": "100ms", "payload": "1000B"}}
+
+    result = il.run(
+        {"network.link.rate": "5Mbps", "traffic": traffic, "require": "throughput > 99"}
+    )
+
+    assert result.answer.failed and result.answer.bottleneck.startswith("none")
+
+
+@pytest.mark.long
+def test_a_short_queue_of_a_link_that_drops_packets_is_named():
+    publishers = {"count": 20, "interval": "2s", "payload": "10KB"}
+    scenario = {
+        "network.trunk.rate": "10Mbps",
+        "traffic": {"duration": "10s", "publishers": publishers},
+    }
+
+    short, ample = (il.run({**scenario, "network.trunk.queue": size}) for size in (5, 1000))
+
+    assert "network.trunk.queue" in short.answer.bottleneck
+    assert short.telemetry["latency_s"].mean() > ample.telemetry["latency_s"].mean()

@@ -117,6 +117,17 @@ def test_a_script_under_mpiexec_sweeps_twice_and_goes_on_in_one_process(tmp_path
     assert (ended.returncode, ended.stdout) == (0, "2\n2\n"), ended.stderr
 
 
+def test_precision_makes_the_same_runs_with_dask_and_mpi(cluster, tmp_path):
+    asked = {"precision": "0.1%", "budget": "2s", "network.fidelity": "message",
+             "traffic": {"duration": "20s", "publishers": {"arrivals": "poisson", "interval": "100ms"}}}
+    ended = mpiexec(tmp_path, "-c", f"import iotledger as il; il.sweep({asked}, executor='mpi', out='out')")
+    local = il.sweep(asked, jobs=1)
+    assert ended.returncode == 0, ended.stderr
+    assert len(local.telemetry) > 2 * 10 * 200  # more than the first stage
+    for other in (il.sweep(asked, executor=cluster.executor), il.Result(tmp_path / "out")):
+        assert other.telemetry.equals(local.telemetry)
+
+
 def test_runs_of_a_dask_worker_that_dies_are_made_by_others(quick, cluster, tmp_path):
     cluster.add_worker()
     command_line = [sys.executable, *command(tmp_path, "--executor", cluster.executor, "--set", "test.sleep=2",

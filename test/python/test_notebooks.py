@@ -14,9 +14,11 @@ from xml.etree import ElementTree
 import numpy as np
 import pandas as pd
 import pytest
+import yaml
 
 import iotledger as il
 from in_process import call
+from iotledger._base.key_values import Amount
 from iotledger._base.points import expand
 from iotledger._find.limit_key import Key
 from iotledger._runs import speedups
@@ -225,3 +227,9 @@ def test_the_shipped_notebook_shows_answers_and_plots(tmp_path, monkeypatch):
     assert len(tables) == 3 and tables[0]["text/plain"].startswith("How does key verification")
     assert "write.tps" in tables[1]["text/html"]
     assert (tmp_path / "batching.html").is_file()
+
+
+def test_a_value_with_a_unit_is_stored_as_a_plain_number():
+    value = Amount.of(0.05, "50ms")
+
+    assert yaml.safe_dump([value]) == yaml.dump([value]) == "- 0.05\n"

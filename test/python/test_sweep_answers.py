@@ -50,6 +50,11 @@ SWEEPS = {
     "overload": ({DEVICES: ["1", "2", "3", "4"]}, [runs(0.1), runs(0.2), [GROWING], [GROWING]], {}),
     "constant": ({"design": ["a", "b"]}, [runs(2), runs(2.001)], {}),
     "no-difference": ({"design": ["a", "b"]}, [runs(4, 5, 6), runs(6.5, 4.5, 5.5)], {}),
+    "too-few-values": (
+        {"design": ["a", "b"]},
+        [runs(0.07), runs(0.4)],
+        {"answer": ["p99 latency"]},
+    ),
     "wide-but-different": ({"design": ["a", "b"]}, [runs(1, 4, 7), runs(13, 47, 85)], {}),
     "fast-but-lossy": ({"design": ["a", "b"]}, [[[0.1, "lost"] * 10], runs(0.3)], {}),
     "fastest-fails": ({"design": ["a", "b"]}, [[[0.1, "lost"] * 10], runs(0.3)], FAST),

@@ -173,7 +173,7 @@ def test_the_verdict_names_its_unreliable_point_and_the_cause_of_its_failing_one
 
     found = il.sweep(scenario, out=tmp_path, jobs=1).answer
 
-    assert "The verdict with action delay is unreliable" in found.sentences[0]
+    assert "?" in found.marks[1] and found.failed == [2]
     assert "packets dropped" in found.bottleneck and "with action drop" in found.bottleneck
 
 

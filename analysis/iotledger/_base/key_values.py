@@ -8,6 +8,8 @@ from __future__ import annotations
 import datetime
 from typing import Any
 
+from yaml import representer
+
 NANOSECONDS = {
     "h": 3600 * 10**9,
     "min": 60 * 10**9,
@@ -29,6 +31,11 @@ class Amount(float):
         amount = cls(number)
         amount.text = text
         return amount
+
+
+# PyYAML knows no subclass of float by itself, and users store the values that `find` returns.
+representer.SafeRepresenter.add_representer(Amount, representer.SafeRepresenter.represent_float)
+representer.Representer.add_representer(Amount, representer.Representer.represent_float)
 
 
 def write_duration(value: Any) -> str | None:

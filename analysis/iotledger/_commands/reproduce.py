@@ -40,7 +40,7 @@ def add_parser(commands: Commands) -> None:
         "--seeds",
         metavar="FIRST-LAST",
         type=_to_seeds,
-        help="for 'reproduce theory': the seeds, each of which takes minutes (default: 101-104)",
+        help="for 'reproduce theory': the seeds, each of which takes minutes (default: 101-102)",
     )
     reproduce.add_argument(
         "--only",
@@ -121,7 +121,7 @@ def execute(options: argparse.Namespace) -> int:
     if options.what == "theory":
         from ..reproduce import theory
 
-        out, seeds = options.out / "theory", options.seeds or range(101, 105)
+        out, seeds = options.out / "theory", options.seeds or range(101, 103)
         code = _reproduce(out, lambda: theory.run(out, options.jobs, seeds, options.only))
     if options.what in ("mqtt", "all"):
         out = options.out / "mqtt"

@@ -9,7 +9,7 @@ from collections import defaultdict
 from typing import Collection, Iterator, Mapping, NamedTuple, Sequence
 
 from .._base import causes
-from .._base.definitions import THROUGHPUT
+from .._base.definitions import STAGE_LABELS, THROUGHPUT
 from .._base.described import CAUSES, Cause
 from .._base.text import human, listed, noun, percent
 from .._store import old_results
@@ -27,6 +27,11 @@ SHARE_OF_LATENCY = 0.25  # from which the queues of a key explain the mean laten
 SMALLEST_SHARE = 0.1  # from which they are named for a missed clause, if nothing is saturated
 # These queues wait for answers from elsewhere, so they also fill behind a saturated resource.
 WINDOWS = ("outbox", "window", "verification", "replication", "consensus")
+# By kind of waits.csv: the key for the packets that a link's queue holds.
+PACKET_QUEUES = {
+    "trunk": "network.trunk.queue",
+    **dict.fromkeys(("sending", "receiving"), "network.link.queue"),
+}
 # By the last step of a key: the kinds of load.csv that serve its queues.
 SERVERS = {"speed": (*FAMILIES["core"], "commit"), "disk": FAMILIES["disk"]}
 # By kind of load.csv: the change that doubles the capacity.
@@ -86,7 +91,9 @@ def find(outcome: Outcome, missed: Sequence[Clause] = ()) -> Bottleneck | None:
     uses = (use for use in outcome.uses if use.kind != "throttle" or use.wait)
     saturated = next((use for use in uses if use.busy >= FULL), None)
     busiest = of_use(outcome, saturated) if saturated else None
-    slowest = _rank_waits(outcome, missed, saturated)
+    # While all that is offered gets through, no wait changes the throughput.
+    delayed = [clause for clause in missed if clause.quantity != THROUGHPUT or outcome.is_held_back]
+    slowest = _rank_waits(outcome, delayed, saturated)
     is_throughput = any(clause.quantity == THROUGHPUT for clause in missed)
     found = (busiest or slowest) if is_throughput else (slowest or busiest)
     _, dropping = max(_count_drops(outcome), key=lambda drops: drops[0], default=(0, None))
@@ -137,9 +144,18 @@ def of_use(outcome: Outcome, use: Use, key: str = "") -> Bottleneck:
 
 
 def of_growth(outcome: Outcome) -> Bottleneck | None:
-    """Return the growth of the work in progress, for a run in which `find` names nothing."""
+    """Return the stage whose time rises most, for a growing queue that waits.csv does not have."""
+    if not outcome.growth:
+        return None
+    rises = {"": 0.0}  # by the words for a stage
+    for flow in outcome.main:
+        rows = flow.rows[flow.rows["good"]]
+        is_late = (rows["begin"] > rows["begin"].median()).to_numpy()
+        for stage, times in flow.activity.stages(rows).items():
+            if (rise := times[is_late].mean() - times[~is_late].mean()) > 0:
+                rises[f" in the stage '{STAGE_LABELS[stage]}' of {flow.name}"] = rise
     predicate = f"grows by {human(outcome.growth, 's')} per second"
-    return Bottleneck("queue", "a queue", predicate=predicate) if outcome.growth else None
+    return Bottleneck("queue", f"a queue{max(rises, key=rises.__getitem__)}", predicate=predicate)
 
 
 def _serves(use: Use, kind: str, role: str, key: str) -> bool:
@@ -177,6 +193,8 @@ def _rank_waits(
         predicate += f" over {wait.nodes:,} nodes"
     if use and use.busy and use.kind == wait.kind:
         predicate += f" ({percent(use.busy)} utilization)"
+    if share < SHARE_OF_LATENCY:
+        predicate += f", but only about {100 * share:.0f} % of the latency"
     return found._replace(
         kind="time-out" if wait.kind == "batch" else found.kind,
         subject=NAMES[wait.kind].format(wait.node),
@@ -226,3 +244,11 @@ def _count_drops(outcome: Outcome) -> Iterator[tuple[float, Bottleneck]]:
     if len(cells) and (text := wifi.tell_out_of_range(cells) or wifi.tell_retry_drops(cells)):
         found = Bottleneck("link", text, key="wifi.*.radius", may_be_symptom=True)
         yield cells["retry_drops"].sum(), found
+    rows = outcome.of_point(outcome.tables.waits)
+    rows = rows[rows["kind"].isin(PACKET_QUEUES) & (rows["drops"] > 0)]
+    if len(rows):
+        kind, node = rows.sort_values("drops").iloc[-1][["kind", "node"]]
+        count = int(rows.loc[rows["kind"] == kind, "drops"].sum())
+        predicate = f"drops {count:,} {noun(count, 'packets')}"
+        # TCP sends these again, so they come after any lost work.
+        yield 0, _of_buffer(NAMES[kind].format(node), predicate, PACKET_QUEUES[kind])

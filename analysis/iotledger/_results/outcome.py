@@ -120,6 +120,14 @@ class Outcome:
         main = evaluator.of(self.tables).flows.main
         return max((stability.growth_of(self.tables, flow, self.point) for flow in main), default=0)
 
+    @property
+    def is_held_back(self) -> bool:
+        """Whether senders wait for answers or fall behind, or a queue grows."""
+        main = evaluator.of(self.tables).flows.main
+        patterns = (flows.patterns(self.tables, flow, self.point) for flow in main)
+        is_open_loop = all(of_flow <= flows.OPEN_PATTERNS for of_flow in patterns)
+        return not is_open_loop or self.growth > 0 or self.sent < SENT
+
     @cached_property
     def saturated(self) -> load.Use | None:
         """A resource that may or may not be overloaded, for all that a run tells."""

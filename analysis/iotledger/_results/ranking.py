@@ -21,12 +21,12 @@ from .answer_sentences import tell
 
 # The swept keys that are a demand on a design: a size, a load, the network or a fault. Any other
 # key is a design choice. Lower values of the first are more demanding, and higher ones of the rest.
-INVERSE_DEMANDS = re.compile(r".*\.(interval|period|pause)|(network|wifi)\..*\.rate")
+INVERSE_DEMANDS = re.compile(r".*\.(interval|period|pause)|(network|wifi)\..*\.(rate|downRate)")
 DEMANDS = re.compile(
     r"seed|faults.*|workload\.rounds|traffic\.(publishers|subscribers)"
     r"|.*\.(devices|count|clients|organizations|peers|orderers|subscribersPerTopic|radius"
     r"|rate|rateControl|tps|\w+Tps|transactionLoad|arrivals|payload|\w*[dD]uration|txNumber|rounds"
-    r"|delay|jitter|loss)"
+    r"|burstLength|stations|delays?|jitter|loss|fidelity)"
 )
 
 
@@ -93,8 +93,15 @@ def find_contenders(
     points = [point for point in rivals if point in figure.values and point not in failed]
     if not figure.counted:
         points = [point for point in points if point not in overloaded]
+    points = [point for point in points if not _hides_failures(figure, point)] or points
     points.sort(key=figure.values.__getitem__, reverse=figure.better == HIGHER)
     return [point for point in points if not differ(figure, points[0], point)]
+
+
+def _hides_failures(figure: Figure, point: int) -> bool:
+    """Return whether a condition would take a value as infinite, for the failures that it omits."""
+    left_out = figure.evaluated[point].left_out
+    return bool(left_out and math.isinf(left_out.number))
 
 
 def differ(figure: Figure, one: int, other: int) -> bool:

@@ -11,6 +11,7 @@ from typing import Mapping, Sequence
 from .._subjects.tables import Tables
 from . import evaluator, pooled_gate, ranking, stability, verdict
 from .answer_figures import Figure
+from .answer_sentences import tell
 from .gate import Check
 
 BEST, UNRELIABLE = "*", "?"
@@ -57,7 +58,7 @@ class Standings:
         self.contests: list[tuple[list[int], list[int]]] = []
         """Each group of rivals that has contenders, with these. The most demanding is first."""
         excluded = {*self.having(FAILS), *self.having(UNDECIDED)}
-        if figure:
+        if figure and _varies(figure):
             for rivals in ranking.find_rivals(self.axes):
                 if contenders := ranking.find_contenders(figure, rivals, excluded, self.overloaded):
                     self.contests.append((rivals, contenders))
@@ -79,3 +80,7 @@ class Standings:
             for point in points:
                 marks[point].append(word)
         return marks
+
+
+def _varies(figure: Figure) -> bool:
+    return len({tell(figure, point) for point in (*figure.values, *figure.unended)}) > 1

@@ -73,7 +73,7 @@ def _find_clauses(
     standings: Standings, others: Sequence[Figure], condition: str, places: Places
 ) -> Iterator[str]:
     figure, worst = standings.figure, ""
-    if figure and standings.contests and not _is_constant(figure, standings.points):
+    if figure and standings.contests:
         best, worst = _tell_choice(figure, standings, places)
         yield best
     elif figure:
@@ -101,22 +101,29 @@ def _tell_choice(figure: Figure, standings: Standings, places: Places) -> tuple[
     if is_higher_better:
         ordered.reverse()
     best, worst = contenders[0], ordered[-1]
-    if contenders[1:] and len(contenders) == len(rivals):
-        ends = dict.fromkeys(tell(figure, point) for point in _in_order(figure, [best, worst]))
-        span = " to ".join(ends)
-        return f"the runs show no difference in the {figure.wording}{scope} ({span})", ""
     if tell(figure, ordered[0]) != tell(figure, best):
-        scope += " without overload" if ordered[0] in standings.overloaded else " that passes"
+        scope += _tell_exclusion(ordered[0], standings)
 
     def at(point: int) -> str:
         return f"{_tell_value(figure, point)}, with {places.one(point, choices)}"
 
     other_end = f"{bad}: {at(worst)}"
-    if worst in contenders:
+    if tell(figure, worst) == tell(figure, best):
         other_end = ""
+    elif worst in contenders:
+        other_end = f"these runs cannot tell it from the {bad}: {at(worst)}"
+        if not figure.is_staged:
+            other_end += f"; {TRY_PRECISION}"
     elif _is_constant(figure, ordered[-2:]):  # no single point has it
         other_end = f"{bad}: {_tell_value(figure, worst)}"
     return f"{good} {figure.label}{scope}: {at(best)}", other_end
+
+
+def _tell_exclusion(point: int, standings: Standings) -> str:
+    """Return the words that say why a point with a better value is not the best."""
+    if standings.verdicts.get(point, PASSES) != PASSES:
+        return " that passes"
+    return " without overload" if point in standings.overloaded else " with few failures"
 
 
 def _tell_ends(figure: Figure, standings: Standings, places: Places) -> str:
