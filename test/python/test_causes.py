@@ -123,7 +123,7 @@ def test_the_analysis_is_the_same_with_other_words(results, name, tmp_path):
     assert summary.summarise(reworded).equals(summary.summarise(tables))
     if name == "limits":
         limited = reworded.events.query("event == 'rate-limited'")
-        assert restrictions.tell_exceeded(limited, 0)[0] == "mqtt.rateLimit.publishes"
+        assert "mqtt.rateLimit.publishes" in restrictions.tell_exceeded(limited)
 
 
 def test_the_key_of_each_cause_is_a_key_of_scenarios():

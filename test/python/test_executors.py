@@ -17,6 +17,7 @@ from dataclasses import replace
 import pytest
 from fake_sweep import HERE, RUN_POINT, TWO_AXES, digests, fake, load  # noqa: F401
 from fake_sweep import run_sweep, stamps, swept_once  # noqa: F401
+import iotledger as il
 from iotledger._runs import executors, sweeps
 from iotledger._runs.workers import run_in_process
 from test_cli import PROGRAM

@@ -79,7 +79,7 @@ def test_a_report_begins_with_the_question_the_verdict_and_the_losses_of_the_raw
 
     words = [word for word in page.words if word.strip()]
     assert words[2] == QUESTION  # after the title and the scenario's name
-    assert f"{QUESTION} Failed at 1 of 2 points {outage.answer.sentences[0]}" in text
+    assert f"{QUESTION} {outage.answer.sentences[0]}" in text
     (bars,) = plots["answer-1"]["data"]
     assert bars["type"] == "bar" and bars["x"] == pytest.approx(list(100 * lost))
 

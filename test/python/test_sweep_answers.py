@@ -44,6 +44,12 @@ SWEEPS = {
         [runs(0.1), runs(0.4), runs(0.9), runs(0.2), runs(0.3), runs(0.8)],
         FAST,
     ),
+    "choice-matters-when-small": (
+        {"design": ["a", "b"], DEVICES: ["3", "30"]},
+        [runs(0.1), runs(0.4), runs(0.3), runs(0.4)],
+        {},
+    ),
+    "two-best": ({"design": ["a", "b", "c"]}, [runs(0.2), runs(0.1), runs(0.1)], {}),
     "rising": ({DEVICES: ["10", "2", "30"]}, [runs(1), runs(0.4), runs(4)], FAST),
     "falling": ({DEVICES: ["1", "2", "3"]}, [runs(3), runs(2), runs(2)], {}),
     "valley": ({DEVICES: ["1", "2", "3"]}, [runs(2), runs(1), runs(3)], {}),
@@ -165,3 +171,14 @@ def test_trust_names_the_saturated_broker_first_and_no_key_generation(quick):
 
     assert trust.text.startswith("The broker profile mosquitto is extrapolated to 2,000")
     assert "keygen" not in trust.text and len(terminal.trust_lines(trust)) <= 2
+
+
+@long
+def test_the_flow_that_a_sweep_changes_leads_and_keeps_its_column(quick):
+    keys = {"devices": 20, "registration": "provisioned", "rate": 5, "duration": "3s"}
+    asked = {"network.fidelity": "message", "keyVerification": keys, "require": "p50 latency < 9s"}
+
+    found = il.sweep(asked, {"keyVerification.verification": ["broadcast", "digest"]}).answer
+
+    assert found.main.subject == "key verification" and found.best == [2]
+    assert "p50" in str(found).partition("\n\n")[2].partition("─")[0]

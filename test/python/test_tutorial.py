@@ -76,7 +76,7 @@ def test_the_readme_prints_what_it_says(tmp_path):
     _, *parts = COMMAND.split("".join(re.findall(r"(?s)```console\n(.*?)```", text)))
     shown = {command: printed for command, printed in zip(parts[::2], parts[1::2]) if printed}
 
-    assert len(shown) == 6
+    assert len(shown) == 5
     for command, printed in shown.items():
         said = (
             tutorial.partition(f"$ {command}\n")[2]

@@ -28,6 +28,7 @@ from . import (
     evaluator,
     gate,
     pooled_gate,
+    ranking,
     sweep_sentences,
     trust_focus,
     verdict,
@@ -36,7 +37,7 @@ from .answer_figures import Figure, Reader
 from .answer_record import Answer
 from .answer_sentences import Places
 from .conditions import check
-from .standings import Standings
+from .standings import OVERLOADED, Standings
 
 __all__ = ["Answer", "Figure", "check", "of"]
 
@@ -71,7 +72,7 @@ def choose_figures(tables: Tables, heading: Heading) -> list[Figure]:
 
 
 def choose_main(tables: Tables, heading: Heading) -> list[Figure]:
-    """Return the figure of each flow. The points of a sweep compete by the worst of them."""
+    """Return the figure of each flow. The points of a sweep compete by one of them."""
     reader = Reader(tables)
     return _choose_main(reader, heading, _read_entries(reader, heading, tables)[1])
 
@@ -134,7 +135,7 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
     warnings = []
     if tables.unfinished:
         warnings.append(f"Only {tables.unfinished}. The results cover only the finished runs.")
-    main = answer_sentences.lead(competing) if competing else None
+    main = ranking.most_affected(competing) if competing else None
     marks, full = {}, []
     if places.axes:
         standings = Standings(tables, main, checks, violations)
@@ -190,7 +191,9 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
         ]
         for point, every in checks.items()
     }
-    limit = bottleneck.tell(tables, places, [point for point in passed if not passed[point]], slow)
+    failing = [point for point in passed if not passed[point]]
+    overloaded = [point for point, words in marks.items() if OVERLOADED in words]
+    limit = bottleneck.tell(tables, places, failing or overloaded, slow)
     return Answer(
         question,
         figures,

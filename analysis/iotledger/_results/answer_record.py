@@ -301,18 +301,22 @@ def _requirement(answer: Answer) -> list[str]:
 
 
 def _table(answer: Answer, room: int | None = None) -> list[str]:
-    """The first columns of the table, as many as fit, with the marks and a legend.
+    """As many columns as fit, with a legend. A sweep's main and required figures are cut last.
 
     @param room lines at most; the rows that are shown then reach from the first to the last
     """
     table, has_marks = answer.table, any(answer.marks.values())
     if not answer.figures and not has_marks:
         return []
-    last = len(table.head) - 1 - has_marks
-    while last > table.text_columns and max(map(len, table_lines(table))) > WIDTH:
-        head, *cells = ([*row[:last], *row[last + 1 :]] for row in (table.head, *table.rows))
+    kept = [check.label for checks in answer.checks.values() for check in checks if answer.marks]
+    if answer.main and answer.marks:
+        kept.append(answer.main.label)
+    names = list(table.head[table.text_columns : len(table.head) - has_marks])
+    names.sort(key=lambda name: name.rsplit(" [", 1)[0] not in kept)
+    while names[1:] and max(map(len, table_lines(table))) > WIDTH:
+        place = table.head.index(names.pop(), table.text_columns)
+        head, *cells = ([*row[:place], *row[place + 1 :]] for row in (table.head, *table.rows))
         table = replace(table, head=head, rows=cells)
-        last -= 1
     head, rows = draw(table, len(table.head))
     count = len(rows)
     if room is not None:

@@ -113,7 +113,7 @@ def tell(
 ) -> Line:
     """Return the bottleneck of the busiest point that has one, or else the busiest resource.
 
-    @param failing the points that do not meet the requirement, which come first
+    @param failing the points that miss the requirement or are overloaded, which come first
     @param slow by point, the clauses that `find` takes
     """
     outcomes = [Outcome(tables, point=point) for point in tables.runs]

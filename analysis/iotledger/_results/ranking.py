@@ -17,7 +17,7 @@ from .._base.points import Point, parse_quantity
 from .._base.quantities import half_width
 from .._figures.figures import is_scale, number_of
 from .answer_figures import Figure
-from .answer_sentences import tell
+from .answer_sentences import lead, tell
 
 # The swept keys that are a demand on a design: a size, a load, the network or a fault. Any other
 # key is a design choice. Lower values of the first are more demanding, and higher ones of the rest.
@@ -67,6 +67,18 @@ def axes_of(points: Sequence[Point]) -> list[Axis]:
         if len(set(texts.values())) > 1:
             axes.append(Axis(place, key, texts))
     return axes
+
+
+def most_affected(figures: Sequence[Figure]) -> Figure:
+    """Return the figure of the flow that a sweep changes most; of equals, the worst."""
+
+    def change(figure: Figure) -> float:
+        if figure.unended:
+            return math.inf
+        return max(figure.values.values()) - min(figure.values.values())
+
+    most = max(map(change, figures))
+    return lead([figure for figure in figures if change(figure) == most])
 
 
 def find_rivals(axes: Sequence[Axis]) -> list[list[int]]:

@@ -108,8 +108,8 @@ def _split_verdict(answer: answers.Answer) -> tuple[Verdict | None, Sequence[str
     if answer.unfinished:  # no sentence has the verdict
         said = answer.verdict
         return Verdict(f"{said[0].upper()}{said[1:]}: {answer.requirement or 'the check'}", is_good), answer.sentences
-    if answer.marks:
-        return Verdict(answer.verdict.capitalize(), is_good), answer.sentences
+    if answer.marks:  # the sentences say which points pass
+        return None if answer.failed else Verdict(answer.verdict.capitalize(), is_good), answer.sentences
     opening, colon, reason = answer.sentences[0].partition(":")
     return Verdict(opening + colon, is_good), [reason.strip(), *answer.sentences[1:]]
 

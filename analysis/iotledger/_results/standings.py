@@ -8,8 +8,9 @@ from __future__ import annotations
 
 from typing import Mapping, Sequence
 
+from .._subjects import load
 from .._subjects.tables import Tables
-from . import evaluator, pooled_gate, ranking, stability, verdict
+from . import evaluator, pooled_gate, ranking, verdict
 from .answer_figures import Figure
 from .answer_sentences import tell
 from .gate import Check
@@ -49,11 +50,11 @@ class Standings:
         ]
         self.overloaded: list[int] = []
         self.saturated: list[int] = []  # without a queue that is seen to grow
-        flows = evaluator.of(tables).flows.main
         for point in self.points:
+            uses = load.of_points(tables).get(point, [])
             if pooled_gate.tell_overload(evaluator.of(tables), point):
                 self.overloaded.append(point)
-            elif any(stability.find_saturated(tables, flow, point) for flow in flows):
+            elif any(use.busy >= load.FULL and use.kind != "throttle" for use in uses):
                 self.saturated.append(point)
         self.contests: list[tuple[list[int], list[int]]] = []
         """Each group of rivals that has contenders, with these. The most demanding is first."""

@@ -73,8 +73,8 @@ def _find_clauses(
     standings: Standings, others: Sequence[Figure], condition: str, places: Places
 ) -> Iterator[str]:
     figure, worst = standings.figure, ""
-    if figure and standings.contests:
-        best, worst = _tell_choice(figure, standings, places)
+    if figure and (contest := _choose_contest(standings)):
+        best, worst = _tell_choice(figure, *contest, standings, places)
         yield best
     elif figure:
         yield _tell_ends(figure, standings, places)
@@ -89,9 +89,18 @@ def _find_clauses(
         yield _tell_ends(other, standings, places)
 
 
-def _tell_choice(figure: Figure, standings: Standings, places: Places) -> tuple[str, str]:
-    """Return the best and the worst design, for the highest demand that any design meets."""
-    rivals, contenders = standings.contests[0]
+def _choose_contest(standings: Standings) -> tuple[list[int], list[int]] | None:
+    """Return the contest of the highest demand for which the choice matters, or the only one."""
+    for rivals, contenders in standings.contests:
+        if len(contenders) < len(rivals) or len(rivals) == len(standings.points):
+            return rivals, contenders
+    return None
+
+
+def _tell_choice(
+    figure: Figure, rivals: list[int], contenders: list[int], standings: Standings, places: Places
+) -> tuple[str, str]:
+    """Return the best and the worst of some designs."""
     choices = [axis.place for axis in standings.axes if not axis.is_demand]
     demands = [axis.place for axis in standings.axes if axis.is_demand]
     scope = f" for {places.one(rivals[0], demands)}" if demands else ""
@@ -105,7 +114,10 @@ def _tell_choice(figure: Figure, standings: Standings, places: Places) -> tuple[
         scope += _tell_exclusion(ordered[0], standings)
 
     def at(point: int) -> str:
-        return f"{_tell_value(figure, point)}, with {places.one(point, choices)}"
+        among = contenders if point in contenders else ordered
+        equals = [other for other in among if tell(figure, other) == tell(figure, point)]
+        name = places.some(equals) if not demands else ""
+        return f"{_tell_value(figure, point)}, with {name or places.one(point, choices)}"
 
     other_end = f"{bad}: {at(worst)}"
     if tell(figure, worst) == tell(figure, best):

@@ -16,7 +16,6 @@ from .._base.effort import expected_seconds
 from .._base.heading import Heading
 from .._results import answer, conditions, evaluator, pooled_gate, ranking, verdict
 from .._results.answer_figures import Figure
-from .._results.answer_sentences import lead
 from .._results.intervals import PRINTED
 from .._results.value import Value
 from .._subjects import flows
@@ -104,12 +103,15 @@ def find_open_contests(
     figures: dict[str, Figure] = {}
     for entrant in entrants.values():
         for figure in entrant.figures:
-            whole = figures.setdefault(figure.label, replace(figure, values={}, evaluated={}))
+            whole = figures.setdefault(
+                figure.label, replace(figure, values={}, unended={}, evaluated={})
+            )
+            whole.unended.update(figure.unended)
             whole.values.update(figure.values)
             whole.evaluated.update(figure.evaluated)
     if not figures:
         return
-    main = replace(lead(list(figures.values())), unended={})
+    main = ranking.most_affected(list(figures.values()))
     failed = {point for point, entrant in entrants.items() if entrant.fails}
     overloaded = {point for point, entrant in entrants.items() if entrant.is_overloaded}
     for rivals in groups:
