@@ -12,9 +12,9 @@ import pytest
 import iotledger as il
 from iotledger import _core
 from iotledger._base.described import CAUSES, Cause
-from iotledger._results import summary
+from iotledger._results import bottleneck, summary
+from iotledger._results.outcome import Outcome
 from iotledger._store import old_results
-from iotledger._subjects import restrictions
 from iotledger._subjects.tables import Tables
 
 pytestmark = pytest.mark.filterwarnings("ignore")
@@ -122,8 +122,7 @@ def test_the_analysis_is_the_same_with_other_words(results, name, tmp_path):
 
     assert summary.summarise(reworded).equals(summary.summarise(tables))
     if name == "limits":
-        limited = reworded.events.query("event == 'rate-limited'")
-        assert "mqtt.rateLimit.publishes" in restrictions.tell_exceeded(limited)
+        assert "mqtt.rateLimit.publishes" in bottleneck.find(Outcome(reworded)).key
 
 
 def test_the_key_of_each_cause_is_a_key_of_scenarios():

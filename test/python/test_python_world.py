@@ -88,7 +88,9 @@ def test_a_thread_reads_no_scenario_while_a_run_is_within_ns3(tmp_path):
 
 def test_another_thread_may_listen_to_a_run_and_pause_it(tmp_path):
     source = """
-        import threading, time
+        import threading, time, warnings
+
+        warnings.simplefilter("ignore", il.ScenarioWarning)  # the whole run would be very long
 
         def interfere():
             while simulation.now < 5:

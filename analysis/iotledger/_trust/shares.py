@@ -103,7 +103,7 @@ class Shares:
             return None
         rows = self._at_point(self._tables.described("parameters"))
         rows = rows[(rows["source"] == "built-in") & rows["key"].str.endswith(".delay")]
-        found = []
+        found: list[tuple[str, float]] = []
         for key, delay, roles in zip(rows["key"], rows["value"], rows["roles"]):
             for node in self._nodes:
                 is_used = node["role"] in self._roles and node["role"] in roles.split()
