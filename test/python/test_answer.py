@@ -448,7 +448,10 @@ def test_the_gate_and_its_json_agree_with_the_rows_and_rerun_nothing(capfd):
     said, result = strict(capfd.readouterr().out), il.Result("results/plant")
     assert len(runs) == 2 and runs == {path: path.stat().st_mtime_ns for path in runs}
     assert (said["question"], said["passed"]) == ("Is it fast?", False)
-    assert said["warnings"] == ["answer: this result has no 'create throughput'"]
+    assert said["warnings"] == [
+        "A verdict with ? is unreliable; try --precision 5%.",
+        "answer: this result has no 'create throughput'",
+    ]
     for point, (_, rows) in zip(said["points"], result.telemetry.groupby("point")):
         assert point["figures"][0]["value"] == pytest.approx(np.percentile(rows["latency_s"], 95))
         assert point["checks"][0]["value"] == rows["latency_s"].max()

@@ -184,7 +184,8 @@ def test_a_pause_that_never_ended_is_no_number_in_the_answer(tmp_path):
     answer = il.sweep(
         {**scenario, "sweep": {"faults": faults[1:]}}, out=tmp_path / "all", jobs=1
     ).answer
-    assert answer.sentences[0] == "The longest pause in ordering is infinite at every point."
+    assert answer.sentences[0].startswith("Nothing succeeded at any point")
+    assert [row[1] for row in answer.table.rows] == ["never ended"] * 2
 
     answer = il.run({**scenario, "faults": [crash]}, out=tmp_path / "one").answer
     assert answer.sentences[0].startswith("No: the longest pause in ordering never ended, ")
