@@ -93,7 +93,7 @@ def test_an_interrupted_result_resumes_and_equals_that_of_another_executor(tmp_p
     run_in_process, find_need = sweeps.run_in_process, stages.find_need
 
     def interrupt(*arguments):
-        if len(made) > 10:
+        if len(made) >= 10:
             raise KeyboardInterrupt
         return find_need(*arguments)
 

@@ -64,7 +64,7 @@ def execute(
                 shutil.rmtree(task.folder, ignore_errors=True)
                 source = finished[task.point, task.run].folder
                 shutil.copytree(source, task.folder, copy_function=_link_or_copy)
-        return sweeps.execute(final, jobs, executor, None, may_replace, answer)
+            return sweeps.publish(final, answer)
 
 
 def _run_stages(
@@ -94,6 +94,8 @@ def _run_stages(
         make_runs([stages[point.number] for point in unanswered], jobs, executor, progress())
         continuing = []
         for point in unanswered:
+            if courses[point.number].is_spent and not rivals:
+                continue  # nothing depends on what its runs show
             stage = stages[point.number]
             tables = merge_runs(stage, stage.out / merge.UNFINISHED)
             need = find_need(tables, heading)

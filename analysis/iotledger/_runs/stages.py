@@ -147,6 +147,11 @@ class Course:
         self._left = budget - self.stage.runs * cost
         self._need = Need.NOTHING  # of the stage before
 
+    @property
+    def is_spent(self) -> bool:
+        """Whether the budget allows no further stage, not even of runs that are no longer."""
+        return self.stage.runs * expected_seconds(self.scenario) > self._left
+
     def advance(self, need: Need) -> bool:
         """Goes on to the next stage. @return False if the present one is the last"""
         before, self._need = self._need, need

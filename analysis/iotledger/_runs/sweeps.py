@@ -233,13 +233,18 @@ def execute(plan: Plan, jobs: int | None = None, executor: Any = None, progress:
         if advice and len(waiting) == len(plan.tasks):  # without --cores, finished runs would be repeated
             warn_caller([advice], UserWarning)
         make_runs(plan, waiting, jobs, executor, progress)
-        try:
-            tables = merge.publish(plan.out, plan.points, plan.repetitions, plan.scenario_yaml, answer)
-            merge.withdraw_unfinished(plan.out)
-            return tables
-        except BaseException:  # a full disk, Ctrl-C
-            _withdraw_broken(plan.out)
-            raise
+        return publish(plan, answer)
+
+
+def publish(plan: Plan, answer: Callable[..., None] | None) -> Tables:
+    """Writes the merged files of a locked folder whose runs are all there. @return the merged tables"""
+    try:
+        tables = merge.publish(plan.out, plan.points, plan.repetitions, plan.scenario_yaml, answer)
+        merge.withdraw_unfinished(plan.out)
+        return tables
+    except BaseException:  # a full disk, Ctrl-C
+        _withdraw_broken(plan.out)
+        raise
 
 
 def begin(plan: Plan, replace: bool) -> list[Task]:

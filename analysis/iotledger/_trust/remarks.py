@@ -149,7 +149,12 @@ def of_cost(
 
 def _real_range(focus: Focus, error: Mapping[str, Any], share: float) -> list[float]:
     """Return the lowest and highest real value that an error allows; none if it has no bounds."""
-    if error.get("fitted") or focus.is_measured or focus.may_grow or not 0 < focus.number < math.inf:
+    if (
+        error.get("fitted")
+        or focus.is_measured
+        or focus.may_grow
+        or not 0 < focus.number < math.inf
+    ):
         return []
     largest = error.get("largest", math.inf)
     ratios = error.get("ratios", [1 - largest, 1 + largest])
