@@ -13,6 +13,7 @@
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-yaml.h"
 #include "ns3/scenario.h"
+#include "ns3/secret-keys.h"
 
 #include <algorithm>
 

@@ -651,7 +651,8 @@ ToSchemaName(const std::string& key)
         const bool isList =
             ScenarioSchema::IsSection(name + "[]") && !ScenarioSchema::IsSection(name);
         const auto open = field.find('[');
-        name = JoinKey(isList ? name + "[]" : name, field.substr(0, open));
+        name += isList ? "[]" : "";
+        name = JoinKey(name, field.substr(0, open));
         name += open == std::string::npos ? "" : "[]";
     }
     return name;

@@ -231,6 +231,6 @@ def test_a_sweep_names_a_full_disk_and_resumes():
     said, before, after = (Path(n).read_text().splitlines() for n in ("said", "before", "after"))
     failures = [line for line in said if line.startswith("failed: ")]
     assert before and failures and len(before) + len(failures) == len(after) == 4
-    assert set(before) < set(after)
+    assert set(map(str.strip, before)) < set(map(str.strip, after))  # ls aligns the inodes
     for line in failures:
         assert "disk/s/0001/run" in line and line.endswith("No space left on device")
