@@ -24,6 +24,7 @@ from in_process import call
 from iotledger._find import limit_cost
 from iotledger._results import report
 from iotledger._subjects import chaincode_times
+from iotledger._subjects.tables import Tables
 
 pytestmark = pytest.mark.long
 
@@ -789,7 +790,8 @@ def test_a_sweep_builds_once_repeats_its_runs_after_an_edit_and_keeps_a_copy(tmp
         return (out / "0001" / "run1" / "manifest.json").read_text()
 
     with monkeypatch.context() as patch:
-        patch.setattr(report, "build", lambda *_: None)  # only the later reports are read
+        # Only the later reports are read.
+        patch.setattr(report, "build", lambda out, points, *_: Tables(out, points))
         first = sweep()
         assert len(calls.read_text().splitlines()) == 1
         assert sweep() == first

@@ -51,7 +51,7 @@ def shown(value):
         (DEVICES, np.linspace(10, 20, 2), ["10", "20"]),
         (DELAY, [datetime.timedelta(milliseconds=5), datetime.timedelta()], ["5ms", "0s"]),
         (DELAY, np.array([5, 1000], "timedelta64[ms]"), ["5ms", "1s"]),
-        (DELAY, pd.to_timedelta(["7ns", "2s"]), ["7ns", "2s"]),
+        (DELAY, pd.to_timedelta([7, 2 * 10**9], unit="ns"), ["7ns", "2s"]),
     ],
 )
 def test_an_axis_takes_the_values_of_python(key, values, texts):

@@ -141,8 +141,10 @@ SCRIPT = """\
 import sys
 import iotledger as il
 from iotledger._results import report
+from iotledger._subjects.tables import Tables
 
-report.build = report.load_libraries = lambda *_: None  # nobody reads the report
+report.load_libraries = lambda: None  # nobody reads the report
+report.build = lambda out, points, *_: Tables(out, points)
 FACTOR = int(sys.argv[1])
 
 class Meter:

@@ -20,6 +20,7 @@ from fake_results import published, write_run
 from iotledger._base.points import Point
 from iotledger._results import merge, report
 from iotledger._store import manifest
+from iotledger._subjects.tables import Tables
 
 SCENARIO = {
     "network": {"fidelity": "message"},
@@ -41,7 +42,7 @@ def all_are_large(monkeypatch):
 
 @pytest.fixture
 def no_report(monkeypatch):
-    monkeypatch.setattr(report, "build", lambda *_: None)
+    monkeypatch.setattr(report, "build", lambda out, points, *_: Tables(out, points))
 
 
 def contents(folder):
