@@ -62,7 +62,7 @@ def of_requirement(tables: Tables, requirement: str) -> Iterator[Violation]:
         if check.error:
             yield Violation(f"{check.clause.text} not measured", check.error)
         elif not check.passed:
-            yield Violation(check.clause.text, verdict.tell(check, "", tables, point))
+            yield Violation(check.clause.text, verdict.tell(check, tables, point))
 
 
 def measure(tables: Tables, quantity: str) -> Measure | None:

@@ -49,7 +49,7 @@ def write_notes(
         if violations.get(point):
             reason = verdict.tell_violation(violations[point])
         elif all(_is_hidden(check, tables, point) for check in checks[point] if check.fails):
-            reason = verdict.tell(verdict.told_checks(checks[point])[0], "", tables, point)
+            reason = verdict.tell(verdict.told_checks(checks[point])[0], tables, point)
         else:
             continue
         yield f"It fails with {places.one(point)}: {reason}."

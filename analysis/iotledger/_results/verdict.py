@@ -37,7 +37,7 @@ def write(checks: Sequence[Check], violation: str | None, tables: Tables, point:
     """
     told = told_checks(checks)
     fails = any(check.fails for check in checks)
-    parts = list(dict.fromkeys(tell(check, "", tables, point) for check in told))
+    parts = list(dict.fromkeys(tell(check, tables, point) for check in told))
     if violation:
         return f"No: {'; '.join([tell_violation(violation), *(parts if fails else ())])}."
     if violation is not None and not fails:
@@ -74,21 +74,21 @@ def find_unreliable(checks: Sequence[Check]) -> Check | None:
     return next((check for check in checks if check.caveat), None)
 
 
-def tell(check: Check, place: str, tables: Tables, point: int) -> str:
-    """Return a clause such as `the loss is 3.46 % with qos 0, against the limit of 1 %`."""
+def tell(check: Check, tables: Tables, point: int) -> str:
+    """Return a clause such as `the loss is 3.46 %, against the limit of 1 %`."""
     clause = check.clause
-    where = f" with {place}" if place else ""
     if check.error:
-        return f"{clause.text} was not measured{where}"
+        return f"{clause.text} was not measured"
     if check.overload:
-        return f"{check.overload}{where} ({tell_runs(tables, point)})"
+        return f"{check.overload} ({tell_runs(tables, point)})"
+    where = ""
     if check.pooled:
         details = [tell_runs(tables, point)]
         if check.is_told and not check.unended:
             details.insert(0, tell_interval(*map(clause.write, check.pooled.interval())))
-        where += f" ({'; '.join(filter(None, details))})"
+        where = f" ({'; '.join(filter(None, details))})"
     elif len(tables.runs[point]) > 1:
-        where += f" in the worst of {len(tables.runs[point])} runs"
+        where = f" in the worst of {len(tables.runs[point])} runs"
     bound = clause.write(clause.bound)
     against = f"against the limit of {bound}" if clause.is_upper else f"against {bound} required"
     if check.left_out and check.fails_by_left_out:
