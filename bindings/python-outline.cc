@@ -86,7 +86,8 @@ BindOutline(py::module_& module)
         .def_readonly("losses", &TransportOutline::losses)
         .def_readonly("duties", &TransportOutline::duties)
         .def_readonly("send_buffer_bytes", &TransportOutline::sendBuffer)
-        .def_readonly("receive_buffer_bytes", &TransportOutline::receiveBuffer);
+        .def_readonly("receive_buffer_bytes", &TransportOutline::receiveBuffer)
+        .def_readonly("host_buffer_bytes", &TransportOutline::hostBuffers);
     py::class_<ServeOutline>(module, "ServeOutline", "How real programs reach a run.")
         .def_readonly("has_mqtt_ports", &ServeOutline::hasMqttPorts)
         .def_readonly("has_fabric_ports", &ServeOutline::hasFabricPorts)

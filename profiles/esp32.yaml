@@ -30,6 +30,9 @@ energy: # of the chip at 3.3 V, from the ESP32 Series Datasheet v5.3; a board's 
   sleep: { value: 16.5uW, source: "ESP-IDF Programming Guide, Low Power Mode in Wi-Fi Scenarios: 5 uA in deep sleep" }
   wakeTime: { value: 70ms, source: "[boot]: from deep sleep to the first program, with an optimized boot loader" }
   wake: { value: 11mJ, source: "[boot]: 3.32 mC" }
+tcp: # of lwIP
+  sendBuffer: { value: 5744B, source: "ESP-IDF, components/lwip/Kconfig: the default of LWIP_TCP_SND_BUF_DEFAULT" }
+  receiveBuffer: { value: 5744B, source: "the same: the default of LWIP_TCP_WND_DEFAULT" }
 operations:
   rsa-keygen:
     512:

@@ -8,7 +8,9 @@
 
 #include "ns3/abort.h"
 #include "ns3/double.h"
+#include "ns3/host-buffers.h"
 #include "ns3/string.h"
+#include "ns3/tcp-transport.h"
 #include "ns3/uinteger.h"
 
 #include <stdexcept>
@@ -19,6 +21,29 @@ namespace iotledger
 {
 
 NS_OBJECT_ENSURE_REGISTERED(HostProfile);
+
+namespace
+{
+
+/// @return the buffers of @p profile that the program's defaults for TcpTransport do not override.
+TcpBuffers
+LoadProgramBuffers(const std::string& profile)
+{
+    const auto tcp = CreateObject<TcpTransport>();
+    UintegerValue receive;
+    tcp->GetAttribute("ReceiveBuffer", receive);
+    try
+    {
+        return LoadTcpBuffers(profile,
+                              {tcp->GetSendBuffer(), static_cast<uint32_t>(receive.Get())});
+    }
+    catch (const std::invalid_argument& error)
+    {
+        NS_FATAL_ERROR("HostProfile: " << error.what());
+    }
+}
+
+} // namespace
 
 TypeId
 HostProfile::GetTypeId()
@@ -127,6 +152,7 @@ void
 HostProfileHelper::Install(const NodeContainer& nodes) const
 {
     std::shared_ptr<HostHelper> hosts;
+    TcpBuffers buffers;
     for (auto node = nodes.Begin(); node != nodes.End(); ++node)
     {
         NS_ABORT_MSG_IF(
@@ -137,7 +163,12 @@ HostProfileHelper::Install(const NodeContainer& nodes) const
         (*node)->AggregateObject(profile);
         profile->m_hosts = hosts;
         profile->GetMachine();
-        hosts = profile->m_hosts;
+        if (!hosts)
+        {
+            hosts = profile->m_hosts;
+            buffers = LoadProgramBuffers(profile->m_profile);
+        }
+        NodeTcpBuffers::Install(**node, buffers);
     }
 }
 

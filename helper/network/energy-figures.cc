@@ -90,10 +90,7 @@ MachineEnergy
 Load(const std::string& nameOrPath)
 {
     const ProfileFile file(HOST_PROFILES, nameOrPath);
-    const auto energy =
-        file.GetRoot(
-                {"name", "description", "library", "date", "quantiles", "operations", "energy"})
-            .Find("energy");
+    const auto energy = file.GetCheckedRoot().Find("energy");
     MachineEnergy machine;
     if (!energy)
     {

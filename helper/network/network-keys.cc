@@ -243,6 +243,17 @@ DescribeNetwork()
             .AsCost("write bandwidth of the disk"),
         Attribute("hosts.*.disk.readBandwidth", "Disk", "ReadBandwidth").Optional()
             .AsCost("read bandwidth of the disk"),
+        Structure("hosts.*.tcp", Shape::MAP, "a map",
+            "TCP buffers of the host. These values override network.tcp, which overrides the "
+            "host's crypto profile (hosts.*.profile).").Optional(),
+        Own("hosts.*.tcp.sendBuffer", Form::SIZE, "",
+            "Send buffer size of each connection of the host; at least 4KB and at most 1GB are "
+            "used. Default: network.tcp.sendBuffer, or "
+            "else the size in the profile, such as 5744B in esp32."),
+        Own("hosts.*.tcp.receiveBuffer", Form::SIZE, "",
+            "Receive buffer size of each connection of the host; at least 4KB and at most 1GB are "
+            "used. Default: network.tcp.receiveBuffer, "
+            "or else the size in the profile, such as 5744B in esp32."),
         Structure("hosts.*.power", Shape::MAP, "a map",
             "Power consumption of the host. These values override those in the host's crypto "
             "profile (hosts.*.profile).")

@@ -9,6 +9,7 @@
 #include "ns3/access-links.h"
 #include "ns3/battery-spec.h"
 #include "ns3/energy-figures.h"
+#include "ns3/host-buffers.h"
 #include "ns3/link-nats.h"
 #include "ns3/link-profile.h"
 #include "ns3/post-quantum-checks.h"
@@ -84,9 +85,9 @@ CheckLinks(const ScenarioPoint& point)
     }
 }
 
-/// Refuses figures of energy that cannot be read. The points of a sweep read each profile once.
+/// Refuses energy figures and TCP buffers that cannot be read. A sweep reads each profile once.
 void
-CheckEnergy(ScenarioPoint& point)
+CheckEnergyAndBuffers(ScenarioPoint& point)
 {
     struct Checked
     {
@@ -98,6 +99,7 @@ CheckEnergy(ScenarioPoint& point)
             host.Find("power"))
         {
             MachineEnergy::Read(host);
+            LoadTcpBuffers(host.GetText("profile"));
         }
     });
 }
@@ -185,7 +187,7 @@ CheckMachines(ScenarioPoint& point)
     {
         point.Attempt({}, [&] { CheckHosts(hosts, point.GetNodeNames(), {}, profiles); });
     }
-    point.Attempt({}, [&] { CheckEnergy(point); });
+    point.Attempt({}, [&] { CheckEnergyAndBuffers(point); });
     point.Attempt({}, [&] { CheckBatteries(point); });
     point.Attempt({}, [&] { CheckPostQuantumTls(point); });
 }

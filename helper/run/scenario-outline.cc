@@ -6,6 +6,7 @@
 
 #include "scenario-outline.h"
 
+#include "ns3/host-buffers.h"
 #include "ns3/network-section.h"
 #include "ns3/scenario-point.h"
 
@@ -36,6 +37,19 @@ OutlineTransport(const ScenarioPoint& point)
     transport.linkDelay = GetSecondsOf(point, "network.link.delay");
     transport.sendBuffer = point.GetSize("network.tcp.sendBuffer");
     transport.receiveBuffer = point.GetSize("network.tcp.receiveBuffer");
+    const auto buffers = ReadHostBuffers(point);
+    for (std::size_t i = 0; i < buffers.size(); i++)
+    {
+        const auto key = "hosts." + point.Get<NetworkSettings>().hosts[i].name + ".tcp.";
+        if (buffers[i].send > 0)
+        {
+            transport.hostBuffers[key + "sendBuffer"] = buffers[i].send;
+        }
+        if (buffers[i].receive > 0)
+        {
+            transport.hostBuffers[key + "receiveBuffer"] = buffers[i].receive;
+        }
+    }
     const auto addLink = [&transport](const ScenarioFields& fields,
                                       const std::string& prefix,
                                       const std::string& key) {

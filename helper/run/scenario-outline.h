@@ -83,6 +83,8 @@ struct TransportOutline
     std::map<std::string, double> duties; //!< the duty cycles below 1, by key
     uint64_t sendBuffer{0};               //!< [B] of a socket; 0: tuned automatically
     uint64_t receiveBuffer{0};            //!< [B] likewise
+    /// [B] The buffers that hosts have instead, by the key that would change them.
+    std::map<std::string, uint64_t> hostBuffers;
 };
 
 /// How real programs reach a run. @ingroup iot-ledger

@@ -13,11 +13,13 @@
 #include "ns3/direct-simulator.h"
 #include "ns3/flow-transport.h"
 #include "ns3/global-value.h"
+#include "ns3/host-buffers.h"
 #include "ns3/host-placement.h"
 #include "ns3/link-nats.h"
 #include "ns3/map-scheduler.h"
 #include "ns3/names.h"
 #include "ns3/network-description.h"
+#include "ns3/network-section.h"
 #include "ns3/partition.h"
 #include "ns3/priority-queue-scheduler.h"
 #include "ns3/scenario-point.h"
@@ -229,11 +231,17 @@ Simulation::Visit(const SimulationPart::Visitor& visitor) const
 void
 Simulation::Connect()
 {
+    const auto buffers = ReadHostBuffers(m_network.scenario);
+    const NodeIndex hosts(m_network.scenario.Get<NetworkSettings>().hosts);
     NodeContainer servers;
     NodeContainer endNodes;
     for (const auto& node : m_network.nodes)
     {
         (node.hasTrunk ? servers : endNodes).Add(node.node);
+        if (const auto host = hosts.FindFirst(node.name))
+        {
+            NodeTcpBuffers::Install(*node.node, buffers[*host]);
+        }
     }
     m_network.topology->Build(servers, endNodes);
     if (const LinkNats nats(m_network.scenario); !nats.FindKey().empty())

@@ -96,8 +96,8 @@ CryptoProfile::Recording(std::shared_ptr<ChargedOperations> charged) const
 CryptoProfile::CryptoProfile(const ProfileFile& file)
     : m_digest(file.GetDigest())
 {
-    const std::initializer_list<std::string_view> keys = // MachineEnergy reads the last
-        {"name", "description", "library", "date", "quantiles", "operations", "energy"};
+    const std::initializer_list<std::string_view> keys = // helper/network reads the last two
+        {"name", "description", "library", "date", "quantiles", "operations", "energy", "tcp"};
     const auto root = file.GetRoot(keys);
     m_name = root.Get("name").GetText();
     m_description = root.Get("description").GetText();

@@ -253,6 +253,15 @@ def sender(interval, qos=0, payload="100B", **more):
         (
             sender(
                 1,
+                payload="1KB",
+                **{"network.link.delay": "50ms", "hosts.publisher.profile": "esp32"},
+            ),
+            5744 / 1045 / 0.1,
+            "per round trip (hosts.publisher.tcp.sendBuffer",
+        ),
+        (
+            sender(
+                1,
                 **{"network.link.rate": "1Mbps", "network.link.duty": 0.01, "mqtt.keepAlive": "0s"},
             ),
             0.01 * 1e6 / 8 / 175,

@@ -117,6 +117,7 @@ def _transport(outline: _core.Outline, over: Trial) -> Iterator[Suspect]:
     buffers = {
         "network.tcp.sendBuffer": outline.transport.send_buffer_bytes,
         "network.tcp.receiveBuffer": outline.transport.receive_buffer_bytes,
+        **outline.transport.host_buffer_bytes,
     }
     least = min(filter(None, buffers.values()), default=0)
     if least or over.outcome.growth:

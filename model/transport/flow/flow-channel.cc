@@ -11,6 +11,8 @@
 #include "ns3/inet-socket-address.h"
 #include "ns3/linux-tcp-socket.h"
 #include "ns3/network-cuts.h"
+#include "ns3/node-list.h"
+#include "ns3/node-tcp-buffers.h"
 #include "ns3/prefetch.h"
 
 #include <algorithm>
@@ -67,8 +69,10 @@ FlowChannel::Open(std::shared_ptr<const FlowSettings> settings,
     m_peerPort = peerPort;
     m_window = m_settings->initialCwnd;
     m_noDelay = m_settings->noDelay;
-    m_sendBuffer = m_settings->sendBuffer;
-    m_receiveBuffer = m_settings->receiveBuffer;
+    const auto buffers = NodeTcpBuffers::Get(*NodeList::GetNode(node),
+                                             {m_settings->sendBuffer, m_settings->receiveBuffer});
+    m_sendBuffer = buffers.send;
+    m_receiveBuffer = buffers.receive;
     m_latency = (m_settings->network->GetLatency(node, peerNode, HEADERS) +
                  m_settings->network->GetLatency(peerNode, node, HEADERS))
                     .GetTimeStep();

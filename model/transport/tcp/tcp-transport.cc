@@ -12,6 +12,7 @@
 #include "ns3/ipv4.h"
 #include "ns3/ipv6.h"
 #include "ns3/loopback-net-device.h"
+#include "ns3/node-tcp-buffers.h"
 #include "ns3/tcp-message-channel.h"
 #include "ns3/uinteger.h"
 
@@ -32,8 +33,6 @@ constexpr uint32_t IPV6_HEADER = 40;          //!< [B]
 constexpr uint32_t TCP_HEADER = 20;           //!< [B]
 constexpr uint32_t TIMESTAMPS = 12;           //!< [B]
 constexpr uint32_t DEFAULT_MTU = 1500;        //!< [B] Ethernet's, for a node without a link yet
-constexpr uint32_t LARGEST_WINDOW = 1u << 30; //!< [B] RFC 7323, section 2.3
-constexpr uint32_t SMALLEST_BUFFER = 4096;    //!< [B]
 constexpr uint32_t LARGEST_TUNED = 3'145'728; //!< [B] for data, half of tcp_rmem's 6 MB
 
 /// @param ip the Ipv4 or Ipv6 of a node
@@ -54,6 +53,15 @@ GetMtu(Ip& ip)
     return mtu == 0 ? DEFAULT_MTU : mtu;
 }
 
+/// A sender fills only whole segments of a window. A board's window is a multiple of its own
+/// segment size, such as 4 x 1436 B, which would hold only three of our segments.
+/// @return [B] the nearest positive multiple of @p segmentSize
+uint32_t
+RoundToSegments(uint32_t window, uint32_t segmentSize)
+{
+    return std::max(1U, (window + segmentSize / 2) / segmentSize) * segmentSize;
+}
+
 } // namespace
 
 TypeId
@@ -67,17 +75,18 @@ TcpTransport::GetTypeId()
             .AddAttribute("SendBuffer",
                           "Send buffer size of a connection [B], as set with setsockopt; at least "
                           "4096. 0: the buffer grows with the congestion window, up to 4 MB "
-                          "(Linux: tcp_wmem).",
+                          "(Linux: tcp_wmem), unless the host's profile has a size.",
                           UintegerValue(0),
                           MakeUintegerAccessor(&TcpTransport::m_sendBuffer),
-                          MakeUintegerChecker<uint32_t>(0, LARGEST_WINDOW))
+                          MakeUintegerChecker<uint32_t>(0, TcpBuffers::LARGEST))
             .AddAttribute("ReceiveBuffer",
                           "Receive buffer size of a connection [B], as set with setsockopt; at "
                           "least 4096. 0: the buffer grows as needed, up to 6 MB, of which the "
-                          "receive window can use 3 MB (Linux: tcp_rmem, tcp_adv_win_scale).",
+                          "receive window can use 3 MB (Linux: tcp_rmem, tcp_adv_win_scale), "
+                          "unless the host's profile has a size.",
                           UintegerValue(0),
                           MakeUintegerAccessor(&TcpTransport::m_receiveBuffer),
-                          MakeUintegerChecker<uint32_t>(0, LARGEST_WINDOW))
+                          MakeUintegerChecker<uint32_t>(0, TcpBuffers::LARGEST))
             .AddAttribute("NoDelay",
                           "Send small messages at once (TCP_NODELAY) instead of by Nagle's rule "
                           "(RFC 896), which waits for delayed acknowledgements",
@@ -216,8 +225,11 @@ TcpTransport::CreateSocket(Ptr<Node> node, bool ipv6) const
     NS_ABORT_MSG_IF(ipv6 ? !ip6 : !ip4,
                     "node " << node->GetId() << " has no IPv" << (ipv6 ? 6 : 4));
     const uint32_t mtu = ipv6 ? GetMtu(*ip6) : GetMtu(*ip4);
+    const auto buffers = NodeTcpBuffers::Get(*node, {GetSendBuffer(), 0});
+    const uint32_t window =
+        buffers.receive > 0 ? RoundToSegments(buffers.receive, mtu - headers) : GetReceiveBuffer();
     socket->OverrideDefault("SegmentSize", UintegerValue(mtu - headers));
-    socket->OverrideDefault("RcvBufSize", UintegerValue(GetReceiveBuffer()));
+    socket->OverrideDefault("RcvBufSize", UintegerValue(window));
     socket->OverrideDefault("TcpNoDelay", BooleanValue(m_noDelay));
     socket->OverrideDefault("MinRto", TimeValue(m_minRto));
     // Linux adds at least the shortest time-out to the round trip (tcp_rtt_estimator).
@@ -230,9 +242,9 @@ TcpTransport::CreateSocket(Ptr<Node> node, bool ipv6) const
     socket->OverrideDefault("DataRetries", UintegerValue(m_dataRetries));
     // The socket itself waits until a gap is a loss (RFC 8985, section 6.2).
     socket->OverrideDefault("ReTxThreshold", UintegerValue(1));
-    if (const uint32_t buffer = GetSendBuffer(); buffer > 0)
+    if (buffers.send > 0)
     {
-        socket->OverrideDefault("SndBufSize", UintegerValue(buffer));
+        socket->OverrideDefault("SndBufSize", UintegerValue(buffers.send));
     }
     else if (!IndexedTcpSocket::HasUserDefault("SndBufSize"))
     {
@@ -244,13 +256,13 @@ TcpTransport::CreateSocket(Ptr<Node> node, bool ipv6) const
 uint32_t
 TcpTransport::GetSendBuffer() const
 {
-    return m_sendBuffer == 0 ? 0 : std::max(m_sendBuffer, SMALLEST_BUFFER);
+    return m_sendBuffer == 0 ? 0 : std::max(m_sendBuffer, TcpBuffers::SMALLEST);
 }
 
 uint32_t
 TcpTransport::GetReceiveBuffer() const
 {
-    return m_receiveBuffer == 0 ? LARGEST_TUNED : std::max(m_receiveBuffer, SMALLEST_BUFFER);
+    return m_receiveBuffer == 0 ? LARGEST_TUNED : std::max(m_receiveBuffer, TcpBuffers::SMALLEST);
 }
 
 void
