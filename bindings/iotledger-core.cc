@@ -189,7 +189,8 @@ void
 RunCalibration(const std::string& path,
                const py::function& progress,
                const std::string& openssl,
-               const std::string& extend)
+               const std::string& extend,
+               std::optional<double> seconds)
 {
     {
         const Ns3Lock lock;
@@ -204,7 +205,8 @@ RunCalibration(const std::string& path,
             throw py::error_already_set();
         }
     };
-    CALIBRATE(path, report, openssl, extend);
+    const auto duration = seconds ? ns3::Seconds(*seconds) : CryptoCalibration::Options().duration;
+    CALIBRATE(path, report, openssl, extend, duration);
 }
 
 py::list
@@ -547,6 +549,7 @@ PYBIND11_MODULE(_core, m)
           py::arg("progress"),
           py::arg("openssl") = "",
           py::arg("extend") = "",
+          py::arg("duration_s") = py::none(),
           "Measures this machine into a crypto profile; progress(operation, fraction) is called.");
     m.def("load_component",
           &LoadAndBind,

@@ -12,6 +12,7 @@
 #include "python-run.h"
 
 #include "ns3/cost-models.h"
+#include "ns3/crypto-profile.h"
 #include "ns3/network-description.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/scenario-tree.h"
@@ -67,6 +68,28 @@ ListProfilePlaces(const Scenario& scenario)
     return places;
 }
 
+std::vector<double>
+GetHostCosts(const std::string& nameOrPath,
+             const std::string& operation,
+             uint32_t size,
+             const std::vector<double>& quantiles)
+{
+    const auto profile = CryptoProfile::Load(nameOrPath);
+    std::vector<double> costs;
+    for (const auto& entry : CRYPTO_OPERATIONS)
+    {
+        const bool hasSize = entry.kind != CostKind::BY_KEY_SIZE || profile.HasRsa(size);
+        if (entry.name == operation && profile.Has(entry.operation) && hasSize)
+        {
+            for (const double quantile : quantiles)
+            {
+                costs.push_back(profile.GetCost(entry.operation, size, quantile).GetSeconds());
+            }
+        }
+    }
+    return costs;
+}
+
 } // namespace
 
 void
@@ -99,6 +122,15 @@ BindProfiles(py::module_& module)
         Locked(),
         "The profile that a key, such as network.links.profile, names by this value in a scenario "
         "in `folder`. None if there is no such file.");
+    module.def("host_costs",
+               &GetHostCosts,
+               py::arg("name_or_path"),
+               py::arg("operation"),
+               py::arg("size"),
+               py::arg("quantiles"),
+               Locked(),
+               "The CPU time [s] of an operation at each quantile, for a key size [bit] or a data "
+               "size [B]. Empty if the host profile does not have it.");
     module.def("profiles",
                &ListProfilePlaces,
                py::arg("scenario"),

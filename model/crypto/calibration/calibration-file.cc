@@ -115,6 +115,24 @@ CalibrationFile::AddCost(uint32_t bits, const CalibrationSamples& samples)
 }
 
 void
+CalibrationFile::AddEstimate(uint32_t bits,
+                             const std::function<double(double)>& getCost,
+                             const std::string& source)
+{
+    std::vector<double> factors;
+    for (const auto level : LEVELS)
+    {
+        factors.push_back(getCost(level) / getCost(0.5));
+    }
+    m_text << "    " << bits << ":\n"
+           << "      cost: " << FormatTime(getCost(0.5)) << "\n"
+           << "      factors: ";
+    WriteList(factors);
+    m_text << "      source: " << std::quoted(source) << "\n"
+           << "      estimated: true\n";
+}
+
+void
 CalibrationFile::AddLine(const std::vector<uint64_t>& bytes,
                          const std::vector<CalibrationSamples>& samples)
 {

@@ -12,6 +12,7 @@
 #include "ns3/crypto-calibration.h"
 #include "ns3/library-component.h"
 
+#include <functional>
 #include <sstream>
 #include <string>
 #include <string_view>
@@ -34,6 +35,11 @@ class CalibrationFile
     /// Adds what the operation just begun costs, or costs at one key size.
     void AddCost(const CalibrationSamples& samples);
     void AddCost(uint32_t bits, const CalibrationSamples& samples);
+
+    /// Adds the estimated cost at a key size. @param getCost [ns] at a quantile
+    void AddEstimate(uint32_t bits,
+                     const std::function<double(double)>& getCost,
+                     const std::string& source);
 
     /// Adds what it costs by bytes: @p samples for each size in @p bytes.
     void AddLine(const std::vector<uint64_t>& bytes,

@@ -26,6 +26,9 @@ constexpr double SHORTEST_SAMPLE = 30'000; // [ns]
 /// The fewest samples to take whatever the time limit says.
 constexpr std::size_t FEWEST_SAMPLES = 3;
 
+/// The share of a series' limits that one turn uses: by default, 5 samples or 5 ms.
+constexpr double TURN_SHARE = 1.0 / 400;
+
 double
 GetMedian(std::vector<double> values)
 {
@@ -42,24 +45,6 @@ GetDrift(const std::vector<double>& samples)
     return std::abs(first - second) / std::max(first, second);
 }
 
-/// @return half of the relative width of the interval that holds the median with 95 % confidence:
-/// the order statistics 1.96 sqrt(n) / 2 ranks around the middle.
-double
-GetUncertainty(std::vector<double> samples)
-{
-    std::sort(samples.begin(), samples.end());
-    const auto reach = 0.98 / std::sqrt(static_cast<double>(samples.size()));
-    const auto width = GetQuantile(samples, 0.5 + reach) - GetQuantile(samples, 0.5 - reach);
-    return width / 2 / GetQuantile(samples, 0.5);
-}
-
-/// Two halves may agree by chance where the spread is wide, so the interval must be narrow as well.
-bool
-IsSteady(const std::vector<double>& samples, double tolerance)
-{
-    return GetDrift(samples) <= tolerance && GetUncertainty(samples) <= tolerance;
-}
-
 } // namespace
 
 double
@@ -71,6 +56,13 @@ GetCpuTime()
 }
 
 double
+ReadWallClock()
+{
+    const auto now = std::chrono::steady_clock::now();
+    return std::chrono::duration<double>(now.time_since_epoch()).count();
+}
+
+double
 GetQuantile(const std::vector<double>& sorted, double quantile)
 {
     const auto position = quantile * static_cast<double>(sorted.size() - 1);
@@ -79,59 +71,76 @@ GetQuantile(const std::vector<double>& sorted, double quantile)
     return sorted[below] + (position - std::floor(position)) * (sorted[above] - sorted[below]);
 }
 
-CalibrationSamples
-TakeSamples(const std::function<double()>& sample,
-            const SampleLimits& limits,
-            const std::function<void(double)>& progress)
+SampleSeries::SampleSeries(std::function<double()> sample,
+                           uint32_t count,
+                           const Time& time,
+                           bool warmsUp)
+    : m_sample(std::move(sample)),
+      m_count(std::max(count, 1U)),
+      m_time(std::max(time, TimeStep(1)).GetSeconds()),
+      m_warmsUp(warmsUp)
 {
-    const auto start = std::chrono::steady_clock::now();
-    const auto allowed = std::chrono::nanoseconds(limits.time.GetNanoSeconds());
-    std::vector<double> samples;
-    std::size_t nextCheck = std::max<std::size_t>(limits.min, FEWEST_SAMPLES);
-    double used = 0;
-    sample(); // fills caches and tables
-    while (samples.size() < FEWEST_SAMPLES || (samples.size() < limits.max && used < 1))
+}
+
+void
+SampleSeries::TakeTurn()
+{
+    const double start = ReadWallClock() - m_spent;
+    const double goal = std::min(1.0, GetProgress() + TURN_SHARE);
+    if (m_warmsUp)
     {
-        samples.push_back(sample());
-        const std::chrono::duration<double> elapsed = std::chrono::steady_clock::now() - start;
-        used = elapsed / allowed;
-        if (samples.size() >= nextCheck)
-        {
-            if (IsSteady(samples, limits.tolerance))
-            {
-                break;
-            }
-            nextCheck = samples.size() + samples.size() / 4 + 1;
-        }
-        const auto counted = static_cast<double>(samples.size()) / limits.max;
-        progress(std::min(1.0, std::max(used, counted)));
+        m_sample();
     }
-    const auto drift = GetDrift(samples);
-    std::sort(samples.begin(), samples.end());
-    return {std::move(samples), drift};
+    do
+    {
+        m_samples.push_back(m_sample());
+        m_spent = ReadWallClock() - start;
+    } while (GetProgress() < goal);
+}
+
+double
+SampleSeries::GetProgress() const
+{
+    return std::max(static_cast<double>(m_samples.size()) / m_count, m_spent / m_time);
+}
+
+bool
+SampleSeries::HasMinimum() const
+{
+    return m_samples.size() >= FEWEST_SAMPLES;
+}
+
+double
+SampleSeries::GetTimeToMinimum() const
+{
+    const auto taken = static_cast<double>(m_samples.size());
+    return HasMinimum() || m_samples.empty() ? 0 : m_spent / taken * (FEWEST_SAMPLES - taken);
+}
+
+CalibrationSamples
+SampleSeries::GetSamples() const
+{
+    auto sorted = m_samples;
+    std::sort(sorted.begin(), sorted.end());
+    return {std::move(sorted), GetDrift(m_samples)};
 }
 
 std::function<double()>
 TimeOperation(std::function<void()> operation)
 {
-    uint32_t batch = 1;
-    for (double length = 0; length < SHORTEST_SAMPLE; batch *= 2)
-    {
-        const auto start = GetCpuTime();
-        for (uint32_t i = 0; i < batch; i++)
+    return [operation = std::move(operation), batch = 1U]() mutable {
+        for (;; batch *= 2)
         {
-            operation();
+            const auto start = GetCpuTime();
+            for (uint32_t i = 0; i < batch; i++)
+            {
+                operation();
+            }
+            if (const auto length = GetCpuTime() - start; length >= SHORTEST_SAMPLE)
+            {
+                return length / batch;
+            }
         }
-        length = GetCpuTime() - start;
-    }
-    batch = std::max<uint32_t>(1, batch / 2);
-    return [operation = std::move(operation), batch] {
-        const auto start = GetCpuTime();
-        for (uint32_t i = 0; i < batch; i++)
-        {
-            operation();
-        }
-        return (GetCpuTime() - start) / batch;
     };
 }
 

@@ -21,6 +21,9 @@ namespace iotledger
 /// @return [ns] CPU time this thread has used. Internal.
 double GetCpuTime();
 
+/// @return [s] the reading of a steady wall clock. Internal.
+double ReadWallClock();
+
 /// @return the value below which the share @p quantile of @p sorted lies, interpolated. Internal.
 double GetQuantile(const std::vector<double>& sorted, double quantile);
 
@@ -31,24 +34,34 @@ struct CalibrationSamples
     double drift;               //!< relative difference of the medians of first and second half
 };
 
-/// When to stop measuring. Internal.
-struct SampleLimits
+/// The samples of one operation at one size, which takes turns with the others. Internal.
+class SampleSeries
 {
-    uint32_t min;
-    uint32_t max;
-    Time time;        //!< of wall clock
-    double tolerance; //!< accepted drift
+  public:
+    /// @param sample performs the operation, and returns [ns] what it took
+    /// @param count, time the series is complete after so many samples, or so much wall-clock time
+    /// @param warmsUp each turn begins with a discarded sample, to fill the processor's caches
+    SampleSeries(std::function<double()> sample, uint32_t count, const Time& time, bool warmsUp);
+
+    void TakeTurn(); //!< adds at least one sample
+
+    double GetProgress() const; //!< @return the share of the nearer limit that is used up
+    bool HasMinimum() const;    //!< @return whether there are enough samples for GetSamples
+
+    double GetTimeToMinimum() const; //!< @return [s] expected from the turns so far
+
+    CalibrationSamples GetSamples() const;
+
+  private:
+    std::function<double()> m_sample;
+    double m_count;
+    double m_time; //!< [s]
+    bool m_warmsUp;
+    double m_spent{0};             //!< [s] of wall clock
+    std::vector<double> m_samples; //!< [ns] in the order in which they were taken
 };
 
-/**
- * Calls @p sample, which returns [ns], until the median is steady or a limit is reached, and
- * @p progress with the share of the limits used up. Internal.
- */
-CalibrationSamples TakeSamples(const std::function<double()>& sample,
-                               const SampleLimits& limits,
-                               const std::function<void(double)>& progress);
-
-/// @return a function for TakeSamples that times @p operation, in batches if it is short. Internal.
+/// @return a function that times @p operation, in batches if it is short. Internal.
 std::function<double()> TimeOperation(std::function<void()> operation);
 
 /// A straight line through the medians of an operation at several sizes of data. Internal.

@@ -15,8 +15,12 @@
 #include <algorithm>
 #include <arpa/inet.h>
 #include <cerrno>
+#include <map>
+#include <memory>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
+#include <openssl/core_names.h>
+#include <openssl/param_build.h>
 #include <openssl/x509v3.h>
 #include <poll.h>
 #include <stdexcept>
@@ -49,6 +53,62 @@ SharedKey
 MakeKey(const char* type, uint32_t bits = 0)
 {
     return GenerateKey(type, bits);
+}
+
+/// @return an RSA key for timing only. A search for large primes takes seconds, so these are known
+/// ones; the time of OpenSSL's operations does not depend on their values.
+SharedKey
+MakeRsaKey(uint32_t bits)
+{
+    // By key size: how far two primes lie below 2^(bits / 2).
+    static const std::map<uint32_t, std::pair<BN_ULONG, BN_ULONG>> OFFSETS{{2048, {105, 179}},
+                                                                           {3072, {3453, 4977}},
+                                                                           {4096, {1557, 2543}}};
+    const auto offsets = OFFSETS.find(bits);
+    if (offsets == OFFSETS.end())
+    {
+        return MakeKey(RSA_KEY, bits);
+    }
+    const std::unique_ptr<BN_CTX, OpensslFree<BN_CTX_free>> numbers(BN_CTX_new());
+    BN_CTX_start(numbers.get());
+    const auto below = [&](BN_ULONG offset) {
+        auto* number = BN_CTX_get(numbers.get());
+        Require(BN_set_bit(number, static_cast<int>(bits / 2)) && BN_sub_word(number, offset));
+        return number;
+    };
+    const auto multiply = [&](const BIGNUM* a, const BIGNUM* b) {
+        auto* product = BN_CTX_get(numbers.get());
+        Require(BN_mul(product, a, b, numbers.get()));
+        return product;
+    };
+    const auto invert = [&](const BIGNUM* a, const BIGNUM* modulus) {
+        return BN_mod_inverse(BN_CTX_get(numbers.get()), a, modulus, numbers.get());
+    };
+    const auto [p, q] = offsets->second;
+    auto* e = BN_CTX_get(numbers.get());
+    BN_set_word(e, 65537);
+    const std::pair<const char*, const BIGNUM*> fields[]{ // RFC 8017, section 3.2
+        {OSSL_PKEY_PARAM_RSA_N, multiply(below(p), below(q))},
+        {OSSL_PKEY_PARAM_RSA_E, e},
+        {OSSL_PKEY_PARAM_RSA_D, invert(e, multiply(below(p + 1), below(q + 1)))},
+        {OSSL_PKEY_PARAM_RSA_FACTOR1, below(p)},
+        {OSSL_PKEY_PARAM_RSA_FACTOR2, below(q)},
+        {OSSL_PKEY_PARAM_RSA_EXPONENT1, invert(e, below(p + 1))},
+        {OSSL_PKEY_PARAM_RSA_EXPONENT2, invert(e, below(q + 1))},
+        {OSSL_PKEY_PARAM_RSA_COEFFICIENT1, invert(below(q), below(p))}};
+    const std::unique_ptr<OSSL_PARAM_BLD, OpensslFree<OSSL_PARAM_BLD_free>> builder(
+        OSSL_PARAM_BLD_new());
+    for (const auto& [name, number] : fields)
+    {
+        Require(number && OSSL_PARAM_BLD_push_BN(builder.get(), name, number));
+    }
+    const std::unique_ptr<OSSL_PARAM, OpensslFree<OSSL_PARAM_free>> parameters(
+        OSSL_PARAM_BLD_to_param(builder.get()));
+    const PkeyContext context(EVP_PKEY_CTX_new_from_name(GetOpensslLibrary(), RSA_KEY, nullptr));
+    EVP_PKEY* key = nullptr;
+    Require(EVP_PKEY_fromdata_init(context.get()) > 0 &&
+            EVP_PKEY_fromdata(context.get(), &key, EVP_PKEY_KEYPAIR, parameters.get()) > 0);
+    return PkeyHandle(key);
 }
 
 /// @return a certificate for @p key, signed by @p issuerKey.
@@ -89,7 +149,7 @@ PrepareRsa(CryptoOperation operation, uint32_t bits)
     {
         return [bits] { GenerateKey(RSA_KEY, bits); };
     }
-    const auto key = MakeKey(RSA_KEY, bits);
+    const auto key = MakeRsaKey(bits);
     const SharedBytes plaintext(Bytes(16, 1));
     if (operation == CryptoOperation::RSA_OAEP_ENCRYPT)
     {
@@ -140,6 +200,8 @@ PrepareEcdsa(CryptoOperation operation)
     };
 }
 
+/// A server reads its trust anchor once, and decodes each peer's certificate. VerifyCertificate
+/// would take both from the simulator's cache.
 Operation
 PrepareX509()
 {
@@ -147,7 +209,17 @@ PrepareX509()
     const auto key = MakeKey(EC_KEY);
     const auto issuer = MakeCertificate(issuerKey.get(), "issuer", issuerKey.get(), "issuer");
     const auto certificate = MakeCertificate(key.get(), "subject", issuerKey.get(), "issuer");
-    return [=] { Require(VerifyCertificate(certificate, issuer, CERTIFICATE_TIME)); };
+    const std::shared_ptr<X509_STORE> store = X509Store(X509_STORE_new());
+    Require(X509_STORE_add_cert(store.get(), DecodeCertificate(issuer).get()) > 0);
+    X509_VERIFY_PARAM_set_time(X509_STORE_get0_param(store.get()), CERTIFICATE_TIME);
+    return [store, der = certificate.ToVector()] {
+        const auto* next = der.data();
+        auto* empty = X509_new_ex(GetOpensslLibrary(), nullptr);
+        const X509Handle peer(d2i_X509(&empty, &next, static_cast<long>(der.size())));
+        const X509StoreContext context(X509_STORE_CTX_new_ex(GetOpensslLibrary(), nullptr));
+        Require(X509_STORE_CTX_init(context.get(), store.get(), peer.get(), nullptr) > 0 &&
+                X509_verify_cert(context.get()) == 1);
+    };
 }
 
 /// @param type X25519_KEY or EC_KEY

@@ -14,11 +14,12 @@
 #include "ns3/input-file.h"
 #include "ns3/openssl-library.h"
 
+#include <algorithm>
 #include <cerrno>
-#include <chrono>
 #include <cstdio>
 #include <filesystem>
 #include <fstream>
+#include <memory>
 #include <optional>
 #include <stdexcept>
 #include <system_error>
@@ -32,7 +33,13 @@ namespace iotledger
 namespace
 {
 
-/// Measures one row after the other and tells how far it has come.
+/// The generation of RSA keys is measured at the sizes of which the reference machine makes this
+/// many keys in the duration. That leaves a few dozen samples, as all rows share the time.
+constexpr int64_t KEYS_IN_DURATION = 80;
+
+constexpr double REPORT_INTERVAL = 0.2; //!< [s]
+
+/// Measures all rows in turns and tells how far it has come.
 class CalibrationRun
 {
   public:
@@ -73,40 +80,18 @@ class CalibrationRun
         RandomBytes numbers(CreateObject<UniformRandomVariable>());
         const ErrorScope errors;
         const RandomScope random(numbers);
-        for (const auto& [operation, name, kind] : m_operations)
+        for (const auto& entry : m_operations)
         {
-            m_file.BeginOperation(name);
-            if (m_postQuantum && IsPostQuantum(operation))
-            {
-                const auto sample = TimeOperation(m_postQuantum->Prepare(operation));
-                m_file.AddCost(Sample(std::string(name), sample, m_options.rowLimit, 0, 1));
-                m_file.AddLibrary(m_postQuantum->GetVersion());
-            }
-            else if (operation == CryptoOperation::SOCKET_WRITE)
-            {
-                MeasureSocket(name, &LoopbackConnection::Cost::write);
-            }
-            else if (operation == CryptoOperation::SOCKET_READ)
-            {
-                MeasureSocket(name, &LoopbackConnection::Cost::read);
-            }
-            else if (kind == CostKind::BY_KEY_SIZE)
-            {
-                MeasureByKeySize(operation, name);
-            }
-            else if (kind == CostKind::BY_BYTES)
-            {
-                const auto prepare = [op = operation](uint64_t size) {
-                    return TimeOperation(PrepareOperation(op, size));
-                };
-                MeasureByBytes(name, prepare);
-            }
-            else
-            {
-                const auto sample = TimeOperation(PrepareOperation(operation, 0));
-                m_file.AddCost(Sample(std::string(name), sample, m_options.rowLimit, 0, 1));
-            }
-            m_rows++;
+            Prepare(entry);
+        }
+        while (auto* row = FindNext())
+        {
+            Report(*row);
+            row->series.TakeTurn();
+        }
+        for (const auto& entry : m_operations)
+        {
+            Write(entry);
         }
         if (m_progress)
         {
@@ -116,71 +101,151 @@ class CalibrationRun
     }
 
   private:
-    void MeasureByKeySize(CryptoOperation operation, std::string_view name)
+    struct Row
     {
-        const auto limit =
-            operation == CryptoOperation::RSA_KEYGEN ? m_options.keygenLimit : m_options.rowLimit;
-        for (std::size_t i = 0; i < m_options.rsaBits.size(); i++)
+        CryptoOperation operation;
+        SampleSeries series;
+    };
+
+    /// @return the key sizes [bit] or data sizes [B] at which an operation is measured.
+    std::vector<uint64_t> GetSizes(const CryptoOperationEntry& entry) const
+    {
+        if (entry.kind != CostKind::BY_KEY_SIZE)
         {
-            const auto bits = m_options.rsaBits[i];
-            m_file.AddCost(bits,
-                           Sample(std::string(name) + " " + std::to_string(bits) + " bit",
-                                  TimeOperation(PrepareOperation(operation, bits)),
-                                  limit,
-                                  i,
-                                  m_options.rsaBits.size()));
+            return entry.kind == CostKind::BY_BYTES ? m_options.bytes : std::vector<uint64_t>{0};
+        }
+        std::vector<uint64_t> sizes(m_options.rsaBits.begin(), m_options.rsaBits.end());
+        std::sort(sizes.begin(), sizes.end());
+        while (entry.operation == CryptoOperation::RSA_KEYGEN && sizes.size() > 1 &&
+               GetReferenceKeygen(sizes.back(), 0.5) * KEYS_IN_DURATION > m_options.duration)
+        {
+            sizes.pop_back();
+        }
+        return sizes;
+    }
+
+    Time GetReferenceKeygen(uint64_t bits, double quantile) const
+    {
+        return m_reference.GetCost(CryptoOperation::RSA_KEYGEN, bits, quantile);
+    }
+
+    void Prepare(const CryptoOperationEntry& entry)
+    {
+        const bool isKeygen = entry.operation == CryptoOperation::RSA_KEYGEN;
+        const auto count = std::max(m_options.minSamples, m_options.maxSamples);
+        const auto time = isKeygen ? m_options.keygenLimit : m_options.rowLimit;
+        for (const auto size : GetSizes(entry))
+        {
+            const SampleSeries series(MakeSampler(entry.operation, size), count, time, !isKeygen);
+            m_rows.push_back({entry.operation, series});
         }
     }
 
-    /// @param prepare makes what takes a sample at a size of data
-    void MeasureByBytes(std::string_view name,
-                        const std::function<std::function<double()>(uint64_t)>& prepare)
+    std::function<double()> MakeSampler(CryptoOperation operation, uint64_t size) const
+    {
+        if (m_postQuantum && IsPostQuantum(operation))
+        {
+            return TimeOperation(m_postQuantum->Prepare(operation));
+        }
+        const bool isWrite = operation == CryptoOperation::SOCKET_WRITE;
+        if (isWrite || operation == CryptoOperation::SOCKET_READ)
+        {
+            return [connection = std::make_shared<LoopbackConnection>(), isWrite, size] {
+                const auto cost = connection->Move(size);
+                return isWrite ? cost.write : cost.read;
+            };
+        }
+        return TimeOperation(PrepareOperation(operation, size));
+    }
+
+    /// @return the row that lags most; null if none needs more samples.
+    Row* FindNext()
+    {
+        const bool hasTime = ReadWallClock() - m_start < m_options.duration.GetSeconds();
+        Row* next = nullptr;
+        for (auto& row : m_rows)
+        {
+            const double progress = row.series.GetProgress();
+            const bool isOpen = (hasTime && progress < 1) || !row.series.HasMinimum();
+            if (isOpen && (!next || progress < next->series.GetProgress()))
+            {
+                next = &row;
+            }
+        }
+        return next;
+    }
+
+    /// Passes on the elapsed share of the expected time, a few times a second.
+    void Report(const Row& next)
+    {
+        const double elapsed = ReadWallClock() - m_start;
+        if (!m_progress || elapsed < m_nextReport)
+        {
+            return;
+        }
+        m_nextReport = elapsed + REPORT_INTERVAL;
+        double earliestEnd = elapsed;
+        for (const auto& row : m_rows)
+        {
+            earliestEnd += row.series.GetTimeToMinimum();
+        }
+        const double ofLimits =
+            std::max(elapsed / m_options.duration.GetSeconds(), next.series.GetProgress());
+        m_reported = std::max(m_reported, std::min(ofLimits, elapsed / earliestEnd));
+        m_progress(std::string(GetCryptoOperationName(next.operation)), m_reported);
+    }
+
+    void Write(const CryptoOperationEntry& entry)
     {
         std::vector<CalibrationSamples> samples;
-        for (std::size_t i = 0; i < m_options.bytes.size(); i++)
+        for (const auto& row : m_rows)
         {
-            const auto size = m_options.bytes[i];
-            samples.push_back(Sample(std::string(name) + " " + std::to_string(size) + " B",
-                                     prepare(size),
-                                     m_options.rowLimit,
-                                     i,
-                                     m_options.bytes.size()));
+            if (row.operation == entry.operation)
+            {
+                samples.push_back(row.series.GetSamples());
+            }
         }
-        m_file.AddLine(m_options.bytes, samples);
-    }
-
-    void MeasureSocket(std::string_view name, double LoopbackConnection::Cost::*side)
-    {
-        LoopbackConnection connection;
-        MeasureByBytes(name, [&connection, side](uint64_t size) {
-            return [&connection, side, size] { return connection.Move(size).*side; };
-        });
-    }
-
-    /// Samples part @p part of the @p parts of a row.
-    CalibrationSamples Sample(const std::string& name,
-                              const std::function<double()>& sample,
-                              Time limit,
-                              std::size_t part,
-                              std::size_t parts)
-    {
-        const SampleLimits limits{m_options.minSamples,
-                                  m_options.maxSamples,
-                                  limit,
-                                  m_options.tolerance};
-        return TakeSamples(sample, limits, [&](double share) {
-            Report(name, (static_cast<double>(part) + share) / static_cast<double>(parts));
-        });
-    }
-
-    /// Passes progress on, a few times a second.
-    void Report(const std::string& name, double share)
-    {
-        const auto now = std::chrono::steady_clock::now();
-        if (m_progress && now >= m_nextReport)
+        m_file.BeginOperation(entry.name);
+        if (entry.kind == CostKind::BY_KEY_SIZE)
         {
-            m_nextReport = now + std::chrono::milliseconds(200);
-            m_progress(name, (m_rows + share) / static_cast<double>(m_operations.size()));
+            WriteKeySizes(GetSizes(entry), samples);
+        }
+        else if (entry.kind == CostKind::BY_BYTES)
+        {
+            m_file.AddLine(m_options.bytes, samples);
+        }
+        else
+        {
+            m_file.AddCost(samples.front());
+        }
+        if (m_postQuantum && IsPostQuantum(entry.operation))
+        {
+            m_file.AddLibrary(m_postQuantum->GetVersion());
+        }
+    }
+
+    /// Writes the measured @p sizes, and the larger ones, which only key generation can lack.
+    void WriteKeySizes(const std::vector<uint64_t>& sizes,
+                       const std::vector<CalibrationSamples>& samples)
+    {
+        for (std::size_t i = 0; i < sizes.size(); i++)
+        {
+            m_file.AddCost(static_cast<uint32_t>(sizes[i]), samples[i]);
+        }
+        for (const auto bits : m_options.rsaBits)
+        {
+            if (bits > sizes.back())
+            {
+                const double scale = GetQuantile(samples.back().sorted, 0.5) /
+                                     GetReferenceKeygen(sizes.back(), 0.5).GetDouble();
+                const auto getCost = [&](double quantile) {
+                    return scale * GetReferenceKeygen(bits, quantile).GetDouble();
+                };
+                m_file.AddEstimate(bits,
+                                   getCost,
+                                   "scaled from rsa-keygen " + std::to_string(sizes.back()) +
+                                       " by the ratio in " + m_reference.GetName());
+            }
         }
     }
 
@@ -190,8 +255,11 @@ class CalibrationRun
     std::string m_extended; //!< the text of the profile that is extended; empty: none is
     std::optional<PostQuantumWorkload> m_postQuantum;
     std::vector<CryptoOperationEntry> m_operations; //!< that are measured
-    double m_rows{0}; //!< done
-    std::chrono::steady_clock::time_point m_nextReport{};
+    std::vector<Row> m_rows;
+    CryptoProfile m_reference{CryptoProfile::Load("x86-server")};
+    double m_start{ReadWallClock()}; //!< [s]
+    double m_nextReport{0};          //!< [s] after the start
+    double m_reported{0};            //!< the latest progress
 };
 
 [[noreturn]] void
@@ -213,9 +281,10 @@ void
 Calibrate(const std::string& path,
           const std::function<void(const std::string&, double)>& progress,
           const std::string& openssl,
-          const std::string& extend)
+          const std::string& extend,
+          const Time& duration)
 {
-    // Opened before the measurement, which takes minutes, so that a bad path is refused at once.
+    // Opened before the measurement, so that a bad path is refused at once.
     const auto draft = path + ".part";
     std::ofstream file(draft, std::ios::binary);
     if (!file)
@@ -226,6 +295,7 @@ Calibrate(const std::string& path,
     options.name = std::filesystem::path(path).stem().string();
     options.openssl = openssl;
     options.extend = extend;
+    options.duration = duration;
     try
     {
         file << CryptoCalibration().Measure(options, progress);

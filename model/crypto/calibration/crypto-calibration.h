@@ -24,9 +24,11 @@ namespace iotledger
  * @brief Measures what the operations of CryptoProfile cost on this machine.
  *
  * It runs the code that Crypto executes, on decoded keys, and reads the CPU time of the thread, so
- * that other programs disturb it little. An operation is repeated until the medians of the first
- * and the second half of its samples agree and the median is known that well, or a limit is
- * reached; operations of a few microseconds are timed in batches. Socket rows are send() and
+ * that other programs disturb it little. The operations take short turns, so each one's samples
+ * are spread over the whole duration. The generation of RSA keys that are too large for the
+ * duration is scaled from the largest size that is measured.
+ *
+ * Operations of a few microseconds are timed in batches. Socket rows are send() and
  * recv() on a TCP connection of the loopback interface, whose sender also does the work of the
  * receiving interface. ML-KEM and ML-DSA are measured if there is an OpenSSL that has them.
  *
@@ -47,13 +49,15 @@ class CryptoCalibration
         uint32_t maxSamples{2000};      //!< per row, and size of data
         Time rowLimit{Seconds(2)};      //!< of wall clock per row and size of data
         Time keygenLimit{Seconds(120)}; //!< of wall clock per RSA key size
-        double tolerance{0.02};         //!< of the halves' medians, and of the median itself
+        double tolerance{0.02};         //!< a row notes if its halves' medians differ by more
         /// The folder or libcrypto of OpenSSL 3.5 or later, for ML-KEM and ML-DSA; empty: the
         /// program's own, if it has them.
         std::string openssl;
         /// The file of a profile of this machine. Only ML-KEM and ML-DSA are measured, and all else
         /// is copied from it. Empty: everything is measured.
         std::string extend;
+        /// Of wall clock for everything; longer only until each row has three samples.
+        Time duration{Seconds(30)};
     };
 
     /// @return a profile in the format that CryptoProfile::Load reads.
@@ -66,13 +70,14 @@ class CryptoCalibration
  * @brief Measures this machine into a profile named like the file.
  * @param path the file to write, whole or not at all
  * @param progress called several times a second; may be empty
- * @param openssl, extend as CryptoCalibration::Options has them
+ * @param openssl, extend, duration as CryptoCalibration::Options has them
  * @throws std::runtime_error naming the path and the reason if it cannot be written
  */
 void Calibrate(const std::string& path,
                const std::function<void(const std::string&, double)>& progress,
                const std::string& openssl = "",
-               const std::string& extend = "");
+               const std::string& extend = "",
+               const Time& duration = CryptoCalibration::Options().duration);
 
 } // namespace iotledger
 } // namespace ns3

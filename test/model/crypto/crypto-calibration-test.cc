@@ -11,6 +11,7 @@
 #include <filesystem>
 #include <fstream>
 #include <gtest/gtest.h>
+#include <openssl/x509.h>
 #include <set>
 #include <stdexcept>
 
@@ -74,6 +75,25 @@ TEST(CryptoCalibration, MeasuresAProfileThatMakesSense)
         EXPECT_GT(cost(operation, 64), Time(0));
     }
     EXPECT_FALSE(told.empty());
+}
+
+// OpenSSL calls the constructor of an index of ex_data for each certificate that it makes.
+TEST(CryptoCalibration, EachVerificationDecodesItsCertificate)
+{
+    auto options = GetQuickOptions();
+    options.rsaBits = {512};
+    options.maxSamples = 12;
+    options.rowLimit = options.duration = Hours(1);
+    uint32_t made = 0;
+    const auto count = [](void*, void*, CRYPTO_EX_DATA*, int, long, void* counter) {
+        ++*static_cast<uint32_t*>(counter);
+    };
+    const int index = X509_get_ex_new_index(0, &made, count, nullptr, nullptr);
+
+    CryptoCalibration().Measure(options, nullptr);
+
+    CRYPTO_free_ex_index(CRYPTO_EX_INDEX_X509, index);
+    EXPECT_GE(made, options.maxSamples);
 }
 
 TEST(CryptoCalibration, UnwritablePathIsRefusedBeforeMeasuring)
