@@ -469,21 +469,6 @@ def test_a_report_is_made_of_what_has_finished(scenario, capfd):
     assert (folder / "report.html").exists() and not (folder / "unfinished").exists()
 
 
-def test_calibrate_shows_its_steps_and_names_the_profile(scenario, capfd, monkeypatch):
-    def calibrate(path, progress):
-        for number, step in enumerate(("rsa keygen 2048", "sha-256")):
-            progress(step, number / 2)
-            progress(step, number / 2 + 0.1)
-        Path(path).write_text("name: here\n", encoding="utf-8")
-
-    monkeypatch.setattr("fake_core.calibrate", calibrate, raising=False)
-    assert call("calibrate", "-o", "here.yaml") == 0
-    said = capfd.readouterr()
-    assert said.out == "profile: here.yaml\n"
-    assert said.err == "  0% rsa keygen 2048\n 50% sha-256\n"
-    assert Path("here.yaml").read_text(encoding="utf-8") == "name: here\n"
-
-
 BENCH = """#!{python}
 import json, sys
 options = dict(argument.lstrip("-").split("=") for argument in sys.argv[1:])

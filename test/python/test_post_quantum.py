@@ -453,6 +453,7 @@ def test_calibrate_extends_a_profile(tmp_path):
         if "IOT_LEDGER_TEST_OPENSSL" in os.environ
         else []
     )
+    other += ["--duration", "1s"]
     assert cli.main(["calibrate", "--extend", str(old), "-o", str(new), *other]) == 0
     before, after = (
         yaml.safe_load(path.read_text(encoding="utf-8"))["operations"] for path in (old, new)

@@ -12,9 +12,9 @@ from pathlib import Path
 from typing import Callable
 
 from .._base.files import replacing
+from .._base.points import parse_quantity
 from . import calibrate_fabric
 from .arguments import Commands, to_count, to_path
-from .common import simulator
 from .errors import DONE, FAILED, BadInput, one_line, require_linux
 
 
@@ -23,7 +23,8 @@ def add_parser(commands: Commands) -> None:
     calibrate = commands.add_parser(
         "calibrate",
         description="Write a profile for scenarios: measure the CPU times of OpenSSL or of an "
-        "MQTT broker on this machine, or fit Fabric's costs to a real network.",
+        "MQTT broker on this machine, read another machine's from 'openssl speed', or fit Fabric's "
+        "costs to a real network.",
     )
     calibrate.add_argument(
         "-o",
@@ -31,7 +32,21 @@ def add_parser(commands: Commands) -> None:
         metavar="FILE",
         type=to_path,
         help="profile file to write (default: profile-<host>.yaml; <broker>-<host>.yaml with "
-        "--broker; <scenario>-costs.yaml with --fabric)",
+        "--broker; <scenario>-costs.yaml with --fabric; profile-<FILE>.yaml with --speed)",
+    )
+    calibrate.add_argument(
+        "--speed",
+        metavar="FILE",
+        type=to_path,
+        help="measure nothing, but read the output of 'openssl speed' on any machine from this "
+        "file, which may contain other text (at most 4 MB)",
+    )
+    calibrate.add_argument(
+        "--duration",
+        metavar="TIME",
+        type=_to_duration,
+        help="how long to measure OpenSSL (default: 30s); from 4min, the generation of RSA keys "
+        "is measured at all sizes",
     )
     calibrate.add_argument(
         "--broker",
@@ -84,33 +99,51 @@ def add_parser(commands: Commands) -> None:
     calibrate.set_defaults(command=execute)
 
 
+def _to_duration(text: str) -> float:
+    seconds, unit = parse_quantity(text) or (0.0, "")
+    if unit not in ("", "s") or not 0.001 <= seconds <= 3600:
+        raise argparse.ArgumentTypeError(f"expected a time from 1ms to 1h, got '{text}'")
+    return seconds
+
+
+def _check_combination(options: argparse.Namespace) -> None:
+    """Refuses the options that belong to another kind of calibration."""
+    kinds = ("fabric", "broker", "speed")
+    kind = next((name for name in kinds if getattr(options, name)), None)
+    for name in (*kinds, "openssl", "extend", "duration"):
+        if kind not in (None, name) and getattr(options, name):
+            raise BadInput(f"--{name}: expected no --{kind} with it")
+    for name in ("hold_out", "settings", "seed", "jobs"):
+        if kind != "fabric" and getattr(options, name):
+            flag = name.replace("_", "-").replace("settings", "set")
+            raise BadInput(f"--{flag}: expected --fabric with it")
+
+
 def execute(options: argparse.Namespace) -> int:
     """Executes the command. @return the exit code"""
     from .._base import progress
+    from . import calibrate_host
 
-    if options.fabric:
-        conflicting = ["broker", "openssl", "extend"]
-        expected = "no --fabric"
-    else:
-        conflicting = ["hold_out", "settings", "seed", "jobs"]
-        expected = "--fabric"
-    for name in conflicting:
-        if getattr(options, name):
-            flag = name.replace("_", "-").replace("settings", "set")
-            raise BadInput(f"--{flag}: expected {expected} with it")
+    _check_combination(options)
     if options.fabric:
         return calibrate_fabric.execute(options)
     if options.broker:
         require_linux("calibrate --broker")  # epoll and /proc
     kind = options.broker or "profile"
-    output = options.output or Path(f"{kind}-{platform.node() or 'host'}.yaml")
+    machine = options.speed.stem if options.speed else platform.node() or "host"
+    output = options.output or Path(f"{kind}-{machine}.yaml")
     if output.is_dir() or not output.parent.is_dir():
         raise BadInput(f"{output}: expected a file in a folder that exists")
+    if options.speed:
+        calibrate_host.convert(options.speed, output)
+        return DONE
     paths = {"openssl": options.openssl, "extend": options.extend}
-    keywords = {name: str(path) for name, path in paths.items() if path}
-    if keywords and options.broker:
-        raise BadInput(f"--{next(iter(keywords))}: expected no --broker with it")
-    measure: Callable[..., None] = _calibrate_broker if options.broker else simulator().calibrate
+    keywords: dict[str, str | float] = {name: str(path) for name, path in paths.items() if path}
+    if options.duration:
+        keywords["duration_s"] = options.duration
+    measure: Callable[..., None] = calibrate_host.measure
+    if options.broker:
+        measure = _calibrate_broker
     shown = progress.Steps(sys.stderr)
     try:
         measure(str(output), shown.update, **keywords)
@@ -123,7 +156,10 @@ def execute(options: argparse.Namespace) -> int:
         return FAILED
     finally:
         shown.end()
-    print(f"profile: {output}")
+    if options.broker:
+        print(f"profile: {output}")
+    else:
+        calibrate_host.describe(output)
     return DONE
 
 

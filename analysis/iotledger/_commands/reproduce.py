@@ -26,7 +26,17 @@ def add_parser(commands: Commands) -> None:
         "what",
         nargs="?",
         default="all",
-        choices=("mqtt", "fabric", "validation", "tcp", "storm", "fidelity", "theory", "all"),
+        choices=(
+            "mqtt",
+            "fabric",
+            "validation",
+            "tcp",
+            "storm",
+            "fidelity",
+            "theory",
+            "openssl",
+            "all",
+        ),
         help="what to compare the simulator with. mqtt: the key verification latencies published "
         "by Hsu and Lu (WACV workshops 2024); fabric: the figures of the paper 'Secure "
         "Decentralized IoT Service Platform using Consortium Blockchain'; validation: measurements "
@@ -34,7 +44,8 @@ def add_parser(commands: Commands) -> None:
         "clients reconnecting at once to a real mosquitto broker, with and without "
         "countermeasures; fidelity: a small version of every shipped scenario, simulated at packet "
         "level and at message level; all (the default): all of these; theory: the error rates of "
-        "intervals and verdicts, in scenarios with known answers",
+        "intervals and verdicts, in scenarios with known answers; openssl: 'calibrate' against "
+        "'openssl speed' on this machine",
     )
     reproduce.add_argument(
         "--seeds",
@@ -123,6 +134,11 @@ def execute(options: argparse.Namespace) -> int:
 
         out, seeds = options.out / "theory", options.seeds or range(101, 103)
         code = _reproduce(out, lambda: theory.run(out, options.jobs, seeds, options.only))
+    if options.what == "openssl":
+        from ..reproduce import openssl
+
+        out = options.out / "openssl"
+        code = _reproduce(out, lambda: openssl.run(out))
     if options.what in ("mqtt", "all"):
         out = options.out / "mqtt"
         code = _reproduce(out, lambda: mqtt.run(out, options.jobs))

@@ -1,0 +1,97 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""The rows of a host profile, with the costs that the simulator takes from them."""
+
+from __future__ import annotations
+
+import math
+import statistics
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any, Iterable, Iterator
+
+import yaml
+
+from .._base.text import human, listed
+from .._base.text_encoding import decode
+
+RECORD_BYTES = 16_384  # the largest TLS record (RFC 8446, section 5.1)
+PERCENTILES = [(percent + 0.5) / 100 for percent in range(100)]
+TOLERANCE = 0.2  # the relative accuracy that a calibration aims at
+
+
+@dataclass(frozen=True)
+class Operation:
+    """The name of a row."""
+
+    name: str
+    bits: int = 0  # of an RSA key
+
+    def __str__(self) -> str:
+        return f"{self.name} {self.bits}" if self.bits else self.name
+
+
+MAIN_FIGURES = {
+    "RSA-2048 key generation": Operation("rsa-keygen", 2048),
+    "RSA-2048 decryption": Operation("rsa-oaep-decrypt", 2048),
+    "RSA-2048 encryption": Operation("rsa-oaep-encrypt", 2048),
+    "ECDSA P-256 signature": Operation("ecdsa-p256-sign"),
+    "ECDSA P-256 verification": Operation("ecdsa-p256-verify"),
+    "certificate verification": Operation("x509-verify"),
+    "X25519 key agreement": Operation("x25519-derive"),
+    "ML-KEM-768 decapsulation": Operation("ml-kem-768-decaps"),
+    "AES-128-GCM, 16 KB": Operation("aes-128-gcm-encrypt"),
+    "SHA-256, 16 KB": Operation("sha-256"),
+}
+
+
+class HostCosts:
+    """A host profile's file."""
+
+    def __init__(self, path: Path):
+        self.path = path.absolute()
+        loader = getattr(yaml, "CBaseLoader", yaml.BaseLoader)
+        content = yaml.load(decode(path.read_bytes()), loader)
+        self.quantiles = [float(level) for level in content["quantiles"]]
+        self.rows: dict[Operation, dict[str, Any]] = {}
+        for name, entry in content["operations"].items():
+            sizes = entry if name.startswith("rsa-") else {0: entry}
+            self.rows.update({Operation(name, int(bits)): row for bits, row in sizes.items()})
+
+    def costs(
+        self, operation: Operation, quantiles: list[float], data_bytes: int = RECORD_BYTES
+    ) -> list[float]:
+        """Return the time [s] at each quantile."""
+        from .._core import host_costs
+
+        return host_costs(str(self.path), operation.name, operation.bits or data_bytes, quantiles)
+
+    def mean(self, operation: Operation, data_bytes: int = RECORD_BYTES) -> float:
+        """Return the mean time [s]."""
+        return statistics.fmean(self.costs(operation, PERCENTILES, data_bytes))
+
+    def is_scaled(self, operation: Operation) -> bool:
+        """Return whether a cost was derived from another one."""
+        return bool(self.rows[operation].get("estimated") == "true")
+
+    def describe_uncertain(self) -> Iterator[str]:
+        """Yield a sentence for each sampled row whose median is less certain than TOLERANCE."""
+        for operation, row in self.rows.items():
+            if samples := float(row.get("samples", 0)):
+                reach = 1.96 / 2 / math.sqrt(samples)  # the order statistics of a 95 % interval
+                low, median, high = self.costs(operation, [0.5 - reach, 0.5, 0.5 + reach])
+                if (high - low) / 2 > TOLERANCE * median:
+                    yield (
+                        f"{operation} rests on {samples:.0f} samples, so its median may be "
+                        f"{human(low, 's')} to {human(high, 's')}"
+                    )
+
+
+def list_operations(operations: Iterable[Operation]) -> str:
+    """Return a list such as `rsa-keygen 3072/4096 and ecdsa-p256-sign/verify`."""
+    endings: dict[str, list[str]] = {}
+    for operation in operations:
+        ending = str(operation.bits or operation.name.rpartition("-")[2])
+        endings.setdefault(str(operation).removesuffix(ending), []).append(ending)
+    return listed([stem + "/".join(names) for stem, names in endings.items()])

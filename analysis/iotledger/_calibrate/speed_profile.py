@@ -1,0 +1,174 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Makes a host profile from the timings of `openssl speed`, and scales the costs that they lack."""
+
+from __future__ import annotations
+
+import datetime
+import math
+import re
+import shlex
+from fnmatch import fnmatchcase
+from pathlib import Path
+from typing import Any, Iterable
+
+import yaml
+
+from .._base.places import PROFILES
+from .host_costs import RECORD_BYTES, HostCosts, Operation
+from .speed_output import Rank, SpeedOutput
+
+# For an operation that was not measured: those with the most similar work, best first.
+RELATIVES = {
+    "rsa-keygen": ["rsa-oaep-decrypt"],  # both are modular exponentiations
+    "rsa-oaep-encrypt": ["rsa-oaep-encrypt"],
+    "aes-*-gcm-*": ["aes-*-gcm-*", "aes-*", "sha-*"],
+    "aes-*": ["aes-*-cbc-*", "aes-*", "sha-*"],
+    "sha-*": ["aes-*"],
+    "ecdsa-p256-keygen": ["ecdsa-p256-sign", "ec*"],
+    "x25519-*": ["x25519-*", "ecdsa-p256-verify", "ec*"],
+    "ec*": ["ecdsa-p256-verify", "ec*", "x25519-*"],
+    "x509-*": ["ecdsa-p256-verify", "ec*", "x25519-*"],
+    "ml-*": ["ml-*"],
+    "*": [],
+}
+LAST_RELATIVES = ["rsa-oaep-decrypt", "ecdsa-p256-verify", "*-derive", "sha-*", "*"]
+RANDOM_SEARCHES = re.compile(r"rsa-keygen|ml-dsa-\d+-sign")  # the others take constant time
+
+
+class SpeedProfile:
+    """The profile of the machine that printed an output."""
+
+    def __init__(self, output: SpeedOutput):
+        self._output = output
+        self._server = HostCosts(PROFILES / "x86-server.yaml")
+        self._board = HostCosts(PROFILES / "raspberry-pi-4.yaml")
+        numbers = re.findall(r"\d+", output.library) if "OpenSSL" in output.library else []
+        self._version = tuple(map(int, numbers))
+
+    def to_yaml(self, name: str, file: str) -> str:
+        """Return the profile's text. @param file the name of the output's file"""
+        operations: dict[str, Any] = {}
+        for operation in self._server.rows:
+            if operation.bits:
+                operations.setdefault(operation.name, {})[operation.bits] = self._row(operation)
+            else:
+                operations[operation.name] = self._row(operation)
+        profile = {
+            "format": 1,
+            "name": name,
+            "description": f"the machine of {file}",
+            "library": self._output.library or "OpenSSL",
+            "date": datetime.date.today(),
+            "quantiles": self._server.quantiles,
+            "operations": operations,
+            "measured": {"setup": f"the machine of {file}, with openssl speed"},
+        }
+        return yaml.safe_dump(
+            profile, sort_keys=False, default_flow_style=None, width=120, allow_unicode=True
+        )
+
+    def command_for_rest(self, file: Path) -> str:
+        """Return a shell command that appends what else this OpenSSL can measure, if anything."""
+        timings = self._output.timings
+        missing = [
+            to_arguments(operation, self._version)
+            for operation in self._server.rows
+            if operation not in timings or timings[operation].rank is Rank.WITHOUT_EVP
+        ]
+        words = [f'"{word}"' if " " in word else word for word in dict.fromkeys(missing) if word]
+        if not words:
+            return ""
+        seconds = " -seconds 2" if self._version >= (1, 1, 1) else ""
+        # With -x, the shell prints each command. Nothing else in the output shows -decrypt.
+        loop = f"for a in {' '.join(words)}; do openssl speed{seconds} $a; done"
+        return f"sh -xc '{loop}' >> {shlex.quote(str(file))} 2>&1"
+
+    def _row(self, operation: Operation) -> dict[str, Any]:
+        timing = self._output.timings.get(operation)
+        has_bytes = "perByte" in self._server.rows[operation]
+        if timing:
+            seconds = timing.seconds
+            origin: dict[str, Any] = {"source": f"openssl speed, line {timing.line}"}
+            if has_bytes and len(seconds) == 1:
+                seconds, _ = self._scale(operation, operation)
+                origin["estimated"] = "intercept"
+        else:
+            relative = _find_relative(operation, self._output.timings)
+            seconds, reference = self._scale(operation, relative)
+            source = f"scaled from {relative} by the ratio in {reference}"
+            origin = {"source": source, "estimated": True}
+        costs = _fit_line(seconds) if has_bytes else {"cost": seconds[0]}
+        written = {key: _format_time(time) for key, time in costs.items()}
+        return {**written, "factors": self._factors(operation), **origin}
+
+    def _scale(self, operation: Operation, relative: Operation) -> tuple[dict[int, float], str]:
+        """Return times [s] by block size, and the name of the profile whose ratio gave them."""
+        block, time = max(self._output.timings[relative].seconds.items())
+        if operation.name == "rsa-keygen":
+            # Its ratio depends on the library: the server's is of OpenSSL 3.0, the board's of 3.2.
+            references = [self._server if self._version[:2] == (3, 0) else self._board]
+        else:
+            references = [self._server, self._board]
+        ratios = {profile: time / profile.mean(relative, block) for profile in references}
+        nearest = min(ratios, key=lambda profile: abs(math.log(ratios[profile])))
+        times = {
+            size: ratios[nearest] * nearest.mean(operation, size) for size in (0, RECORD_BYTES)
+        }
+        return times, nearest.path.stem
+
+    def _factors(self, operation: Operation) -> list[float]:
+        """Return factors with a mean of 1, because `openssl speed` reports means."""
+        levels = self._server.quantiles
+        if not RANDOM_SEARCHES.fullmatch(operation.name):
+            return [1] * len(levels)
+        mean = self._server.mean(operation)
+        return [round(cost / mean, 4) for cost in self._server.costs(operation, levels)]
+
+
+def to_arguments(operation: Operation, version: tuple[int, ...] = ()) -> str:
+    """Return the arguments of `openssl speed` for an operation; empty if this version has none."""
+    algorithm, _, step = operation.name.rpartition("-")
+    if operation.bits:
+        return f"rsa{operation.bits}" if step != "keygen" or version >= (3, 2) else ""
+    if algorithm.startswith("aes"):
+        return f"-decrypt -evp {algorithm}" if step == "decrypt" else f"-evp {algorithm}"
+    if algorithm.startswith("ml"):
+        return algorithm.upper() if version >= (3, 5) else ""
+    if step == "keygen" and version >= (3, 2):
+        return "X25519" if algorithm == "x25519" else "ECP-256"
+    return {
+        "sha-256": "-evp sha256",
+        "ecdsa-p256-sign": "ecdsap256",
+        "ecdsa-p256-verify": "ecdsap256",
+        "ecdh-p256-derive": "ecdhp256",
+        "x25519-derive": "ecdhx25519",
+    }.get(operation.name, "")
+
+
+def _find_relative(operation: Operation, measured: Iterable[Operation]) -> Operation:
+    kind = next(pattern for pattern in RELATIVES if fnmatchcase(operation.name, pattern))
+    patterns = RELATIVES[kind] + LAST_RELATIVES
+
+    def distance(other: Operation) -> tuple[int, int, int]:
+        preference = [fnmatchcase(other.name, pattern) for pattern in patterns].index(True)
+        differing_words = set(other.name.split("-")) ^ set(operation.name.split("-"))
+        return preference, len(differing_words), abs(other.bits - (operation.bits or 2048))
+
+    return min(measured, key=distance)
+
+
+def _fit_line(seconds: dict[int, float]) -> dict[str, float]:
+    """Return the line through the times of the smallest and the largest block."""
+    small, large = min(seconds), max(seconds)
+    slope = (seconds[large] - seconds[small]) / (large - small)
+    slope = min(max(slope, 0), seconds[large] / large)  # neither term may be negative
+    return {"intercept": max(seconds[large] - slope * large, 0), "perByte": slope}
+
+
+def _format_time(seconds: float) -> str:
+    for unit, length in (("s", 1.0), ("ms", 1e-3), ("us", 1e-6)):
+        if seconds >= length:
+            return f"{seconds / length:.5g}{unit}"
+    return f"{round(seconds * 1e9, 4):.5g}ns"

@@ -1,0 +1,216 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""`calibrate` for a host. The tables have the formats of OpenSSL's apps/speed.c."""
+
+import os
+import re
+import shlex
+import shutil
+import subprocess
+from pathlib import Path
+from types import SimpleNamespace
+
+import pytest
+import yaml
+
+from iotledger import _core, cli
+from iotledger._base.places import PROFILES
+from iotledger._calibrate import speed_output
+from iotledger._calibrate.host_costs import HostCosts, Operation
+from iotledger._commands import calibrate_host
+
+RSA = "rsa 2048 bits 0.010000s 0.000250s    100.0   4000.0\n"
+GCM = "type  16 bytes  1024 bytes\naes-128-gcm  8000.00k  51200.00k\n"
+TABLES = f"""\
+OpenSSL 1.1.1w  11 Sep 2023
+built on: Mon Sep 11 19:38:09 2023 UTC
+{GCM}hmac(sha256)  1000.00k  2000.00k
+                  sign    verify    sign/s verify/s
+{RSA}rsa 7680 bits 0.500000s 0.002500s      2.0    400.0
+dsa 2048 bits 0.005000s 0.005000s    200.0    200.0
+ 256 bits ecdsa (nistp256)   0.0000s   0.0001s  25000.0   8000.0
+ 256 bits ecdsa (brainpoolP256r1)   0.0010s   0.0010s  1000.0   1000.0
+ 253 bits ecdh (X25519)   0.0005s   2000.0
+"""
+MR = """\
++H:16:1024
++F:25:AES-128-GCM:8000000.00:51200000.00
++F2:2:2048:100.000000:4000.000000
++F3:2:2048:200.000000:200.000000
++F4:3:256:25000.000000:8000.000000
++F4:16:256:1000.000000:1000.000000
++F5:22:253:2000.000000:0.000500
+"""
+# [us], at the largest block size
+OF_RSA = {"rsa-oaep-decrypt 2048": 10_000, "rsa-oaep-encrypt 2048": 250}
+OF_GCM = {"aes-128-gcm-encrypt": 20}
+OF_ALL = {**OF_RSA, **OF_GCM, "ecdsa-p256-sign": 40, "ecdsa-p256-verify": 125, "x25519-derive": 500}
+FORMS = {
+    "tables": (TABLES, OF_ALL),
+    "mr": (MR, OF_ALL),
+    "quoted": (TABLES.replace("\n", "\r\n> "), OF_ALL),
+    "one line": (TABLES.replace("\n", " "), OF_ALL),
+    "wrapped": (TABLES.replace("k  ", "k\n").replace("s    ", "s\n"), OF_ALL),
+    "markdown": (re.sub("  +", " | ", TABLES).replace("25000.0", "**25,000.0**"), OF_ALL),
+    "html": (TABLES.replace(" ", "&nbsp;").replace("\n", "<br>"), OF_ALL),
+    "prose": (f"RSA 2048 bits is slow, sha256 1.5 times faster:\n{RSA}Thanks", OF_RSA),
+    "1.0 mr": ("+F2:2:2048:0.010000:0.000250", OF_RSA),
+    "3.2 mr": ("+F2:2:2048:125.0:5000.0:4000.0:100.0", OF_RSA),
+    "3.2": (
+        "rsa  2048 bits 0.008000s 0.000200s 0.000250s 0.010000s 125.0 5000.0 4000.0 100.0\n"
+        "rsa2048 30.000000s 0.000500s 0.020000s 0.0 2000.0 50.0\n"
+        "rsa2048 6.000000s 0.020000s 0.000500s 0.2 50.0 2000.0\n",
+        {**OF_RSA, "rsa-keygen 2048": 18e6},
+    ),
+    "KEM": ("X25519 0.000050s 0.000100s 0.000040s 20000.0 10000.0 25000.0", {"x25519-keygen": 50}),
+    "3.5": (
+        "ML-DSA-44 0.000500s 0.002000s 0.000400s 2000.0 500.0 2500.0\n"
+        "X25519MLKEM768 0.000500s 0.002000s 0.000400s 2000.0 500.0 2500.0\n"
+        "+R16:5000:ML-KEM-768:0.50\n",
+        {"ml-dsa-44-sign": 2000, "ml-dsa-44-verify": 400, "ml-kem-768-encaps": 100},
+    ),
+    "shortened multi, then single": (
+        "Forked child 0\nForked child 1\nGot: +H:1024 from 1\n"
+        "Got: +F:22:aes-128-gcm:51200000.00 from 1\nevp 409600.00k\nbuilt on: today\n" + RSA,
+        {**OF_GCM, **OF_RSA},
+    ),
+    "multi": ("$ openssl speed -multi 4 -bytes 1024 -evp aes-128-gcm\nevp 204800.00k", OF_GCM),
+    "decrypt": (
+        "$ openssl speed -decrypt -evp aes-128-gcm; openssl speed -evp aes-128-gcm\n"
+        f"{GCM.replace('51200', '25600')}built on: today\n{GCM}",
+        {**OF_GCM, "aes-128-gcm-decrypt": 40},
+    ),
+    "evp is preferred": (
+        "type 1024 bytes\naes-128-cbc 51200.00k\naes-128 cbc 10240.00k",
+        {"aes-128-cbc-encrypt": 20},
+    ),
+    "slow": ("type 16 bytes 64 bytes\nsha256 4000.00 8000.00", {"sha-256": 8000}),
+    "interrupted": (
+        "Doing AES-128-GCM ops for 3s on 1024 size blocks: 150000 AES-128-GCM ops in 3.00s\n"
+        "Doing 2048 bits private rsa's for 10s: 1000 2048 bits private RSA's in 10.00s\n^C",
+        {**OF_GCM, "rsa-oaep-decrypt 2048": 10_000},
+    ),
+}
+
+
+@pytest.fixture(autouse=True)
+def folder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+
+def convert(text, *arguments, encoding="utf-8"):
+    Path("board.txt").write_text(text, encoding=encoding)
+    return cli.main(["calibrate", "--speed", "board.txt", "-o", "board.yaml", *arguments])
+
+
+@pytest.mark.parametrize("form", FORMS)
+def test_each_form_gives_the_times_of_one_core(form):
+    text, expected = FORMS[form]
+    timings = speed_output.read(text, "file").timings
+    times = {str(name): 1e6 * max(timing.seconds.values()) for name, timing in timings.items()}
+    assert times == pytest.approx(expected)
+
+
+@pytest.mark.parametrize(
+    "text, warning",
+    [
+        (GCM + GCM.replace("51200", "25600"), "file:4: the last of differing results"),
+        ("Doing aes-128-cbc for 3s on 16 size blocks: 9000 aes-128-cbc's in 0.05s", "-elapsed"),
+        ("type 1024 bytes\naes-128 cbc 10240.00k", "without -evp"),
+        (FORMS["multi"][0], "one process of -multi"),
+    ],
+)
+def test_a_doubtful_result_has_a_warning(text, warning):
+    (given,) = speed_output.read(text, "file").warnings
+    assert warning in given
+
+
+def test_the_profile_has_the_measured_times_and_scales_the_others(capfd):
+    assert convert(TABLES, encoding="utf-16") == 0
+
+    host = HostCosts(Path("board.yaml"))
+    measured = {str(row): host.mean(row, 1024) for row in host.rows if not host.is_scaled(row)}
+    assert measured == pytest.approx({name: us / 1e6 for name, us in OF_ALL.items()}, rel=1e-3)
+    assert host.mean(Operation("aes-128-gcm-encrypt"), 16) == pytest.approx(2e-6, rel=1e-3)
+    # Modular exponentiation takes between quadratic and cubic time.
+    assert 0.04 < host.mean(Operation("rsa-oaep-decrypt", 4096)) < 0.08
+    printed = capfd.readouterr().out
+    assert "rsa4096" in printed and "rsa2048" not in printed
+    setting = shlex.split(re.search("--set .*", printed)[0])
+    assert cli.main(["check", "quickstart", *setting]) == 0
+
+
+@pytest.mark.parametrize(
+    "text, arguments, error",
+    [
+        ("hello", [], "board.txt: expected results of 'openssl speed'"),
+        ("\n" + RSA[:-10], [], "board.txt:2: expected 4 numbers"),
+        (RSA[:-5], [], "board.txt:1: expected a rate that matches"),
+        (RSA.replace(".", ","), [], "board.txt:1: expected 4 numbers"),
+        (GCM.replace("16 ", "1024 "), [], "board.txt:2: expected different block sizes"),
+        (GCM[:-7], [], "board.txt:2: expected a throughput"),
+        ("openssl speed -multi $(nproc)\n" + RSA, [], "board.txt:2: expected the number of"),
+        ("+F2:2:2048:0.000001:2.0", [], "board.txt: operations.rsa-keygen"),
+        pytest.param(" " * (5 << 20), [], "board.txt: expected at most 4 MB", id="large"),
+        (RSA, ["-o", "board.txt"], "board.txt: expected another file"),
+        (RSA, ["--duration", "1s"], "--duration: expected no --speed"),
+    ],
+)
+def test_bad_input_is_one_line_and_changes_no_file(text, arguments, error, capfd):
+    Path("board.yaml").write_text("earlier")
+    assert convert(text, *arguments) == 2
+    (line,) = capfd.readouterr().err.splitlines()
+    assert error in line
+    assert {path.read_text() for path in Path().iterdir()} == {"earlier", text}
+
+
+@pytest.mark.long
+@pytest.mark.skipif(not shutil.which("openssl"), reason="needs the program openssl")
+def test_the_printed_command_measures_the_rest(capfd):
+    wrapper = Path("openssl")  # shortens the measurement
+    real = shutil.which("openssl")
+    wrapper.write_text(f'#!/bin/sh\nshift\nexec "{real}" speed -seconds 1 -bytes 1024 "$@"\n')
+    wrapper.chmod(0o755)
+    convert(MR + "".join(RSA.replace("2048", bits) for bits in ("512", "3072", "4096")))
+    command = re.search("sh -xc .*", capfd.readouterr().out)[0]
+
+    subprocess.run(command, shell=True, check=True, env={"PATH": f"{Path.cwd()}:{os.defpath}"})
+
+    timings = speed_output.read_file(Path("board.txt")).timings
+    assert len([row for row in timings if row.name != "rsa-keygen"]) == 10 + 8 + 1 + 4
+
+
+def test_progress_is_by_time_and_few_samples_have_a_warning(capfd, monkeypatch):
+    def calibrate(path, progress):
+        for second in range(31):
+            clock.monotonic = lambda: 100 + second
+            progress(f"operation {second}", second / 30)
+        shipped = (PROFILES / "x86-server.yaml").read_text()
+        Path(path).write_text(shipped.replace("samples: 43 ", "samples: 7 "))
+
+    clock = SimpleNamespace()
+    monkeypatch.setattr(calibrate_host, "time", clock)
+    monkeypatch.setattr(_core, "calibrate", calibrate)
+
+    assert cli.main(["calibrate", "-o", "here.yaml"]) == 0
+
+    printed = capfd.readouterr()
+    *steps, warning = printed.err.splitlines()
+    assert len(steps) == 11 and steps[5] == " 50% measuring OpenSSL: 15 of about 30 s"
+    assert warning.startswith("warning: rsa-keygen 4096 rests on 7 samples")
+    assert "profile: here.yaml\n" in printed.out and "device.profile=here.yaml" in printed.out
+
+
+@pytest.mark.long
+def test_a_short_calibration_scales_the_generation_of_large_keys():
+    shares = []
+    _core.calibrate("here.yaml", lambda _, share: shares.append(share), duration_s=0.001)
+
+    assert shares == sorted(shares) and shares[-1] == 1
+    keygen = yaml.safe_load(Path("here.yaml").read_text())["operations"]["rsa-keygen"]
+    assert [bits for bits, row in keygen.items() if "samples" in row] == [512]
+    small, large = (
+        _core.host_costs("here.yaml", "rsa-keygen", bits, [0.5]) for bits in (512, 4096)
+    )
+    assert large[0] / small[0] == pytest.approx(2377.8 / 4.7513, rel=1e-3)  # of x86-server
