@@ -26,6 +26,24 @@ def test_messages_as_a_whole_agree_with_packets(name, tmp_path, monkeypatch):
     assert found.operations >= 50
 
 
+@pytest.mark.filterwarnings("ignore:.*quick acknowledgements")
+@pytest.mark.parametrize("devices, payload, rate, duration", [
+    (20, "1KB", 30, "30s"),  # small messages fill a segment while they are held back
+    (3, "2KB", 6, "60s"),  # an even and an odd number of segments
+    (3, "3KB", 6, "60s")])
+def test_nagles_algorithm_delays_messages_as_it_delays_packets(devices, payload, rate, duration):
+    def mean_latencies(level):
+        result = il.run({
+            "network": {"fidelity": level, "link": {"rate": "100Mbps", "delay": "10ms"}},
+            "mqtt": {"noDelay": False},
+            "hosts": {"device": {"profile": "raspberry-pi-4", "cores": 4}},
+            "keyVerification": {"devices": devices, "payload": payload, "rate": rate, "duration": duration,
+                                "registration": "provisioned", "arrivals": "poisson", "dataSendEnds": "everyone"}})
+        return result.operations.groupby("operation")["latency_s"].mean().to_dict()
+
+    assert mean_latencies("message") == pytest.approx(mean_latencies("packet"), rel=0.05)
+
+
 def test_a_scenario_of_devices_alone_is_compared_by_what_they_publish(tmp_path):
     (found,) = fidelity.compare(tmp_path, 2, ["sleeping-devices"])
     assert found.operations >= 50 and found.mean.certain <= fidelity.LATENCY_PERCENT

@@ -166,7 +166,10 @@ FlowChannel::Send(const SharedBytes& message)
     m_waiting.push_back(message);
     m_waitingBytes += message.GetSize();
     m_hasBacklog = m_hasBacklog || GetBacklog() > 0;
-    if (m_state == State::CONNECTED && !m_push.IsSet())
+    // Nagle's rule holds a segment back only until it is full.
+    const bool fillsSegment = !m_noDelay && m_waitingBytes >= m_settings->segmentSize &&
+                              m_waitingBytes - message.GetSize() < m_settings->segmentSize;
+    if (m_state == State::CONNECTED && (!m_push.IsSet() || fillsSegment))
     {
         PlanPush(0); // what else is sent now joins it
     }
@@ -649,7 +652,21 @@ FlowChannel::Transmit(uint32_t bytes, Messages messages, uint64_t sentOfFirst, b
         m_other->TakeAnswer(now, flight.first);
     }
     const auto next = m_flights.size();
-    isLost ? m_flights.push_back(flight) : Follow(flight);
+    if (!m_noDelay && !isLost && segments > 1 && m_waitingBytes < size)
+    {
+        // Nagle's rule depends on whether the last segment's acknowledgement is delayed, and that
+        // depends on whether the peer answers the first segment with data that it has held back.
+        m_flights.push_back({now, first, first, left, acked, 1, size, 0, false});
+        if (segments > 2)
+        {
+            Follow({now, first, arrival, left, acked, segments - 2, bytes - size - last, 0, false});
+        }
+        m_flights.push_back({now, arrival, arrival, left, acked, 1, last, 0, false});
+    }
+    else
+    {
+        isLost ? m_flights.push_back(flight) : Follow(flight);
+    }
     m_flyingSegments += segments;
     m_flyingBytes += bytes;
     AwaitAcknowledgements(next);
@@ -813,6 +830,10 @@ FlowChannel::TakeAnswer(Steps sent, Steps arrival)
             m_settings->network->Count(m_route.to, m_route.from, -static_cast<int64_t>(HEADERS));
             AwaitAcknowledgements(next);
         }
+    }
+    if (!m_noDelay && m_push.IsSet())
+    {
+        PlanPush(0); // Push works out anew until when Nagle's rule holds a segment back
     }
 }
 
