@@ -112,6 +112,20 @@ def test_mtp_saturates_at_the_time_in_which_a_device_tries_to_decrypt(strategy):
     assert mean(result, "datasend.throughput") == pytest.approx(1 / cost, rel=0.05)
 
 
+@pytest.mark.parametrize("protocol", [{}, SSCP], ids=["mtp", "sscp"])
+def test_the_throughput_of_a_burst_is_one_operation_per_cpu_time_of_the_broker(protocol):
+    """All verifications come first and all data last, but the broker has to do both."""
+    hosts = {"hosts": {"broker": {"cores": 1, "speed": 0.02}}}
+    keys = {"devices": 40, **protocol}
+    preparation = busy_time(il.run(scenario(hosts, rounds=0, **keys)), "broker")
+
+    result = il.run(scenario(hosts, duration="20ms", rate=2000, **keys))
+
+    cost = (busy_time(result, "broker") - preparation) / len(rows_of(result))
+    for operation in ("pubcheck", "topic-send" if protocol else "datasend"):
+        assert mean(result, f"{operation}.throughput") == pytest.approx(1 / cost, rel=0.03)
+
+
 def test_all_strategies_get_the_same_arrivals():
     first, *others = (
         rows_of(il.run(scenario(duration="3s", rate=20, arrivals="poisson", verification=strategy)))

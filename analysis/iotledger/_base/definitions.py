@@ -76,7 +76,8 @@ _THROUGHPUT = (
     "the number of successes, divided by the time from the first start to the last start or "
     "success. For the messages of traffic, the requests of platform and key verification under "
     "load, that time is at least the section's duration, or lasts until timeLimit if that is "
-    "earlier. A message counts once for each subscriber that receives it"
+    "earlier. Under load, key verifications and their sends share one such time, which covers "
+    "both. A message counts once for each subscriber that receives it"
 )
 _BUSIEST = "the mean utilization of the busiest {} after the warm-up; max gives the highest sample"
 

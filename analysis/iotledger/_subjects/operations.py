@@ -60,6 +60,15 @@ class Operations(Activity):
     def is_sequential(self, tables: Tables, point: int, flow: str) -> bool:
         return flow in self.preparing or not _has_load(tables, point)
 
+    def periods(self, tables: Tables) -> pd.DataFrame:
+        """Under load, a verification and its send are steps of one operation, so both count the time of both."""
+        rows = super().periods(tables)
+        steps = rows.loc[[not self.is_sequential(tables, *flow) for flow in zip(rows["point"], rows["flow"])]]
+        steps = steps[steps["flow"].isin(self.groups(tables))]  # without attacks
+        runs = steps.assign(end=steps[["last", "done"]].max(axis=1)).groupby(periods.RUN)
+        busy = runs["end"].transform("max") - runs["first"].transform("min")
+        return rows.assign(length=rows["length"].clip(lower=busy.reindex(rows.index, fill_value=0.0)))
+
     def explain(self, tables: Tables, point: int, flow: str, how: str) -> str:
         return CAUSES[Cause.SENDER_QUEUE_FULL]["text"] if how == DROPPED else ""
 
