@@ -17,7 +17,7 @@ from .._calibrate import speed_output
 from .._calibrate.host_costs import TOLERANCE, HostCosts, Operation
 from .._calibrate.speed_profile import to_arguments
 
-ROUNDS = 5
+ROUNDS = 12  # the speed of a virtual machine can halve from one second to the next
 CALIBRATION_S = 1.0  # as long as the shortest measurement of `openssl speed`
 BLOCK_BYTES = 131_072  # so large that the setup of the key, which only we time, does not count
 # Not the RSA encryption or ECDH: only `calibrate` times OAEP and the check of the peer's key.
@@ -50,9 +50,11 @@ def run(out: Path) -> None:
             profile = out / f"calibrate-{number + 1}.yaml"
             _core.calibrate(str(profile), lambda *_: None, duration_s=CALIBRATION_S)
             speed = _run_speed(arguments, out / f"speed-{number + 1}.txt")
-            for operation in speed.timings.keys() & ours.keys():
-                ours[operation].append(HostCosts(profile).mean(operation, BLOCK_BYTES))
-                theirs[operation].extend(speed.timings[operation].seconds.values())
+            host = HostCosts(profile)
+            for operation in SAME_WORK:
+                ours[operation].append(host.mean(operation, BLOCK_BYTES))
+                if operation in speed.timings:
+                    theirs[operation].extend(speed.timings[operation].seconds.values())
     finally:
         shown.end()
     rows = []
@@ -65,7 +67,7 @@ def run(out: Path) -> None:
         times = [human(mean, "s") for mean in means]
         rows.append([str(operation), *times, f"{100 * error:+.0f} %", f"{100 * span:.0f} %"])
     head = ["operation", "calibrate", "openssl speed", "difference", "span of openssl's runs"]
-    title = f"mean CPU time of {ROUNDS} runs; AES and SHA-256 for {BLOCK_BYTES >> 10} KB"
+    title = f"mean CPU time in {ROUNDS} rounds; AES and SHA-256 for {BLOCK_BYTES >> 10} KB"
     print_table(title, head, rows, texts=("operation",))
     print(f"{agreeing} of {len(rows)} are within {100 * TOLERANCE:.0f} % of {speed.library}")
     print(f"results: {out}")
