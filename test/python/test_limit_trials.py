@@ -317,6 +317,7 @@ def sender(interval, qos=0, payload="100B", **more):
         "window",
         "receive-maximum",
         "socket-buffer",
+        "buffer-of-a-board",
         "duty-cycle",
         "bridge",
         "congestion",

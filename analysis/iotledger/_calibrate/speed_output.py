@@ -15,6 +15,7 @@ import statistics
 from dataclasses import dataclass, field
 from enum import IntEnum
 from pathlib import Path
+from typing import Callable
 
 from .._base.refusals import Mismatch
 from .._base.text import shortened
@@ -120,7 +121,7 @@ class _Reader:
 
     def read(self, text: str) -> SpeedOutput:
         took = rf"[^:\n]{{0,40}}? in ({NUMBER})s"
-        readers = {
+        readers: dict[str, Callable[..., None]] = {
             rf"{COMMAND}(.*)": self._read_command,
             r"\bdoing \S+ (?:\S+ ){0,6}for \d|\+dtp?:|built on:": self._begin_run,
             r"\b(openssl|libressl|(?<!\w )version:) (\d\.\d{1,2}\.\d{1,2}[a-z]{0,2})\b"

@@ -20,7 +20,7 @@ from .host_costs import RECORD_BYTES, HostCosts, Operation
 from .speed_output import Rank, SpeedOutput
 
 # For an operation that was not measured: those with the most similar work, best first.
-RELATIVES = {
+RELATIVES: dict[str, list[str]] = {
     "rsa-keygen": ["rsa-oaep-decrypt"],  # both are modular exponentiations
     "rsa-oaep-encrypt": ["rsa-oaep-encrypt"],
     "aes-*-gcm-*": ["aes-*-gcm-*", "aes-*", "sha-*"],
@@ -65,9 +65,10 @@ class SpeedProfile:
             "operations": operations,
             "measured": {"setup": f"the machine of {file}, with openssl speed"},
         }
-        return yaml.safe_dump(
+        text: str = yaml.safe_dump(
             profile, sort_keys=False, default_flow_style=None, width=120, allow_unicode=True
         )
+        return text
 
     def command_for_rest(self, file: Path) -> str:
         """Return a shell command that appends what else this OpenSSL can measure, if anything."""

@@ -132,6 +132,28 @@ traffic: {duration: 10s, publishers: {interval: 100ms, qos: 1, payload: 3000B, t
 
 INSTANTIATE_TEST_SUITE_P(WithAndWithoutTls, HelpersOfMqtt, testing::Bool());
 
+TEST(HostProfileHelper, AnEsp32SendsOneTcpBufferPerRoundTrip)
+{
+    const NodeContainer servers(2);
+    const NodeContainer sensor(1);
+    Config::SetDefault("ns3::iotledger::NetworkTopology::LinkDelay", TimeValue(MilliSeconds(70)));
+    const auto broker = BuildStar(servers, sensor)->GetAddress(servers.Get(0));
+    HostProfileHelper("esp32").Install(sensor);
+    MqttBrokerHelper().Install(servers.Get(0));
+    MqttSubscriberHelper(broker, "#").Install(servers.Get(1));
+    MqttPublisherHelper publisher(broker, "a/b");
+    publisher.SetAttribute("PayloadSize", UintegerValue(72'000)); // 13 buffers of 5744 B
+    ReplayTimes(publisher.Install(sensor).Get(0), {Seconds(2)}, Time());
+    IotLedgerResultsHelper results;
+    results.InstallAll();
+
+    RunUntil(Seconds(10));
+
+    ExpectSameMedian(results.GetLatencies("telemetry"), {MilliSeconds(12 * 140 + 70)}, 0.1);
+    Simulator::Destroy();
+    Config::Reset();
+}
+
 TEST(KeyVerificationHelper, GivesTheLatenciesOfTheScenario)
 {
     const ScenarioRunFiles scenario(
