@@ -257,7 +257,7 @@ def sender(interval, qos=0, payload="100B", **more):
                 **{"network.link.delay": "50ms", "hosts.publisher.profile": "esp32"},
             ),
             5744 / 1045 / 0.1,
-            "per round trip (hosts.publisher.tcp.sendBuffer",
+            "(hosts.publisher.tcp.receiveBuffer and hosts.publisher.tcp.sendBuffer)",
         ),
         (
             sender(
