@@ -10,7 +10,6 @@ network:
   transport: tls
 
 mqtt:
-  profile: mosquitto
   listenBacklog: 100 # as mosquitto 2.0
 
 traffic:

@@ -10,7 +10,6 @@ network:
   topology: { type: tree }             # access switches of 48 devices around one core
 
 crypto: { execution: modelled }        # the same times as real, without doing the arithmetic
-mqtt: { profile: mosquitto }           # CPU costs measured on a real mosquitto
 
 hosts:
   device: { profile: raspberry-pi-4, cores: 4 }

@@ -21,6 +21,7 @@ hosts:
 
 mqtt:
   bridgedBrokers: 16                   # one broker needs 20 s to send to everyone
+  protocolVersion: 5                   # with 3.1.1, that time grows with the square of the devices
 
 keyVerification:
   protocol: mtp

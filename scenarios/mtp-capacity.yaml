@@ -11,7 +11,6 @@ network:
   link: { rate: 1Gbps, delay: 5ms }
 
 crypto: { execution: modelled }        # the same times as real, without doing the arithmetic
-mqtt: { profile: mosquitto }           # CPU costs measured on a real mosquitto
 
 hosts:
   device: { profile: raspberry-pi-4, cores: 4 }

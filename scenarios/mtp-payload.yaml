@@ -10,7 +10,6 @@ network:
   link: { rate: 100Mbps }
 
 crypto: { execution: modelled }        # the same times as real, without doing the arithmetic
-mqtt: { profile: mosquitto }           # CPU costs measured on a real mosquitto
 
 hosts:
   device: { profile: raspberry-pi-4, cores: 4 }

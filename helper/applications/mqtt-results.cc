@@ -43,7 +43,10 @@ MqttResults::AddBroker(const Ptr<Installation>& installation)
     source.memory = [broker] { return broker->GetMemory(); };
     source.isSampled = true;
     m_results.Watch(installation, "mqtt", source);
-    m_results.AddCosts({0, "broker", "", "", "", "", ""});
+    const auto& profile = broker->GetProfile();
+    m_results.AddCosts({0, "broker", "", "", "", profile.GetName(), profile.GetDigest()},
+                       "brokers/" + profile.GetName());
+    m_results.NameProfile("mqtt.profile", profile.GetName());
     WatchBrokerWaits(m_results.load.GetWaits(), broker, name);
     m_results.load.Watch("inbox", name, "broker", [broker] { return broker->GetInboxWait(); });
     m_results.load.Watch("outbox", name, "broker", [broker] { return broker->GetOutboxWait(); });

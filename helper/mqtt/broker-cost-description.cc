@@ -7,6 +7,7 @@
 #include "broker-cost-description.h"
 
 #include "ns3/cost-models.h"
+#include "ns3/mqtt-broker-profile.h"
 #include "ns3/network-description.h"
 #include "ns3/scenario-point.h"
 
@@ -25,15 +26,29 @@ BrokerMessages::Add(uint64_t payload, const std::string& qos)
     levels.insert(qos);
 }
 
+std::string
+GetBrokerProfile(const ScenarioPoint& point)
+{
+    const auto& name = point.GetText("mqtt.profile");
+    return name == "none" ? MqttBrokerProfile::DEFAULT : name;
+}
+
+bool
+HasOwnBrokerProfile(const ScenarioPoint& point)
+{
+    const auto place = ProfilePlace::Find(BROKER_PROFILES, GetBrokerProfile(point));
+    return !place || !place->isShipped;
+}
+
 void
 DescribeBrokerCosts(const ScenarioPoint& point,
                     const NetworkDescription& network,
                     CostDescription& costs)
 {
-    if (!costs.models.AddNamed(CostModelList::BROKER, point, "mqtt.profile"))
-    {
-        costs.models.AddBuiltIn(CostModelList::BROKER, BROKER_PROFILES.name);
-    }
+    costs.models.AddProfile(CostModelList::BROKER,
+                            BROKER_PROFILES,
+                            "mqtt.profile",
+                            GetBrokerProfile(point));
     costs.models.AddNamed(CostModelList::BROKER, point, "mqtt.rateLimit.profile");
 
     CostProperties properties(BROKER_PROFILES, costs.properties);

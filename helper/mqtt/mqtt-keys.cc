@@ -20,7 +20,8 @@ DescribeMqtt()
     using namespace keytable;
     SectionDescription section{"mqtt", {}};
     section.canBeCut = true;
-    const KeyCondition noProfile{"mqtt.profile", "none"};
+    const std::vector<KeyCondition> shipped{{"mqtt.profile", "mosquitto"},
+                                            {"mqtt.profile", "none"}};
     const KeyCondition acknowledged{"mqtt.qos", "0", true};
     const KeyCondition tls{"network.transport", "tls"};
     const KeyCondition bridged{"mqtt.bridgedBrokers", "0", true};
@@ -44,10 +45,10 @@ DescribeMqtt()
             "its acl_file and the user names in its password_file. Keys in the scenario override "
             "the values from that file. A warning lists the options that are ignored. none: no "
             "file is read.").NotSwept(),
-        Own("mqtt.profile", Form::TEXT, "none",
-            "Broker profile, which gives the broker's processing costs: the name of a measured "
-            "profile (mosquitto), or a file. With the value none, the costs come from "
-            "mqtt.packetCost and the other mqtt cost keys.")
+        Own("mqtt.profile", Form::TEXT, "mosquitto",
+            "Broker profile, which gives the broker's CPU and memory costs: the shipped profile "
+            "mosquitto, or a file from iot-ledger calibrate --broker mosquitto. The value none is "
+            "a deprecated name for mosquitto.")
             .AsProfile(BROKER_PROFILES),
         Own("mqtt.bridgedBrokers", Form::COUNT, "0",
             "Number of additional brokers, named broker1, broker2 … Each is bridged to the main "
@@ -76,13 +77,13 @@ DescribeMqtt()
             "section apply. Other brokers have mosquitto's default limits, and admit every client. "
             "Default: the bridged brokers if mqtt.config has a bridge, and otherwise all brokers.")
             .Optional(),
-        Attribute("mqtt.packetCost", "MqttBroker", "PacketCost").OnlyWith({noProfile})
+        Attribute("mqtt.packetCost", "MqttBroker", "PacketCost").OnlyWith(shipped)
             .AsCost("broker's cost per packet", IfChanged),
-        Attribute("mqtt.deliveryCost", "MqttBroker", "DeliveryCost").OnlyWith({noProfile})
+        Attribute("mqtt.deliveryCost", "MqttBroker", "DeliveryCost").OnlyWith(shipped)
             .AsCost("broker's cost per delivery", IfChanged),
-        Attribute("mqtt.connectCost", "MqttBroker", "ConnectCost").OnlyWith({noProfile})
+        Attribute("mqtt.connectCost", "MqttBroker", "ConnectCost").OnlyWith(shipped)
             .AsCost("broker's cost per connection", IfChanged),
-        Attribute("mqtt.subscribeCost", "MqttBroker", "SubscribeCost").OnlyWith({noProfile})
+        Attribute("mqtt.subscribeCost", "MqttBroker", "SubscribeCost").OnlyWith(shipped)
             .AsCost("broker's cost per subscription", IfChanged),
         Attribute("mqtt.threads", "MqttBroker", "Threads"),
         Attribute("mqtt.maxConnections", "MqttBroker", "MaxConnections"),

@@ -6,6 +6,7 @@
 
 #include "mqtt-part.h"
 
+#include "ns3/broker-cost-description.h"
 #include "ns3/bridged-topic.h"
 #include "ns3/broker-events.h"
 #include "ns3/broker-settings.h"
@@ -181,11 +182,8 @@ MqttPart::Install(int64_t stream)
             m_tracker->Watch(client, environment);
         }
     });
-    const auto& profile = m_network.scenario.GetText("mqtt.profile");
-    if (profile != "none")
-    {
-        m_profile = std::make_shared<const MqttBrokerProfile>(MqttBrokerProfile::Read(profile));
-    }
+    m_profile = std::make_shared<const MqttBrokerProfile>(
+        MqttBrokerProfile::Read(GetBrokerProfile(m_network.scenario)));
     for (std::size_t number = 0; number < m_mqtt->GetBrokers().size(); ++number)
     {
         const auto& broker = m_mqtt->GetBrokers()[number];
@@ -338,7 +336,7 @@ MqttPart::Watch(std::size_t number)
     const auto& broker = m_mqtt->GetBrokers()[number];
     const auto& environment = broker.environment;
     const bool isFirst = broker.program == m_mqtt->GetBroker();
-    if (m_profile)
+    if (HasOwnBrokerProfile(m_network.scenario))
     {
         broker.program->SetProfile(m_profile);
     }

@@ -64,7 +64,7 @@ class MqttPart : public SimulationPart
 
     SharedNetwork& m_network;
     std::shared_ptr<MqttNetwork> m_mqtt;
-    std::shared_ptr<const MqttBrokerProfile> m_profile;  //!< null: attributes say what it costs
+    std::shared_ptr<const MqttBrokerProfile> m_profile;  //!< that of mqtt.profile
     std::vector<std::shared_ptr<BrokerEvents>> m_events; //!< of the brokers
     std::shared_ptr<HandshakeRecorder> m_handshakes;     //!< null: nobody asks for them
     std::shared_ptr<MessageBalance> m_balance;

@@ -233,14 +233,14 @@ class MqttSection : public Section
             point.Attempt({}, [&] { CheckBrokerSelection(point, key); });
         }
         CheckReconnectDelays(point);
-        std::string machine;
-        point.Attempt({}, [&] {
-            point.CheckProfile("mqtt.profile", "a broker profile", [&machine](const auto& name) {
-                machine = MqttBrokerProfile::Read(name).GetMachine();
-            });
-        });
-        if (point.GetText("mqtt.profile") != "none")
+        if (HasOwnBrokerProfile(point))
         {
+            std::string machine;
+            point.Attempt({}, [&] {
+                point.CheckProfile("mqtt.profile", "a broker profile", [&](const auto& name) {
+                    machine = MqttBrokerProfile::Read(name).GetMachine();
+                });
+            });
             WarnOfCostsOnSlowHosts(point, {"broker"}, "the costs of mqtt.profile", machine);
         }
         if (const double keepAlive = point.GetTime("mqtt.keepAlive").GetSeconds(); keepAlive > 0)

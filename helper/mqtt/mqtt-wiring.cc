@@ -45,7 +45,17 @@ WireBroker(MqttBroker& broker, const MqttNetwork::Environment& environment)
 {
     broker.SetTransport(environment.transport);
     broker.SetStrand(environment.strand);
-    SetCosts(broker, environment.crypto);
+    const auto host = environment.crypto->GetProfile().Recording(nullptr);
+    if (host.GetName() != "x86-server") // the default costs contain the socket calls of a server
+    {
+        SetCosts(broker, environment.crypto);
+    }
+    if (environment.transport->IsSecure())
+    {
+        broker.SetCipherCost([host](uint64_t bytes) {
+            return host.GetCost(CryptoOperation::AES_256_GCM_ENCRYPT, bytes, 0.5);
+        });
+    }
 }
 
 void

@@ -58,18 +58,54 @@ MqttBrokerProfile::MqttBrokerProfile(const ProfileFile& file)
     m_date = root.Get("date").GetText();
 
     const auto cpu = root.Get("cpu");
-    cpu.CheckKeys({"busy", "isolated", "connect", "subscribe", "ping"});
-    m_busy = ReadMessageCosts(cpu.Get("busy"));
-    m_isolated = ReadMessageCosts(cpu.Get("isolated"));
+    if (cpu.Find("busy") || cpu.Find("isolated"))
+    {
+        cpu.CheckKeys({"busy", "isolated", "connect", "subscribe", "ping"});
+        m_busy = ReadMessageCosts(cpu.Get("busy"));
+        m_isolated = ReadMessageCosts(cpu.Get("isolated"));
+        m_ping = cpu.Get("ping").GetTime();
+    }
+    else
+    {
+        m_busy = ReadPacketCosts(cpu);
+        m_isolated = m_busy;
+        m_ping = m_busy.publish[1]; // one packet read, and one written
+    }
     m_connect = cpu.Get("connect").GetTime();
     m_subscribe = cpu.Get("subscribe").GetTime();
-    m_ping = cpu.Get("ping").GetTime();
 
     const auto memory = root.Get("memory");
     memory.CheckKeys({"connection", "retained", "queued"});
     m_connectionMemory = ReadAmount(memory, "connection");
     m_retained = ReadMessageMemory(memory.Get("retained"));
     m_queued = ReadMessageMemory(memory.Get("queued"));
+}
+
+MqttBrokerProfile::MessageCosts
+MqttBrokerProfile::ReadPacketCosts(const ProfileValue& cpu)
+{
+    cpu.CheckKeys({"read",
+                   "write",
+                   "readByte",
+                   "writeByte",
+                   "largeByte",
+                   "recipient",
+                   "tlsRecord",
+                   "tlsByte",
+                   "connect",
+                   "subscribe"});
+    const double read = cpu.Get("read").GetTime();
+    const double write = cpu.Get("write").GetTime();
+    MessageCosts costs;
+    costs.publish = {read, read + write, 2 * (read + write)}; // MQTT 3.1.1, section 4.3
+    costs.delivery = {write, write + read, 2 * (write + read)};
+    costs.readByte = cpu.Get("readByte").GetTimePerByte();
+    costs.writeByte = cpu.Get("writeByte").GetTimePerByte();
+    costs.largeByte = cpu.Get("largeByte").GetTimePerByte();
+    costs.recipient = cpu.Get("recipient").GetTimePerByte();
+    costs.tlsRecord = cpu.Get("tlsRecord").GetTime();
+    costs.tlsByte = cpu.Get("tlsByte").GetTimePerByte();
+    return costs;
 }
 
 MqttBrokerProfile::MessageCosts
@@ -100,6 +136,31 @@ MqttBrokerProfile::ReadMessageMemory(const ProfileValue& messages)
 {
     messages.CheckKeys({"message", "byte"});
     return {ReadAmount(messages, "message"), ReadAmount(messages, "byte")};
+}
+
+MqttBrokerProfile
+MqttBrokerProfile::With(Time packet, Time delivery, Time connect, Time subscribe) const
+{
+    const double perPacket = packet.ToDouble(Time::NS) - m_busy.publish[0];
+    const double perDelivery = delivery.ToDouble(Time::NS) - m_busy.delivery[0];
+    MqttBrokerProfile changed = *this;
+    for (std::size_t qos = 0; qos < QUALITIES; ++qos)
+    {
+        changed.m_busy.publish[qos] += perPacket;
+        changed.m_busy.delivery[qos] += perDelivery;
+    }
+    changed.m_busy.publish[2] += perPacket;  // PUBREL
+    changed.m_busy.delivery[2] += perPacket; // PUBREC
+    changed.m_ping += perPacket;
+    changed.m_connect += perPacket + connect.ToDouble(Time::NS);
+    changed.m_subscribe += subscribe.ToDouble(Time::NS);
+    return changed;
+}
+
+const MqttBrokerProfile::MessageCosts&
+MqttBrokerProfile::GetMessageCosts() const
+{
+    return m_busy;
 }
 
 const std::string&

@@ -29,8 +29,7 @@ struct ProfileValue;
  * that of the broker's process. It contains the operating system's part (system calls, TCP), so a
  * model that uses it must not add the cost of a socket.
  *
- * There are costs for a busy broker, where packets of many clients wait, and for an isolated
- * packet, which wakes the broker up. Left out: loads between the two.
+ * MqttCostModel has the formula that these values belong to.
  *
  *     name: NAME                       what scenarios call it
  *     machine: TEXT
@@ -38,21 +37,31 @@ struct ProfileValue;
  *     broker: TEXT                     broker and version
  *     date: YYYY-MM-DD
  *     cpu:
- *       busy:                          likewise isolated
- *         publish: [TIME, TIME, TIME]  at QoS 0, 1 and 2
- *         delivery: [TIME, TIME, TIME]
- *         readByte: TIME               each byte of a PUBLISH
- *         writeByte: TIME              each byte of a delivery
- *         residual: { mean: NUMBER, largest: NUMBER }  relative, of the fit to the measured points
- *       connect: TIME                  TCP connection, CONNECT, DISCONNECT and the end
- *       subscribe: TIME                one filter more
- *       ping: TIME                     PINGREQ and PINGRESP
+ *       read: TIME                     each packet read, acknowledgments included
+ *       write: TIME                    each packet written, likewise
+ *       readByte: TIME                 each byte read
+ *       writeByte: TIME                each byte written
+ *       largeByte: TIME                each byte read of a packet above 64 KB, in addition
+ *       recipient: TIME                each delivery, for each earlier recipient of its message
+ *       tlsRecord: TIME                each TLS record, including its encryption
+ *       tlsByte: TIME                  each byte encrypted or decrypted
+ *       connect: TIME                  TCP connection, CONNECT, CONNACK, DISCONNECT and the end
+ *       subscribe: TIME                SUBSCRIBE or UNSUBSCRIBE, in addition to read and write
  *     memory:                          resident [B]
  *       connection: NUMBER
  *       retained: { message: NUMBER, byte: NUMBER }
  *       queued: { message: NUMBER, byte: NUMBER }
  *
- * A TIME has a unit (ns, us, ms, s).
+ * A TIME has a unit (ns, us, ms, s). Files of earlier releases have sums for each QoS in place of
+ * the first eight, and their differences give the costs of acknowledgments:
+ *
+ *       busy:                          likewise isolated, which the simulator does not use
+ *         publish: [TIME, TIME, TIME]  at QoS 0, 1 and 2
+ *         delivery: [TIME, TIME, TIME]
+ *         readByte: TIME
+ *         writeByte: TIME
+ *         residual: { mean: NUMBER, largest: NUMBER }
+ *       ping: TIME                     PINGREQ and PINGRESP
  */
 class MqttBrokerProfile
 {
@@ -60,7 +69,23 @@ class MqttBrokerProfile
     enum class Load
     {
         BUSY,     //!< packets of other clients wait
-        ISOLATED, //!< the broker sleeps before each packet
+        ISOLATED, //!< the broker sleeps before each packet; as BUSY unless the file has both
+    };
+
+    static constexpr const char* DEFAULT = "mosquitto"; //!< of a broker that is given no profile
+    static constexpr std::size_t QUALITIES = 3;         //!< QoS 0, 1 and 2
+
+    /// What messages cost, without rounding.
+    struct MessageCosts
+    {
+        std::array<double, QUALITIES> publish{};  //!< [ns] by QoS, see GetPublishCost
+        std::array<double, QUALITIES> delivery{}; //!< [ns] by QoS, see GetDeliveryCost
+        double readByte{0};                       //!< [ns/B]
+        double writeByte{0};                      //!< [ns/B]
+        double largeByte{0};                      //!< [ns/B]
+        double recipient{0};                      //!< [ns]
+        double tlsRecord{0};                      //!< [ns]
+        double tlsByte{0};                        //!< [ns/B]
     };
 
     /**
@@ -69,6 +94,12 @@ class MqttBrokerProfile
      * @throws std::invalid_argument with one line: file, line, key, what was expected.
      */
     static MqttBrokerProfile Read(const std::string& nameOrPath);
+
+    /// @return a copy with the values of MqttBroker's attributes PacketCost, DeliveryCost,
+    /// ConnectCost and SubscribeCost.
+    MqttBrokerProfile With(Time packet, Time delivery, Time connect, Time subscribe) const;
+
+    const MessageCosts& GetMessageCosts() const; //!< of a busy broker
 
     const std::string& GetName() const;
     const std::string& GetMachine() const;
@@ -87,7 +118,7 @@ class MqttBrokerProfile
     Time GetWriteCost(Load load, uint64_t bytes) const; //!< of a delivery of so many bytes
 
     Time GetConnectCost() const;   //!< of a connection: TCP, CONNECT and DISCONNECT
-    Time GetSubscribeCost() const; //!< of one more filter in SUBSCRIBE
+    Time GetSubscribeCost() const; //!< of SUBSCRIBE, in addition to that of a ping
     Time GetPingCost() const;      //!< of PINGREQ and PINGRESP
 
     uint64_t GetConnectionMemory() const; //!< [B] of an idle connection
@@ -99,16 +130,6 @@ class MqttBrokerProfile
     uint64_t GetQueuedMemory(uint64_t messages, uint64_t payloadBytes) const;
 
   private:
-    static constexpr std::size_t QUALITIES = 3; //!< QoS 0, 1 and 2
-
-    struct MessageCosts
-    {
-        std::array<double, QUALITIES> publish;  //!< [ns] by QoS
-        std::array<double, QUALITIES> delivery; //!< [ns] by QoS
-        double readByte;                        //!< [ns/B]
-        double writeByte;                       //!< [ns/B]
-    };
-
     struct MessageMemory
     {
         double message; //!< [B]
@@ -116,6 +137,7 @@ class MqttBrokerProfile
     };
 
     explicit MqttBrokerProfile(const ProfileFile& file);
+    static MessageCosts ReadPacketCosts(const ProfileValue& cpu);
     static MessageCosts ReadMessageCosts(const ProfileValue& load);
     static MessageMemory ReadMessageMemory(const ProfileValue& messages);
     const MessageCosts& Get(Load load) const;

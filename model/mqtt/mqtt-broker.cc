@@ -84,40 +84,29 @@ MqttBroker::GetTypeId()
                           UintegerValue(1883),
                           MakeUintegerAccessor(&MqttBroker::m_port),
                           MakeUintegerChecker<uint16_t>(1))
-            .AddAttribute(
-                "PacketCost",
-                "CPU time for the broker to process and answer a client's packet. The default "
-                "includes the CPU time of socket calls. On a slow host (hosts.*.profile), the "
-                "socket calls alone can take longer than the default value. The broker then spends "
-                "only the time of the socket calls. If you set another value, the simulator adds "
-                "the CPU time of socket calls to your value. The default is 1/37,000 s (receiving "
-                "and delivering one message) minus 1/81,000 s (delivering alone). Source: EMQX, "
-                "'Open MQTT Benchmarking Comparison: MQTT Brokers in 2023', in which Mosquitto "
-                "2.0.15 on AWS c5.4xlarge, with QoS 1 and 16 B payloads, saturates at 37,000 "
-                "messages/s point to point and at 81,000 messages/s in a fan-out. With the default, "
-                "each byte beyond the 64th adds 0.63 ns, as in the profile mosquitto.",
-                TimeValue(NanoSeconds(MqttCostModel::PUBLISHED_PACKET)),
-                MakeTimeAccessor(&MqttBroker::m_packetCost),
-                MakeTimeChecker(Time(0)))
+            .AddAttribute("PacketCost",
+                          "CPU time for the broker to read a packet other than PUBACK and PUBCOMP, "
+                          "including socket calls. Its bytes and its acknowledgment add the costs "
+                          "of the profile mosquitto. The default is that profile's cpu.read.",
+                          TimeValue(NanoSeconds(5980)),
+                          MakeTimeAccessor(&MqttBroker::m_packetCost),
+                          MakeTimeChecker(Time(0)))
             .AddAttribute("DeliveryCost",
-                          "CPU time for the broker to send a PUBLISH to one subscriber and process "
-                          "its PUBACK. The default includes the CPU time of socket calls. If you "
-                          "set another value, the simulator adds the CPU time of socket calls to "
-                          "your value. The default is 1/81,000 s, from the EMQX benchmark that is "
-                          "cited for mqtt.packetCost. With the default, each byte beyond the 64th "
-                          "adds 0.58 ns, as in the profile mosquitto.",
-                          TimeValue(NanoSeconds(MqttCostModel::PUBLISHED_DELIVERY)),
+                          "CPU time for the broker to write a PUBLISH to one subscriber, including "
+                          "socket calls. Its bytes and its acknowledgment add the costs of the "
+                          "profile mosquitto. The default is that profile's cpu.write.",
+                          TimeValue(NanoSeconds(16612)),
                           MakeTimeAccessor(&MqttBroker::m_deliveryCost),
                           MakeTimeChecker(Time(0)))
             .AddAttribute("ConnectCost",
                           "CPU time that the broker spends on a CONNECT in addition to "
-                          "mqtt.packetCost, to set up the client's session.",
+                          "the cost in the profile mosquitto.",
                           TimeValue(Time(0)),
                           MakeTimeAccessor(&MqttBroker::m_connectCost),
                           MakeTimeChecker(Time(0)))
             .AddAttribute("SubscribeCost",
                           "CPU time that the broker spends on a SUBSCRIBE or UNSUBSCRIBE in "
-                          "addition to mqtt.packetCost.",
+                          "addition to the cost in the profile mosquitto.",
                           TimeValue(Time(0)),
                           MakeTimeAccessor(&MqttBroker::m_subscribeCost),
                           MakeTimeChecker(Time(0)))
@@ -135,10 +124,9 @@ MqttBroker::GetTypeId()
                           MakeUintegerAccessor(&MqttBroker::m_threads),
                           MakeUintegerChecker<uint32_t>(1, 8192))
             .AddAttribute("ConnectionMemory",
-                          "[B] that a connected client takes in the broker. Default: EMQX, "
-                          "'Open MQTT Benchmarking Comparison: MQTT Brokers in 2023': 1 GB "
-                          "for a million connections in Mosquitto 2.0.15.",
-                          UintegerValue(1000),
+                          "[B] that a connected client takes in the broker. The default is "
+                          "memory.connection of the profile mosquitto.",
+                          UintegerValue(747),
                           MakeUintegerAccessor(&MqttBroker::m_connectionMemory),
                           MakeUintegerChecker<uint64_t>())
             .AddAttribute("NoDelay",
@@ -381,9 +369,21 @@ MqttBroker::SetCosts(CostFunction read, CostFunction write)
 }
 
 void
+MqttBroker::SetCipherCost(CostFunction cipher)
+{
+    m_costs.cipher = std::move(cipher);
+}
+
+void
 MqttBroker::SetProfile(std::shared_ptr<const MqttBrokerProfile> profile)
 {
     m_costs.profile = std::move(profile);
+}
+
+const MqttBrokerProfile&
+MqttBroker::GetProfile() const
+{
+    return m_costs.GetProfile();
 }
 
 void
@@ -509,16 +509,13 @@ MqttBroker::GetConnectedClients() const
 uint64_t
 MqttBroker::GetMemory() const
 {
-    const auto& profile = m_costs.profile;
+    const auto& profile = m_costs.GetProfile();
     const MqttHeld retained = m_dispatcher.GetRouter().GetRetained().GetHeld(GetNow());
     const MqttHeld queued = m_sessions.GetQueued();
-    if (!profile)
-    {
-        return m_connections.GetCount() * m_connectionMemory + retained.bytes + queued.bytes;
-    }
-    return m_connections.GetCount() * profile->GetConnectionMemory() +
-           profile->GetRetainedMemory(retained.messages, retained.bytes) +
-           profile->GetQueuedMemory(queued.messages, queued.bytes);
+    const uint64_t connection = m_costs.profile ? profile.GetConnectionMemory() : m_connectionMemory;
+    return m_connections.GetCount() * connection +
+           profile.GetRetainedMemory(retained.messages, retained.bytes) +
+           profile.GetQueuedMemory(queued.messages, queued.bytes);
 }
 
 Time
@@ -629,6 +626,7 @@ MqttBroker::StartApplication()
     m_costs.delivery = m_deliveryCost;
     m_costs.connect = m_connectCost;
     m_costs.subscribe = m_subscribeCost;
+    m_costs.adjustedDefault = nullptr;
     if (m_access && m_passwordCost.IsStrictlyPositive())
     {
         m_costs.password = [this](const SharedBytes& bytes) { return GetPasswordCost(bytes); };

@@ -23,49 +23,53 @@ namespace iotledger
 
 /**
  * @ingroup iot-ledger
- * @brief The CPU time that a broker's work takes, as set by attributes or as measured.
+ * @brief The CPU time that a broker's work takes, with the values of an MqttBrokerProfile.
  *
- * The cost of reading a packet includes its answer. The cost of a delivery includes the PUBACK or
- * PUBCOMP that ends it.
+ *     reading a packet of b bytes     read + b × readByte, and above 64 KB also b × largeByte
+ *     writing one                     write + b × writeByte
+ *     the k-th delivery of a message  also (k − 1) × recipient, unless the client has MQTT 5
+ *     with TLS, each packet           also tlsRecord for each 16 KB begun, and b × tlsByte
  *
- * What sockets take is added to a cost that a user sets. The published costs have it in them: a
- * machine changes them only if its sockets alone take longer.
+ * Reading a packet includes writing the acknowledgment that it asks for.
+ *
+ * Source: mosquitto 2.0.11. It reads and writes each packet by itself (lib/packet_mosq.c), and
+ * compares a recipient's client identifier with all earlier ones of the message (src/database.c,
+ * db__message_insert). doc/broker-profile.rst compares the formula with measurements.
+ * Left out: the time to wake an idle broker.
  */
 struct MqttCostModel
 {
     using OfBytes = std::function<Time(uint64_t bytes)>;
 
-    // Mosquitto 2.0.15 on an AWS c5.4xlarge, QoS 1, 16 B payload (EMQX, "Open MQTT Benchmarking
-    // Comparison: MQTT Brokers in 2023"): it is full at 81,000 deliveries a second in a fan-out,
-    // and at 37,000 messages a second from point to point, of one packet read and one delivery
-    // each.
-    static constexpr int64_t PUBLISHED_DELIVERY = 12'346;                    //!< [ns]
-    static constexpr int64_t PUBLISHED_PACKET = 27'027 - PUBLISHED_DELIVERY; //!< [ns]
-
-    // Each byte of a packet adds to the published costs. Source: profiles/brokers/mosquitto.yaml,
-    // cpu.busy, measured on mosquitto 2.0.11 with packets of 30 B to 16 KB.
-    static constexpr double READ_BYTE = 0.6274;  //!< [ns]
-    static constexpr double WRITE_BYTE = 0.5769; //!< [ns]
-    /// [B] A packet of up to this size, as in the benchmark, has just the published cost.
-    static constexpr uint64_t PUBLISHED_BYTES = 64;
+    // Deprecated and unused: the defaults of earlier releases.
+    static constexpr int64_t PUBLISHED_DELIVERY = 12'346; //!< [ns]
+    static constexpr int64_t PUBLISHED_PACKET = 14'681;   //!< [ns]
+    static constexpr double READ_BYTE = 0.6274;           //!< [ns]
+    static constexpr double WRITE_BYTE = 0.5769;          //!< [ns]
+    static constexpr uint64_t PUBLISHED_BYTES = 64;       //!< [B]
 
     Time packet;        //!< of reading any packet except PUBACK and PUBCOMP
-    Time delivery;      //!< of each PUBLISH sent
+    Time delivery;      //!< of writing a PUBLISH
     Time connect;       //!< of CONNECT, in addition
     Time subscribe;     //!< of SUBSCRIBE and UNSUBSCRIBE, in addition
-    OfBytes readBytes;  //!< null: nothing
-    OfBytes writeBytes; //!< null: nothing
+    OfBytes readBytes;  //!< the host's socket call, below which no read falls; may be null
+    OfBytes writeBytes; //!< the same for a write
     std::shared_ptr<const MqttBrokerProfile> profile; //!< replaces all these, if not null
     /// Returns what checking the password in a CONNECT takes, also with a profile; null: nothing.
     std::function<Time(const SharedBytes& connect)> password{};
+    /// Returns the part of a record's cost that the TLS transport charges. Null: there is no TLS.
+    OfBytes cipher{};
+    /// The default profile with the four times above, which GetProfile reads when it is null.
+    mutable std::shared_ptr<const MqttBrokerProfile> adjustedDefault{};
+
+    const MqttBrokerProfile& GetProfile() const; //!< @return the values in use
 
     Time OfPacket(const SharedBytes& bytes) const; //!< of reading a packet
-    Time OfDelivery(const MqttPublish& publish, uint64_t bytes) const;
+    /// @param earlier recipients of the message that the broker compares this one with
+    Time OfDelivery(const MqttPublish& publish, uint64_t bytes, uint64_t earlier = 0) const;
 
   private:
-    Time OfConfiguredPacket(const SharedBytes& bytes) const;
-    Time OfProfiledPacket(const SharedBytes& bytes) const;
-    bool HasPublishedDelivery() const; //!< whether sockets are in the cost of a delivery
+    double OfTls(uint64_t bytes) const; //!< [ns] of a packet, without the transport's part
 };
 
 } // namespace iotledger

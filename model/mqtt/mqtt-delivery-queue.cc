@@ -260,6 +260,7 @@ MqttDeliveryQueue::Prepare(FanOut& fanOut, MqttRecipient& recipient)
     }
     m_receiver = recipient.session;
     m_connection = connection->id;
+    m_isV5 = connection->IsV5();
     if (!Encode(fanOut, recipient, *connection))
     {
         const bool hasExpired = fanOut.message->GetRemaining(GetNow()) < 0;
@@ -349,6 +350,12 @@ const SharedBytes&
 MqttDeliveryQueue::GetBytes() const
 {
     return m_bytes;
+}
+
+std::size_t
+MqttDeliveryQueue::CountEarlierRecipients() const
+{
+    return m_isV5 ? 0 : m_current->next - 1;
 }
 
 } // namespace iotledger

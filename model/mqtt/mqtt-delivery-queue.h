@@ -89,6 +89,7 @@ class MqttDeliveryQueue
     MqttConnection* GetReceiver() const; //!< null: disconnected meanwhile, or no delivery
     const MqttPublish& GetPublish() const;
     const SharedBytes& GetBytes() const;
+    std::size_t CountEarlierRecipients() const; //!< of its message; 0 if the receiver has MQTT 5
 
     MqttBrokerTotals& GetTotals() //!< of its event loop; Clear keeps them
     {
@@ -127,6 +128,7 @@ class MqttDeliveryQueue
     MqttSlotId m_receiver;
     MqttSlotId m_connection;
     SharedBytes m_bytes;
+    bool m_isV5{false};
 };
 
 } // namespace iotledger

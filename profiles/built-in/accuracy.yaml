@@ -40,14 +40,14 @@ chaincode: # a real program or a plug-in
       A call's CPU time depends on its state accesses and bytes, not on what your code computes. Real Node.js chaincode
       takes several times as long.
     source: doc/real-chaincode.rst
-broker: # without mqtt.profile
+broker: # in the results of earlier releases, without mqtt.profile
   title: the default broker cost model
   measured:
     setup: EMQX's published benchmark of mosquitto 2.0.15
     estimated: true
     note: >-
-      The benchmark ran on an AWS c5.4xlarge. The costs do not depend on the QoS. The cost per byte is that of the
-      profile mosquitto. To use measured costs throughout, set mqtt.profile.
+      The benchmark ran on an AWS c5.4xlarge. The costs do not depend on the QoS. Run the scenario again to get
+      measured costs.
     source: doc/broker-profile.rst
     range:
       hostProfile: [epyc-go-1.19, x86-server]

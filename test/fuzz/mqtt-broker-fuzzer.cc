@@ -135,8 +135,10 @@ class World
         // Each byte sent is retained at most once, waits in the queue of each session, or comes
         // back to it when a client takes fewer messages at a time.
         const uint64_t queues = m_broker->GetSessions() * MAX_QUEUED_BYTES;
+        const uint64_t publishes = input / 5; // at most: the shortest one has 5 B
+        const uint64_t held = m_broker->GetProfile().GetRetainedMemory(publishes, input);
         const uint64_t connections = 2 * m_peers.size() * CONNECTION_MEMORY;
-        const uint64_t messages = (1 + m_broker->GetSessions()) * input;
+        const uint64_t messages = (1 + m_broker->GetSessions()) * held;
         NS_ABORT_MSG_IF(m_broker->GetMemory() > connections + messages + queues, "too much memory");
     }
 

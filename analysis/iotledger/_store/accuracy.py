@@ -62,7 +62,7 @@ PROPERTIES = {
     # Certificates and signatures alone take about 4 KB.
     "envelopeBytes": Property("transactions of {}", "B", 4096),
     "clients": Property("{} MQTT clients", "", 1),
-    # The shipped broker profile has 0.6 us for 1 KB.
+    # The shipped broker profile has 0.4 us for 1 KB.
     "payloadBytes": Property("payloads of {}", "B", 1024),
     "qos": Property("QoS {}", weight=1.2),
     "threads": Property("{} broker threads", "", 1),
@@ -142,6 +142,7 @@ def read(node: yaml.Node, file: str) -> Measured:
         "source": _Value.text,
         "error": _error,
         "range": _range,
+        "otherServers": _Value.span,
     }
     return _Value(node, file, KEY).map(readers, "setup")
 

@@ -36,6 +36,7 @@ PREFIXES = {
 BUILT_IN = PROFILES / "built-in" / "accuracy.yaml"  # of the costs that no profile has
 # The path of a copy in a stored scenario, with the start of its digest.
 COPY = re.compile(r"(?:\.\./)?inputs/([0-9a-f]{12})/[^/]+")
+ALIASES = {("mqtt.profile", "none"): "mosquitto"}  # deprecated values of keys
 
 Facts = Mapping[str, Any]  # see `_parse`
 
@@ -77,10 +78,11 @@ def named_in(scenario_yaml: str, folder: Path = Path()) -> Iterator[NamedProfile
     @param folder from which the scenario names its files
     """
     named = {
-        (mention.key, mention.value): None
+        (mention.key, ALIASES.get((mention.key, mention.value), mention.value)): None
         for mention in mentions.find(scenario_yaml)
-        if mention.kind is mentions.Kind.PROFILE and mention.value != "none"
+        if mention.kind is mentions.Kind.PROFILE
     }
+    named = {(key, value): None for key, value in named if value != "none"}
     if not named:
         return
     from .. import _core

@@ -131,6 +131,10 @@ def of_cost(
     if is_covered and not outside and (ends := _real_range(focus, error, share)):
         return _of_range(title, error, focus, ends, share)
 
+    speeds = (measured or {}).get("otherServers")
+    if speeds:
+        return _of_other_servers(title, speeds, outside, shares, share)
+
     known = _tell_basis(cost, measured, error)
     if not outside and not estimated:
         briefly = _tell_error(error, is_brief=True) if error else "is not validated"
@@ -145,6 +149,35 @@ def of_cost(
         where = "In the measured range, it" if outside else "It"
         versions.append(f"{leads[-1]} {where} {_tell_error(error)}.")
     return Remark(EXTRAPOLATED if outside else PLAIN, share, [*versions, leads[-1]])
+
+
+def _of_other_servers(
+    title: str, speeds: Sequence[float], outside: Sequence[str], shares: Shares, share: float
+) -> Remark:
+    """Return the remark about a broker's costs, which depend most on its server.
+
+    @param speeds the lowest and highest capacity elsewhere, relative to the profile's
+    """
+    focus = shares.focus
+    fast = f"{speeds[0]:.2g} to {speeds[1]:.2g} times as fast"
+    brief = f"Brokers elsewhere are {fast}; see calibrate."
+    if outside:
+        lead = f"{title} is extrapolated to {_some(outside, 1)}."
+        return Remark(EXTRAPOLATED, share, [f"{lead} {brief}", lead])
+    advice = "measure yours with calibrate --broker mosquitto."
+    versions = [f"On other servers, the broker is {fast}; {advice}", brief]
+    if capacity := shares.broker_capacity:
+        ends = _write_range(focus, [capacity * speed for speed in speeds])
+        limit = f"On other servers, the broker's limit{focus.place} is {ends}"
+        versions = [f"{limit}; {advice}", f"{limit}; see calibrate."]
+    return Remark(PLAIN, share, versions)
+
+
+def _write_range(focus: Focus, ends: Sequence[float]) -> str:
+    low, high = map(focus.write, ends)
+    if low.partition(" ")[2] == high.partition(" ")[2]:
+        low = low.partition(" ")[0]
+    return f"{low} to {high}"
 
 
 def _real_range(focus: Focus, error: Mapping[str, Any], share: float) -> list[float]:
@@ -171,9 +204,6 @@ def _real_range(focus: Focus, error: Mapping[str, Any], share: float) -> list[fl
 def _of_range(
     title: str, error: Mapping[str, Any], focus: Focus, ends: Sequence[float], share: float
 ) -> Remark:
-    low, high = map(focus.write, ends)
-    if low.partition(" ")[2] == high.partition(" ")[2]:
-        low = low.partition(" ")[0]
     may_change, verdict = False, ""
     if focus.judge:
         may_change = len(set(map(focus.judge, [*ends, focus.number]))) > 1
@@ -182,7 +212,7 @@ def _of_range(
         verdict = ", so the verdict could change"
         if focus.judge and focus.judge(ends[0]) == focus.judge(ends[1]):
             verdict = "; the verdict is the opposite across that range"
-    real = f"The real {focus.label}{focus.place} may be {low} to {high}{verdict}."
+    real = f"The real {focus.label}{focus.place} may be {_write_range(focus, ends)}{verdict}."
     return Remark(
         MAY_CHANGE if may_change else PLAIN,
         share,

@@ -97,6 +97,14 @@ class Shares:
         return self._busy(use) >= load.FULL
 
     @property
+    def broker_capacity(self) -> float:
+        """The figure at a utilization of 1, if it is the throughput of a saturated broker; or 0."""
+        busy = self._busy(Use(BROKER, "", "", None))
+        if self.focus.kind != THROUGHPUT or busy < load.FULL:
+            return 0.0
+        return self.focus.number / busy
+
+    @property
     def assumed_delay(self) -> tuple[str, float] | None:
         """The key and the value [s] of the longest built-in link delay, if the figure is a time."""
         if not self._latency > 0:

@@ -59,7 +59,7 @@ LOOPBACK = (
     "name: loopback\n"
     "network: { fidelity: message, link: { rate: 10Gbps, delay: 100us }, "
     "links: [{ nodes: subscriber1, delay: 100us }] }\n"
-    "mqtt: { profile: mosquitto, listenBacklog: 100, keepAlive: 10min }\n"
+    "mqtt: { listenBacklog: 100, keepAlive: 10min }\n"
     "traffic: { duration: 20s, startSpread: 5s, patience: 10s, publishers: { interval: 1000h } }\n"
 )
 RESTART = {"type": "restart", "node": "broker", "at": "10s"}
@@ -138,28 +138,24 @@ def compare() -> list[Comparison]:
     """The broker's CPU time for each kind of connection, and the course of its storms."""
     measured = read_recorded()["median"]
     rows = []
-    cases = [("tcp", "none")]
-    cases += [(name, "mosquitto") for name in measured.index.unique(0)]
-    for connection, profile in cases:
-        scenario = on_loopback(connection).set("mqtt.profile", profile)
+    for connection in measured.index.unique(0):
+        scenario = on_loopback(connection)
         found = {"cpu": simulate_cpu(scenario)}
         if (connection, "left") in measured:
             found["left"] = simulate_cpu(scenario, leaves=True)
         if (connection, "last") in measured:
             wait = simulate_storm(scenario)
             found.update(half=wait.median(), last=wait.max())
-        # Without a profile, most of the cost is mqtt.acceptCost, which is from the recording.
-        is_plain = profile == "none"
         rows += [
             Comparison(
                 "mosquitto",
                 quantity,
-                f"{connection} without profile" if is_plain else connection,
+                connection,
                 "s",
                 measured[connection, quantity],
                 value,
                 LIMIT_PERCENT,
-                "fitted" if is_plain and quantity == "cpu" else "predicted",
+                "predicted",
             )
             for quantity, value in found.items()
         ]

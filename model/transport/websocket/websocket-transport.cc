@@ -70,5 +70,11 @@ WebSocketTransport::SetThreads(const std::vector<Ptr<Strand>>& threads)
     m_below->SetThreads(threads);
 }
 
+bool
+WebSocketTransport::IsSecure() const
+{
+    return m_below->IsSecure();
+}
+
 } // namespace iotledger
 } // namespace ns3

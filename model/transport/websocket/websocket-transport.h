@@ -49,6 +49,7 @@ class WebSocketTransport : public Transport
     void StopListening(Ptr<Node> node, uint16_t port) override;
     void ForgetSessions() override;
     void SetThreads(const std::vector<Ptr<Strand>>& threads) override;
+    bool IsSecure() const override;
 
   private:
     Ptr<Transport> m_below;

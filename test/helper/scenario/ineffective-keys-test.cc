@@ -40,8 +40,6 @@ TEST(IneffectiveKeys, AreWarnedOfWhereTheyStand)
          "f.yaml:2: network.topology.fanOut: no effect without network.topology.type: tree"},
         {DEVICES + "network: { topology: { delays: [[0ms]] } }\n",
          "f.yaml:2: network.topology.delays: no effect without network.topology.type: sites"},
-        {DEVICES + "mqtt: { profile: mosquitto, connectCost: 1s }\n",
-         "f.yaml:2: mqtt.connectCost: no effect without mqtt.profile: none"},
         {DEVICES + "mqtt: { maxQueuedBytes: 5KB }\n",
          "f.yaml:2: mqtt.maxQueuedBytes: no effect with mqtt.qos: 0"},
         {DEVICES +

@@ -22,57 +22,34 @@ class MqttBrokerCosts : public MqttWorld
     }
 };
 
-/// A server's socket call, as in the crypto profile x86-server. What EMQX measured has it in it.
-Time
-CallSocket(uint64_t /* bytes */)
+// [ns] What the default profile adds for the few bytes and recipients of these tests, at most.
+constexpr double FEW_BYTES = 60;
+
+TEST_F(MqttBrokerCosts, DefaultsAreThoseOfTheShippedProfile)
 {
-    return MicroSeconds(8);
+    constexpr auto LOAD = MqttBrokerProfile::Load::BUSY;
+    const auto shipped = MqttBrokerProfile::Read("mosquitto");
+    auto client = MakePeer("client");
+    RunUntil(MilliSeconds(10));
+
+    EXPECT_EQ(broker->GetProfile().GetPublishCost(LOAD, 2), shipped.GetPublishCost(LOAD, 2));
+    EXPECT_EQ(broker->GetProfile().GetDeliveryCost(LOAD, 2), shipped.GetDeliveryCost(LOAD, 2));
+    EXPECT_EQ(broker->GetProfile().GetConnectCost(), shipped.GetConnectCost());
+    EXPECT_EQ(broker->GetMemory(), shipped.GetConnectionMemory());
 }
 
-// EMQX, Open MQTT Benchmarking Comparison 2023, Mosquitto 2.0.15: 37,000 messages/s point to point
-// at QoS 1, every one acknowledged on both sides.
-TEST_F(MqttBrokerCosts, SaturatesPointToPointAt37000MessagesPerSecond)
+TEST_F(MqttBrokerCosts, APacketTakesAtLeastItsSocketCalls)
 {
-    constexpr int MESSAGES = 2000;
-    broker->SetCosts(CallSocket, CallSocket);
-    auto receiver = MakePeer("receiver", "t", 1);
+    auto receiver = MakePeer("receiver", "t");
     auto sender = MakePeer("sender");
     RunUntil(MilliSeconds(10));
-    for (int i = 0; i < MESSAGES; ++i)
-    {
-        sender->Publish("t", SharedBytes::Zeros(16), 1);
-        receiver->Send("40 02 " +
-                       ToHex(SharedBytes(std::vector<uint8_t>{static_cast<uint8_t>((i + 1) >> 8),
-                                                              static_cast<uint8_t>(i + 1)})));
-    }
-    RunUntil(Seconds(1));
+    broker->SetCosts([](uint64_t) { return MilliSeconds(1); },
+                     [](uint64_t) { return MilliSeconds(2); });
+    sender->Publish("t", SharedBytes(), 1);
+    RunUntil(MilliSeconds(20));
 
-    ASSERT_EQ(deliveries.size(), MESSAGES);
-    const Time took = deliveries.back().at - MilliSeconds(11);
-    EXPECT_NEAR(MESSAGES / took.GetSeconds(), 37'000, 1);
-}
-
-// The same source: 81,000 messages/s in a fan-out, as many as there are deliveries.
-TEST_F(MqttBrokerCosts, SaturatesFanOutAt81000MessagesPerSecond)
-{
-    constexpr int SUBSCRIBERS = 1000;
-    broker->SetCosts(CallSocket, CallSocket);
-    std::vector<std::unique_ptr<RawPeer>> receivers;
-    for (int i = 0; i < SUBSCRIBERS; ++i)
-    {
-        receivers.push_back(MakePeer("r" + std::to_string(i), "t", 1));
-    }
-    auto sender = MakePeer("sender");
-    RunUntil(Seconds(1));
-    for (int i = 0; i < 10; ++i)
-    {
-        sender->Publish("t", SharedBytes::Zeros(16), 1);
-    }
-    RunUntil(Seconds(2));
-
-    ASSERT_EQ(deliveries.size(), 10u * SUBSCRIBERS);
-    const Time took = deliveries.back().at - deliveries.front().at;
-    EXPECT_NEAR(deliveries.size() / took.GetSeconds(), 81'000, 0.002 * 81'000);
+    ASSERT_EQ(deliveries.size(), 1u);
+    EXPECT_EQ(deliveries[0].at, MilliSeconds(11 + 1 + 2 + 2)); // PUBLISH, PUBACK and PUBLISH
 }
 
 // mosquitto 2.0.11, src/mux_epoll.c: a turn is one packet, so who sends much holds nobody else up.
@@ -99,7 +76,7 @@ TEST_F(MqttBrokerCosts, ReadsOnePacketOfEachConnectionInTurn)
     EXPECT_EQ(order, "mfmfmmm");
 }
 
-// Packet cost and read cost first, then one delivery after another, in order of subscription.
+// Packet cost first, then one delivery after another, in order of subscription.
 TEST_F(MqttBrokerCosts, PaysForReadingThenForEachDelivery)
 {
     broker->SetAttribute("PacketCost", TimeValue(MicroSeconds(100)));
@@ -109,21 +86,17 @@ TEST_F(MqttBrokerCosts, PaysForReadingThenForEachDelivery)
     auto second = MakePeer("b", "t");
     auto sender = MakePeer("sender");
     RunUntil(MilliSeconds(10));
-    broker->SetCosts([](uint64_t bytes) { return NanoSeconds(bytes); },
-                     [](uint64_t bytes) { return MicroSeconds(bytes); });
-    sender->Publish("t", SharedBytes::Zeros(3), 1); // 2 + 3 + 2 + 3 = 10 B; 8 B at QoS 0
+    sender->Publish("t", SharedBytes::Zeros(3), 0);
     RunUntil(MilliSeconds(20));
 
-    const Time arrived = MilliSeconds(11);
-    const Time read = arrived + MicroSeconds(100) + NanoSeconds(10);
-    ASSERT_EQ(arrivals, std::vector<Time>{arrived});
+    ASSERT_EQ(arrivals, std::vector<Time>{MilliSeconds(11)});
     ASSERT_EQ(deliveries.size(), 3u);
     EXPECT_EQ(deliveries[0].to, "c");
-    EXPECT_EQ(deliveries[0].at, read + MicroSeconds(10 + 8));
+    EXPECT_NEAR(deliveries[0].at.GetNanoSeconds(), 11'110'000, FEW_BYTES);
     EXPECT_EQ(deliveries[1].to, "a");
-    EXPECT_EQ(deliveries[1].at, read + MicroSeconds(10 + 8) + MicroSeconds(10 + 10));
+    EXPECT_NEAR(deliveries[1].at.GetNanoSeconds(), 11'120'000, FEW_BYTES);
     EXPECT_EQ(deliveries[2].to, "b");
-    EXPECT_EQ(deliveries[2].at, deliveries[1].at + MicroSeconds(10 + 8));
+    EXPECT_NEAR(deliveries[2].at.GetNanoSeconds(), 11'130'000, FEW_BYTES);
 }
 
 TEST_F(MqttBrokerCosts, DeliversAPublishBeforeItReadsTheNextPacket)
@@ -138,8 +111,8 @@ TEST_F(MqttBrokerCosts, DeliversAPublishBeforeItReadsTheNextPacket)
     RunUntil(MilliSeconds(20));
 
     ASSERT_EQ(deliveries.size(), 2u);
-    EXPECT_EQ(deliveries[0].at, MilliSeconds(11) + MicroSeconds(110));
-    EXPECT_EQ(deliveries[1].at, MilliSeconds(11) + MicroSeconds(220));
+    EXPECT_NEAR(deliveries[0].at.GetNanoSeconds(), 11'110'000, FEW_BYTES);
+    EXPECT_NEAR(deliveries[1].at.GetNanoSeconds(), 11'220'000, FEW_BYTES);
 }
 
 TEST_F(MqttBrokerCosts, LeavesOutReceiversThatLeftWhileTheyWaited)
@@ -157,7 +130,7 @@ TEST_F(MqttBrokerCosts, LeavesOutReceiversThatLeftWhileTheyWaited)
     ASSERT_EQ(deliveries.size(), 2u);
     EXPECT_EQ(deliveries[0].to, "first");
     EXPECT_EQ(deliveries[1].to, "third");
-    EXPECT_EQ(deliveries[1].at - deliveries[0].at, MilliSeconds(5));
+    EXPECT_NEAR((deliveries[1].at - deliveries[0].at).GetNanoSeconds(), 5'000'000, FEW_BYTES);
 }
 
 // A busy broker of measured costs forwards 1 / (publish + delivery + their bytes) messages a
@@ -200,7 +173,8 @@ TEST_P(MqttBrokerThreads, ShareTheCoresOfTheirHost)
     auto host = CreateObject<Host>();
     host->SetAttribute("Cores", UintegerValue(cores));
     broker->SetAttribute("Threads", UintegerValue(2));
-    broker->SetAttribute("PacketCost", TimeValue(MilliSeconds(1)));
+    const Time puback = NanoSeconds(16'612); // profiles/brokers/mosquitto.yaml
+    broker->SetAttribute("PacketCost", TimeValue(MilliSeconds(1) - puback));
     broker->SetStrand(CreateObject<Strand>(host));
     auto first = MakePeer("first");
     auto second = MakePeer("second");

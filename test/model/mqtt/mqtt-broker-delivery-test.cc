@@ -232,7 +232,8 @@ TEST_F(MqttBrokerDelivery, DropsNothingFreshForWhatHasExpired)
         old.properties.Add(MqttPropertyId::MESSAGE_EXPIRY_INTERVAL, 10u);
         broker->PublishLocally(old);
     }
-    EXPECT_EQ(broker->GetMemory(), memory + 8 + 5); // two wait, the last one is retained
+    // Two wait, and the last one is retained (profiles/brokers/mosquitto.yaml).
+    EXPECT_EQ(broker->GetMemory(), memory + (2 * 329 + 8) + (354 + 5));
     RunUntil(Seconds(11));
     EXPECT_EQ(broker->GetMemory(), memory);
     broker->PublishLocally("t", SharedBytes("fresh"), 1);

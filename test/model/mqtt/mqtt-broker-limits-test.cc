@@ -74,7 +74,7 @@ TEST_F(MqttBrokerLimits, QueueNoMoreThanSoManyBytesForAClient)
     EXPECT_EQ(published[1].payload.GetSize(), 40u);
 }
 
-// Connections by ConnectionMemory, messages by their payloads.
+// Connections by ConnectionMemory, messages as in profiles/brokers/mosquitto.yaml.
 TEST_F(MqttBrokerLimits, MemoryIsThatOfConnectionsAndMessages)
 {
     broker->SetAttribute("ConnectionMemory", UintegerValue(7000));
@@ -85,9 +85,9 @@ TEST_F(MqttBrokerLimits, MemoryIsThatOfConnectionsAndMessages)
     RunUntil(MilliSeconds(30));
     EXPECT_EQ(broker->GetMemory(), 7000u);
     broker->PublishLocally("t", SharedBytes::Zeros(50), 1);
-    EXPECT_EQ(broker->GetMemory(), 7050u);
+    EXPECT_EQ(broker->GetMemory(), 7000u + 329 + 51);
     broker->PublishLocally({"kept", SharedBytes::Zeros(9), 1, true});
-    EXPECT_EQ(broker->GetMemory(), 7059u);
+    EXPECT_EQ(broker->GetMemory(), 7000u + 329 + 51 + 354 + 9);
 }
 
 // The same by what a measured broker took for each message and its bytes.

@@ -119,7 +119,6 @@ TEST(MqttBrokerProfile, ShippedProfileIsNearPublishedFigures)
         EXPECT_LT(delivery, MicroSeconds(120));
         EXPECT_GT(profile.GetWriteCost(load, 1'000'000), Time(0));
     }
-    EXPECT_GT(profile.GetPublishCost(Load::ISOLATED, 1), profile.GetPublishCost(Load::BUSY, 1));
 }
 
 TEST(MqttBrokerProfile, UnknownNameIsRefusedWithTheShippedOnes)

@@ -186,10 +186,10 @@ TEST_F(MqttCrashTest, RestoredMessagesCountInTheBrokersMemoryUntilTheyAreDeliver
     RunUntil(Seconds(2));
     Publish("a/1", "seven B");
     RunUntil(Seconds(5));
-    EXPECT_EQ(broker->GetMemory(), 7U);
+    EXPECT_EQ(broker->GetMemory(), 329U + 7); // profiles/brokers/mosquitto.yaml
 
     Bounce();
-    EXPECT_EQ(broker->GetMemory(), 7U);
+    EXPECT_EQ(broker->GetMemory(), 329U + 7);
     away->Restart();
     RunUntil(Seconds(9));
 
