@@ -60,6 +60,10 @@ set_target_properties(
              "$ORIGIN/../../..;$ORIGIN/../../../${CMAKE_LIBRARY_ARCHITECTURE};$ORIGIN/lib"
 )
 install(TARGETS iot-ledger-python LIBRARY DESTINATION "${iot_ledger_package}")
+if(CMAKE_SYSTEM_NAME STREQUAL Linux)
+  set_target_properties(mqtt-load PROPERTIES INSTALL_RPATH "$ORIGIN/../../..") # a conda environment's OpenSSL
+  install(TARGETS mqtt-load RUNTIME DESTINATION "${iot_ledger_package}")
+endif()
 install(DIRECTORY analysis/iotledger/ DESTINATION "${iot_ledger_package}" PATTERN __pycache__ EXCLUDE)
 iot_ledger_find_way(iot_ledger_way_to_data "${iot_ledger_package}" "${iot_ledger_data_folder}")
 set(iot_ledger_commit "@iot_ledger_commit@") # filled in when installing: a commit does not configure again

@@ -24,6 +24,7 @@ unify_sources() { # unify_sources FOLDER
     for source in $(list_linted '*.cc'); do
         case $source in
         bench/simgrid-round.cc) [[ -d /usr/include/simgrid ]] || continue ;;& # only `bench peers` installs SimGrid
+        utils/mqtt-load/*) group=mqtt-load ;;
         bench/* | examples/* | test/fuzz/* | utils/*) group=$(basename -- "$source" .cc) ;;
         compatibility/*) group=helper ;;
         *) group=${source%%/*} ;;

@@ -39,8 +39,8 @@ from collections import defaultdict
 from pathlib import Path
 from typing import Iterator, Sequence
 
-from iotledger._calibrate.broker_calibration import CpuMeter, describe_machine
-from iotledger._calibrate.broker_load import TIMEOUT, BrokerLoadError, Gate, packet, text
+from iotledger._calibrate.broker_calibration import describe_machine
+from iotledger._calibrate.broker_load import TIMEOUT, BrokerLoadError, CpuMeter, Gate, packet, text
 from iotledger._calibrate.mosquitto import ADDRESS, Mosquitto
 from iotledger.reproduce.storm import CLIENTS, CROWD
 

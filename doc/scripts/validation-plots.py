@@ -1,14 +1,13 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""Draws the plots of the pages tcp, fidelity, broker-profile, fabric-3-validation and paper-fabric.
+"""Draws the plots of the pages tcp, fidelity, fabric-3-validation and paper-fabric.
 
-Run after a change of doc/data or of profiles/brokers/mosquitto.yaml:
+Run after a change of doc/data:
 
     /usr/bin/python3 doc/scripts/validation-plots.py
 """
 
-import re
 from pathlib import Path
 
 import pandas as pd
@@ -16,9 +15,6 @@ from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
 DOC = Path(__file__).parents[1]
-BROKER_PROFILE = DOC.parent / "profiles" / "brokers" / "mosquitto.yaml"
-# A comment of the profile: QoS, receivers, bytes: measured, fitted.
-BROKER_COST = re.compile(r"(?m)^# +(\d) +\d+ +\d+: ([\d.]+)us, ([\d.]+)us$")
 MARKERS = "ox+"
 BAND_COLOR = "0.85"
 MARGIN = 1.5  # factor by which the band extends beyond the measured values
@@ -70,20 +66,6 @@ def fidelity(figure: Figure) -> None:
     panel.legend(loc="upper left")
 
 
-def broker_profile(figure: Figure) -> None:
-    """Plots the busy costs of the shipped profile against the measurements in its comments."""
-    text = BROKER_PROFILE.read_text(encoding="utf-8")
-    busy = text.partition("# isolated: QoS")[0]
-    costs = [
-        (f"QoS {qos}", float(measured), float(fitted))
-        for qos, measured, fitted in BROKER_COST.findall(busy)
-    ]
-    rows = pd.DataFrame(costs, columns=["qos", "published", "simulated"])
-    panel = figure.subplots()
-    scatter(panel, rows, "qos", "CPU time per message [µs]", 25)
-    panel.legend()
-
-
 def fabric_3_validation(figure: Figure) -> None:
     """Plots the throughput and the mean latency of the runs not used for fitting."""
     rows = pd.read_csv(DOC / "data" / "fabric-3-validation.csv")
@@ -110,7 +92,6 @@ def paper_fabric(figure: Figure) -> None:
 PLOTS = {
     "tcp": tcp,
     "fidelity": fidelity,
-    "broker-profile": broker_profile,
     "paper-fabric": paper_fabric,
     "fabric-3-validation": fabric_3_validation,
 }

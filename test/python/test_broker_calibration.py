@@ -1,57 +1,166 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""What a broker's work costs: the fit, the profile, and a short measurement of a real one."""
+"""The load generator, the fit and the profile, and the comparison with a real mosquitto."""
 
-import dataclasses
 import os
-import random
-import re
 import subprocess
 import sys
 import time
+from dataclasses import replace
 from pathlib import Path
 
+import pandas as pd
 import pytest
 import yaml
+
 from iotledger import cli
-from iotledger._calibrate import broker_calibration, broker_load, broker_profile
-from iotledger._calibrate.broker_fit import FanOutPoint, fit_fan_out, fit_line
+from iotledger._base.places import PROFILES
+from iotledger._calibrate import (
+    broker_calibration,
+    broker_fit,
+    broker_load,
+    broker_profile,
+    load_generator,
+)
+from iotledger._calibrate.broker_fit import fit_line
+from iotledger._calibrate.broker_workloads import KB, Load, Pattern, Workload
 from iotledger._calibrate.mosquitto import Mosquitto, MosquittoError
+from iotledger.reproduce import broker, broker_runs, broker_simulation
 
 pytestmark = pytest.mark.long
 
-PUBLISH, DELIVERY = (14e-6, 17e-6, 23e-6), (4e-6, 5e-6, 10e-6)
-READ_BYTE, WRITE_BYTE = 0.14e-9, 0.08e-9
-QUICK = broker_calibration.Scale(payloads=(16, 4096), receivers=(0, 2), samples=2, deliveries=20,
-                                 connections=10, memory_counts=(50, 100, 200))
+COSTS = {
+    "read": 9e-6,
+    "write": 22e-6,
+    "readByte": 1e-9,
+    "writeByte": 0.5e-9,
+    "largeByte": 2e-9,
+    "recipient": 12e-9,
+    "tlsRecord": 7e-6,
+    "tlsByte": 1.75e-9,
+}
 
 
-def points(noise=0.0):
-    """What a broker of known costs would show."""
-    draw = random.Random(1)
-    return [FanOutPoint(qos, receivers, size, (
-        PUBLISH[qos] + READ_BYTE * size + receivers * (DELIVERY[qos] + WRITE_BYTE * size))
-        * (1 + noise * draw.uniform(-1, 1)))
-        for qos in range(3) for receivers in (0, 1, 8, 32) for size in (30, 1000, 4000, 16000)]
+def read_recorded():
+    return broker_runs.from_csv(broker_runs.RECORDED.read_text(encoding="utf-8"))
 
 
-def test_fit_recovers_known_costs():
-    costs = fit_fan_out(points())
-    assert costs.publish == pytest.approx(PUBLISH)
-    assert costs.delivery == pytest.approx(DELIVERY)
-    assert costs.read_byte == pytest.approx(READ_BYTE)
-    assert costs.write_byte == pytest.approx(WRITE_BYTE)
-    assert costs.largest_residual < 1e-9
+def made_up_cpu(workload, sample):
+    counts = broker_fit.count_work(workload, sample)
+    return sum(COSTS[term] * count for term, count in counts.items()) * sample.completions
 
 
-def test_fit_recovers_costs_from_disturbed_points():
-    costs = fit_fan_out(points(noise=0.05))
-    assert costs.publish == pytest.approx(PUBLISH, rel=0.05)
-    assert costs.delivery == pytest.approx(DELIVERY, rel=0.05)
-    assert costs.write_byte == pytest.approx(WRITE_BYTE, rel=0.3)
-    assert 0.01 < costs.mean_residual < 0.05
-    assert costs.largest_residual < 0.12
+def made_up_profile(name):
+    """Return the profile of a broker that has exactly COSTS."""
+    recorded = read_recorded()
+    runs = {
+        workload: [replace(sample, cpu=made_up_cpu(workload, sample))]
+        for workload, (sample, *_) in broker.split(recorded.runs)[0].items()
+    }
+    about = {"machine": "made up", "kernel": "Linux", "broker": "none", "date": "2026-01-02"}
+    return broker_profile.write_profile(name, replace(recorded, about=about), broker_fit.fit(runs))
+
+
+def test_the_workloads_of_the_calibration_determine_every_cost():
+    profile = yaml.safe_load(made_up_profile('a: "b"'))
+
+    assert [profile["cpu"][term] for term in COSTS] == (
+        "9.000us 22.000us 1.000ns 0.500ns 2.000ns 12.000ns 7.000us 1.750ns".split()
+    )
+    assert profile["measured"]["error"]["largest"] == 0
+    assert profile["name"] == 'a: "b"'
+
+
+@pytest.mark.parametrize(
+    "workload",
+    [
+        Workload(Pattern.VERIFICATION, 100, 100 * KB),
+        Workload(Pattern.PAIRS, 5, 64, qos=2, tls=True),
+        Workload(Pattern.FAN_IN, 5, 200 * KB, tls=True),
+        Workload(Pattern.FAN_OUT, 500, 64, qos=1),
+    ],
+    ids=str,
+)
+def test_the_simulator_charges_the_packets_that_a_real_broker_handles(workload, tmp_path):
+    (tmp_path / "broker.yaml").write_text(made_up_profile("broker"), encoding="utf-8")
+    sample = load_generator.run(workload)
+
+    simulated = broker_simulation.simulate(workload, str(tmp_path / "broker.yaml"))
+
+    assert simulated == pytest.approx(sample.completions / made_up_cpu(workload, sample), rel=0.015)
+
+
+@pytest.mark.parametrize("qos, packets", [(0, 1), (1, 2), (2, 4)])
+def test_a_message_takes_the_packets_of_the_standard(qos, packets):
+    """MQTT 3.1.1, section 4.3."""
+    sample = load_generator.run(Workload(Pattern.PAIRS, 3, 16, qos))
+
+    assert sample.packets_read == sample.packets_written == packets * sample.completions > 0
+
+
+def test_each_verification_arrives_and_asks_every_device():
+    workload = Workload(Pattern.VERIFICATION, 100, load=Load.POISSON, rate=200)
+    sample = load_generator.run(workload)
+
+    assert sample.completions == len(workload.arrivals)
+    assert sample.packets_read == (1 + 100 + 1) * sample.completions
+    assert sample.packets_written == 3 * 100 * sample.completions
+    assert sample.duration > workload.arrivals[-1]
+
+
+def test_a_broker_that_refuses_the_clients_is_an_error(monkeypatch):
+    monkeypatch.setattr(load_generator, "CONFIG", ["allow_anonymous false"])
+    with pytest.raises(load_generator.LoadError, match="^pairs 1, .*: the broker refused a conn"):
+        load_generator.run(Workload(Pattern.PAIRS, 1))
+
+
+def test_a_broker_that_was_not_saturated_is_warned_of():
+    recorded = read_recorded()
+    workload = broker_calibration.WORKLOADS[0]
+    sample = replace(recorded.runs[workload][0], cpu=1, duration=2)
+
+    assert not recorded.warnings
+    assert "only 50 % busy" in replace(recorded, runs={workload: [sample]}).warnings[0]
+
+
+def test_the_simulated_broker_agrees_with_the_recorded_one(tmp_path, capfd):
+    assert cli.main(["reproduce", "broker", "--out", str(tmp_path)]) == 0
+
+    out = tmp_path / "broker"
+    errors = pd.read_csv(out / "comparison.csv", index_col="workload")["error_percent"]
+    assert set(errors.index).isdisjoint(map(str, broker_calibration.WORKLOADS))
+    assert errors.abs().median() <= 10
+    assert (errors.abs() <= 25).mean() >= 0.85
+    assert abs(errors["verification 2000, 1 KB, QoS 0, saturated"]) <= 15
+    assert (out / "runs.csv").read_bytes() == broker_runs.RECORDED.read_bytes()
+    assert (out / "broker.png").stat().st_size > 10_000
+    assert "arning" not in capfd.readouterr().err
+
+    fitted = yaml.safe_load((out / "mosquitto.yaml").read_bytes())
+    shipped = yaml.safe_load((PROFILES / "brokers" / "mosquitto.yaml").read_bytes())
+    assert (shipped["cpu"], shipped["memory"]) == (fitted["cpu"], fitted["memory"])
+    assert shipped["measured"]["error"]["median"] == round(errors.abs().median() / 100, 3)
+    speeds = [
+        throughput / broker_simulation.simulate(workload, "mosquitto")
+        for _, workload, throughput in broker.OTHER_SERVERS
+    ]
+    assert shipped["measured"]["otherServers"] == pytest.approx([min(speeds), max(speeds)], 0.02)
+
+
+def test_a_real_broker_is_measured(tmp_path, monkeypatch, capfd):
+    """The bounds hold on any machine, whatever else it does."""
+    monkeypatch.setattr(broker_calibration, "REPEATS", 1)
+    path = tmp_path / "quick.yaml"
+
+    assert cli.main(["calibrate", "--broker", "mosquitto", "-o", str(path)]) == 0
+
+    assert capfd.readouterr().out.endswith(f"--set mqtt.profile={path}\n")
+    profile = yaml.safe_load(path.read_text(encoding="utf-8"))
+    assert profile["name"] == "quick" and profile["broker"].startswith("mosquitto 2")
+    assert 1e2 < broker_simulation.simulate(Workload(Pattern.PAIRS, 3), str(path)) < 1e7
+    assert 100 < profile["memory"]["connection"] < 100_000
+    assert 0.9 < profile["memory"]["retained"]["byte"] < 1.5
 
 
 # Of y = -1 + x for x in 1 to 3 the nearest line through 0 or above has slope 8/14.
@@ -65,74 +174,15 @@ def test_no_cost_is_negative():
 # test/support/mqtt-bytes.h, and the remaining lengths of table 2.4 in MQTT 3.1.1.
 def test_packets_are_those_of_the_standard():
     assert broker_load.publish_packet("mtp/device2/key", b"hello", 1).hex() == (
-        "3218000f6d74702f646576696365322f6b6579000168656c6c6f")
+        "3218000f6d74702f646576696365322f6b6579000168656c6c6f"
+    )
     assert broker_load.remaining_length(127).hex() == "7f"
     assert broker_load.remaining_length(16384).hex() == "808001"
 
 
-def made_up_costs():
-    """Costs with the fit of known points."""
-    fit = fit_fan_out(points())
-    return broker_calibration.BrokerCosts(
-        {"isolated": points(), "busy": points()}, {"isolated": fit, "busy": fit}, 25e-6, 0.8e-6,
-        4e-6, 750.4, (352.0, 1.01), (332.0, 1.02), 1.0,
-        {"machine": "made up", "kernel": "Linux", "broker": "none", "date": "2026-01-02"})
-
-
-def test_the_stated_error_is_that_of_the_costs_after_scaling():
-    costs = made_up_costs()
-    slower = [dataclasses.replace(point, seconds=1.5 * point.seconds) for point in points()]
-    costs.fan_out["busy"] = fit_fan_out(slower)
-
-    error = yaml.safe_load(broker_profile.write_profile("small", costs))["measured"]["error"]
-    assert (error["mean"], error["largest"]) == (0.5, 0.5)
-
-
-def test_the_profile_says_what_was_measured():
-    text = broker_profile.write_profile("small", made_up_costs())
-    assert all(len(line) <= 100 for line in text.splitlines())
-    profile = yaml.safe_load(text)
-    assert profile["format"] == 1
-    assert profile["name"] == "small" and str(profile["date"]) == "2026-01-02"
-    assert list(profile["cpu"]) == ["busy", "isolated", "connect", "subscribe", "ping"]
-    assert profile["cpu"]["busy"]["publish"] == ["14us", "17us", "23us"]
-    assert profile["cpu"]["busy"]["readByte"] == "0.14ns"
-    assert profile["cpu"]["subscribe"] == "800ns"
-    assert profile["memory"] == {"connection": 750, "retained": {"message": 352, "byte": 1.01},
-                                 "queued": {"message": 332, "byte": 1.02}}
-    # 23 us + 16000 B × 0.14 ns + 32 × (10 us + 16000 B × 0.08 ns)
-    assert "#   2 32 16000: 386.2us, 386.2us" in text
-
-
-def test_a_real_broker_is_measured(tmp_path, monkeypatch, capfd):
-    """Bounds are far apart: any machine, whatever else it does."""
-    calibrate = broker_calibration.calibrate
-    monkeypatch.setattr(broker_calibration, "calibrate",
-                        lambda progress: calibrate(progress, QUICK))
-    path = tmp_path / "quick.yaml"
-    assert cli.main(["calibrate", "--broker", "mosquitto", "-o", str(path)]) == 0
-    said = capfd.readouterr()
-    assert said.out == f"profile: {path}\n"
-    assert "busy: QoS 2, 2 receivers" in said.err
-    profile = yaml.safe_load(path.read_text(encoding="utf-8"))
-    assert profile["name"] == "quick" and profile["broker"].startswith("mosquitto 2")
-    for load in ("busy", "isolated"):
-        times = [seconds(each) for each in profile["cpu"][load]["publish"]]
-        assert all(1e-7 < each < 1e-2 for each in times)
-    assert 1e-6 < seconds(profile["cpu"]["connect"]) < 1e-2
-    assert 100 < profile["memory"]["connection"] < 100_000
-    assert 0.9 < profile["memory"]["retained"]["byte"] < 1.5
-
-
-def seconds(text):
-    """Reads 1.5us."""
-    number, unit = re.fullmatch(r"([0-9.e+-]+)(us|ns)", text).groups()
-    return float(number) * {"us": 1e-6, "ns": 1e-9}[unit]
-
-
 def test_cpu_time_is_that_of_the_process_and_not_of_its_clients():
     with Mosquitto(["allow_anonymous true", "sys_interval 0"]) as broker:
-        meter = broker_calibration.CpuMeter(broker.pid)
+        meter = broker_load.CpuMeter(broker.pid)
         client = broker_load.LoadClient(broker.port, "a")
 
         def spin():
@@ -176,10 +226,13 @@ def test_another_broker_is_refused(capfd):
 
 
 def test_a_broker_ends_with_the_process_that_started_it():
-    program = ("from iotledger.mosquitto import Mosquitto\n"
-               "with Mosquitto() as broker:\n    print(broker.pid, flush=True)\n    input()")
-    starter = subprocess.Popen([sys.executable, "-c", program], stdin=subprocess.PIPE,
-                               stdout=subprocess.PIPE, text=True)
+    program = (
+        "from iotledger.mosquitto import Mosquitto\n"
+        "with Mosquitto() as broker:\n    print(broker.pid, flush=True)\n    input()"
+    )
+    starter = subprocess.Popen(
+        [sys.executable, "-c", program], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
+    )
     command = Path(f"/proc/{int(starter.stdout.readline())}/cmdline")
     assert b"mosquitto.conf" in command.read_bytes()
     starter.kill()

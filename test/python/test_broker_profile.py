@@ -1,25 +1,120 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""A measured broker in a scenario: `mqtt.profile`."""
+"""The broker's cost model, its keys and its profiles."""
+
+import pytest
+import yaml
 
 import iotledger as il
-import pytest
+from iotledger._base.places import PROFILES
+from iotledger._calibrate.broker_workloads import Pattern, Workload
+from iotledger.reproduce.broker_simulation import simulate
+from random_scenarios import cheaper
 
+SHIPPED = PROFILES / "brokers" / "mosquitto.yaml"
 TEXT = "keyVerification: { devices: 3, rounds: 1, payload: 1KB }\nmqtt: { profile: %s }\n"
+VERIFICATION = {
+    "network.fidelity": "message",
+    "crypto.execution": "modelled",
+    "keyVerification.registration": "provisioned",
+    "keyVerification.payload": "1KB",
+}
+SATURATED = {
+    **VERIFICATION,
+    "answer": "pubcheck throughput",
+    "network.link.delay": "0s",
+    "keyVerification.devices": 100,
+    "keyVerification.rate": 400,
+    "keyVerification.duration": "200ms",
+}
 
 
-def broker_seconds(profile):
-    operations = il.run(il.Scenario.parse(TEXT % profile)).operations
-    return operations.loc[operations["operation"] == "pubcheck", "broker_s"].item()
+def verify(devices, settings):
+    """Return the row of one key verification."""
+    once = {"keyVerification.devices": devices, "keyVerification.rounds": 1}
+    rows = il.run({**VERIFICATION, **once, **settings}).operations
+    return rows[rows["operation"] == "pubcheck"].iloc[0]
 
 
-def test_a_measured_broker_takes_its_own_time():
-    """That of the same program on another machine: EMQX's published mosquitto is the default."""
-    default = broker_seconds("none")
+def throughput_of(result):
+    return result.answer.figures[0].values[1]
 
-    assert broker_seconds("mosquitto") != default
-    assert broker_seconds("mosquitto") == pytest.approx(default, rel=0.5)
+
+@pytest.mark.parametrize(
+    "profile", ["none", "mosquitto", str(SHIPPED)], ids=["none", "name", "file"]
+)
+def test_the_default_is_the_shipped_profile(profile):
+    settings = {"mqtt.qos": 2, "network.transport": "tls"}
+
+    assert verify(3, {**settings, "mqtt.profile": profile}).equals(verify(3, settings))
+
+
+def test_a_nanosecond_changes_nothing_and_a_cheaper_delivery_raises_the_throughput():
+    costs = ("10us", "12345ns", "12346ns", "16611ns", "16612ns", "16613ns")
+    times = [verify(50, {"mqtt.deliveryCost": cost})["latency_s"] for cost in costs]
+
+    assert times == sorted(times) and times[0] < times[1]
+    assert times[1] == pytest.approx(times[2], abs=101e-9)  # 100 deliveries
+    assert times[3] == pytest.approx(times[5], abs=201e-9)
+
+
+@pytest.mark.long
+@pytest.mark.filterwarnings("ignore::iotledger.ScenarioWarning")
+@pytest.mark.parametrize("cost", ["mqtt.packetCost", "mqtt.deliveryCost", "tlsRecord"])
+def test_a_cheaper_cost_never_lowers_the_throughput(cost):
+    assert cheaper.find_fault(list(cheaper.list_costs()).index(cost)) == ""
+
+
+def test_each_qos_doubles_the_packets_and_tls_adds_to_each():
+    """A real mosquitto delivered 42,100, 23,400 and 9,450 messages per second; with TLS 17,000."""
+    rates = [simulate(Workload(Pattern.FAN_IN, 10, 64, qos), "mosquitto") for qos in range(3)]
+    with_tls = simulate(Workload(Pattern.FAN_IN, 10, 64, qos=1, tls=True), "mosquitto")
+
+    assert rates == pytest.approx([rates[0], rates[0] / 2, rates[0] / 4], rel=0.01)
+    assert [*rates, with_tls] == pytest.approx([42_100, 23_400, 9_450, 17_000], rel=0.2)
+
+
+def test_only_clients_of_3_1_1_are_compared_with_earlier_recipients():
+    settings = {"network.link.delay": "0s", "hosts.device.speed": 1000}
+    old, new = (verify(400, {**settings, "mqtt.protocolVersion": level}) for level in (4, 5))
+
+    assert old["latency_s"] - new["latency_s"] == pytest.approx(400 * 399 / 2 * 9.535e-9, rel=0.01)
+
+
+@pytest.mark.parametrize("qos, microseconds", [(0, 7 + 10), (1, 19 + 15), (2, 33 + 22)])
+def test_a_profile_of_an_earlier_release_keeps_its_sums(qos, microseconds, tmp_path):
+    costs = (
+        "{ publish: [7us, 19us, 33us], delivery: [10us, 15us, 22us], readByte: 0ns, "
+        "writeByte: 0ns, residual: { mean: 0, largest: 0 } }"
+    )
+    profile = yaml.safe_load(SHIPPED.read_bytes())
+    profile["cpu"] = yaml.safe_load(
+        f"{{ busy: {costs}, isolated: {costs}, connect: 1us, subscribe: 1us, ping: 1us }}"
+    )
+    (tmp_path / "old.yaml").write_text(yaml.safe_dump(profile), encoding="utf-8")
+
+    rate = simulate(Workload(Pattern.PAIRS, 2, 16, qos), str(tmp_path / "old.yaml"))
+
+    assert rate == pytest.approx(1e6 / microseconds, rel=0.001)
+
+
+@pytest.mark.parametrize("profile", ["mosquitto", "none"])
+def test_a_throughput_that_the_broker_limits_has_a_range_for_other_servers(profile):
+    text = il.run({**SATURATED, "mqtt.profile": profile}).answer.trust.text
+
+    assert "calibrate" in text
+    low, _, high = text.partition("limit is ")[2].split()[:3]
+    for end, speed in ((low, 0.64), (high, 2.2)):
+        elsewhere = il.run({**SATURATED, "hosts.broker.speed": speed})
+        assert float(end) == pytest.approx(throughput_of(elsewhere), rel=0.05)
+
+
+@pytest.mark.long
+def test_at_qos_1_the_brokers_queue_drops_the_answers_of_over_1020_devices():
+    """A real mosquitto 2.0.11 delivered all of 1,000 answers, and 1,020 to 1,028 of 1,100."""
+    assert verify(1000, {"mqtt.qos": 1})["outcome"] == "ok"
+    assert 1020 <= verify(1100, {"mqtt.qos": 1})["replies"] <= 1028
 
 
 def test_the_manifest_names_the_profile():
@@ -34,3 +129,9 @@ def test_an_unknown_broker_is_refused_in_one_line():
 
     assert "mqtt.profile: expected a broker profile that can be read, or none" in str(refusal.value)
     assert "\n" not in str(refusal.value)
+
+
+def test_a_cost_key_beside_a_profile_file_is_warned_of():
+    (warning,) = il.Scenario.parse(TEXT % f"{SHIPPED}, connectCost: 1s").diagnostics
+
+    assert "mqtt.connectCost: no effect without mqtt.profile: mosquitto" in str(warning)

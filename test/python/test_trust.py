@@ -17,11 +17,10 @@ import yaml
 
 import iotledger as il
 from iotledger import cli
-from iotledger._calibrate import broker_profile
 from iotledger._results import terminal
 from iotledger._store import accuracy, profile_facts
 from iotledger._trust import ranges
-from test_broker_calibration import made_up_costs
+from test_broker_calibration import made_up_profile
 from test_report import Page
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -249,9 +248,7 @@ def test_speeds_factors_and_built_in_models_are_named():
 
 
 def test_own_profiles_without_the_key_and_those_of_calibrate(tmp_path):
-    (tmp_path / "broker.yaml").write_text(
-        broker_profile.write_profile("broker", made_up_costs()), encoding="utf-8"
-    )
+    (tmp_path / "broker.yaml").write_text(made_up_profile("broker"), encoding="utf-8")
     result = il.run(
         {
             **TRAFFIC,

@@ -1,89 +1,85 @@
 # Copyright (c) 2026 The iot-ledger authors
 #
 # SPDX-License-Identifier: GPL-2.0-only
-"""From measured CPU times to what a broker's work costs, by least squares.
-
-A PUBLISH of `bytes` on the wire that goes to `receivers` subscribers at QoS q costs
-
-    publish[q] + read_byte × bytes + receivers × (delivery[q] + write_byte × bytes)
-
-so all measured points together determine eight costs. Each point counts by its relative error, so
-that small messages weigh as much as large ones; no cost is negative.
-"""
+"""Fits the terms of the broker's cost model (model/mqtt/mqtt-cost-model.h) to measured runs."""
 
 from __future__ import annotations
 
-import statistics
 from dataclasses import dataclass
-from typing import Sequence
+from typing import Collection, Iterable, Mapping, Sequence
 
-import numpy
+import numpy as np
+from scipy import optimize, stats
 
-QUALITIES = (0, 1, 2)
+from .broker_workloads import Pattern, Workload
+from .load_generator import Sample
 
+TRIMMED = 0.15  # of the repeats, at each end
 
-@dataclass(frozen=True)
-class FanOutPoint:
-    """One measured point."""
-
-    qos: int
-    receivers: int
-    bytes: int  # of the PUBLISH on the wire
-    seconds: float  # CPU time of the broker for one PUBLISH
+Runs = Mapping[Workload, Sequence[Sample]]
 
 
 @dataclass(frozen=True)
-class FanOutCosts:
-    """What the points say, in seconds."""
+class Fit:
+    """The costs that explain some runs best."""
 
-    publish: tuple[float, ...]  # by QoS
-    delivery: tuple[float, ...]  # by QoS
-    read_byte: float
-    write_byte: float
-    mean_residual: float  # of the absolute relative errors
-    largest_residual: float
-
-    def seconds(self, point: FanOutPoint) -> float:
-        """What the fitted costs make of a point."""
-        return (self.publish[point.qos] + self.read_byte * point.bytes
-                + point.receivers * (self.delivery[point.qos] + self.write_byte * point.bytes))
+    costs: dict[str, float]  # [s] by their keys in a profile
+    errors: dict[Workload, float]  # of the CPU time: fitted / measured - 1
 
 
-def fit_fan_out(points: Sequence[FanOutPoint]) -> FanOutCosts:
-    """The costs that fit the points best."""
-    rows = numpy.zeros((len(points), 8))
-    for row, point in zip(rows, points):
-        row[point.qos] = 1
-        row[3 + point.qos] = point.receivers
-        row[6] = point.bytes
-        row[7] = point.receivers * point.bytes
-    measured = numpy.array([point.seconds for point in points])
-    found = least_squares(rows / measured[:, None], numpy.ones(len(points)))
-    residuals = numpy.abs(rows @ found / measured - 1)
-    return FanOutCosts(tuple(found[:3]), tuple(found[3:6]), float(found[6]), float(found[7]),
-                       float(residuals.mean()), float(residuals.max()))
+def fit(runs: Runs, left_out: Collection[str] = ()) -> Fit:
+    """Return the non-negative costs with the least sum of squared relative errors.
+
+    @param runs among them a workload of pairs without TLS
+    @param left_out terms that stay zero
+    """
+    rows = []
+    for workload, samples in runs.items():
+        cpu = average(sample.cpu / sample.completions for sample in samples)
+        counts = count_work(workload, samples[0])
+        rows.append([0 if term in left_out else count / cpu for term, count in counts.items()])
+    solution, _ = optimize.nnls(rows, np.ones(len(rows)))
+    costs = dict(zip(counts, map(float, solution)))
+    errors = dict(zip(runs, map(float, np.array(rows) @ solution - 1)))
+
+    # In pairs, no subscription has to search those of other clients.
+    plain_pairs = [load for load in runs if load.pattern is Pattern.PAIRS and not load.tls]
+    pairs = max(plain_pairs, key=lambda workload: workload.clients)
+    connect = average(sample.connect_cpu for sample in runs[pairs])
+    subscribe = average(sample.subscribe_cpu for sample in runs[pairs])
+    costs["connect"] = connect / (pairs.publishers + pairs.subscribers)
+    costs["subscribe"] = max(subscribe / pairs.subscribers - costs["read"] - costs["write"], 0.0)
+    return Fit(costs, errors)
+
+
+def count_work(workload: Workload, sample: Sample) -> dict[str, float]:
+    """Return how often each cost occurs for one completion of a run."""
+    if workload.pattern is Pattern.VERIFICATION:  # two messages go to all devices
+        earlier_recipients = 2.0 * sum(range(workload.clients))
+    else:
+        earlier_recipients = sum(range(workload.copies)) / workload.copies
+    totals = {
+        "read": sample.packets_read,
+        "write": sample.packets_written,
+        "readByte": sample.bytes_read,
+        "writeByte": sample.bytes_written,
+        "largeByte": sample.large_bytes_read,
+        "recipient": earlier_recipients * sample.completions,
+        "tlsRecord": sample.tls_records,
+        "tlsByte": sample.bytes_read + sample.bytes_written if workload.tls else 0,
+    }
+    return {term: total / sample.completions for term, total in totals.items()}
+
+
+def average(values: Iterable[float]) -> float:
+    """Return the trimmed mean of repeats.
+
+    A median would jump between the few speeds that a shared machine alternates between.
+    """
+    return float(stats.trim_mean(list(values), TRIMMED))
 
 
 def fit_line(xs: Sequence[float], ys: Sequence[float]) -> tuple[float, float]:
-    """@return intercept and slope, neither below 0."""
-    rows = numpy.column_stack([numpy.ones(len(xs)), xs])
-    intercept, slope = least_squares(rows, numpy.array(ys))
+    """Return the intercept and the slope of a least-squares line, neither below 0."""
+    (intercept, slope), _ = optimize.nnls([[1.0, x] for x in xs], ys)
     return float(intercept), float(slope)
-
-
-def least_squares(rows: numpy.ndarray, values: numpy.ndarray) -> numpy.ndarray:
-    """The solution without negative parts: the most negative unknown is held at 0, and so on."""
-    free = list(range(rows.shape[1]))
-    while True:
-        scale = numpy.abs(rows[:, free]).max(axis=0)
-        found = numpy.linalg.lstsq(rows[:, free] / scale, values, rcond=None)[0] / scale
-        if not (found < 0).any():
-            solution = numpy.zeros(rows.shape[1])
-            solution[free] = found
-            return solution
-        free.pop(int(numpy.argmin(found * scale)))
-
-
-def typical(samples: Sequence[float]) -> float:
-    """The median: a disturbed sample does not count."""
-    return statistics.median(samples)

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import argparse
 import platform
+import shlex
 import sys
 from pathlib import Path
 from typing import Callable
@@ -15,7 +16,7 @@ from .._base.files import replacing
 from .._base.points import parse_quantity
 from . import calibrate_fabric
 from .arguments import Commands, to_count, to_path
-from .errors import DONE, FAILED, BadInput, one_line, require_linux
+from .errors import DONE, FAILED, BadInput, one_line, printable, require_linux, warn
 
 
 def add_parser(commands: Commands) -> None:
@@ -157,7 +158,7 @@ def execute(options: argparse.Namespace) -> int:
     finally:
         shown.end()
     if options.broker:
-        print(f"profile: {output}")
+        _describe_broker(output)
     else:
         calibrate_host.describe(output)
     return DONE
@@ -165,10 +166,28 @@ def execute(options: argparse.Namespace) -> int:
 
 def _calibrate_broker(path: str, progress: Callable[[str, float], None]) -> None:
     """Writes the profile of the broker, named as its file is."""
-    from .._calibrate import broker_calibration, broker_profile
+    from .._calibrate import broker_calibration, broker_fit, broker_profile
 
     output = Path(path)
-    # Open the file first, to fail early: measuring takes minutes.
+    # Open the file first, to fail early: measuring takes a minute.
     with replacing(output) as draft, open(draft, "w", encoding="utf-8") as file:
-        costs = broker_calibration.calibrate(progress)
-        file.write(broker_profile.write_profile(output.stem, costs))
+        measurement = broker_calibration.calibrate(progress)
+        fit = broker_fit.fit(measurement.runs)
+        file.write(broker_profile.write_profile(output.stem, measurement, fit))
+    warn(measurement.warnings)
+
+
+def _describe_broker(path: Path) -> None:
+    """Prints the main figures of a broker profile, and how to use it."""
+    import yaml
+
+    profile = yaml.safe_load(path.read_text(encoding="utf-8"))
+    cpu, error = profile["cpu"], profile["measured"]["error"]
+    print(f"mosquitto takes {cpu['read']} to read a small packet, and {cpu['write']} to write one.")
+    print(
+        f"The fit's median error is {100 * error['median']:.0f} % in {error['values']} workloads."
+    )
+    print(f"profile: {printable(str(path))}")
+    name = str(path) if path.suffix == ".yaml" else str(path.absolute())
+    setting = printable(shlex.quote(f"mqtt.profile={name}"))
+    print(f"use it with: iot-ledger run telemetry --set {setting}")

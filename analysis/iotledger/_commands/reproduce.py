@@ -13,7 +13,17 @@ from typing import Callable
 from .._base import places
 from .arguments import Commands, to_count, to_path
 from .common import simulator
-from .errors import DONE, FAILED, NOT_INSTALLED, BadInput, tell_failures, unwritable, warn
+from .errors import (
+    DONE,
+    FAILED,
+    NOT_INSTALLED,
+    BadInput,
+    one_line,
+    require_linux,
+    tell_failures,
+    unwritable,
+    warn,
+)
 
 
 def add_parser(commands: Commands) -> None:
@@ -28,6 +38,7 @@ def add_parser(commands: Commands) -> None:
         default="all",
         choices=(
             "mqtt",
+            "broker",
             "fabric",
             "validation",
             "tcp",
@@ -38,7 +49,8 @@ def add_parser(commands: Commands) -> None:
             "all",
         ),
         help="what to compare the simulator with. mqtt: the key verification latencies published "
-        "by Hsu and Lu (WACV workshops 2024); fabric: the figures of the paper 'Secure "
+        "by Hsu and Lu (WACV workshops 2024); broker: key verification and telemetry on a real "
+        "mosquitto; fabric: the figures of the paper 'Secure "
         "Decentralized IoT Service Platform using Consortium Blockchain'; validation: measurements "
         "of a real Fabric network; tcp: Linux TCP over lossy links; storm: measurements of many "
         "clients reconnecting at once to a real mosquitto broker, with and without "
@@ -46,6 +58,12 @@ def add_parser(commands: Commands) -> None:
         "level and at message level; all (the default): all of these; theory: the error rates of "
         "intervals and verdicts, in scenarios with known answers; openssl: 'calibrate' against "
         "'openssl speed' on this machine",
+    )
+    reproduce.add_argument(
+        "--measure",
+        action="store_true",
+        help="for 'reproduce broker': measure a mosquitto on this machine for about five minutes, "
+        "instead of using the recorded runs",
     )
     reproduce.add_argument(
         "--seeds",
@@ -98,6 +116,7 @@ def _to_seeds(text: str) -> range:
 def execute(options: argparse.Namespace) -> int:
     """Executes the command. @return the exit code"""
     from ..reproduce import (
+        broker,
         couchdb,
         fabric,
         fabric_3,
@@ -121,6 +140,10 @@ def execute(options: argparse.Namespace) -> int:
         raise BadInput(f"--figure: expected a figure from 9 to 20, got '{options.figure}'")
     if (options.seeds or options.only) and options.what != "theory":
         raise BadInput("reproduce: --seeds and --only apply only to 'theory'")
+    if options.measure and options.what != "broker":
+        raise BadInput("reproduce: --measure applies only to 'broker'")
+    if options.measure:
+        require_linux("reproduce broker --measure")
     has_tcp = options.what in ("tcp", "all")
     if has_tcp and not places.DRIVER.is_file():
         if options.what == "tcp":
@@ -142,6 +165,9 @@ def execute(options: argparse.Namespace) -> int:
     if options.what in ("mqtt", "all"):
         out = options.out / "mqtt"
         code = _reproduce(out, lambda: mqtt.run(out, options.jobs))
+    if code == DONE and options.what in ("broker", "all"):
+        out = options.out / ("broker-measured" if options.measure else "broker")
+        code = _reproduce(out, lambda: broker.run(out, options.measure))
     if code == DONE and options.what in ("fabric", "all"):
         out = options.out / (f"fabric-figure-{options.figure}" if options.figure else "fabric")
         code = _reproduce(out, lambda: fabric.run(out, options.jobs, figure=options.figure))
@@ -188,6 +214,9 @@ def _reproduce(out: Path, reproduce: Callable[[], object]) -> int:
         return FAILED
     except sweeps.SweepError as error:
         return tell_failures(error, out)
+    except RuntimeError as error:  # of a real program
+        print(f"reproduce: {one_line(error)}", file=sys.stderr)
+        return FAILED
     except ValueError as error:
         raise BadInput(error) from None
     except OSError as error:

@@ -133,9 +133,9 @@ def _find_fault_of_command(folder: Path) -> str:
     return f"the command fails: {done.stderr}"
 
 
-def find_fault_of_changes(number: int) -> str:
-    """Runs the steady scenario of a number and its variations, as `invariance` does. @return as `find_fault`"""
-    command = [sys.executable, "-m", f"{__package__}.invariance", str(number)]
+def find_fault_of_changes(number: int, module: str = "invariance") -> str:
+    """Runs the scenario of a number and its variations, as a module does. @return as `find_fault`"""
+    command = [sys.executable, "-m", f"{__package__}.{module}", str(number)]
     done = subprocess.run(command, check=False, capture_output=True, text=True)
     if done.returncode == 0:
         return ""
