@@ -72,8 +72,8 @@ def print_calibration(calibration: Calibration) -> None:
                     (
                         clipped(name),
                         amount(row.measured, row.unit),
-                        _write_error(row.error_before),
-                        _write_error(row.error_after),
+                        write_error(row.error_before),
+                        write_error(row.error_after),
                     )
                     for name, row in zip(_name(calibration, rows), rows.itertuples())
                 ],
@@ -155,7 +155,8 @@ def _write_change(place: int, change: float) -> str:
     return f"{change:+.2f} ms per link" if place == DELAY else f"× {math.exp(change):.3g}"
 
 
-def _write_error(error: float) -> str:
+def write_error(error: float) -> str:
+    """Return a relative error as a percentage with its sign."""
     return f"{round(100 * error):+,} %" if round(100 * error) else "0 %"
 
 

@@ -41,6 +41,7 @@ def add_parser(commands: Commands) -> None:
             "broker",
             "fabric",
             "validation",
+            "fabric-reports",
             "tcp",
             "storm",
             "fidelity",
@@ -52,8 +53,9 @@ def add_parser(commands: Commands) -> None:
         "by Hsu and Lu (WACV workshops 2024); broker: key verification and telemetry on a real "
         "mosquitto; fabric: the figures of the paper 'Secure "
         "Decentralized IoT Service Platform using Consortium Blockchain'; validation: measurements "
-        "of a real Fabric network; tcp: Linux TCP over lossy links; storm: measurements of many "
-        "clients reconnecting at once to a real mosquitto broker, with and without "
+        "of a real Fabric network; fabric-reports: published Caliper reports of another machine, "
+        "before and after calibration; tcp: Linux TCP over lossy links; storm: measurements of "
+        "many clients reconnecting at once to a real mosquitto broker, with and without "
         "countermeasures; fidelity: a small version of every shipped scenario, simulated at packet "
         "level and at message level; all (the default): all of these; theory: the error rates of "
         "intervals and verdicts, in scenarios with known answers; openssl: 'calibrate' against "
@@ -122,6 +124,7 @@ def execute(options: argparse.Namespace) -> int:
         fabric_3,
         fabric_3_faults,
         fabric_3_runs,
+        fabric_reports,
         fabric_runs,
         fidelity,
         key_level,
@@ -191,6 +194,9 @@ def execute(options: argparse.Namespace) -> int:
         if code == DONE and options.runs is None:
             faults = out / "fabric-3-faults"
             code = _reproduce(faults, lambda: fabric_3_faults.run(faults, options.jobs))
+    if code == DONE and options.what in ("fabric-reports", "all"):
+        out = options.out / "fabric-reports"
+        code = _reproduce(out, lambda: fabric_reports.run(out, options.jobs))
     if code == DONE and has_tcp:
         out = options.out / "tcp"
         code = _reproduce(out, lambda: tcp.run(out, options.jobs))
