@@ -1,5 +1,4 @@
 # The default costs of the broker. `./iot-ledger reproduce broker` fits them to the recorded runs.
-format: 1
 name: "mosquitto"
 machine: "Intel(R) Xeon(R) Processor @ 2.00GHz, 2 processors, x86_64"
 kernel: "Linux 7.3.0-fc-v793"

@@ -20,13 +20,14 @@ VERIFICATION = {
     "keyVerification.registration": "provisioned",
     "keyVerification.payload": "1KB",
 }
+BARE = {"network.link.delay": "0s", "hosts.device.speed": 1000}  # only the broker takes time
 SATURATED = {
     **VERIFICATION,
+    **BARE,
     "answer": "pubcheck throughput",
-    "network.link.delay": "0s",
     "keyVerification.devices": 100,
-    "keyVerification.rate": 400,
-    "keyVerification.duration": "200ms",
+    "keyVerification.rate": 1000,
+    "keyVerification.duration": "80ms",
 }
 
 
@@ -52,7 +53,7 @@ def test_the_default_is_the_shipped_profile(profile):
 
 def test_a_nanosecond_changes_nothing_and_a_cheaper_delivery_raises_the_throughput():
     costs = ("10us", "12345ns", "12346ns", "16611ns", "16612ns", "16613ns")
-    times = [verify(50, {"mqtt.deliveryCost": cost})["latency_s"] for cost in costs]
+    times = [verify(50, {**BARE, "mqtt.deliveryCost": cost})["latency_s"] for cost in costs]
 
     assert times == sorted(times) and times[0] < times[1]
     assert times[1] == pytest.approx(times[2], abs=101e-9)  # 100 deliveries
@@ -76,8 +77,7 @@ def test_each_qos_doubles_the_packets_and_tls_adds_to_each():
 
 
 def test_only_clients_of_3_1_1_are_compared_with_earlier_recipients():
-    settings = {"network.link.delay": "0s", "hosts.device.speed": 1000}
-    old, new = (verify(400, {**settings, "mqtt.protocolVersion": level}) for level in (4, 5))
+    old, new = (verify(400, {**BARE, "mqtt.protocolVersion": level}) for level in (4, 5))
 
     assert old["latency_s"] - new["latency_s"] == pytest.approx(400 * 399 / 2 * 9.535e-9, rel=0.01)
 
@@ -108,6 +108,24 @@ def test_a_throughput_that_the_broker_limits_has_a_range_for_other_servers(profi
     for end, speed in ((low, 0.64), (high, 2.2)):
         elsewhere = il.run({**SATURATED, "hosts.broker.speed": speed})
         assert float(end) == pytest.approx(throughput_of(elsewhere), rel=0.05)
+
+
+def test_a_throughput_with_timeouts_is_not_scaled_to_other_servers():
+    trust = il.run({**SATURATED, "keyVerification.verificationTimeout": "200ms"}).answer.trust
+
+    assert "0.64 to 2.2 times as fast" in trust.text and "limit" not in trust.text
+
+
+@pytest.mark.parametrize(
+    "devices, settings, real",
+    [(3, {}, 20.7), (100, {}, 33.9), (3, {"mqtt.noDelay": False}, 73.5)],
+    ids=["few", "slow start", "nagle"],
+)
+def test_a_verification_takes_as_long_as_over_a_real_delay(devices, settings, real):
+    """The times [ms] of mosquitto 2.0.11, with IP packets that were delayed by 5 ms."""
+    row = verify(devices, {"hosts.device.profile": "raspberry-pi-4", **settings})
+
+    assert 1000 * row["latency_s"] == pytest.approx(real, rel=0.1)
 
 
 @pytest.mark.long

@@ -70,11 +70,12 @@ def test_a_sender_waits_as_in_an_m_d_1_queue():
 
 
 def test_few_devices_saturate_at_one_verification_each_per_latency():
-    latency = rows_of(il.run(scenario(devices=3)))["latency_s"].mean()
+    fast = {"hosts.device.speed": 1000}  # so that no answer waits for a decryption
+    latency = rows_of(il.run(scenario(fast, devices=3)))["latency_s"].mean()
 
-    result = il.run(scenario(devices=3, duration="20s", rate=400))
+    result = il.run(scenario(fast, devices=3, duration="20s", rate=400))
 
-    assert mean(result, "pubcheck.throughput") == pytest.approx(3 / latency, rel=0.05)
+    assert mean(result, "pubcheck.throughput") == pytest.approx(3 / latency, rel=0.01)
     assert "the verification queue of device" in str(result.answer)
 
 

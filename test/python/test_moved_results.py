@@ -458,6 +458,8 @@ def test_a_scripts_own_objects_keep_their_runs_when_the_script_is_moved(tmp_path
     assert first == second
 
 
+# The recorded broker had the costs of its release, and so answered at other times.
+@pytest.mark.filterwarnings("ignore:serve.recording. the simulation responds differently")
 def test_a_replay_has_its_own_recording_and_never_replaces_another(tmp_path, capsys):
     with tarfile.open(ROOT / "test/released/b5a53e74/stored.tar.xz") as archive:
         archive.extractall(

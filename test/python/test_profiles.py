@@ -107,9 +107,10 @@ def test_measured_public_key_times_of_a_board_have_one_source(board, source):
     ],
 )
 def test_a_broker_on_a_board_is_warned_of_the_costs_of_a_server(hosts):
-    (warning,) = warnings_of(TRAFFIC, mqtt={"profile": "mosquitto", "bridgedBrokers": 2}, **hosts)
+    file = str(PROFILES / "brokers" / "mosquitto.yaml")
+    (warning,) = warnings_of(TRAFFIC, mqtt={"profile": file, "bridgedBrokers": 2}, **hosts)
     assert re.search(
-        r"mqtt.profile apply to the machine on which they were measured \(AMD EPYC\).*"
+        r"mqtt.profile apply to the machine on which they were measured \(Intel.*\).*"
         r"set hosts.(broker|edge).speed",
         warning,
     )
@@ -118,7 +119,7 @@ def test_a_broker_on_a_board_is_warned_of_the_costs_of_a_server(hosts):
 
 
 def test_costs_that_fit_their_host_get_no_warning(tmp_path):
-    mosquitto = {**TRAFFIC, "mqtt": {"profile": "mosquitto"}}
+    mosquitto = {**TRAFFIC, "mqtt": {"profile": str(PROFILES / "brokers" / "mosquitto.yaml")}}
     assert not warnings_of(
         mosquitto, hosts={"publisher": {"profile": "esp32"}, "broker": {"profile": "epyc-go-1.19"}}
     )

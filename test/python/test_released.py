@@ -165,7 +165,7 @@ WITH_STUDIES = pytest.mark.parametrize("stored", ["d7b8fd1f", "d1a68f24"], indir
 def fields_in(value, path=""):
     """The dotted names of all fields of a JSON value; the entries of a list share theirs."""
     if isinstance(value, list):
-        return {field for entry in value for field in fields_in(entry, path)}
+        return {path}.union(*(fields_in(entry, path) for entry in value))
     if isinstance(value, dict):
         return {path}.union(*(fields_in(inner, f"{path}.{name}") for name, inner in value.items()))
     return {path}

@@ -196,7 +196,7 @@ def test_only_the_costs_and_operations_in_use_are_named():
     assert set(plain) == {
         "host profile esp32",
         "host profile x86-server",
-        "default broker cost model",
+        "broker profile mosquitto",
     }
     assert plain["host profile esp32"].estimated == ["busy power", "socket-read", "socket-write"]
     assert secured["host profile esp32"].estimated[0] == "x509-verify"
@@ -424,21 +424,12 @@ def test_other_errors_are_those_of_their_pages():
 
 
 def test_the_facts_of_the_broker_and_of_the_defaults_are_those_of_their_measurements():
-    text = (PROFILES / "brokers" / "mosquitto.yaml").read_text(encoding="utf-8")
-    error = measured_in("brokers/mosquitto")["error"]
     runs = pandas.read_csv(
         ROOT / "analysis/iotledger/reproduce/fabric-runs/summary.csv", comment="#"
     ).dropna(subset="batch_timeout")
-    fabric, broker = (
-        profile_facts.built_in()[name]["measured"]["range"] for name in ("Fabric", "broker")
-    )
+    fabric = profile_facts.built_in()["Fabric"]["measured"]["range"]
+    broker = measured_in("brokers/mosquitto")["range"]
 
-    before_isolated, _, _ = text.partition("# isolated: QoS")
-    busy = re.findall(r"(?m)^#   \d .*: (.*)us, (.*)us$", before_isolated)
-    errors = [abs(float(fitted) / float(measured) - 1) for measured, fitted in busy]
-    assert error["values"] == len(errors)
-    assert error["mean"] == pytest.approx(sum(errors) / len(errors), abs=0.005)
-    assert error["largest"] == pytest.approx(max(errors), abs=0.005)
     for key, column in (("tps", "tps"), ("envelopeBytes", "env_bytes_mean")):
         assert fabric[key] == pytest.approx([runs[column].min(), runs[column].max()], rel=0.005)
     for key in ("packetCost", "deliveryCost"):

@@ -72,7 +72,7 @@ def test_idle_costs_and_errors_of_other_quantities_are_only_in_the_table(keys: A
     answer = il.run({**TRAFFIC, **keys}).answer
 
     assert "trust:" not in str(answer)
-    assert "the default broker cost model" in [cost.title for cost in answer.trust.costs]
+    assert "the broker profile mosquitto" in [cost.title for cost in answer.trust.costs]
 
 
 def test_a_busy_broker_is_named() -> None:

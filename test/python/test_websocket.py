@@ -126,6 +126,7 @@ def test_a_packet_takes_longer_by_its_frame_header(fidelity, transport, payload,
         "network.fidelity": fidelity,
         "network.transport": transport,
         "traffic.publishers.payload": f"{payload}B",
+        "hosts.broker.speed": 1000,  # the time to decrypt a record is random
     }
 
     assert added("to_broker_s", settings) == pytest.approx(8 * header / RATE, abs=1e-6)

@@ -13,7 +13,6 @@ from pathlib import Path
 from typing import Callable
 
 from .._base.files import replacing
-from .._base.points import parse_quantity
 from . import calibrate_fabric
 from .arguments import Commands, to_count, to_path
 from .errors import DONE, FAILED, BadInput, one_line, printable, require_linux, warn
@@ -101,6 +100,8 @@ def add_parser(commands: Commands) -> None:
 
 
 def _to_duration(text: str) -> float:
+    from .._base.points import parse_quantity
+
     seconds, unit = parse_quantity(text) or (0.0, "")
     if unit not in ("", "s") or not 0.001 <= seconds <= 3600:
         raise argparse.ArgumentTypeError(f"expected a time from 1ms to 1h, got '{text}'")

@@ -169,7 +169,7 @@ def _of_other_servers(
     if capacity := shares.broker_capacity:
         ends = _write_range(focus, [capacity * speed for speed in speeds])
         limit = f"On other servers, the broker's limit{focus.place} is {ends}"
-        versions = [f"{limit}; {advice}", f"{limit}; see calibrate."]
+        versions = [f"{limit}; {advice}", f"{limit}; see calibrate.", brief]
     return Remark(PLAIN, share, versions)
 
 

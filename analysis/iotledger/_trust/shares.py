@@ -98,9 +98,15 @@ class Shares:
 
     @property
     def broker_capacity(self) -> float:
-        """The figure at a utilization of 1, if it is the throughput of a saturated broker; or 0."""
+        """The figure at a utilization of 1, if it is the throughput of a saturated broker.
+
+        Otherwise it is 0, as it is if operations failed: their work is not in the figure.
+        """
         busy = self._busy(Use(BROKER, "", "", None))
-        if self.focus.kind != THROUGHPUT or busy < load.FULL:
+        if self.focus.kind != THROUGHPUT or busy < load.FULL or not self._flow:
+            return 0.0
+        activity = self._flow.activity
+        if not activity.is_good(self._at_point(self._tables.rows(activity))).all():
             return 0.0
         return self.focus.number / busy
 

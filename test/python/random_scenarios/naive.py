@@ -188,6 +188,10 @@ def _operations(run: Run) -> Groups:
             if not is_load:
                 flow.warm_up = 0.0
                 flow.is_sequential = True
+            else:  # a verification and its send share their time
+                steps = where(run["operations"], operation=("pubcheck", "datasend", "topic-send"))
+                both = _flow(run, steps, "start_s", "device")
+                flow.duration = max(flow.duration, max([both.last, *both.ends()]) - both.first)
             yield {"operation": name}, flow
 
 
