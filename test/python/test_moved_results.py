@@ -10,6 +10,7 @@ import shutil
 import subprocess
 import sys
 import tarfile
+import warnings
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
@@ -458,14 +459,14 @@ def test_a_scripts_own_objects_keep_their_runs_when_the_script_is_moved(tmp_path
     assert first == second
 
 
-# The recorded broker had the costs of its release, and so answered at other times.
-@pytest.mark.filterwarnings("ignore:serve.recording. the simulation responds differently")
 def test_a_replay_has_its_own_recording_and_never_replaces_another(tmp_path, capsys):
     with tarfile.open(ROOT / "test/released/b5a53e74/stored.tar.xz") as archive:
         archive.extractall(
             tmp_path, [member for member in archive if member.name.startswith("./served")]
         )
     recording = (tmp_path / "served" / inputs.RECORDING).read_bytes()
+    # The recorded broker had the costs of its release, and so answered at other times.
+    warnings.filterwarnings("ignore", "serve.recording: the simulation responds differently")
     il.sweep(tmp_path / "served/scenario.yaml", out=tmp_path / "first")
     monday = (tmp_path / "first").rename(tmp_path / "monday")
     write(tmp_path, {f"{folder}/{inputs.RECORDING}": "tuesday" for folder in ("first", "served")})

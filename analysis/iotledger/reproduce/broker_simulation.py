@@ -58,7 +58,7 @@ def _simulate_verification(workload: Workload, scenario: dict[str, Any]) -> floa
         "payload": f"{workload.payload}B",
         "pairs": [[sender, sender % devices + 1] for sender in senders],
         "arrivals": arrivals,
-        "rate": len(times),  # only for estimates
+        "interval": "1s",  # only for the estimate of the load
         "duration": f"{START + times[-1] + 0.1:.3f}s",
         "queueLimit": len(times),
         "dataSendEnds": "everyone",
