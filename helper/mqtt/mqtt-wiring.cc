@@ -14,15 +14,22 @@ namespace iotledger
 namespace
 {
 
-/// Has a broker or client pay for reading from and writing to sockets.
-template <typename Program>
-void
-SetCosts(Program& program, Ptr<Crypto> crypto)
+/// [s] of a socket call in profiles/x86-server.yaml. The broker's default costs contain as much.
+constexpr double SERVER_SOCKET_CALL = 8.04e-6;
+
+/// @return the part of a host's socket call that exceeds a server's; null if there is none.
+MqttBroker::CostFunction
+GetExcessCost(Ptr<Crypto> crypto, CryptoOperation call)
 {
-    // The first function keeps it alive, so that the second needs no memory of its own.
-    program.SetCosts(
-        [crypto](uint64_t bytes) { return crypto->SocketRead(bytes); },
-        [own = PeekPointer(crypto)](uint64_t bytes) { return own->SocketWrite(bytes); });
+    const double median =
+        crypto->GetProfile().Recording(nullptr).GetCost(call, 0, 0.5).GetSeconds();
+    if (median <= SERVER_SOCKET_CALL)
+    {
+        return nullptr;
+    }
+    return [crypto, call, share = 1 - SERVER_SOCKET_CALL / median](uint64_t bytes) {
+        return crypto->GetProfile().GetCost(call, bytes, crypto->DrawQuantile()) * share;
+    };
 }
 
 } // namespace
@@ -45,13 +52,11 @@ WireBroker(MqttBroker& broker, const MqttNetwork::Environment& environment)
 {
     broker.SetTransport(environment.transport);
     broker.SetStrand(environment.strand);
-    const auto host = environment.crypto->GetProfile().Recording(nullptr);
-    if (host.GetName() != "x86-server") // the default costs contain the socket calls of a server
-    {
-        SetCosts(broker, environment.crypto);
-    }
+    broker.SetCosts(GetExcessCost(environment.crypto, CryptoOperation::SOCKET_READ),
+                    GetExcessCost(environment.crypto, CryptoOperation::SOCKET_WRITE));
     if (environment.transport->IsSecure())
     {
+        const auto host = environment.crypto->GetProfile().Recording(nullptr);
         broker.SetCipherCost([host](uint64_t bytes) {
             return host.GetCost(CryptoOperation::AES_256_GCM_ENCRYPT, bytes, 0.5);
         });
@@ -68,7 +73,11 @@ WireClient(MqttClient& client,
     client.SetRemote(remote);
     client.SetTransport(environment.transport);
     client.SetStrand(environment.strand);
-    SetCosts(client, environment.crypto);
+    // The first function keeps it alive, so that the second needs no memory of its own.
+    const auto& crypto = environment.crypto;
+    client.SetCosts(
+        [crypto](uint64_t bytes) { return crypto->SocketRead(bytes); },
+        [own = PeekPointer(crypto)](uint64_t bytes) { return own->SocketWrite(bytes); });
 }
 
 } // namespace iotledger

@@ -141,18 +141,16 @@ MqttBrokerProfile::ReadMessageMemory(const ProfileValue& messages)
 MqttBrokerProfile
 MqttBrokerProfile::With(Time packet, Time delivery, Time connect, Time subscribe) const
 {
-    const double perPacket = packet.ToDouble(Time::NS) - m_busy.publish[0];
-    const double perDelivery = delivery.ToDouble(Time::NS) - m_busy.delivery[0];
+    const double read = packet.ToDouble(Time::NS);
+    const double write = delivery.ToDouble(Time::NS);
+    // A higher value stands for work on a message, which an acknowledgment does not need.
+    const double readAck = std::min(read, m_busy.publish[0]);
+    const double answered = read + std::min(write, m_busy.delivery[0]);
     MqttBrokerProfile changed = *this;
-    for (std::size_t qos = 0; qos < QUALITIES; ++qos)
-    {
-        changed.m_busy.publish[qos] += perPacket;
-        changed.m_busy.delivery[qos] += perDelivery;
-    }
-    changed.m_busy.publish[2] += perPacket;  // PUBREL
-    changed.m_busy.delivery[2] += perPacket; // PUBREC
-    changed.m_ping += perPacket;
-    changed.m_connect += perPacket + connect.ToDouble(Time::NS);
+    changed.m_busy.publish = {read, answered, 2 * answered};
+    changed.m_busy.delivery = {write, write + readAck, write + answered + readAck};
+    changed.m_ping = answered;
+    changed.m_connect += answered - m_ping + connect.ToDouble(Time::NS);
     changed.m_subscribe += subscribe.ToDouble(Time::NS);
     return changed;
 }

@@ -85,16 +85,16 @@ MqttBroker::GetTypeId()
                           MakeUintegerAccessor(&MqttBroker::m_port),
                           MakeUintegerChecker<uint16_t>(1))
             .AddAttribute("PacketCost",
-                          "CPU time for the broker to read a packet other than PUBACK and PUBCOMP, "
-                          "including socket calls. Its bytes and its acknowledgment add the costs "
-                          "of the profile mosquitto. The default is that profile's cpu.read.",
+                          "CPU time for the broker to read a packet, including socket calls but "
+                          "not the cost of its bytes. The default is cpu.read of the profile "
+                          "mosquitto. A PUBACK or PUBCOMP takes at most the default.",
                           TimeValue(NanoSeconds(5980)),
                           MakeTimeAccessor(&MqttBroker::m_packetCost),
                           MakeTimeChecker(Time(0)))
             .AddAttribute("DeliveryCost",
-                          "CPU time for the broker to write a PUBLISH to one subscriber, including "
-                          "socket calls. Its bytes and its acknowledgment add the costs of the "
-                          "profile mosquitto. The default is that profile's cpu.write.",
+                          "CPU time for the broker to write a packet, including socket calls but "
+                          "not the cost of its bytes. The default is cpu.write of the profile "
+                          "mosquitto. A packet other than PUBLISH takes at most the default.",
                           TimeValue(NanoSeconds(16612)),
                           MakeTimeAccessor(&MqttBroker::m_deliveryCost),
                           MakeTimeChecker(Time(0)))

@@ -27,7 +27,7 @@ namespace iotledger
  *
  *     reading a packet of b bytes     read + b × readByte, and above 64 KB also b × largeByte
  *     writing one                     write + b × writeByte
- *     the k-th delivery of a message  also (k − 1) × recipient, unless the client has MQTT 5
+ *     the k-th recipient of a message (k − 1) × recipient, unless the client has MQTT 5
  *     with TLS, each packet           also tlsRecord for each 16 KB begun, and b × tlsByte
  *
  * Reading a packet includes writing the acknowledgment that it asks for.
@@ -52,7 +52,7 @@ struct MqttCostModel
     Time delivery;      //!< of writing a PUBLISH
     Time connect;       //!< of CONNECT, in addition
     Time subscribe;     //!< of SUBSCRIBE and UNSUBSCRIBE, in addition
-    OfBytes readBytes;  //!< the host's socket call, below which no read falls; may be null
+    OfBytes readBytes;  //!< what the host adds to a read; null: nothing
     OfBytes writeBytes; //!< the same for a write
     std::shared_ptr<const MqttBrokerProfile> profile; //!< replaces all these, if not null
     /// Returns what checking the password in a CONNECT takes, also with a profile; null: nothing.
@@ -65,8 +65,8 @@ struct MqttCostModel
     const MqttBrokerProfile& GetProfile() const; //!< @return the values in use
 
     Time OfPacket(const SharedBytes& bytes) const; //!< of reading a packet
-    /// @param earlier recipients of the message that the broker compares this one with
-    Time OfDelivery(const MqttPublish& publish, uint64_t bytes, uint64_t earlier = 0) const;
+    Time OfDelivery(const MqttPublish& publish, uint64_t bytes) const;
+    Time OfComparisons(uint64_t count) const; //!< of recipients with earlier ones
 
   private:
     double OfTls(uint64_t bytes) const; //!< [ns] of a packet, without the transport's part

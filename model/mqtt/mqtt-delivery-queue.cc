@@ -252,6 +252,11 @@ MqttDeliveryQueue::Prepare(FanOut& fanOut, MqttRecipient& recipient)
             MqttCopy::Report(recipient.copy, MqttCopy::Step::DROPPED);
             m_handlers.dropped(session->clientId, *fanOut.message);
         }
+        m_comparisons += session->isV5 ? 0 : fanOut.accepted;
+        if (verdict == MqttOutbox::Verdict::SEND || verdict == MqttOutbox::Verdict::QUEUED)
+        {
+            ++fanOut.accepted;
+        }
         if (verdict != MqttOutbox::Verdict::SEND)
         {
             return false;
@@ -260,7 +265,6 @@ MqttDeliveryQueue::Prepare(FanOut& fanOut, MqttRecipient& recipient)
     }
     m_receiver = recipient.session;
     m_connection = connection->id;
-    m_isV5 = connection->IsV5();
     if (!Encode(fanOut, recipient, *connection))
     {
         const bool hasExpired = fanOut.message->GetRemaining(GetNow()) < 0;
@@ -352,10 +356,10 @@ MqttDeliveryQueue::GetBytes() const
     return m_bytes;
 }
 
-std::size_t
-MqttDeliveryQueue::CountEarlierRecipients() const
+uint64_t
+MqttDeliveryQueue::TakeComparisons()
 {
-    return m_isV5 ? 0 : m_current->next - 1;
+    return std::exchange(m_comparisons, 0);
 }
 
 } // namespace iotledger

@@ -89,7 +89,10 @@ class MqttDeliveryQueue
     MqttConnection* GetReceiver() const; //!< null: disconnected meanwhile, or no delivery
     const MqttPublish& GetPublish() const;
     const SharedBytes& GetBytes() const;
-    std::size_t CountEarlierRecipients() const; //!< of its message; 0 if the receiver has MQTT 5
+
+    /// @return how many client identifiers mosquitto has compared since the last call: that of each
+    /// session without MQTT 5, when it is offered a message, with all earlier recipients'.
+    uint64_t TakeComparisons();
 
     MqttBrokerTotals& GetTotals() //!< of its event loop; Clear keeps them
     {
@@ -106,6 +109,7 @@ class MqttDeliveryQueue
         MqttPublish publish; //!< as the current recipient gets it
         std::vector<MqttRecipient> recipients;
         std::size_t next{0};
+        std::size_t accepted{0}; //!< sessions that have sent or queued it
         DoneCallback done;
         std::array<SharedBytes, 4> shared; //!< QoS 0, by version and RETAIN flag
         int64_t queued;                    //!< [steps of Time]
@@ -123,12 +127,12 @@ class MqttDeliveryQueue
     std::deque<FanOut> m_numbered; //!< deliveries that have their packet ids
     std::deque<FanOut> m_fanOuts;
     MqttBrokerTotals m_totals;
+    uint64_t m_comparisons{0};
     // The current delivery:
     const FanOut* m_current{nullptr}; //!< null: none
     MqttSlotId m_receiver;
     MqttSlotId m_connection;
     SharedBytes m_bytes;
-    bool m_isV5{false};
 };
 
 } // namespace iotledger

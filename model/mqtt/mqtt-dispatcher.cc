@@ -221,10 +221,10 @@ MqttDispatcher::AddLoop()
         m_read(inbound);
         Pump(); // other threads may have to deliver
     };
-    loop.deliveryCost = [this, own = m_loops.size()](const MqttPublish& publish, uint64_t bytes) {
-        const std::size_t earlier = m_loops[own]->GetDeliveries().CountEarlierRecipients();
-        return m_broker.costs.OfDelivery(publish, bytes, earlier);
+    loop.deliveryCost = [this](const MqttPublish& publish, uint64_t bytes) {
+        return m_broker.costs.OfDelivery(publish, bytes);
     };
+    loop.comparisonCost = [this](uint64_t count) { return m_broker.costs.OfComparisons(count); };
     loop.deliver = [this](MqttConnection& to,
                           const MqttPublish& publish,
                           const SharedBytes& bytes) { Deliver(to, publish, bytes); };

@@ -103,13 +103,20 @@ bool
 MqttEventLoop::StartDelivery()
 {
     m_task = Task::DELIVERY; // Advance may report a dropped message, and its listener publish
-    if (!m_deliveries.Advance())
+    const bool hasDelivery = m_deliveries.Advance();
+    const uint64_t comparisons = m_handlers.comparisonCost ? m_deliveries.TakeComparisons() : 0;
+    if (!hasDelivery && comparisons == 0)
     {
         m_task = Task::NONE;
         return false;
     }
-    Run(Task::DELIVERY,
-        m_handlers.deliveryCost(m_deliveries.GetPublish(), m_deliveries.GetBytes().GetSize()));
+    Time cost = comparisons > 0 ? m_handlers.comparisonCost(comparisons) : Time();
+    if (hasDelivery)
+    {
+        const uint64_t bytes = m_deliveries.GetBytes().GetSize();
+        cost += m_handlers.deliveryCost(m_deliveries.GetPublish(), bytes);
+    }
+    Run(hasDelivery ? Task::DELIVERY : Task::QUEUEING, cost);
     return true;
 }
 
@@ -163,7 +170,7 @@ MqttEventLoop::Finish()
             m_handlers.deliver(*to, m_deliveries.GetPublish(), m_deliveries.GetBytes());
         }
     }
-    else
+    else if (m_task == Task::READ)
     {
         m_handlers.read(TakeInbound());
     }

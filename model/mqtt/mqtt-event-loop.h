@@ -53,6 +53,7 @@ class MqttEventLoop
         std::function<void(const Inbound&)> read;
         std::function<Time(const MqttPublish&, uint64_t bytes)> deliveryCost;
         std::function<void(MqttConnection& to, const MqttPublish&, const SharedBytes&)> deliver;
+        std::function<Time(uint64_t count)> comparisonCost{}; //!< null: nothing
     };
 
     MqttEventLoop(const MqttSessions& sessions,
@@ -77,6 +78,7 @@ class MqttEventLoop
         NONE,
         DELIVERY,
         READ,
+        QUEUEING, //!< of messages that cannot be delivered yet
     };
 
     bool StartDelivery();

@@ -30,4 +30,4 @@ measured:
     hostProfile: [epyc-go-1.19, x86-server]
     packetCost: 5980ns
     deliveryCost: 16612ns
-  otherServers: [0.64, 2.2]
+  otherServers: [0.54, 2.2]

@@ -82,6 +82,39 @@ def test_only_clients_of_3_1_1_are_compared_with_earlier_recipients():
     assert old["latency_s"] - new["latency_s"] == pytest.approx(400 * 399 / 2 * 9.535e-9, rel=0.01)
 
 
+def busy_time(settings):
+    """Return the broker's CPU time [s] for ten messages at QoS 1 to 100 subscribers."""
+    traffic = {
+        "duration": "10us",
+        "publishers": {"interval": "1us", "payload": "16B"},
+        "subscribers": {"count": 100},
+    }
+    scenario = {"network.fidelity": "message", "mqtt.qos": 1, "traffic": traffic}
+    rows = il.run({**scenario, **settings}).resources
+    return rows.eval("cpu_util * measured_s")[rows["node"] == "broker"].sum()
+
+
+@pytest.mark.parametrize("window", [1, 20])
+def test_a_recipient_is_compared_even_if_its_message_is_queued(window):
+    free = {"mqtt.packetCost": "0s", "mqtt.deliveryCost": "0s", "mqtt.maxInflightMessages": window}
+    old, new = (busy_time({**free, "mqtt.protocolVersion": level}) for level in (4, 5))
+
+    assert old - new == pytest.approx(10 * 100 * 99 / 2 * 9.535e-9, rel=0.02)
+
+
+def test_the_keys_can_make_acknowledgments_cheaper():
+    free = {**BARE, "mqtt.packetCost": "0s", "mqtt.deliveryCost": "0s", "mqtt.qos": 2}
+
+    assert verify(3, free)["broker_s"] < 2e-6
+
+
+def test_the_name_of_the_brokers_host_profile_does_not_matter(tmp_path):
+    text = (PROFILES / "x86-server.yaml").read_text(encoding="utf-8")
+    (tmp_path / "mine.yaml").write_text(text.replace("x86-server", "mine"), encoding="utf-8")
+
+    assert verify(3, {"hosts.broker.profile": str(tmp_path / "mine.yaml")}).equals(verify(3, {}))
+
+
 @pytest.mark.parametrize("qos, microseconds", [(0, 7 + 10), (1, 19 + 15), (2, 33 + 22)])
 def test_a_profile_of_an_earlier_release_keeps_its_sums(qos, microseconds, tmp_path):
     costs = (
@@ -105,7 +138,7 @@ def test_a_throughput_that_the_broker_limits_has_a_range_for_other_servers(profi
 
     assert "calibrate" in text
     low, _, high = text.partition("limit is ")[2].split()[:3]
-    for end, speed in ((low, 0.64), (high, 2.2)):
+    for end, speed in ((low, 0.54), (high, 2.2)):
         elsewhere = il.run({**SATURATED, "hosts.broker.speed": speed})
         assert float(end) == pytest.approx(throughput_of(elsewhere), rel=0.05)
 
@@ -113,7 +146,7 @@ def test_a_throughput_that_the_broker_limits_has_a_range_for_other_servers(profi
 def test_a_throughput_with_timeouts_is_not_scaled_to_other_servers():
     trust = il.run({**SATURATED, "keyVerification.verificationTimeout": "200ms"}).answer.trust
 
-    assert "0.64 to 2.2 times as fast" in trust.text and "limit" not in trust.text
+    assert "0.54 to 2.2 times as fast" in trust.text and "limit" not in trust.text
 
 
 @pytest.mark.parametrize(

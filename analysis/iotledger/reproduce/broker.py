@@ -23,13 +23,13 @@ from .broker_simulation import simulate
 TOLERANCE = 25  # [%]
 OPTIONAL_TERMS = ("largeByte", "recipient")
 # Deliveries per second of a saturated mosquitto elsewhere. EMQX's are from "Open MQTT Benchmarking
-# Comparison: MQTT Brokers in 2023"; its 50,000 pairs are simulated as 100. The others are medians
-# of three runs on loopback, with another load generator.
+# Comparison: MQTT Brokers in 2023"; its 50,000 pairs are simulated as 100. The others have the
+# lowest and highest ratio of 32 workloads: medians of three runs of another generator on loopback.
 OTHER_SERVERS = (
     ("AWS c5.4xlarge, 2.0.15 (EMQX)", Workload(Pattern.PAIRS, 100, 16, qos=1), 37_000),
     ("AWS c5.4xlarge, 2.0.15 (EMQX)", Workload(Pattern.FAN_OUT, 1000, 16, qos=1), 81_000),
-    ("another 2.0 GHz Xeon VM, 2.0.11", Workload(Pattern.PAIRS, 100, 64, qos=1), 15_060),
-    ("another 2.0 GHz Xeon VM, 2.0.11", Workload(Pattern.FAN_OUT, 100, 64, qos=1), 27_360),
+    ("another 2.0 GHz Xeon VM, 2.0.11", Workload(Pattern.FAN_OUT, 100, 64, 2, tls=True), 9739),
+    ("another 2.0 GHz Xeon VM, 2.0.11", Workload(Pattern.FAN_IN, 2000, 64), 38_970),
 )
 
 
@@ -169,6 +169,8 @@ def _print_summary(rows: pd.DataFrame) -> None:
         f"Median error {errors.median():.1f} %; {within.sum()} of {len(rows)} figures "
         f"({100 * within.mean():.0f} %) are within {TOLERANCE} %."
     )
+    for quantity, sizes in errors.groupby(rows["quantity"], sort=False):
+        print(f"Median error of the {quantity}: {sizes.median():.1f} % ({len(sizes)} figures).")
     spans = 100 * (rows["real_max"] - rows["real_min"]) / rows["real"]
     print(
         f"A real repeat deviates from its figure by {rows['repeat_deviation_percent'].median():.1f}"

@@ -38,8 +38,10 @@ TEST_F(MqttBrokerCosts, DefaultsAreThoseOfTheShippedProfile)
     EXPECT_EQ(broker->GetMemory(), shipped.GetConnectionMemory());
 }
 
-TEST_F(MqttBrokerCosts, APacketTakesAtLeastItsSocketCalls)
+TEST_F(MqttBrokerCosts, TheHostAddsToEachPacket)
 {
+    broker->SetAttribute("PacketCost", TimeValue(Time(0)));
+    broker->SetAttribute("DeliveryCost", TimeValue(Time(0)));
     auto receiver = MakePeer("receiver", "t");
     auto sender = MakePeer("sender");
     RunUntil(MilliSeconds(10));
@@ -49,7 +51,8 @@ TEST_F(MqttBrokerCosts, APacketTakesAtLeastItsSocketCalls)
     RunUntil(MilliSeconds(20));
 
     ASSERT_EQ(deliveries.size(), 1u);
-    EXPECT_EQ(deliveries[0].at, MilliSeconds(11 + 1 + 2 + 2)); // PUBLISH, PUBACK and PUBLISH
+    const Time expected = MilliSeconds(11 + 1 + 2 + 2); // PUBLISH, PUBACK and PUBLISH
+    EXPECT_NEAR(deliveries[0].at.GetNanoSeconds(), expected.GetNanoSeconds(), FEW_BYTES);
 }
 
 // mosquitto 2.0.11, src/mux_epoll.c: a turn is one packet, so who sends much holds nobody else up.
