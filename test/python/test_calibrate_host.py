@@ -214,3 +214,25 @@ def test_a_short_calibration_scales_the_generation_of_large_keys():
         _core.host_costs("here.yaml", "rsa-keygen", bits, [0.5]) for bits in (512, 4096)
     )
     assert large[0] / small[0] == pytest.approx(2377.8 / 4.7513, rel=1e-3)  # of x86-server
+
+
+def test_key_generation_follows_the_scaled_private_operation(tmp_path):
+    ratios = []
+    for text in (
+        "aes-128-gcm 70000.00k 200000.00k 400000.00k 500000.00k 600000.00k 650000.00k",
+        "rsa 2048 bits 0.002000s 0.000100s 500.0 10000.0",
+    ):
+        (tmp_path / "speed.txt").write_text(f"version: 3.0.2\n{text}\n")
+        arguments = ["--speed", str(tmp_path / "speed.txt"), "-o", str(tmp_path / "board.yaml")]
+        assert cli.main(["calibrate", *arguments]) == 0
+        assert "library: OpenSSL 3.0.2" in (tmp_path / "board.yaml").read_text()
+        host = HostCosts(tmp_path / "board.yaml")
+        keygen, private = (Operation(name, 2048) for name in ("rsa-keygen", "rsa-oaep-decrypt"))
+        ratios.append(host.mean(keygen) / host.mean(private))
+
+    assert ratios[0] == pytest.approx(ratios[1], rel=0.01)
+
+
+def test_a_second_speed_file_is_refused(capfd):
+    assert cli.main(["calibrate", "--speed", "a.txt", "--speed", "b.txt"]) == 2
+    assert "--speed: expected one file" in capfd.readouterr().err

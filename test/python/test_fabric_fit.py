@@ -273,3 +273,12 @@ def test_a_part_of_a_report_is_held_out(count, asked, held_out):
         for figure in figures
         if figure.use == Use.FITTED
     )
+
+
+def test_an_extrapolated_throughput_is_the_send_rate_of_workers_that_send_together():
+    sent = np.arange(80) // 4 * 0.4
+    short = pd.DataFrame({"submit_s": sent, "end_s": sent + 1, "latency_s": 1.0})
+
+    found = fabric_round_figures._lengthen(short, 50_000, {"mean latency": 1, "maximum latency": 1})
+
+    assert found["throughput"] == pytest.approx(10, rel=0.001)

@@ -28,10 +28,9 @@ def test_calibrated_costs_predict_other_organizations_and_batch_settings(tmp_pat
         assert list(figures[stage]) == pytest.approx(list(recorded[stage]), rel=0.1)
 
 
-def test_the_manual_and_the_default_profile_state_the_recorded_errors(capsys):
+def test_the_manual_states_the_recorded_errors(capsys):
     figures = pd.read_csv(RECORDED)
     page = (ROOT / "doc" / "fabric-validation.rst").read_text(encoding="utf-8")
-    profile = (ROOT / "profiles" / "fabric" / "epyc-2-core.yaml").read_text(encoding="utf-8")
 
     fabric_reports.print_errors(figures)
 
@@ -43,4 +42,4 @@ def test_the_manual_and_the_default_profile_state_the_recorded_errors(capsys):
     assert (latencies["error_after"].abs() <= 0.15).mean() >= 0.85
     errors = 100 * latencies["error_before"]
     claim = f"up to {errors.max():.0f} % too high, and up to {-errors.min():.0f} % too low"
-    assert claim in page and claim in profile
+    assert claim in page

@@ -141,7 +141,8 @@ def _lengthen(
     is_overloaded = third > GROWTH * second > GROWTH**2 * first
     growth = 1.5 * (third - first) if is_overloaded else 0.0  # [s] in the short round
     more = count / len(transactions) - 1
-    sending = transactions["submit_s"].max() - transactions["submit_s"].min()
+    gaps = np.diff(np.sort(transactions["submit_s"]))
+    sending = gaps.sum() + gaps.max()  # until the workers would send again
     duration = (
         transactions["end_s"].max() - transactions["submit_s"].min() + more * (sending + growth)
     )

@@ -126,6 +126,7 @@ class _Reader:
             r"\bdoing \S+ (?:\S+ ){0,6}for \d|\+dtp?:|built on:": self._begin_run,
             r"\b(openssl|libressl|(?<!\w )version:) (\d\.\d{1,2}\.\d{1,2}[a-z]{0,2})\b"
             r"(?= \d+ \w{3} \d{4}|.{0,40}\s+\W{0,9}built on)": self._read_version,
+            r"(?m)^\W{0,9}(version:) (3\.\d{1,2}\.\d{1,2}) ?$": self._read_version,
             r"(?:forked child|got: \S+ from) (\d{1,4})": self._read_child,
             r"\+(?:dt|f:\d+):(?!evp)([^:\n]{1,40}):": self._read_algorithm,
             rf"\btype((?:\s{COUNT} ?bytes)+)": self._read_blocks,

@@ -108,6 +108,10 @@ class SpeedProfile:
         """Return times [s] by block size, and the name of the profile whose ratio gave them."""
         block, time = max(self._output.timings[relative].seconds.items())
         if operation.name == "rsa-keygen":
+            # It follows this profile's private operation, even if that is scaled too.
+            private = Operation("rsa-oaep-decrypt", relative.bits or operation.bits)
+            block, time = 0, self._scale(private, relative)[0][0]
+            relative = private
             # Its ratio depends on the library: the server's is of OpenSSL 3.0, the board's of 3.2.
             references = [self._server if self._version[:2] == (3, 0) else self._board]
         else:

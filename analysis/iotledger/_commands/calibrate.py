@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Callable
 
 from .._base.files import replacing
+from .._base.places import PROFILES
 from . import calibrate_fabric
 from .arguments import Commands, to_count, to_path
 from .errors import DONE, FAILED, BadInput, one_line, printable, require_linux, warn
@@ -36,6 +37,7 @@ def add_parser(commands: Commands) -> None:
     )
     calibrate.add_argument(
         "--speed",
+        action="append",
         metavar="FILE",
         type=to_path,
         help="measure nothing, but read the output of 'openssl speed' on any machine from this "
@@ -115,6 +117,8 @@ def _check_combination(options: argparse.Namespace) -> None:
     for name in (*kinds, "openssl", "extend", "duration"):
         if kind not in (None, name) and getattr(options, name):
             raise BadInput(f"--{name}: expected no --{kind} with it")
+    if len(options.speed or ()) > 1:
+        raise BadInput("--speed: expected one file; join the outputs of a machine with cat")
     for name in ("hold_out", "settings", "seed", "jobs"):
         if kind != "fabric" and getattr(options, name):
             flag = name.replace("_", "-").replace("settings", "set")
@@ -132,12 +136,12 @@ def execute(options: argparse.Namespace) -> int:
     if options.broker:
         require_linux("calibrate --broker")  # epoll and /proc
     kind = options.broker or "profile"
-    machine = options.speed.stem if options.speed else platform.node() or "host"
+    machine = options.speed[0].stem if options.speed else platform.node() or "host"
     output = options.output or Path(f"{kind}-{machine}.yaml")
     if output.is_dir() or not output.parent.is_dir():
         raise BadInput(f"{output}: expected a file in a folder that exists")
     if options.speed:
-        calibrate_host.convert(options.speed, output)
+        calibrate_host.convert(options.speed[0], output)
         return DONE
     paths = {"openssl": options.openssl, "extend": options.extend}
     keywords: dict[str, str | float] = {name: str(path) for name, path in paths.items() if path}
@@ -184,7 +188,11 @@ def _describe_broker(path: Path) -> None:
 
     profile = yaml.safe_load(path.read_text(encoding="utf-8"))
     cpu, error = profile["cpu"], profile["measured"]["error"]
-    print(f"mosquitto takes {cpu['read']} to read a small packet, and {cpu['write']} to write one.")
+    default = yaml.safe_load((PROFILES / "brokers" / "mosquitto.yaml").read_bytes())["cpu"]
+    print(
+        f"mosquitto forwards {_to_capacity(cpu):,.0f} small messages per second at QoS 0; "
+        f"the default profile has {_to_capacity(default):,.0f}."
+    )
     print(
         f"The fit's median error is {100 * error['median']:.0f} % in {error['values']} workloads."
     )
@@ -192,3 +200,11 @@ def _describe_broker(path: Path) -> None:
     name = str(path) if path.suffix == ".yaml" else str(path.absolute())
     setting = printable(shlex.quote(f"mqtt.profile={name}"))
     print(f"use it with: iot-ledger run telemetry --set {setting}")
+
+
+def _to_capacity(cpu: dict[str, str]) -> float:
+    """Returns the rate [1/s] of reading and writing a packet, with two significant digits."""
+    from .._base.points import parse_quantity
+
+    seconds = sum((parse_quantity(cpu[term]) or (0.0,))[0] for term in ("read", "write"))
+    return float(f"{1 / seconds:.2g}")

@@ -76,6 +76,9 @@ def describe(output: Path, command_for_rest: str = "") -> None:
         print("to measure more, run this on that machine, and calibrate again:")
         print(printable(f"  {command_for_rest}"))
     print()
+    for row, fields in host.rows.items():
+        if fields.get("estimated") == "intercept":
+            origins[row] = "from one block size"
     rows = [
         [title, human(host.mean(row), "s"), human(server.mean(row), "s"), origins[row]]
         for title, row in MAIN_FIGURES.items()
