@@ -10,7 +10,7 @@ quantiles: [0.01, 0.05, 0.1, 0.25, 0.5, 0.75, 0.9, 0.95, 0.99]
 operations:
   rsa-keygen:
     512:
-      cost: 19500050.000ns
+      cost: 19500188.000ns
       factors: &id001 [1, 1, 1, 1, 1, 1, 1, 1, 1]
       source: fitted to tables 3 and 4 of the MQTT paper by iotledger.reproduce.fit_mqtt
       estimated: true
@@ -20,7 +20,7 @@ operations:
       source: x86-server
       estimated: true
     2048:
-      cost: 2997916143.000ns
+      cost: 2997913336.000ns
       factors: *id001
       source: fitted to tables 3 and 4 of the MQTT paper by iotledger.reproduce.fit_mqtt
       estimated: true
@@ -88,13 +88,13 @@ operations:
       estimated: true
   aes-128-gcm-encrypt:
     intercept: 1.3002us
-    perByte: 31.055ns
+    perByte: 29.719ns
     factors: *id001
     source: fitted to tables 3 and 4 of the MQTT paper by iotledger.reproduce.fit_mqtt
     estimated: true
   aes-128-gcm-decrypt:
     intercept: 1.3865us
-    perByte: 31.055ns
+    perByte: 29.719ns
     factors: *id001
     source: fitted to tables 3 and 4 of the MQTT paper by iotledger.reproduce.fit_mqtt
     estimated: true
@@ -177,13 +177,13 @@ operations:
       which checks the peer's key; spread of ecdsa-p256-verify
     estimated: true
   socket-write:
-    intercept: 416304.937ns
+    intercept: 421637.073ns
     perByte: 0.17151ns
     factors: *id001
     source: fitted to tables 3 and 4 of the MQTT paper by iotledger.reproduce.fit_mqtt
     estimated: true
   socket-read:
-    intercept: 416304.937ns
+    intercept: 421637.073ns
     perByte: 0.075933ns
     factors: *id001
     source: fitted to tables 3 and 4 of the MQTT paper by iotledger.reproduce.fit_mqtt

@@ -105,7 +105,7 @@ def test_a_recipient_is_compared_even_if_its_message_is_queued(window):
 def test_the_keys_can_make_acknowledgments_cheaper():
     free = {**BARE, "mqtt.packetCost": "0s", "mqtt.deliveryCost": "0s", "mqtt.qos": 2}
 
-    assert verify(3, free)["broker_s"] < 2e-6
+    assert verify(3, free)["broker_s"] < 5.98e-6  # the default of a single read
 
 
 def test_the_name_of_the_brokers_host_profile_does_not_matter(tmp_path):

@@ -380,7 +380,8 @@ def test_bad_input_is_one_line(folder, key, condition, words):
 
 @pytest.mark.long
 def test_a_remedy_does_not_help_if_another_link_is_as_full():
-    # The trunk, where the queue forms, has the rate and the messages of the subscriber's link.
+    # The trunk, where the queue forms, has the rate and the messages of the links to the
+    # broker and to the subscriber.
     scenario = {
         "network": {"fidelity": "message", "trunk": {"rate": "200kbps"}},
         "traffic": {
@@ -393,4 +394,5 @@ def test_a_remedy_does_not_help_if_another_link_is_as_full():
 
     assert limit.raised == limit.value and "would move" not in str(limit)
     assert "would not help: the link" in str(limit) and "saturates next" in str(limit)
-    assert all(node in str(limit).splitlines()[-1] for node in ("switch2", "subscriber1"))
+    relieved, _, following = str(limit).splitlines()[-1].partition("would not help")
+    assert "switch2" in relieved and ("broker" in following or "subscriber1" in following)

@@ -159,7 +159,7 @@ def test_a_sweep_over_boards_is_warned_before_it_runs(tmp_path, capsys):
             {
                 **TRAFFIC,
                 "sweep": {
-                    "mqtt.profile": ["none", "mosquitto"],
+                    "mqtt.profile": ["mosquitto", str(PROFILES / "brokers" / "mosquitto.yaml")],
                     "hosts.broker.profile": ["x86-server", "raspberry-pi-4", "esp32"],
                 },
             }

@@ -55,7 +55,8 @@ def crash(node="broker", at="40s", until="41s"):
 @by_both
 def test_one_server_takes_as_long_as_the_work_for_all(fidelity):
     waits = waits_of(50, {"network.fidelity": fidelity, "mqtt.connectCost": "10ms"})
-    assert waits == pytest.approx(BACK + 0.010 * np.arange(1, 51), abs=0.002)
+    work = 0.010 + 86.7e-6  # with cpu.connect of the default profile
+    assert waits == pytest.approx(BACK + work * np.arange(1, 51), abs=0.002)
 
 
 def test_the_random_part_is_uniform_and_the_same_in_each_run():

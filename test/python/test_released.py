@@ -233,6 +233,8 @@ def test_a_stored_failure_replays_and_explore_goes_on_in_its_folder(stored, monk
 def test_a_trace_is_written_again_with_the_same_fields_and_a_format(stored):
     (path,) = (stored / "result" / "traces").glob("*.json")
     then = json.loads(path.read_text())
+    # A trace repeats a run, and the costs of the broker have changed.
+    assert cli.main(["run", str(stored / "sweep.yaml"), "--messages", "--out", str(stored / "result")]) == 0
 
     assert cli.main(["trace", str(stored / "result"), "--id", path.stem.replace("-", ":")]) == 0
 

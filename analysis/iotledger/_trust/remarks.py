@@ -163,7 +163,8 @@ def _of_other_servers(
     brief = f"Brokers elsewhere are {fast}; see calibrate."
     if outside:
         lead = f"{title} is extrapolated to {_some(outside, 1)}."
-        return Remark(EXTRAPOLATED, share, [f"{lead} {brief}", lead])
+        versions = [f"{lead} {brief}", f"{lead} See calibrate --broker."]
+        return Remark(EXTRAPOLATED, share, versions)
     advice = "measure yours with calibrate --broker mosquitto."
     versions = [f"On other servers, the broker is {fast}; {advice}", brief]
     if capacity := shares.broker_capacity:

@@ -119,7 +119,9 @@ def try_remedies(
             keep_default_na=False,
             na_values={"count": [""]},
         )
-        wait = reconnects.waits(events, BROKERS)["wait"]
+        numbers = range(1, REMEDIES[name].get("mqtt.bridgedBrokers", 0) + 1)
+        bridged = {f"broker{number}": "broker" for number in numbers}
+        wait = reconnects.waits(events, {**BROKERS, **bridged})["wait"]
         times = [
             text.human(time, "s") if wait.notna().all() else "never"
             for time in (wait.median(), wait.max())
