@@ -20,7 +20,7 @@ hosts:
   broker: { profile: x86-server, cores: 4 }
 
 mqtt:
-  bridgedBrokers: 16                   # one broker needs 20 s to send to everyone
+  bridgedBrokers: 16                   # one broker needs about 17 s to send to everyone
   protocolVersion: 5                   # with 3.1.1, that time grows with the square of the devices
 
 keyVerification:
@@ -29,6 +29,6 @@ keyVerification:
   payload: 100B
   rounds: 1
   registration: provisioned            # to announce each key to each device would move 300 TB
-  verification: quorum                 # a broadcast keeps a broker busy for more than a minute
+  verification: quorum                 # a broadcast keeps a broker busy for most of a minute
   verificationTimeout: 2min
   dataSendEnds: everyone

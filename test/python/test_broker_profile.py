@@ -67,6 +67,16 @@ def test_a_cheaper_cost_never_lowers_the_throughput(cost):
     assert cheaper.find_fault(list(cheaper.list_costs()).index(cost)) == ""
 
 
+@pytest.mark.long
+def test_the_search_for_cheaper_costs_finds_a_cliff_at_the_default(monkeypatch):
+    def throughput(scenario, cost, value):
+        return (37.4 if value == "16612ns" else 25.8) + scenario["seed"] / 1000
+
+    monkeypatch.setattr(cheaper, "find_throughput", throughput)
+
+    assert cheaper.find_fault(list(cheaper.list_costs()).index("mqtt.deliveryCost"))
+
+
 def test_each_qos_doubles_the_packets_and_tls_adds_to_each():
     """A real mosquitto delivered 42,100, 23,400 and 9,450 messages per second; with TLS 17,000."""
     rates = [simulate(Workload(Pattern.FAN_IN, 10, 64, qos), "mosquitto") for qos in range(3)]

@@ -344,7 +344,7 @@ def test_run_compare_and_find_print_the_line_and_end_their_json_with_it(
     )
     assert f"trust: {swept['text']}" in said
     assert {cost["profile"]: cost["points"] for cost in swept["costs"]} == {
-        None: [1, 2],
+        "mosquitto": [1, 2],
         "lte-m": [1],
         "wifi": [2],
         "x86-server": [1, 2],

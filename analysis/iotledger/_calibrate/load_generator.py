@@ -116,7 +116,7 @@ def _describe(workload: Workload) -> dict[str, Any]:
 
 
 def _find_program() -> Path:
-    for folder in (places.PACKAGE, places.DATA / "build" / "bin"):
+    for folder in (places.PACKAGE, places.DRIVER.parent / "build" / "bin"):
         if (folder / PROGRAM).is_file():
             return Path(folder / PROGRAM)
     raise LoadError(f"the load generator {PROGRAM} is not built; run ./iot-ledger build")

@@ -9,6 +9,7 @@ prints what is wrong with the scenario of a number. Successive numbers take the 
 key with "cost" in its name, and each term of a broker profile.
 """
 
+import functools
 import itertools
 import random
 import re
@@ -18,6 +19,7 @@ import warnings
 from pathlib import Path
 
 import yaml
+from scipy import stats
 
 import iotledger as il
 from iotledger._base.places import PROFILES
@@ -25,7 +27,9 @@ from iotledger._base.points import parse_quantity
 
 from . import values
 
-NOISE = 0.02  # of a throughput: another order of events gives other random draws
+MARGIN = 0.02  # of a throughput: another order of events changes how a burst ends
+SEEDS = range(1, 9)  # with which a suspicion is tested
+SIGNIFICANCE = 0.001
 INSTEAD_OF_ZERO = 1e-3  # [s]
 
 
@@ -49,11 +53,20 @@ def draw_scenario(cost, source):
         "network.link.delay": "10us",
         "network.transport": "tls" if "tls" in cost else source.choice(["tcp", "tls"]),
     }
+    if cost == "network.link.delayCost":  # message level does not have it
+        scenario["network.fidelity"] = "packet"
     if cost.startswith(("fabric.", "hosts.")):
         rate = {"type": "fixed-rate", "opts": {"tps": 5000}}
         scenario["fabric"] = {"BatchSize": {"MaxMessageCount": 10}}
         scenario["workload"] = {
-            "rounds": [{"operation": "CreateAsset", "txNumber": 200, "rateControl": rate}]
+            "rounds": [
+                {
+                    "label": "create",
+                    "operation": "CreateAsset",
+                    "txNumber": 200,
+                    "rateControl": rate,
+                }
+            ]
         }
         return scenario
     payload = "100KB" if cost == "largeByte" else source.choice(["16B", "1KB", "10KB"])
@@ -109,16 +122,19 @@ def find_fault(number):
     default, unit = parse_quantity(costs[cost])
     near = default * 1.0001 if "." not in cost or not unit else default + 1e-9
     higher = default * source.uniform(1.5, 4) or INSTEAD_OF_ZERO
-    throughputs = {}
-    for value in sorted({default * source.uniform(0.2, 0.9), default, near, higher}):
+    ordered = sorted({default * source.uniform(0.2, 0.9), default, near, higher})
+
+    @functools.cache
+    def throughput(value, seed):
         digits = 0 if "." in cost else 6  # the time of a key is in whole nanoseconds
         written = f"{value * 1e9:.{digits}f}ns" if unit else value
-        throughputs[value] = find_throughput(scenario, cost, written)
-    if abs(throughputs[near] / throughputs[default] - 1) > NOISE:
-        return f"the default of {cost} is special: {throughputs} in {scenario}"
-    for cheaper, dearer in itertools.combinations(throughputs.values(), 2):
-        if cheaper < dearer * (1 - NOISE):
-            return f"a cheaper {cost} lowers the throughput: {throughputs} in {scenario}"
+        return find_throughput({**scenario, "seed": seed}, cost, written)
+
+    for value, other in [*itertools.combinations(ordered, 2), (near, default)]:
+        if throughput(value, scenario["seed"]) < (1 - MARGIN) * throughput(other, scenario["seed"]):
+            ratios = [throughput(value, seed) / throughput(other, seed) for seed in SEEDS]
+            if stats.ttest_1samp(ratios, 1 - MARGIN, alternative="less").pvalue < SIGNIFICANCE:
+                return f"{cost} {value} gives {ratios} times the throughput of {other}: {scenario}"
     return ""
 
 
