@@ -122,10 +122,13 @@ def test_precision_makes_the_same_runs_with_dask_and_mpi(cluster, tmp_path):
     asked = {"precision": "0.1%", "budget": "2s", "network.fidelity": "message",
              "traffic": {"duration": "20s", "publishers": {"arrivals": "poisson", "interval": "100ms"}}}
     ended = mpiexec(tmp_path, "-c", f"import iotledger as il; il.sweep({asked}, executor='mpi', out='out')")
-    local = il.sweep(asked, jobs=1)
+    for options in ("jobs=1, out='local'", f"executor='{cluster.executor}', out='dask'"):  # here, the simulator is fake
+        subprocess.run([sys.executable, "-c", f"import iotledger as il; il.sweep({asked}, {options})"], cwd=tmp_path,
+                       check=True)
+    local = il.Result(tmp_path / "local")
     assert ended.returncode == 0, ended.stderr
     assert len(local.telemetry) > 2 * 10 * 200  # more than the first stage
-    for other in (il.sweep(asked, executor=cluster.executor), il.Result(tmp_path / "out")):
+    for other in (il.Result(tmp_path / "dask"), il.Result(tmp_path / "out")):
         assert other.telemetry.equals(local.telemetry)
 
 
