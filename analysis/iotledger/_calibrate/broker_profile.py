@@ -27,7 +27,7 @@ MEANINGS = {
 
 
 def show_time(seconds: float) -> str:
-    """Return a time with its unit, to the nanosecond or with three digits."""
+    """Return a time with its unit, and three decimals."""
     if seconds >= 1e-7:
         return f"{seconds * 1e6:.3f}us"
     return f"{seconds * 1e9:.3f}ns"
