@@ -13,6 +13,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Callable, Sequence
 
+from .._subjects.load import FULL
 from . import broker_memory, load_generator
 from .broker_fit import Runs, average
 from .broker_memory import Memory
@@ -21,7 +22,6 @@ from .load_generator import Sample
 from .mosquitto import package_version
 
 REPEATS = 8
-SATURATED = 0.9  # the utilization from which the analysis calls a resource saturated
 # Each term of the cost model makes up much of at least two workloads.
 WORKLOADS = (
     *(Workload(Pattern.VERIFICATION, devices) for devices in (6, 50, 200, 1500)),
@@ -61,7 +61,7 @@ class Measurement:
             if workload.load is Load.SATURATED
             for sample in samples
         )
-        if utilization >= SATURATED:
+        if utilization >= FULL:
             return []
         return [
             f"mosquitto was only {100 * utilization:.0f} % busy, so these are not the costs of a "

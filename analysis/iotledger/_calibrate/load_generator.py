@@ -17,6 +17,7 @@ from typing import Any
 
 from .._base import places
 from .broker_workloads import DURATION, Pattern, Workload
+from .host_costs import RECORD_BYTES
 from .mosquitto import Mosquitto
 
 PROGRAM = "mqtt-load"
@@ -27,7 +28,6 @@ CONFIG = (
     "set_tcp_nodelay true",  # the default of mqtt.noDelay
     "sys_interval 0",
 )
-TLS_RECORD = 2**14  # [B] the largest plaintext of a record (RFC 8446, section 5.1)
 LARGE_PACKET = 64 * 1024  # [B] as the format of a profile defines it
 
 
@@ -68,7 +68,7 @@ def run(workload: Workload) -> Sample:
             command = ["taskset", "--cpu-list", str(generator_processor), str(_find_program())]
             result = json.loads(_execute(command, json.dumps(request), str(workload)))
     read, written = result.pop("read"), result.pop("written")
-    records = sum(math.ceil(size / TLS_RECORD) * count for size, count in read + written)
+    records = sum(math.ceil(size / RECORD_BYTES) * count for size, count in read + written)
     return Sample(
         **result,
         packets_read=sum(count for _, count in read),

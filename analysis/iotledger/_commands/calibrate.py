@@ -206,5 +206,7 @@ def _to_capacity(cpu: dict[str, str]) -> float:
     """Returns the rate [1/s] of reading and writing a packet, with two significant digits."""
     from .._base.points import parse_quantity
 
-    seconds = sum((parse_quantity(cpu[term]) or (0.0,))[0] for term in ("read", "write"))
+    read, write = parse_quantity(cpu["read"]), parse_quantity(cpu["write"])
+    assert read and write, "a written profile has both times"
+    seconds = read[0] + write[0]
     return float(f"{1 / seconds:.2g}")

@@ -77,12 +77,11 @@ def named_in(scenario_yaml: str, folder: Path = Path()) -> Iterator[NamedProfile
 
     @param folder from which the scenario names its files
     """
-    named = {
-        (mention.key, ALIASES.get((mention.key, mention.value), mention.value)): None
-        for mention in mentions.find(scenario_yaml)
-        if mention.kind is mentions.Kind.PROFILE
-    }
-    named = {(key, value): None for key, value in named if value != "none"}
+    named: dict[tuple[str, str], None] = {}
+    for mention in mentions.find(scenario_yaml):
+        value = ALIASES.get((mention.key, mention.value), mention.value)
+        if mention.kind is mentions.Kind.PROFILE and value != "none":
+            named[mention.key, value] = None
     if not named:
         return
     from .. import _core
