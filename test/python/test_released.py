@@ -55,7 +55,7 @@ def test_results_open_whole(stored):
     for name in there:
         table, opened = as_documented(stored / "result" / f"{name}.csv"), getattr(result, name)
         if name == "state":
-            opened = opened.astype({"key": object})  # composite keys are categories
+            opened = opened.astype({"key": table["key"].dtype})  # composite keys are categories
         pandas.testing.assert_frame_equal(opened, table, check_exact=False,
                                           check_dtype=len(table) > 0)  # without rows, read_csv cannot tell text
     assert cli.main(["report", str(stored / "result")]) == 0
