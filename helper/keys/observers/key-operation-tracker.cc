@@ -167,6 +167,21 @@ KeyOperationTracker::EndUnfinished(uint32_t last, Time begunBefore)
     return forgotten;
 }
 
+std::vector<KeyOperation>
+KeyOperationTracker::ListUnfinished()
+{
+    auto rows = m_topics.ListUnfinished();
+    m_registrations.GetOpen().AppendTo(rows);
+    m_verifications.GetOpen().AppendTo(rows);
+    const std::size_t firstSending = rows.size();
+    m_sendings.GetOpen().AppendTo(rows);
+    for (std::size_t index = 0; index < rows.size(); ++index)
+    {
+        rows[index].outcome = index < firstSending ? "timeout" : "undeliverable";
+    }
+    return rows;
+}
+
 void
 KeyOperationTracker::LeaveInFlight(uint32_t last)
 {

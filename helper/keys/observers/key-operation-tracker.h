@@ -80,6 +80,9 @@ class KeyOperationTracker
     /// @return how many were forgotten
     uint64_t EndUnfinished(uint32_t last = UINT32_MAX, Time begunBefore = Time::Max());
 
+    /// @return the open operations, with the outcomes that EndUnfinished would give them.
+    std::vector<KeyOperation> ListUnfinished();
+
     /// Ends the open verifications and sends of the devices up to number @p last as in-flight: the
     /// run is over, although they might still have succeeded.
     void LeaveInFlight(uint32_t last);

@@ -76,6 +76,15 @@ class OpenKeyOperations
         return rows;
     }
 
+    /// Appends the rows of all to @p rows, and leaves them open.
+    void AppendTo(std::vector<KeyOperation>& rows) const
+    {
+        for (const auto& [key, operation] : m_operations)
+        {
+            rows.push_back(operation.row);
+        }
+    }
+
   private:
     std::map<Key, Operation> m_operations;
 };

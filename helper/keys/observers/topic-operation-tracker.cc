@@ -147,6 +147,15 @@ TopicOperationTracker::TakeUnfinished()
     return rows;
 }
 
+std::vector<KeyOperation>
+TopicOperationTracker::ListUnfinished()
+{
+    std::vector<KeyOperation> rows;
+    m_registrations.GetOpen().AppendTo(rows);
+    m_subscriptions.GetOpen().AppendTo(rows);
+    return rows;
+}
+
 // Messages under way
 
 void

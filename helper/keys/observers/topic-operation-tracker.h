@@ -95,6 +95,8 @@ class TopicOperationTracker
     /// Forgets all open operations. @return their rows, which have not been reported.
     std::vector<KeyOperation> TakeUnfinished();
 
+    std::vector<KeyOperation> ListUnfinished(); //!< the same rows; the operations stay open
+
   private:
     using Self = TopicOperationTracker;
 

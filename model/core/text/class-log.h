@@ -9,6 +9,8 @@
 
 #include "ns3/log.h"
 
+#include <ostream>
+
 namespace ns3
 {
 namespace iotledger
@@ -19,9 +21,14 @@ namespace iotledger
  * @ingroup iot-ledger
  * ns-3's logging with a component for each class. Internal.
  *
- * ns-3's own macros allow one component in a compilation unit, and ours hold many classes. Like
- * those, the statements are compiled only with NS3_LOG_ENABLE.
+ * ns-3's own macros allow one component in a compilation unit, and ours hold many classes. Unlike
+ * those, these log in every build: the user of an installed ns-3 cannot choose a build profile.
  */
+
+/// Writes the prefixes that are enabled for @p component, as NS_LOG does. @return std::clog
+[[gnu::cold]] std::ostream& BeginLogLine(const LogComponent& component,
+                                         LogLevel level,
+                                         const char* function);
 
 /// Defines the log component of a class. Write it once, in the source that has the statements.
 #define IOT_LOG_COMPONENT_DEFINE(Class) static LogComponent g_log##Class(#Class, __FILE__)
@@ -32,19 +39,21 @@ namespace iotledger
 /// Declares such a component, in the source of a part.
 #define IOT_LOG_COMPONENT_DECLARE(Class) extern LogComponent g_log##Class
 
-/// Logs @p message, which is what would follow `std::clog <<`, with one of ns-3's macros.
-#define IOT_LOG_WITH(macro, Class, message)                                                        \
+/// Logs @p message, which is what would follow `std::clog <<`.
+#define IOT_LOG_AT(level, Class, message)                                                          \
     do                                                                                             \
     {                                                                                              \
-        [[maybe_unused]] const LogComponent& g_log = g_log##Class;                                 \
-        macro(message);                                                                            \
+        if (g_log##Class.IsEnabled(level))                                                         \
+        {                                                                                          \
+            BeginLogLine(g_log##Class, level, __func__) << message << std::endl;                   \
+        }                                                                                          \
     } while (false)
 
 /// Logs a step of a protocol, in the protocol's words.
-#define IOT_LOG_INFO(Class, message) IOT_LOG_WITH(NS_LOG_INFO, Class, message)
+#define IOT_LOG_INFO(Class, message) IOT_LOG_AT(LOG_INFO, Class, message)
 
 /// Logs a detail.
-#define IOT_LOG_DEBUG(Class, message) IOT_LOG_WITH(NS_LOG_DEBUG, Class, message)
+#define IOT_LOG_DEBUG(Class, message) IOT_LOG_AT(LOG_DEBUG, Class, message)
 
 } // namespace iotledger
 } // namespace ns3

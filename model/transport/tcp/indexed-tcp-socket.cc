@@ -21,10 +21,9 @@
 #include "ns3/tcp-cubic.h"
 #include "ns3/tcp-option-ts.h"
 #include "ns3/tcp-prr-recovery.h"
+#include "ns3/user-defaults.h"
 
-#include <cstdlib>
 #include <optional>
-#include <string_view>
 
 namespace ns3
 {
@@ -57,19 +56,6 @@ FindSocketAttribute(const std::string& name)
     return attribute;
 }
 
-/// Config::SetDefault replaces the object, even with an equal one, and Config::Reset puts it back.
-bool
-IsSetByUser(const TypeId::AttributeInformation& attribute)
-{
-    const char* variable = std::getenv("NS_ATTRIBUTE_DEFAULT");
-    const auto isInVariable = [&](const std::string& type) {
-        return std::string_view(variable).find(type + "::" + attribute.name + "=") !=
-               std::string_view::npos;
-    };
-    return attribute.initialValue != attribute.originalInitialValue ||
-           (variable && (isInVariable("ns3::TcpSocket") || isInVariable("ns3::TcpSocketBase")));
-}
-
 /// @return whether the IP address of a socket address is one of @p node.
 bool
 IsOwnAddress(const Node& node, const Address& address)
@@ -81,6 +67,26 @@ IsOwnAddress(const Node& node, const Address& address)
     }
     const auto ip = Inet6SocketAddress::ConvertFrom(address).GetIpv6();
     return node.GetObject<Ipv6>()->GetInterfaceForAddress(ip) >= 0;
+}
+
+/// @return the address of @p ip in the subnet of @p peer, or else its first one besides loopback.
+Ipv4Address
+ChooseSourceAddress(const Ipv4& ip, Ipv4Address peer)
+{
+    auto first = Ipv4Address::GetLoopback();
+    for (uint32_t interface = 0; interface < ip.GetNInterfaces(); ++interface)
+    {
+        for (uint32_t index = 0; index < ip.GetNAddresses(interface); ++index)
+        {
+            const auto own = ip.GetAddress(interface, index);
+            if (own.GetMask().IsMatch(own.GetLocal(), peer))
+            {
+                return own.GetLocal();
+            }
+            first = first.IsLocalhost() ? own.GetLocal() : first;
+        }
+    }
+    return first;
 }
 
 /// Keeps a socket alive for the rest of this instant if its connection ends in a scope. ns-3
@@ -201,13 +207,13 @@ IndexedTcpSocket::CreateOn(Ptr<Node> node)
 bool
 IndexedTcpSocket::HasUserDefault(const std::string& attribute)
 {
-    return IsSetByUser(FindSocketAttribute(attribute));
+    return IsDefaultChosen(GetTypeId(), FindSocketAttribute(attribute));
 }
 
 void
 IndexedTcpSocket::OverrideDefault(const std::string& attribute, const AttributeValue& value)
 {
-    if (const auto found = FindSocketAttribute(attribute); !IsSetByUser(found))
+    if (const auto found = FindSocketAttribute(attribute); !IsDefaultChosen(GetTypeId(), found))
     {
         found.accessor->Set(this, value);
     }
@@ -216,7 +222,21 @@ IndexedTcpSocket::OverrideDefault(const std::string& attribute, const AttributeV
 int
 IndexedTcpSocket::Connect(const Address& address)
 {
-    const int result = OrderlyTcpSocket::Connect(address);
+    int result = OrderlyTcpSocket::Connect(address);
+    // ns-3 gives up without a callback if there is no route yet, as before OLSR has converged. The
+    // SYN is lost instead, and is repeated.
+    if (result != 0 && m_endPoint && GetErrno() == ERROR_NOROUTETOHOST)
+    {
+        if (m_endPoint->GetLocalAddress().IsAny())
+        {
+            m_endPoint->SetLocalAddress(
+                ChooseSourceAddress(*m_node->GetObject<Ipv4>(), m_endPoint->GetPeerAddress()));
+        }
+        m_errno = ERROR_NOTERROR;
+        m_synCount = m_synRetries;
+        m_dataRetrCount = m_dataRetries;
+        result = DoConnect();
+    }
     if (result == 0)
     {
         EnterIndex();

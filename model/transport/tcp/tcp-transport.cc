@@ -6,6 +6,7 @@
 
 #include "tcp-transport.h"
 
+#include "ns3/abort.h"
 #include "ns3/boolean.h"
 #include "ns3/inet-socket-address.h"
 #include "ns3/inet6-socket-address.h"
@@ -13,6 +14,7 @@
 #include "ns3/ipv6.h"
 #include "ns3/loopback-net-device.h"
 #include "ns3/node-tcp-buffers.h"
+#include "ns3/ns3-compatibility.h"
 #include "ns3/tcp-message-channel.h"
 #include "ns3/uinteger.h"
 
@@ -60,6 +62,42 @@ uint32_t
 RoundToSegments(uint32_t window, uint32_t segmentSize)
 {
     return std::max(1U, (window + segmentSize / 2) / segmentSize) * segmentSize;
+}
+
+/// Binds @p socket to the interface that has @p address, unless that is the wildcard. ns-3 takes
+/// the source address from the route, whatever Bind was given. @tparam Ip Ipv4 or Ipv6
+template <typename Ip, typename IpAddress>
+void
+BindToInterface(Socket& socket, IpAddress address)
+{
+    if (address.IsAny())
+    {
+        return;
+    }
+    const auto ip = socket.GetNode()->GetObject<Ip>();
+    const int32_t interface = ip->GetInterfaceForAddress(address);
+    NS_ABORT_MSG_IF(interface < 0,
+                    "node " << socket.GetNode()->GetId()
+                            << ": expected one of its addresses as Local, got " << address);
+    socket.BindToNetDevice(ip->GetNetDevice(interface));
+}
+
+void
+BindToLocal(Socket& socket, const Address& local, bool isIpv6)
+{
+    NS_ABORT_MSG_UNLESS(isIpv6 ? Inet6SocketAddress::IsMatchingType(local)
+                               : InetSocketAddress::IsMatchingType(local),
+                        "node " << socket.GetNode()->GetId()
+                                << ": expected a socket address of the server's IP version as Local");
+    if (isIpv6)
+    {
+        BindToInterface<Ipv6>(socket, Inet6SocketAddress::ConvertFrom(local).GetIpv6());
+    }
+    else
+    {
+        BindToInterface<Ipv4>(socket, InetSocketAddress::ConvertFrom(local).GetIpv4());
+    }
+    socket.Bind(local); // if the last connection still has the port, Connect takes another
 }
 
 } // namespace
@@ -125,7 +163,20 @@ TcpTransport::GetTypeId()
                           "tcp_retries2).",
                           UintegerValue(15),
                           MakeUintegerAccessor(&TcpTransport::m_dataRetries),
-                          MakeUintegerChecker<uint32_t>(1, 100));
+                          MakeUintegerChecker<uint32_t>(1, 100))
+            .AddAttribute("Tos",
+                          "Type of service of the IPv4 packets, or traffic class of the IPv6 "
+                          "packets. TCP sets the two bits of ECN itself.",
+                          UintegerValue(0),
+                          MakeUintegerAccessor(&TcpTransport::m_tos),
+                          MakeUintegerChecker<uint8_t>())
+            .AddAttribute("Local",
+                          "Socket address from which a client connects. Its IP address selects the "
+                          "interface. If its port is 0 or still in use, TCP chooses one. By "
+                          "default, the route selects the interface.",
+                          AddressValue(),
+                          MakeAddressAccessor(&TcpTransport::m_local),
+                          MakeAddressChecker());
     return tid;
 }
 
@@ -141,7 +192,13 @@ TcpTransport::Connect(Ptr<Node> node,
     auto socket = CreateSocket(node, isIpv6);
     auto channel = CreateObject<TcpMessageChannel>();
     channel->Open(socket, std::move(framing));
-    socket->Connect(remote);
+    if (!m_local.IsInvalid())
+    {
+        BindToLocal(*socket, m_local, isIpv6);
+    }
+    socket->Connect(isIpv6 || m_tos == 0
+                        ? remote
+                        : Address(KeepingTos(InetSocketAddress::ConvertFrom(remote), m_tos)));
     return channel;
 }
 
@@ -186,7 +243,7 @@ TcpTransport::Listen(Ptr<Node> node,
     };
     if (node->GetObject<Ipv4>())
     {
-        listen(InetSocketAddress(Ipv4Address::GetAny(), port));
+        listen(KeepingTos(InetSocketAddress(Ipv4Address::GetAny(), port), m_tos));
     }
     if (node->GetObject<Ipv6>())
     {
@@ -242,6 +299,10 @@ TcpTransport::CreateSocket(Ptr<Node> node, bool ipv6) const
     socket->OverrideDefault("DataRetries", UintegerValue(m_dataRetries));
     // The socket itself waits until a gap is a loss (RFC 8985, section 6.2).
     socket->OverrideDefault("ReTxThreshold", UintegerValue(1));
+    if (m_tos != 0)
+    {
+        ipv6 ? socket->SetIpv6Tclass(m_tos) : socket->SetIpTos(m_tos);
+    }
     if (buffers.send > 0)
     {
         socket->OverrideDefault("SndBufSize", UintegerValue(buffers.send));

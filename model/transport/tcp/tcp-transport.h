@@ -80,6 +80,8 @@ class TcpTransport : public Transport
     uint32_t m_initialCwnd; //!< [segments]
     uint32_t m_synRetries;
     uint32_t m_dataRetries;
+    uint8_t m_tos{0};
+    Address m_local; //!< invalid: the route decides
     std::map<ListenerKey, std::shared_ptr<Listener>> m_listeners;
 };
 

@@ -383,10 +383,6 @@ TEST(ClassLog, InfoTellsTheStory)
     }
     std::clog.rdbuf(terminal);
 
-    if (story.str().empty())
-    {
-        GTEST_SKIP() << "the library has no logs; the one with sanitizers has";
-    }
     for (const auto* step : {"publisher1 connected",
                              "publisher1 published 100 B to t/publisher1",
                              "orderer1 was elected leader",
