@@ -520,6 +520,27 @@ def test_each_run_writes_into_a_workspace_of_its_own(quick, tmp_path):
     assert not workers_in(study)
 
 
+@pytest.mark.parametrize(
+    "binding, flags, sdk, ignored",
+    [
+        ("2.2", "--caliper-fabric-gateway-enabled true", "fabric-network", ""),
+        ("2.4", "--caliper-flow-only-test=true", "fabric-gateway", ""),
+        ("fabric-gateway", "--caliper-flow-only-test false", "fabric-gateway", "only-test false"),
+    ],
+)
+def test_the_flags_of_a_start_script_select_the_sdk(tmp_path, binding, flags, sdk, ignored):
+    (tmp_path / "load.js").write_text(MODULE % ("", CREATE, ""))
+    load = {"label": "a", "txNumber": 4, "rateControl": rate(10), "workload": {"module": "load.js"}}
+    (tmp_path / "bench.yaml").write_text(json.dumps({"test": {"rounds": [load]}}))
+    arguments = f"--caliper-benchconfig bench.yaml --caliper-bind-sut fabric:{binding} {flags}"
+
+    done = command(tmp_path, "run", *arguments.split(), "--out", "out")
+
+    assert done.returncode == 0, done.stderr
+    assert il.Scenario.load(tmp_path / "out" / "scenario.yaml").get("workload.sdk") == sdk
+    assert ("no effect" in done.stderr) == bool(ignored) and ignored in done.stderr
+
+
 def test_check_takes_a_benchmark_and_names_the_settings_that_have_no_effect(tmp_path):
     workspace = shutil.copytree(EXAMPLE, tmp_path / "workspace")
     (workspace / "caliper.yaml").write_text(
@@ -529,7 +550,7 @@ def test_check_takes_a_benchmark_and_names_the_settings_that_have_no_effect(tmp_
         workspace,
         "check",
         "--caliper-bind-sut",
-        "fabric:2.4",
+        "fabric:1.4",
         "--caliper-worker-remote",
         "--caliper-report-path=r.html",
         "--caliper-benchconfig",

@@ -3,8 +3,8 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """The arguments with which `run`, `check` and `find` take a Caliper workspace as the scenario.
 
-They become the keys `workload.caliper`, `workload.workspace`, `workload.network` and
-`fabric.chaincode`.
+They become the keys `workload.caliper`, `workload.workspace`, `workload.network`,
+`workload.sdk` and `fabric.chaincode`.
 """
 
 from __future__ import annotations
@@ -23,16 +23,29 @@ SOURCE = "command line"
 LARGEST = 1 << 20  # [B] of a file that is looked into
 # Of a scenario that the arguments alone describe. The test network of fabric-samples uses TLS.
 NETWORK = {"fidelity": "message", "transport": "tls"}
-FLAGS = ("--caliper-workspace", "--caliper-networkconfig", "--caliper-benchconfig")
+FLAGS = (
+    "--caliper-workspace",
+    "--caliper-networkconfig",
+    "--caliper-benchconfig",
+    "--caliper-bind-sut",
+)
+# The value of `workload.sdk` for each of Caliper's bindings.
+BINDINGS = {
+    r"fabric:2\.2(\.\d+)?": "fabric-network",
+    r"fabric:(2\.[45](\.\d+)?|3(\.\d+)*|fabric-gateway)": "fabric-gateway",
+}
 NAMES_CHAINCODE = re.compile(r"(sweep\.)?fabric\.(chaincodes\..+\.)?chaincode")  # keys
 # The flags of Caliper's usual commands.
 IMPLIED = ("--caliper-flow-only-test", "--caliper-fabric-gateway-enabled")
 # The environment variables that change what real Caliper measures.
-MEASURING = re.compile(r"CALIPER_(FABRIC|FLOW|RATECONTROL|WORKER|WORKSPACE|\w+CONFIG)(_.*)?")
+MEASURING = re.compile(
+    r"CALIPER_(BIND_SUT|FABRIC|FLOW|RATECONTROL|WORKER|WORKSPACE|\w+CONFIG)(_.*)?"
+)
 OPTIONS = {  # by the key that they set
     "fabric.chaincode": "--chaincode",
     "workload.caliper": "--caliper-benchconfig",
     "workload.network": "--caliper-networkconfig",
+    "workload.sdk": "--caliper-bind-sut",
     "workload.workspace": "--caliper-workspace",
 }
 
@@ -71,6 +84,12 @@ def add(command: argparse.ArgumentParser, has_benchconfig: bool = False) -> None
         "(default: the file named in the workspace's caliper.yaml, or the only Fabric network file "
         "in networks/)",
     )
+    group.add_argument(
+        "--caliper-bind-sut",
+        metavar="BINDING",
+        help="Caliper's binding, which selects the client library: fabric:2.2 for fabric-network; "
+        "fabric:2.4 and later, or fabric:fabric-gateway, for fabric-gateway",
+    )
     if has_benchconfig:
         group.add_argument(
             "further_benchmarks",
@@ -96,22 +115,23 @@ def add(command: argparse.ArgumentParser, has_benchconfig: bool = False) -> None
 def without_other_flags(arguments: Sequence[str]) -> list[str]:
     """Return the arguments without Caliper's other flags, and warn about those.
 
-    As in Caliper, a value may follow each flag.
+    As in Caliper, a value may follow each flag. That of an implied flag is true or false.
     """
-    kept = []
-    dropped: list[str] = []
-    may_be_value = False
-    for text in arguments:
-        flag = text.partition("=")[0]
-        is_known = any(known.startswith(flag) for known in FLAGS + IMPLIED)
-        is_other = flag.startswith("--caliper-") and not is_known
-        if is_other:
-            dropped.append(flag)
-        elif text.startswith("-") or not may_be_value:
+    kept, dropped = [], []
+    rest = list(arguments)
+    while rest:
+        text = rest.pop(0)
+        flag, equals, value = text.partition("=")
+        if not flag.startswith("--caliper-") or any(known.startswith(flag) for known in FLAGS):
             kept.append(text)
+            continue
+        is_implied = any(known.startswith(flag) for known in IMPLIED)
+        if rest and not equals and re.fullmatch("true|false" if is_implied else "[^-].*", rest[0]):
+            value = rest.pop(0)
+        if is_implied and value in ("", "true"):
+            kept.append(flag)
         else:
-            dropped[-1] += f" {text}"
-        may_be_value = is_other and flag == text
+            dropped.append(f"{flag} {value}".strip())
     if dropped:
         warn([f"{', '.join(dropped)}: no effect on the simulated Caliper"])
     return kept
@@ -138,6 +158,7 @@ def load(core: Any, options: argparse.Namespace, overrides: Sequence[Any] = ()) 
         "fabric.chaincode": getattr(options, "chaincode", []),
         "workload.caliper": getattr(options, "caliper_benchconfig", None),
         "workload.network": network,
+        "workload.sdk": _find_sdk(getattr(options, "caliper_bind_sut", None)),
         "workload.workspace": workspace,
     }
     scenario, benchmarks = _sort_files(options, home)
@@ -160,6 +181,8 @@ def load(core: Any, options: argparse.Namespace, overrides: Sequence[Any] = ()) 
     for key, path in (("workload.workspace", workspace), ("workload.network", network)):
         if path:
             keys[key] = os.path.abspath(path)
+    if given["workload.sdk"]:
+        keys["workload.sdk"] = given["workload.sdk"]
     keys.update(_chaincode_keys(getattr(options, "chaincode", [])))
     if not keys:
         return None
@@ -183,6 +206,17 @@ def load(core: Any, options: argparse.Namespace, overrides: Sequence[Any] = ()) 
         if value and loaded.locate(key) == "--set"
     )
     return loaded
+
+
+def _find_sdk(binding: str | None) -> str:
+    """Return the client library of a binding; empty, with a warning, if it is not simulated."""
+    if not binding:
+        return ""
+    for pattern, sdk in BINDINGS.items():
+        if re.fullmatch(pattern, binding):
+            return sdk
+    warn([f"--caliper-bind-sut {binding}: no effect; only fabric:2.2 and later are simulated"])
+    return ""
 
 
 def _last(options: argparse.Namespace, flag: str, advice: str = "") -> Path | None:
