@@ -211,19 +211,19 @@ def test_answer_gate_and_report_take_the_utilization_of_the_busiest_flow():
 
 
 @pytest.mark.parametrize(
-    "events, said, unjudged",
+    "events, said, note",
     [
         ([], "Sybil is stopped.", ""),
         (["tamper-key", "tampered-send-caught"], "Sybil and tampered-send are stopped.", ""),
         (
             ["tamper-key", "tampered-send-caught", "tampered-send-missed"],
             "Tampered-send succeeds.",
-            "",
+            "A forged key went undetected in 1 send of device1.",
         ),
         (["compromise", "alter-data", "crash"], "Sybil is stopped.", "alter-data and compromise"),
     ],
 )
-def test_attacks_are_judged_by_name(events, said, unjudged):
+def test_attacks_are_judged_by_name(events, said, note):
     found, _ = of_tables(
         {
             "operations": [*operations("sybil", ["refused"]), *operations("datasend", ["ok"])],
@@ -233,7 +233,7 @@ def test_attacks_are_judged_by_name(events, said, unjudged):
     )
 
     assert found.sentences == [said]
-    assert [unjudged in line for line in found.warnings] == ([True] if unjudged else [])
+    assert [note in line for line in found.warnings] == ([True] if note else [])
 
 
 @pytest.mark.parametrize(

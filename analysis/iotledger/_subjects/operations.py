@@ -14,11 +14,11 @@ from .._base.described import CAUSES, Cause
 from .._base.frames import groups, selected
 from .._base.points import Point, yaml_value
 from .._base.quantities import Quantity, has_intervals
-from .._base.text import human, print_table, rounded
+from .._base.text import human, noun, print_table, rounded
 from .._figures import figures, report_figures
 from .._figures.report_page import Card, Section, Table
 from .._store.measures import ANSWERED, ATTACKED, IN_FLIGHT, is_pending
-from . import course, periods, sequence, slowest
+from . import course, failures, periods, sequence, slowest
 from .outcomes import Activity
 from .subject import by_quantity, confidence, latency_cells, latency_head, once, points_in
 
@@ -26,6 +26,7 @@ if TYPE_CHECKING:
     from .subject import Tables
 
 CAUGHT, MISSED = "tampered-send-caught", "tampered-send-missed"  # events of wrong keys
+MISMATCH = "mismatch"  # the outcome of a verification that finds a wrong key
 DROPPED = "dropped"  # the outcome of an operation for which its sender's queue had no room
 MEANINGS = {  # of operations, below the terminal's table; doc/protocols.rst has more
     "register": "a device generates a key pair, and the broker distributes the public key",
@@ -125,6 +126,22 @@ class Operations(Activity):
         found = super().latencies(tables)
         return {name: found[name] for name in in_order(found)}
 
+    def warnings(self, tables: Tables) -> Iterator[str]:
+        """Names the forged keys. Finding one is no failure, so no figure shows it."""
+        ends = tables.whole(self.name).ends
+        if len(found := ends[ends["outcome"] == MISMATCH]):
+            point = found["point"].iloc[0]
+            count = int(found.loc[found["point"] == point, "count"].sum())
+            rows = pd.concat(rows[(rows["outcome"] == MISMATCH) & (rows["point"] == point)]
+                             for rows in tables.all_rows(self))
+            owners, holders = (failures.name_all(rows[column].unique(), {}) for column in ("target", "source"))
+            yield (f"{count:,} key {noun(count, 'verifications')} reported a forged key (mismatch)"
+                   f"{_tell_points(tables, found)}: that of {owners}, at {holders}.")
+        if len(missed := tables.events[tables.events["event"] == MISSED]):
+            senders = missed.loc[missed["point"] == missed["point"].iloc[0], "node"]
+            yield (f"A forged key went undetected in {len(senders):,} {noun(len(senders), 'sends')} of "
+                   f"{failures.name_all(senders.unique(), {})}{_tell_points(tables, missed)}.")
+
     def cards(self, tables: Tables) -> Iterator[Card]:
         """How many operations there were, and how many failed: that a key was found to be wrong is an answer."""
         ends = tables.whole("operations").ends
@@ -170,6 +187,12 @@ def _has_load(tables: Tables, point: int) -> bool:
     devices = periods.senders(tables, point, "device")
     is_scheduled = devices["duration_s"].notna() | devices["interval_s"].notna()
     return bool((is_scheduled & (devices["section"] == "keyVerification")).any())
+
+
+def _tell_points(tables: Tables, rows: pd.DataFrame) -> str:
+    """The point of the first row, and how many other points have rows."""
+    others = rows["point"].nunique() - 1
+    return tables.tell_place(rows) + (f" (also at {others} more {noun(others, 'points')})" if others else "")
 
 
 def _rounds(tables: Tables, point: Point) -> int | None:
