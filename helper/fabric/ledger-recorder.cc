@@ -103,7 +103,15 @@ LedgerRecorder::HandleEnded(const std::string& round,
 {
     const auto retried = m_retried.extract({round, number});
     Attempts attempts = retried ? retried.mapped() : Attempts();
+    if (const auto earlier = m_resubmittable.extract(result.transactionId))
+    {
+        attempts = earlier.mapped();
+    }
     AddAttempt(attempts, round, number, client, operation, result);
+    if (result.prepared && result.committed.IsStrictlyNegative())
+    {
+        m_resubmittable[result.transactionId] = attempts;
+    }
     TransactionRow row;
     row.run = m_run;
     row.round = round;

@@ -116,6 +116,8 @@ class LedgerRecorder
     /// Channels and conflicts whose clients have not ended their attempts yet, by transaction id.
     std::map<std::string, std::pair<std::string, ReadConflict>> m_found;
     std::map<std::pair<std::string, uint64_t>, Attempts> m_retried; //!< by round and number
+    /// Those that a program may submit again, and that lack a commit status, by transaction id.
+    std::map<std::string, Attempts> m_resubmittable;
     std::map<std::string, FailureTally> m_failures;                 //!< by round
     /// The channels and numbers of the blocks that a peer has reported; all others find the same.
     std::set<std::pair<std::string, uint64_t>> m_withConflicts;

@@ -15,10 +15,13 @@
 #include "ns3/simulation.h"
 #include "ns3/simulator.h"
 
+#include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
 #include <stdexcept>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace ns3
@@ -149,6 +152,14 @@ class DeviceLedgerPart : public SimulationPart
         };
     }
 
+    /// A transaction, however often a program submits it.
+    struct Submission
+    {
+        std::optional<uint64_t> number{}; //!< of its first row, until that is written
+        Time began{};
+        bool hasStatus{false};
+    };
+
     std::string ChooseChaincode(const std::string& name) const
     {
         return name.empty() ? m_ledger.GetNetwork().GetChaincode() : name;
@@ -171,23 +182,58 @@ class DeviceLedgerPart : public SimulationPart
         {
             request.prepared = {invocation.preparedId, invocation.preparedPayload};
         }
+        Submission fresh;
+        const bool isRepeated = request.prepared && m_submissions.count(request.prepared->id) > 0;
+        if (!request.isEndorseOnly && !isRepeated)
+        {
+            fresh = {m_transactions++, Simulator::Now()};
+        }
+        if (request.prepared)
+        {
+            m_submissions.emplace(request.prepared->id, fresh);
+        }
         ++m_pending;
-        client.gateway->Invoke(request,
-                               [this,
-                                &name = client.name,
-                                done,
-                                index = invocation.isEndorseOnly ? 0 : m_transactions++,
-                                isEndorseOnly = invocation.isEndorseOnly,
-                                function = arguments.empty() ? "" : arguments.front()](
-                                   const TransactionResult& result) {
-                                   // An endorsed transaction gets its row when it is submitted.
-                                   if (!isEndorseOnly || !result.prepared)
-                                   {
-                                       const auto id = isEndorseOnly ? m_transactions++ : index;
-                                       m_ledger.RecordEnded(ROUND, id, name, function, result);
-                                   }
-                                   Answer([done, result] { done(result); });
-                               });
+        const auto ended = [this,
+                            &name = client.name,
+                            done,
+                            fresh,
+                            isEndorseOnly = invocation.isEndorseOnly,
+                            function = arguments.empty() ? "" : arguments.front()](
+                               const TransactionResult& result) {
+            if (!isEndorseOnly || !result.prepared) // else it gets its row when it is submitted
+            {
+                Record(fresh, name, function, result);
+            }
+            Answer([done, result] { done(result); });
+        };
+        client.gateway->Invoke(request, ended);
+    }
+
+    /// Writes the row of a call, unless its transaction already has a commit status: Fabric commits
+    /// a transaction once, and answers for each further copy with the status of the first.
+    /// @param fresh applies if the transaction is not known yet
+    void Record(Submission fresh,
+                const std::string& client,
+                const std::string& function,
+                TransactionResult result)
+    {
+        if (result.prepared)
+        {
+            m_submissions.emplace(result.transactionId, fresh);
+        }
+        const auto known = m_submissions.find(result.transactionId);
+        Submission& submission = known == m_submissions.end() ? fresh : known->second;
+        if (submission.hasStatus)
+        {
+            return;
+        }
+        submission.hasStatus = !result.committed.IsStrictlyNegative();
+        const auto number = std::exchange(submission.number, std::nullopt);
+        if (number) // a later copy may have overtaken the first
+        {
+            result.submitted = submission.began;
+        }
+        m_ledger.RecordEnded(ROUND, number ? *number : m_transactions++, client, function, result);
     }
 
     DeviceNode::Close Listen(const Client& client, const DeviceNode::EventRequest& request) const
@@ -263,10 +309,11 @@ class DeviceLedgerPart : public SimulationPart
     PlatformPart* m_platform;
     LedgerNodes m_nodes;
     std::map<std::pair<std::string, std::string>, Ptr<ServiceApplication>>
-        m_applications;         //!< by node and service
-    int64_t m_stream{0};        //!< the next that is free
-    uint64_t m_transactions{0}; //!< so far
-    uint64_t m_pending{0};      //!< transactions and requests that have not ended
+        m_applications;                              //!< by node and service
+    int64_t m_stream{0};                             //!< the next that is free
+    std::map<std::string, Submission> m_submissions; //!< by transaction id
+    uint64_t m_transactions{0};                      //!< so far
+    uint64_t m_pending{0}; //!< transactions and requests that have not ended
 };
 
 const Section DEVICE_LEDGER_SECTION("deviceLedger");

@@ -316,7 +316,7 @@ DeviceNode::Unsubscribe(const std::string& filter)
 bool
 DeviceNode::IsSessionPresent() const
 {
-    return m_client->GetConnack().sessionPresent;
+    return m_client->GetConnack().sessionPresent && !m_requests.continuesNewSession;
 }
 
 void
@@ -344,6 +344,8 @@ DeviceNode::RenewWill()
         return;
     }
     m_requests.renewsWill = true;
+    m_requests.awaitsRenewal = true;
+    m_requests.continuesNewSession = !IsSessionPresent();
     m_client->Suspend(Seconds(RENEWAL_SECONDS), [this] { // a later Disconnect replaces this
         m_requests.renewsWill = false;
         m_client->Resume();
@@ -639,10 +641,15 @@ void
 DeviceNode::HandleConnected()
 {
     m_hasTried = true;
+    if (!std::exchange(m_requests.awaitsRenewal, false))
+    {
+        m_requests.continuesNewSession = false;
+    }
     m_isConnected = true;
+    const bool isKept = m_client->GetConnack().sessionPresent;
     for (const auto& [filter, subscription] : m_subscriptions)
     {
-        if ((subscription.resubscribes && !IsSessionPresent()) || !subscription.waiting.empty())
+        if ((subscription.resubscribes && !isKept) || !subscription.waiting.empty())
         {
             AskFor(filter);
         }

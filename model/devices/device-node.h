@@ -178,7 +178,9 @@ class DeviceNode : public Object, public Crashable
                    bool resubscribes = true);
     void Unsubscribe(const std::string& filter);
 
-    bool IsSessionPresent() const; //!< whether the broker had kept the session at the last CONNACK
+    /// @return whether the broker had kept the session at the last CONNACK. A connection that only
+    /// registers a will takes the place of the one before it, so a new session stays new.
+    bool IsSessionPresent() const;
 
     /// Sets or clears the will, which lasts through crashes. A will is part of CONNECT, so a
     /// connected device disconnects and connects again if its will changes.
@@ -259,8 +261,10 @@ class DeviceNode : public Object, public Crashable
         bool isJoining{false};  //!< the client connects when the radio has joined
         bool isSleeping{false}; //!< from the call of DeepSleep until the board has booted
         bool connectsAfterSleep{false};
-        bool renewsWill{false}; //!< the client is being suspended, and then connects again
-        Time timeout{};         //!< of the last Disconnect
+        bool renewsWill{false};          //!< the client is being suspended, and then connects again
+        bool awaitsRenewal{false};       //!< from then until the CONNACK
+        bool continuesNewSession{false}; //!< the renewed connection had found no session
+        Time timeout{};                  //!< of the last Disconnect
         std::vector<std::function<void()>> disconnected{}; //!< callbacks of Disconnect
     };
 

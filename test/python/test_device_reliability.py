@@ -79,6 +79,35 @@ def test_will_is_published_only_if_the_connection_breaks(end, expected):
     assert got(run(MQTT, source, listener, faults)) == expected
 
 
+@pytest.mark.parametrize("version", [4, 5])
+def test_will_does_not_make_a_new_session_present(version):
+    """In Paho's usual order, the will is part of the first CONNECT, which finds no session."""
+
+    async def source(node):
+        await node.sleep(5)
+        for number in range(10):
+            await node.publish("t", number, qos=1)
+            await node.sleep(2)
+
+    async def sink(node):
+        node.will_set("status", f"offline {node.restarts}", qos=1)
+        await node.connect()
+        node.record(kept=node.session_present)
+        if not node.session_present:
+            node.subscribe("t", qos=1, resubscribe=False)
+        await node.sleep(1)
+        await node.disconnect()
+        await node.connect()
+        node.record(kept=node.session_present)
+        while True:
+            node.record(got=(await node.receive()).text)
+
+    text = MQTT.replace("keepAlive", f"protocolVersion: {version}, keepAlive")
+    result = run(text, source, sink, [fault("crash", "sink1", 3, 4)])
+    assert list(result.devices["kept"].dropna()) == [0, 1, 1, 1]
+    assert got(result) == list(range(10))
+
+
 def test_messages_after_will_set_are_not_lost():
     async def source(node):
         await node.sleep(3)
@@ -231,9 +260,39 @@ def test_same_transaction_is_applied_once(ordering):
     result = run(text, source, idle, [fault("crash", "source1", 15, 16)], chaincode=Orders)
     assert got(result)[0] == "VALID 1" and got(result)[1].endswith(" 1")
     assert result.devices["id"].nunique() == 1
-    assert (result.transactions["operation"] == "add").sum() == 2
+    assert (result.transactions["operation"] == "add").sum() == 1
     if ordering == "etcdraft":
         assert got(result)[1] == "VALID 1" and result.devices["block"].nunique() == 1
+
+
+@pytest.mark.parametrize("is_concurrent", [False, True])
+def test_resubmitted_transaction_counts_once(is_concurrent):
+    async def source(node):
+        for _ in range(4):
+            transaction = await node.endorse("add")
+            calls = (node.submit(transaction) for _ in range(3))
+            for call in list(calls) if is_concurrent else calls:
+                assert (await call).code == "VALID"
+            await node.sleep(1)
+
+    rows = run(LEDGER, source, idle, chaincode=Orders).transactions
+    assert list(zip(rows["id"], rows["code"])) == [(number, "VALID") for number in range(4)]
+    assert rows["latency_s"].min() > 0.2  # BatchTimeout
+
+
+def test_latency_of_a_resubmitted_transaction_counts_from_its_first_submit():
+    async def source(node):
+        transaction = await node.endorse("add")
+        await node.sleep(3)
+        began = node.now
+        while not await node.submit(transaction):
+            await node.sleep(5)
+        node.record(got=node.now - began)
+
+    result = run(LEDGER, source, idle, [fault("crash", "peer1.org1", 2, 6)], chaincode=Orders)
+    last = result.transactions.iloc[-1]
+    assert last["attempts"] == len(result.transactions) > 1
+    assert [last["latency_s"]] == pytest.approx(got(result))
 
 
 def test_transaction_that_was_not_endorsed_cannot_be_submitted():

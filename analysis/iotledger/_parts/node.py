@@ -79,8 +79,9 @@ class Node(Participant):
         """Sets the message that the broker publishes if the connection ends without DISCONNECT:
         `node.will_set(f"status/{node.name}", "offline", qos=1, retain=True)`.
 
-        A will is part of CONNECT, so a connected device reconnects once if its will changes. The
-        will lasts through a crash.
+        A will is part of CONNECT, so a connected device reconnects once if its will changes. That
+        connection takes the place of the earlier one: if `session_present` was false, it stays
+        false. The will lasts through a crash.
         """
         if qos not in (0, 1, 2):
             raise ValueError(f"expected qos 0, 1 or 2, got {qos!r}")
