@@ -60,12 +60,16 @@ publishers and each entry of ``traffic.publishers``. Latency and throughput are 
 ``traffic.publishers``, so a percentile can hide a small, slow group. To check such a group, add a
 loss clause or use ``max latency``.
 
+A limit on loss or latency is also checked for each `group of subscribers
+<balance.rst#groups-of-subscribers>`_, unless it names one, as in ``loss to subscriber1``, or is on
+a row of the summary.
+
 **A value does not pass by what it leaves out.**
 
 * An upper limit on latency must also hold for the ``overall latency``, in which lost messages and
   unanswered operations count as infinite. A clause on ``p95`` therefore fails if more than 5 % are
   lost, and so does one on the mean. To judge only the successes, add a clause that limits the loss
-  of the same traffic, or write ``successful latency``.
+  of the same traffic, or write ``successful latency``. Traffic without any success fails even then.
 * A message in flight at the end counts with its age, if that raises the latency. It counts as lost
   if it is older than 1 s and than twice the latency of the slowest message that arrived.
 * A wait that never ends, such as a recovery time, exceeds every limit.

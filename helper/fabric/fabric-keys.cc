@@ -659,7 +659,7 @@ TransactionRow::Describe()
             "Size of the payload in the chaincode's response."),
         Column("attempts", &Row::attempts, "",
             "Number of attempts, including the first. It can exceed 1 only if "
-            "workload.conflictRetries is set."),
+            "workload.conflictRetries is set, or if a device program submits a transaction again."),
         Column("attempt_s", &Row::lastAttempt, "s", "When the client started the last attempt."),
         Column("channel", &Row::channel, "", "Channel of the transaction."),
     });

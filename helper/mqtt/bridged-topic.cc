@@ -6,6 +6,7 @@
 
 #include "bridged-topic.h"
 
+#include "ns3/mqtt-topic-levels.h"
 #include "ns3/name-list.h"
 #include "ns3/scenario-fields.h"
 
@@ -42,7 +43,8 @@ ReadBridgeTopics(const ScenarioFields& scenario)
 BridgedTopic::BridgedTopic(const std::vector<MqttBridgeTopic>& rules,
                            const std::string& topic,
                            uint32_t origin)
-    : m_origin(origin),
+    : m_rules(rules),
+      m_origin(origin),
       m_published{topic}
 {
     using Direction = MqttBridgeTopic::Direction;
@@ -56,23 +58,8 @@ BridgedTopic::BridgedTopic(const std::vector<MqttBridgeTopic>& rules,
 std::vector<std::string>
 BridgedTopic::ListOtherNames(const std::vector<MqttBridgeTopic>& rules, const std::string& topic)
 {
-    std::vector<std::string> names;
-    const auto renames = [](const auto& rule) { return rule.localPrefix != rule.remotePrefix; };
-    if (std::none_of(rules.begin(), rules.end(), renames))
-    {
-        return names;
-    }
-    for (const uint32_t origin : {0, 1})
-    {
-        for (const auto& name : BridgedTopic(rules, topic, origin).ListNames())
-        {
-            if (name != topic && !IsAmong(name, names))
-            {
-                names.push_back(name);
-            }
-        }
-    }
-    return names;
+    const auto names = BridgedTopic(rules, topic, 1).ListAliases();
+    return {names.begin() + 1, names.end()};
 }
 
 const MqttForwardedTopic*
@@ -98,6 +85,50 @@ BridgedTopic::ListNames() const
         }
     }
     return names;
+}
+
+std::vector<std::string>
+BridgedTopic::ListAliases() const
+{
+    std::vector names{m_published.name};
+    const auto cross = [&](auto rename) {
+        const std::size_t before = names.size();
+        for (std::size_t i = 0; i < before; ++i)
+        {
+            for (const auto& rule : m_rules)
+            {
+                if (const auto name = (rule.*rename)(names[i]); name && !IsAmong(*name, names))
+                {
+                    names.push_back(*name);
+                }
+            }
+        }
+    };
+    if (m_origin != 0)
+    {
+        cross(&MqttBridgeTopic::ToRemote);
+    }
+    cross(&MqttBridgeTopic::ToLocal);
+    return names;
+}
+
+bool
+BridgedTopic::Reaches(std::string_view filter, uint32_t broker) const
+{
+    const auto* there = Find(broker);
+    return there && MqttTopicMatches(filter, there->name);
+}
+
+bool
+BridgedTopic::IsMeantFor(std::string_view filter, uint32_t broker) const
+{
+    const auto matches = [filter](const auto& name) { return MqttTopicMatches(filter, name); };
+    if (const auto* there = Find(broker))
+    {
+        return matches(there->name) || matches(m_published.name);
+    }
+    const auto names = ListAliases();
+    return std::any_of(names.begin(), names.end(), matches);
 }
 
 } // namespace iotledger

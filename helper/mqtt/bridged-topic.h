@@ -12,6 +12,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace ns3
@@ -39,12 +40,13 @@ std::vector<MqttBridgeTopic> ReadBridgeTopics(const ScenarioFields& scenario);
 class BridgedTopic
 {
   public:
-    /// @param rules of the bridges @param topic as published @param origin the publisher's broker
+    /// @param rules of the bridges; they outlive this
+    /// @param topic as published @param origin the publisher's broker
     BridgedTopic(const std::vector<MqttBridgeTopic>& rules,
                  const std::string& topic,
                  uint32_t origin);
 
-    /// @return the other names that @p topic can get, wherever it is published.
+    /// @return the other names in ListAliases of @p topic, wherever it is published.
     static std::vector<std::string> ListOtherNames(const std::vector<MqttBridgeTopic>& rules,
                                                    const std::string& topic);
 
@@ -52,7 +54,18 @@ class BridgedTopic
 
     std::vector<std::string> ListNames() const; //!< each once, the published one first
 
+    /// @return ListNames, and the names that the rules' prefixes would give it if their patterns
+    /// and directions let it pass.
+    std::vector<std::string> ListAliases() const;
+
+    /// @return whether a subscription at @p broker gets the message.
+    bool Reaches(std::string_view filter, uint32_t broker) const;
+
+    /// @return whether it does, or would but for the rules: they withhold or rename the message.
+    bool IsMeantFor(std::string_view filter, uint32_t broker) const;
+
   private:
+    const std::vector<MqttBridgeTopic>& m_rules;
     uint32_t m_origin;
     MqttForwardedTopic m_published;
     std::optional<MqttForwardedTopic> m_atFirst;

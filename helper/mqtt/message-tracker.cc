@@ -16,6 +16,7 @@
 #include <algorithm>
 #include <array>
 #include <functional>
+#include <set>
 #include <utility>
 
 namespace ns3
@@ -143,7 +144,12 @@ class MessageTracker::Client final : public MqttClientObserver
         message.isSimulated |= !isBridge;
         Copy& copy = tracker.AddCopy(message, *this, true, publish.qos);
         copy.wasAbsent = !isConnected;
-        return copy.Hold();
+        auto held = copy.Hold();
+        if (!isBridge)
+        {
+            tracker.AddUnrouted(message);
+        }
+        return held;
     }
 
     Ptr<MqttCopy> HandleRead(const MqttPublish& /* publish */) override
@@ -182,7 +188,7 @@ class MessageTracker::Client final : public MqttClientObserver
     bool isBridge{false};
     bool isTimed{false};
     bool isTelemetry{false};
-    bool hasLeft{false};   //!< by DISCONNECT
+    bool hasLeft{false};   //!< by DISCONNECT; a guest also by closing its connection
     bool isStalled{false}; //!< at the end, its window has messages that a rate limit has dropped
     CauseCode refusal{CauseCode::NONE}; //!< of its last CONNECT
     Line up;
@@ -207,6 +213,7 @@ class MessageTracker::Broker final : public MqttBrokerObserver
         const TraceHandlers handlers(
             {{"Connected", MakeSink<Id>([this](Id id) {
                   Client& client = Get(id, "guest");
+                  m_cutOff.erase(client.number);
                   client.hasLeft = false;
                   client.refusal = CauseCode::NONE;
                   client.up.Reset(true);
@@ -223,7 +230,8 @@ class MessageTracker::Broker final : public MqttBrokerObserver
               })},
              {"Disconnected", MakeSink<Id, MqttSessionEnd>([this](Id id, MqttSessionEnd end) {
                   Client& client = Get(id, "guest");
-                  client.hasLeft = end == MqttSessionEnd::DISCONNECTED;
+                  client.hasLeft = end == MqttSessionEnd::DISCONNECTED ||
+                                   (end == MqttSessionEnd::LOST && !client.isSimulated);
                   if (end == MqttSessionEnd::PROTOCOL_ERROR) // as by a packet that is too large
                   {
                       MqttCopy::Report(client.up.first, MqttCopy::Step::REFUSED);
@@ -270,7 +278,9 @@ class MessageTracker::Broker final : public MqttBrokerObserver
     {
         const Client& client = from ? *GetSlot(*from).client : own;
         Message& message = m_tracker.AddMessage(client, publish);
-        return m_tracker.AddCopy(message, client, true, publish.qos).Hold();
+        auto held = m_tracker.AddCopy(message, client, true, publish.qos).Hold();
+        m_tracker.AddUnrouted(message);
+        return held;
     }
 
     void HandleRouting(const MqttPublish& publish) override
@@ -320,16 +330,30 @@ class MessageTracker::Broker final : public MqttBrokerObserver
                             const std::string& filter,
                             bool exists) override
     {
-        const uint32_t client = GetSlot(session).client->number;
-        exists ? m_tracker.m_wanted.Add(client, filter, WantedSubscriptions::State::GRANTED)
-               : m_tracker.m_wanted.Remove(client, filter);
+        const Client& client = *GetSlot(session).client;
+        auto& wanted = m_tracker.m_wanted;
+        if (exists && !client.isSimulated && !wanted.Has(client.number, filter))
+        {
+            // A guest without a fixed client id comes back under a new one.
+            const auto hadIt = [&](uint32_t other) { return wanted.Has(other, filter); };
+            const auto earlier = std::find_if(m_cutOff.begin(), m_cutOff.end(), hadIt);
+            if (earlier != m_cutOff.end())
+            {
+                wanted.Remove(*earlier, filter);
+            }
+        }
+        exists ? wanted.Add(client.number, filter, WantedSubscriptions::State::GRANTED)
+               : wanted.Remove(client.number, filter);
     }
 
     void HandleEnded(const MqttSession& session) override
     {
-        // Nobody knows whether a guest will come back.
         const Client& client = *std::exchange(GetSlot(session).client, nullptr);
-        m_tracker.m_wanted.End(client.number, client.isSimulated && !client.hasLeft);
+        m_tracker.m_wanted.End(client.number, !client.hasLeft);
+        if (!client.isSimulated && !client.hasLeft)
+        {
+            m_cutOff.insert(client.number);
+        }
     }
 
     const Client& own; //!< publishes the messages of the broker and its plug-ins
@@ -383,6 +407,7 @@ class MessageTracker::Broker final : public MqttBrokerObserver
     std::vector<Bucket> m_byId = std::vector<Bucket>(8); //!< a power of two, at most half full
     std::size_t m_known{0};                              //!< clients in it
     std::vector<Slot> m_slots;
+    std::set<uint32_t> m_cutOff; //!< guests that have lost their sessions, and are not back
     uint64_t m_routings{0};
     const Copy* m_older{nullptr}; //!< the newest copy of the message from before its routing
 };
@@ -575,6 +600,7 @@ MessageTracker::Stop()
         client->up.Reset(false);
         client->down.Reset(false);
     }
+    m_destinations.clear();
 }
 
 const CsvTable&
@@ -837,6 +863,54 @@ MessageTracker::AddMissed(const MqttPublish& publish,
 }
 
 void
+MessageTracker::AddUnrouted(Message& message)
+{
+    const auto passesAll = [](const MqttBridgeTopic& rule) {
+        return rule.IsIn() && rule.IsOut() && rule.GetLocalFilter() == "#" &&
+               rule.GetRemoteFilter() == "#";
+    };
+    if (m_isStopped || std::all_of(m_bridgeTopics.begin(), m_bridgeTopics.end(), passesAll))
+    {
+        return;
+    }
+    const BridgedTopic bridged(m_bridgeTopics, message.topic, message.origin);
+    for (const auto& topic : bridged.ListAliases())
+    {
+        for (const auto* subscription : m_wanted.Find(topic))
+        {
+            const Client& client = *m_clients[subscription->client];
+            const auto shared = SplitSharedFilter(subscription->filter);
+            const auto filter = shared ? shared->filter : std::string_view(subscription->filter);
+            if (client.isBridge || !bridged.IsMeantFor(filter, client.broker))
+            {
+                continue;
+            }
+            const bool isTelemetry = client.isTelemetry && message.publisher->isTelemetry;
+            auto& [isReached, unrouted] =
+                m_destinations[{shared ? 0 : client.number, subscription->filter, isTelemetry}];
+            if (bridged.Reaches(filter, client.broker))
+            {
+                isReached = true;
+                for (const auto& held : std::exchange(unrouted, {}))
+                {
+                    auto& copy = static_cast<Copy&>(*PeekPointer(held));
+                    copy.isInTransit = true; // so it counts for no subscriber
+                    copy.fate = {MessageFate::DELIVERED};
+                }
+            }
+            else if (!isReached)
+            {
+                ++m_round;
+                Copy& copy = *AddOwed(message, *subscription);
+                copy.fate = {MessageFate::LOST, CauseCode::NO_ROUTE};
+                unrouted.push_back(copy.Hold());
+                message.isRepeated = true; // another filter of the client may get it
+            }
+        }
+    }
+}
+
+void
 MessageTracker::AddStranded(Copy& stuck)
 {
     if (!stuck.isInTransit || stuck.fate.outcome == MessageFate::DELIVERED ||
@@ -891,7 +965,10 @@ MessageTracker::AddOwed(Message& message, const WantedSubscriptions::Subscriptio
     }
     Copy& copy = AddCopy(message, client, false, 0);
     copy.share = share;
-    copy.subscriber = copy.isInTransit ? 0 : subscriber;
+    if (client.isTelemetry && message.publisher->isTelemetry)
+    {
+        copy.subscriber = subscriber; // other tables name a member, as they do for a delivery
+    }
     return &copy;
 }
 
@@ -955,7 +1032,7 @@ MessageTracker::Count(const Message& message, const Copy& copy, uint64_t receipt
                                              : FindCause(copy, CauseCode::MESSAGE_TIMEOUT)};
             m_listener(message.label, subscriber.id, fate, m_clients[copy.client]->id);
         }
-        else if (!isDelivered)
+        else if (!isDelivered && copy.fate.cause != CauseCode::NO_ROUTE) // the listener knows
         {
             m_listener(message.label, subscriber.id, copy.fate, m_clients[node]->id);
         }

@@ -39,7 +39,8 @@ namespace iotledger
  * only for messages that some node still holds.
  *
  * A client that is not simulated, such as a guest of `serve`, is seen only by its broker. Its
- * messages begin when the broker reads them, and are delivered when the broker sends them.
+ * messages begin when the broker reads them, and are delivered when the broker sends them. It
+ * wants its subscriptions until it ends a connection itself.
  *
  * Messages from or to a timed client also get a row each in deliveries.csv, with their duplicates
  * and their order. The class only observes.
@@ -86,6 +87,13 @@ class MessageTracker : public SimpleRefCount<MessageTracker>
     /// Group, subscriber, node, outcome and cause.
     using Account = std::tuple<uint32_t, uint32_t, uint32_t, MessageFate::Outcome, CauseCode>;
 
+    /// A filter that loses the messages that are meant for it, unless the bridges let one reach it.
+    struct Destination
+    {
+        bool isReached{false};
+        std::vector<Ptr<MqttCopy>> unrouted; //!< lost copies, held until that is known
+    };
+
     Client& AddClient(const std::string& id, std::string_view group, uint32_t broker);
     Client& GetClient(const MqttClient& client);
     uint32_t GetShare(std::string_view filter, uint32_t broker); //!< @return its stand-in client
@@ -105,6 +113,9 @@ class MessageTracker : public SimpleRefCount<MessageTracker>
                    uint32_t broker,
                    const Copy* older,
                    const std::string& except);
+
+    /// Adds lost copies of a new message for the filters that nothing has had a route to so far.
+    void AddUnrouted(Message& message);
 
     /// Adds copies of its fate for the present subscribers behind its hop, once, if it is in
     /// transit and was not routed.
@@ -142,6 +153,9 @@ class MessageTracker : public SimpleRefCount<MessageTracker>
     std::map<std::tuple<uint32_t, uint32_t, std::string>, uint64_t> m_latest;
     uint64_t m_published{0}; //!< messages so far
     std::vector<MqttBridgeTopic> m_bridgeTopics;
+
+    /// By client (0: the filter is shared), filter, and whether the messages are telemetry.
+    std::map<std::tuple<uint32_t, std::string, bool>, Destination> m_destinations;
     std::map<Account, uint64_t> m_undelivered;
     CsvTable m_deliveries;
     Listener m_listener;

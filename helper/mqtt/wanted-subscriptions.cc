@@ -71,6 +71,12 @@ WantedSubscriptions::End(uint32_t client, bool isWanted)
 }
 
 bool
+WantedSubscriptions::Has(uint32_t client, const std::string& filter)
+{
+    return FindLink(client, filter) != NONE;
+}
+
+bool
 WantedSubscriptions::AreAllGranted() const
 {
     return m_ungranted == 0;

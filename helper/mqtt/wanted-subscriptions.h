@@ -52,6 +52,7 @@ class WantedSubscriptions
     /// The client's session has ended. @param isWanted whether it still wants its subscriptions
     void End(uint32_t client, bool isWanted);
 
+    bool Has(uint32_t client, const std::string& filter);
     bool AreAllGranted() const;
 
     /// @return those that match @p topic; valid until the next change.

@@ -254,7 +254,8 @@ TelemetryOutages::FindHeard(const Outage& outage,
         for (std::size_t column = 0; column < sender.receivers.size(); ++column)
         {
             const auto& members = m_members[sender.receivers[column]];
-            if (std::none_of(members.begin(), members.end(), passes))
+            if (sender.IsUnrouted(sender.receivers[column]) ||
+                std::none_of(members.begin(), members.end(), passes))
             {
                 continue;
             }

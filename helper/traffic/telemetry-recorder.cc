@@ -8,9 +8,9 @@
 
 #include "ns3/bridged-topic.h"
 #include "ns3/direct-simulator.h"
+#include "ns3/mqtt-bridge.h"
 #include "ns3/mqtt-network.h"
 #include "ns3/mqtt-string.h"
-#include "ns3/mqtt-topic-levels.h"
 #include "ns3/prefetch.h"
 #include "ns3/traffic-rows.h"
 
@@ -40,6 +40,56 @@ TelemetryRecorder::WatchBrokers(const MqttNetwork& mqtt)
             WatchBroker(broker.program);
         }
     }
+    WatchBridges(mqtt);
+}
+
+void
+TelemetryRecorder::WatchBridges(const MqttNetwork& mqtt)
+{
+    using Text = const std::string&;
+    using Publish = const MqttPublish&;
+    const auto isIn = [](const MqttBridgeTopic& rule) { return rule.IsIn(); };
+    for (const auto& broker : mqtt.GetBrokers())
+    {
+        const auto number = static_cast<uint32_t>(m_brokers.size());
+        m_brokers.push_back(broker.environment.name);
+        if (number > 0 && std::any_of(m_bridgeTopics.begin(), m_bridgeTopics.end(), isIn))
+        {
+            m_unsubscribed.insert(number);
+        }
+        const auto discarded = [this, number](Publish publish, MqttReasonCode why) {
+            if (const auto id = Identify(publish); id && why == MqttReasonCode::SERVER_UNAVAILABLE)
+            {
+                Add({Sighting::STRANDED, *id, number, DirectSimulator::GetSteps()});
+            }
+        };
+        if (broker.toFirst)
+        {
+            broker.toFirst->TraceConnectWithoutContext(
+                "Discarded",
+                MakeSink<Publish, MqttReasonCode>(discarded));
+        }
+    }
+    if (m_unsubscribed.empty() || !mqtt.GetBroker())
+    {
+        return;
+    }
+    const auto subscribed = [this](Text client, Text /* filter */) {
+        const auto found = std::find(m_brokers.begin(), m_brokers.end(), client);
+        m_unsubscribed.erase(static_cast<uint32_t>(found - m_brokers.begin()));
+    };
+    const auto received = [this](Text client, Publish publish, uint32_t, const Time&) {
+        for (const uint32_t number : m_unsubscribed)
+        {
+            if (const auto id = Identify(publish); id && client != m_brokers[number])
+            {
+                Add({Sighting::STRANDED, *id, number, DirectSimulator::GetSteps()});
+            }
+        }
+    };
+    const TraceHandlers handlers({{"Subscribed", MakeSink<Text, Text>(subscribed)},
+                                  {"Received", MakeSink<Text, Publish, uint32_t, Time>(received)}});
+    handlers.Connect(mqtt.GetBroker());
 }
 
 void
@@ -98,16 +148,14 @@ TelemetryRecorder::AddPublisher(const std::string& name,
 {
     Sender sender{name, publisher->GetTopic(), publisher->GetPayload(), publisher->GetQos()};
     sender.renamed = BridgedTopic::ListOtherNames(m_bridgeTopics, sender.topic);
+    sender.broker = broker;
     const BridgedTopic bridged(m_bridgeTopics, sender.topic, broker);
     for (std::size_t number = 0; number < m_receivers.size(); ++number)
     {
         const auto& receiver = m_receivers[number];
         const auto isWantedAt = [&](uint32_t other) {
-            const auto* there = bridged.Find(other);
-            const auto matches = [there](const std::string& filter) {
-                return MqttTopicMatches(filter, there->name);
-            };
-            return there && std::any_of(receiver.topics.begin(), receiver.topics.end(), matches);
+            const auto matches = [&](const auto& filter) { return bridged.Reaches(filter, other); };
+            return std::any_of(receiver.topics.begin(), receiver.topics.end(), matches);
         };
         if (std::any_of(receiver.brokers.begin(), receiver.brokers.end(), isWantedAt))
         {
@@ -128,11 +176,57 @@ TelemetryRecorder::AddPublisher(Sender sender, Ptr<Object> publisher)
 void
 TelemetryRecorder::AddPublisherElsewhere(const std::string& name,
                                          const std::string& topic,
-                                         uint32_t partition)
+                                         uint32_t partition,
+                                         uint32_t broker)
 {
     m_senders.push_back({name, topic, 0, 0});
     m_senders.back().partition = partition;
     m_senders.back().renamed = BridgedTopic::ListOtherNames(m_bridgeTopics, topic);
+    m_senders.back().broker = broker;
+}
+
+void
+TelemetryRecorder::AddUnrouted()
+{
+    if (m_brokers.size() < 2)
+    {
+        return;
+    }
+    std::vector<BridgedTopic> topics; // by sender
+    for (const auto& sender : m_senders)
+    {
+        topics.emplace_back(m_bridgeTopics, sender.topic, sender.broker);
+    }
+    for (std::size_t number = 0; number < m_receivers.size(); ++number)
+    {
+        const auto& brokers = m_receivers[number].brokers;
+        for (const auto& filter : m_receivers[number].topics)
+        {
+            const auto reaches = [&](const BridgedTopic& topic) {
+                return std::any_of(brokers.begin(), brokers.end(), [&](uint32_t broker) {
+                    return topic.Reaches(filter, broker);
+                });
+            };
+            if (std::any_of(topics.begin(), topics.end(), reaches))
+            {
+                continue;
+            }
+            for (std::size_t publisher = 0; publisher < m_senders.size(); ++publisher)
+            {
+                auto& sender = m_senders[publisher];
+                auto& all = sender.receivers;
+                const auto isMeant = [&](uint32_t broker) {
+                    return topics[publisher].IsMeantFor(filter, broker);
+                };
+                if (!sender.partition && !std::binary_search(all.begin(), all.end(), number) &&
+                    std::any_of(brokers.begin(), brokers.end(), isMeant))
+                {
+                    all.insert(std::lower_bound(all.begin(), all.end(), number), number);
+                    sender.unrouted.push_back(number);
+                }
+            }
+        }
+    }
 }
 
 void
@@ -149,7 +243,8 @@ TelemetryRecorder::GiveUpReceiver(std::size_t receiver)
         for (auto& sender : m_senders)
         {
             const auto& all = sender.receivers;
-            if (sender.awaited > 0 && std::binary_search(all.begin(), all.end(), receiver))
+            if (sender.awaited > 0 && std::binary_search(all.begin(), all.end(), receiver) &&
+                !sender.IsUnrouted(receiver))
             {
                 --sender.awaited;
             }
@@ -212,15 +307,21 @@ TelemetryRecorder::HandleArrived(const std::string& client,
     }
 }
 
+std::optional<TelemetryId>
+TelemetryRecorder::Identify(const MqttPublish& publish) const
+{
+    const auto id = TelemetryId::FromPayload(publish.payload);
+    const bool isKnown = id && id->publisher < m_senders.size();
+    return isKnown && m_senders[id->publisher].HasTopic(publish.topic) ? id : std::nullopt;
+}
+
 void
 TelemetryRecorder::HandleLeft(const std::string& client,
                               const MqttPublish& publish,
                               Sighting::Place place)
 {
     const auto node = m_nodes.find(client);
-    const auto id = TelemetryId::FromPayload(publish.payload);
-    if (node != m_nodes.end() && id && id->publisher < m_senders.size() &&
-        m_senders[id->publisher].HasTopic(publish.topic))
+    if (const auto id = Identify(publish); id && node != m_nodes.end())
     {
         Add({place, *id, static_cast<uint32_t>(node->second), DirectSimulator::GetSteps()});
     }
@@ -246,6 +347,11 @@ TelemetryRecorder::Add(const Sighting& sighting)
         m_forward(*sender.partition, sighting);
         return false;
     }
+    if (sighting.place == Sighting::STRANDED)
+    {
+        AddStranded(sighting.id, sighting.receiver);
+        return false;
+    }
     const auto take = [&](std::size_t receiver) { return Take(sighting, receiver); };
     if (sighting.place == Sighting::ARRIVED)
     {
@@ -259,6 +365,22 @@ TelemetryRecorder::Add(const Sighting& sighting)
         AddDuplicate(sighting);
     }
     return isAwaited;
+}
+
+void
+TelemetryRecorder::AddStranded(TelemetryId id, uint32_t bridged)
+{
+    const auto& sender = m_senders[id.publisher];
+    for (const std::size_t receiver : sender.receivers)
+    {
+        const bool isThere = m_receivers[receiver].brokers.count(bridged) > 0;
+        const auto row = sender.FindRow(id.message, receiver);
+        if (row && isThere != (sender.broker == bridged))
+        {
+            GetLoss(id.publisher, *row) = {{MessageFate::LOST, CauseCode::BRIDGE_NOT_CONNECTED},
+                                           GetName(m_brokers[bridged])};
+        }
+    }
 }
 
 void
@@ -298,6 +420,12 @@ TelemetryRecorder::FindReordered(const Sender& sender)
 }
 
 bool
+TelemetryRecorder::Sender::IsUnrouted(std::size_t receiver) const
+{
+    return std::binary_search(unrouted.begin(), unrouted.end(), receiver);
+}
+
+bool
 TelemetryRecorder::Sender::HasTopic(const std::string& name) const
 {
     return name == topic || std::find(renamed.begin(), renamed.end(), name) != renamed.end();
@@ -308,7 +436,7 @@ TelemetryRecorder::Take(const Sighting& sighting, std::size_t receiver)
 {
     auto& sender = m_senders[sighting.id.publisher];
     const auto row = sender.FindRow(sighting.id.message, receiver);
-    if (!row)
+    if (!row || sender.IsUnrouted(receiver))
     {
         return false;
     }
@@ -407,7 +535,12 @@ TelemetryRecorder::Finish(MessageBalance& balance, bool isOver, bool isTracked, 
                 }
                 isHopeless = isHopeless || sender.sent[message - 1] < lostBefore;
                 Loss& loss = GetLoss(number, row);
-                if (isHopeless && loss.fate.outcome == MessageFate::IN_FLIGHT)
+                if (sender.IsUnrouted(receiver))
+                {
+                    loss = {{MessageFate::LOST, CauseCode::NO_ROUTE},
+                            GetName(m_receivers[receiver].name)};
+                }
+                else if (isHopeless && loss.fate.outcome == MessageFate::IN_FLIGHT)
                 {
                     loss = GuessLoss(sender, row);
                 }

@@ -42,6 +42,9 @@ class MqttNetwork;
  * publisher's broker, and when a broker last handed it to the subscriber's connection. So bridges
  * count as time in the broker.
  *
+ * A filter that the bridges let no publisher reach loses the messages that are meant for it (see
+ * BridgedTopic). If it gets some, the rules only select among them, and the others have no rows.
+ *
  * The recorder enters its rows into the MessageBalance. The fate of a message that has not arrived
  * comes from SetFate if the run has a MessageTracker, and otherwise from how far the message came.
  */
@@ -80,7 +83,10 @@ class TelemetryRecorder
         std::vector<Passage> passages{};      //!< likewise
         std::optional<uint32_t> partition{};  //!< that has its rows, if that is another one
         std::vector<std::string> renamed{};   //!< other topics that bridges give its messages
+        uint32_t broker{0};                   //!< that it connects to
+        std::vector<std::size_t> unrouted{};  //!< those of its receivers that it cannot reach
 
+        bool IsUnrouted(std::size_t receiver) const;
         bool HasTopic(const std::string& name) const; //!< whether its messages may have it
 
         /// @return the index in `received`; nothing if there is no such message or receiver.
@@ -96,11 +102,12 @@ class TelemetryRecorder
             LEFT,    //!< a broker, for the receiver
             RECEIVED,
             DROPPED, //!< by a broker, instead of leaving for the receiver
+            STRANDED, //!< at a bridge that is not connected
         };
 
         Place place;
         TelemetryId id;
-        uint32_t receiver; //!< its number
+        uint32_t receiver; //!< its number; if STRANDED, that of the bridged broker
         int64_t time;      //!< in steps of Time
     };
 
@@ -130,7 +137,12 @@ class TelemetryRecorder
     /// forwarder.
     void AddPublisherElsewhere(const std::string& name,
                                const std::string& topic,
-                               uint32_t partition);
+                               uint32_t partition,
+                               uint32_t broker);
+
+    /// Adds the receivers whose filters no publisher reaches. Call it after the last AddPublisher.
+    void AddUnrouted();
+
     void SetForwarder(Forwarder forward);
 
     /// @return whether it is the receipt of a message that was awaited here.
@@ -182,6 +194,13 @@ class TelemetryRecorder
     uint32_t GetName(const std::string& node); //!< @return its index of m_names
     Loss GuessLoss(const Sender& sender, std::size_t row);
 
+    void WatchBridges(const MqttNetwork& mqtt);
+
+    /// @return the id of a message; nothing if it is another program's.
+    std::optional<TelemetryId> Identify(const MqttPublish& publish) const;
+
+    void AddStranded(TelemetryId id, uint32_t bridged); //!< for the receivers behind that bridge
+
     /// Enters a sighting in the row of one receiver. @return as Add does
     bool Take(const Sighting& sighting, std::size_t receiver);
 
@@ -206,6 +225,8 @@ class TelemetryRecorder
     std::unordered_map<std::string, uint32_t> m_nameIndices{{"", 0}};
     std::map<std::pair<uint32_t, std::size_t>, uint64_t> m_duplicates; //!< by publisher and row
     std::vector<MqttBridgeTopic> m_bridgeTopics;
+    std::vector<std::string> m_brokers; //!< names, which their bridges have as client ids
+    std::set<uint32_t> m_unsubscribed;  //!< brokers whose bridges have yet to subscribe
     uint64_t m_awaited{0};
     Forwarder m_forward;
 };

@@ -130,6 +130,7 @@ TrafficPart::Install(int64_t stream)
                 stream += environment.crypto->AssignStreams(stream);
                 stream += InstallPublisher(environment, group, stream);
             });
+    m_recorder.AddUnrouted();
 }
 
 void
@@ -315,7 +316,8 @@ TrafficPart::AddPublisherElsewhere(const Environment& environment, const Publish
     m_startDraw->GetValue();
     m_recorder.AddPublisherElsewhere(environment.name,
                                      group.GetTopic(environment.name),
-                                     m_network.partition->Find(environment.node->GetId()));
+                                     m_network.partition->Find(environment.node->GetId()),
+                                     environment.broker);
 }
 
 /// @return how many random streams it took.

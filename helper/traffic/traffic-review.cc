@@ -9,7 +9,6 @@
 #include "ns3/bridged-topic.h"
 #include "ns3/broker-settings.h"
 #include "ns3/mqtt-string.h"
-#include "ns3/mqtt-topic-levels.h"
 #include "ns3/network-description.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
@@ -169,19 +168,18 @@ class TrafficReview
         std::optional<uint32_t> missed; // a broker whose subscribers would want it
         for (const auto& [broker, filters] : m_filters)
         {
-            const auto isWanted = [&filters = filters](const std::string& name) {
-                return std::any_of(filters.begin(), filters.end(), [&name](const auto& filter) {
-                    return MqttTopicMatches(filter, name);
-                });
-            };
-            const auto* there = bridged.Find(broker);
-            if (!there || !isWanted(there->name))
+            bool isReached = false;
+            for (const auto& filter : filters)
             {
-                missed = isWanted(topic) ? broker : missed;
+                isReached = isReached || bridged.Reaches(filter, broker);
+                missed = bridged.IsMeantFor(filter, broker) ? broker : missed;
+            }
+            if (!isReached)
+            {
                 continue;
             }
             isReceived = true;
-            if (there->qos == 0 && qos > 0)
+            if (bridged.Find(broker)->qos == 0 && qos > 0)
             {
                 Warn(DiagnosticCode::LOWER_QOS,
                      m_point,

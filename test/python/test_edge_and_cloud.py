@@ -122,8 +122,8 @@ def test_subscriber_gets_what_the_rule_forwards_under_its_remote_name(rule, subs
     scenario = make({**settings, "traffic.subscribers.topics": [subscribed]})
     result = il.run(scenario)
     counts = result.balance.groupby("outcome")["count"].sum().to_dict()
-    assert counts == {"ok" if arrives else "no-subscriber": 360}
-    assert len(result.telemetry) == (360 if arrives else 0)
+    assert counts == {"ok" if arrives else "lost": 360}
+    assert list(result.telemetry["cause"].fillna("")) == ["" if arrives else "no route"] * 360
     if arrives:
         assert not scenario.warnings
         assert result.telemetry["to_subscriber_s"].notna().all()

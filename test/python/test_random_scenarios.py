@@ -9,7 +9,7 @@ import shutil
 import iotledger as il
 import pytest
 
-from random_scenarios import results, scenarios, trial, varied, worker
+from random_scenarios import counting, results, scenarios, trial, varied, worker
 from random_scenarios.draw import to_yaml
 from random_scenarios.shrink import shrink
 
@@ -51,6 +51,12 @@ def test_nothing_is_wrong_with_an_ordinary_run(text, thorough, monkeypatch):
         monkeypatch.setattr(varied, "SHARE", 1)  # so that at least one gets a sensitivity analysis
 
     assert trial.find_fault(text, thorough) == ""
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("number", range(len(counting.SEARCHES)))
+def test_no_subscriber_cut_or_retry_makes_a_condition_pass(number):
+    assert counting.find_faults(number) == []
 
 
 @pytest.fixture(scope="module")

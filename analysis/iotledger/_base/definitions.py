@@ -353,7 +353,8 @@ _BALANCE = Family(
             SHARE,
             "the failure rate of the messages that a group of publishers sent. Messages without a "
             "subscriber count only if there are no others, and succeed if they reach the broker. "
-            "The mean weights each run by its number of messages",
+            "Those of the group publisher never count. The mean weights each run by its number "
+            "of messages",
         ),
         *_disorder("telemetry", "the section traffic"),
         *_disorder("<group>.message", "a group of devices"),

@@ -489,6 +489,12 @@ CAUSES: dict[str, dict[str, Any]] = {
         "key": "",
         "meaning": "A configuration block does not follow from the update that it contains.",
     },
+    "no-route": {
+        "kind": "other",
+        "text": "no route",
+        "key": "mqtt.bridge.topics",
+        "meaning": "The message matches a filter to which the rules of the bridges forward nothing.",
+    },
 }
 
 # What each type of fault does, by the section that it needs.
@@ -2002,7 +2008,7 @@ TABLES: dict[str, dict[str, Any]] = {
             "attempts": (
                 "integer", "",
                 "Number of attempts, including the first. It can exceed 1 only if workload.conflictRetries is "
-                "set."),
+                "set, or if a device program submits a transaction again."),
             "attempt_s": ("real", "s", "When the client started the last attempt."),
             "channel": ("text", "", "Channel of the transaction."),
         },
@@ -2958,3 +2964,4 @@ class Cause:
     DOCUMENT_TOO_LARGE = "document-too-large"
     UNLINKED_BLOCK = "unlinked-block"
     INVALID_CONFIGURATION = "invalid-configuration"
+    NO_ROUTE = "no-route"

@@ -440,6 +440,8 @@ def _parse_term(text: str) -> Term | None:
         return Term(text, statistic, subject, quantity, row)
     variants = [word for word in words if word.lower() in VARIANTS]
     words = [word for word in words if word.lower() not in FILLERS and word not in variants]
+    if len(words) > 2 and words[-2].lower() == "to" and _known(words[-3]):
+        words.append(words.pop(-3))  # telemetry loss to subscriber1
     if len(words) > 1 and _known(words[0]) and not _known(words[-1]) and words[-1] != OF_EVENTS:
         words.append(words.pop(0))  # latency of create
     if len(words) > 2 and any(_known(word) or word[0].isdigit() for word in words[:-1]):
@@ -486,6 +488,12 @@ def split_variants(subject: str, quantity: str) -> tuple[str, set[str]]:
     while words and words[0] in VARIANTS and (quantity == LATENCY or words[0] == STEADY):
         variants.add(words.pop(0))
     return " ".join(words), variants
+
+
+def split_subscribers(subject: str) -> tuple[str, str]:
+    """Return both sides of a subject such as `telemetry to subscriber1`. Either may be empty."""
+    match = re.fullmatch(r"(?:(.*) )?to (\S+)", subject)
+    return (match[1] or "", match[2]) if match else (subject, "")
 
 
 def parse_term(text: str) -> Term:
@@ -673,6 +681,15 @@ def _unknown_flow(term: Term, scenario: _core.Scenario) -> Mismatch | None:
     }
     of_round = re.sub("-(prepare|cleanup)$", "", subject)  # the phases around a round
     if known & {term.subject.lower(), subject, subject.partition(".")[0], of_round}:
+        return None
+    senders, subscribers = split_subscribers(subject)
+    if not subscribers:
+        senders, subscribers = "", subject
+    roles = "|".join(map(re.escape, ["subscriber", "gateway", *outline.device_groups]))
+    pattern = rf"(?i)({roles})(\d+(\..+)?)?|traffic\.subscribers\[\d+\]|\$share/.+"
+    # A real program chooses its own name.
+    may_subscribe = scenario.has("serve") or re.fullmatch(pattern, subscribers)
+    if may_subscribe and senders.partition(".")[0] in {"", *known}:
         return None
     if scenario.has("wifi") and term.quantity == THROUGHPUT:  # of a cell
         return None

@@ -22,14 +22,15 @@ import numpy as np
 import pandas as pd
 
 from .._base import definitions
-from .._base.definition import HIGHER, LOWER
-from .._base.definitions import BATTERY, DISORDER, GENERAL, MEMORY, OF_FLOWS, UTILIZATIONS
+from .._base.definition import HIGHER, LOWER, PLACEHOLDER
+from .._base.definitions import BATTERY, DISORDER, GENERAL, LATENCY, MEMORY, OF_FLOWS, UTILIZATIONS
 from .._base.described import EVENTS
-from .._subjects import flows, load
+from .._store.measures import OK
+from .._subjects import balance, flows, load
 from .._subjects.subject import Tables, once
 from . import batches, flow_caveats
 from . import samples as all_samples
-from .conditions import BUSIEST_NODE, OF_EVENTS, Term, is_host, split_variants
+from .conditions import BUSIEST_NODE, OF_EVENTS, Clause, Term, is_host, split_variants
 from .flow_metrics import FlowMetrics
 from .intervals import Spread
 from .samples import Row, Sample, statistic_of
@@ -53,16 +54,22 @@ class Evaluator:
         """The metrics of flows."""
         return FlowMetrics(self.tables, self.samples)
 
-    def find(self, term: Term) -> list[Metric]:
+    def find_judged(self, clause: Clause) -> list[Metric]:
+        """Return the metrics that must meet a clause. Fast subscribers must not hide slow ones."""
+        return self.find(clause.term, with_groups=clause.quantity == LATENCY and clause.is_upper)
+
+    def find(self, term: Term, with_groups: bool = False) -> list[Metric]:
         """Return a metric for each flow, host or row that a term names; none if there is none.
 
         A full name from summary.csv always means that row.
+
+        @param with_groups as `FlowMetrics.find` has it
         """
         if rows := self._rows_by_lower_name.get(term.row.lower()):
             return [self.of_row(row, term.statistic) for row in rows]
         found: list[Metric] = []
         if term.quantity in OF_FLOWS:
-            found = self._of_flows(term)
+            found = self._of_flows(term, with_groups)
         elif term.quantity in UTILIZATIONS and term.statistic in ("", "mean", "max"):
             found = self._of_utilization(term)
         elif term.quantity == BATTERY:
@@ -100,6 +107,10 @@ class Evaluator:
         )
 
     def _evaluate_row(self, row: Row, statistic: str, point: int, run: int | None) -> Value:
+        prefix, _, last = row.name.lower().rpartition(".")
+        is_disorder = last in DISORDER and row.family is not definitions.RECORDS
+        if is_disorder and (prefix, point, run) not in self._with_deliveries:
+            return Value()
         value = self.samples.evaluate(row, statistic, point, run)
         sample = self.samples.at(row, point)
         if run is not None or not sample or not value.spread:
@@ -122,13 +133,27 @@ class Evaluator:
             return batches.of_series(value, statistic, sample.values, sample.runs, is_steady)
         return replace(value, caveats=caveats)
 
+    @cached_property
+    def _with_deliveries(self) -> set[tuple[str, int, int | None]]:
+        """The flows of which a message arrived, with the point and the run; None: any run."""
+        rows = self.tables.balance
+        rows = rows.loc[rows["outcome"] == OK, ["group", "point", "run"]].drop_duplicates()
+        return {
+            (balance.prefix_of(group).lower(), point, number)
+            for group, point, run in rows.itertuples(index=False)
+            for number in (run, None)
+        }
+
     def choices(self, term: Term) -> list[str]:
         """Return what this result has in place of the subject or the quantity of a term."""
         if term.quantity in UTILIZATIONS:
             uses = [use for found in load.of_points(self.tables).values() for use in found]
             return [use.role for use in among(uses, term.quantity, "")]
         if term.quantity in OF_FLOWS:
-            return [flow.name for flow in self.flows.flows]
+            names = [flow.name for flow in self.flows.flows]
+            for flow in self.flows.flows:
+                names += sorted(flows.find_subscribers(self.tables, flow, ""))
+            return names
         return [*GENERAL, "a name from summary.csv"]
 
     @cached_property
@@ -138,11 +163,13 @@ class Evaluator:
             found.setdefault(row.name.lower(), []).append(row)
         return found
 
-    def _of_flows(self, term: Term) -> list[Metric]:
+    def _of_flows(self, term: Term, with_groups: bool) -> list[Metric]:
         subject, variants = term.subject.lower(), set[str]()
         if not subject or not self.flows.named(subject):  # a round may be labeled "steady"
             subject, variants = split_variants(subject, term.quantity)
-        return self.flows.find(term.quantity, subject, term.statistic or "mean", variants)
+        return self.flows.find(
+            term.quantity, subject, term.statistic or "mean", variants, with_groups
+        )
 
     def _of_disorder(self, term: Term) -> list[Metric]:
         """Return the counts of duplicates or reordered messages, unless a program records some."""
@@ -165,6 +192,7 @@ class Evaluator:
                 ending if definition.is_named(ending) else definition.complete(ending)
                 for _, definition in definitions.ending_with(ending)
             ]
+            names = [name for name in names if not PLACEHOLDER.search(name)]
             rows = [row for name in dict.fromkeys(names) if (row := self.samples.find(name))]
         metrics = [self.of_row(row, statistic) for row in rows]
         if len(metrics) == 1:

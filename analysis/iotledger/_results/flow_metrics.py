@@ -11,7 +11,6 @@ from functools import partial
 from typing import Callable, Collection, Iterator, Mapping
 
 import numpy as np
-import pandas as pd
 from numpy.typing import NDArray
 
 from .._base.definition import HIGHER, LOWER
@@ -21,10 +20,12 @@ from .._base.text import noun, percent
 from .._subjects import flows, telemetry
 from .._subjects.flows import Flow, Operations
 from .._subjects.publishes import ACKS
-from .._subjects.subject import Tables, once
-from . import batches, flow_caveats
+from .._subjects.subject import Tables
+from . import batches, flow_caveats, subscriber_samples
+from .conditions import split_subscribers
 from .intervals import Spread
 from .samples import Sample, Samples, statistic_of
+from .subscriber_samples import Losses
 from .value import INFINITE, LeftOut, Metric, Value
 
 # Above this share of operations without an answer, a mean meets no upper limit, as with a p95.
@@ -62,14 +63,45 @@ class FlowMetrics:
         return flows.named(self.flows, subject) if subject else self.main
 
     def find(
-        self, quantity: str, subject: str, statistic: str, variants: Collection[str]
+        self,
+        quantity: str,
+        subject: str,
+        statistic: str,
+        variants: Collection[str],
+        with_groups: bool = False,
     ) -> list[Metric]:
-        """Return a metric for each flow that a subject in lower case stands for."""
-        found = [self.make(flow, quantity, statistic, variants) for flow in self.named(subject)]
-        if quantity in (LOSS, SUCCESS):
-            covered = {metric.operations.removesuffix(ACKS) for metric in found}
-            found += self._further_shares(quantity, subject, covered, variants)
+        """Return a metric for each flow that a subject in lower case stands for.
+
+        The subject is `SENDERS`, or else `SENDERS to SUBSCRIBERS`, or else `SUBSCRIBERS`.
+
+        @param with_groups whether to add a minor metric for each group of subscribers, as a loss
+            always does
+        """
+        is_share = quantity in (LOSS, SUCCESS)
+        for senders, to in dict.fromkeys(
+            [(subject, ""), split_subscribers(subject), ("", subject)]
+        ):
+            named = self.named(senders)
+            found = [] if to else [self.make(flow, quantity, statistic, variants) for flow in named]
+            for flow in named if to or is_share or with_groups else ():
+                for part in self._divide(flow, to, is_share):
+                    metric = self.make(part, quantity, statistic, variants)
+                    found.append(replace(metric, is_minor=not to))
+            if is_share:
+                covered = {flow.balance_group.removesuffix(ACKS) for flow in named}
+                found += self._further_shares(quantity, senders, to, covered, variants)
+            if found:
+                break
         return found
+
+    def _divide(self, flow: Flow, to: str, is_share: bool) -> list[Flow]:
+        """Return a flow to the named subscribers, or else to each of its groups of subscribers."""
+        names = flows.find_subscribers(self._tables, flow, to)
+        if flow.activity.subscriber and (is_share or flow.activity.name in self._tables.shares):
+            # The balance also has real programs, and those that a sample of the rows lacks.
+            losses = subscriber_samples.losses_of(self._tables, flow.balance_group)
+            names.update(losses.subscribers.find(to))
+        return [flow._replace(to=name) for name in sorted(names)]
 
     def of_row(self, table: str, name: str, statistic: str) -> Metric | None:
         """Return the metric of a row of the summary, if that is one of a flow's four."""
@@ -124,10 +156,11 @@ class FlowMetrics:
         return replace(
             metric,
             label=measure if [flow] == self.main else f"{measure} of {flow.spoken}",
-            row="" if is_steady or OVERALL in variants else row,
+            row="" if is_steady or OVERALL in variants or flow.to else row,
             measure=measure,
             subject=flow.spoken,
             operations=flow.balance_group or f"{flow.activity.name} {flow.name}",
+            to=flow.to,
             is_steady=is_steady,
             is_sequential=all(
                 flow.is_sequential(self._tables, point) for point in self._tables.runs
@@ -144,6 +177,15 @@ class FlowMetrics:
         row = self._samples.by_table.get((table, name))
         return self._samples.evaluate(row, statistic, point, run) if row else Value()
 
+    def _of_flow(
+        self, flow: Flow, quantity: str, statistic: str, point: int, run: int | None
+    ) -> Value:
+        """Return a statistic of a flow's latency, success rate or throughput, from all its rows."""
+        if flow.to:
+            sample = subscriber_samples.of_rows(self._tables, flow, quantity, point)
+            return sample.evaluate(statistic, run) if sample else Value()
+        return self._of_row(flow.activity.name, f"{flow.prefix}.{quantity}", statistic, point, run)
+
     def _latency(
         self, flow: Flow, statistic: str, variants: Collection[str], point: int, run: int | None
     ) -> Value:
@@ -157,19 +199,17 @@ class FlowMetrics:
                 slowest = self._slowest_success(flow, STEADY in variants, point, run)
                 value = slowest if slowest.number > value.number else value
         else:
-            value = self._of_row(
-                flow.activity.name, f"{flow.prefix}.{LATENCY}", statistic, point, run
-            )
+            value = self._of_flow(flow, LATENCY, statistic, point, run)
         has_ended = ~operations.is_pending
         failed = 0.0
         if not is_overall and has_ended.any():
             failed = 1 - operations.is_good.sum() / has_ended.sum()
-        if run is None and math.isfinite(value.number):
+        if run is None and math.isfinite(value.number) and len(counted):
             place = (self._tables, flow, point)
             value = replace(value, caveats=list(flow_caveats.of_latency(*place, value.number)))
             value = batches.of_operations(value, statistic, counted.latencies, counted, place)
         left_out = in_flight = self._in_flight(flow, operations, statistic, value.number)
-        if SUCCESSFUL not in variants:
+        if SUCCESSFUL not in variants or not value.count:
             least = in_flight.number if in_flight else value.number
             left_out = _late(flow, operations, statistic, least) or in_flight
         return replace(
@@ -183,7 +223,7 @@ class FlowMetrics:
     def _slowest_success(self, flow: Flow, is_steady: bool, point: int, run: int | None) -> Value:
         """Return the max latency from all rows of a table, of which `_operations` has a sample."""
         if not is_steady:
-            return self._of_row(flow.activity.name, f"{flow.prefix}.{LATENCY}", "max", point, run)
+            return self._of_flow(flow, LATENCY, "max", point, run)
         maxima = flows.steady_maxima(self._tables, flow)
         wanted = self._tables.runs[point] if run is None else [run]
         runs = {number: maxima[point, number] for number in wanted if (point, number) in maxima}
@@ -196,10 +236,12 @@ class FlowMetrics:
         if is_steady:
             value = _evaluate((~ended.is_good).astype(float), ended.runs, "mean")
         else:
-            value = self._of_row(BALANCE, row, "mean", point, run)
+            if flow.to:
+                value = _counted_loss(subscriber_samples.of_balance(self._tables, flow), point, run)
+            else:
+                value = self._of_row(BALANCE, row, "mean", point, run)
             if not value.count:  # the balance lacks the messages of a real broker
-                successes = f"{flow.prefix}.{flow.activity.ratio}"
-                value = _complement(self._of_row(flow.activity.name, successes, "mean", point, run))
+                value = _complement(self._of_flow(flow, flow.activity.ratio, "mean", point, run))
         left_out = None
         if overdue := int(operations.is_overdue.sum()):
             failures = value.number * len(ended) if len(ended) else 0.0
@@ -246,7 +288,7 @@ class FlowMetrics:
         return Metric(partial(self._success, loss), label, "mean", "1", True, HIGHER)
 
     def _further_shares(
-        self, quantity: str, subject: str, covered: set[str], variants: Collection[str]
+        self, quantity: str, subject: str, to: str, covered: set[str], variants: Collection[str]
     ) -> Iterator[Metric]:
         """Yield the failure rates that are no main flow's, but that a condition must not miss.
 
@@ -255,30 +297,40 @@ class FlowMetrics:
         times, so it has no steady loss.
         """
         is_steady = STEADY in variants
-        losses: dict[str, Evaluate] = {}
+        counted: dict[str, Losses] = {}
+        samples: dict[tuple[str, str], Mapping[int, Sample]] = {}  # by senders and subscribers
         for group in self._tables.balance["group"].unique():
             is_meant = subject == group.lower() if subject else group != ATTACKERS
             if is_meant and group not in covered and not is_steady:
                 row = self._samples.by_table.get((BALANCE, f"balance.{group}.{LOSS}"))
-                losses[group] = partial(_entry_loss, row.samples if row else {})
-        has_traffic = not subject and "publisher" in (*covered, *losses)
+                counted[group] = subscriber_samples.losses_of(self._tables, group)
+                samples[group, ""] = row.samples if row else {}
+        has_traffic = not subject and "publisher" in (*covered, *counted)
         if has_traffic or subject.startswith(telemetry.PUBLISHERS):
-            for entry, samples in _entry_losses(self._tables, is_steady).items():
+            for entry, counts in telemetry.count_by_entry(self._tables, is_steady).groupby("entry"):
                 if has_traffic or subject == entry:
-                    losses[entry] = partial(_entry_loss, samples)
-        for name, loss in losses.items():
-            metric = self._share(loss, quantity, are_messages=True)
+                    counted[entry] = Losses(self._tables, counts)
+                    samples[entry, ""] = counted[entry].to("")
+        if to:
+            samples.clear()
+        for senders, losses in counted.items():
+            for subscribers in losses.subscribers.find(to):
+                samples[senders, subscribers] = losses.to(subscribers)
+        for (senders, subscribers), by_point in samples.items():
+            metric = self._share(partial(_counted_loss, by_point), quantity, are_messages=True)
             measure = f"{STEADY} {metric.label}" if is_steady else metric.label
+            name = f"{senders} to {subscribers}" if subscribers else senders
             yield replace(
                 metric,
                 label=f"{measure} of {name}",
                 measure=measure,
                 is_steady=is_steady,
                 subject=name,
-                operations=name,
-                is_minor=subject != name.lower(),
+                operations=senders,
+                to=subscribers,
+                is_minor=(subject, to) != (senders.lower(), subscribers.lower()),
             )
-        for flow in self.flows if not subject else ():
+        for flow in self.flows if not subject and not to else ():
             if flow not in self.main and not flow.is_preparing:
                 yield replace(self.make(flow, quantity, "mean", variants), is_minor=True)
 
@@ -291,8 +343,7 @@ class FlowMetrics:
             rates = np.array([self._steady_rate(flow, point, int(number)) for number in runs])
             value = _evaluate(rates[~np.isnan(rates)], runs[~np.isnan(rates)], statistic)
         else:
-            row = f"{flow.prefix}.{THROUGHPUT}"
-            value = self._of_row(flow.activity.name, row, statistic, point, run)
+            value = self._of_flow(flow, THROUGHPUT, statistic, point, run)
         if run is not None or not value.number > 0:
             return value
         place = (self._tables, flow, point)
@@ -315,20 +366,7 @@ class FlowMetrics:
         return successes / share / (period.last - period.warm)
 
 
-@once
-def _entry_losses(tables: Tables, is_steady: bool) -> dict[str, dict[int, Sample]]:
-    """Return the loss of each entry of `traffic.publishers` by point, if there are several."""
-    found: dict[str, dict[int, Sample]] = {}
-    counts: pd.DataFrame = telemetry.count_by_entry(tables, is_steady)
-    for (entry, point), runs in counts.groupby(["entry", "point"]):
-        ended = runs["count"].to_numpy(dtype=float)
-        shares = runs["failed"].to_numpy(dtype=float) / ended
-        sample = Sample(shares, runs["run"].to_numpy(), weights=ended)
-        found.setdefault(entry, {})[int(point)] = sample
-    return found
-
-
-def _entry_loss(samples: Mapping[int, Sample], point: int, run: int | None) -> Value:
+def _counted_loss(samples: Mapping[int, Sample], point: int, run: int | None) -> Value:
     if point not in samples:
         return Value()
     return samples[point].evaluate("mean", run).as_share(samples[point].size)

@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import math
+from itertools import product
 from typing import Callable, NamedTuple, Self, Sequence
 
 from .._base.definitions import GENERAL, LATENCY, MEMORY, OVERALL
@@ -18,7 +19,8 @@ from .evaluator import Evaluator
 from .intervals import PRINTED
 from .value import CHANCE, LeftOut, Metric, Value
 
-Limited = set[tuple[str, bool]]  # operations whose loss is limited, and whether only when steady
+# The operations whose loss is limited, for which subscribers, and whether only when steady.
+Limited = set[tuple[str, str, bool]]
 
 
 class _Check(NamedTuple):
@@ -122,10 +124,10 @@ def judge(
 ) -> dict[int, list[Check]]:
     """Return the check of each clause at each point. @param check_point like `_check_point`"""
     check_point = check_point or _check_point
-    metrics = [evaluator.find(clause.term) for clause in clauses]
+    metrics = [evaluator.find_judged(clause) for clause in clauses]
     # A latency need not answer for failures that another clause limits.
     limited = {
-        (metric.operations, metric.is_steady)
+        (metric.operations, metric.to, metric.is_steady)
         for clause, of_clause in zip(clauses, metrics)
         if clause.limits_loss
         for metric in of_clause
@@ -183,7 +185,7 @@ def _is_limited(metric: Metric, limited: Limited) -> bool:
     A message that arrives was also acknowledged, but not the other way round.
     """
     names = (metric.operations, metric.operations.removesuffix(ACKS))
-    return any((name, steady) in limited for name in names for steady in (False, metric.is_steady))
+    return not limited.isdisjoint(product(names, ("", metric.to), (False, metric.is_steady)))
 
 
 def check_value(clause: Clause, metric: Metric, value: Value, run: int, limited: Limited) -> Check:

@@ -81,7 +81,7 @@ def _of_checks(tables: Tables, checks: Mapping[int, Sequence[Check]]) -> Iterato
             continue
         point, check = min(deciding, key=lambda entry: _distance(entry[1]))
         others_pass = all(other.passed for other in checks[point] if other is not check)
-        for metric in evaluator.of(tables).find(check.clause.term):
+        for metric in evaluator.of(tables).find_judged(check.clause):
             if metric.label == check.label:
                 figure = Figure(
                     metric.label,
@@ -113,7 +113,11 @@ def _distance(check: Check) -> float:
 def _focus(tables: Tables, figure: Figure, point: int, number: float) -> Focus:
     prefix = figure.quantity.rpartition(".")[0]
     named = [flow for flow in flows.of(tables) if flow.prefix == prefix]
-    named += [flow for flow in flows.of(tables) if flow.spoken == figure.subject]
+    named += [
+        flow
+        for flow in flows.of(tables)
+        if f"{figure.subject} to ".startswith(f"{flow.spoken} to ")
+    ]
     place = Places(tables).one(point) if len(tables.points) > 1 else ""
     return Focus(
         figure.label,

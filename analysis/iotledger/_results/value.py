@@ -179,3 +179,4 @@ class Metric:
     is_steady: bool = False  # whether it leaves out the warm-up
     is_of_delivered: bool = False  # whether it is a latency that leaves out lost messages
     is_sequential: bool = False  # whether its operations run one after another
+    to: str = ""  # the subscribers to which its operations are limited, if any

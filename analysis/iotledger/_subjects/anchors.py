@@ -55,6 +55,7 @@ class Anchors(Activity):
     begin = "sent_s"
     words = ("outcome", "cause")
     whom = "publisher"
+    subscriber = "subscriber"
     good = "committed"
     succeeded = "were committed"
     title = "anchors: latency from publishing a reading to its commit on the ledger"

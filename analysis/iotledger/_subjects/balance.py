@@ -20,9 +20,11 @@ from .._base.quantities import Quantity
 from .._base.text import noun, percent, print_table
 from .._figures.report_page import Card, Section, Table, caption
 from .._store.measures import IN_FLIGHT, OK, is_pending
-from .subject import Subject, Tables
+from .subject import Subject, Tables, once
+from .subscribers import Subscribers
 
 LOST = "lost"
+TELEMETRY = "publisher"  # the group of the section `traffic`
 NO_SUBSCRIBER = "no-subscriber"
 # The column head of each outcome.
 HEADS = {
@@ -64,7 +66,7 @@ class Balance(Subject):
                 ends = pd.DataFrame(by_run, columns=["run", "failed", "ended"])
                 shares = ends["failed"] / ends["ended"]
                 yield Quantity(point, f"balance.{group}.loss", shares, ends, weights=ends["ended"])
-                prefix = "telemetry" if group == "publisher" else f"{group}.message"
+                prefix = prefix_of(str(group))
                 for column, sums in _count_disorder(of_group).items():
                     yield Quantity(point, f"{prefix}.{column}", sums, sums.index.to_frame())
 
@@ -72,9 +74,7 @@ class Balance(Subject):
         """Yield the number of lost messages, unless telemetry's cards do, and of pending ones."""
         rows = tables.balance[tables.balance["outcome"] == LOST]
         is_told = (
-            "telemetry" in tables
-            and (rows["group"] == "publisher").all()
-            and not tables.has_devices
+            "telemetry" in tables and (rows["group"] == TELEMETRY).all() and not tables.has_devices
         )
         if len(rows) and not is_told:
             yield Card("lost messages", f"{rows['count'].sum():,}", True)
@@ -83,6 +83,7 @@ class Balance(Subject):
             yield Card("messages still in flight", f"{waiting:,}", are_many)
 
     def warnings(self, tables: Tables) -> Iterator[str]:
+        yield from _unwanted(tables)
         yield from _in_flight(tables)
         yield from _disorder(tables)
         failed = tables.balance[tables.balance["cause"] != ""]
@@ -110,6 +111,19 @@ class Balance(Subject):
             yield Section("Message balance", note, tables=[_table(tables)])
 
 
+def prefix_of(group: str) -> str:
+    """Return what stands in front of a group's duplicates and reordered messages in the summary."""
+    return "telemetry" if group == TELEMETRY else f"{group}.message"
+
+
+@once
+def count_by_subscriber(tables: Tables, group: str) -> pd.DataFrame:
+    """Return a group's rows that have a subscriber and have ended, with the count that `failed`."""
+    rows = tables.balance
+    rows = rows[(rows["group"] == group) & (rows["subscriber"] != "") & ~is_pending(rows)]
+    return rows.assign(failed=rows["count"].where(rows["cause"] != "", 0))
+
+
 def loss_of(rows: pd.DataFrame) -> float:
     """The share of one group's messages that failed; NaN if none has arrived or failed."""
     failed, ended = _count_ends(rows)
@@ -120,10 +134,11 @@ def _count_ends(rows: pd.DataFrame) -> tuple[int, int]:
     """Return how many of one group's messages failed, and how many arrived or failed.
 
     Messages that nobody subscribes to count only if there are no others; the broker is their
-    destination then.
+    destination then. Telemetry is always meant for subscribers.
     """
     is_wanted, outcomes = rows["subscriber"].to_numpy() != "", rows["outcome"].to_numpy()
-    counts = rows["count"].to_numpy() * (is_wanted if is_wanted.any() else 1)
+    is_for_broker = not is_wanted.any() and not (rows["group"] == TELEMETRY).any()
+    counts = rows["count"].to_numpy() * (is_wanted | is_for_broker)
     arrived = counts[(outcomes == OK) | (outcomes == NO_SUBSCRIBER)].sum()
     failed = counts[rows["cause"].to_numpy() != ""].sum()
     return int(failed), int(arrived + failed)
@@ -166,6 +181,19 @@ def failures(tables: Tables) -> Iterator[tuple[int, int, str, str, list[str]]]:
         )
 
 
+def _unwanted(tables: Tables) -> Iterator[str]:
+    """Yield a sentence if telemetry was published that nobody subscribes to."""
+    rows = tables.balance
+    rows = rows[(rows["group"] == TELEMETRY) & (rows["subscriber"] == "")]
+    if len(rows):
+        count = int(rows.loc[rows["point"] == rows["point"].iloc[0], "count"].sum())
+        yield (
+            f"Nobody subscribes to {count:,} published {noun(count, 'messages')}"
+            f"{tables.tell_place(rows)}. The figures for delivery, latency and loss exclude such "
+            "messages."
+        )
+
+
 def _in_flight(tables: Tables) -> Iterator[str]:
     """Yield a sentence for each group that has many pending messages at some sweep point."""
     if not is_pending(tables.balance).any():
@@ -190,17 +218,23 @@ def _in_flight(tables: Tables) -> Iterator[str]:
 
 
 def _table(tables: Tables) -> Table:
-    """A row for each point and group, over all repetitions."""
+    """A row for each point and group, and for its groups of subscribers, over all repetitions."""
     cells = []
-    for (point, group), rows in tables.balance.groupby(["point", "group"]):
-        counts = rows.groupby("outcome")["count"].sum()
-        loss = loss_of(rows)
-        cells.append(
-            [
-                *tables.values[point],
-                group,
-                *(f"{counts.get(outcome, 0):,}" for outcome in HEADS),
-                "–" if math.isnan(loss) else percent(loss),
-            ]
-        )
+    for (point, group), of_group in tables.balance.groupby(["point", "group"]):
+        wanted = of_group[of_group["subscriber"] != ""]
+        subscribers = Subscribers(tables, wanted)
+        parts = {
+            f"{group} to {name}": wanted[subscribers.select(name)] for name in subscribers.find("")
+        }
+        for name, rows in {group: of_group, **parts}.items():
+            counts = rows.groupby("outcome")["count"].sum()
+            loss = loss_of(rows)
+            cells.append(
+                [
+                    *tables.values[point],
+                    name,
+                    *(f"{counts.get(outcome, 0):,}" for outcome in HEADS),
+                    "–" if math.isnan(loss) else percent(loss),
+                ]
+            )
     return Table([*tables.names, "group", *HEADS.values(), "loss"], cells, len(tables.keys) + 1)

@@ -32,6 +32,7 @@ class Deliveries(Activity):
     begin = "sent_s"
     words = ("group", "outcome")
     whom = "subscriber"
+    subscriber = "subscriber"
     ratio = "delivery"
     good = "delivered"
     title = "messages of {}, from publish to receipt, counted once per subscriber"

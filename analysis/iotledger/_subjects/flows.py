@@ -19,6 +19,7 @@ from . import periods
 from .outcomes import Activity, activities_of
 from .publishes import ACKS
 from .subject import Tables, once
+from .subscribers import Subscribers
 
 # A message in flight is overdue if it is older than this [s], and than twice the slowest success.
 OVERDUE = 1.0
@@ -42,6 +43,7 @@ class Flow(NamedTuple):
     name: str  # as a condition calls it
     activity: Activity
     group: str  # its value in the table's column of groups
+    to: str = ""  # the subscriber, or the group of subscribers, to which it is limited
 
     @property
     def prefix(self) -> str:
@@ -51,7 +53,8 @@ class Flow(NamedTuple):
     @property
     def spoken(self) -> str:
         """What the answer calls it."""
-        return self.activity.spoken(self.name)
+        whole = self.activity.spoken(self.name)
+        return f"{whole} to {self.to}" if self.to else whole
 
     @property
     def balance_group(self) -> str:
@@ -138,6 +141,9 @@ def operations(tables: Tables, flow: Flow, point: int) -> Operations:
     """Return the operations of a flow at a point, if it has any."""
     columns = _columns(tables, flow.activity)
     positions = _positions(tables, flow.activity).get((point, flow.group), slice(0))
+    if flow.to:
+        positions = np.arange(len(columns[0]))[positions]
+        positions = positions[_subscribers(tables, flow._replace(to=""), point).select(flow.to)]
     runs, begins, latencies, is_good, is_waiting = (column[positions] for column in columns)
     is_overdue = np.zeros(len(runs), dtype=bool)
     is_steady = np.zeros(len(runs), dtype=bool)
@@ -153,6 +159,27 @@ def operations(tables: Tables, flow: Flow, point: int) -> Operations:
             is_overdue[in_run] = is_waiting[in_run] & (ages > max(OVERDUE, 2 * slowest))
             latencies[in_run] = np.where(is_waiting[in_run], ages, latencies[in_run])
     return Operations(runs, begins, latencies, is_good, is_waiting, is_overdue, is_steady)
+
+
+@once
+def _subscribers(tables: Tables, flow: Flow, point: int) -> Subscribers:
+    positions = _positions(tables, flow.activity).get((point, flow.group), slice(0))
+    return Subscribers(tables, tables.rows(flow.activity).iloc[positions], flow.activity.subscriber)
+
+
+def find_subscribers(tables: Tables, flow: Flow, name: str) -> set[str]:
+    """Return what `Subscribers.find` finds among the operations of a flow at any point."""
+    points = tables.runs if flow.activity.subscriber else ()
+    return {found for point in points for found in _subscribers(tables, flow, point).find(name)}
+
+
+def select(tables: Tables, flow: Flow, rows: pd.DataFrame) -> pd.DataFrame:
+    """Return those of some rows of a flow's table that belong to the flow."""
+    if flow.activity.group:
+        rows = rows[rows[flow.activity.group] == flow.group]
+    if flow.to:
+        rows = rows[Subscribers(tables, rows, flow.activity.subscriber).select(flow.to)]
+    return rows
 
 
 def senders(tables: Tables, flow: Flow, point: int) -> pd.DataFrame:
@@ -190,10 +217,8 @@ def steady_maxima(tables: Tables, flow: Flow) -> dict[tuple[int, int], float]:
     activity = flow.activity
     maxima: dict[tuple[int, int], float] = {}
     for rows in tables.all_rows(activity):
-        is_wanted = activity.is_good(rows)
-        if activity.group:
-            is_wanted = is_wanted & (rows[activity.group] == flow.group)
-        for (point, run), of_run in rows[is_wanted].groupby(periods.RUN):
+        successes = select(tables, flow, rows[activity.is_good(rows)])
+        for (point, run), of_run in successes.groupby(periods.RUN):
             is_steady = of_run[activity.begin] >= period_of(tables, flow, point, run).warm
             if is_steady.any():
                 slowest = float(of_run.loc[is_steady, "latency_s"].max())

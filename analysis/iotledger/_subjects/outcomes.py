@@ -51,6 +51,7 @@ class Activity(Subject):
     begin = "start_s"  # the column that says when each began
     words: Sequence[str] = ("outcome",)  # the columns that say what it was and how it ended
     whom: str  # the column of the node that is affected if it fails
+    subscriber = ""  # the column of the subscriber that it is for, if any
 
     ratio = "success"  # the quantity that is 1 for a success, else 0
     good, bad = "succeeded", "failed"  # as heads of columns and cards

@@ -15,6 +15,7 @@ from .._figures.report_page import Section
 from .._store.measures import OK, is_pending, message_ended
 from . import course, energy, outages, slowest
 from .outcomes import Activity, activities_of
+from .subject import once
 
 if TYPE_CHECKING:
     from .subject import Tables
@@ -23,39 +24,41 @@ if TYPE_CHECKING:
 PUBLISHERS = "traffic.publishers"
 
 
+@once
 def count_by_entry(tables: Tables, is_steady: bool) -> pd.DataFrame:
-    """The `count` of messages that arrived or `failed`, by `point`, `run` and `entry` of `traffic.publishers`.
+    """The `count` of messages that arrived or `failed`, by `point`, `run`, `subscriber` and `entry` of publishers.
 
     It has no rows unless there are several entries, whose messages the balance pools.
 
     @param is_steady whether only the messages after the warm-up count
     """
-    keys, parts = ["point", "run", "publisher"], []
+    keys, parts = ["point", "run", "publisher", "subscriber"], []
     nodes = tables.nodes[tables.nodes["key"].str.startswith(PUBLISHERS)]
-    for name in ("telemetry", "deliveries") if (nodes.groupby("point")["key"].nunique() > 1).any() else ():
-        is_sampled = len(kept := getattr(tables, name)) and name in tables.shares
-        for rows in tables.pieces(name, ["publisher", "outcome", "cause"], ["sent_s"]) if is_sampled else [kept]:
-            rows = rows[~is_pending(rows)]
+    has_several = (nodes.groupby("point")["key"].nunique() > 1).any()
+    for activity in activities_of(tables) if has_several else ():
+        for rows in tables.all_rows(activity) if activity.name in ("telemetry", "deliveries") else ():
+            rows = rows[~is_pending(rows)].rename(columns={activity.subscriber: "subscriber"})
             if is_steady and len(rows):
-                periods = next(kind for kind in activities_of(tables) if kind.name == name).periods(tables)
+                periods = activity.periods(tables)
                 warm = periods[periods["flow"].isin(("", "publisher"))].set_index(["point", "run"])["warm"]
                 rows = rows[rows["sent_s"] >= rows.join(warm, on=["point", "run"])["warm"]]
             parts.append(rows[keys].assign(count=1, failed=rows["outcome"] != OK).groupby(keys, as_index=False).sum())
     if not (parts := [part for part in parts if len(part)]):
-        return pd.DataFrame(columns=["point", "run", "entry", "count", "failed"])
+        return pd.DataFrame(columns=["point", "run", "entry", "subscriber", "count", "failed"])
     counts = pd.concat(parts, ignore_index=True)
     counts["entry"] = tables.of_nodes(counts, "key", "publisher")
     counts = counts[counts["entry"].str.startswith(PUBLISHERS)]
-    return counts.groupby(["point", "run", "entry"], as_index=False)[["count", "failed"]].sum()
+    return counts.groupby(["point", "run", "entry", "subscriber"], as_index=False)[["count", "failed"]].sum()
 
 
 class Telemetry(Activity):
     """Messages between the nodes of `traffic`, once for each subscriber."""
 
     name, chapter = "telemetry", "Telemetry"
-    columns = ("outcome", "publisher", "cause", "sent_s", "latency_s", "to_broker_s", "in_broker_s")
+    columns = ("outcome", "publisher", "receiver", "cause", "sent_s", "latency_s", "to_broker_s", "in_broker_s")
     has_only_times = True
     nouns, prefix, begin, whom = "messages", "telemetry", "sent_s", "publisher"
+    subscriber = "receiver"
     ratio, good, bad, succeeded = "delivery", "delivered", "lost", "arrived"
     title = "telemetry: each message counts once per subscriber"
     heading, note = "Telemetry", "Latency from publish to receipt. Each message counts once per subscriber."

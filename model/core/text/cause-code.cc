@@ -197,6 +197,9 @@ GetCauseTypes()
         {C::INVALID_CONFIGURATION, "invalid-configuration", K::OTHER,
             "invalid channel configuration",
             "A configuration block does not follow from the update that it contains."},
+        {C::NO_ROUTE, "no-route", K::OTHER, "no route",
+            "The message matches a filter to which the rules of the bridges forward nothing.",
+            "mqtt.bridge.topics"},
     };
     // clang-format on
     return types;

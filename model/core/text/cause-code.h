@@ -101,6 +101,9 @@ enum class CauseCode : uint8_t
     DOCUMENT_TOO_LARGE,
     UNLINKED_BLOCK,
     INVALID_CONFIGURATION,
+
+    // Of MQTT messages that no bridge forwards.
+    NO_ROUTE,
 };
 
 /// What the manual and Python know of a CauseCode. @ingroup iot-ledger

@@ -130,6 +130,12 @@ def _faults_of_answer(
             yield f"the value in --json contradicts its verdict: {fields}"
         is_upper_limit_natural = check.clause.quantity != definitions.SUCCESS
         if is_upper_limit_natural and not check.error and not math.isnan(check.value):
+            # An answer shows the latency of a group of subscribers only if it is asked for it.
+            judged = result._evaluator.find_judged(check.clause)
+            for metric in judged if check.clause.quantity == definitions.LATENCY else ():
+                if metric.is_minor:
+                    asked = Reader(result._evaluated).read(conditions.parse_term(metric.label))
+                    values[text] += [figure.values.get(1, math.inf) for figure in asked]
             if not _same(check.value, max(values[text], default=None)):
                 yield f"the gate differs from the answer: {check}, and not {values[text]}"
     figures = {figure.wording: figure for figure in found.figures if not figure.names}
@@ -152,8 +158,9 @@ def _fault_of_label(result: il.Result, scenario: il.Scenario, figure: Figure) ->
     if not math.isclose(clause.bound, value, rel_tol=PRINTED):
         return f"a printed value is read as another: {text} is {clause.bound}, and not {value}"
     (check,) = gate.judge(result._evaluator, [clause])[1]
-    # A condition on loss also covers the parts of the traffic that an answer omits.
-    has_minor = any(metric.is_minor for metric in result._evaluator.find(clause.term))
-    if check.error or not (_same(check.value, value) or has_minor and check.value > value):
+    # A condition also covers the parts of the traffic that an answer omits.
+    has_minor = any(metric.is_minor for metric in result._evaluator.find_judged(clause))
+    is_worse = check.value > value or check.judged > value
+    if check.error or not (_same(check.value, value) or has_minor and is_worse):
         return f"a printed label names another value: {text} gives {check.error or check.value}"
     return ""

@@ -542,7 +542,9 @@ def failed_messages(balance: Rows) -> Rows:
 
 
 def _message_loss(rows: Rows) -> list[float]:
-    rows = [row for row in rows if row["subscriber"]] or rows
+    rows = [row for row in rows if row["subscriber"]] or [
+        row for row in rows if row["group"] != "publisher"
+    ]
     failed = total(failed_messages(rows))
     return ratio(failed, failed + total(where(rows, outcome=("ok", "no-subscriber"))))
 

@@ -90,6 +90,17 @@ class Terms:
             yield _exactly(f"{name} loss", self._loss(name))
             yield _exactly(f"{name} success", 1 - self._loss(name))
 
+    def by_subscriber(self) -> Iterator[Expected]:
+        """Yield the loss and the latency of each flow's first and last subscriber."""
+        for name, flow in self.flows.items():
+            key = "receiver" if name == "telemetry" else "subscriber"
+            nodes = list(by(flow.rows, key)) if key in flow.rows[0] else []
+            for node in nodes[:1] + nodes[1:][-1:]:
+                latencies = column(where(flow.succeeded, **{key: node}), "latency_s")
+                failures = [1.0] * len(where(flow.failed, **{key: node})) + [0.0] * len(latencies)
+                yield _exactly(f"p95 {name} latency to {node}", statistic("p95", latencies))
+                yield _exactly(f"{name} loss to {node}", statistic("mean", failures))
+
     def throughput(self) -> Iterator[Expected]:
         """Yield the throughput of each flow."""
         for name, flow in self.flows.items():
@@ -254,4 +265,5 @@ WORDS: dict[str, Callable[[Terms], Iterator[Expected]]] = {
 
 def expect(terms: Terms) -> list[Expected]:
     """Return what each general quantity should be. NaN: it has no value."""
-    return [expected for method in dict.fromkeys(WORDS.values()) for expected in method(terms)]
+    methods = [*dict.fromkeys(WORDS.values()), Terms.by_subscriber]
+    return [expected for method in methods for expected in method(terms)]
