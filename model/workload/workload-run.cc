@@ -7,10 +7,10 @@
 #include "workload-run.h"
 
 #include "ns3/abort.h"
+#include "ns3/class-log.h"
 #include "ns3/counted.h"
 #include "ns3/double.h"
 #include "ns3/freezer.h"
-#include "ns3/log.h"
 #include "ns3/nstime.h"
 #include "ns3/simulator.h"
 
@@ -21,7 +21,7 @@ namespace ns3
 namespace iotledger
 {
 
-NS_LOG_COMPONENT_DEFINE("WorkloadRun");
+IOT_LOG_COMPONENT_DEFINE(WorkloadRun);
 NS_OBJECT_ENSURE_REGISTERED(WorkloadRun);
 
 namespace
@@ -260,7 +260,7 @@ WorkloadRun::StartWorkers()
     const Freezer::Scope ofRun;
     const auto round = static_cast<uint32_t>(m_rounds.size());
     m_moduleStep.clear();
-    NS_LOG_INFO("round " << round << ", " << m_spec.rounds[round].label);
+    IOT_LOG_INFO(WorkloadRun, "round " << round << ", " << m_spec.rounds[round].label);
     m_sent = 0;
     m_workersSending = m_spec.CountWorkers(m_spec.rounds[round]);
     m_rounds.emplace_back();

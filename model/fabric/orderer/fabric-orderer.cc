@@ -11,6 +11,7 @@
 
 #include "ns3/abort.h"
 #include "ns3/channel-policies.h"
+#include "ns3/class-log.h"
 #include "ns3/default-epoch.h"
 #include "ns3/deliver-session.h"
 #include "ns3/external-client.h"
@@ -18,7 +19,6 @@
 #include "ns3/grpc-server.h"
 #include "ns3/grpc-stream.h"
 #include "ns3/integer.h"
-#include "ns3/log.h"
 #include "ns3/ordered-envelope.h"
 #include "ns3/orderer-channel.h"
 #include "ns3/pointer.h"
@@ -35,7 +35,7 @@ namespace ns3
 namespace iotledger
 {
 
-NS_LOG_COMPONENT_DEFINE("FabricOrderer");
+IOT_LOG_COMPONENT_DEFINE(FabricOrderer);
 
 NS_OBJECT_ENSURE_REGISTERED(FabricOrderer);
 
@@ -297,7 +297,6 @@ FabricOrderer::Rejoin(const SharedBytes& bytes)
 void
 FabricOrderer::Crash()
 {
-    NS_LOG_FUNCTION(this << m_context->environment.name);
     if (!IsRunning())
     {
         return;
@@ -470,7 +469,6 @@ FabricOrderer::StopApplication()
 void
 FabricOrderer::Launch()
 {
-    NS_LOG_FUNCTION(this << m_context->environment.name);
     m_cluster = std::make_unique<OrdererCluster>(*m_context,
                                                  m_addresses,
                                                  [this](const std::string& channel) {
@@ -490,7 +488,7 @@ FabricOrderer::Launch()
                      [this](Ptr<GrpcStream> stream) { ServeStep(std::move(stream), false); });
     m_server->Handle("/orderer.ClusterNodeService/Step",
                      [this](Ptr<GrpcStream> stream) { ServeStep(std::move(stream), true); });
-    NS_LOG_INFO(m_context->environment.name << " is listening on port " << m_port);
+    IOT_LOG_INFO(FabricOrderer, m_context->environment.name << " is listening on port " << m_port);
     m_server->Listen(m_context->environment.transport, m_context->environment.node, m_port);
     for (const auto& [name, files] : m_files)
     {
@@ -517,9 +515,10 @@ FabricOrderer::StartChannel(const std::string& name)
     OrdererObserver observer;
     observer.cut = [this, name](uint64_t number, const BlockCutter::Batch& batch) {
         const auto transactions = static_cast<uint32_t>(batch.envelopes.size());
-        NS_LOG_INFO(m_context->environment.name << " cut block " << number << " of " << name << ": "
-                                                << transactions << " transactions, "
-                                                << batch.GetReason());
+        IOT_LOG_INFO(FabricOrderer,
+                     m_context->environment.name << " cut block " << number << " of " << name
+                                                 << ": " << transactions << " transactions, "
+                                                 << batch.GetReason());
         m_blockCut(name, number, batch.GetReason(), transactions, batch.bytes);
         const auto getWaits = [&](BlockCutReason reason) {
             return QueueTotals{transactions, batch.reason == reason ? batch.waited.GetDouble() : 0};
@@ -538,18 +537,21 @@ FabricOrderer::StartChannel(const std::string& name)
         m_proposalDecided(name, number, proposed);
     };
     observer.written = [this, name](const OrderedBlock& block) {
-        NS_LOG_DEBUG(m_context->environment.name << " wrote block " << block.GetNumber());
+        IOT_LOG_DEBUG(FabricOrderer,
+                      m_context->environment.name << " wrote block " << block.GetNumber());
         m_blockWritten(name, block.GetNumber(), block.GetBytes().GetSize());
     };
     observer.elected = [this, name](uint64_t term) {
-        NS_LOG_INFO(m_context->environment.name << " was elected leader of " << name << " in term "
-                                                << term);
+        IOT_LOG_INFO(FabricOrderer,
+                     m_context->environment.name << " was elected leader of " << name << " in term "
+                                                 << term);
         m_leaderElected(name, m_context->environment.name, term);
     };
     observer.lost = [this, name](uint64_t count) { m_messagesLost(name, count); };
     observer.noticed = [this,
                         name](const std::string& event, uint64_t number, const std::string& cause) {
-        NS_LOG_INFO(m_context->environment.name << ": " << event << " " << number << " " << cause);
+        IOT_LOG_INFO(FabricOrderer,
+                     m_context->environment.name << ": " << event << " " << number << " " << cause);
         m_consensusEvent(name, event, number, cause);
     };
     observer.handled = [this, name](const SharedBytes& envelope, const char* action) {
