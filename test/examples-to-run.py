@@ -10,6 +10,7 @@ cpp_examples = [
     ("iot-ledger-run --PrintHelp", "True", "False"),
     ("keys-over-wifi", "True", "False"),
     ("mqtt-bridged-sites", "True", "False"),
+    ("mqtt-many-sensors --sensors=3", "True", "False"),
     ("mqtt-over-lte", "True", "False"),
     ("mqtt-over-radio", "True", "False"),
     ("mqtt-over-radio --radio=6lowpan", "True", "False"),

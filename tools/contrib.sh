@@ -57,7 +57,7 @@ test_contrib() { # test_contrib REPORT (without .xml) [NS3]
         options+=(-DIOT_LEDGER_CXX_STANDARD=23 -DNS3_WARNINGS_AS_ERRORS=ON)
         # The other builds run all other tests with this release of ns-3.
         options+=(-DIOT_LEDGER_TESTS=test/contrib/)
-        # These save compile time. The build with sanitizers compiles our logs.
+        # These save compile time.
         options+=("-DCMAKE_PROJECT_NS3_INCLUDE=$root/test/contrib/unite-ns3.cmake")
         flags="-UNS3_LOG_ENABLE --param=ggc-min-heapsize=600000"
     fi

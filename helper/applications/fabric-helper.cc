@@ -20,6 +20,7 @@
 #include "ns3/rng-seed-manager.h"
 #include "ns3/simulator.h"
 #include "ns3/string.h"
+#include "ns3/tcp-transport.h"
 #include "ns3/uinteger.h"
 
 #include <algorithm>
@@ -256,6 +257,19 @@ FabricHelper::Install()
     }
     m_settings.chaincode = m_settings.deployments.front().name;
     m_settings.hasTls = UsesTls();
+    NodeContainer nodes;
+    for (const auto& [name, node] : m_nodes)
+    {
+        nodes.Add(node);
+    }
+    const uint32_t local = PrepareNodes(nodes).GetN();
+    m_isElsewhere = local == 0;
+    if (m_isElsewhere)
+    {
+        return {};
+    }
+    NS_ABORT_MSG_IF(local < nodes.GetN(),
+                    "FabricHelper: expected all orderers and peers on one MPI rank");
     std::shared_ptr<InstalledFabric> fabric;
     try
     {
@@ -270,13 +284,9 @@ FabricHelper::Install()
     m_fabric = fabric;
     Simulator::ScheduleDestroy([fabric] { fabric->network.Dispose(); });
 
-    NodeContainer nodes;
-    for (const auto& [name, node] : m_nodes)
-    {
-        nodes.Add(node);
-    }
-    PrepareNodes(nodes);
     auto& network = fabric->network;
+    network.GetOrdererFactory().SetTypeId(GetSubclass(FabricOrderer::GetTypeId()));
+    network.GetPeerFactory().SetTypeId(GetSubclass(FabricPeer::GetTypeId()));
     Configure(network.GetOrdererFactory());
     Configure(network.GetPeerFactory());
     std::map<std::string, Ptr<Installation>> installations;
@@ -291,9 +301,8 @@ FabricHelper::Install()
         return MakeSocketAddress(own == addresses.end() ? FindIpAddress(node) : own->second, port);
     };
     fabric->stream = FIRST_NETWORK_STREAM + NETWORK_STREAMS * m_nodes.at("orderer1")->GetId();
-    fabric->stream += network.Install(findAddress, fabric->transport, fabric->stream);
+    fabric->stream += network.Install(findAddress, MakeTransport(), fabric->stream);
     fabric->PlanDefinition();
-    network.GetClientFactory().SetTypeId(FabricLoadClient::GetTypeId());
 
     ApplicationContainer applications;
     auto participant = network.GetParticipants().begin();
@@ -311,11 +320,14 @@ FabricHelper::Install()
 }
 
 FabricClientHelper::FabricClientHelper(const FabricHelper& fabric, const std::string& organization)
-    : IotApplicationHelper({"client"}, {{FabricLoadClient::GetTypeId()}}),
+    : IotApplicationHelper(
+          {"client"},
+          {{FabricLoadClient::GetTypeId()}, {TcpTransport::GetTypeId(), {"Local"}}}),
       m_fabric(fabric.m_fabric),
       m_organization(organization)
 {
-    NS_ABORT_MSG_IF(m_fabric.expired(), "FabricClientHelper: call FabricHelper::Install first");
+    NS_ABORT_MSG_IF(m_fabric.expired() && !fabric.m_isElsewhere,
+                    "FabricClientHelper: call FabricHelper::Install first");
     const auto& all = fabric.m_settings.organizations;
     NS_ABORT_MSG_IF(std::none_of(all.begin(),
                                  all.end(),
@@ -350,11 +362,15 @@ FabricClientHelper::FabricClientHelper(const FabricHelper& fabric,
 ApplicationContainer
 FabricClientHelper::DoInstall(const NodeContainer& nodes)
 {
-    NS_ABORT_MSG_IF(m_fabric.expired(), "FabricClientHelper: its network has been destroyed");
+    NS_ABORT_MSG_IF(
+        m_fabric.expired(),
+        "FabricClientHelper: its network has been destroyed, or is on another MPI rank");
     auto& fabric = *m_fabric.lock();
     NS_ABORT_MSG_IF(UsesTls() && !fabric.settings.hasTls,
                     "FabricClientHelper: set Tls on the FabricHelper, before its Install");
     const LedgerOperation operation(m_operation);
+    const auto transport = MakeTransport();
+    fabric.network.GetClientFactory().SetTypeId(GetSubclass(FabricLoadClient::GetTypeId()));
     ApplicationContainer clients;
     for (auto node = nodes.Begin(); node != nodes.End(); ++node)
     {
@@ -364,13 +380,17 @@ FabricClientHelper::DoInstall(const NodeContainer& nodes)
                                  {{name, m_organization}},
                                  *node,
                                  installation->environment.machine);
-        fabric.stream += fabric.network.InstallAddedClients(fabric.transport, fabric.stream);
+        fabric.stream += fabric.network.InstallAddedClients(transport, fabric.stream);
         const auto client = DynamicCast<FabricLoadClient>(fabric.network.GetClients(name).front());
         Configure(*client);
         const auto random = CreateObject<UniformRandomVariable>();
         fabric.WhenReady(
             [client, source = MakeRequestSource(fabric, name, m_label, operation, random)] {
-                client->SetRequestSource(source);
+                Simulator::ScheduleWithContext(client->GetNode()->GetId(),
+                                               Time(),
+                                               &FabricLoadClient::SetRequestSource,
+                                               client,
+                                               source);
             });
 
         installation->assignStreams = [&fabric, name, client, random](int64_t stream) {

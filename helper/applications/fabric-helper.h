@@ -71,6 +71,7 @@ class FabricHelper : public IotLedgerHelper
      * Installs the applications, once the nodes have their addresses. Call it once.
      * @return the orderers, the peers, and last the administrator on the first peer's node. From a
      * second after its start, the administrator tries to define the chaincodes until it succeeds.
+     * With MPI, the network and its clients share one rank, and the other ranks install nothing.
      */
     ApplicationContainer Install();
 
@@ -83,6 +84,7 @@ class FabricHelper : public IotLedgerHelper
     std::map<std::string, Ptr<Node>> m_nodes; //!< by name, such as peer1.org1
     std::map<uint32_t, Address> m_addresses;  //!< by the id of a node
     std::weak_ptr<InstalledFabric> m_fabric;  //!< from Install until Simulator::Destroy
+    bool m_isElsewhere{false};                //!< another MPI rank has the network
 };
 
 /**

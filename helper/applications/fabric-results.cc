@@ -18,6 +18,22 @@ namespace ns3
 namespace iotledger
 {
 
+namespace
+{
+
+/// @return what a transaction that has not ended waits for, as Print says it.
+std::string
+DescribePending(const TransactionResult& result)
+{
+    if (result.endorsed.IsNegative())
+    {
+        return "pending (endorsement)";
+    }
+    return result.ordered.IsNegative() ? "pending (ordering)" : "pending (commit)";
+}
+
+} // namespace
+
 FabricResults::FabricResults(ProgramResults& results)
     : m_results(results),
       m_recorder(results.run, results.events)
@@ -46,7 +62,10 @@ FabricResults::AddClient(InstalledFabric& fabric,
                          const std::string& label)
 {
     Add(fabric, installation, ProgramResults::MakeSource(*installation));
-    const auto client = installation->GetObject<FabricClient>();
+    const auto client = installation->GetObject<FabricLoadClient>();
+    m_results.WatchWait(installation, [&fabric, client] {
+        return client->HasBegun() ? "" : "the chaincode's definition (" + fabric.obstacle + ")";
+    });
     m_clients.push_back({client, installation->environment.name, label});
     m_flows.try_emplace(label);
     m_rounds[label].Start(Simulator::Now());
@@ -119,15 +138,16 @@ FabricResults::HandleEnded(const std::string& label,
 }
 
 void
-FabricResults::AddTo(ProgramResults::Flows& flows) const
+FabricResults::AddTo(ProgramResults::Flows& flows, Time lostBefore)
 {
     flows.insert(m_flows.begin(), m_flows.end());
     for (const auto& client : m_clients)
     {
-        const auto pending = m_isFinished ? client.underWay : client.application->GetPending();
-        if (pending > 0)
+        for (const auto& result : client.application->ListPending())
         {
-            flows[client.label].others["pending"] += pending;
+            const std::string overdue(GetGrpcCodeName(GrpcCode::DEADLINE_EXCEEDED));
+            ++flows[client.label]
+                  .others[result.submitted < lostBefore ? overdue : DescribePending(result)];
         }
     }
 }
@@ -136,13 +156,13 @@ uint64_t
 FabricResults::Finish(Time lostBefore)
 {
     uint64_t underWay = 0;
-    for (auto& client : m_clients)
+    for (const auto& client : m_clients)
     {
         for (auto& result : client.application->ListPending())
         {
             if (result.submitted >= lostBefore)
             {
-                ++client.underWay;
+                ++underWay;
                 continue;
             }
             result.code = GetGrpcCodeName(GrpcCode::DEADLINE_EXCEEDED);
@@ -150,7 +170,6 @@ FabricResults::Finish(Time lostBefore)
             result.ended = Simulator::Now();
             HandleEnded(client.label, client.name, result);
         }
-        underWay += client.underWay;
     }
     for (const auto& [label, round] : m_rounds)
     {

@@ -37,7 +37,7 @@ class FabricResults : public ProgramResults::System
                    const std::string& label);
 
     void Start() override;
-    void AddTo(ProgramResults::Flows& flows) const override;
+    void AddTo(ProgramResults::Flows& flows, Time lostBefore) override;
     uint64_t Finish(Time lostBefore) override;
     void Write(const std::string& folder) const override;
 
@@ -46,8 +46,7 @@ class FabricResults : public ProgramResults::System
     {
         Ptr<FabricClient> application;
         std::string name;
-        std::string label;    //!< of its operation
-        uint64_t underWay{0}; //!< transactions when the recording ended
+        std::string label; //!< of its operation
     };
 
     /// Watches a participant's connections and resources. @param source has its memory

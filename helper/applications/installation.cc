@@ -8,14 +8,18 @@
 
 #include "ns3/abort.h"
 #include "ns3/host-profile.h"
+#include "ns3/ipv4-interface.h"
+#include "ns3/ipv4-l3-protocol.h"
+#include "ns3/ipv4-route.h"
 #include "ns3/mqtt-wiring.h"
 #include "ns3/node-address.h"
+#include "ns3/packet.h"
 #include "ns3/simulator.h"
 #include "ns3/tcp-l4-protocol.h"
-#include "ns3/tcp-transport.h"
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 namespace ns3
 {
@@ -33,6 +37,41 @@ constexpr uint16_t MQTT_TLS_PORT = 8883; // IANA: secure-mqtt
 /// Every helper draws its certificate authority from this stream, so that all have the same one.
 /// Users number their streams from 0.
 constexpr int64_t AUTHORITY_STREAM = 1LL << 61;
+
+/// Has a node's TCP deliver the segments for the node's own IPv4 addresses, as Linux's local
+/// routing table does. ns-3 leaves them to the routing protocol, and AODV and OLSR drop them. A
+/// segment with an on-link route, as static routing gives it, still goes through IP.
+void
+DeliverOwnSegments(Node& node)
+{
+    auto* const tcp = PeekPointer(node.GetObject<TcpL4Protocol>());
+    auto* const ip = PeekPointer(node.GetObject<Ipv4L3Protocol>());
+    if (!ip)
+    {
+        return;
+    }
+    const auto send = [tcp, ip, below = tcp->GetDownTarget()](Ptr<Packet> segment,
+                                                              Ipv4Address source,
+                                                              Ipv4Address destination,
+                                                              uint8_t protocol,
+                                                              Ptr<Ipv4Route> route) {
+        const bool isOnLink = route && route->GetGateway().IsAny();
+        const int32_t interface = isOnLink ? -1 : ip->GetInterfaceForAddress(destination);
+        if (interface < 0)
+        {
+            below(segment, source, destination, protocol, route);
+            return;
+        }
+        Ipv4Header header;
+        header.SetSource(source);
+        header.SetDestination(destination);
+        header.SetProtocol(protocol);
+        const auto copy = segment->Copy();
+        copy->RemoveAllPacketTags(); // they are for the layers below
+        Simulator::ScheduleNow([=] { tcp->Receive(copy, header, ip->GetInterface(interface)); });
+    };
+    tcp->SetDownTarget(IpL4Protocol::DownTargetCallback(send));
+}
 
 } // namespace
 
@@ -101,32 +140,38 @@ Installation::DoDispose()
     Object::DoDispose();
 }
 
-void
+NodeContainer
 PrepareNodes(const NodeContainer& nodes)
 {
+    NodeContainer local;
     NodeContainer without;
     std::set<uint32_t> seen; // a container may have a node twice
     for (auto node = nodes.Begin(); node != nodes.End(); ++node)
     {
+        if ((*node)->GetSystemId() != Simulator::GetSystemId())
+        {
+            continue;
+        }
         NS_ABORT_MSG_IF(!(*node)->GetObject<TcpL4Protocol>(),
                         "node " << (*node)->GetId()
                                 << " has no Internet stack: install one before its applications");
-        if (!(*node)->GetObject<HostProfile>() && seen.insert((*node)->GetId()).second)
+        local.Add(*node);
+        if (!seen.insert((*node)->GetId()).second || !Installation::FindAll(*node).empty())
+        {
+            continue;
+        }
+        DeliverOwnSegments(**node);
+        if (!(*node)->GetObject<HostProfile>())
         {
             without.Add(*node);
         }
     }
     HostProfileHelper().Install(without);
+    return local;
 }
 
-bool
-IsLocal(const Node& node)
-{
-    return node.GetSystemId() == Simulator::GetSystemId();
-}
-
-MqttEquipment::MqttEquipment(bool usesTls)
-    : m_tcp(CreateObject<TcpTransport>())
+MqttEquipment::MqttEquipment(Ptr<Transport> tcp, bool usesTls)
+    : m_tcp(std::move(tcp))
 {
     if (usesTls)
     {

@@ -54,18 +54,17 @@ class Installation : public Object
     void DoDispose() override;
 };
 
-/// Gives the default HostProfile to the nodes that have none. It ends the program if a node has no
-/// Internet stack. Internal.
-void PrepareNodes(const NodeContainer& nodes);
-
-bool IsLocal(const Node& node); //!< @return whether this MPI rank simulates it
+/// Prepares the nodes that this MPI rank simulates: each has a HostProfile afterwards, and its TCP
+/// reaches its own addresses. It ends the program if one has no Internet stack. Internal.
+/// @return these nodes
+NodeContainer PrepareNodes(const NodeContainer& nodes);
 
 /// Gives the MQTT applications of one call of Install their threads, cryptography and transports.
 /// Internal.
 class MqttEquipment
 {
   public:
-    explicit MqttEquipment(bool usesTls);
+    MqttEquipment(Ptr<Transport> tcp, bool usesTls);
 
     /// Completes the environment of @p installation. A bridge brings its broker's strand.
     void Equip(Installation& installation) const;

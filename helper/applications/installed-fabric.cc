@@ -10,7 +10,6 @@
 #include "ns3/host-profile.h"
 #include "ns3/program-results.h"
 #include "ns3/simulator.h"
-#include "ns3/tcp-transport.h"
 
 #include <utility>
 
@@ -33,8 +32,7 @@ constexpr int64_t PAUSE = 1;
 InstalledFabric::InstalledFabric(FabricNetwork::Settings said, std::string profile)
     : settings(std::move(said)),
       costProfile(std::move(profile)),
-      costs(costProfile, *CreateObject<FabricCostFactors>()),
-      transport(CreateObject<TcpTransport>())
+      costs(costProfile, *CreateObject<FabricCostFactors>())
 {
     costs.Configure(network);
     network.SetProcessConfigure(
@@ -84,11 +82,13 @@ InstalledFabric::Define()
     const auto& channel = settings.channels.front();
     if (network.GetAdministrator(channel)->IsStopped())
     {
+        obstacle = "the administrator has stopped";
         return;
     }
     network.Define(channel, [this](const TransactionResult& result) {
         IOT_LOG_INFO(FabricHelper,
                      "defining the chaincode ended as " << result.code << " " << result.error);
+        obstacle = result.IsSuccess() ? "committed too late" : result.code + ": " + result.error;
         Simulator::Schedule(Seconds(PAUSE),
                             result.IsSuccess() ? &InstalledFabric::BecomeReady
                                                : &InstalledFabric::Define,

@@ -47,7 +47,7 @@ class InstalledFabric
     std::string costProfile;
     FabricCostModel costs;
     FabricNetwork network;
-    Ptr<Transport> transport;
+    std::string obstacle{"no answer yet"};   //!< why the chaincodes are not defined
     int64_t stream{0};                       //!< the first random stream that is not taken
     uint32_t clients{0};                     //!< so far
     std::map<std::string, uint64_t> numbers; //!< of transactions so far, by operation

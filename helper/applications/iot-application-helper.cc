@@ -7,9 +7,12 @@
 #include "iot-application-helper.h"
 
 #include "ns3/abort.h"
+#include "ns3/arrival-schedule.h"
 #include "ns3/boolean.h"
 #include "ns3/installation.h"
 #include "ns3/names.h"
+#include "ns3/tcp-transport.h"
+#include "ns3/user-defaults.h"
 
 #include <algorithm>
 
@@ -54,6 +57,7 @@ IotLedgerHelper::IotLedgerHelper(std::set<std::string> roles, std::vector<Config
       m_classes(std::move(classes))
 {
     m_classes.push_back({TransportSecurity::GetTypeId()});
+    m_classes.push_back({TcpTransport::GetTypeId(), {"Tos"}});
 }
 
 void
@@ -75,6 +79,39 @@ IotLedgerHelper::SetAttribute(const std::string& name, const AttributeValue& val
     }
     NS_ABORT_MSG("the helper of " << m_classes.front().type.GetName() << " has no attribute "
                                   << name);
+}
+
+void
+IotLedgerHelper::SetTypeId(TypeId type)
+{
+    const auto isBase = [type](const Configurable& own) {
+        return own.type.IsChildOf(Application::GetTypeId()) &&
+               (type == own.type || type.IsChildOf(own.type));
+    };
+    NS_ABORT_MSG_IF(std::none_of(m_classes.begin(), m_classes.end(), isBase) ||
+                        !type.HasConstructor(),
+                    "SetTypeId: expected a subclass of the helper's application with a "
+                    "constructor, got "
+                        << type.GetName());
+    m_classes.push_back({type});
+}
+
+void
+IotLedgerHelper::SetTypeId(const std::string& type)
+{
+    TypeId found;
+    NS_ABORT_MSG_UNLESS(TypeId::LookupByNameFailSafe(type, &found),
+                        "SetTypeId: no class is named " << type);
+    SetTypeId(found);
+}
+
+TypeId
+IotLedgerHelper::GetSubclass(TypeId type) const
+{
+    const auto last = std::find_if(m_classes.rbegin(), m_classes.rend(), [type](const auto& own) {
+        return own.type == type || own.type.IsChildOf(type);
+    });
+    return last == m_classes.rend() ? type : last->type;
 }
 
 int64_t
@@ -121,11 +158,10 @@ bool
 IotLedgerHelper::IsSet(const std::string& attribute) const
 {
     const auto isNamed = [&attribute](const auto& set) { return set.first == attribute; };
-    // Config::SetDefault replaces the object, even with an equal one.
     const auto hasDefault = [&attribute](const Configurable& owner) {
         TypeId::AttributeInformation found;
         return owner.type.LookupAttributeByName(attribute, &found) &&
-               found.initialValue != found.originalInitialValue;
+               IsDefaultChosen(owner.type, found);
     };
     return std::any_of(m_attributes.begin(), m_attributes.end(), isNamed) ||
            std::any_of(m_classes.begin(), m_classes.end(), hasDefault);
@@ -137,11 +173,47 @@ IotLedgerHelper::UsesTls() const
     return Make<TransportSecurity>()->usesTls;
 }
 
+Ptr<Transport>
+IotLedgerHelper::MakeTransport() const
+{
+    auto tcp = CreateObject<TcpTransport>();
+    for (const auto& [name, value] : m_attributes)
+    {
+        if (name == "Tos" || name == "Local") // others, such as NoDelay, are an application's
+        {
+            tcp->SetAttribute(name, *value);
+        }
+    }
+    return tcp;
+}
+
+void
+IotLedgerHelper::AdoptScheduleDefaults()
+{
+    TypeId::AttributeInformation attribute;
+    if (!GetSubclass(Application::GetTypeId()).LookupAttributeByName("Arrivals", &attribute))
+    {
+        return;
+    }
+    const TypeId schedule = ArrivalSchedule::GetTypeId();
+    for (const char* name : {"Interval", "Arrivals", "Jitter"})
+    {
+        schedule.LookupAttributeByName(name, &attribute);
+        if (!IsSet(name) && IsDefaultChosen(schedule, attribute))
+        {
+            const auto value = attribute.checker->Create();
+            CreateObject<ArrivalSchedule>()->GetAttribute(name, *value);
+            SetAttribute(name, *value);
+        }
+    }
+}
+
 ApplicationContainer
 IotApplicationHelper::Install(const NodeContainer& nodes)
 {
-    PrepareNodes(nodes);
-    return DoInstall(nodes);
+    const auto local = PrepareNodes(nodes);
+    AdoptScheduleDefaults();
+    return local.GetN() > 0 ? DoInstall(local) : ApplicationContainer();
 }
 
 ApplicationContainer

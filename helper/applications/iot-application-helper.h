@@ -21,11 +21,14 @@ namespace ns3
 namespace iotledger
 {
 
+class Transport;
+
 /**
  * @ingroup iot-ledger
  * @brief What all helpers for applications share: their attributes and their random streams.
  *
  * Each helper has the attribute Tls, whose default is that of ns3::iotledger::TransportSecurity.
+ * It also has Tos of TcpTransport, and a helper of clients has Local.
  */
 class IotLedgerHelper
 {
@@ -35,6 +38,11 @@ class IotLedgerHelper
     /// Sets an attribute of what is installed from now on. It ends the program if there is no such
     /// attribute, or if the value is not valid.
     void SetAttribute(const std::string& name, const AttributeValue& value);
+
+    /// Installs a subclass of the helper's application from now on, and takes its attributes. It
+    /// ends the program if @p type is no such subclass, or has no constructor.
+    void SetTypeId(TypeId type);
+    void SetTypeId(const std::string& type);
 
     /// Pins the random streams of the applications on @p nodes that are of this helper's kind.
     /// @return how many it took
@@ -55,6 +63,20 @@ class IotLedgerHelper
     void Configure(ObjectFactory& factory) const;
     bool IsSet(const std::string& attribute) const; //!< by SetAttribute or Config::SetDefault
     bool UsesTls() const;
+    Ptr<Transport> MakeTransport() const;  //!< @return TCP with the attributes Tos and Local
+    TypeId GetSubclass(TypeId type) const; //!< @return the last one that it has, or else @p type
+
+    /// Takes the user's defaults of ArrivalSchedule for those of a PacedSender that are not set.
+    void AdoptScheduleDefaults();
+
+    /// @return a new @p T, or its subclass, with those of the attributes that it has.
+    template <typename T>
+    Ptr<T> MakeApplication() const
+    {
+        ObjectFactory factory(GetSubclass(T::GetTypeId()).GetName());
+        Configure(factory);
+        return factory.Create<T>();
+    }
 
     /// @return a new object with those of the attributes that it has.
     template <typename T>
@@ -75,7 +97,7 @@ class IotLedgerHelper
  * @ingroup iot-ledger
  * @brief A helper that installs one application on each node, as ns-3's ApplicationHelper does.
  *
- * The nodes need an Internet stack. With MPI, the helpers of MQTT skip those of other ranks.
+ * The nodes need an Internet stack. With MPI, the helper skips those of other ranks.
  */
 class IotApplicationHelper : public IotLedgerHelper
 {
@@ -87,7 +109,7 @@ class IotApplicationHelper : public IotLedgerHelper
   protected:
     using IotLedgerHelper::IotLedgerHelper;
 
-    /// @param nodes each with a HostProfile
+    /// @param nodes at least one, each of this MPI rank and with a HostProfile
     virtual ApplicationContainer DoInstall(const NodeContainer& nodes) = 0;
 };
 

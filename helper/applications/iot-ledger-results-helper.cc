@@ -60,7 +60,11 @@ IotLedgerResultsHelper::Print(std::ostream& stream) const
     for (const auto& [name, flow] : GetResults().GetFlows())
     {
         const auto& latencies = flow.latencies;
-        stream << name << ": " << latencies.size() << " succeeded";
+        stream << name << ": " << latencies.size() - flow.mismatches << " succeeded";
+        if (flow.mismatches > 0)
+        {
+            stream << ", " << flow.mismatches << " found a forged key (mismatch)";
+        }
         if (!latencies.empty())
         {
             const Time sum = std::accumulate(latencies.begin(), latencies.end(), Time());
@@ -72,6 +76,10 @@ IotLedgerResultsHelper::Print(std::ostream& stream) const
             stream << "; " << count << " " << outcome;
         }
         stream << "\n";
+    }
+    for (const auto& line : GetResults().DescribeWaits())
+    {
+        stream << line << "\n";
     }
 }
 

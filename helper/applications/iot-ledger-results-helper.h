@@ -44,13 +44,14 @@ class IotLedgerResultsHelper
     void Install(const NodeContainer& nodes);
 
     /**
-     * Returns the latency of each success so far.
+     * Returns the latency of each success so far, and of each verification that found a forged key.
      * @param flow telemetry, an operation of key verification such as pubcheck, or an operation of
      * a FabricClientHelper such as CreateAsset
      */
     std::vector<Time> GetLatencies(const std::string& flow) const;
 
-    /// Prints each flow's successes so far, their mean latency, and what has become of the others.
+    /// Prints each flow's successes so far, their mean latency, and what has become of the others,
+    /// as Write would store it now. Then it names the applications that wait, and for what.
     void Print(std::ostream& stream) const;
 
     /// Ends the recording, and writes the tables. It makes @p folder if need be.

@@ -43,6 +43,7 @@ KeyResults::AddRegistry(Ptr<KeyRegistry> registry, Ptr<Installation> broker, uin
         if (operation.outcome == "ok" || operation.outcome == "mismatch")
         {
             flow.latencies.push_back(operation.end - operation.start);
+            flow.mismatches += operation.outcome == "mismatch" ? 1 : 0;
         }
         else
         {
@@ -56,7 +57,8 @@ KeyResults::AddDevice(const Ptr<Installation>& installation)
 {
     const auto device = installation->GetObject<KeyDevice>();
     m_devices.push_back(device);
-    m_results.connections.Watch(Ptr<MqttClient>(device), installation->environment.name, "broker");
+    m_results.WatchConnection(installation, device);
+    m_results.WatchWait(installation, [device] { return device->DescribeWait(); });
     auto source = ProgramResults::MakeSource(*installation);
     source.memory = [mtp = device->GetMtp()] { return mtp->GetKeys().GetBytes(); };
     m_results.Watch(installation, "keyVerification", source);
@@ -79,13 +81,12 @@ KeyResults::Start()
 }
 
 void
-KeyResults::AddTo(ProgramResults::Flows& flows) const
+KeyResults::AddTo(ProgramResults::Flows& flows, Time lostBefore)
 {
     flows.insert(m_flows.begin(), m_flows.end());
-    auto& registrations = flows.at("register");
-    if (registrations.others.empty() && registrations.latencies.size() < m_devices.size())
+    for (const auto& open : m_tracker->ListUnfinished())
     {
-        registrations.others["not registered"] = m_devices.size() - registrations.latencies.size();
+        ++flows[open.operation].others[open.start < lostBefore ? open.outcome : "pending"];
     }
 }
 

@@ -36,7 +36,7 @@ class KeyResults : public ProgramResults::System
     void AddDevice(const Ptr<Installation>& installation);
 
     void Start() override;
-    void AddTo(ProgramResults::Flows& flows) const override;
+    void AddTo(ProgramResults::Flows& flows, Time lostBefore) override;
     uint64_t Finish(Time lostBefore) override;
     void Write(const std::string& folder) const override;
 

@@ -15,6 +15,7 @@
 #include "ns3/mqtt-wiring.h"
 #include "ns3/simulator.h"
 #include "ns3/string.h"
+#include "ns3/tcp-transport.h"
 
 #include <set>
 
@@ -86,7 +87,8 @@ KeyVerificationHelper::KeyVerificationHelper(const Address& broker)
            {KeyExperiment::GetTypeId(),
             {"KeyType", "RsaBits", "Aes", "Qos", "VerificationTimeout", "Freshness"}},
            {MtpRegistry::GetTypeId()},
-           {SscpRegistry::GetTypeId()}}),
+           {SscpRegistry::GetTypeId()},
+           {TcpTransport::GetTypeId(), {"Local"}}}),
       m_strategy(BroadcastVerification::GetTypeId().GetName())
 {
     SetAttribute("Remote", AddressValue(broker));
@@ -96,6 +98,10 @@ ApplicationContainer
 KeyVerificationHelper::InstallRegistry(const ApplicationContainer& brokers)
 {
     NS_ABORT_MSG_IF(m_group, "KeyVerificationHelper: a helper has only one registry");
+    if (brokers.GetN() == 0) // it is on another MPI rank
+    {
+        return {};
+    }
     const auto host = brokers.GetN() == 1 ? brokers.Get(0)->GetObject<Installation>() : nullptr;
     NS_ABORT_MSG_IF(
         !host || host->role != "broker",
@@ -137,16 +143,16 @@ KeyVerificationHelper::InstallRegistry(const ApplicationContainer& brokers)
 ApplicationContainer
 KeyVerificationHelper::DoInstall(const NodeContainer& nodes)
 {
-    NS_ABORT_MSG_IF(
-        !m_group || m_group->usesSscp != UsesSscp(),
-        "KeyVerificationHelper: set Protocol, then call InstallRegistry, and then Install");
+    NS_ABORT_MSG_IF(!m_group || m_group->usesSscp != UsesSscp(),
+                    "KeyVerificationHelper: set Protocol, then call InstallRegistry with a broker "
+                    "of the devices' MPI rank, and then Install");
     const auto settings = Make<KeyExperiment>()->GetNetworkSettings();
-    const MqttEquipment equipment(UsesTls());
+    const MqttEquipment equipment(MakeTransport(), UsesTls());
     ApplicationContainer devices;
     for (auto node = nodes.Begin(); node != nodes.End(); ++node)
     {
         const uint32_t number = ++*m_group->devices;
-        const auto device = Make<KeyDevice>();
+        const auto device = MakeApplication<KeyDevice>();
         const auto installation = Installation::On(*node, "device", mtptopic::ClientId(number));
         const auto& environment = installation->environment;
         equipment.Equip(*installation);

@@ -48,7 +48,7 @@ class KeyVerificationHelper : public IotApplicationHelper
     }
 
     /// Installs the registry. Call it once: after you have set Protocol, and before Install.
-    /// @param broker one broker of MqttBrokerHelper
+    /// @param broker one broker of MqttBrokerHelper; with MPI, it and its devices share a rank
     ApplicationContainer InstallRegistry(const ApplicationContainer& broker);
 
   private:

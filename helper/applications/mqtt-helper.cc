@@ -7,14 +7,18 @@
 #include "mqtt-helper.h"
 
 #include "ns3/abort.h"
+#include "ns3/delivery-observer.h"
 #include "ns3/inet-socket-address.h"
 #include "ns3/inet6-socket-address.h"
 #include "ns3/installation.h"
 #include "ns3/mqtt-bridge.h"
+#include "ns3/mqtt-publisher.h"
 #include "ns3/mqtt-results.h"
+#include "ns3/mqtt-subscriber.h"
 #include "ns3/mqtt-wiring.h"
 #include "ns3/node-address.h"
 #include "ns3/string.h"
+#include "ns3/tcp-transport.h"
 #include "ns3/uinteger.h"
 
 #include <sstream>
@@ -92,15 +96,11 @@ MqttBrokerHelper::MqttBrokerHelper(uint16_t port)
 ApplicationContainer
 MqttBrokerHelper::DoInstall(const NodeContainer& nodes)
 {
-    const MqttEquipment equipment(UsesTls());
+    const MqttEquipment equipment(MakeTransport(), UsesTls());
     ApplicationContainer brokers;
     for (auto node = nodes.Begin(); node != nodes.End(); ++node)
     {
-        if (!IsLocal(**node))
-        {
-            continue;
-        }
-        const auto broker = Make<MqttBroker>();
+        const auto broker = MakeApplication<MqttBroker>();
         const auto installation = Installation::On(*node, "broker");
         equipment.Equip(*installation);
         if (installation->tls && !IsSet("Port"))
@@ -128,8 +128,7 @@ MqttClientHelper::MqttClientHelper(const Address& broker)
 }
 
 MqttClientHelper::MqttClientHelper(const Address& broker, TypeId type, const std::string& role)
-    : IotApplicationHelper({role}, {{type}}),
-      m_type(type),
+    : IotApplicationHelper({role}, {{type}, {TcpTransport::GetTypeId(), {"Local"}}}),
       m_role(role)
 {
     SetAttribute("Remote", AddressValue(broker));
@@ -138,17 +137,11 @@ MqttClientHelper::MqttClientHelper(const Address& broker, TypeId type, const std
 ApplicationContainer
 MqttClientHelper::DoInstall(const NodeContainer& nodes)
 {
-    const MqttEquipment equipment(UsesTls());
-    ObjectFactory factory(m_type.GetName());
-    Configure(factory);
+    const MqttEquipment equipment(MakeTransport(), UsesTls());
     ApplicationContainer clients;
     for (auto node = nodes.Begin(); node != nodes.End(); ++node)
     {
-        if (!IsLocal(**node))
-        {
-            continue;
-        }
-        const auto client = factory.Create<MqttClient>();
+        const auto client = MakeApplication<MqttClient>();
         const auto installation = Installation::On(*node, m_role);
         auto& environment = installation->environment;
         for (const char* attribute : {"ClientId", "Topic", "Filter"})
@@ -171,6 +164,7 @@ MqttClientHelper::DoInstall(const NodeContainer& nodes)
         };
         client->AggregateObject(installation);
         (*node)->AddApplication(client);
+        DeliveryObserver::Get()->WatchClient(*client);
         clients.Add(client);
     }
     equipment.Certify();
@@ -190,7 +184,8 @@ MqttSubscriberHelper::MqttSubscriberHelper(const Address& broker, const std::str
 }
 
 MqttBridgeHelper::MqttBridgeHelper(const Address& remote, const std::string& topic)
-    : IotApplicationHelper({"bridge"}, {{MqttBridge::GetTypeId()}}),
+    : IotApplicationHelper({"bridge"},
+                           {{MqttBridge::GetTypeId()}, {TcpTransport::GetTypeId(), {"Local"}}}),
       m_remote(remote)
 {
     AddTopic(topic);
@@ -209,21 +204,22 @@ MqttBridgeHelper::AddTopic(const std::string& topic)
 ApplicationContainer
 MqttBridgeHelper::DoInstall(const NodeContainer& nodes)
 {
-    const MqttEquipment equipment(UsesTls());
+    const MqttEquipment equipment(MakeTransport(), UsesTls());
     const Address remote = equipment.AddPort(m_remote);
     ApplicationContainer bridges;
     for (auto node = nodes.Begin(); node != nodes.End(); ++node)
     {
-        if (!IsLocal(**node))
-        {
-            continue;
-        }
         const auto broker = FindBroker(*node);
-        const auto bridge = CreateObject<MqttBridge>();
-        bridge->SetAttribute("LocalName",
-                             StringValue(NameHost(equipment.AddPort(FindIpAddress(*node)))));
-        bridge->SetAttribute("RemoteName", StringValue(NameHost(remote)));
-        Configure(*bridge);
+        const auto bridge = MakeApplication<MqttBridge>();
+        if (!IsSet("LocalName"))
+        {
+            const auto local = equipment.AddPort(FindIpAddress(*node));
+            bridge->SetAttribute("LocalName", StringValue(NameHost(local)));
+        }
+        if (!IsSet("RemoteName"))
+        {
+            bridge->SetAttribute("RemoteName", StringValue(NameHost(remote)));
+        }
         bridge->SetBroker(broker->GetObject<MqttBroker>());
         for (const auto& topic : m_topics)
         {
@@ -238,13 +234,12 @@ MqttBridgeHelper::DoInstall(const NodeContainer& nodes)
             const int64_t taken = crypto->AssignStreams(stream);
             return taken + bridge->AssignStreams(stream + taken);
         };
-        installation->record = [installation,
-                                bridge,
-                                local = broker->GetObject<MqttBroker>(),
-                                topics = m_topics](ProgramResults& results) {
-            results.Get<MqttResults>().AddBridge(installation,
-                                                 {local, bridge->GetClient(), topics});
+        installation->record = [installation, bridge](ProgramResults& results) {
+            results.Get<MqttResults>().AddClient(installation, bridge->GetClient(), "mqtt");
         };
+        DeliveryObserver::Get()->WatchBridge(
+            *bridge,
+            {broker->GetObject<MqttBroker>(), bridge->GetClient(), m_topics});
         bridge->AggregateObject(installation);
         (*node)->AddApplication(bridge);
         bridges.Add(bridge);

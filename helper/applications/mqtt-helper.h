@@ -55,7 +55,6 @@ class MqttClientHelper : public IotApplicationHelper
   private:
     ApplicationContainer DoInstall(const NodeContainer& nodes) override;
 
-    TypeId m_type;
     std::string m_role;
 };
 

@@ -45,14 +45,19 @@ ListensAt(const MqttBroker& broker, const Address& remote, Ptr<Node> node)
 } // namespace
 
 void
-MqttRoutes::AddBroker(Ptr<MqttBroker> broker)
+MqttRoutes::SetBrokers(std::vector<Ptr<MqttBroker>> brokers)
 {
-    m_brokers.push_back(broker);
+    m_brokers = std::move(brokers);
+    for (auto& bridge : m_bridges)
+    {
+        bridge.remote = FindBroker(*bridge.client);
+    }
 }
 
 void
 MqttRoutes::AddBridge(Bridge bridge)
 {
+    bridge.remote = FindBroker(*bridge.client);
     m_bridges.push_back(std::move(bridge));
 }
 
@@ -75,10 +80,10 @@ MqttRoutes::FindBroker(const MqttClient& client) const
 }
 
 std::set<MqttRoutes::Stop>
-MqttRoutes::Follow(const MqttClient& publisher, const std::string& topic) const
+MqttRoutes::Follow(const MqttBroker* broker, const std::string& topic) const
 {
     std::set<Stop> reached;
-    std::vector<Stop> newest{{FindBroker(publisher), topic}};
+    std::vector<Stop> newest{{broker, topic}};
     // No path without a loop has more hops, and a loop may lengthen a topic for ever.
     for (std::size_t hops = 0; hops <= m_bridges.size(); ++hops)
     {
@@ -106,7 +111,7 @@ MqttRoutes::Cross(const Bridge& bridge, const Stop& from) const
 {
     const auto& [broker, name] = from;
     const auto* const local = PeekPointer(bridge.local);
-    const auto* const remote = FindBroker(*bridge.client);
+    const auto* const remote = bridge.remote;
     if (broker != local && broker != remote)
     {
         return std::nullopt;

@@ -38,17 +38,18 @@ class MqttRoutes
         Ptr<MqttBroker> local;
         Ptr<MqttClient> client; //!< of the remote broker
         std::vector<MqttBridgeTopic> topics;
+        const MqttBroker* remote{nullptr}; //!< MqttRoutes sets it
     };
 
-    void AddBroker(Ptr<MqttBroker> broker);
+    void SetBrokers(std::vector<Ptr<MqttBroker>> brokers);
     void AddBridge(Bridge bridge);
 
     /// @return the broker at a client's address and port. Otherwise the only broker, whose address
     /// may be translated, or null.
     const MqttBroker* FindBroker(const MqttClient& client) const;
 
-    /// @return where the messages go that @p publisher sends to @p topic.
-    std::set<Stop> Follow(const MqttClient& publisher, const std::string& topic) const;
+    /// @return where the messages go that @p broker gets for @p topic.
+    std::set<Stop> Follow(const MqttBroker* broker, const std::string& topic) const;
 
   private:
     std::optional<Stop> Cross(const Bridge& bridge, const Stop& from) const;

@@ -6,14 +6,17 @@
 
 #include "program-results.h"
 
+#include "ns3/abort.h"
 #include "ns3/cost-models.h"
 #include "ns3/double.h"
 #include "ns3/host-profile.h"
 #include "ns3/network-rows.h"
 #include "ns3/paced-sender.h"
+#include "ns3/pointer.h"
 #include "ns3/rng-seed-manager.h"
 #include "ns3/simulator.h"
 #include "ns3/string.h"
+#include "ns3/trace-handlers.h"
 #include "ns3/uinteger.h"
 #include "ns3/wait-recorder.h"
 #include "ns3/work-rhythm.h"
@@ -45,7 +48,9 @@ SetPacingCells(NodeGroupRow& row, const Application& sender, Time end)
 {
     const Time interval = ReadAttribute<TimeValue>(sender, "Interval");
     const auto arrivals = ReadAttribute<StringValue>(sender, "Arrivals");
-    if (interval.IsZero() || arrivals == "recorded")
+    PointerValue random;
+    sender.GetAttribute("RandomInterval", random);
+    if (interval.IsZero() || arrivals == "recorded" || random.GetObject())
     {
         return;
     }
@@ -107,6 +112,29 @@ ProgramResults::Watch(const Ptr<Installation>& installation,
     const auto host = installation->environment.node->GetObject<HostProfile>();
     NameProfile("hosts." + profile.GetDigest() + ".profile",
                 ReadAttribute<StringValue>(*host, "Profile"));
+}
+
+void
+ProgramResults::WatchWait(const Ptr<Installation>& installation,
+                          std::function<std::string()> describe)
+{
+    m_waits.emplace(installation->environment.name, std::move(describe));
+}
+
+void
+ProgramResults::WatchConnection(const Ptr<Installation>& installation, Ptr<MqttClient> client)
+{
+    using Text = const std::string&;
+    connections.Watch(client, installation->environment.name, "broker");
+    const auto reason = std::make_shared<std::string>("no answer yet"); // empty: it has connected
+    const auto connected = [reason](Text /* id */) { reason->clear(); };
+    const auto lost = [reason](Text /* id */, Text why) { *reason = why; };
+    client->TraceConnectWithoutContext("Connected", MakeSink<Text>(connected));
+    client->TraceConnectWithoutContext("Lost", MakeSink<Text, Text>(lost));
+    WatchWait(installation, [client, reason] {
+        const bool waits = !reason->empty() && !client->IsConnected() && !client->IsSuspended();
+        return waits ? "a connection to the broker (" + *reason + ")" : "";
+    });
 }
 
 void
@@ -178,6 +206,8 @@ ProgramResults::Finish()
         return;
     }
     m_end = Simulator::Now();
+    m_lastFlows = GetFlows();
+    m_lastWaits = DescribeWaits();
     for (const auto& system : m_systems)
     {
         m_underWay += system->Finish(m_end - Seconds(LOST_AFTER));
@@ -198,12 +228,48 @@ ProgramResults::Flows
 ProgramResults::GetFlows() const
 {
     CheckIsRecorded();
+    if (m_load)
+    {
+        return m_lastFlows;
+    }
     Flows flows;
     for (const auto& system : m_systems)
     {
-        system->AddTo(flows);
+        system->AddTo(flows, Simulator::Now() - Seconds(LOST_AFTER));
     }
     return flows;
+}
+
+std::vector<std::string>
+ProgramResults::DescribeWaits() const
+{
+    if (m_load)
+    {
+        return m_lastWaits;
+    }
+    std::map<std::string, std::string> waiting; // names, by what they wait for
+    for (const auto& watched : m_watched)
+    {
+        const auto& name = watched.installation->environment.name;
+        const auto application = watched.installation->GetApplication();
+        const Time start = ReadAttribute<TimeValue>(*application, "StartTime");
+        std::string awaited = start >= Simulator::Now() ? "the start time" : "";
+        for (auto [wait, end] = m_waits.equal_range(name); wait != end && awaited.empty(); ++wait)
+        {
+            awaited = wait->second();
+        }
+        if (!awaited.empty())
+        {
+            auto& names = waiting[awaited];
+            names += (names.empty() ? "" : ", ") + name;
+        }
+    }
+    std::vector<std::string> lines;
+    for (const auto& [awaited, names] : waiting)
+    {
+        lines.emplace_back("waiting for ").append(awaited).append(": ").append(names);
+    }
+    return lines;
 }
 
 RunStatistics
@@ -232,6 +298,7 @@ ProgramResults::Write(const std::string& folder)
     RunStatistics statistics;
     statistics.events = Simulator::GetEventCount();
     statistics.simulatedSeconds = m_end.GetSeconds();
+    statistics.warnings = m_lastWaits;
     if (m_underWay > 0)
     {
         statistics.warnings.push_back("operations that were pending at the end, and have no row: " +

@@ -12,13 +12,16 @@
 #include "ns3/event-log.h"
 #include "ns3/installation.h"
 #include "ns3/load-recorder.h"
+#include "ns3/mqtt-client.h"
 #include "ns3/resource-recorder.h"
 #include "ns3/run-statistics.h"
 
+#include <functional>
 #include <map>
 #include <memory>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace ns3
@@ -41,7 +44,8 @@ class ProgramResults
     /// The messages, operations or transactions of one kind.
     struct Flow
     {
-        std::vector<Time> latencies;            //!< of the successes
+        std::vector<Time> latencies;            //!< of the successes and the mismatches
+        uint64_t mismatches{0};                 //!< verifications that have found a forged key
         std::map<std::string, uint64_t> others; //!< counts, by what has become of them
     };
 
@@ -51,8 +55,10 @@ class ProgramResults
     struct System
     {
         virtual ~System() = default;
-        virtual void Start() = 0;                   //!< all applications have been added
-        virtual void AddTo(Flows& flows) const = 0; //!< what has happened so far
+        virtual void Start() = 0; //!< all applications have been added
+
+        /// Adds what the tables would say if Finish were called now, and changes nothing.
+        virtual void AddTo(Flows& flows, Time lostBefore) = 0;
 
         /// Ends the recording, and leaves the simulation as it is.
         /// @param lostBefore what began earlier and has not ended has failed
@@ -88,6 +94,13 @@ class ProgramResults
                const std::string& section,
                const ResourceRecorder::Source& source);
 
+    /// Has @p describe say what a started application waits for; an empty text means nothing. Of
+    /// several waits of one application, the first is reported.
+    void WatchWait(const Ptr<Installation>& installation, std::function<std::string()> describe);
+
+    /// Records the connections of an application's @p client, and its wait for one.
+    void WatchConnection(const Ptr<Installation>& installation, Ptr<MqttClient> client);
+
     /// Lists a profile or a built-in cost model in profiles.csv.
     /// @param row without a profile for a built-in one @param name under which a run has its digest
     void AddCosts(ProfileRow row, const std::string& name = "");
@@ -100,7 +113,10 @@ class ProgramResults
     const std::map<std::string, std::string>& GetProfiles() const;
 
     void Start();
-    Flows GetFlows() const;
+    Flows GetFlows() const; //!< so far, or when the recording ended
+
+    /// @return likewise, a line for each thing that applications wait for, with their names.
+    std::vector<std::string> DescribeWaits() const;
 
     /// Ends the recording. It ends the program if the simulation has gone on since the last call.
     RunStatistics Write(const std::string& folder);
@@ -128,14 +144,17 @@ class ProgramResults
 
     std::vector<std::unique_ptr<System>> m_systems;
     std::vector<Watched> m_watched;
-    std::set<std::string> m_names; //!< of these
+    std::set<std::string> m_names;                                    //!< of these
+    std::multimap<std::string, std::function<std::string()>> m_waits; //!< by name
     std::vector<ProfileRow> m_costs;
     std::map<std::string, std::string> m_digests; //!< by name
     const CsvTable* m_load{nullptr};              //!< null until Finish
     std::map<std::string, std::string> m_profiles;
-    Time m_end;               //!< of the recording, after Finish
-    uint64_t m_underWay{0};   //!< operations at that time
-    bool m_isCutShort{false}; //!< Write has ended it, and no stop time
+    Time m_end;                           //!< of the recording, after Finish
+    uint64_t m_underWay{0};               //!< operations at that time
+    Flows m_lastFlows;                    //!< at that time
+    std::vector<std::string> m_lastWaits; //!< at that time
+    bool m_isCutShort{false};             //!< Write has ended it, and no stop time
 };
 
 /// @return the value of an attribute that is a TimeValue, a StringValue or the like. Internal.

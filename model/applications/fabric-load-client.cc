@@ -37,7 +37,7 @@ FabricLoadClient::SetRequestSource(RequestSource source)
 int64_t
 FabricLoadClient::AssignStreams(int64_t stream)
 {
-    return GetSchedule()->AssignStreams(stream);
+    return AssignPacingStreams(stream);
 }
 
 void

@@ -120,11 +120,34 @@ KeyDevice::GetSscp() const
     return m_protocols.sscp;
 }
 
+std::string
+KeyDevice::DescribeWait() const
+{
+    if (m_isSending)
+    {
+        return "";
+    }
+    if (!m_hasRegistered)
+    {
+        return "the registration";
+    }
+    if (m_protocols.sscp)
+    {
+        return "the key of topic " + m_topic;
+    }
+    if (m_recipient == m_protocols.mtp->GetNumber()) // it only receives
+    {
+        return "";
+    }
+    return "the key of " +
+           (m_recipient > 0 ? KeyOwner::Device(m_recipient).GetName() : "another device");
+}
+
 int64_t
 KeyDevice::AssignStreams(int64_t stream)
 {
     int64_t next = stream + MqttClient::AssignStreams(stream);
-    next += GetSchedule()->AssignStreams(next);
+    next += AssignPacingStreams(next);
     m_random->SetStream(next++);
     next += GetSender()->GetVerification()->AssignStreams(next);
     return next - stream;

@@ -48,6 +48,10 @@ class KeyDevice : public MqttClient, public PacedSender
     Ptr<MtpDevice> GetMtp() const;
     Ptr<MtpSender> GetSender() const;
     Ptr<SscpDevice> GetSscp() const; //!< @return null with MTP
+
+    /// @return what it needs before it can send, such as "the key of device3"; empty: nothing.
+    std::string DescribeWait() const;
+
     int64_t AssignStreams(int64_t stream) override;
     void Crash() override;
     void Restart() override;

@@ -61,7 +61,7 @@ int64_t
 MqttPublisher::AssignStreams(int64_t stream)
 {
     const int64_t taken = MqttClient::AssignStreams(stream);
-    return taken + GetSchedule()->AssignStreams(stream + taken);
+    return taken + AssignPacingStreams(stream + taken);
 }
 
 void

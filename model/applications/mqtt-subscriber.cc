@@ -51,7 +51,7 @@ MqttSubscriber::IsSubscribed() const
 void
 MqttSubscriber::StartApplication()
 {
-    NS_ABORT_MSG_IF(!IsMqttTopicFilter(m_filter),
+    NS_ABORT_MSG_IF(!IsMqttSubscription(m_filter),
                     "MqttSubscriber: expected a topic filter as Filter, got '" << m_filter << "'");
     if (m_qos > 0)
     {

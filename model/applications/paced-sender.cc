@@ -27,18 +27,26 @@ PacedSender::AddPacing(TypeId tid)
                       "Mean time between two messages or transactions. 0: the application sends "
                       "only when your program tells it to.",
                       TimeValue(Seconds(1)),
-                      MakeTimeAccessor(&PacedSender::m_interval),
+                      MakeTimeAccessor(&PacedSender::SetInterval, &PacedSender::GetInterval),
                       MakeTimeChecker(Time()))
+        .AddAttribute("RandomInterval",
+                      "A random variable for the time before each message or transaction [s]. It "
+                      "overrides Arrivals, Jitter and a positive Interval. A negative value counts "
+                      "as 0.",
+                      PointerValue(),
+                      MakePointerAccessor(&PacedSender::m_randomInterval),
+                      MakePointerChecker<RandomVariableStream>())
         .AddAttribute("Arrivals",
                       "The arrival process: periodic, poisson, bursts or recorded.",
                       StringValue("periodic"),
-                      MakeStringAccessor(&PacedSender::m_arrivals),
+                      MakeStringAccessor(&PacedSender::SetArrivals, &PacedSender::GetArrivals),
                       MakeStringChecker())
-        .AddAttribute("Jitter",
-                      "Maximum random delay of each periodic arrival.",
-                      TimeValue(Time()),
-                      MakeTimeAccessor(&PacedSender::m_jitter),
-                      MakeTimeChecker(Time()))
+        .AddAttribute(
+            "Jitter",
+            "Maximum random delay of each periodic arrival.",
+            TimeValue(Time()),
+            MakeTimeAccessor(&PacedSender::SetArrivalJitter, &PacedSender::GetArrivalJitter),
+            MakeTimeChecker(Time()))
         .AddAttribute("MaxCount",
                       "Maximum number of messages or transactions. 0: no limit.",
                       UintegerValue(0),
@@ -58,16 +66,82 @@ PacedSender::GetSchedule() const
     return m_schedule;
 }
 
+bool
+PacedSender::HasBegun() const
+{
+    return m_send != nullptr;
+}
+
+int64_t
+PacedSender::AssignPacingStreams(int64_t stream)
+{
+    int64_t taken = m_schedule->AssignStreams(stream);
+    if (m_randomInterval)
+    {
+        m_randomInterval->SetStream(stream + taken++);
+    }
+    return taken;
+}
+
+void
+PacedSender::SetInterval(Time interval)
+{
+    m_isManual = interval.IsZero();
+    if (!m_isManual)
+    {
+        m_schedule->SetAttribute("Interval", TimeValue(interval));
+    }
+}
+
+Time
+PacedSender::GetInterval() const
+{
+    TimeValue interval;
+    m_schedule->GetAttribute("Interval", interval);
+    return m_isManual ? Time() : interval.Get();
+}
+
+void
+PacedSender::SetArrivals(std::string arrivals)
+{
+    m_schedule->SetAttribute("Arrivals", StringValue(arrivals));
+}
+
+std::string
+PacedSender::GetArrivals() const
+{
+    StringValue arrivals;
+    m_schedule->GetAttribute("Arrivals", arrivals);
+    return arrivals.Get();
+}
+
+void
+PacedSender::SetArrivalJitter(Time jitter)
+{
+    m_schedule->SetAttribute("Jitter", TimeValue(jitter));
+}
+
+Time
+PacedSender::GetArrivalJitter() const
+{
+    TimeValue jitter;
+    m_schedule->GetAttribute("Jitter", jitter);
+    return jitter.Get();
+}
+
 void
 PacedSender::StartSending(std::function<void(uint32_t number)> send)
 {
-    if (!std::exchange(m_mayStart, false) || m_interval.IsZero())
+    if (!std::exchange(m_mayStart, false))
     {
         return;
     }
-    m_schedule->SetAttribute("Interval", TimeValue(m_interval));
-    m_schedule->SetAttribute("Arrivals", StringValue(m_arrivals));
-    m_schedule->SetAttribute("Jitter", TimeValue(m_jitter));
+    if (m_randomInterval)
+    {
+        m_schedule->SetSource([random = m_randomInterval, due = Time()]() mutable {
+            return due += Seconds(std::max(random->GetValue(), 0.0));
+        });
+    }
     m_send = std::move(send);
     m_begin = Simulator::Now();
     PlanNext();
@@ -83,7 +157,7 @@ PacedSender::StopSending()
 void
 PacedSender::PlanNext()
 {
-    const Time due = m_schedule->Next();
+    const Time due = m_isManual ? Time::Max() : m_schedule->Next();
     if (due == Time::Max() || (m_maxCount > 0 && m_count >= m_maxCount))
     {
         return;

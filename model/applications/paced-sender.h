@@ -9,7 +9,9 @@
 
 #include "ns3/alarm.h"
 #include "ns3/arrival-schedule.h"
+#include "ns3/random-variable-stream.h"
 
+#include <cstdint>
 #include <functional>
 #include <string>
 
@@ -20,10 +22,12 @@ namespace iotledger
 
 /**
  * @ingroup iot-ledger
- * @brief When an application sends: the attributes Interval, Arrivals, Jitter and MaxCount.
+ * @brief When an application sends: the attributes Interval, RandomInterval, Arrivals, Jitter and
+ * MaxCount.
  *
  * The application derives from this class. An ArrivalSchedule draws the times, as in a scenario. So
- * a periodic sender begins at a random time within its first Interval.
+ * a periodic sender begins at a random time within its first Interval. Interval, Arrivals and
+ * Jitter are other names for the attributes of that schedule.
  */
 class PacedSender
 {
@@ -36,7 +40,11 @@ class PacedSender
     /// @return the schedule, which also has the attributes of bursts and takes recorded times.
     Ptr<ArrivalSchedule> GetSchedule() const;
 
+    bool HasBegun() const; //!< @return whether it became ready to send before its stop time
+
   protected:
+    int64_t AssignPacingStreams(int64_t stream); //!< @return how many it took
+
     /// Calls @p send at each time of the schedule, counted from now. Its argument counts from 0.
     /// Only the first call of this method has an effect, and none has after StopSending.
     void StartSending(std::function<void(uint32_t number)> send);
@@ -44,12 +52,17 @@ class PacedSender
     void StopSending();
 
   private:
+    void SetInterval(Time interval);
+    Time GetInterval() const;
+    void SetArrivals(std::string arrivals);
+    std::string GetArrivals() const;
+    void SetArrivalJitter(Time jitter);
+    Time GetArrivalJitter() const;
     void PlanNext();
 
-    Time m_interval;
-    Time m_jitter;
-    std::string m_arrivals;
-    uint32_t m_maxCount{0}; //!< 0: no limit
+    bool m_isManual{false};                     //!< Interval is 0
+    Ptr<RandomVariableStream> m_randomInterval; //!< [s] null: the schedule decides
+    uint32_t m_maxCount{0};                     //!< 0: no limit
     Ptr<ArrivalSchedule> m_schedule{CreateObject<ArrivalSchedule>()};
     std::function<void(uint32_t number)> m_send;
     bool m_mayStart{true};

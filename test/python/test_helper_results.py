@@ -3,7 +3,9 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """The examples with helpers print the right results, and Python opens the tables they write."""
 
+import os
 import re
+import subprocess
 from pathlib import Path
 
 import pytest
@@ -28,6 +30,27 @@ def test_every_message_over_lte_arrives_after_the_delay_of_the_backbone():
 
     assert count == 3 * 3
     assert mean > 10
+
+
+def test_the_indexed_tcp_gives_the_results_of_the_usual_one():
+    command = ("mqtt-many-sensors", "--sensors=51", "--messages=2")
+
+    found = printed(*command)
+
+    assert found["telemetry"][0] == 51 * 2
+    assert found == printed(*command, "--tcp=ns3::TcpL4Protocol")
+
+
+def test_ns_log_prints_with_the_prefixes_of_ns3():
+    logged = subprocess.run(
+        [ROOT / "build" / "examples" / "first-mqtt"],
+        env={**os.environ, "NS_LOG": "MqttBroker=info|prefix_all"},
+        capture_output=True,
+        text=True,
+        check=True,
+    ).stderr
+
+    assert logged.startswith("+1.000000000s 1 MqttBroker:Launch(): [INFO ] listening on port 1883")
 
 
 @pytest.mark.parametrize("protocol, sending", [("mtp", "datasend"), ("sscp", "topic-send")])

@@ -27,7 +27,7 @@ namespace iotledger
 /// Nodes on one LAN that ns-3's own helpers have built, as a user has them. It ends the simulation.
 struct OwnLan
 {
-    explicit OwnLan(uint32_t count, bool isIpv6 = false)
+    explicit OwnLan(uint32_t count, bool isIpv6 = false, const InternetStackHelper& stack = {})
         : nodes(count)
     {
         SimpleNetDeviceHelper lan;
@@ -37,7 +37,7 @@ struct OwnLan
         {
             devices.Get(i)->SetMtu(1500);
         }
-        InternetStackHelper().Install(nodes);
+        stack.Install(nodes);
         if (isIpv6)
         {
             const auto interfaces = Ipv6AddressHelper().Assign(devices);

@@ -14,23 +14,41 @@
 #include "ns3/host-profile.h"
 #include "ns3/indexed-tcp-socket.h"
 #include "ns3/iot-ledger-results-helper.h"
+#include "ns3/ipv4-header.h"
+#include "ns3/ipv4-list-routing-helper.h"
+#include "ns3/ipv4-static-routing-helper.h"
+#include "ns3/ipv4.h"
+#include "ns3/ipv6-header.h"
 #include "ns3/key-device.h"
 #include "ns3/key-verification-helper.h"
 #include "ns3/ledger-settings.h"
 #include "ns3/log.h"
+#include "ns3/mqtt-broker.h"
 #include "ns3/mqtt-helper.h"
 #include "ns3/mqtt-publisher.h"
 #include "ns3/names.h"
+#include "ns3/node-address.h"
 #include "ns3/node-list.h"
 #include "ns3/star-topology.h"
+#include "ns3/tcp-header.h"
 #include "ns3/tcp-transport.h"
 #include "ns3/trace-handlers.h"
 #include "ns3/uinteger.h"
 
+#ifdef IOT_LEDGER_HAS_USER_MODULES // ns-3's modules aodv, olsr and config-store are linked
+#include "ns3/aodv-helper.h"
+#include "ns3/config-store.h"
+#include "ns3/olsr-helper.h"
+#endif
+
 #include <algorithm>
+#include <cstdio>
 #include <gtest/gtest.h>
 #include <iostream>
+#include <map>
+#include <set>
 #include <sstream>
+#include <unistd.h>
 
 namespace ns3
 {
@@ -185,6 +203,45 @@ TEST(KeyVerificationHelper, GivesTheLatenciesOfTheScenario)
     Simulator::Destroy();
 }
 
+TEST(KeyVerificationHelper, GivesTheLatenciesOfTheScenarioWithSscp)
+{
+    const ScenarioRunFiles scenario(
+        "network.topology.type: star\n"
+        "keyVerification: {protocol: sscp, devices: 4, rounds: 100, pairs: [[1, B]],\n"
+        "                  payload: 100B, topics: [{name: B, subscribers: [3, 4]}]}");
+
+    const NodeContainer server(1);
+    const NodeContainer publishers(2);
+    const NodeContainer subscribers(2);
+    const NodeContainer devices(publishers, subscribers);
+    KeyVerificationHelper keys(BuildStar(server, devices)->GetAddress(server.Get(0)));
+    keys.SetAttribute("Protocol", StringValue("sscp"));
+    keys.SetAttribute("Topic", StringValue("B"));
+    keys.SetAttribute("Interval", TimeValue(Time()));
+    keys.InstallRegistry(MqttBrokerHelper().Install(server));
+    keys.SetAttribute("Subscribe", BooleanValue(false));
+    const auto first = DynamicCast<KeyDevice>(keys.Install(publishers).Get(0));
+    keys.SetAttribute("Subscribe", BooleanValue(true));
+    keys.Install(subscribers);
+    for (int round = 0; round < 100; ++round)
+    {
+        Simulator::Schedule(Seconds(10 + 0.1 * round),
+                            [first] { first->GetSscp()->Send("B", SharedBytes::Zeros(100)); });
+    }
+    IotLedgerResultsHelper results;
+    results.InstallAll();
+    RunUntil(Seconds(20));
+
+    EXPECT_EQ(results.GetLatencies("topic-subscribe").size(), 2U);
+    for (const auto* operation : {"pubcheck", "topic-send"})
+    {
+        SCOPED_TRACE(operation);
+        const auto expected = ReadTimeColumn(scenario.GetOperations(operation), "latency_s");
+        ExpectSameMedian(results.GetLatencies(operation), expected, 60e-6);
+    }
+    Simulator::Destroy();
+}
+
 class HelpersOfFabric : public testing::TestWithParam<std::string>
 {
 };
@@ -225,7 +282,8 @@ workload.rounds: [{label: a, operation: CreateAsset, txNumber: 60, rateControl: 
 
 INSTANTIATE_TEST_SUITE_P(Costs, HelpersOfFabric, testing::Values("none", ""));
 
-/// All three systems on three nodes, with a load that ends by itself.
+/// All three systems on three nodes, with a load that ends by itself. The first node has the
+/// servers, and each node has a client of each.
 ApplicationContainer
 InstallAllSystems(const OwnLan& lan)
 {
@@ -285,6 +343,314 @@ TEST_P(HelpersOnOwnNodes, DeliverEverythingAndLeaveTheSimulationToTheUser)
 INSTANTIATE_TEST_SUITE_P(Ipv6AndTls,
                          HelpersOnOwnNodes,
                          testing::Combine(testing::Bool(), testing::Bool()));
+
+#ifdef IOT_LEDGER_HAS_USER_MODULES
+
+/// Runs InstallAllSystems until @p end, and expects that everything succeeds.
+/// @return the latencies by flow
+std::map<std::string, std::vector<Time>>
+RunAllSystems(Time end)
+{
+    IotLedgerResultsHelper results;
+    results.InstallAll();
+    RunUntil(end);
+    std::map<std::string, std::vector<Time>> latencies;
+    for (const auto* flow : {"telemetry", "datasend", "CreateAsset"})
+    {
+        latencies[flow] = results.GetLatencies(flow);
+        EXPECT_EQ(latencies[flow].size(), 3U * 2) << flow;
+    }
+    return latencies;
+}
+
+/// ns-3 has AODV and OLSR for IPv4 only.
+class HelpersUnderRouting : public testing::TestWithParam<std::string>
+{
+  protected:
+    static InternetStackHelper MakeStack()
+    {
+        InternetStackHelper stack;
+        if (GetParam() == "aodv")
+        {
+            stack.SetRoutingHelper(AodvHelper());
+        }
+        else if (GetParam() == "olsr")
+        {
+            stack.SetRoutingHelper(OlsrHelper());
+        }
+        else if (GetParam() == "static")
+        {
+            stack.SetRoutingHelper(Ipv4StaticRoutingHelper());
+        }
+        else
+        {
+            Ipv4ListRoutingHelper list;
+            list.Add(Ipv4StaticRoutingHelper(), 0);
+            list.Add(AodvHelper(), 100);
+            stack.SetRoutingHelper(list);
+        }
+        return stack;
+    }
+};
+
+TEST_P(HelpersUnderRouting, DeliverEverythingAlsoOnTheServersNode)
+{
+    const OwnLan lan(3, false, MakeStack());
+    InstallAllSystems(lan);
+
+    RunAllSystems(Seconds(20));
+}
+
+TEST_P(HelpersUnderRouting, FabricStartsBeforeTheRoutesAreKnown)
+{
+    const OwnLan lan(4, false, MakeStack());
+    FabricHelper fabric;
+    fabric.SetOrderers(lan.nodes.Get(0));
+    fabric.AddOrganization("Org1", lan.nodes.Get(1));
+    fabric.AddOrganization("Org2", lan.nodes.Get(2));
+    fabric.Install();
+    FabricClientHelper load(fabric, "Org1", "CreateAsset");
+    load.SetAttribute("MaxCount", UintegerValue(10));
+    load.Install(lan.nodes.Get(3));
+    IotLedgerResultsHelper results;
+    results.InstallAll();
+
+    RunUntil(Seconds(30));
+
+    EXPECT_EQ(results.GetLatencies("CreateAsset").size(), 10U);
+}
+
+TEST_P(HelpersUnderRouting, AClientMayDialLoopback)
+{
+    const OwnLan lan(1, false, MakeStack());
+    MqttBrokerHelper().Install(lan.nodes);
+    MqttSubscriberHelper(Ipv4Address::GetLoopback(), "t").Install(lan.nodes);
+    const auto publisher = MqttPublisherHelper(lan.addresses[0], "t").Install(lan.nodes);
+    ReplayTimes(publisher.Get(0), {Seconds(1)}, Time());
+    IotLedgerResultsHelper results;
+    results.InstallAll();
+
+    RunUntil(Seconds(2));
+
+    EXPECT_EQ(results.GetLatencies("telemetry").size(), 1U);
+}
+
+INSTANTIATE_TEST_SUITE_P(Protocols,
+                         HelpersUnderRouting,
+                         testing::Values("static", "aodv", "olsr", "list"));
+
+class HelpersWithConfigStore : public testing::TestWithParam<std::tuple<bool, bool>>
+{
+};
+
+TEST_P(HelpersWithConfigStore, LoadingTheSavedDefaultsRepeatsTheRun)
+{
+    const auto file = testing::TempDir() + "defaults-" + std::to_string(getpid());
+    const auto run = [&file](const std::string& mode) {
+        Config::SetDefault("ns3::ConfigStore::Filename", StringValue(file));
+        Config::SetDefault("ns3::ConfigStore::Mode", StringValue(mode));
+        ConfigStore().ConfigureDefaults();
+        InternetStackHelper stack; // after loading, ns-3's nodes would share these two variables
+        stack.SetIpv4ArpJitter(false);
+        stack.SetIpv6NsRsJitter(false);
+        const OwnLan lan(3, std::get<0>(GetParam()), stack); // at its end, it resets all defaults
+        InternetStackHelper().AssignStreams(lan.nodes, 1000);
+        InstallAllSystems(lan);
+        return RunAllSystems(Seconds(15));
+    };
+    Config::SetDefault("ns3::iotledger::TransportSecurity::Tls", BooleanValue(true));
+    Config::SetDefault("ns3::iotledger::MqttPublisher::PayloadSize", UintegerValue(10'000));
+    if (std::get<1>(GetParam())) // a choice that equals ns-3's own default
+    {
+        Config::SetDefault("ns3::TcpSocket::SegmentSize", UintegerValue(536));
+    }
+
+    const auto saved = run("Save");
+
+    EXPECT_EQ(run("Load"), saved);
+    std::remove(file.c_str());
+}
+
+INSTANTIATE_TEST_SUITE_P(Ipv6AndSegments,
+                         HelpersWithConfigStore,
+                         testing::Values(std::tuple(false, false), std::tuple(true, true)));
+
+#endif
+
+TEST(IotLedgerHelper, EachApplicationSendsInTheContextOfItsNode)
+{
+    const OwnLan lan(3);
+    const auto apps = InstallAllSystems(lan);
+    std::set<std::pair<uint32_t, uint32_t>> contexts; // with the sender's node
+    for (auto app = apps.Begin(); app != apps.End(); ++app)
+    {
+        const auto note = [&contexts, node = (*app)->GetNode()->GetId()](auto /* packet */) {
+            contexts.emplace(Simulator::GetContext(), node);
+        };
+        (*app)->TraceConnectWithoutContext("Tx", MakeSink<Ptr<const Packet>>(note));
+    }
+
+    RunUntil(Seconds(15));
+
+    EXPECT_EQ(contexts, (decltype(contexts){{0, 0}, {1, 1}, {2, 2}}));
+}
+
+class HelpersWithSocketOptions : public testing::TestWithParam<bool>
+{
+};
+
+TEST_P(HelpersWithSocketOptions, TosAndLocalAreInEverySegment)
+{
+    const bool isIpv6 = GetParam();
+    const OwnLan lan(2, isIpv6);
+    MqttBrokerHelper broker;
+    broker.SetAttribute("Tos", UintegerValue(0x28));
+    broker.Install(lan.nodes.Get(0));
+    MqttPublisherHelper publisher(lan.addresses[0], "t");
+    publisher.SetAttribute("Tos", UintegerValue(0xb8));
+    publisher.SetAttribute("Local", AddressValue(MakeSocketAddress(lan.addresses[1], 5000)));
+    publisher.Install(lan.nodes.Get(1)).Start(Seconds(2));
+    std::set<std::pair<int, int>> seen; // source ports and types of service
+    const auto note = [&seen](const Packet& segment, uint8_t protocol, int tos) {
+        if (TcpHeader tcp; protocol == 6 && segment.PeekHeader(tcp) > 0)
+        {
+            seen.emplace(tcp.GetSourcePort(), tos);
+        }
+    };
+    Config::ConnectWithoutContext("/NodeList/*/$ns3::Ipv4L3Protocol/LocalDeliver",
+                                  MakeSink<const Ipv4Header&, Ptr<const Packet>, uint32_t>(
+                                      [&](const auto& ip, auto packet, auto) {
+                                          note(*packet, ip.GetProtocol(), ip.GetTos());
+                                      }));
+    Config::ConnectWithoutContext("/NodeList/*/$ns3::Ipv6L3Protocol/LocalDeliver",
+                                  MakeSink<const Ipv6Header&, Ptr<const Packet>, uint32_t>(
+                                      [&](const auto& ip, auto packet, auto) {
+                                          note(*packet, ip.GetNextHeader(), ip.GetTrafficClass());
+                                      }));
+
+    RunUntil(Seconds(5));
+
+    EXPECT_EQ(seen, (decltype(seen){{1883, 0x28}, {5000, 0xb8}}));
+}
+
+INSTANTIATE_TEST_SUITE_P(Ipv6, HelpersWithSocketOptions, testing::Bool());
+
+/// A user's subclass of an application, with an attribute of its own.
+template <typename Base>
+struct LabelledApplication : Base
+{
+    static TypeId GetTypeId()
+    {
+        static TypeId tid = TypeId("test::Labelled::" + Base::GetTypeId().GetName())
+                                .SetParent(Base::GetTypeId())
+                                .template AddConstructor<LabelledApplication>()
+                                .AddAttribute("Label",
+                                              "Any text.",
+                                              StringValue(),
+                                              MakeStringAccessor(&LabelledApplication::label),
+                                              MakeStringChecker());
+        return tid;
+    }
+
+    std::string label;
+};
+
+TEST(IotLedgerHelper, InstallsASubclassWithItsAttributes)
+{
+    const OwnLan lan(1);
+    const auto label = [](IotLedgerHelper& helper, TypeId type) {
+        helper.SetTypeId(type.GetName());
+        helper.SetAttribute("Label", StringValue("mine"));
+    };
+    MqttBrokerHelper broker;
+    label(broker, LabelledApplication<MqttBroker>::GetTypeId());
+    auto apps = broker.Install(lan.nodes);
+    KeyVerificationHelper keys(lan.addresses[0]);
+    label(keys, LabelledApplication<KeyDevice>::GetTypeId());
+    keys.InstallRegistry(apps);
+    apps.Add(keys.Install(lan.nodes));
+    MqttPublisherHelper publisher(lan.addresses[0], "t");
+    label(publisher, LabelledApplication<MqttPublisher>::GetTypeId());
+    apps.Add(publisher.Install(lan.nodes));
+    FabricHelper fabric;
+    label(fabric, LabelledApplication<FabricPeer>::GetTypeId());
+    fabric.SetOrderers(lan.nodes);
+    fabric.AddOrganization("Org1", lan.nodes);
+    apps.Add(fabric.Install().Get(1));
+    FabricClientHelper load(fabric, "Org1", "CreateAsset");
+    label(load, LabelledApplication<FabricLoadClient>::GetTypeId());
+    apps.Add(load.Install(lan.nodes));
+
+    for (auto app = apps.Begin(); app != apps.End(); ++app)
+    {
+        StringValue found;
+        (*app)->GetAttributeFailSafe("Label", found);
+        EXPECT_EQ(found.Get(), "mine") << (*app)->GetInstanceTypeId().GetName();
+    }
+}
+
+TEST(IotLedgerHelper, SkipsTheNodesOfOtherMpiRanks)
+{
+    OwnLan lan(3);
+    Config::Set("/NodeList/*/SystemId", UintegerValue(1));
+
+    EXPECT_EQ(InstallAllSystems(lan).GetN(), 0U);
+    EXPECT_EQ(lan.nodes.Get(0)->GetNApplications(), 0U);
+}
+
+/// @return the times between the first four messages of each of two publishers.
+std::vector<Time>
+MeasurePublishGaps(const std::map<std::string, std::string>& attributes)
+{
+    const OwnLan lan(2);
+    MqttPublisherHelper publisher(lan.addresses[0], "t");
+    publisher.SetAttribute("MaxCount", UintegerValue(4));
+    for (const auto& [name, value] : attributes)
+    {
+        publisher.SetAttribute(name, StringValue(value));
+    }
+    publisher.Install(lan.nodes);
+    publisher.AssignStreams(lan.nodes, 0);
+    std::map<uint32_t, std::vector<Time>> sent; // by node
+    const auto note = [&sent](auto /* id */) {
+        sent[Simulator::GetContext()].push_back(Simulator::Now());
+    };
+    Config::ConnectWithoutContext(
+        "/NodeList/*/ApplicationList/*/$ns3::iotledger::MqttPublisher/Published",
+        MakeSink<TelemetryId>(note));
+    RunUntil(Seconds(30));
+    std::vector<Time> gaps;
+    for (const auto& [node, times] : sent)
+    {
+        for (std::size_t message = 1; message < times.size(); ++message)
+        {
+            gaps.push_back(times[message] - times[message - 1]);
+        }
+    }
+    return gaps;
+}
+
+TEST(PacedSender, DrawsARandomIntervalFromAPinnedStreamOfItsOwn)
+{
+    const std::string uniform = "ns3::UniformRandomVariable[Min=2|Max=3]";
+
+    const auto gaps = MeasurePublishGaps({{"RandomInterval", uniform}});
+
+    const std::set<Time> different(gaps.begin(), gaps.end());
+    ASSERT_EQ(different.size(), 6U);
+    EXPECT_GE(*different.begin(), Seconds(2));
+    EXPECT_LE(*different.rbegin(), Seconds(3));
+    EXPECT_EQ(MeasurePublishGaps({{"RandomInterval", uniform}}), gaps);
+}
+
+TEST(PacedSender, TakesTheDefaultOfItsScheduleUnlessItHasAnInterval)
+{
+    Config::SetDefault("ns3::iotledger::ArrivalSchedule::Interval", StringValue("5s"));
+    EXPECT_EQ(MeasurePublishGaps({}), std::vector(6, Seconds(5)));
+
+    Config::SetDefault("ns3::iotledger::ArrivalSchedule::Interval", StringValue("5s"));
+    EXPECT_EQ(MeasurePublishGaps({{"Interval", "1s"}}), std::vector(6, Seconds(1)));
+}
 
 TEST(IotLedgerHelper, PinnedStreamsGiveTheSameTimesTwice)
 {

@@ -13,6 +13,7 @@
 #include "ns3/key-registry.h"
 #include "ns3/key-verification-helper.h"
 #include "ns3/mqtt-helper.h"
+#include "ns3/mqtt-publisher.h"
 #include "ns3/object-store-helper.h"
 #include "ns3/queue-network.h"
 #include "ns3/rng-seed-manager.h"
@@ -25,7 +26,11 @@
 
 #include <cstdlib>
 #include <gtest/gtest.h>
+#include <map>
 #include <random>
+#include <set>
+#include <tuple>
+#include <utility>
 
 namespace ns3
 {
@@ -110,6 +115,38 @@ class RandomLifetimes
     }
 
     std::mt19937 m_random;
+};
+
+/// Measures the latencies of all MqttPublishers by the ids in their payloads, which the results
+/// helper does not read.
+class PayloadLatencies
+{
+  public:
+    PayloadLatencies()
+    {
+        const std::string all = "/NodeList/*/ApplicationList/*/$ns3::iotledger::";
+        const auto publish = [this](TelemetryId id) {
+            m_sent[{id.publisher, id.message}] = Simulator::Now();
+        };
+        const auto receive =
+            [this](const std::string& path, const MqttPublish& message, auto, auto) {
+                const auto id = TelemetryId::FromPayload(message.payload).value();
+                if (m_received.emplace(path, id.publisher, id.message).second)
+                {
+                    latencies.insert(Simulator::Now() - m_sent.at({id.publisher, id.message}));
+                }
+            };
+        Config::ConnectWithoutContext(all + "MqttPublisher/Published",
+                                      MakeSink<TelemetryId>(publish));
+        Config::Connect(all + "MqttSubscriber/Received",
+                        Callback<void, std::string, const MqttPublish&, uint32_t, Time>(receive));
+    }
+
+    std::multiset<Time> latencies;
+
+  private:
+    std::map<std::pair<uint32_t, uint32_t>, Time> m_sent;
+    std::set<std::tuple<std::string, uint32_t, uint32_t>> m_received;
 };
 
 void
@@ -201,6 +238,7 @@ TEST(Lifetimes, ApplicationsOnSharedNodesSurviveAnyOrderAndEndWithTheirStop)
         InstallStores(lan);
         IotLedgerResultsHelper results;
         results.InstallAll();
+        PayloadLatencies expected;
         random.Plan(true);
 
         const bool isCutShort = seed % 4 >= 2;
@@ -215,7 +253,8 @@ TEST(Lifetimes, ApplicationsOnSharedNodesSurviveAnyOrderAndEndWithTheirStop)
             Simulator::Run();
             EXPECT_EQ(Simulator::GetEventCount(), events + 1);
         }
-        results.GetLatencies("telemetry");
+        const auto latencies = results.GetLatencies("telemetry");
+        EXPECT_EQ(std::multiset<Time>(latencies.begin(), latencies.end()), expected.latencies);
     }
 }
 
