@@ -67,7 +67,7 @@ class Publishes(Activity):
         stalled = _find_stalled(tables)
         if not passed and not stalled:
             return rows
-        ends = pd.Series([stalled.get(key, 0.0) for key in keys], rows.index)
+        ends = pd.Series([stalled.get(key, 0.0) for key in keys], rows.index, dtype=float)
         return rows.assign(
             successes=[
                 min(passed.get(key, successes), successes)
