@@ -299,6 +299,7 @@ def test_only_the_site_that_is_cut_off_has_late_readings_and_shorter_battery_liv
         "run", FLEET.stem, "--set", "traffic.publishers[*].count=10", cwd=tmp_path
     )
 
+    printed = " ".join(printed.split())
     assert code == 0 and "latency of anchors" in printed and "battery life" in printed, said
     result = il.Result(tmp_path / "results" / FLEET.stem)
     readings, lives = result.telemetry, result.battery.set_index("node")["life_d"]
