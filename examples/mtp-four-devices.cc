@@ -28,8 +28,10 @@ int
 main(int argc, char* argv[])
 {
     bool tamper = false;
+    std::string folder;
     CommandLine commandLine(__FILE__);
     commandLine.AddValue("tamper", "Replace device 1's copy of device 3's key", tamper);
+    commandLine.AddValue("results", "Folder for the result tables; empty: none", folder);
     commandLine.Parse(argc, argv);
 
     NodeContainer server(1);
@@ -57,6 +59,10 @@ main(int argc, char* argv[])
     Simulator::Stop(Seconds(40));
     Simulator::Run();
     results.Print(std::cout);
+    if (!folder.empty())
+    {
+        results.Write(folder);
+    }
     Simulator::Destroy();
     return 0;
 }

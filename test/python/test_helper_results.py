@@ -88,6 +88,23 @@ def test_the_report_has_the_latency_that_the_program_printed(example, flow, tmp_
     assert (row["count"], 1000 * row["mean"]) == (count, pytest.approx(mean, rel=1e-5))
 
 
+def test_the_report_names_the_forged_key_that_the_program_printed(tmp_path, capsys):
+    output = run("mtp-four-devices", "--tamper", f"--results={tmp_path}")
+
+    assert cli.main(["report", str(tmp_path)]) == 0
+    assert "pubcheck: 0 succeeded, 1 found a forged key (mismatch)" in output
+    assert "1 key verification reported a forged key (mismatch)" in capsys.readouterr().out
+
+
+def test_the_report_names_the_clients_that_the_program_printed_as_waiting(tmp_path, capsys):
+    output = run("first-mqtt", "--ns3::iotledger::MqttBroker::Port=1884", f"--results={tmp_path}")
+
+    assert cli.main(["report", str(tmp_path)]) == 0
+    waiting = "waiting for a connection to the broker (connection refused): publisher0, subscriber1"
+    assert waiting in output
+    assert waiting in " ".join(capsys.readouterr().err.split())
+
+
 def test_runs_in_numbered_folders_are_repetitions_that_compare_accepts(tmp_path):
     for number in (1, 2):
         run("first-mqtt", f"--RngRun={number}", f"--results={tmp_path}/two/run{number}")

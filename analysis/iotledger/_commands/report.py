@@ -9,7 +9,7 @@ import argparse
 
 from .arguments import Commands, to_path
 from .common import Printer, add_all
-from .errors import DONE, BadInput
+from .errors import DONE, BadInput, warn
 
 
 def add_parser(commands: Commands) -> None:
@@ -33,7 +33,7 @@ def add_parser(commands: Commands) -> None:
 def execute(options: argparse.Namespace) -> int:
     """Executes the command. @return the exit code"""
     from .._results import cpp_report, merge
-    from .._store import cpp_results
+    from .._store import cpp_results, manifest
 
     printer = Printer(options.prints_all)
     try:
@@ -44,6 +44,7 @@ def execute(options: argparse.Namespace) -> int:
             return DONE
         if result := cpp_results.find(options.folder):
             tables = cpp_report.publish(result, printer)
+            warn(manifest.load(tables.folder)["warnings"])  # such as who still waits
         else:
             tables = merge.rebuild(options.folder, printer)
     except ValueError as error:  # of the results, or of the scenario of an unfinished sweep

@@ -39,13 +39,13 @@ namespace iotledger
 /// Declares such a component, in the source of a part.
 #define IOT_LOG_COMPONENT_DECLARE(Class) extern LogComponent g_log##Class
 
-/// Logs @p message, which is what would follow `std::clog <<`.
+/// Logs @p message, which is what would follow `std::clog <<`. Lambdas may use it (NOLINT).
 #define IOT_LOG_AT(level, Class, message)                                                          \
     do                                                                                             \
     {                                                                                              \
         if (g_log##Class.IsEnabled(level))                                                         \
         {                                                                                          \
-            BeginLogLine(g_log##Class, level, __func__) << message << std::endl;                   \
+            BeginLogLine(g_log##Class, level, __func__) << message << std::endl; /* NOLINT */      \
         }                                                                                          \
     } while (false)
 
