@@ -476,19 +476,6 @@ CheckCrashes(const ScenarioPoint& point, const Warn& warn)
             }
         }
     }
-    const auto topics = point.GetEntries("platform.gateways.topics");
-    const bool hasOperation = std::any_of(topics.begin(), topics.end(), [](const auto& topic) {
-        return !topic.FindText("operation").empty();
-    });
-    for (const auto& outage : FindOutages(point, "gateway"))
-    {
-        if (hasOperation && outage.IsCrash())
-        {
-            outage.Report(warn,
-                          "a record of the messages for an operation that wait in a crashed "
-                          "gateway. They are lost without a row or an event");
-        }
-    }
 }
 
 /// doc/fabric-model.rst

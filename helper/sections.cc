@@ -35,6 +35,7 @@ SectionDescription DescribePlatform();
 SectionDescription DescribeDevices();
 SectionDescription DescribeDeviceLedger();
 SectionDescription DescribeAnchoring();
+SectionDescription DescribeAnchors();
 SectionDescription DescribeServe();
 SectionDescription DescribeGuestMqtt();
 SectionDescription DescribeGuestLedger();
@@ -210,6 +211,7 @@ GetSections()
             WithStreams(DescribeObjectStore(), 5),
             WithStreams(DescribeQueue(), 7),
             WithStreams(DescribeStreaming(), 6),
+            DescribeAnchors(),
             DescribeGateways(),
             WithStreams(DescribePlatform(), 4),
             WithStreams(DescribeDevices(), 8),
@@ -233,6 +235,7 @@ FindComponent(const std::string& name)
 {
     static const std::map<std::string, std::string> components{
         {"anchoring", "platform"},
+        {"anchors", "platform"},
         {"deviceLedger", "platform"},
         {"fabric", "ledger"},
         {"guestLedger", "platform"},

@@ -14,6 +14,7 @@
 #include "ns3/mqtt-part.h"
 #include "ns3/random-variable-stream.h"
 #include "ns3/scenario-point.h"
+#include "ns3/sending-period.h"
 #include "ns3/simulation.h"
 #include "ns3/simulator.h"
 
@@ -145,7 +146,12 @@ DevicePart::Hold(std::function<void()> ended)
 void
 DevicePart::Begin()
 {
-    const Freezer::Scope ofRun;
+    m_mqttPart.FindPeriod("devices")->WhenReady([this] { StartPrograms(); });
+}
+
+void
+DevicePart::StartPrograms()
+{
     for (const auto& device : m_devices)
     {
         const Freezer::Scope ofNode(device.environment.node);
@@ -237,6 +243,7 @@ DevicePart::End()
     {
         m_holderEnded();
     }
+    m_mqttPart.FindPeriod("devices")->End();
     m_ended();
 }
 

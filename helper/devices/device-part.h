@@ -67,6 +67,7 @@ class DevicePart : public SimulationPart
     void Begin();
 
   private:
+    void StartPrograms();
     int64_t InstallDevice(Device& device, int64_t stream);
     void End();
 

@@ -100,6 +100,10 @@ DescribeDevices()
             "when the applications start to send requests. With a fabric section but no platform "
             "section, the programs start when the chaincode can be invoked.")
             .AtLeast(NanoSeconds(1)),
+        Own("devices.startTime", Form::TIME, "",
+            "When the programs start, measured from the start of the run. They still wait for a "
+            "ledger (see devices.duration). Default: when the bridges and gateways are ready.")
+            .Optional(),
         Own("devices.startSpread", Form::TIME, "1s",
             "Each device connects to its MQTT broker after a random delay, drawn uniformly between "
             "0 and this value. The start of the device's program is delayed by the same amount, "

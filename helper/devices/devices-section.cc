@@ -130,8 +130,9 @@ class DevicesSection : public Section
             NodePlan::Declare(point, std::move(nodes));
         }
         point.AssumeConditions("mqtt.qos");
-        RunLength::Add(point, "devices.duration", {});
-        const Time load = point.GetTime("devices.startSpread") + point.GetTime("devices.duration");
+        RunLength::Add(point, "devices.duration", {"devices.startTime"});
+        Time load = point.GetTime("devices.startSpread") + point.GetTime("devices.duration");
+        load += point.Find("devices.startTime") ? point.GetTime("devices.startTime") : Time();
         point.GetSettings<RunLength>().AddLoad("devices.duration", load.GetSeconds());
         outline.durations["devices"] = GetSecondsOf(point, "devices.duration");
     }

@@ -360,7 +360,9 @@ class FabricSection : public Section
         point.SetDefault("fabric.costs", FabricCostProfile::NameMeasured(release.version));
         auto& ledger = point.GetSettings<LedgerSettings>();
         ledger.organizations = ReadOrganizations(point);
-        if (hasPlatform)
+        const bool onlyForwards = point.Has("anchors") && !point.Has("keyLedger") &&
+                                  point.GetEntries("platform.providers").empty();
+        if (hasPlatform && !onlyForwards)
         {
             ServePlatform(point);
         }

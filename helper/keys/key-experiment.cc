@@ -302,6 +302,12 @@ KeyExperiment::SetPreparation(std::function<void(std::function<void()> done)> pr
 }
 
 void
+KeyExperiment::SetStartCondition(std::function<void(std::function<void()> start)> await)
+{
+    m_awaitStart = std::move(await);
+}
+
+void
 KeyExperiment::SetStalledCallback(std::function<void()> callback)
 {
     m_stalled = std::move(callback);
@@ -359,6 +365,7 @@ KeyExperiment::DoDispose()
     m_registry = nullptr;
     m_tracker = nullptr;
     m_preparation = nullptr;
+    m_awaitStart = nullptr;
     m_stalled = nullptr;
     m_roundsBegin = nullptr;
     m_finished = nullptr;
@@ -462,7 +469,22 @@ KeyExperiment::Prepare()
     const Freezer::Scope ofRun;
     m_phase = Phase::PREPARING;
     m_course->Prepare(
-        [this] { m_preparation ? m_preparation([this] { StartRounds(); }) : StartRounds(); });
+        [this] { m_preparation ? m_preparation([this] { AwaitStart(); }) : AwaitStart(); });
+}
+
+void
+KeyExperiment::AwaitStart()
+{
+    if (!m_awaitStart)
+    {
+        StartRounds();
+        return;
+    }
+    m_watchdog.Stop();
+    m_awaitStart([this] {
+        m_watchdog.Start(m_operationTimeout, [this] { HandleStalled(); });
+        StartRounds();
+    });
 }
 
 void

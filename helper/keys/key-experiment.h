@@ -126,6 +126,10 @@ class KeyExperiment : public Object
     /// called when it is done.
     void SetPreparation(std::function<void(std::function<void()> done)> preparation);
 
+    /// Sets what the rounds wait for after all preparation, without a timeout. Its argument is to
+    /// be called when they may begin.
+    void SetStartCondition(std::function<void(std::function<void()> start)> await);
+
     /// Ends every operation under way, also of devices that only joined, and the experiment with
     /// them.
     void Finish();
@@ -160,6 +164,7 @@ class KeyExperiment : public Object
     void HandleStalled();
     void Provision();
     void Prepare();
+    void AwaitStart();
     void StartRounds();
     void StartRound();
 
@@ -195,6 +200,7 @@ class KeyExperiment : public Object
     uint32_t m_round{0}; //!< rounds started
     Time m_duration;     //!< of the load; zero: there is none
     Alarm m_loadEnd;     //!< starts the watchdog again
+    std::function<void(std::function<void()>)> m_awaitStart; //!< may be null
 };
 
 using MtpExperiment [[deprecated("its name is KeyExperiment")]] = KeyExperiment;

@@ -58,6 +58,10 @@ DescribeKeyVerification()
         Attribute("keyVerification.freshness", "MtpExperiment", "Freshness"),
         Attribute("keyVerification.announceInterval", "MtpRegistry", "AnnounceInterval")
             .OnlyWith({sscp, {"keyVerification.registration", "provisioned", true}}),
+        Own("keyVerification.startTime", Form::TIME, "",
+            "When the rounds or the load start, measured from the start of the run. They still "
+            "wait for the registration of keys and topics. Default: when the bridges, gateways and "
+            "ledger on the data's path are ready.").Optional(),
         Attribute("keyVerification.startSpread", "MtpExperiment", "StartSpread"),
         Attribute("keyVerification.registration", "MtpExperiment", "Registration")
             .WithChoices({"together", "sequential", "provisioned"}),

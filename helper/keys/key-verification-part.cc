@@ -14,6 +14,7 @@
 #include "ns3/mtp-course.h"
 #include "ns3/pointer.h"
 #include "ns3/scenario-point.h"
+#include "ns3/sending-period.h"
 #include "ns3/simulation.h"
 #include "ns3/sscp-course.h"
 #include "ns3/timeout-waits.h"
@@ -31,20 +32,6 @@ namespace
 {
 
 const std::string SECTION = "keyVerification.verification";
-
-CauseCode
-GetCause(MtpSender::Drop why)
-{
-    switch (why)
-    {
-    case MtpSender::Drop::QUEUE_FULL:
-        return CauseCode::SENDER_QUEUE_FULL;
-    case MtpSender::Drop::DOWN:
-        return CauseCode::PUBLISHER_DOWN;
-    default:
-        return CauseCode::IN_CRASHED_PUBLISHER;
-    }
-}
 
 const PartMaker KEY_VERIFICATION_PART("keyVerification", [](Simulation& simulation) {
     const auto& mqtt = *simulation.Find<MqttPart>();
@@ -73,6 +60,8 @@ void
 KeyVerificationPart::SetBalance(const MqttPart& mqtt)
 {
     m_mqttPart = &mqtt;
+    m_period = mqtt.FindPeriod("keyVerification");
+    m_experiment->SetStartCondition([this](auto start) { m_period->WhenReady(std::move(start)); });
 }
 
 SecuredEndpoints&
@@ -149,6 +138,10 @@ KeyVerificationPart::Start(std::function<void()> ended)
     m_experiment->SetPhaseCallbacks([this] { BeginRounds(); },
                                     [this, ended = std::move(ended)] {
                                         m_network.waits->End(this);
+                                        if (m_period)
+                                        {
+                                            m_period->End();
+                                        }
                                         m_ledger ? m_ledger->HandleEnded() : ended();
                                     });
 }
@@ -171,7 +164,12 @@ KeyVerificationPart::BeginRounds()
 std::string
 KeyVerificationPart::GetAwaited() const
 {
-    return m_ledger ? "" : m_experiment->GetAwaited();
+    if (m_ledger)
+    {
+        return "";
+    }
+    const auto ofPath = m_period ? m_period->GetAwaited() : "";
+    return ofPath.empty() ? m_experiment->GetAwaited() : ofPath;
 }
 
 void
@@ -399,7 +397,7 @@ KeyVerificationPart::MakeLoadCourse(std::unique_ptr<ExperimentCourse> protocol)
                                       MtpSender::Drop why) {
             if (auto* tracker = m_mqttPart ? m_mqttPart->GetTracker() : nullptr)
             {
-                tracker->AddUnsent(*client, topic, GetCause(why));
+                tracker->AddUnsent(*client, topic, GetDropCause(why));
             }
         };
         sender->TraceConnectWithoutContext(

@@ -30,6 +30,7 @@ namespace iotledger
 {
 
 class MqttPart;
+class SendingPeriod;
 
 /**
  * @ingroup iot-ledger
@@ -47,7 +48,8 @@ class KeyVerificationPart : public SimulationPart
                         std::shared_ptr<MqttNetwork> mqtt,
                         KeyLedger* ledger);
 
-    /// Has data that a sender drops entered in the balance of @p mqtt, which outlives this.
+    /// Has data that a sender drops entered in the balance of @p mqtt, which outlives this, and
+    /// the rounds wait for its SendingPeriod.
     void SetBalance(const MqttPart& mqtt);
 
     /// @return what nodes of other parts speak the protocol by.
@@ -92,6 +94,7 @@ class KeyVerificationPart : public SimulationPart
     std::unique_ptr<VerificationAudit> m_audit;
     std::unique_ptr<KeyMessageRecorder> m_messages; //!< null: nobody asks for them
     const MqttPart* m_mqttPart{nullptr}; //!< null: drops enter no balance
+    SendingPeriod* m_period{nullptr};    //!< null: the rounds wait for nothing else
 };
 
 } // namespace iotledger

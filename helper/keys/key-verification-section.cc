@@ -307,7 +307,7 @@ class KeyVerificationSection : public Section
                           {"attacker", "faults", {"attacker", CountAttackers(settings.faults)}});
         RunLength::Add(point,
                        KEYS + "startSpread",
-                       {KEYS + "announceInterval", KEYS + "operationTimeout"});
+                       {KEYS + "startTime", KEYS + "announceInterval", KEYS + "operationTimeout"});
         if (settings.load)
         {
             RunLength::Add(point, KEYS + "duration", {});
@@ -324,6 +324,7 @@ class KeyVerificationSection : public Section
         point.GetSettings<RunLength>().AddLoad(
             KEYS + (settings.load ? "duration" : "rounds"),
             getSeconds("startSpread") +
+                (point.Find(KEYS + "startTime") ? getSeconds("startTime") : 0) +
                 (isSequential ? devices : 1) * getSeconds("operationTimeout") +
                 getSeconds("duration") + inTurn * getSeconds("verificationTimeout"));
     }

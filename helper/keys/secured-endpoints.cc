@@ -26,6 +26,20 @@ GetOwnTopic(const std::string& member)
 
 } // namespace
 
+CauseCode
+GetDropCause(MtpSender::Drop why)
+{
+    switch (why)
+    {
+    case MtpSender::Drop::QUEUE_FULL:
+        return CauseCode::SENDER_QUEUE_FULL;
+    case MtpSender::Drop::DOWN:
+        return CauseCode::PUBLISHER_DOWN;
+    default:
+        return CauseCode::IN_CRASHED_PUBLISHER;
+    }
+}
+
 SecuredEndpoints::SecuredEndpoints(KeyNetwork& devices, SscpNetwork& topics)
     : m_devices(devices),
       m_topics(topics)
@@ -90,6 +104,32 @@ SecuredEndpoints::AddTopics(SscpCourse& course) const
     {
         course.AddSubscriber(topic, devices[number - 1]);
     }
+}
+
+std::optional<SecuredEndpoints::Route>
+SecuredEndpoints::FindRoute(uint32_t sender, const KeyOwner& key) const
+{
+    if (key.IsDevice())
+    {
+        return m_recipients.empty() ? std::nullopt
+                                    : std::optional(Route{key.number, GetTopic(key)});
+    }
+    // Data for a topic whose key the sender has never received counts for the first such topic.
+    const auto& known = m_topics.GetDevices()[sender - 1]->GetTopics();
+    for (const auto& [topic, member] : m_subscribers)
+    {
+        if (known.Find(topic) == key.number)
+        {
+            return Route{member, sscptopic::Data(topic)};
+        }
+    }
+    return std::nullopt;
+}
+
+const KeyNetwork&
+SecuredEndpoints::GetNetwork() const
+{
+    return m_devices;
 }
 
 void

@@ -7,6 +7,7 @@
 #ifndef SECURED_ENDPOINTS_H
 #define SECURED_ENDPOINTS_H
 
+#include "ns3/cause-code.h"
 #include "ns3/key-network.h"
 #include "ns3/sscp-course.h"
 #include "ns3/sscp-network.h"
@@ -14,6 +15,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -22,6 +24,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+CauseCode GetDropCause(MtpSender::Drop why); //!< @ingroup iot-ledger
 
 /**
  * @ingroup iot-ledger
@@ -64,6 +68,19 @@ class SecuredEndpoints
     /// none, to each other.
     const std::vector<uint32_t>& GetRecipients() const;
     void AddTopics(SscpCourse& course) const; //!< that the members subscribe to
+
+    /// The way of data from a device of `keyVerification` to a member.
+    struct Route
+    {
+        uint32_t member;   //!< number of its device
+        std::string topic; //!< of MQTT
+    };
+
+    /// @param sender number of the device @param key with which it encrypts the data
+    /// @return nothing if no member subscribes to the data
+    std::optional<Route> FindRoute(uint32_t sender, const KeyOwner& key) const;
+
+    const KeyNetwork& GetNetwork() const;
 
     void Open(); //!< the keys are in place: what was sent before goes out
 

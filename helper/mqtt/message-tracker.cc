@@ -34,6 +34,7 @@ struct MessageTracker::Message
     uint32_t held{0};        //!< copies that have handles
     bool isRepeated{false};  //!< a subscriber may have several copies
     bool isSimulated{false}; //!< a simulated client published it, not a guest with its id
+    bool isFollowed{false};  //!< see Follower
     uint64_t label{0};       //!< see Listener
     Time sent{};
     std::string topic{};
@@ -140,7 +141,7 @@ class MessageTracker::Client final : public MqttClientObserver
     Ptr<MqttCopy> HandlePublished(const MqttPublish& publish, bool isConnected) override
     {
         Message& message = isBridge && publish.copy ? *Copy::Of(publish).message
-                                                    : tracker.AddMessage(*this, publish);
+                                                    : tracker.AddPublished(*this, publish);
         message.isSimulated |= !isBridge;
         Copy& copy = tracker.AddCopy(message, *this, true, publish.qos);
         copy.wasAbsent = !isConnected;
@@ -277,7 +278,7 @@ class MessageTracker::Broker final : public MqttBrokerObserver
     Ptr<MqttCopy> HandleCreated(const MqttSession* from, const MqttPublish& publish) override
     {
         const Client& client = from ? *GetSlot(*from).client : own;
-        Message& message = m_tracker.AddMessage(client, publish);
+        Message& message = m_tracker.AddPublished(client, publish);
         auto held = m_tracker.AddCopy(message, client, true, publish.qos).Hold();
         m_tracker.AddUnrouted(message);
         return held;
@@ -503,6 +504,19 @@ MessageTracker::GiveUpTelemetry()
 }
 
 void
+MessageTracker::SetFollower(Follower follower)
+{
+    m_follower = std::move(follower);
+}
+
+uint64_t
+MessageTracker::GetFollowed(const MqttPublish& publish)
+{
+    const Message* message = publish.copy ? Copy::Of(publish).message : nullptr;
+    return message && message->isFollowed ? message->number : 0;
+}
+
+void
 MessageTracker::AddUnsent(const MqttClient& client, const std::string& topic, CauseCode cause)
 {
     MqttPublish publish;
@@ -649,6 +663,7 @@ MessageTracker::AddMessage(const Client& publisher, const MqttPublish& publish)
     message.publisher = &publisher;
     message.isRepeated = false;
     message.isSimulated = false;
+    message.isFollowed = false;
     message.label = publisher.isTelemetry ? publish.payload.GetInteger<uint64_t>(0) : 0;
     message.sent = GetNow();
     message.topic = publish.topic;
@@ -657,6 +672,25 @@ MessageTracker::AddMessage(const Client& publisher, const MqttPublish& publish)
     if (m_isStopped)
     {
         Ref();
+    }
+    return message;
+}
+
+MessageTracker::Message&
+MessageTracker::AddPublished(const Client& publisher, const MqttPublish& publish)
+{
+    Message& message = AddMessage(publisher, publish);
+    if (m_follower.isFollowed && !m_isStopped && m_follower.isFollowed(publish, publisher.broker))
+    {
+        message.isFollowed = true;
+        const auto node = m_nodes.find(publisher.number);
+        m_follower.published(
+            message.number,
+            publish,
+            {node == m_nodes.end() ? publisher.GetName() : node->second,
+             publish.topic,
+             publisher.broker,
+             publisher.isSimulated});
     }
     return message;
 }
@@ -975,6 +1009,15 @@ MessageTracker::AddOwed(Message& message, const WantedSubscriptions::Subscriptio
 void
 MessageTracker::Settle(Message& message)
 {
+    if (message.isFollowed)
+    {
+        Follower::Fates fates;
+        for (const Copy* copy = message.newest; copy; copy = copy->older)
+        {
+            fates.emplace_back(m_clients[copy->subscriber]->id, copy->fate);
+        }
+        m_follower.settled(message.number, fates);
+    }
     bool hasSubscriber = false;
     std::vector<const Copy*> rivals;
     for (const Copy* copy = message.newest; copy; copy = copy->older)

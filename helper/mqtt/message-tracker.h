@@ -70,6 +70,31 @@ class MessageTracker : public SimpleRefCount<MessageTracker>
     void SetListener(Listener listener);
     void GiveUpTelemetry(); //!< has such messages count as lost if they are in flight at the end
 
+    /// Follows some messages beyond their subscribers, by the numbers that the tracker gives them.
+    struct Follower
+    {
+        /// Where a message comes from.
+        struct Origin
+        {
+            std::string node; //!< of a real client: its identifier, as a table has it
+            std::string topic;
+            uint32_t broker;
+            bool isSimulated;
+        };
+
+        /// By client identifier, or by the filter of a shared subscription.
+        using Fates = std::vector<std::pair<std::string_view, MessageFate>>;
+
+        std::function<bool(const MqttPublish& publish, uint32_t broker)> isFollowed;
+        std::function<void(uint64_t number, const MqttPublish& publish, Origin origin)> published;
+        std::function<void(uint64_t number, const Fates& fates)> settled; //!< no copy is left
+    };
+
+    void SetFollower(Follower follower);
+
+    /// @return the number of a message that is followed, from 1; 0 for any other.
+    static uint64_t GetFollowed(const MqttPublish& publish);
+
     /// Counts a message that a watched client drops before it has published it.
     void AddUnsent(const MqttClient& client, const std::string& topic, CauseCode cause);
 
@@ -99,6 +124,7 @@ class MessageTracker : public SimpleRefCount<MessageTracker>
     uint32_t GetShare(std::string_view filter, uint32_t broker); //!< @return its stand-in client
 
     Message& AddMessage(const Client& publisher, const MqttPublish& publish);
+    Message& AddPublished(const Client& publisher, const MqttPublish& publish); //!< not retained
     Copy& AddCopy(Message& message, const Client& client, bool isToBroker, uint8_t qos);
     void Take(Copy& copy, MqttCopy::Step step);
     void PrefetchNewer(const Copy& copy) const; //!< copies are sent and read in their order
@@ -159,6 +185,7 @@ class MessageTracker : public SimpleRefCount<MessageTracker>
     std::map<Account, uint64_t> m_undelivered;
     CsvTable m_deliveries;
     Listener m_listener;
+    Follower m_follower;
     bool m_hasGivenUp{false};
     bool m_isStopped{false};
 };

@@ -6,8 +6,8 @@
 
 #include "mqtt-part.h"
 
-#include "ns3/broker-cost-description.h"
 #include "ns3/bridged-topic.h"
+#include "ns3/broker-cost-description.h"
 #include "ns3/broker-events.h"
 #include "ns3/broker-settings.h"
 #include "ns3/broker-waits.h"
@@ -22,8 +22,11 @@
 #include "ns3/partitioning.h"
 #include "ns3/scenario-outline.h"
 #include "ns3/scenario-point.h"
+#include "ns3/sending-period.h"
 #include "ns3/simulation.h"
+#include "ns3/simulator.h"
 #include "ns3/string.h"
+#include "ns3/trace-handlers.h"
 #include "ns3/uinteger.h"
 
 #include <algorithm>
@@ -109,6 +112,14 @@ MqttPart::MqttPart(SharedNetwork& network)
     {
         m_mqtt->UseWebSocket();
     }
+    for (const std::string section : {"devices", "keyVerification", "traffic"})
+    {
+        if (const auto key = section + ".startTime"; scenario.Has(section))
+        {
+            m_periods[section] = std::make_shared<SendingPeriod>(
+                scenario.Find(key) ? std::optional(scenario.GetTime(key)) : std::nullopt);
+        }
+    }
 }
 
 MqttPart::~MqttPart() = default;
@@ -135,6 +146,13 @@ MessageTracker*
 MqttPart::GetTracker() const
 {
     return PeekPointer(m_tracker);
+}
+
+SendingPeriod*
+MqttPart::FindPeriod(const std::string& section) const
+{
+    const auto found = m_periods.find(section);
+    return found == m_periods.end() ? nullptr : found->second.get();
 }
 
 void
@@ -200,6 +218,7 @@ MqttPart::Install(int64_t stream)
             m_settings->Configure(*broker.toFirst);
             LogIn(*broker.toFirst->GetClient(),
                   m_settings->accounts.GetCredentials(broker.environment.name));
+            AwaitBridge(number);
         }
         Watch(number);
     }
@@ -310,6 +329,27 @@ MqttPart::NeedsTracker() const
     return !scenario.Has("traffic") || std::any_of(sections.begin(), sections.end(), isOther) ||
            !m_network.faults.IsEmpty() || HasFidelity(scenario, "packet") ||
            !scenario.Get<BrokerRefusals>().key.empty() || CarrierNat::IsUsed();
+}
+
+/// Holds all traffic until the first connection attempt of a bridge has ended, either way. A
+/// crashed broker reports no end, so the attempt's timeout also ends the hold.
+void
+MqttPart::AwaitBridge(std::size_t number)
+{
+    const auto& broker = m_mqtt->GetBrokers()[number];
+    const auto client = broker.toFirst->GetClient();
+    TimeValue timeout;
+    client->GetAttribute("ConnectTimeout", timeout);
+    for (const auto& [section, period] : m_periods)
+    {
+        const auto hold = period->Hold("the bridge of " + broker.environment.name + " to connect");
+        const auto release = [hold](const auto&... /* traced */) { hold(); };
+        broker.toFirst->TraceConnectWithoutContext("Established", MakeSink(release));
+        client->TraceConnectWithoutContext(
+            "Lost",
+            MakeSink<const std::string&, const std::string&>(release));
+        Simulator::Schedule(timeout.Get(), release);
+    }
 }
 
 void

@@ -10,7 +10,9 @@
 #include "ns3/ptr.h"
 #include "ns3/simulation-part.h"
 
+#include <map>
 #include <memory>
+#include <string>
 #include <vector>
 
 namespace ns3
@@ -26,6 +28,7 @@ class MessageTracker;
 class MqttBrokerProfile;
 class MqttNetwork;
 class NodeOutages;
+class SendingPeriod;
 struct SharedNetwork;
 
 /**
@@ -50,6 +53,9 @@ class MqttPart : public SimulationPart
     /// and may run on several cores, and its payloads identify its messages.
     MessageTracker* GetTracker() const;
 
+    /// @param section traffic, keyVerification or devices @return null if the scenario lacks it
+    SendingPeriod* FindPeriod(const std::string& section) const;
+
     void AddNodes() override;
     void Install(int64_t stream) override;
     void Finish() override;
@@ -59,6 +65,7 @@ class MqttPart : public SimulationPart
 
   private:
     void Watch(std::size_t number); //!< of the broker, from 0
+    void AwaitBridge(std::size_t number); //!< of its broker
     void RecordHandshakes();
     bool NeedsTracker() const;
 
@@ -71,6 +78,7 @@ class MqttPart : public SimulationPart
     std::shared_ptr<NodeOutages> m_outages;
     std::shared_ptr<const BrokerSettings> m_settings;
     Ptr<MessageTracker> m_tracker;
+    std::map<std::string, std::shared_ptr<SendingPeriod>> m_periods; //!< by section
 };
 
 } // namespace iotledger

@@ -66,14 +66,14 @@ NameListEntry(const std::string& list, std::size_t place)
 }
 
 std::optional<uint32_t>
-ReadBrokerChoice(const ScenarioPoint& point, const ScenarioFields& group)
+ReadBrokerChoice(const ScenarioPoint& point, const ScenarioFields& group, const std::string& field)
 {
-    if (!group.Find("broker"))
+    if (!group.Find(field))
     {
         return std::nullopt;
     }
     const auto bridged = static_cast<uint32_t>(point.GetCount("mqtt.bridgedBrokers"));
-    const auto [stem, suffix, number] = SplitNodeName(group.GetText("broker"));
+    const auto [stem, suffix, number] = SplitNodeName(group.GetText(field));
     // A mosquitto.conf that could not be read may have a bridge.
     const bool isCountKnown =
         !point.MayBeIncomplete() && IsAmong(point.FindText("mqtt.config"), {"", "none"});
@@ -82,7 +82,7 @@ ReadBrokerChoice(const ScenarioPoint& point, const ScenarioFields& group)
         const auto others = bridged == 0   ? ""
                             : bridged == 1 ? " or broker1"
                                            : ", or broker1 to " + NameBroker(bridged);
-        group.Refuse("broker",
+        group.Refuse(field,
                      "the name of a broker: broker" + others,
                      {},
                      "mqtt.bridgedBrokers adds broker1, broker2 and so on");

@@ -80,7 +80,9 @@ struct NodeSet
 
 /// @return the broker that the field `broker` of a group names, as NodeDescription::broker; nothing
 /// if the group has no such field. @throws ScenarioError @ingroup iot-ledger
-std::optional<uint32_t> ReadBrokerChoice(const ScenarioPoint& point, const ScenarioFields& group);
+std::optional<uint32_t> ReadBrokerChoice(const ScenarioPoint& point,
+                                         const ScenarioFields& group,
+                                         const std::string& field = "broker");
 
 /// @return the node's name of a NodeDescription::broker. @ingroup iot-ledger
 std::string NameBroker(uint32_t number);

@@ -10,125 +10,130 @@
 
 #include "ns3/fabric-ledger.h"
 #include "ns3/fabric-network.h"
+#include "ns3/ledger-part.h"
+#include "ns3/simulation.h"
 #include "ns3/traffic-rows.h"
+
+#include <tuple>
+#include <utility>
 
 namespace ns3
 {
 namespace iotledger
 {
+namespace
+{
 
-AnchorRecorder::AnchorRecorder(uint64_t run,
-                               const TelemetryRecorder& telemetry,
-                               const FabricNetwork& fabric)
-    : m_run(run),
-      m_telemetry(telemetry),
+const PartMaker ANCHORS_PART("anchors", [](Simulation& simulation) {
+    simulation.Add<AnchorRecorder>(simulation.Find<LedgerPart>()->GetNetwork());
+});
+
+} // namespace
+
+void
+Anchor::SetFate(MessageFate fate)
+{
+    outcome = fate.GetOutcomeName();
+    cause = fate.GetCauseName();
+}
+
+AnchorRecorder::AnchorRecorder(SharedNetwork& network, const FabricNetwork& fabric)
+    : m_run(network.run),
       m_fabric(fabric)
 {
 }
 
-void
-AnchorRecorder::AddSubscriber(std::size_t receiver, uint32_t every)
+Anchor&
+AnchorRecorder::Add(Anchor anchor)
 {
-    m_every.resize(m_telemetry.GetReceivers().size());
-    m_every[receiver] = every;
-    for (const std::size_t share : m_telemetry.GetReceivers()[receiver].shares)
-    {
-        m_every[share] = every;
-    }
+    return m_anchors.emplace_back(std::move(anchor));
 }
 
-std::optional<uint64_t>
-AnchorRecorder::HandleReceived(std::size_t receiver, TelemetryId id)
+uint64_t
+AnchorRecorder::AddTransaction()
 {
-    if (id.publisher >= m_telemetry.GetSenders().size() || !IsDue(receiver, id))
-    {
-        return std::nullopt;
-    }
-    const auto& sender = m_telemetry.GetSenders()[id.publisher];
-    auto subscriptions = m_telemetry.GetReceivers()[receiver].shares;
-    subscriptions.insert(subscriptions.begin(), receiver); // the order of TelemetryRecorder::Add
-    for (const std::size_t subscription : subscriptions)
-    {
-        const auto row = sender.FindRow(id.message, subscription);
-        if (row && sender.received[*row].IsNegative())
-        {
-            m_submissions.push_back({receiver});
-            return m_transactions[{id.publisher, *row}] = m_submissions.size() - 1;
-        }
-    }
-    return std::nullopt;
+    m_transactions.emplace_back();
+    return m_transactions.size() - 1;
 }
 
 void
-AnchorRecorder::HandleEnded(uint64_t transaction, const TransactionResult& result)
+AnchorRecorder::HandleEnded(uint64_t number, AnchorTransaction transaction)
 {
-    m_submissions[transaction].result = result;
-    m_submissions[transaction].result.payload = {};
+    transaction.result.payload = {};
+    transaction.result.arguments = {};
+    m_transactions[number] = std::move(transaction);
 }
 
-CsvTable
-AnchorRecorder::MakeTable() const
+void
+AnchorRecorder::Write(const std::string& folder) const
 {
     auto table = MakeCsvTable(AnchorRow::Describe());
-    const auto& senders = m_telemetry.GetSenders();
-    for (TelemetryId id; id.publisher < senders.size(); ++id.publisher)
+    for (const auto& anchor : m_anchors)
     {
-        for (id.message = 0; id.message < senders[id.publisher].sent.size(); ++id.message)
-        {
-            for (const std::size_t receiver : senders[id.publisher].receivers)
-            {
-                if (IsDue(receiver, id))
-                {
-                    AddRow(table, MakeRow(id, receiver));
-                }
-            }
-        }
+        AddRow(table, MakeRow(anchor));
     }
-    return table;
-}
-
-bool
-AnchorRecorder::IsDue(std::size_t receiver, TelemetryId id) const
-{
-    return m_every[receiver] > 0 && (uint64_t{id.publisher} + id.message) % m_every[receiver] == 0;
+    table.Write(folder + "/anchors.csv");
 }
 
 AnchorRow
-AnchorRecorder::MakeRow(TelemetryId id, std::size_t receiver) const
+AnchorRecorder::MakeRow(const Anchor& anchor) const
 {
-    const auto& sender = m_telemetry.GetSenders()[id.publisher];
-    const std::size_t place = sender.FindRow(id.message, receiver).value();
     AnchorRow row;
     row.run = m_run;
-    row.publisher = sender.name;
-    row.reading = id.message;
-    row.topic = sender.topic;
-    row.subscriber = m_telemetry.GetReceivers()[receiver].name;
-    row.sent = sender.sent[id.message];
-    row.arrived = TimeCell::IfReached(sender.passages[place].arrived);
-    row.forwarded = TimeCell::IfReached(sender.passages[place].left);
-    row.received = TimeCell::IfReached(sender.received[place]);
-    const auto found = m_transactions.find({id.publisher, place});
-    if (found == m_transactions.end())
+    row.publisher = anchor.publisher;
+    row.role = anchor.role;
+    row.reading = anchor.reading;
+    row.topic = anchor.topic;
+    row.subscriber = anchor.subscriber;
+    row.sent = anchor.sent;
+    row.verified = TimeCell::IfReached(anchor.verified);
+    row.published = TimeCell::IfReached(anchor.published);
+    row.arrived = TimeCell::IfReached(anchor.arrived);
+    row.forwarded = TimeCell::IfReached(anchor.forwarded);
+    row.received = TimeCell::IfReached(anchor.received);
+    row.decrypted = TimeCell::IfReached(anchor.decrypted);
+    const auto* transaction = FindBest(anchor);
+    if (!transaction)
     {
-        const MessageFate fate = m_telemetry.GetFate(id.publisher, place);
-        row.outcome =
-            fate.outcome == MessageFate::DELIVERED ? "unsubmitted" : fate.GetOutcomeName();
-        row.cause = fate.GetCauseName();
+        row.outcome = anchor.outcome;
+        row.cause = anchor.cause;
         return row;
     }
-    const auto& [subscriber, result] = m_submissions[found->second];
-    row.subscriber = m_telemetry.GetReceivers()[subscriber].name;
-    row.transaction = found->second;
+    const auto& result = transaction->result;
+    row.subscriber = transaction->client;
+    row.round = transaction->round;
+    row.transaction = transaction->index;
+    row.submitted = TimeCell::IfReached(result.submitted);
     row.endorsed = TimeCell::IfReached(result.endorsed);
     row.ordered = TimeCell::IfReached(result.ordered);
     row.committed = TimeCell::IfReached(result.committed);
     if (result.IsSuccess())
     {
-        row.latency = TimeCell::Between(sender.sent[id.message], result.committed);
+        row.latency = TimeCell::Between(anchor.sent, result.committed);
     }
     SetOutcome(row, result);
     return row;
+}
+
+const AnchorTransaction*
+AnchorRecorder::FindBest(const Anchor& anchor) const
+{
+    const auto rank = [this](const TransactionResult& result) {
+        return std::tuple(!result.IsSuccess(),
+                          FindValidation(result) != "VALID",
+                          result.error != RUN_ENDED,
+                          result.ended);
+    };
+    const AnchorTransaction* best = nullptr;
+    for (const uint64_t number : anchor.transactions)
+    {
+        const auto& other = m_transactions[number];
+        if (!other.client.empty() && (!best || rank(other.result) < rank(best->result)))
+        {
+            best = &other;
+        }
+    }
+    return best;
 }
 
 void

@@ -7,15 +7,15 @@
 #ifndef ANCHOR_RECORDER_H
 #define ANCHOR_RECORDER_H
 
-#include "ns3/csv-table.h"
 #include "ns3/fabric-client.h"
-#include "ns3/telemetry-recorder.h"
+#include "ns3/message-balance.h"
+#include "ns3/nstime.h"
+#include "ns3/simulation-part.h"
 
 #include <cstdint>
-#include <map>
-#include <optional>
+#include <deque>
 #include <string>
-#include <utility>
+#include <string_view>
 #include <vector>
 
 namespace ns3
@@ -25,60 +25,74 @@ namespace iotledger
 
 class FabricNetwork;
 struct AnchorRow;
+struct SharedNetwork;
+
+/// A transaction that records readings on the ledger. @ingroup iot-ledger
+struct AnchorTransaction
+{
+    std::string client;     //!< name of its node; empty: it has not ended, or never began
+    std::string_view round; //!< as transactions.csv has it
+    uint64_t index{0};      //!< in that round
+    TransactionResult result;
+};
+
+/// A reading on its way to one subscriber or gateway, and from there to the ledger. The fields are
+/// columns of anchors.csv; a time that was not reached is negative. @ingroup iot-ledger
+struct Anchor
+{
+    std::string publisher;
+    std::string role;
+    uint64_t reading{0};
+    std::string topic;
+    std::string subscriber;
+    Time sent{-1};
+    Time verified{-1};
+    Time published{-1};
+    Time arrived{-1};
+    Time forwarded{-1};
+    Time received{-1};
+    Time decrypted{-1};
+    std::string_view outcome{"in-flight"}; //!< unless it has a transaction
+    std::string cause{};                   //!< likewise
+    std::vector<uint64_t> transactions{};  //!< by number; duplicates and retries add further ones
+
+    void SetFate(MessageFate fate); //!< of a reading that has not arrived
+};
 
 /**
  * @ingroup iot-ledger
- * @brief Makes anchors.csv, which follows each reading that is to be anchored from its publisher to
- * the ledger.
+ * @brief Writes anchors.csv, which follows each reading from its sensor to the ledger.
  *
- * Its rows are some of telemetry.csv, continued by their transactions. A subscriber that anchors
- * one in N readings takes those whose TelemetryId has numbers that add up to a multiple of N. So
- * the publishers take turns, and it is known of a lost reading whether it was due.
+ * AnchoringPart adds the readings of subscribers, and GatewayReadings those of gateways. A reading
+ * has one row, however often it was submitted: its first confirmed commit counts.
  */
-class AnchorRecorder
+class AnchorRecorder : public SimulationPart
 {
   public:
     /// The error with which transactions are ended that are pending at the end of the run.
     /// LedgerRecorder knows them by it, too.
     static constexpr const char* RUN_ENDED = "the run has ended";
 
-    /// @param telemetry and @param fabric outlive this
-    AnchorRecorder(uint64_t run, const TelemetryRecorder& telemetry, const FabricNetwork& fabric);
+    AnchorRecorder(SharedNetwork& network, const FabricNetwork& fabric); //!< which outlives this
 
-    /// @param receiver its number in the TelemetryRecorder @param every N, at least 1
-    void AddSubscriber(std::size_t receiver, uint32_t every);
+    Anchor& Add(Anchor anchor); //!< adds the next row; the reference stays valid
+    uint64_t AddTransaction(); //!< @return its number, for Anchor::transactions and HandleEnded
+    void HandleEnded(uint64_t number, AnchorTransaction transaction);
 
-    /// Call it before the TelemetryRecorder hears of the receipt.
-    /// @return the number of the transaction that the subscriber has to submit, from 0; nothing if
-    /// the reading is not due, or a duplicate
-    std::optional<uint64_t> HandleReceived(std::size_t receiver, TelemetryId id);
-
-    void HandleEnded(uint64_t transaction, const TransactionResult& result);
-
-    /// Call it when the TelemetryRecorder has finished and all transactions have ended.
-    CsvTable MakeTable() const; //!< in order of publisher, reading and receiver
+    void Write(const std::string& folder) const override;
 
   private:
-    struct Submission
-    {
-        std::size_t subscriber; //!< its number as a receiver
-        TransactionResult result{};
-    };
-
-    bool IsDue(std::size_t receiver, TelemetryId id) const;
-    AnchorRow MakeRow(TelemetryId id, std::size_t receiver) const;
+    AnchorRow MakeRow(const Anchor& anchor) const;
+    const AnchorTransaction* FindBest(const Anchor& anchor) const; //!< @return null: it has none
     void SetOutcome(AnchorRow& row, const TransactionResult& result) const;
 
     /// @return the validation code that the peers' ledgers have for a transaction; empty: none
     std::string FindValidation(const TransactionResult& result) const;
 
     uint64_t m_run;
-    const TelemetryRecorder& m_telemetry;
     const FabricNetwork& m_fabric;
-    std::vector<uint32_t> m_every;         //!< by receiver; 0: it anchors nothing
-    std::vector<Submission> m_submissions; //!< by number of the transaction
-    /// Numbers of transactions, by publisher and its row in the TelemetryRecorder.
-    std::map<std::pair<uint32_t, std::size_t>, uint64_t> m_transactions;
+    std::deque<Anchor> m_anchors;
+    std::deque<AnchorTransaction> m_transactions;
 };
 
 } // namespace iotledger

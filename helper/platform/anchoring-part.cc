@@ -12,14 +12,19 @@
 #include "ns3/ledger-nodes.h"
 #include "ns3/ledger-operation.h"
 #include "ns3/ledger-part.h"
+#include "ns3/mqtt-part.h"
 #include "ns3/random-variable-stream.h"
 #include "ns3/scenario-point.h"
+#include "ns3/sending-period.h"
 #include "ns3/simulation.h"
 #include "ns3/timeout-waits.h"
 #include "ns3/traffic-part.h"
 
 #include <map>
+#include <optional>
 #include <string>
+#include <utility>
+#include <vector>
 
 namespace ns3
 {
@@ -30,7 +35,9 @@ namespace
 
 /**
  * Makes subscribers of a TrafficPart clients of the ledger, which submit a transaction for some of
- * the readings that they receive. AnchorRecorder says for which, and writes anchors.csv.
+ * the readings that they receive. A subscriber that anchors one in N readings takes those whose
+ * TelemetryId has numbers that add up to a multiple of N. So the publishers take turns, and it is
+ * known of a lost reading whether it was due.
  *
  * Publishing begins when the chaincode can be called. The ledger waits for the traffic, and for the
  * transactions that it has caused.
@@ -40,12 +47,17 @@ namespace
 class AnchoringPart : public SimulationPart
 {
   public:
-    AnchoringPart(SharedNetwork& network, TrafficPart& traffic, LedgerPart& ledger)
+    AnchoringPart(SharedNetwork& network,
+                  TrafficPart& traffic,
+                  SendingPeriod& period,
+                  LedgerPart& ledger,
+                  AnchorRecorder& recorder)
         : m_network(network),
           m_traffic(traffic),
+          m_period(period),
           m_ledger(ledger),
           m_nodes(network, ledger),
-          m_recorder(network.run, traffic.GetRecorder(), ledger.GetNetwork()),
+          m_recorder(recorder),
           m_draw(CreateObject<UniformRandomVariable>())
     {
     }
@@ -75,21 +87,26 @@ class AnchoringPart : public SimulationPart
     {
         m_draw->SetStream(stream);
         const auto& receivers = m_traffic.GetRecorder().GetReceivers();
+        m_every.resize(receivers.size());
         for (std::size_t number = 0; number < receivers.size(); ++number)
         {
             const auto& name = receivers[number].name;
             if (const auto found = m_subscribers.find(name); found != m_subscribers.end())
             {
-                m_recorder.AddSubscriber(number, found->second.group.every);
+                m_every[number] = found->second.group.every;
+                for (const std::size_t share : receivers[number].shares)
+                {
+                    m_every[share] = m_every[number];
+                }
                 m_network.connections.Watch(m_nodes.GetEnvironment(name).node, name);
             }
         }
-        m_traffic.Hold(
-            {[this](std::size_t receiver, const auto& publish) { Submit(receiver, publish); },
-             [this] { EndIfAnswered(); }});
-        m_ledger.GetCourse().AddLoad({[this] {
-                                          m_network.waits->Begin(this);
-                                          m_traffic.Release();
+        m_traffic.SetConsumer(
+            [this](std::size_t receiver, const auto& publish) { Submit(receiver, publish); });
+        m_period.WhenEnded([this] { EndIfAnswered(); });
+        m_ledger.GetCourse().AddLoad({[this, release = m_period.Hold("publishing to start")] {
+                                          EndIfAnswered();
+                                          release();
                                       },
                                       [this] { return GetAwaitedAnchors(); }});
     }
@@ -103,11 +120,26 @@ class AnchoringPart : public SimulationPart
                                                  AnchorRecorder::RUN_ENDED);
         }
         m_ledger.GetRecorder().HandleRoundEnded(ANCHORING_ROUND);
-    }
-
-    void Write(const std::string& folder) const override
-    {
-        m_recorder.MakeTable().Write(folder + "/anchors.csv");
+        const auto& senders = m_traffic.GetRecorder().GetSenders();
+        bool isAnyDue = false;
+        for (TelemetryId id; id.publisher < senders.size(); ++id.publisher)
+        {
+            for (id.message = 0; id.message < senders[id.publisher].sent.size(); ++id.message)
+            {
+                for (const std::size_t receiver : senders[id.publisher].receivers)
+                {
+                    if (IsDue(receiver, id))
+                    {
+                        Record(id, receiver);
+                        isAnyDue = true;
+                    }
+                }
+            }
+        }
+        if (!isAnyDue)
+        {
+            m_network.events.Add("run", "no-readings", "no reading is due at the subscribers with anchorEvery");
+        }
     }
 
   private:
@@ -117,16 +149,75 @@ class AnchoringPart : public SimulationPart
         LedgerOperation operation;
     };
 
+    bool IsDue(std::size_t receiver, TelemetryId id) const
+    {
+        const uint32_t every = m_every[receiver];
+        return every > 0 && (uint64_t{id.publisher} + id.message) % every == 0;
+    }
+
+    /// @return the row in the TelemetryRecorder of a reading that a subscriber receives now;
+    /// nothing if the reading is not due, or a duplicate
+    std::optional<std::size_t> FindDueRow(std::size_t receiver, TelemetryId id) const
+    {
+        const auto& telemetry = m_traffic.GetRecorder();
+        if (id.publisher >= telemetry.GetSenders().size() || !IsDue(receiver, id))
+        {
+            return std::nullopt;
+        }
+        const auto& sender = telemetry.GetSenders()[id.publisher];
+        auto subscriptions = telemetry.GetReceivers()[receiver].shares;
+        subscriptions.insert(subscriptions.begin(), receiver); // as in TelemetryRecorder::Add
+        for (const std::size_t subscription : subscriptions)
+        {
+            const auto row = sender.FindRow(id.message, subscription);
+            if (row && sender.received[*row].IsNegative())
+            {
+                return row;
+            }
+        }
+        return std::nullopt;
+    }
+
+    /// Gives the AnchorRecorder a row of the TelemetryRecorder, which has finished.
+    void Record(TelemetryId id, std::size_t receiver)
+    {
+        const auto& telemetry = m_traffic.GetRecorder();
+        const auto& sender = telemetry.GetSenders()[id.publisher];
+        const std::size_t row = sender.FindRow(id.message, receiver).value();
+        Anchor anchor{sender.name,
+                  "publisher",
+                  id.message,
+                  sender.topic,
+                  telemetry.GetReceivers()[receiver].name};
+        anchor.sent = anchor.verified = anchor.published = sender.sent[id.message];
+        anchor.arrived = sender.passages[row].arrived;
+        anchor.forwarded = sender.passages[row].left;
+        anchor.received = anchor.decrypted = sender.received[row];
+        anchor.outcome = "unsubmitted";
+        if (anchor.received.IsNegative())
+        {
+            anchor.SetFate(telemetry.GetFate(id.publisher, row));
+        }
+        if (const auto found = m_transactions.find({id.publisher, row});
+            found != m_transactions.end())
+        {
+            anchor.transactions = {found->second};
+        }
+        m_recorder.Add(std::move(anchor));
+    }
+
     /// Submits the transaction of a reading, if it is due. @param receiver that has received it
     void Submit(std::size_t receiver, const MqttPublish& publish)
     {
         const auto id = TelemetryId::FromPayload(publish.payload);
-        const auto number =
-            id && !m_isOver ? m_recorder.HandleReceived(receiver, *id) : std::nullopt;
-        if (!number)
+        const auto row = id && !m_isOver ? FindDueRow(receiver, *id) : std::nullopt;
+        if (!row)
         {
             return;
         }
+        const uint64_t index = m_transactions.size();
+        const uint64_t number = m_recorder.AddTransaction();
+        m_transactions[{id->publisher, *row}] = number;
         const auto& telemetry = m_traffic.GetRecorder();
         const auto& name = telemetry.GetReceivers()[receiver].name;
         const auto& subscriber = m_subscribers.at(name);
@@ -137,7 +228,7 @@ class AnchoringPart : public SimulationPart
             {"topic", publish.topic},
             {"payload", payload},
             {"digest", SharedBytes(Sha256({payload})).ToHex()}};
-        auto context = m_nodes.MakeContext(name, ANCHORING_ROUND, *number, m_draw);
+        auto context = m_nodes.MakeContext(name, ANCHORING_ROUND, index, m_draw);
         context.now +=
             Seconds(static_cast<double>(m_ledger.GetNetwork().GetEpoch() - DEFAULT_EPOCH));
         context.arguments = &arguments;
@@ -147,10 +238,10 @@ class AnchoringPart : public SimulationPart
             subscriber.operation.MakeRequest(m_nodes.GetChannels(name).front(),
                                              m_ledger.GetNetwork().GetChaincode(),
                                              context),
-            [this, &name, &operation = subscriber.group.operationName, index = *number](
+            [this, &name, &operation = subscriber.group.operationName, index, number](
                 const TransactionResult& result) {
                 m_ledger.RecordEnded(ANCHORING_ROUND, index, name, operation, result);
-                m_recorder.HandleEnded(index, result);
+                m_recorder.HandleEnded(number, {name, ANCHORING_ROUND, index, result});
                 --m_pending;
                 EndIfAnswered();
             });
@@ -165,11 +256,11 @@ class AnchoringPart : public SimulationPart
 
     void EndIfAnswered()
     {
-        if (m_isOver || m_pending > 0)
+        if (m_isOver || m_pending > 0 || !m_ledger.GetCourse().HasBegun())
         {
             return;
         }
-        m_isOver = m_traffic.GetAwaited().empty();
+        m_isOver = m_period.HasEnded();
         if (!m_isOver)
         {
             m_network.waits->Begin(this); // the ledger only waits for the traffic
@@ -181,9 +272,13 @@ class AnchoringPart : public SimulationPart
 
     SharedNetwork& m_network;
     TrafficPart& m_traffic;
+    SendingPeriod& m_period;
     LedgerPart& m_ledger;
     LedgerNodes m_nodes;
-    AnchorRecorder m_recorder;
+    AnchorRecorder& m_recorder;
+    std::vector<uint32_t> m_every; //!< by receiver; 0: it anchors nothing
+    /// Their numbers in the AnchorRecorder, by publisher and its row in the TelemetryRecorder.
+    std::map<std::pair<uint32_t, std::size_t>, uint64_t> m_transactions;
     Ptr<UniformRandomVariable> m_draw;               //!< for the arguments of operations
     std::map<std::string, Subscriber> m_subscribers; //!< those that anchor, by name
     uint64_t m_pending{0};                           //!< transactions that have not ended
@@ -191,7 +286,10 @@ class AnchoringPart : public SimulationPart
 };
 
 const PartMaker ANCHORING_PART("anchoring", [](Simulation& simulation) {
-    simulation.Add<AnchoringPart>(*simulation.Find<TrafficPart>(), *simulation.Find<LedgerPart>());
+    simulation.Add<AnchoringPart>(*simulation.Find<TrafficPart>(),
+                                  *simulation.Find<MqttPart>()->FindPeriod("traffic"),
+                                  *simulation.Find<LedgerPart>(),
+                                  *simulation.Find<AnchorRecorder>());
 });
 
 } // namespace

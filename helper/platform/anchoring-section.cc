@@ -28,17 +28,6 @@ namespace
 
 const std::string ANCHORING_GROUPS = "traffic.subscribers";
 
-/// @return by chaincode, the call that stores a reading's digest. Each subscriber has a key of its
-/// own for each reading, so that the transactions do not conflict.
-OperationTable
-ListAnchorOperations()
-{
-    const std::string key = "${client}/${argument:publisher}/${argument:reading}";
-    const std::string digest = "${argument:digest}";
-    return {{"asset-transfer-basic", {"CreateAsset", {key, digest, "1", "${client}", "0"}, false}},
-            {"key-value", {"Put", {key, digest}, false}}};
-}
-
 /// @return whether an operation writes, and refers only to what a subscriber knows.
 bool
 CanAnchor(const OperationSpec& operation)
@@ -73,7 +62,10 @@ ReadAnchoringGroup(const ScenarioPoint& point, const ScenarioFields& entry)
         entry.Refuse("organization", "one of fabric.organizations: " + ListNames(known));
     }
     const auto name = entry.FindText("operation");
-    const auto operations = name.empty() ? ListAnchorOperations() : ledger.operations;
+    // Each subscriber has a key of its own for each reading, so that transactions do not conflict.
+    const auto operations =
+        name.empty() ? ListAnchorOperations("${client}/${argument:publisher}/${argument:reading}")
+                     : ledger.operations;
     const auto found = operations.find(name.empty() ? point.GetText("fabric.chaincode") : name);
     if (found == operations.end() || !CanAnchor(found->second))
     {
@@ -189,7 +181,17 @@ class AnchoringSection : public Section
 };
 
 const AnchoringSection ANCHORING_SECTION("anchoring");
+const Section ANCHORS_SECTION("anchors");
 
 } // namespace
+
+OperationTable
+ListAnchorOperations(const std::string& key)
+{
+    const std::string digest = "${argument:digest}";
+    return {{"asset-transfer-basic", {"CreateAsset", {key, digest, "1", "${client}", "0"}, false}},
+            {"key-value", {"Put", {key, digest}, false}}};
+}
+
 } // namespace iotledger
 } // namespace ns3

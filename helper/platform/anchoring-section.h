@@ -21,6 +21,10 @@ namespace iotledger
 /// The round of transactions.csv that has the subscribers' transactions. @ingroup iot-ledger
 inline constexpr const char* ANCHORING_ROUND = "traffic";
 
+/// @return by chaincode, the call that stores `${argument:digest}`.
+/// @param key text of an ArgumentTemplate @ingroup iot-ledger
+OperationTable ListAnchorOperations(const std::string& key);
+
 /// What a group of `traffic.subscribers` submits to the ledger. @ingroup iot-ledger
 struct AnchoringGroup
 {

@@ -6,6 +6,7 @@
 
 #include "platform-checks.h"
 
+#include "ns3/anchoring-section.h"
 #include "ns3/argument-template.h"
 #include "ns3/error-recovery.h"
 #include "ns3/fabric-section.h"
@@ -16,6 +17,7 @@
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/sscp-message.h"
+#include "ns3/traffic-section.h"
 
 #include <algorithm>
 #include <map>
@@ -207,6 +209,41 @@ CheckKeyTopics(const ScenarioPoint& point)
     }
 }
 
+/// Gives the rules without a service the calls of their operations. @throws ScenarioError
+void
+ResolveTopicRules(ScenarioPoint& point)
+{
+    const auto defaults = ListAnchorOperations("${client}/${index}");
+    auto rule = point.GetSettings<PlatformSettings>().topics.begin();
+    for (const auto& entry : point.GetEntries(TOPICS))
+    {
+        auto& own = *rule++;
+        if (!own.service.empty())
+        {
+            continue;
+        }
+        const bool isDefault = own.operation.empty();
+        const auto& operations = isDefault ? defaults : point.Get<LedgerSettings>().operations;
+        const auto found =
+            operations.find(isDefault ? point.GetText("fabric.chaincode") : own.operation);
+        if (found == operations.end())
+        {
+            entry.Refuse("",
+                         "a service or an operation",
+                         "",
+                         "only asset-transfer-basic and key-value have a default operation");
+        }
+        own.call = found->second;
+        if (!own.IsBatched() && point.GetCount("platform.gateways.batchSize") > 1)
+        {
+            entry.Warn(
+                "operation",
+                "platform.gateways.batchSize has no effect on it; an operation for a batch "
+                "uses ${argument:batch} or ${argument:digest}, and neither payload nor topic");
+        }
+    }
+}
+
 /// @return the organisations of a group: those named, or one for each node, in turn.
 /// @param first number of its first node, from 0
 std::set<std::string>
@@ -230,6 +267,26 @@ HaveCommonChannel(const OrganizationSpec& one, const OrganizationSpec& other)
            std::any_of(one.channels.begin(),
                        one.channels.end(),
                        [&other](const std::string& channel) { return other.IsMember(channel); });
+}
+
+/// @return roughly how many transactions the rules cause, if they match all readings of their kind.
+double
+CountForwarded(const ScenarioPoint& point)
+{
+    double plain = 0;
+    for (const auto& group : point.Get<TrafficSettings>().publishers)
+    {
+        plain += group.CountMessages(point.GetLength("traffic.duration"));
+    }
+    const auto& load = point.Get<KeySettings>().load;
+    const double secured =
+        load ? load->CountMessages(point.GetLength("keyVerification.duration")) : 0;
+    double readings = 0;
+    for (const auto& rule : point.Get<PlatformSettings>().topics)
+    {
+        readings = std::max(readings, rule.IsSecured() ? secured : plain);
+    }
+    return readings / point.GetNumber("platform.gateways.batchSize");
 }
 
 /// Adds the work of the requests, unless they are too many. @throws ScenarioError
@@ -263,6 +320,7 @@ AddPlatformWork(ScenarioPoint& point)
     const double listeners = gateways > 0 ? static_cast<double>(gateways)
                                           : providers + CountNodes(platform.applications);
     work.notifications = work.transactions * listeners;
+    work.transactions += gateways > 0 ? CountForwarded(point) : 0;
     point.AddWork(work);
 }
 
@@ -284,10 +342,12 @@ CheckPlatform(ScenarioPoint& point)
                    point.GetCount("platform.gateways.batchSize") > 1);
     point.Attempt({}, [&] { CheckGatewayProtocol(point); });
     CheckKeyTopics(point);
-    point.Attempt({}, [&] {
-        if (point.GetCount(GATEWAY_COUNT) > 0 && point.GetCount("mqtt.bridgedBrokers") > 0)
+    point.Attempt({TOPICS, "fabric.chaincode", "workload.operations"},
+                  [&] { ResolveTopicRules(point); });
+    point.Attempt({PROVIDERS}, [&] {
+        if (platform.OnlyForwards() && point.GetCount(GATEWAY_COUNT) == 0)
         {
-            point.Refuse("mqtt.bridgedBrokers", "0 with platform.gateways");
+            point.Refuse(GATEWAY_COUNT, "at least 1 without platform.providers");
         }
     });
     point.Attempt({APPLICATIONS + "[].count", APPLICATIONS + "[].interval"},
@@ -299,17 +359,17 @@ CheckServices(const ScenarioFields& scenario,
               const PlatformSettings& platform,
               const OperationTable& operations)
 {
-    if (platform.providers.empty())
+    if (platform.providers.empty() && !platform.OnlyForwards())
     {
         scenario.Attempt({}, [&] {
-            scenario.Refuse(PROVIDERS, "at least one group of providers", "");
+            scenario.Refuse(PROVIDERS, "at least one group of providers, or " + TOPICS, "");
         });
     }
     const auto offers = ListOffers(platform.providers);
     const auto isKnown = [](const std::string& argument) {
         const auto names = ArgumentTemplate(argument).GetArgumentNames();
         return std::all_of(names.begin(), names.end(), [](const auto& name) {
-            return name == "payload";
+            return IsAmong(name, {"batch", "digest", "payload", "topic"});
         });
     };
     for (const auto& list : {APPLICATIONS, TOPICS})
@@ -320,20 +380,21 @@ CheckServices(const ScenarioFields& scenario,
                 if (entry.Find("service") && offers.count(entry.GetText("service")) == 0)
                 {
                     entry.Refuse("service",
-                                 "a service that a provider offers: " +
-                                     ListNames(ListKeys(offers)));
+                                 offers.empty() ? "a service of " + PROVIDERS + ", which is missing"
+                                                : "a service that a provider offers: " +
+                                                      ListNames(ListKeys(offers)));
                 }
             });
             scenario.Attempt({"fabric.chaincode", "workload.operations"}, [&] {
                 const auto found = operations.find(entry.FindText("operation"));
-                if (entry.Find("operation") &&
-                    (found == operations.end() || !std::all_of(found->second.arguments.begin(),
-                                                               found->second.arguments.end(),
-                                                               isKnown)))
+                const auto texts = found == operations.end() ? std::vector<std::string>()
+                                                             : found->second.GetTemplates();
+                if (entry.Find("operation") && (found == operations.end() ||
+                                                !std::all_of(texts.begin(), texts.end(), isKnown)))
                 {
-                    entry.Refuse(
-                        "operation",
-                        "one of workload.operations, with no argument but ${argument:payload}");
+                    entry.Refuse("operation",
+                                 "one of workload.operations, with no ${argument:…} but payload, "
+                                 "topic, batch and digest");
                 }
             });
         }

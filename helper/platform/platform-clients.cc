@@ -117,7 +117,11 @@ PlatformClients::MakeSdk(const std::string& node, std::size_t client, const std:
         "Ended",
         MakeSink<const std::string&, const TransactionResult&>(
             [this, node](const std::string& function, const TransactionResult& result) {
-                HandleEnded(node, function, result);
+                const uint64_t id = HandleEnded(node, function, result);
+                if (m_listener)
+                {
+                    m_listener(node, function, id, result);
+                }
             }));
     m_connections.push_back({sdk, node, client, channel});
     return sdk;
@@ -157,18 +161,19 @@ PlatformClients::FindProviders(const ServiceDemand& demand, const std::string& c
     return providers;
 }
 
-void
+uint64_t
 PlatformClients::HandleEnded(const std::string& node,
                              const std::string& operation,
                              const TransactionResult& result)
 {
-    m_ledger.RecordEnded(ROUND, m_transactions++, node, operation, result);
+    m_ledger.RecordEnded(ROUND, m_transactions, node, operation, result);
+    return m_transactions++;
 }
 
-uint64_t
-PlatformClients::CountTransactions() const
+void
+PlatformClients::SetListener(Listener listener)
 {
-    return m_transactions;
+    m_listener = std::move(listener);
 }
 
 void

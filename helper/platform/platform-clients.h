@@ -14,6 +14,7 @@
 #include "ns3/shared-network.h"
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -75,10 +76,17 @@ class PlatformClients
     Ptr<ServiceApplication> StartApplication(const ServiceDemand& demand);
 
     /// @param node that submitted it @param operation as transactions.csv shows it
-    void HandleEnded(const std::string& node,
-                     const std::string& operation,
-                     const TransactionResult& result);
-    uint64_t CountTransactions() const; //!< @return those that have ended
+    /// @return its id in that table
+    uint64_t HandleEnded(const std::string& node,
+                         const std::string& operation,
+                         const TransactionResult& result);
+
+    /// Hears of each transaction of an SDK that has ended.
+    using Listener = std::function<void(const std::string& node,
+                                        const std::string& function,
+                                        uint64_t id,
+                                        const TransactionResult& result)>;
+    void SetListener(Listener listener);
 
     void GiveUp(); //!< ends what the applications asked for
     void Finish(); //!< ends the transactions under way
@@ -133,6 +141,7 @@ class PlatformClients
     std::size_t m_connected{0}; //!< how many of m_connections are
     std::size_t m_started{0};   //!< how many of m_applications are
     uint64_t m_transactions{0}; //!< ended so far
+    Listener m_listener;        //!< may be null
 };
 
 } // namespace iotledger

@@ -7,11 +7,11 @@
 #include "platform-gateways.h"
 
 #include "ns3/freezer.h"
-#include "ns3/ledger-operation.h"
 #include "ns3/network-description.h"
 #include "ns3/simulator.h"
 #include "ns3/trace-handlers.h"
 #include "ns3/uinteger.h"
+#include "ns3/wait-recorder.h"
 
 #include <algorithm>
 #include <set>
@@ -47,7 +47,7 @@ PlatformGateways::PlatformGateways(SharedNetwork& network,
                                    SecuredEndpoints* members,
                                    PlatformClients& clients,
                                    RequestRecorder& recorder,
-                                   Ptr<UniformRandomVariable> draw,
+                                   TopicForwarding& forwarding,
                                    std::function<void()> answered)
     : m_network(network),
       m_ledger(ledger),
@@ -55,7 +55,7 @@ PlatformGateways::PlatformGateways(SharedNetwork& network,
       m_mqtt(std::move(mqtt)),
       m_clients(clients),
       m_recorder(recorder),
-      m_draw(std::move(draw)),
+      m_forwarding(forwarding),
       m_handleAnswered(std::move(answered))
 {
     const auto& protocol = network.scenario.GetText("platform.gateways.protocol");
@@ -145,10 +145,22 @@ PlatformGateways::Install(int64_t stream)
         m_network.scenario.Configure(*gateway.link, "platform.gateways");
         gateway.program->Install(gateway.link);
         handlers.Connect(gateway.program);
+        auto& waits = m_network.load.GetWaits();
+        const auto program = gateway.program;
+        waits.Watch("batch", gateway.name, "gateway", "platform.gateways.batchTimeout", [program] {
+            return program->GetBatchTotals();
+        });
+        waits.Watch("calls", gateway.name, "gateway", "platform.gateways.maxCalls", [program] {
+            return program->GetQueueTotals();
+        });
     }
-    if (!m_gateways.empty())
+    if (m_gateways.empty())
     {
-        m_mqtt->GetBroker()->TraceConnectWithoutContext(
+        return taken;
+    }
+    for (const auto& broker : m_mqtt->GetBrokers())
+    {
+        broker.program->TraceConnectWithoutContext(
             "Received",
             MakeSink(&PlatformGateways::HandleReceived, this));
     }
@@ -169,12 +181,7 @@ PlatformGateways::InstallTopics(int64_t stream)
         {
             if (rule.service.empty())
             {
-                gateway.program->AddTopic(
-                    rule.topic,
-                    [this, &gateway, name = rule.operation](const std::string& message,
-                                                            std::function<void()> done) {
-                        CallOperation(gateway, name, message, std::move(done));
-                    });
+                m_forwarding.AddOperation(gateway.name, *gateway.program, rule);
                 continue;
             }
             const auto application = m_clients.MakeApplication(
@@ -184,12 +191,19 @@ PlatformGateways::InstallTopics(int64_t stream)
             gateway.program->AddTopic(rule.topic, gateway.name, application);
         }
         Carry(gateway.name, gateway.link);
-        if (!m_protocol ||
-            !std::all_of(rules.begin(), rules.end(), std::mem_fn(&TopicRule::IsSecured)))
+        const bool isPlain =
+            !m_protocol ||
+            !std::all_of(rules.begin(), rules.end(), std::mem_fn(&TopicRule::IsSecured));
+        const auto client =
+            isPlain ? m_mqtt->AddClient(gateway.environment, gateway.name) : nullptr;
+        const auto subscribed = m_forwarding.AddGateway(gateway.name, *gateway.program, client);
+        if (client)
         {
-            gateway.link->Install(m_mqtt->AddClient(gateway.environment, gateway.name),
-                                  gateway.name,
-                                  nullptr);
+            if (!rules.empty() && m_network.scenario.GetCount("platform.gateways.qos") > 0)
+            {
+                client->KeepSession(); // as the subscribers of `traffic` do
+            }
+            gateway.link->Install(client, gateway.name, subscribed);
         }
     }
     return taken;
@@ -206,7 +220,8 @@ PlatformGateways::InstallLink(const PlatformMember& member, int64_t stream)
         return 0;
     }
     const auto client = m_mqtt->AddClient(member.environment, member.name);
-    m_network.connections.Watch(client, member.name, m_mqtt->GetBrokerEnvironment().name);
+    const auto& broker = m_mqtt->GetBrokers()[member.environment.broker];
+    m_network.connections.Watch(client, member.name, broker.environment.name);
     member.link->Install(client, member.name, nullptr);
     return member.environment.crypto->AssignStreams(stream);
 }
@@ -278,7 +293,7 @@ PlatformGateways::Call(const PlatformMember& member,
 uint64_t
 PlatformGateways::CountPending() const
 {
-    uint64_t pending = m_forwarded.size() + m_operations;
+    uint64_t pending = m_forwarded.size() + m_forwarding.CountPending();
     for (const auto& gateway : m_gateways)
     {
         pending += gateway.program->CountKept();
@@ -362,35 +377,6 @@ PlatformGateways::Carry(const std::string& name, Ptr<GatewayLink> link)
             }
             NoteAtBroker(GatewayLink::ReadCall(message), atBroker);
             link->Take(message);
-        });
-}
-
-/// Calls an operation of `workload.operations` with the message of a device.
-void
-PlatformGateways::CallOperation(const Gateway& gateway,
-                                const std::string& name,
-                                const std::string& message,
-                                std::function<void()> done)
-{
-    const auto client = m_nodes.GetClient(gateway.name);
-    const std::map<std::string, std::string> arguments{{"payload", message}};
-    auto context = m_nodes.MakeContext(gateway.name,
-                                       PlatformClients::ROUND,
-                                       m_clients.CountTransactions(),
-                                       m_draw);
-    context.arguments = &arguments;
-    const LedgerOperation operation(m_network.scenario.Get<LedgerSettings>().operations.at(name));
-    const auto request = operation.MakeRequest(m_nodes.GetChannels(gateway.name).front(),
-                                               m_ledger.GetNetwork().GetChaincode(),
-                                               context);
-    ++m_operations;
-    client->Invoke(
-        request,
-        [this, node = gateway.name, name, done = std::move(done)](const TransactionResult& result) {
-            m_clients.HandleEnded(node, name, result);
-            --m_operations;
-            done();
-            m_handleAnswered();
         });
 }
 

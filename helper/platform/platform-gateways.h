@@ -14,6 +14,7 @@
 #include "ns3/request-recorder.h"
 #include "ns3/secured-endpoints.h"
 #include "ns3/shared-network.h"
+#include "ns3/topic-forwarding.h"
 
 #include <cstdint>
 #include <functional>
@@ -54,14 +55,14 @@ class PlatformGateways
     /// @param network @param ledger @param clients and @param recorder outlive this
     /// @param mqtt has the broker that gateways speak by; null without any
     /// @param members by which they speak MTP or SSCP, if the scenario says so; else unused
-    /// @param draw for the arguments of operations @param answered called when a call has ended
+    /// @param forwarding outlives this @param answered called when a call has ended
     PlatformGateways(SharedNetwork& network,
                      LedgerPart& ledger,
                      std::shared_ptr<MqttNetwork> mqtt,
                      SecuredEndpoints* members,
                      PlatformClients& clients,
                      RequestRecorder& recorder,
-                     Ptr<UniformRandomVariable> draw,
+                     TopicForwarding& forwarding,
                      std::function<void()> answered);
 
     std::vector<std::string> GetNames() const;
@@ -122,10 +123,6 @@ class PlatformGateways
     bool IsGateway(const std::string& node) const;
     uint32_t ShareCalls(const Gateway& gateway) const; //!< @return its calls under way; 0: any
     void Carry(const std::string& name, Ptr<GatewayLink> link);
-    void CallOperation(const Gateway& gateway,
-                       const std::string& name,
-                       const std::string& message,
-                       std::function<void()> done);
     void HandleReceived(const std::string& client, const MqttPublish& publish, uint32_t, Time);
     void NoteAtBroker(const std::pair<std::string, uint64_t>& call, Time time);
     void HandleCalled(const std::string& node, uint64_t number);
@@ -140,12 +137,11 @@ class PlatformGateways
     SecuredEndpoints* m_protocol{nullptr}; //!< null: calls are plain MQTT messages
     PlatformClients& m_clients;
     RequestRecorder& m_recorder;
-    Ptr<UniformRandomVariable> m_draw;
+    TopicForwarding& m_forwarding;
     std::function<void()> m_handleAnswered;
     std::vector<Gateway> m_gateways;
     std::map<std::string, std::size_t> m_numbers; //!< of these, from 0, by name
     std::map<std::pair<std::string, uint64_t>, Forwarded> m_forwarded; //!< by node and number
-    uint64_t m_operations{0}; //!< called for messages of topics, that have not ended
 };
 
 } // namespace iotledger

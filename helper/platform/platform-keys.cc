@@ -44,7 +44,8 @@ DescribePlatform()
             "services) registers for this long, the applications start without waiting for the "
             "remaining providers. If enrollment with the certificate authorities stalls for this "
             "long, the applications send no requests. However, if only crashed nodes have yet to "
-            "enroll, startup continues without them.")
+            "enroll, startup continues without them. In a scenario without traffic, this is also "
+            "the inactivity timeout of the last readings for platform.gateways.topics.")
             .AtLeast(MilliSeconds(1)),
         Own("platform.enroll", Form::FLAG, "true",
             "Whether devices and applications first enroll with their organization's certificate "
@@ -54,14 +55,19 @@ DescribePlatform()
         Own("platform.gateways.count", Form::COUNT, "0",
             "Number of MQTT gateways. Devices and applications with useGateway: true send their "
             "calls through an MQTT broker to a gateway, which accesses the ledger for them. With 0 "
-            "gateways, they access the ledger directly.")
+            "gateways, they access the ledger directly. The default is 1 in a scenario with "
+            "platform.gateways.topics and without providers.")
             .FromZero().UpTo(1000).AsSetting("number of gateways"),
         Own("platform.gateways.protocol", Form::CHOICE, "mqtt",
             "Protocol between the MQTT gateways and their clients: plain MQTT messages (mqtt), or "
             "encrypted messages with key verification (mtp or sscp, as set in the scenario's "
             "keyVerification section). With mtp or sscp, the gateways and their clients take part "
-            "in key verification as additional devices.")
+            "in key verification as additional devices. If platform.gateways.topics has data of MTP "
+            "or SSCP, the default is keyVerification.protocol.")
             .WithChoices({"mqtt", "mtp", "sscp"}).OnlyWith({hasGateways}),
+        Own("platform.gateways.broker", Form::TEXT, "",
+            "The broker that the gateways connect to, such as the bridged broker1. Default: the "
+            "central one, broker.").Optional().OnlyWith({hasGateways}),
         Attribute("platform.gateways.qos", "GatewayLink", "Qos").OnlyWith({hasGateways}),
         Attribute("platform.gateways.batchSize", "PlatformGateway", "BatchSize")
             .OnlyWith({hasGateways}).AsSetting("readings per transaction", ifBatching),
@@ -77,20 +83,25 @@ DescribePlatform()
             "limit (fabric.limits.gatewayService).")
             .FromZero().UpTo(1'000'000),
         Structure("platform.gateways.topics", Shape::RULES, "a rule, or a list of them",
-            "A rule, or a list of rules, by which the gateways forward messages from ordinary MQTT "
-            "publishers (such as traffic.publishers) to the ledger. The first rule whose topic "
-            "filter matches a message applies.")
+            "A rule, or a list of rules, by which the gateways forward readings to the ledger. The "
+            "first rule whose topic filter matches a message applies. The sensors start when the "
+            "gateways are ready, and anchors.csv follows each reading to its commit.")
             .Optional().OnlyWith({hasGateways}),
         Own("platform.gateways.topics[].topic", Form::TEXT, "",
-            "Topic filter that selects the messages to forward, such as plant/#.")
+            "Topic filter that selects the messages to forward, such as plant/#. The devices of "
+            "keyVerification send their data on mtp/data or sscp/data/TOPIC.")
             .Required(),
         Own("platform.gateways.topics[].service", Form::TEXT, "",
             "Name of the service to which the gateway forwards each matching message, as a service "
             "request."),
         Own("platform.gateways.topics[].operation", Form::TEXT, "",
             "Alternative to the key 'service': an entry of workload.operations that the gateway "
-            "invokes for each matching message. In the operation's arguments, ${argument:payload} "
-            "is replaced by the message's payload (base64-encoded if binary)."),
+            "invokes. Its arguments can contain ${argument:payload} (base64-encoded if binary), "
+            "${argument:topic}, ${argument:batch} (the payloads of a batch, each followed by a "
+            "line feed) and ${argument:digest} (the SHA-256 of the batch's concatenated payloads, "
+            "in hexadecimal). An operation that uses only batch or digest is invoked once per "
+            "batch, and any other once per message. Default: the digest is stored under a new key, "
+            "by CreateAsset (chaincode asset-transfer-basic) or Put (chaincode key-value)."),
         Structure("platform.providers", Shape::GROUPS, "a group of nodes, or a list of them",
             "A group of devices that offer services, or a list of groups. The devices are named "
             "provider1, provider2 …"),

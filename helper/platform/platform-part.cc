@@ -16,6 +16,7 @@
 #include "ns3/simulator.h"
 #include "ns3/timeout-waits.h"
 #include "ns3/trace-handlers.h"
+#include "ns3/traffic-part.h"
 
 #include <algorithm>
 #include <utility>
@@ -37,11 +38,17 @@ constexpr int32_t NO_ANSWER = -1;
 const PartMaker PLATFORM_PART("platform", [](Simulation& simulation) {
     const auto* mqtt = simulation.Find<MqttPart>();
     auto* keys = simulation.Find<KeyVerificationPart>();
+    auto* endpoints = keys ? &keys->GetEndpoints() : nullptr;
+    const TopicForwarding::Path path{mqtt,
+                                     simulation.Find<TrafficPart>(),
+                                     endpoints,
+                                     simulation.Find<AnchorRecorder>()};
     simulation.Add<PlatformPart>(*simulation.Find<LedgerPart>(),
                                  PlatformPart::Neighbours{mqtt ? mqtt->GetMqtt() : nullptr,
-                                                          keys ? &keys->GetEndpoints() : nullptr,
+                                                          endpoints,
                                                           simulation.FindAll<StoragePart>(),
-                                                          simulation.FindAll<StorageService>()});
+                                                          simulation.FindAll<StorageService>(),
+                                                          path});
 });
 
 } // namespace
@@ -54,13 +61,19 @@ PlatformPart::PlatformPart(SharedNetwork& network, LedgerPart& ledger, Neighbour
       m_startDraw(CreateObject<UniformRandomVariable>()),
       m_recorder(network.run),
       m_clients(network, ledger),
+      m_forwarding(network,
+                   ledger,
+                   m_clients,
+                   neighbours.path,
+                   m_startDraw,
+                   [this] { EndIfAnswered(); }),
       m_gateways(network,
                  ledger,
                  std::move(neighbours.mqtt),
                  neighbours.members,
                  m_clients,
                  m_recorder,
-                 m_startDraw,
+                 m_forwarding,
                  [this] { EndIfAnswered(); }),
       m_data(network, ledger, std::move(neighbours.stores))
 {
@@ -110,6 +123,7 @@ PlatformPart::Install(int64_t stream)
     {
         m_enrollment->Install();
     }
+    m_forwarding.Install();
     stream += m_gateways.Install(stream);
     for (auto& device : m_devices) // all of them before any is asked for
     {
@@ -155,13 +169,21 @@ PlatformPart::GetAwaited() const
 }
 
 void
-PlatformPart::Finish()
+PlatformPart::Halt()
 {
+    m_isCutShort = !GetAwaitedWork().empty() || !GetAwaited().empty();
     m_ended = nullptr;
     m_phase = Phase::OVER;
     m_gateways.Close();
+}
+
+void
+PlatformPart::Finish()
+{
+    m_forwarding.Finish(!m_isCutShort);
     m_clients.GiveUp();
     m_gateways.Finish();
+    m_forwarding.FailPending();
     m_clients.Finish();
 }
 
@@ -439,6 +461,10 @@ PlatformPart::Begin()
         m_nodes.GetEnvironment(device.member.host).node->AddApplication(device.program);
     }
     m_clients.StartApplications();
+    if (m_devices.empty())
+    {
+        StartAsking();
+    }
 }
 
 void
@@ -478,6 +504,7 @@ PlatformPart::HandleStalled()
     m_enrollment->Abandon();
     m_phase = Phase::ABANDONED;
     m_asking();
+    m_forwarding.Open();
     m_ledger.GetCourse().HandleLoadEnded();
 }
 
@@ -491,6 +518,13 @@ PlatformPart::StartAsking()
     m_start = Simulator::Now();
     m_asking();
     m_gateways.Open();
+    m_forwarding.Open();
+    if (m_devices.empty()) // the gateways only forward
+    {
+        m_phase = Phase::ANSWERING;
+        EndIfAnswered();
+        return;
+    }
     for (std::size_t application = 0; application < m_applications.size(); ++application)
     {
         Plan(application);
@@ -580,16 +614,18 @@ PlatformPart::CountPending() const
 void
 PlatformPart::EndIfAnswered()
 {
-    if (CountPending() > 0)
-    {
-        return;
-    }
+    const bool isIdle = CountPending() == 0;
     if (m_phase == Phase::ANSWERING)
     {
-        m_phase = Phase::OVER;
-        m_ledger.GetCourse().HandleLoadEnded();
+        const bool awaitsReadings = !m_forwarding.GetAwaited().empty();
+        isIdle&& awaitsReadings ? m_network.waits->Begin(this) : m_network.waits->End(this);
+        if (isIdle && !awaitsReadings)
+        {
+            m_phase = Phase::OVER;
+            m_ledger.GetCourse().HandleLoadEnded();
+        }
     }
-    else if (m_phase == Phase::OVER && m_ended)
+    else if (isIdle && m_phase == Phase::OVER && m_ended)
     {
         m_ended(); // messages of others came after that
     }
@@ -607,7 +643,9 @@ PlatformPart::GetAwaitedWork() const
     case Phase::ASKING:
         return "applications to ask for services";
     case Phase::ANSWERING:
-        return std::to_string(CountPending()) + " requests to be answered";
+        return m_forwarding.GetAwaited().empty()
+                   ? std::to_string(CountPending()) + " requests to be answered"
+                   : m_forwarding.GetAwaited();
     default:
         return "";
     }

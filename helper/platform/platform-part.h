@@ -43,7 +43,8 @@ namespace iotledger
  * The devices register when the chaincode can be called. Then the applications ask, for
  * `platform.duration`; the part ends when all that they asked for is done or given up. The ledger
  * waits for that as for its workload. The part writes requests.csv; its transactions are in
- * transactions.csv, as those of the round `platform`.
+ * transactions.csv, as those of the round `platform`. Without providers, it only forwards readings
+ * (TopicForwarding), and has no duration of its own.
  */
 class PlatformPart : public SimulationPart
 {
@@ -56,6 +57,7 @@ class PlatformPart : public SimulationPart
         SecuredEndpoints* members{nullptr};  //!< by which they may speak MTP or SSCP
         PlatformData::Stores stores{};       //!< for the data of requests
         std::map<std::string, StorageService*> services{}; //!< by the name of their section
+        TopicForwarding::Path path{};                      //!< of readings through the gateways
     };
 
     /// @param network must outlive this @param ledger installed before this
@@ -65,6 +67,7 @@ class PlatformPart : public SimulationPart
     void Install(int64_t stream) override;
     void Start(std::function<void()> ended) override;
     std::string GetAwaited() const override;
+    void Halt() override;
     void Finish() override;
     void Write(const std::string& folder) const override;
     void Dispose() override;
@@ -144,9 +147,11 @@ class PlatformPart : public SimulationPart
     Ptr<UniformRandomVariable> m_startDraw;
     RequestRecorder m_recorder;
     PlatformClients m_clients;
+    TopicForwarding m_forwarding;
     PlatformGateways m_gateways;
     PlatformData m_data;
     Phase m_phase{Phase::ENROLLING};
+    bool m_isCutShort{false};      //!< the run has ended before the part
     std::size_t m_unregistered{0}; //!< devices
     uint64_t m_unanswered{0};      //!< asked for without a gateway, and not ended
     Time m_start;                  //!< when applications begin to ask

@@ -6,6 +6,7 @@
 
 #include "platform-section.h"
 
+#include "ns3/argument-template.h"
 #include "ns3/cost-models.h"
 #include "ns3/error-recovery.h"
 #include "ns3/fabric-section.h"
@@ -21,6 +22,8 @@
 #include "ns3/sscp-message.h"
 
 #include <algorithm>
+#include <functional>
+#include <set>
 
 namespace ns3
 {
@@ -139,9 +142,9 @@ ReadTopicRule(const ScenarioFields& entry)
         }
     });
     entry.Attempt({}, [&] {
-        if (rule.service.empty() == rule.operation.empty())
+        if (!rule.service.empty() && !rule.operation.empty())
         {
-            entry.Refuse("", "a service or an operation", "");
+            entry.Refuse("", "a service or an operation", "both");
         }
     });
     return rule;
@@ -171,9 +174,9 @@ DeclarePlatformNodes(ScenarioPoint& point, uint64_t organizations)
         }
     }
     const uint64_t gateways = point.GetCount("platform.gateways.count");
-    NodePlan::Declare(
-        point,
-        {"gateway", "platform.gateways", {"gateway", gateways}, NodeTier::SERVER, true});
+    NodeSet nodes{"gateway", "platform.gateways", {"gateway", gateways}, NodeTier::SERVER, true};
+    nodes.chosenBroker = ReadBrokerChoice(point, point, "platform.gateways.broker").value_or(0);
+    NodePlan::Declare(point, std::move(nodes));
     const uint64_t authorities = point.GetFlag("platform.enroll") ? organizations : 0;
     NodePlan::Declare(point, {"ca", "platform.enroll", {"ca", authorities}, NodeTier::SERVER});
 }
@@ -234,6 +237,22 @@ AssignPlatformNodes(const PlatformSettings& platform, NodePlan& plan)
     }
 }
 
+/// Sets the defaults that follow from the rules of `platform.gateways.topics`.
+void
+ChooseGatewayDefaults(ScenarioPoint& point, const PlatformSettings& platform)
+{
+    const auto& rules = platform.topics;
+    if (platform.OnlyForwards())
+    {
+        point.SetDefault("platform.gateways.count", "1");
+    }
+    if (point.Has("keyVerification") &&
+        std::any_of(rules.begin(), rules.end(), std::mem_fn(&TopicRule::IsSecured)))
+    {
+        point.SetDefault("platform.gateways.protocol", point.GetText("keyVerification.protocol"));
+    }
+}
+
 class PlatformSection : public Section
 {
   public:
@@ -244,7 +263,19 @@ class PlatformSection : public Section
         const auto& organizations = point.Get<LedgerSettings>().organizations;
         auto& platform = point.GetSettings<PlatformSettings>();
         platform = ReadPlatform(point, organizations);
+        ChooseGatewayDefaults(point, platform);
         DeclarePlatformNodes(point, organizations.size());
+        auto& outline = point.GetSettings<ScenarioOutline>();
+        outline.platformGateways = point.GetCount("platform.gateways.count");
+        if (platform.OnlyForwards())
+        {
+            if (point.FindWritten("platform.duration"))
+            {
+                point.Warn("platform.duration", "no effect without platform.providers");
+            }
+            RunLength::Add(point, "", {"platform.patience"});
+            return;
+        }
         RunLength::Add(point, "platform.duration", {"platform.startSpread", "platform.patience"});
         Time timeout;
         for (const auto& group : point.GetEntries("platform.applications"))
@@ -262,9 +293,7 @@ class PlatformSection : public Section
             load += point.Find(key) ? point.GetTime(key) : Time();
         }
         point.GetSettings<RunLength>().AddLoad("platform.duration", load.GetSeconds());
-        auto& outline = point.GetSettings<ScenarioOutline>();
         outline.durations["platform"] = GetSecondsOf(point, "platform.duration");
-        outline.platformGateways = point.GetCount("platform.gateways.count");
     }
 
     void Check(ScenarioPoint& point) const override
@@ -277,21 +306,28 @@ class PlatformSection : public Section
         AssignPlatformNodes(point.Get<PlatformSettings>(), plan);
     }
 
-    void DescribeCosts(const ScenarioPoint& /* point */,
+    void DescribeCosts(const ScenarioPoint& point,
                        const NetworkDescription& /* network */,
                        CostDescription& costs) const override
     {
-        costs.models.AddBuiltIn(CostModelList::SERVICE, "platform");
+        if (!point.Get<PlatformSettings>().OnlyForwards())
+        {
+            costs.models.AddBuiltIn(CostModelList::SERVICE, "platform");
+        }
     }
 
     void Print(const ScenarioPoint& point, ScenarioValue& printed) const override
     {
+        auto platform = *printed.Find("platform");
         if (!point.Has("mqtt"))
         {
-            auto platform = *printed.Find("platform");
             platform.Erase("gateways"); // written, they would bring a broker
-            printed.Put("platform", std::move(platform));
         }
+        if (point.Get<PlatformSettings>().OnlyForwards())
+        {
+            platform.Erase("duration");
+        }
+        printed.Put("platform", std::move(platform));
     }
 };
 
@@ -312,6 +348,24 @@ TopicRule::IsSecured() const
 {
     const auto prefix = sscptopic::Data("");
     return topic == mtptopic::DATA || topic.compare(0, prefix.size(), prefix) == 0;
+}
+
+bool
+TopicRule::IsBatched() const
+{
+    std::set<std::string> names;
+    for (const auto& text : call.GetTemplates())
+    {
+        const auto used = ArgumentTemplate(text).GetArgumentNames();
+        names.insert(used.begin(), used.end());
+    }
+    return !names.empty() && names.count("payload") == 0 && names.count("topic") == 0;
+}
+
+bool
+PlatformSettings::OnlyForwards() const
+{
+    return providers.empty() && !topics.empty();
 }
 
 std::vector<std::string>

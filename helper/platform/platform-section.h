@@ -10,6 +10,7 @@
 #include "ns3/node-group.h"
 #include "ns3/nstime.h"
 #include "ns3/organization-spec.h"
+#include "ns3/workload-operations.h"
 
 #include <map>
 #include <string>
@@ -45,7 +46,11 @@ struct TopicRule
 {
     std::string topic;     //!< filter
     std::string service;   //!< that gets each message; empty: there is an operation
-    std::string operation; //!< of `workload.operations`, called for each message; empty: a service
+    std::string operation; //!< of `workload.operations`; empty: a service, or the default one
+    OperationSpec call{};  //!< of that operation, once the scenario is checked
+
+    /// @return whether `call` is made once for each batch, and not for each message.
+    bool IsBatched() const;
 
     /// @return whether the messages are data by MTP or SSCP, which a gateway takes as one of the
     /// devices that it is sent to.
@@ -58,6 +63,8 @@ struct PlatformSettings
     std::vector<ProviderGroup> providers;
     std::vector<ApplicationGroup> applications;
     std::vector<TopicRule> topics;
+
+    bool OnlyForwards() const; //!< @return whether there are rules, and no providers
 
     /// @return provider1 …, application1 …, gateway1 …
     std::vector<std::string> GetNodeNames(uint64_t gateways) const;

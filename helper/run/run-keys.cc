@@ -334,8 +334,9 @@ WaitRow::Describe()
             "are cpu (tasks that wait for a core or their thread), fan-out (a broker's deliveries "
             "behind other deliveries), thread (transactions that wait for a Raft orderer's "
             "thread), replication and consensus (for Raft's or BFT's agreement on earlier "
-            "blocks), batch (for their block to be cut) and pipeline (for a peer to validate and "
-            "commit blocks, one at a time)."),
+            "blocks), batch (for their block to be cut, or for an MQTT gateway's batch), pipeline "
+            "(for a peer to validate and commit blocks, one at a time) and calls (for an MQTT "
+            "gateway's earlier calls of the ledger)."),
         Column("role", &Row::role, "", "Role of the nodes, or the name of a Wi-Fi cell."),
         Column("nodes", &Row::nodes, "", "Number of nodes at which work spent time."),
         Column("node", &Row::node, "",

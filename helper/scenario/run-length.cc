@@ -54,7 +54,7 @@ RunLength::Add(ScenarioPoint& point,
     }
     for (const auto& key : waits)
     {
-        length.AddWait(point.GetTime(key).GetSeconds());
+        length.AddWait(point.Find(key) ? point.GetTime(key).GetSeconds() : 0);
     }
 }
 

@@ -36,7 +36,6 @@ SectionDescription
 DescribeAnchoring()
 {
     SectionDescription section{"anchoring", {}};
-    section.tables = {AnchorRow::Describe()};
     section.isAskedFor = [](const ScenarioValue& scenario) {
         return FindAnchorEvery(scenario) != nullptr;
     };
@@ -55,31 +54,51 @@ DescribeAnchoring()
     return section;
 }
 
+/// The table of the readings that subscribers or gateways submit to the ledger.
+SectionDescription
+DescribeAnchors()
+{
+    SectionDescription section{"anchors", {}};
+    section.tables = {AnchorRow::Describe()};
+    section.events = {{"no-readings",
+                       "The gateways or the anchoring subscribers had no reading to record on the "
+                       "ledger. A condition on all traffic then fails."}};
+    section.isAskedFor = [](const ScenarioValue& scenario) {
+        const auto* rules = scenario.FindPath("platform.gateways.topics");
+        return FindAnchorEvery(scenario) || (rules && (rules->IsMap() || !rules->items.empty()));
+    };
+    return section;
+}
+
 const ResultTable&
 AnchorRow::Describe()
 {
     using Row = AnchorRow;
     // clang-format off
     static const auto table = DescribeTable("anchors", ResultTable::Join::APPEND,
-        "One row for each reading (a publisher's message) and each subscriber that should record "
-        "it on the ledger (see traffic.subscribers[].anchorEvery). A reading has a row even if it "
-        "never reached the subscriber. A timestamp is empty if the reading did not reach that "
-        "stage.", {
+        "One row for each reading and each subscriber that should record it on the ledger "
+        "(traffic.subscribers[].anchorEvery), and for each reading that the gateways should "
+        "forward there (platform.gateways.topics). A reading has a row even if it never arrived. A "
+        "timestamp is empty if the reading did not reach that stage. The timestamps follow each "
+        "other in this order: sent_s, verified_s, published_s, arrived_s, forwarded_s, received_s, "
+        "decrypted_s, submitted_s, endorsed_s, ordered_s, committed_s.", {
         Column("run", &Row::run, "", "Number of the run."),
         Column("publisher", &Row::publisher, "", "The node that published the reading."),
         Column("reading", &Row::reading, "",
             "Sequence number of the reading at its publisher, from 0."),
-        Column("topic", &Row::topic, "", "Topic of the reading."),
+        Column("topic", &Row::topic, "", "Topic of the reading, as published."),
         Column("subscriber", &Row::subscriber, "",
-            "The subscriber that should record the reading on the ledger. If no member of a shared "
-            "subscription received the reading, the cell contains the subscription's topic "
-            "filter."),
-        Column("sent_s", &Row::sent, "s", "When the publisher generated the reading."),
-        Column("arrived_s", &Row::arrived, "s", "When the reading first reached the broker."),
+            "The subscriber or gateway that should record the reading on the ledger. If no member "
+            "of a shared subscription received the reading, the cell contains the subscription's "
+            "topic filter. Several gateways share a subscription for each plain MQTT topic."),
+        Column("sent_s", &Row::sent, "s",
+            "When the publisher generated the reading. For a real client, when the broker read it."),
+        Column("arrived_s", &Row::arrived, "s",
+            "When the reading first reached the publisher's broker."),
         Column("forwarded_s", &Row::forwarded, "s",
-            "When the broker last sent the reading to the subscriber."),
-        Column("received_s", &Row::received, "s",
-            "When the subscriber received the reading and began the transaction."),
+            "When the subscriber's broker last sent the reading to the subscriber. Bridges lie "
+            "between arrived_s and this time."),
+        Column("received_s", &Row::received, "s", "When the subscriber received the reading."),
         Column("endorsed_s", &Row::endorsed, "s",
             "When the subscriber received the endorsed transaction."),
         Column("ordered_s", &Row::ordered, "s",
@@ -89,18 +108,35 @@ AnchorRow::Describe()
         Column("latency_s", &Row::latency, "s",
             "Time from sent_s to committed_s. Empty unless the outcome is ok."),
         Column("outcome", &Row::outcome, "",
-            "What happened to the reading: ok (committed as valid), lost (in MQTT), unsubmitted "
-            "(it arrived after the timeout traffic.patience, too late for a transaction), failed "
+            "What happened to the reading: ok (committed as valid), unverified (the verification "
+            "of the key failed, so it was not sent), lost (in the publisher, in MQTT or in a "
+            "crashed gateway), rejected (by the gateway, at decryption), unsubmitted (it arrived "
+            "after the inactivity timeout, or at a gateway that could not enroll), failed "
             "(the subscriber got an error, and no peer committed the transaction), invalid "
             "(committed as invalid), unconfirmed (committed as valid, but the subscriber got an "
-            "error) or in-flight (still pending in MQTT or at the ledger at the end of the run)."),
+            "error) or in-flight (still pending at the end of the run)."),
         Column("cause", &Row::cause, "",
-            "For a reading that did not arrive, the cause as in balance.csv. For the outcomes failed "
-            "and unconfirmed, the gRPC status. For the outcome invalid, the validation code."),
+            "For a reading that did not arrive, the cause as in balance.csv. For the outcome "
+            "unverified, the outcome in operations.csv. For rejected, wrong key or not fresh. For "
+            "failed and unconfirmed, the gRPC status. For invalid, the validation code."),
         Column("transaction", &Row::transaction, "",
-            "Index of the reading's transaction. In transactions.csv, that transaction has the "
-            "same run, the round named traffic, and this index as its id. Empty if the reading was "
-            "not submitted."),
+            "The id in transactions.csv of the reading's transaction, which the readings of a "
+            "batch share. If the reading was submitted several times, the first that succeeded. "
+            "Empty if it was not submitted."),
+        Column("round", &Row::round, "",
+            "The round of that transaction: traffic for a subscriber, platform for a gateway."),
+        Column("role", &Row::role, "", "Role of the publisher, as in nodes.csv."),
+        Column("verified_s", &Row::verified, "s",
+            "When the publisher had verified the key. Without MTP or SSCP, equal to sent_s."),
+        Column("published_s", &Row::published, "s",
+            "When the publisher had encrypted the reading, and published it. Without MTP or SSCP, "
+            "equal to sent_s."),
+        Column("decrypted_s", &Row::decrypted, "s",
+            "When the gateway had decrypted the reading. Without MTP or SSCP, equal to "
+            "received_s."),
+        Column("submitted_s", &Row::submitted, "s",
+            "When the subscriber began the transaction. A gateway first waits for its batch and "
+            "for its earlier calls."),
     });
     // clang-format on
     return table;

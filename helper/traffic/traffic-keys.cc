@@ -23,6 +23,10 @@ DescribeTraffic()
     section.keys = {
         Own("traffic.duration", Form::TIME, "3600s", "How long the publishers send messages.")
             .AtLeast(NanoSeconds(1)),
+        Own("traffic.startTime", Form::TIME, "",
+            "When publishing starts, measured from the start of the run, whether or not the nodes "
+            "have connected. Default: when the clients have connected, and the bridges, gateways "
+            "and ledger on the messages' path are ready.").Optional(),
         Own("traffic.startSpread", Form::TIME, "1s",
             "Each publisher connects at a random time, drawn uniformly between 0 and this value. A "
             "publisher that sleeps between messages (traffic.publishers[].sleep) instead connects "

@@ -13,6 +13,7 @@
 #include "ns3/mqtt-part.h"
 #include "ns3/partition.h"
 #include "ns3/scenario-point.h"
+#include "ns3/sending-period.h"
 #include "ns3/simulation.h"
 #include "ns3/simulator.h"
 #include "ns3/timeout-waits.h"
@@ -62,7 +63,8 @@ TrafficPart::TrafficPart(SharedNetwork& network, const MqttPart& mqtt)
       m_mqttPart(mqtt),
       m_mqtt(mqtt.GetMqtt()),
       m_startDraw(CreateObject<UniformRandomVariable>()),
-      m_recorder(network.run)
+      m_recorder(network.run),
+      m_period(*mqtt.FindPeriod("traffic"))
 {
 }
 
@@ -137,7 +139,7 @@ void
 TrafficPart::Start(std::function<void()> ended)
 {
     m_ended = std::move(ended);
-    if (m_exchange && m_absent.empty())
+    if ((m_exchange && m_absent.empty()) || m_network.scenario.Find("traffic.startTime"))
     {
         EndConnecting();
     }
@@ -172,7 +174,8 @@ TrafficPart::GetAwaited() const
                (others > 0 ? " and " + std::to_string(others) + " more" : "") + " to connect";
     }
     case Phase::WAITING:
-        return m_isHeld ? "publishing to start" : "the nodes of other partitions to connect";
+        return m_period.GetAwaited().empty() ? "the nodes of other partitions to connect"
+                                             : m_period.GetAwaited();
     case Phase::PUBLISHING:
         return "telemetry to be published";
     case Phase::DELIVERING:
@@ -220,20 +223,15 @@ TrafficPart::Dispose()
 }
 
 void
-TrafficPart::Hold(Consumer consumer)
+TrafficPart::SetConsumer(Consumer consumer)
 {
     m_consumer = std::move(consumer);
-    m_isHeld = true;
 }
 
-void
-TrafficPart::Release()
+const std::vector<Ptr<TelemetryPublisher>>&
+TrafficPart::GetPublishers() const
 {
-    m_isHeld = false;
-    if (m_phase == Phase::WAITING)
-    {
-        EndConnecting();
-    }
+    return m_publishers;
 }
 
 const std::vector<MqttNetwork::Environment>&
@@ -300,7 +298,7 @@ TrafficPart::InstallSubscriber(const Environment& environment, const SubscriberG
             }
             if (m_consumer)
             {
-                m_consumer->received(number, publish);
+                m_consumer(number, publish);
             }
             if (m_recorder.HandleReceived(number, publish.payload))
             {
@@ -471,10 +469,7 @@ void
 TrafficPart::EndConnecting()
 {
     m_phase = Phase::WAITING;
-    if (!m_isHeld)
-    {
-        m_exchange ? m_exchange->SayReady() : StartPublishing();
-    }
+    m_period.WhenReady([this] { m_exchange ? m_exchange->SayReady() : StartPublishing(); });
 }
 
 void
@@ -521,10 +516,7 @@ TrafficPart::End()
     m_phase = Phase::OVER;
     m_network.waits->End(this);
     m_watchdog.Stop();
-    if (m_consumer)
-    {
-        m_consumer->ended();
-    }
+    m_period.End();
     m_ended();
 }
 

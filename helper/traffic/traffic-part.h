@@ -30,15 +30,17 @@ namespace iotledger
 {
 
 class MqttPart;
+class SendingPeriod;
 
 /**
  * @ingroup iot-ledger
  * @brief Plain telemetry as `traffic:` describes it: nodes that publish, and others that subscribe.
  *
- * Publishing begins when all nodes have connected and the subscribers have subscribed. Those that
- * the broker refuses again and again are not waited for. It lasts for `traffic.duration`. The part
- * ends when all subscribers have all messages, or when no message has arrived for
- * `traffic.patience`. It writes telemetry.csv, and into events.csv what outages have cost.
+ * Publishing begins at `traffic.startTime`, or else when all nodes have connected, the subscribers
+ * have subscribed, and the SendingPeriod is ready. Nodes that the broker refuses again and again
+ * are not waited for. It lasts for `traffic.duration`. The part ends when all subscribers have all
+ * messages, or when no message has arrived for `traffic.patience`. It writes telemetry.csv, and
+ * into events.csv what outages have cost.
  */
 class TrafficPart : public SimulationPart
 {
@@ -55,16 +57,12 @@ class TrafficPart : public SimulationPart
     void Write(const std::string& folder) const override;
     void Dispose() override;
 
-    /// A part that goes on with the messages that the subscribers receive.
-    struct Consumer
-    {
-        /// Called before the recorder hears of the receipt. @param receiver its number there
-        std::function<void(std::size_t receiver, const MqttPublish& publish)> received;
-        std::function<void()> ended; //!< called once GetAwaited is empty
-    };
+    /// Goes on with a message that a subscriber receives, before the recorder hears of it.
+    /// @param receiver its number there
+    using Consumer = std::function<void(std::size_t receiver, const MqttPublish& publish)>;
 
-    void Hold(Consumer consumer); //!< has publishing also wait for Release
-    void Release();
+    void SetConsumer(Consumer consumer);
+    const std::vector<Ptr<TelemetryPublisher>>& GetPublishers() const;   //!< after Install
     const std::vector<MqttNetwork::Environment>& GetSubscribers() const; //!< after AddNodes
     const TelemetryRecorder& GetRecorder() const;
 
@@ -72,8 +70,7 @@ class TrafficPart : public SimulationPart
     enum class Phase
     {
         CONNECTING,
-        WAITING, //!< for the nodes of other partitions, or for Release
-
+        WAITING, //!< for the SendingPeriod, or for the nodes of other partitions
         PUBLISHING,
         DELIVERING, //!< what was published
         OVER,
@@ -125,8 +122,8 @@ class TrafficPart : public SimulationPart
     Phase m_phase{Phase::CONNECTING};
     std::map<std::string, Absent> m_absent; //!< nodes that are not ready and are waited for
     std::function<void()> m_ended;
-    std::optional<Consumer> m_consumer;
-    bool m_isHeld{false};
+    Consumer m_consumer; //!< may be null
+    SendingPeriod& m_period;
 };
 
 } // namespace iotledger

@@ -63,6 +63,12 @@ struct AnchorRow
     std::string_view outcome;
     std::string cause;
     std::optional<uint64_t> transaction;
+    std::string_view round;
+    std::string_view role;
+    TimeCell verified;
+    TimeCell published;
+    TimeCell decrypted;
+    TimeCell submitted;
 };
 
 } // namespace iotledger

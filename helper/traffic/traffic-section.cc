@@ -325,8 +325,12 @@ class TrafficSection : public Section
         traffic = ReadTraffic(point, point.GetText("mqtt.qos"), point.MayBeIncomplete());
         traffic.bridgeTopics = ReadBridgeTopics(point);
         DeclareTrafficNodes(point);
-        RunLength::Add(point, DURATION, {"traffic.startSpread", "traffic.patience"});
-        const Time load = point.GetTime("traffic.startSpread") + point.GetTime(DURATION);
+        RunLength::Add(point,
+                       DURATION,
+                       {"traffic.startTime", "traffic.startSpread", "traffic.patience"});
+        const auto* start =
+            point.Find("traffic.startTime") ? "traffic.startTime" : "traffic.startSpread";
+        const Time load = point.GetTime(start) + point.GetTime(DURATION);
         point.GetSettings<RunLength>().AddLoad(DURATION, load.GetSeconds());
         auto& outline = point.GetSettings<ScenarioOutline>();
         outline.durations["traffic"] = GetSecondsOf(point, DURATION);

@@ -149,7 +149,11 @@ MqttBridge::GetTypeId()
             .AddTraceSource("Discarded",
                             "The same as Dropped, with the message and the reason.",
                             MakeTraceSourceAccessor(&MqttBridge::m_discardedTrace),
-                            "ns3::iotledger::MqttBridge::DiscardedTracedCallback");
+                            "ns3::iotledger::MqttBridge::DiscardedTracedCallback")
+            .AddTraceSource("Established",
+                            "The bridge is connected, and has its remote subscriptions.",
+                            MakeTraceSourceAccessor(&MqttBridge::m_establishedTrace),
+                            "ns3::iotledger::MqttBridge::EstablishedTracedCallback");
     return tid;
 }
 
@@ -287,10 +291,6 @@ void
 MqttBridge::Subscribe()
 {
     m_isSubscribed = m_isSubscribed && m_client->GetConnack().sessionPresent;
-    if (m_isSubscribed)
-    {
-        return; // the remote broker has kept the subscriptions
-    }
     MqttSubscribe subscribe;
     for (const auto& topic : m_topics)
     {
@@ -299,11 +299,15 @@ MqttBridge::Subscribe()
             subscribe.subscriptions.push_back({topic.GetRemoteFilter(), topic.qos, true, true});
         }
     }
-    if (!subscribe.subscriptions.empty())
+    if (m_isSubscribed || subscribe.subscriptions.empty()) // the remote broker may have kept them
     {
-        m_client->Subscribe(std::move(subscribe),
-                            [this](const MqttSuback&) { m_isSubscribed = true; });
+        m_establishedTrace();
+        return;
     }
+    m_client->Subscribe(std::move(subscribe), [this](const MqttSuback&) {
+        m_isSubscribed = true;
+        m_establishedTrace();
+    });
 }
 
 void

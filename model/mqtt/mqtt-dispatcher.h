@@ -25,6 +25,8 @@ namespace ns3
 namespace iotledger
 {
 
+class MessageTraces;
+
 /**
  * @ingroup iot-ledger
  * @brief Delivers a broker's messages, from their publication to the subscribers' channels.

@@ -115,8 +115,7 @@ GatewayLink::Install(Ptr<MqttClient> client, const std::string& name, std::funct
     {
         if (m_carried.count(filter) == 0)
         {
-            // Ends that listen to the same take the messages in turn (MQTT 5.0, section 4.8.2).
-            own.push_back({"$share/platform/" + filter, m_qos});
+            own.push_back({GetSharedFilter(filter), m_qos});
         }
     }
     client->SetCallbacks(m_life.Bind([this, own, ready] { m_client->Subscribe(own, ready); }),
@@ -164,7 +163,19 @@ void
 GatewayLink::Listen(const std::string& filter,
                     std::function<void(const SharedBytes& payload)> handler)
 {
+    Subscribe(filter, [handler](const MqttPublish& publish) { handler(publish.payload); });
+}
+
+void
+GatewayLink::Subscribe(const std::string& filter, std::function<void(const MqttPublish&)> handler)
+{
     m_topics.emplace_back(filter, std::move(handler));
+}
+
+std::string
+GatewayLink::GetSharedFilter(const std::string& filter)
+{
+    return "$share/platform/" + filter; // MQTT 5.0, section 4.8.2
 }
 
 uint64_t
@@ -236,7 +247,7 @@ GatewayLink::HandleMessage(const MqttPublish& publish)
     {
         if (MqttTopicMatches(filter, publish.topic))
         {
-            handler(publish.payload);
+            handler(publish);
             return;
         }
     }

@@ -108,6 +108,12 @@ class GatewayLink : public Object, public Crashable
     /// @param filter of topics; of several that match, the first one's handler gets the message
     void Listen(const std::string& filter, std::function<void(const SharedBytes& payload)> handler);
 
+    /// The same, for a handler that needs the topic, too.
+    void Subscribe(const std::string& filter, std::function<void(const MqttPublish&)> handler);
+
+    /// @return the shared subscription by which ends take the messages of @p filter in turn.
+    static std::string GetSharedFilter(const std::string& filter);
+
     /// @param answered may be null @return the call's number, from 1
     uint64_t Call(const std::string& receiver, GatewayCall call, AnswerCallback answered);
 
@@ -134,7 +140,7 @@ class GatewayLink : public Object, public Crashable
     Carrier m_carrier;               //!< null: the client publishes
     std::set<std::string> m_carried; //!< topics that the client does not subscribe to
     Handler m_handler;
-    std::vector<std::pair<std::string, std::function<void(const SharedBytes&)>>> m_topics;
+    std::vector<std::pair<std::string, std::function<void(const MqttPublish&)>>> m_topics;
     uint64_t m_calls{0}; //!< made by this end
     Time m_answerTimeout;
     std::map<uint64_t, AnswerCallback> m_awaited;  //!< by the call's number

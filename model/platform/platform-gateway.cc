@@ -33,6 +33,12 @@ ToText(const std::string& payload)
 
 } // namespace
 
+std::string
+PlatformGateway::Message::GetText() const
+{
+    return ToText(payload.ToString());
+}
+
 TypeId
 PlatformGateway::GetTypeId()
 {
@@ -42,11 +48,11 @@ PlatformGateway::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<PlatformGateway>()
             .AddAttribute("BatchSize",
-                          "Maximum number of service requests that an MQTT gateway combines into "
-                          "one batch. The gateway submits the batch to the ledger as a single "
-                          "request, which gets one response. A batch contains either applications' "
-                          "requests for one service, or messages that one rule of "
-                          "platform.gateways.topics forwards to a service. 1: no batching.",
+                          "Maximum number of service requests or messages that an MQTT gateway "
+                          "combines into one batch. The gateway submits the batch to the ledger as "
+                          "a single request or transaction. A batch contains either applications' "
+                          "requests for one service, or the messages of one rule of "
+                          "platform.gateways.topics (see its key operation). 1: no batching.",
                           UintegerValue(1),
                           MakeUintegerAccessor(&PlatformGateway::m_batchSize),
                           MakeUintegerChecker<uint32_t>(1, 100'000))
@@ -68,7 +74,11 @@ PlatformGateway::GetTypeId()
             .AddTraceSource("Answered",
                             "A device's call has been answered",
                             MakeTraceSourceAccessor(&PlatformGateway::m_answered),
-                            "ns3::iotledger::PlatformGateway::AnsweredCallback");
+                            "ns3::iotledger::PlatformGateway::AnsweredCallback")
+            .AddTraceSource("Accepted",
+                            "A message of a topic has come in",
+                            MakeTraceSourceAccessor(&PlatformGateway::m_accepted),
+                            "ns3::iotledger::PlatformGateway::AcceptedCallback");
     return tid;
 }
 
@@ -124,6 +134,7 @@ PlatformGateway::AddTopic(const std::string& filter,
     m_link->Listen(filter, m_life.Bind([this, device, batch](const SharedBytes& payload) {
         const uint64_t number = ++m_messages;
         m_called(device, number);
+        m_accepted(number);
         Add(batch, "PUT", {ToText(payload.ToString())}, {device, number, nullptr});
     }));
 }
@@ -143,12 +154,21 @@ PlatformGateway::AddTopic(
     const std::string& filter,
     std::function<void(const std::string& message, std::function<void()> done)> take)
 {
-    m_link->Listen(filter, m_life.Bind([this, take](const SharedBytes& payload) {
+    ForwardTopic(filter, false, [take](const auto& messages, std::function<void()> done) {
+        take(messages.front().GetText(), std::move(done));
+    });
+}
+
+void
+PlatformGateway::ForwardTopic(const std::string& filter, bool isBatched, Submit submit)
+{
+    const auto batch = std::make_shared<Batch>(Batch{nullptr, std::move(submit)});
+    m_batches.push_back(batch);
+    m_link->Subscribe(filter, m_life.Bind([this, batch, isBatched](const MqttPublish& publish) {
         ++m_kept;
-        Do({1, [this, take, text = ToText(payload.ToString())](const std::function<void()>& done) {
-                --m_kept;
-                take(text, done);
-            }});
+        batch->messages.push_back({++m_messages, publish.topic, publish.payload});
+        m_accepted(m_messages);
+        SendIfFull(batch, isBatched ? m_batchSize : 1);
     }));
 }
 
@@ -177,7 +197,7 @@ PlatformGateway::Crash()
     {
         batch->timeout.Cancel();
         lost.insert(lost.end(), batch->waiting.begin(), batch->waiting.end());
-        *batch = {batch->application};
+        *batch = {batch->application, batch->submit};
     }
     m_kept = 0;
     m_link->Crash();
@@ -201,6 +221,18 @@ uint64_t
 PlatformGateway::CountKept() const
 {
     return m_kept;
+}
+
+const QueueTotals&
+PlatformGateway::GetBatchTotals() const
+{
+    return m_batchTotals;
+}
+
+const QueueTotals&
+PlatformGateway::GetQueueTotals() const
+{
+    return m_queueTotals;
 }
 
 void
@@ -266,6 +298,8 @@ PlatformGateway::Proceed()
         const auto task = std::move(m_tasks.front());
         m_tasks.pop_front();
         m_calls += task.calls;
+        const double wait = (Simulator::Now() - task.queued).GetDouble();
+        m_queueTotals += {task.size, static_cast<double>(task.size) * wait};
         task.start(m_life.Bind([this, calls = task.calls] {
             m_calls -= calls;
             Proceed();
@@ -291,16 +325,23 @@ PlatformGateway::Add(std::shared_ptr<Batch> batch,
     }
     batch->method = method;
     batch->arguments.insert(batch->arguments.end(), arguments.begin(), arguments.end());
+    batch->waiting.push_back(std::move(waiting));
+    SendIfFull(batch, m_batchSize);
+}
+
+void
+PlatformGateway::SendIfFull(std::shared_ptr<Batch> batch, uint32_t size)
+{
     if (auto* causes = CauseObserver::Get())
     {
-        causes->Hold({batch.get(), batch->waiting.size()});
+        causes->Hold({batch.get(), batch->arrivals.size()});
     }
-    batch->waiting.push_back(std::move(waiting));
-    if (batch->waiting.size() >= m_batchSize)
+    batch->arrivals.push_back(Simulator::Now());
+    if (batch->arrivals.size() >= size)
     {
         Send(batch);
     }
-    else if (batch->waiting.size() == 1)
+    else if (batch->arrivals.size() == 1)
     {
         // The batch keeps the event, which must not keep the batch.
         batch->timeout = Simulator::Schedule(
@@ -317,22 +358,28 @@ PlatformGateway::Send(std::shared_ptr<Batch> batch)
     if (auto* causes = CauseObserver::Get())
     {
         std::vector<CauseObserver::Key> keys;
-        for (std::size_t i = 0; i < batch->waiting.size(); ++i)
+        for (std::size_t i = 0; i < batch->arrivals.size(); ++i)
         {
             keys.push_back({batch.get(), i});
         }
         causes->Gather(keys, CauseObserver::Kind::QUEUE, "wait for the gateway's batch");
     }
-    auto arguments = std::move(batch->arguments);
-    auto waiting = std::move(batch->waiting);
-    batch->arguments.clear();
-    batch->waiting.clear();
-    Do({2,
-        [this, application = batch->application, method = batch->method, arguments, waiting](
-            std::function<void()> done) {
-            Ask(*PeekPointer(application), method, arguments, waiting, std::move(done));
-        },
-        waiting});
+    const Time now = Simulator::Now();
+    const Batch full = std::exchange(*batch, {batch->application, batch->submit});
+    for (const Time& arrival : full.arrivals)
+    {
+        m_batchTotals.Add((now - arrival).GetTimeStep());
+    }
+    const auto start = [this, full](std::function<void()> done) {
+        if (full.application)
+        {
+            Ask(*full.application, full.method, full.arguments, full.waiting, std::move(done));
+            return;
+        }
+        m_kept -= full.messages.size();
+        full.submit(full.messages, std::move(done));
+    };
+    Do({full.application ? 2U : 1U, full.arrivals.size(), now, start, full.waiting});
 }
 
 void

@@ -365,6 +365,8 @@ ServiceApplication::End(Shared pending, const std::string& outcome, const std::s
     auto next = std::make_shared<Pending>(*pending);
     next->call = ServiceCall();
     next->call.attempt = call.attempt + 1;
+    next->call.earlierIds = call.earlierIds;
+    next->call.earlierIds.push_back(call.id);
     Start(next);
 }
 

@@ -36,10 +36,8 @@ STAGES = ["to-broker", "in-broker", "to-subscriber", "endorsement", "submission"
 
 def scenario(base, **settings):
     """@param settings with __ for the dots of their keys"""
-    made = il.Scenario.of(base)
-    for key, value in settings.items():
-        made.set(key.replace("__", "."), value)
-    return made
+    dotted = {key.replace("__", "."): value for key, value in settings.items()}
+    return il.Scenario.of(base).update(dotted)
 
 
 def ends(result):

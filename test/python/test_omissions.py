@@ -195,16 +195,6 @@ RULES = [
         },
         {"network.links": [{"nodes": "camera*", "rate": "5Mbps"}]},
     ),
-    (
-        "crashed gateway",
-        {
-            **PLATFORM,
-            "platform.gateways.count": 1,
-            "faults": [fault("gateway1")],
-            "platform.gateways.topics": [{"topic": "a/#", "operation": "registerDevice"}],
-        },
-        {"faults": []},
-    ),
 ]
 
 

@@ -47,6 +47,8 @@ OWN_SMALL = {"battery-life": {"network.fidelity": "packet", "traffic.publishers.
              "cold-chain-fleet": {"network.fidelity": "packet", "traffic.publishers[*].count": 1, "faults": [],
                                   "traffic.publishers[*].interval": "30s", "traffic.duration": "1min",
                                   "network.topology.sites[Poland].nodes": "*"},
+             "sensor-to-ledger": {"network.fidelity": "packet", "keyVerification.interval": "5s",
+                                  "keyVerification.duration": "10s"},
              "crystal-ball": {"platform.duration": "20s", "platform.applications.count": 3},
              "factory-uplink": {"network.fidelity": "packet", "traffic.publishers.count": 2, "faults": [],
                                 "traffic.duration": "20s", "network.topology.sites[cloud].nodes": "*",

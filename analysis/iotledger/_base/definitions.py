@@ -35,7 +35,12 @@ STAGE_LABELS = {
     "validate": "validate and commit",
     "commit": "wait for the block, agree, validate and commit",
     "evaluate": "evaluate",
+    "verification": "verify the key",
+    "encryption": "encrypt the reading",
     "to-broker": "reach the broker",
+    "in-broker": "in the broker",
+    "to-subscriber": "reach the subscriber",
+    "decryption": "decrypt the reading",
     "to-gateway": "reach the gateway",
     "gateway": "wait at the gateway",
     "query": "query the registry",
@@ -53,8 +58,6 @@ STAGE_LABELS = {
     "answer-notice": "notify the application",
     "answer-fetch": "fetch the response",
     "answer-delivery": "pass the response on",
-    "in-broker": "in the broker",
-    "to-subscriber": "reach the subscriber",
     "endorsement": "endorse the anchor",
     "submission": "submit the anchor",
     "block-commit": "wait for the block and commit",
@@ -308,19 +311,23 @@ _TELEMETRY = Family(
 _ANCHORS = Family(
     "Anchors",
     "anchors",
-    "The readings that subscribers should submit to the ledger.",
+    "The readings that subscribers or gateways should submit to the ledger.",
     [
         Definition(
             "anchor.latency",
             "s",
-            "the time from publishing a reading until its subscriber has the commit status, over "
-            "the readings with the outcome ok",
+            "the time from taking a reading until its subscriber or gateway has the commit status, "
+            "over the readings with the outcome ok",
         ),
         *_stages(
             "anchor",
+            verification="with MTP or SSCP, until the sensor has verified the key",
+            encryption="with MTP or SSCP, until it has encrypted the reading",
             to_broker="until the broker has the reading",
-            in_broker="until the broker forwards it",
+            in_broker="until the last broker forwards it, so bridges are included",
             to_subscriber="until the subscriber has it",
+            decryption="with MTP or SSCP, until the gateway has decrypted it",
+            gateway="if readings wait at a gateway, until it begins the transaction",
             endorsement="until its transaction is endorsed",
             submission="until an orderer acknowledges the transaction",
             block_commit="until the subscriber has the commit status",
@@ -328,7 +335,7 @@ _ANCHORS = Family(
         _success("anchor", "a reading counts as 1 if its outcome is ok"),
         _throughput("anchor"),
     ],
-    ["traffic"],
+    ["traffic", "platform"],
 )
 
 _BALANCE = Family(

@@ -678,42 +678,70 @@ FAULT_TYPES: dict[str, dict[str, Any]] = {
 TABLES: dict[str, dict[str, Any]] = {
     "anchors": {
         "row": (
-            "One row for each reading (a publisher's message) and each subscriber that should record it on the "
-            "ledger (see traffic.subscribers[].anchorEvery). A reading has a row even if it never reached the "
-            "subscriber. A timestamp is empty if the reading did not reach that stage."),
+            "One row for each reading and each subscriber that should record it on the ledger "
+            "(traffic.subscribers[].anchorEvery), and for each reading that the gateways should forward there "
+            "(platform.gateways.topics). A reading has a row even if it never arrived. A timestamp is empty if "
+            "the reading did not reach that stage. The timestamps follow each other in this order: sent_s, "
+            "verified_s, published_s, arrived_s, forwarded_s, received_s, decrypted_s, submitted_s, endorsed_s, "
+            "ordered_s, committed_s."),
         "join": "append",
         "columns": {
             "run": ("integer", "", "Number of the run."),
             "publisher": ("text", "", "The node that published the reading."),
             "reading": ("integer", "", "Sequence number of the reading at its publisher, from 0."),
-            "topic": ("text", "", "Topic of the reading."),
+            "topic": ("text", "", "Topic of the reading, as published."),
             "subscriber": (
                 "text", "",
-                "The subscriber that should record the reading on the ledger. If no member of a shared "
-                "subscription received the reading, the cell contains the subscription's topic filter."),
-            "sent_s": ("real", "s", "When the publisher generated the reading."),
-            "arrived_s": ("real", "s", "When the reading first reached the broker."),
-            "forwarded_s": ("real", "s", "When the broker last sent the reading to the subscriber."),
-            "received_s": ("real", "s", "When the subscriber received the reading and began the transaction."),
+                "The subscriber or gateway that should record the reading on the ledger. If no member of a shared"
+                " subscription received the reading, the cell contains the subscription's topic filter. Several "
+                "gateways share a subscription for each plain MQTT topic."),
+            "sent_s": (
+                "real", "s",
+                "When the publisher generated the reading. For a real client, when the broker read it."),
+            "arrived_s": ("real", "s", "When the reading first reached the publisher's broker."),
+            "forwarded_s": (
+                "real", "s",
+                "When the subscriber's broker last sent the reading to the subscriber. Bridges lie between "
+                "arrived_s and this time."),
+            "received_s": ("real", "s", "When the subscriber received the reading."),
             "endorsed_s": ("real", "s", "When the subscriber received the endorsed transaction."),
             "ordered_s": ("real", "s", "When the subscriber's Submit call was acknowledged, as in transactions.csv."),
             "committed_s": ("real", "s", "When the subscriber received the commit status."),
             "latency_s": ("real", "s", "Time from sent_s to committed_s. Empty unless the outcome is ok."),
             "outcome": (
                 "text", "",
-                "What happened to the reading: ok (committed as valid), lost (in MQTT), unsubmitted (it arrived "
-                "after the timeout traffic.patience, too late for a transaction), failed (the subscriber got an "
-                "error, and no peer committed the transaction), invalid (committed as invalid), unconfirmed "
-                "(committed as valid, but the subscriber got an error) or in-flight (still pending in MQTT or at "
-                "the ledger at the end of the run)."),
+                "What happened to the reading: ok (committed as valid), unverified (the verification of the key "
+                "failed, so it was not sent), lost (in the publisher, in MQTT or in a crashed gateway), rejected "
+                "(by the gateway, at decryption), unsubmitted (it arrived after the inactivity timeout, or at a "
+                "gateway that could not enroll), failed (the subscriber got an error, and no peer committed the "
+                "transaction), invalid (committed as invalid), unconfirmed (committed as valid, but the "
+                "subscriber got an error) or in-flight (still pending at the end of the run)."),
             "cause": (
                 "text", "",
-                "For a reading that did not arrive, the cause as in balance.csv. For the outcomes failed and "
-                "unconfirmed, the gRPC status. For the outcome invalid, the validation code."),
+                "For a reading that did not arrive, the cause as in balance.csv. For the outcome unverified, the "
+                "outcome in operations.csv. For rejected, wrong key or not fresh. For failed and unconfirmed, the"
+                " gRPC status. For invalid, the validation code."),
             "transaction": (
                 "integer", "",
-                "Index of the reading's transaction. In transactions.csv, that transaction has the same run, the "
-                "round named traffic, and this index as its id. Empty if the reading was not submitted."),
+                "The id in transactions.csv of the reading's transaction, which the readings of a batch share. If"
+                " the reading was submitted several times, the first that succeeded. Empty if it was not "
+                "submitted."),
+            "round": ("text", "", "The round of that transaction: traffic for a subscriber, platform for a gateway."),
+            "role": ("text", "", "Role of the publisher, as in nodes.csv."),
+            "verified_s": (
+                "real", "s",
+                "When the publisher had verified the key. Without MTP or SSCP, equal to sent_s."),
+            "published_s": (
+                "real", "s",
+                "When the publisher had encrypted the reading, and published it. Without MTP or SSCP, equal to "
+                "sent_s."),
+            "decrypted_s": (
+                "real", "s",
+                "When the gateway had decrypted the reading. Without MTP or SSCP, equal to received_s."),
+            "submitted_s": (
+                "real", "s",
+                "When the subscriber began the transaction. A gateway first waits for its batch and for its "
+                "earlier calls."),
         },
     },
     "balance": {
@@ -2077,8 +2105,9 @@ TABLES: dict[str, dict[str, Any]] = {
                 "window, private-data and verification are those of load.csv. The others are cpu (tasks that wait"
                 " for a core or their thread), fan-out (a broker's deliveries behind other deliveries), thread "
                 "(transactions that wait for a Raft orderer's thread), replication and consensus (for Raft's or "
-                "BFT's agreement on earlier blocks), batch (for their block to be cut) and pipeline (for a peer "
-                "to validate and commit blocks, one at a time)."),
+                "BFT's agreement on earlier blocks), batch (for their block to be cut, or for an MQTT gateway's "
+                "batch), pipeline (for a peer to validate and commit blocks, one at a time) and calls (for an "
+                "MQTT gateway's earlier calls of the ledger)."),
             "role": ("text", "", "Role of the nodes, or the name of a Wi-Fi cell."),
             "nodes": ("integer", "", "Number of nodes at which work spent time."),
             "node": ("text", "", "The node or shared machine at which work spent the most time."),

@@ -25,6 +25,7 @@ PART_COLOURS = {"queue": "#969696", "keygen": "#CC79A7", "crypto": "#D55E00", "n
                 "broker": "#E69F00", "device": "#009E73",
                 "endorse": "#0072B2", "submit": "#E69F00", "validate": "#009E73", "commit": "#009E73",
                 "evaluate": "#56B4E9", "retry": "#D55E00", "cut": "#CC79A7", "agree": "#8C6D31",
+                "verification": "#969696", "encryption": "#D55E00", "decryption": "#E7A6C8",
                 "in-broker": "#E69F00", "to-subscriber": "#0072B2",
                 "endorsement": "#56B4E9", "submission": "#8C6D31", "block-commit": "#009E73",
                 "token": "#CC79A7", "connect": "#0072B2", "buffer": "#009E73",

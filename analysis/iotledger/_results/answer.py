@@ -17,6 +17,7 @@ from .._base.definitions import ATTACKS, BATTERY, CAUSE, LATENCY, LOSS, SUCCESS,
 from .._base.heading import Heading
 from .._base.text import listed
 from .._subjects import failures, offline, transactions
+from .._subjects.anchors import Anchors
 from .._subjects.tables import Tables
 from . import (
     answer_failures,
@@ -81,8 +82,8 @@ def _choose_main(reader: Reader, heading: Heading, entries: Sequence[list[Figure
     """Return the first entry of `answer`, or else the quantity of the first clause of `require`."""
     if heading.requirement and not heading.terms:
         if required := reader.read(conditions.parse(heading.requirement)[0].term):
-            return required
-    return entries[0] if entries else []
+            return _end_to_end(required)
+    return _end_to_end(entries[0]) if entries else []
 
 
 def _read_required(
@@ -116,7 +117,7 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
     named, entries = _read_entries(reader, heading, tables)
     figures = [figure for entry in entries for figure in entry]
     if figures and len(tables.points) > 1:
-        first = answer_sentences.lead(entries[0])
+        first = answer_sentences.lead(_end_to_end(entries[0]))
         figures.sort(key=lambda figure: figure is not first)
     question = heading.question or _ask(entries, tables)
     competing = _choose_main(reader, heading, entries)
@@ -299,9 +300,16 @@ def _write(
         entries = [
             entry for entry in entries if _quantity_of(entry) != CAUSE or _has_failed(entry[0])
         ]
-    for part in ([losses] if losses else [], entries):
+    for part in ([losses] if losses else [], [_end_to_end(entry) for entry in entries]):
         said += answer_sentences.write(part, point)
     return said
+
+
+def _end_to_end(entry: list[Figure]) -> list[Figure]:
+    """Return the figure from sensor to ledger, if there is one. No flow's loss is left out."""
+    return [
+        figure for figure in entry if figure.subject == Anchors.nouns and not figure.is_share
+    ] or entry
 
 
 def _choose(reader: Reader, heading: Heading, tables: Tables) -> list[list[Figure]]:

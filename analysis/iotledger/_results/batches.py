@@ -152,7 +152,7 @@ def _rates(place: tuple[Tables, Flow, int], is_steady: bool, counts_ends: bool) 
     """Return the successes per second, with a row for each run and a column for each batch."""
     tables, flow, point = place
     operations = flows.operations(*place)
-    duration, _ = periods.load_of(tables, point, flow.activity.sender(flow.group))
+    duration, _ = periods.load_of(tables, point, flow.activity.senders(tables, flow.group))
     share = tables.shares.get(flow.activity.name, 1.0)
     times = operations.begins + operations.latencies if counts_ends else operations.begins
     rates = []

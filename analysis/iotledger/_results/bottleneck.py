@@ -26,7 +26,7 @@ NEAR = 0.7  # utilization from which a resource is near its limit
 SHARE_OF_LATENCY = 0.25  # from which the queues of a key explain the mean latency
 SMALLEST_SHARE = 0.1  # from which they are named for a missed clause, if nothing is saturated
 # These queues wait for answers from elsewhere, so they also fill behind a saturated resource.
-WINDOWS = ("outbox", "window", "verification", "replication", "consensus")
+WINDOWS = ("outbox", "window", "verification", "replication", "consensus", "calls")
 # By kind of waits.csv: the key for the packets that a link's queue holds.
 PACKET_QUEUES = {
     "trunk": "network.trunk.queue",
@@ -197,7 +197,7 @@ def _rank_waits(
         predicate += f", but only about {100 * share:.0f} % of the latency"
     return found._replace(
         kind="time-out" if wait.kind == "batch" else found.kind,
-        subject=NAMES[wait.kind].format(wait.node),
+        subject=NAMES.get(f"{wait.role} {wait.kind}", NAMES[wait.kind]).format(wait.node),
         predicate=predicate,
         may_be_symptom=wait.kind in WINDOWS or not missed or share < SHARE_OF_LATENCY,
     )

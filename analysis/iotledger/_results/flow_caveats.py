@@ -31,7 +31,7 @@ def tell_growth(flow: Flow, growth: float) -> str:
 
 def of_latency(tables: Tables, flow: Flow, point: int, number: float) -> Iterator[Caveat]:
     """Yield the caveats of a latency, the most specific first."""
-    duration, _ = periods.load_of(tables, point, flow.activity.sender(flow.group))
+    duration, _ = periods.load_of(tables, point, flow.activity.senders(tables, flow.group))
     if (flows.senders(tables, flow, point)["cycle_s"] > duration).any():
         yield Caveat("the run is shorter than one cycle of the traffic", number)
     yield from of_overload(tables, flow, point, number, math.inf)

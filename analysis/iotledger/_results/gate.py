@@ -9,7 +9,8 @@ import math
 from itertools import product
 from typing import Callable, NamedTuple, Self, Sequence
 
-from .._base.definitions import GENERAL, LATENCY, MEMORY, OVERALL
+from .._subjects import anchors
+from .._base.definitions import OF_FLOWS, GENERAL, LATENCY, MEMORY, OVERALL
 from .._base.extra_fields import ExtraFields
 from .._base.text import listed, noun, tell_interval
 from .._subjects.publishes import ACKS
@@ -138,9 +139,21 @@ def judge(
         for point, runs in evaluator.tables.runs.items():
             if error:
                 found[point].append(Check(clause, math.nan, runs[0], error))
+            elif idle := _check_anchors(evaluator, clause, point):
+                found[point].append(idle)
             else:
                 found[point].append(check_point(clause, of_clause, limited, point, runs))
     return found
+
+
+def _check_anchors(evaluator: Evaluator, clause: Clause, point: int) -> Check | None:
+    """Return a failure if a clause covers all flows, and that to the ledger has no operations."""
+    if clause.subject or clause.quantity not in OF_FLOWS:
+        return None
+    for (idle_point, run), why in anchors.find_idle_runs(evaluator.tables).items():
+        if idle_point == point:
+            return Check(clause, math.nan, run, f"{clause.text}: {why}")
+    return None
 
 
 def _check_point(

@@ -32,9 +32,9 @@ from . import (
 )
 
 SUBJECTS = (  # in the order of the report and of the terminal
+    anchors.Anchors(),
     operations.Operations(),
     telemetry.Telemetry(),
-    anchors.Anchors(),
     devices.Devices(),
     deliveries.Deliveries(),
     publishes.Publishes(),

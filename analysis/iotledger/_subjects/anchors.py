@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import Iterator
 
 import pandas as pd
@@ -13,22 +14,36 @@ from .._base.quantities import Quantity
 from .._figures.report_page import Section
 from .._store.measures import is_pending, message_ended, steps
 from . import course, slowest
+from .operations import Operations
 from .outcomes import Activity
-from .subject import Tables
-from .transactions import OF_TRAFFIC, Transactions
+from .subject import Tables, once
+from .transactions import OF_PLATFORM, OF_TRAFFIC, Transactions
 
 # The stages of the latency, each with the column of its end.
 STAGES = {
+    "verification": "verified_s",
+    "encryption": "published_s",
     "to-broker": "arrived_s",
     "in-broker": "forwarded_s",
     "to-subscriber": "received_s",
+    "decryption": "decrypted_s",
+    "gateway": "submitted_s",
     "endorsement": "endorsed_s",
     "submission": "ordered_s",
     "block-commit": "committed_s",
 }
+# The stages that only some designs have, each with the column at which it otherwise ends.
+OPTIONAL = {
+    "verification": "sent_s",
+    "encryption": "sent_s",
+    "decryption": "received_s",
+    "gateway": "received_s",
+}
 # What the list of failures calls each outcome.
 WORDS = {
+    "unverified": "key not verified",
     "lost": "lost in MQTT",
+    "rejected": "rejected by the gateway",
     "in-flight": "blocked in MQTT",
     "unsubmitted": "never submitted",
     "unconfirmed": "committed, but not confirmed",
@@ -36,7 +51,7 @@ WORDS = {
 
 
 class Anchors(Activity):
-    """Readings of `traffic`, counted once per subscriber that should submit them to the ledger."""
+    """Readings, counted once per subscriber or gateway that should submit them to the ledger."""
 
     name = "anchors"
     chapter = "Anchored readings"
@@ -44,6 +59,7 @@ class Anchors(Activity):
         "outcome",
         "cause",
         "publisher",
+        "role",
         "subscriber",
         "sent_s",
         *STAGES.values(),
@@ -58,11 +74,11 @@ class Anchors(Activity):
     subscriber = "subscriber"
     good = "committed"
     succeeded = "were committed"
-    title = "anchors: latency from publishing a reading to its commit on the ledger"
+    title = "anchors: latency from taking a reading to its commit on the ledger"
     heading = "Anchors"
     note = (
-        "Latency is measured from when a sensor publishes a reading until the subscriber that "
-        "submits it to the ledger receives the commit status."
+        "Latency is measured from when a sensor takes a reading until the subscriber or gateway "
+        "that submits it to the ledger receives the commit status."
     )
     are_messages = True
 
@@ -72,8 +88,12 @@ class Anchors(Activity):
     def counted(self, rows: pd.DataFrame) -> pd.DataFrame:
         return rows[~is_pending(rows)]
 
-    def sender(self, flow: str) -> str:
-        return "publisher"
+    def senders(self, tables: Tables, flow: str) -> tuple[str, ...]:
+        return _roles(tables, self)
+
+    def is_sequential(self, tables: Tables, point: int, flow: str) -> bool:
+        is_secured = _roles(tables, self) == ("device",)
+        return is_secured and Operations().is_sequential(tables, point, "pubcheck")
 
     def balance_group(self, flow: str) -> str:
         """Return no group, as the balance ends at the subscriber and has all readings."""
@@ -88,10 +108,22 @@ class Anchors(Activity):
 
     def explain(self, tables: Tables, point: int, flow: str, how: str) -> str:
         code = how.removeprefix("failed (").removesuffix(")")
-        return Transactions().explain(tables, point, OF_TRAFFIC, code)
+        explain = partial(Transactions().explain, tables, point)
+        return explain(OF_TRAFFIC, code) or explain(OF_PLATFORM, code)
+
+    def warnings(self, tables: Tables) -> Iterator[str]:
+        yield from super().warnings(tables)
+        yield from dict.fromkeys(find_idle_runs(tables).values())
 
     def stages(self, rows: pd.DataFrame) -> dict[str, pd.Series[float]]:
-        return steps(rows, self.begin, STAGES)
+        ends = {
+            STAGES[stage]: rows[STAGES[stage]].fillna(rows[end])  # earlier releases lack them
+            for stage, end in OPTIONAL.items()
+        }
+        stages = steps(rows.assign(**ends), self.begin, STAGES)
+        return {
+            name: times for name, times in stages.items() if name not in OPTIONAL or times.any()
+        }
 
     def measure(self, tables: Tables, rows: pd.DataFrame) -> Iterator[Quantity]:
         yield from super().measure(tables, rows)
@@ -104,3 +136,19 @@ class Anchors(Activity):
         yield from slowest.show(tables, self, tables.anchors)
         yield from course.over_time(tables, self)
         yield from course.show_slowest(tables, self, ["publisher", "subscriber"])
+
+
+@once
+def find_idle_runs(tables: Tables) -> dict[tuple[int, int], str]:
+    """Return why nothing was to be anchored, by point and run."""
+    if Anchors.name not in tables:
+        return {}
+    events = tables.events[tables.events["event"] == "no-readings"]
+    return dict(zip(zip(events["point"], events["run"]), events["detail"]))
+
+
+@once
+def _roles(tables: Tables, anchors: Anchors) -> tuple[str, ...]:
+    """Return the roles of the sensors. Earlier releases had only publishers, and no such column."""
+    roles = filter(None, tables.rows(anchors)["role"].dropna().unique())
+    return tuple(sorted(roles)) or ("publisher",)

@@ -184,7 +184,7 @@ def select(tables: Tables, flow: Flow, rows: pd.DataFrame) -> pd.DataFrame:
 
 def senders(tables: Tables, flow: Flow, point: int) -> pd.DataFrame:
     """Return the rows of nodes.csv of the nodes that send a flow."""
-    return periods.senders(tables, point, flow.activity.sender(flow.group))
+    return periods.senders(tables, point, flow.activity.senders(tables, flow.group))
 
 
 @once

@@ -38,6 +38,8 @@ NAMES = {
     "verification": "the verification queue of {}",
     "fan-out": "the delivery queue of {}",
     "batch": "the block cutter of {}",
+    "gateway batch": "the batching of {}",
+    "calls": "the limit on concurrent calls of {}",
     "replication": "the window of blocks in flight at {}",
     "pipeline": "the commit pipeline of {}",
 }

@@ -184,7 +184,7 @@ class Operations(Activity):
 @once
 def _has_load(tables: Tables, point: int) -> bool:
     """Whether the devices of key verification send by a schedule at a point, and not in rounds."""
-    devices = periods.senders(tables, point, "device")
+    devices = periods.senders(tables, point, ("device",))
     is_scheduled = devices["duration_s"].notna() | devices["interval_s"].notna()
     return bool((is_scheduled & (devices["section"] == "keyVerification")).any())
 

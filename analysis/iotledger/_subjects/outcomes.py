@@ -77,9 +77,9 @@ class Activity(Subject):
         """Whether each has a latency, even if it failed."""
         return self.is_good(rows)
 
-    def sender(self, flow: str) -> str:
-        """The role of the nodes that send a flow. @param flow its value of `group`"""
-        return self.workers[0] if self.workers else flow
+    def senders(self, tables: Tables, flow: str) -> tuple[str, ...]:
+        """The roles of the nodes that send a flow. @param flow its value of `group`"""
+        return (self.workers[0] if self.workers else flow,)
 
     def is_sequential(self, tables: Tables, point: int, flow: str) -> bool:
         """Whether each operation of a flow begins when the one before it has ended, so that no queue can grow."""
@@ -232,7 +232,8 @@ def activities_of(tables: Tables) -> list[Activity]:
 
 @once
 def _periods(tables: Tables, activity: Activity) -> pd.DataFrame:
-    return periods.of_table(tables, activity.name, activity.sender, partial(activity.is_sequential, tables))
+    return periods.of_table(tables, activity.name, partial(activity.senders, tables),
+                            partial(activity.is_sequential, tables))
 
 
 @once

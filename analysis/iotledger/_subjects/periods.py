@@ -23,7 +23,7 @@ PROGRAM = "program"  # the pattern of a node that need not send for the whole du
 def of_table(
     tables: Tables,
     name: str,
-    sender: Callable[[str], str],
+    roles: Callable[[str], tuple[str, ...]],
     is_sequential: Callable[[int, str], bool],
 ) -> pd.DataFrame:
     """Return a row for each `point`, `run` and `flow` of an activity's table.
@@ -32,7 +32,7 @@ def of_table(
     the warm-up (`warm`). `successes` is a count, and `length` the time [s] that divides it to give
     the throughput.
 
-    @param sender returns the role of the nodes that send a flow
+    @param roles returns the roles of the nodes that send a flow
     @param is_sequential returns whether a flow of a point is no load, so that it has neither a
         duration nor a warm-up
     """
@@ -40,7 +40,7 @@ def of_table(
     if rows.empty:
         return rows.assign(warm=0.0, length=0.0)
     loads = [
-        (math.nan, 0.0) if is_sequential(point, flow) else load_of(tables, point, sender(flow))
+        (math.nan, 0.0) if is_sequential(point, flow) else load_of(tables, point, roles(flow))
         for point, flow in zip(rows["point"], rows["flow"])
     ]
     durations, warm_ups = np.array(loads, dtype=float).T
@@ -63,10 +63,14 @@ def _cut_off_at(tables: Tables, point: int, run: int) -> float:
 
 
 @once
-def senders(tables: Tables, point: int, role: str) -> pd.DataFrame:
-    """Return the rows of nodes.csv of a role at a point."""
-    positions = _nodes_by_role(tables).get((point, role), [])
-    return tables.nodes.iloc[positions]
+def senders(tables: Tables, point: int, roles: tuple[str, ...]) -> pd.DataFrame:
+    """Return the rows of nodes.csv of some roles at a point."""
+    return tables.nodes.iloc[_find_nodes(tables, point, roles)]
+
+
+def _find_nodes(tables: Tables, point: int, roles: tuple[str, ...]) -> list[int]:
+    by_role = _nodes_by_role(tables)
+    return [position for role in roles for position in by_role.get((point, role), [])]
 
 
 @once
@@ -78,9 +82,9 @@ def _nodes_by_role(tables: Tables) -> dict[tuple[int, str], list[int]]:
 
 
 @once
-def load_of(tables: Tables, point: int, role: str) -> tuple[float, float]:
-    """Return for how long a role's nodes send, and their warm-up [s]. NaN: it is not set."""
-    positions = _nodes_by_role(tables).get((point, role))
+def load_of(tables: Tables, point: int, roles: tuple[str, ...]) -> tuple[float, float]:
+    """Return for how long some roles' nodes send, and their warm-up [s]. NaN: it is not set."""
+    positions = _find_nodes(tables, point, roles)
     if not positions:
         return math.nan, math.nan
     patterns, durations, warm_ups = (

@@ -20,6 +20,7 @@ from .subject import Tables, once
 
 ENTRIES = "traffic.subscribers"
 SHARED = "$share/"  # how the filter of a shared subscription begins
+OF_GATEWAYS = "$share/platform/"  # and that of the gateways
 
 
 class Subscribers:
@@ -65,7 +66,7 @@ def _find_groups(tables: Tables, point: int, names: pd.Series[str]) -> NDArray[n
     groups = []
     for name, node in zip(names, nodes):
         group = of_nodes.get(node, name if has_guests or name in shared else "")
-        groups.append(shared.get(group, group))
+        groups.append("gateway" if name.startswith(OF_GATEWAYS) else shared.get(group, group))
     return np.array(groups, dtype=object)
 
 

@@ -70,7 +70,8 @@ class Row:
             return TRANSACTION, TRANSACTION
         topic = self.cells.get("topic", "")
         if self.activity.name == "anchors":
-            return topic, TRANSACTION
+            is_secured = self.cells.get("role") == "device"  # it begins before it is published
+            return "" if is_secured else topic, TRANSACTION
         return topic, topic if self._first(TARGETS) else ""
 
     @property

@@ -183,7 +183,7 @@ class Shares:
         """The roles that work for the flow."""
         assert self._flow
         activity = self._flow.activity
-        roles = {activity.sender(self._flow.group), *activity.workers}
+        roles = {*activity.senders(self._tables, self._flow.group), *activity.workers}
         if self._table in LEDGER_TABLES:
             roles.update(SERVERS)
         return roles if self._table == "transactions" else {*roles, BROKER}

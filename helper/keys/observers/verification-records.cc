@@ -122,9 +122,15 @@ VerificationRecords::End(const Key& key, const VerificationResult& result)
         row.hops = verification.GetHops(*verification.lastResponder);
     }
     Log(row, result);
-    static const char* const names[] = {"ok", "mismatch", "timeout", "undeliverable"};
-    m_feed.End(row, names[static_cast<int>(result.outcome)]);
+    m_feed.End(row, GetName(result.outcome));
     return row.target;
+}
+
+const char*
+VerificationRecords::GetName(VerificationOutcome outcome)
+{
+    static const char* const names[] = {"ok", "mismatch", "timeout", "undeliverable"};
+    return names[static_cast<int>(outcome)];
 }
 
 void

@@ -56,6 +56,8 @@ class VerificationRecords
         return m_open;
     }
 
+    static const char* GetName(VerificationOutcome outcome); //!< as operations.csv has it
+
   private:
     /// The way of a message that concerns one witness.
     struct Way

@@ -323,7 +323,7 @@ TEST(PlatformGateway, TakesWhatDevicesReportThatKnowNothingOfIt)
         "                        arguments: ['${argument:payload}'], readOnly: true } }\n");
     const auto rows = run.GetRows("requests.csv");
     EXPECT_EQ(rows.size(), 18U);
-    EXPECT_EQ(Count(rows, "outcome", "ok"), 18U) << "those sent before the ledger was ready, too";
+    EXPECT_EQ(Count(rows, "outcome", "ok"), 18U);
     EXPECT_EQ(Count(rows, "application", "gateway1"), 9U) << "they take them in turn";
     const auto transactions = run.GetRows("transactions.csv");
     EXPECT_EQ(Count(transactions, "operation", "look"), 6U);
@@ -331,7 +331,7 @@ TEST(PlatformGateway, TakesWhatDevicesReportThatKnowNothingOfIt)
               transactions.size());
 }
 
-// The ledger takes transactions after some 10 s. Then 200 readings have come, ten times as many as
+// The ledger takes transactions after some 10 s. Then 160 readings have come, 8 times as many as
 // the peer takes at once.
 TEST(PlatformGateway, SendsWhatItHasKeptOnlyAsFastAsThePeerTakesIt)
 {
@@ -341,8 +341,8 @@ TEST(PlatformGateway, SendsWhatItHasKeptOnlyAsFastAsThePeerTakesIt)
             "network: { fidelity: message }\n"
             "crypto: { execution: modelled }\n"
             "fabric: { BatchTimeout: 200ms, limits: { gatewayService: 20 } }\n"
-            "traffic: { duration: 15s, publishers: { count: 20, topic: 'meter/{node}',\n"
-            "                                        interval: 1s } }\n"
+            "traffic: { startTime: 2s, duration: 15s,\n"
+            "           publishers: { count: 20, topic: 'meter/{node}', interval: 1s } }\n"
             "platform:\n"
             "  duration: 15s\n"
             "  enroll: false\n"

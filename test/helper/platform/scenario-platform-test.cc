@@ -62,7 +62,8 @@ TEST(ScenarioPlatform, KeysThatALedgerVerifiesBringIt)
 TEST(ScenarioPlatform, MistakesAreNamed)
 {
     EXPECT_EQ(ErrorOf("platform: {}\n"),
-              "f.yaml:1: platform.providers: expected at least one group of providers, got nothing");
+              "f.yaml:1: platform.providers: expected at least one group of providers, or "
+              "platform.gateways.topics, got nothing");
     EXPECT_EQ(
         ErrorOf("platform:\n  providers: { services: a/b }\n"),
         "f.yaml:2: platform.providers[].services: expected names of services, without slashes, "
@@ -97,9 +98,10 @@ TEST(ScenarioPlatform, TopicsLeadToServicesOrOperationsThatThereAre)
     EXPECT_EQ(
         ErrorOf(topics + "{ topic: a, operation: ReadAsset } }\n"),
         "f.yaml:4: platform.gateways.topics[].operation: expected one of workload.operations, "
-        "with no argument but ${argument:payload}, got 'ReadAsset'");
+        "with no ${argument:…} but payload, topic, batch and digest, got 'ReadAsset'");
     EXPECT_EQ(ErrorOf(topics + "{ topic: a } }\n"),
-              "f.yaml:4: platform.gateways.topics[]: expected a service or an operation, got nothing");
+              "f.yaml:4: platform.gateways.topics[]: expected a service or an operation, got "
+              "nothing (only asset-transfer-basic and key-value have a default operation)");
 }
 
 TEST(ScenarioPlatform, GatewaysSpeakProtocolsThatThereAre)

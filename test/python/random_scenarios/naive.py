@@ -696,7 +696,28 @@ def _messages(outcome: str) -> Callable[[Run], list[float]]:
 _telemetry = _single("telemetry", "sent_s", "publisher")
 _requests = _single("requests", "start_s", "application")
 _streams = _single("streams", "start_s", "")
-_anchors = _single("anchors", "sent_s", "publisher")
+
+
+def _anchors(run: Run) -> Groups:
+    if rows := run["anchors"]:
+        roles = tuple(by(rows, "role"))
+        sensors = where(run["nodes"], role=roles)
+        flow = Flow(run, rows, "sent_s", where(rows, outcome="ok"), sensors)
+        if roles == ("device",) and not any(column(sensors, "duration_s")):  # rounds
+            flow.warm_up = 0.0
+            flow.is_sequential = True
+        yield {}, flow
+
+
+def _if_any(first: str, last: str) -> Callable[[Flow], list[float]]:
+    """Return the row of a stage that is left out if it never takes any time."""
+
+    def times(flow: Flow) -> list[float]:
+        values = flow.stage([first, last], 0, 1)
+        return values if any(values) else []
+
+    return times
+
 
 # For each way to divide a run, the declared names, and the function that gives a part's values.
 SUBJECTS: list[tuple[Callable[[Run], Groups], dict[str, Callable[[Any], list[float]]]]] = [
@@ -908,12 +929,20 @@ SUBJECTS: list[tuple[Callable[[Run], Groups], dict[str, Callable[[Any], list[flo
         _anchors,
         {
             **_of_flow("anchor"),
+            "anchor.verification": _if_any("sent_s", "verified_s"),
+            "anchor.encryption": _if_any("verified_s", "published_s"),
+            "anchor.decryption": _if_any("received_s", "decrypted_s"),
+            "anchor.gateway": _if_any("decrypted_s", "submitted_s"),
             **_stages(
                 "anchor",
-                "sent",
+                "published",
                 to_broker="arrived",
                 in_broker="forwarded",
                 to_subscriber="received",
+            ),
+            **_stages(
+                "anchor",
+                "submitted",
                 endorsement="endorsed",
                 submission="ordered",
                 block_commit="committed",

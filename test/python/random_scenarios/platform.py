@@ -58,10 +58,26 @@ class PlatformDraw(Draw):
         if gateways and source.random() < 0.3:  # that speak MTP
             base |= {"keyVerification.devices": 2, "keyVerification.rounds": 2,
                      "keyVerification.payload": "1KB", "platform.gateways.protocol": "mtp"}
-        super().__init__(source, base)
         nodes = ["orderer1", "peer1.org1", "provider1"]
+        if gateways and source.random() < 0.5:
+            self._only_forward(gateways)
+            return
+        super().__init__(source, base)
         self.set_some({**self.structures(["orderer", "peer", "provider"], nodes),
                        "faults": lambda: self.outages([*nodes, "application1", "provider*"])})
+
+    def _only_forward(self, gateways: int) -> None:
+        """Sensors with and without keys, perhaps behind a bridge, whose readings gateways write to the ledger."""
+        source = self.source
+        super().__init__(source, {
+            "timeLimit": "2000s", "traffic.duration": f"{self.duration}s",
+            "traffic.publishers": [self._sender("traffic.publishers", topic="plant/{node}")],
+            "keyVerification.devices": 3, "keyVerification.rounds": 5, "keyVerification.payload": "100B",
+            "keyVerification.registration": "provisioned", "mqtt.bridgedBrokers": source.randint(0, 1),
+            "platform.gateways.count": gateways, "platform.gateways.batchSize": source.choice((1, 4)),
+            "platform.gateways.topics": [{"topic": "plant/#"}, {"topic": "mtp/data"}]})
+        nodes = ["orderer1", "peer1.org1", "gateway1", "broker", "publisher1", "device1"]
+        self.set_some({**self.structures(["orderer", "peer", "gateway"], nodes), "faults": lambda: self.outages(nodes)})
 
     def _sender(self, prefix: str, **fixed: Any) -> dict[str, Any]:
         return self.sender(prefix, self.duration, MOST_MESSAGES, **fixed)

@@ -19,7 +19,7 @@ from iotledger._base.points import parse_quantity
 from iotledger._subjects.requests import REQUEST_STEPS
 from iotledger._subjects.streams import STEPS as STREAM_STEPS
 
-from . import balance, consensus, contents, costs, descriptions, nodes
+from . import anchors, balance, consensus, contents, costs, descriptions, nodes
 
 Row = dict[str, str]
 OUTCOMES = {"ok", "mismatch", "timeout", "undeliverable", "dropped", "sender-down", "in-flight"}
@@ -68,6 +68,8 @@ def find_faults(folder: Path, scenario: il.Scenario, end: float, seen: dict[str,
         yield from _check_transactions(transactions, scenario)
         yield from _check_conflicts(_read(folder, "conflicts"), transactions)
         yield from _check_disagreements(_read(folder, "disagreements"))
+        if (folder / "anchors.csv").is_file():
+            yield from anchors.find_faults(_read(folder, "anchors"), transactions)
         yield from contents.find_faults(folder)
         yield from _check_blocks(blocks, transactions, scenario)
         yield from consensus.find_faults(scenario, _read(folder, "events"), transactions)
