@@ -684,13 +684,12 @@ MessageTracker::AddPublished(const Client& publisher, const MqttPublish& publish
     {
         message.isFollowed = true;
         const auto node = m_nodes.find(publisher.number);
-        m_follower.published(
-            message.number,
-            publish,
-            {node == m_nodes.end() ? publisher.GetName() : node->second,
-             publish.topic,
-             publisher.broker,
-             publisher.isSimulated});
+        m_follower.published(message.number,
+                             publish,
+                             {node == m_nodes.end() ? publisher.GetName() : node->second,
+                              publish.topic,
+                              publisher.broker,
+                              publisher.isSimulated});
     }
     return message;
 }

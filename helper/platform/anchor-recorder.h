@@ -76,7 +76,7 @@ class AnchorRecorder : public SimulationPart
     AnchorRecorder(SharedNetwork& network, const FabricNetwork& fabric); //!< which outlives this
 
     Anchor& Add(Anchor anchor); //!< adds the next row; the reference stays valid
-    uint64_t AddTransaction(); //!< @return its number, for Anchor::transactions and HandleEnded
+    uint64_t AddTransaction();  //!< @return its number, for Anchor::transactions and HandleEnded
     void HandleEnded(uint64_t number, AnchorTransaction transaction);
 
     void Write(const std::string& folder) const override;

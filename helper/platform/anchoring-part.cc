@@ -138,7 +138,9 @@ class AnchoringPart : public SimulationPart
         }
         if (!isAnyDue)
         {
-            m_network.events.Add("run", "no-readings", "no reading is due at the subscribers with anchorEvery");
+            m_network.events.Add("run",
+                                 "no-readings",
+                                 "no reading is due at the subscribers with anchorEvery");
         }
     }
 
@@ -185,10 +187,10 @@ class AnchoringPart : public SimulationPart
         const auto& sender = telemetry.GetSenders()[id.publisher];
         const std::size_t row = sender.FindRow(id.message, receiver).value();
         Anchor anchor{sender.name,
-                  "publisher",
-                  id.message,
-                  sender.topic,
-                  telemetry.GetReceivers()[receiver].name};
+                      "publisher",
+                      id.message,
+                      sender.topic,
+                      telemetry.GetReceivers()[receiver].name};
         anchor.sent = anchor.verified = anchor.published = sender.sent[id.message];
         anchor.arrived = sender.passages[row].arrived;
         anchor.forwarded = sender.passages[row].left;

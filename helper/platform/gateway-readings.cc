@@ -7,9 +7,9 @@
 #include "gateway-readings.h"
 
 #include "ns3/bridged-topic.h"
-#include "ns3/csv-table.h"
 #include "ns3/mqtt-part.h"
 #include "ns3/network-description.h"
+#include "ns3/result-row.h"
 #include "ns3/scenario-point.h"
 #include "ns3/secured-endpoints.h"
 #include "ns3/shared-network.h"
@@ -289,7 +289,8 @@ GatewayReadings::FindRule(const std::string& topic, uint32_t broker) const
 bool
 GatewayReadings::HasRoute(const Origin& origin, const TopicRule& rule) const
 {
-    return BridgedTopic(m_mqtt.GetBridgeTopics(), origin.topic, origin.broker).Reaches(rule.topic, m_broker);
+    return BridgedTopic(m_mqtt.GetBridgeTopics(), origin.topic, origin.broker)
+        .Reaches(rule.topic, m_broker);
 }
 
 bool
@@ -321,8 +322,12 @@ Anchor
 GatewayReadings::MakeAnchor(const Origin& origin, const std::string& subscriber)
 {
     const auto* node = origin.isSimulated ? m_network.description->Find(origin.node) : nullptr;
-    return {origin.node, node ? node->set->role : "guest", m_readings[origin.node]++,
-            origin.isSimulated ? origin.topic : GuardCell("topic", origin.topic), subscriber, Simulator::Now()};
+    return {origin.node,
+            node ? node->set->role : "guest",
+            m_readings[origin.node]++,
+            origin.isSimulated ? origin.topic : GuardCell("topic", origin.topic),
+            subscriber,
+            Simulator::Now()};
 }
 
 Anchor*
@@ -337,7 +342,9 @@ Anchor*
 GatewayReadings::BeginPlain(const Origin& origin, const TopicRule& rule)
 {
     const bool isShared = m_kept.size() > 1;
-    auto anchor = MakeAnchor(origin, isShared ? GatewayLink::GetSharedFilter(rule.topic) : m_kept.begin()->first);
+    auto anchor =
+        MakeAnchor(origin,
+                   isShared ? GatewayLink::GetSharedFilter(rule.topic) : m_kept.begin()->first);
     anchor.verified = anchor.published = anchor.sent;
     auto& route = m_routes[rule.topic];
     if (HasRoute(origin, rule))
@@ -364,7 +371,8 @@ GatewayReadings::BeginSecured(const SecuredEndpoints& endpoints,
     if (route && !FindAnchor(operation) && FindRule(route->topic, m_broker))
     {
         const Origin origin{sender.name, route->topic, sender.broker, true};
-        m_operations[operation] = {Await(MakeAnchor(origin, nodes[route->member - 1].name)), route->member};
+        m_operations[operation] = {Await(MakeAnchor(origin, nodes[route->member - 1].name)),
+                                   route->member};
     }
 }
 

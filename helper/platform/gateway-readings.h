@@ -122,7 +122,7 @@ class GatewayReadings
     /// The readings without a transaction that each gateway holds, by its name and its number.
     std::map<std::string, std::map<uint64_t, Anchor*>, std::less<>> m_kept;
     std::map<std::string, uint64_t> m_requests; //!< numbers of transactions, by UUID
-    std::map<std::string, Route> m_routes; //!< by filter
+    std::map<std::string, Route> m_routes;      //!< by filter
     bool m_isFinished{false};
 };
 

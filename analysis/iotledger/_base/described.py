@@ -2605,6 +2605,12 @@ EVENTS: dict[str, dict[str, Any]] = {
             "seconds": "How long the connection had been idle.",
         },
     },
+    "no-readings": {
+        "meaning": (
+            "The gateways or the anchoring subscribers had no reading to record on the ledger. A condition on all"
+            " traffic then fails."),
+        "fields": {},
+    },
     "partition": {
         "meaning": "A network partition began that cuts the node off from the nodes on the other side.",
         "fields": {},

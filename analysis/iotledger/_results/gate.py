@@ -9,10 +9,10 @@ import math
 from itertools import product
 from typing import Callable, NamedTuple, Self, Sequence
 
-from .._subjects import anchors
-from .._base.definitions import OF_FLOWS, GENERAL, LATENCY, MEMORY, OVERALL
+from .._base.definitions import GENERAL, LATENCY, MEMORY, OF_FLOWS, OVERALL
 from .._base.extra_fields import ExtraFields
 from .._base.text import listed, noun, tell_interval
+from .._subjects import anchors
 from .._subjects.publishes import ACKS
 from . import conditions
 from .conditions import Clause
