@@ -196,6 +196,11 @@ class PythonDevice : public DeviceProgram
         CallMethod(m_part, "take_loss", why);
     }
 
+    bool StartsBeforeConnecting() const override
+    {
+        return m_part.attr("sets_will_first").cast<bool>();
+    }
+
   private:
     py::object m_part;
     std::shared_ptr<ReceivedPayloads> m_payloads; //!< of all devices with this program

@@ -174,7 +174,6 @@ DevicePart::InstallDevice(Device& device, int64_t stream)
     const auto& name = environment.name;
     const auto& group = *device.group;
     const auto client = m_mqtt->AddClient(environment, name);
-    client->SetStartTime(device.delay);
     if (auto* tracker = m_mqttPart.GetTracker())
     {
         tracker->SetTimed(*client);
@@ -210,7 +209,9 @@ DevicePart::InstallDevice(Device& device, int64_t stream)
         ResourceRecorder::Source::Of(environment.node, name, group.name, environment.machine);
     source.board = board;
     m_network.resources->Watch(source);
-    node.Install(OWN_DEVICES.Make(group.program, group.parameters, node), [this](bool isIdle) {
+    auto program = OWN_DEVICES.Make(group.program, group.parameters, node);
+    client->SetStartTime(program->StartsBeforeConnecting() ? Time() : device.delay);
+    node.Install(std::move(program), [this](bool isIdle) {
         m_idle = isIdle ? m_idle + 1 : m_idle - 1;
         if (m_idle == m_devices.size() && !m_isOver)
         {

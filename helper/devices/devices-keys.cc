@@ -107,7 +107,8 @@ DescribeDevices()
         Own("devices.startSpread", Form::TIME, "1s",
             "Each device connects to its MQTT broker after a random delay, drawn uniformly between "
             "0 and this value. The start of the device's program is delayed by the same amount, "
-            "and also waits until the first connection attempt has ended."),
+            "and also waits until the first connection attempt has ended, unless the program "
+            "begins by setting its will."),
         Own("devices.*.program", Form::TEXT, "",
             "Program (a plug-in) that each device of the group runs. If you run the scenario from "
             "a Python script, you can omit this key and pass the program as an argument.")

@@ -455,6 +455,11 @@ DeviceNode::Install(std::unique_ptr<DeviceProgram> program,
 {
     m_program = std::move(program);
     m_changed = std::move(changed);
+    m_defersConnecting = m_program->StartsBeforeConnecting();
+    if (m_defersConnecting)
+    {
+        m_client->SetConnectsAtStart(false);
+    }
 }
 
 void
@@ -528,6 +533,10 @@ DeviceNode::Restart()
     if (std::exchange(m_isDown, false) && m_hasDisconnected)
     {
         GetBoard().Wake([this] { JoinAndConnect(); });
+    }
+    if (m_defersConnecting) // once the client has restarted, too
+    {
+        Simulator::ScheduleNow(m_callbacks->Bind([this] { StartIfReady(); }));
     }
     ReportIdleness();
 }
@@ -613,10 +622,15 @@ DeviceNode::WakeUp(const std::function<void()>& awake)
 void
 DeviceNode::StartIfReady()
 {
-    if (m_isDue && m_hasTried && !m_isDown && !m_isRunning)
+    if (m_isDue && (m_hasTried || m_defersConnecting) && !m_isDown && !m_isRunning)
     {
         m_isRunning = true;
         m_program->Start();
+        if (std::exchange(m_defersConnecting, false) && !m_hasDisconnected)
+        {
+            m_client->SetConnectsAtStart(true); // also after a restart
+            m_client->Resume();
+        }
         ForgetEarlierFilters();
     }
 }

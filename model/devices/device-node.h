@@ -306,9 +306,10 @@ class DeviceNode : public Object, public Crashable
     std::unique_ptr<DeviceProgram> m_program;
     std::function<void(bool isIdle)> m_changed;
 
-    bool m_isDue{false};       //!< Begin was called, and Stop was not
-    bool m_hasTried{false};    //!< to connect, since the last restart
-    bool m_isConnected{false}; //!< as the program was told
+    bool m_isDue{false};            //!< Begin was called, and Stop was not
+    bool m_hasTried{false};         //!< to connect, since the last restart
+    bool m_defersConnecting{false}; //!< until the program has started
+    bool m_isConnected{false};      //!< as the program was told
     bool m_isDown{false};
     bool m_hasDisconnected{
         false};               //!< ever; the client then does not connect by itself at a restart

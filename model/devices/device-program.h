@@ -68,6 +68,13 @@ class DeviceProgram
     virtual void HandleLost(const std::string& /* why */)
     {
     }
+
+    /// @return whether its first Start comes before the device connects, so that it can set the
+    /// will of the first CONNECT.
+    virtual bool StartsBeforeConnecting() const
+    {
+        return false;
+    }
 };
 
 } // namespace iotledger

@@ -79,6 +79,21 @@ def test_will_is_published_only_if_the_connection_breaks(end, expected):
     assert got(run(MQTT, source, listener, faults)) == expected
 
 
+@pytest.mark.parametrize("late", [[], [fault("crash", "source1", 0, 3)]])
+def test_will_before_the_first_operation_needs_no_second_connection(late):
+    async def source(node):
+        node.will_set("status", "offline", qos=1)
+        await node.sleep(5)
+        await node.publish("status", "online", qos=1)
+        await node.sleep(100)
+
+    text = MQTT + "network: { transport: tls }\nresults: { handshakes: true }"
+    result = run(text, source, listener, [*late, fault("link-down", "source1", 11, 100)])
+    assert got(result) == ["online", "offline"]
+    early = result.handshakes.query("start_s < 11")
+    assert (early["client"] == "source1").sum() == 1
+
+
 @pytest.mark.parametrize("version", [4, 5])
 def test_will_does_not_make_a_new_session_present(version):
     """In Paho's usual order, the will is part of the first CONNECT, which finds no session."""

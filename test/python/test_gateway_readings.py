@@ -212,7 +212,7 @@ def test_no_condition_passes_on_the_telemetry_alone_if_no_rule_matches():
     result = run(PLAIN, platform__gateways__topics__topic="telemetri/#", require="loss = 0")
 
     assert result.answer.passed == {1: False}
-    assert "no reading matches platform.gateways.topics" in result.answer.sentences[0]
+    assert "no reading matches platform.gateways.topics" in result.answer.checks[1][0].error
 
 
 @pytest.mark.long

@@ -79,8 +79,9 @@ class Node(Participant):
         """Sets the message that the broker publishes if the connection ends without DISCONNECT:
         `node.will_set(f"status/{node.name}", "offline", qos=1, retain=True)`.
 
-        A will is part of CONNECT, so a connected device reconnects once if its will changes. That
-        connection takes the place of the earlier one: if `session_present` was false, it stays
+        If your program's function calls this before its first `await`, the will is part of the
+        device's first CONNECT. Otherwise, a connected device reconnects once if its will changes.
+        That connection takes the place of the earlier one: if `session_present` was false, it stays
         false. The will lasts through a crash.
         """
         if qos not in (0, 1, 2):
@@ -529,8 +530,14 @@ def _fits(topic_filter: str | None, message: Message) -> bool:
 class Firmware:
     """Runs a program on a node. The simulator calls it as a DeviceProgram."""
 
-    def __init__(self, node: Node, make: Callable[[], Callable[[Node], Coroutine[Any, Any, Any]]]):
+    def __init__(
+        self,
+        node: Node,
+        make: Callable[[], Callable[[Node], Coroutine[Any, Any, Any]]],
+        sets_will_first: bool,
+    ):
         """@param make returns the program, anew for each start"""
+        self.sets_will_first = sets_will_first
         self.node = node
         self.make = make
         self.starts = 0

@@ -5,9 +5,10 @@
 
 from __future__ import annotations
 
+import dis
 import inspect
 import re
-from functools import partial
+from functools import cached_property, partial
 from typing import Any, Callable, Iterator, Mapping, NamedTuple
 
 from .. import _core
@@ -108,6 +109,22 @@ class Recipe:
             function = getattr(self.part, method)
             given = ("self", *arguments) if _needs_self(self.part, method) else arguments
             _bind(function, given, self._offer(method, function, given, None, remember=False))
+
+    @cached_property
+    def sets_will_first(self) -> bool:
+        """Whether a device program has a call of `will_set` before its first `await`.
+
+        Such a program starts before its device connects, and any other after it. That has to be
+        decided before the program runs, so its code is read.
+        """
+        function = self.part if self.is_function else getattr(self.part, self.kind.method)
+        function = inspect.unwrap(function.func if isinstance(function, partial) else function)
+        for instruction in dis.get_instructions(function) if hasattr(function, "__code__") else ():
+            if instruction.opname == "GET_AWAITABLE":
+                break
+            if instruction.argval == "will_set":
+                return True
+        return False
 
     def make(self, parameters: Parameters, node: Participant) -> Callable[..., Any]:
         """The function that does a participant's work."""
@@ -267,7 +284,7 @@ class Cast:
         self, recipe: Recipe, parameters: Parameters, name: str, number: int, device: _core.Device
     ) -> Firmware:
         node = self.devices[name] = Node(self.stage, name, number, device, self._qos)
-        return Firmware(node, self._lazily(recipe, parameters, node))
+        return Firmware(node, self._lazily(recipe, parameters, node), recipe.sets_will_first)
 
     def _strategy(
         self, recipe: Recipe, parameters: Parameters, name: str, number: int, device: _core.Verifier
