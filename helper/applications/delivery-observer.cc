@@ -66,6 +66,13 @@ struct DeliveryObserver::Message
     uint32_t copies{0};   //!< on their way to a broker
     std::vector<Loss> losses;
     std::map<uint32_t, Delivery> deliveries; //!< by the receiver's number
+    std::set<uint32_t> unrouted; //!< receivers to which no bridge takes it; see Client::isReached
+
+    Delivery GetDelivery(uint32_t receiver) const
+    {
+        const auto found = deliveries.find(receiver);
+        return found == deliveries.end() ? Delivery{qos, 0, CauseCode::NO_ROUTE} : found->second;
+    }
 };
 
 /// A client of a broker, or what stands for a shared subscription.
@@ -168,7 +175,8 @@ class DeliveryObserver::Client final : public MqttClientObserver
     uint8_t qos{2};                     //!< the highest at which it subscribes
     std::set<uint32_t> shares;          //!< numbers of its shared subscriptions
     bool hasLeft{false};                //!< by DISCONNECT
-    Line up;                            //!< to the broker
+    bool isReached{false}; //!< some message has a route to it, so the others are not meant for it
+    Line up;               //!< to the broker
     Line down;
     std::vector<std::shared_ptr<Message>> messages; //!< that it has published
 
@@ -463,8 +471,11 @@ class DeliveryObserver::Broker final : public MqttBrokerObserver
     void HandleConnected(const std::string& id)
     {
         m_clients.erase(id);
-        for (const auto& client : m_owner.m_clients)
+        const auto& all = m_owner.m_clients;
+        const std::size_t likely = m_owner.m_numbers[id];
+        for (std::size_t step = 0; step < all.size(); ++step)
         {
+            const auto& client = all[(likely + step) % all.size()];
             const MqttClient* candidate = client->application;
             if (!candidate || candidate->GetClientId() != id || candidate->IsConnected())
             {
@@ -568,6 +579,7 @@ DeliveryObserver::Start()
             NS_ABORT_MSG_IF(client->application->IsConnected(),
                             "IotLedgerResultsHelper: install it before Simulator::Run");
             client->name = client->application->GetClientId();
+            m_numbers.emplace(client->name, client->number);
             client->broker = m_routes.FindBroker(*client->application);
             client->ReadFilter();
         }
@@ -588,8 +600,20 @@ DeliveryObserver::Expect(Message& message)
             Client& subscriber = *m_clients[wanted->client];
             if (subscriber.broker == broker)
             {
-                const Client& receiver = GetReceiver(subscriber, wanted->filter);
+                Client& receiver = GetReceiver(subscriber, wanted->filter);
+                receiver.isReached = true;
                 message.deliveries[receiver.number].qos = std::min(message.qos, subscriber.qos);
+            }
+        }
+    }
+    for (const auto& topic : m_routes.ListAliases(message.topic))
+    {
+        for (const auto* wanted : m_wanted.Find(topic))
+        {
+            const Client& receiver = GetReceiver(*m_clients[wanted->client], wanted->filter);
+            if (!receiver.isReached && receiver.broker != message.publisher->broker)
+            {
+                message.unrouted.insert(receiver.number);
             }
         }
     }
@@ -689,6 +713,14 @@ DeliveryObserver::List(const std::vector<Ptr<MqttClient>>& clients, Time lostBef
                     outcomes.push_back(Describe(*message, m_clients[receiver].get(), lostBefore));
                 }
             }
+            for (const uint32_t receiver : message->unrouted)
+            {
+                if (chosen.count(receiver) > 0 && !m_clients[receiver]->isReached &&
+                    message->deliveries.count(receiver) == 0)
+                {
+                    outcomes.push_back(Describe(*message, m_clients[receiver].get(), lostBefore));
+                }
+            }
             if (outcomes.size() == before)
             {
                 outcomes.push_back(Describe(*message, nullptr, lostBefore));
@@ -704,7 +736,7 @@ DeliveryObserver::FindFate(const Message& message, const Client* receiver, bool 
     const auto lost = [](CauseCode cause, const Client* client) {
         return std::pair(MessageFate{MessageFate::LOST, cause}, std::string_view(client->name));
     };
-    const auto delivery = receiver ? message.deliveries.at(receiver->number) : Delivery();
+    const auto delivery = receiver ? message.GetDelivery(receiver->number) : Delivery();
     if (receiver ? delivery.receipts > 0 : message.isRouted)
     {
         return {{receiver ? MessageFate::DELIVERED : MessageFate::NO_SUBSCRIBER}, ""};
@@ -751,7 +783,7 @@ DeliveryObserver::Describe(const Message& message, const Client* receiver, Time 
     {
         return outcome;
     }
-    const Delivery& delivery = message.deliveries.at(receiver->number);
+    const Delivery delivery = message.GetDelivery(receiver->number);
     TelemetryRow& row = outcome.row;
     row.publisher = message.publisher->name;
     row.receiver = receiver->name;

@@ -105,6 +105,21 @@ MqttRoutes::Follow(const MqttBroker* broker, const std::string& topic) const
     return reached;
 }
 
+std::set<std::string>
+MqttRoutes::ListAliases(const std::string& topic) const
+{
+    std::set<std::string> names;
+    for (const auto& bridge : m_bridges)
+    {
+        for (const auto& rule : bridge.topics)
+        {
+            names.insert(
+                {topic, rule.ToRemote(topic).value_or(topic), rule.ToLocal(topic).value_or(topic)});
+        }
+    }
+    return names;
+}
+
 /// @return where @p bridge takes a message: nowhere, or to its other broker.
 std::optional<MqttRoutes::Stop>
 MqttRoutes::Cross(const Bridge& bridge, const Stop& from) const

@@ -51,6 +51,9 @@ class MqttRoutes
     /// @return where the messages go that @p broker gets for @p topic.
     std::set<Stop> Follow(const MqttBroker* broker, const std::string& topic) const;
 
+    /// @return @p topic, and the names that a rule's prefixes would give it. None without bridges.
+    std::set<std::string> ListAliases(const std::string& topic) const;
+
   private:
     std::optional<Stop> Cross(const Bridge& bridge, const Stop& from) const;
 

@@ -107,9 +107,20 @@ void
 DevicePart::Halt()
 {
     m_isOver = true;
+    std::map<std::string, bool> haveStarted; // by group
     for (const auto& device : m_devices)
     {
         device.node->Halt();
+        haveStarted[device.group->name] |= device.node->HasStarted();
+    }
+    for (const auto& [group, hasStarted] : haveStarted)
+    {
+        if (!hasStarted)
+        {
+            m_network.events.Add("run",
+                                 "never-started",
+                                 "no program of the group " + group + " has started");
+        }
     }
 }
 

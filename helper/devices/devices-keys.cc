@@ -144,6 +144,9 @@ DescribeDevices()
             .Optional(),
     };
     // clang-format on
+    section.events.push_back({"never-started",
+                              "No program of a group of devices has run, so its subscriptions are "
+                              "unknown. A condition on messages without a subscriber then fails."});
     section.tables = {DeviceRow::Describe(), PublishRow::Describe()};
     section.brings = {"mqtt"};
     section.related = {"devices"};

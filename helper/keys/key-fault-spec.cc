@@ -33,6 +33,7 @@ ReadDeviceField(const ScenarioFields& entry, const std::string& field, uint32_t 
 void
 ReadTamper(const ScenarioFields& entry,
            uint32_t devices,
+           uint32_t targets,
            const std::vector<std::string>& topics,
            Fault& fault)
 {
@@ -41,7 +42,7 @@ ReadTamper(const ScenarioFields& entry,
     fault.replacement = entry.GetText("replacement");
     if (fault.topic.empty())
     {
-        fault.target = ReadDeviceField(entry, "target", devices);
+        fault.target = ReadDeviceField(entry, "target", targets);
     }
     else if (!IsAmong(fault.topic, topics))
     {
@@ -54,7 +55,10 @@ ReadTamper(const ScenarioFields& entry,
 }
 
 Fault
-ReadKeyFault(ScenarioFields& entry, uint32_t devices, const std::vector<std::string>& topics)
+ReadKeyFault(ScenarioFields& entry,
+             uint32_t devices,
+             uint32_t targets,
+             const std::vector<std::string>& topics)
 {
     Fault fault;
     fault.type = entry.GetText("type");
@@ -69,11 +73,11 @@ ReadKeyFault(ScenarioFields& entry, uint32_t devices, const std::vector<std::str
     entry.Take("forgeAnswers", &ScenarioFields::GetFlag, fault.forgesAnswers);
     if (fault.type == "tamper-key")
     {
-        ReadTamper(entry, devices, topics, fault);
+        ReadTamper(entry, devices, targets, topics, fault);
     }
     else if (fault.broker)
     {
-        fault.target = entry.Find("target") ? ReadDeviceField(entry, "target", devices) : 0;
+        fault.target = entry.Find("target") ? ReadDeviceField(entry, "target", targets) : 0;
         fault.victims = ReadDevices(entry, "victims", devices);
     }
     else if (fault.type == "compromise" || fault.type == "sybil")
@@ -156,13 +160,20 @@ ReadDevices(ScenarioFields& entry, const std::string& field, uint32_t devices)
 std::vector<Fault>
 ReadFaults(const ScenarioFields& scenario, uint32_t devices, const std::vector<std::string>& topics)
 {
+    // Gateways that forward readings have keys, too, with the numbers after the devices'.
+    uint32_t targets = devices;
+    if (devices != UINT32_MAX && scenario.Find("platform.gateways.topics"))
+    {
+        targets +=
+            std::max(1U, static_cast<uint32_t>(scenario.GetCount("platform.gateways.count")));
+    }
     std::vector<Fault> faults;
     scenario.ReadEach("faults", [&](ScenarioFields& entry) {
         if (!entry.Find("node"))
         {
             entry.GetRecovery().DependOn("keyVerification.devices");
             entry.GetRecovery().DependOn("keyVerification.topics");
-            faults.push_back(ReadKeyFault(entry, devices, topics));
+            faults.push_back(ReadKeyFault(entry, devices, targets, topics));
         }
     });
     if (devices == UINT32_MAX || faults.empty())

@@ -397,7 +397,7 @@ KeyVerificationPart::MakeLoadCourse(std::unique_ptr<ExperimentCourse> protocol)
                                       MtpSender::Drop why) {
             if (auto* tracker = m_mqttPart ? m_mqttPart->GetTracker() : nullptr)
             {
-                tracker->AddUnsent(*client, topic, GetDropCause(why));
+                tracker->AddUnsent(*client, {topic, SharedBytes()}, GetDropCause(why));
             }
         };
         sender->TraceConnectWithoutContext(

@@ -189,7 +189,7 @@ class MessageTracker::Client final : public MqttClientObserver
     bool isBridge{false};
     bool isTimed{false};
     bool isTelemetry{false};
-    bool hasLeft{false};   //!< by DISCONNECT; a guest also by closing its connection
+    bool hasLeft{false};   //!< by DISCONNECT
     bool isStalled{false}; //!< at the end, its window has messages that a rate limit has dropped
     CauseCode refusal{CauseCode::NONE}; //!< of its last CONNECT
     Line up;
@@ -231,8 +231,7 @@ class MessageTracker::Broker final : public MqttBrokerObserver
               })},
              {"Disconnected", MakeSink<Id, MqttSessionEnd>([this](Id id, MqttSessionEnd end) {
                   Client& client = Get(id, "guest");
-                  client.hasLeft = end == MqttSessionEnd::DISCONNECTED ||
-                                   (end == MqttSessionEnd::LOST && !client.isSimulated);
+                  client.hasLeft = end == MqttSessionEnd::DISCONNECTED;
                   if (end == MqttSessionEnd::PROTOCOL_ERROR) // as by a packet that is too large
                   {
                       MqttCopy::Report(client.up.first, MqttCopy::Step::REFUSED);
@@ -517,10 +516,8 @@ MessageTracker::GetFollowed(const MqttPublish& publish)
 }
 
 void
-MessageTracker::AddUnsent(const MqttClient& client, const std::string& topic, CauseCode cause)
+MessageTracker::AddUnsent(const MqttClient& client, MqttPublish publish, CauseCode cause)
 {
-    MqttPublish publish;
-    publish.topic = topic;
     publish.copy = GetClient(client).HandlePublished(publish, true);
     Copy::Of(publish).fate = {MessageFate::LOST, cause}; // it is counted when its handle is gone
 }

@@ -96,7 +96,7 @@ class MessageTracker : public SimpleRefCount<MessageTracker>
     static uint64_t GetFollowed(const MqttPublish& publish);
 
     /// Counts a message that a watched client drops before it has published it.
-    void AddUnsent(const MqttClient& client, const std::string& topic, CauseCode cause);
+    void AddUnsent(const MqttClient& client, MqttPublish publish, CauseCode cause);
 
     void Finish(MessageBalance& balance); //!< enters all messages; the run is over
     void Stop(); //!< observes no more. Call it before letting go: handles may outlive the run

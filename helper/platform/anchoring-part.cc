@@ -13,6 +13,7 @@
 #include "ns3/ledger-operation.h"
 #include "ns3/ledger-part.h"
 #include "ns3/mqtt-part.h"
+#include "ns3/progress-watchdog.h"
 #include "ns3/random-variable-stream.h"
 #include "ns3/scenario-point.h"
 #include "ns3/sending-period.h"
@@ -103,7 +104,11 @@ class AnchoringPart : public SimulationPart
         }
         m_traffic.SetConsumer(
             [this](std::size_t receiver, const auto& publish) { Submit(receiver, publish); });
-        m_period.WhenEnded([this] { EndIfAnswered(); });
+        m_period.WhenEnded([this] {
+            m_watchdog.Start(m_network.scenario.GetTime("traffic.patience"),
+                             [this] { GiveUpFrozen(); });
+            EndIfAnswered();
+        });
         m_ledger.GetCourse().AddLoad({[this, release = m_period.Hold("publishing to start")] {
                                           EndIfAnswered();
                                           release();
@@ -114,6 +119,7 @@ class AnchoringPart : public SimulationPart
     void Finish() override
     {
         m_isOver = true;
+        m_watchdog.Stop();
         for (const auto& [name, subscriber] : m_subscribers)
         {
             m_nodes.GetClient(name)->FailPending(GrpcCode::DEADLINE_EXCEEDED,
@@ -149,6 +155,7 @@ class AnchoringPart : public SimulationPart
     {
         const AnchoringGroup& group;
         LedgerOperation operation;
+        uint64_t pending{0}; //!< its share of m_pending
     };
 
     bool IsDue(std::size_t receiver, TelemetryId id) const
@@ -222,7 +229,7 @@ class AnchoringPart : public SimulationPart
         m_transactions[{id->publisher, *row}] = number;
         const auto& telemetry = m_traffic.GetRecorder();
         const auto& name = telemetry.GetReceivers()[receiver].name;
-        const auto& subscriber = m_subscribers.at(name);
+        auto& subscriber = m_subscribers.at(name);
         const auto payload = publish.payload.ToString();
         const std::map<std::string, std::string> arguments{
             {"publisher", telemetry.GetSenders()[id->publisher].name},
@@ -235,6 +242,7 @@ class AnchoringPart : public SimulationPart
             Seconds(static_cast<double>(m_ledger.GetNetwork().GetEpoch() - DEFAULT_EPOCH));
         context.arguments = &arguments;
         ++m_pending;
+        ++subscriber.pending;
         m_network.waits->End(this);
         m_nodes.GetClient(name)->Invoke(
             subscriber.operation.MakeRequest(m_nodes.GetChannels(name).front(),
@@ -245,6 +253,7 @@ class AnchoringPart : public SimulationPart
                 m_ledger.RecordEnded(ANCHORING_ROUND, index, name, operation, result);
                 m_recorder.HandleEnded(number, {name, ANCHORING_ROUND, index, result});
                 --m_pending;
+                --m_subscribers.at(name).pending;
                 EndIfAnswered();
             });
     }
@@ -254,6 +263,22 @@ class AnchoringPart : public SimulationPart
         return m_isOver        ? ""
                : m_pending > 0 ? Counted(m_pending, "transactions") + " of subscribers to end"
                                : "readings to anchor";
+    }
+
+    /// Ends the load if only frozen subscribers have transactions, whose timeouts never expire.
+    void GiveUpFrozen()
+    {
+        for (const auto& [name, subscriber] : m_subscribers)
+        {
+            if (subscriber.pending > 0 && !m_network.faults.IsFrozen(name))
+            {
+                return;
+            }
+        }
+        if (m_pending > 0 && !std::exchange(m_isOver, true))
+        {
+            m_ledger.GetCourse().HandleLoadEnded();
+        }
     }
 
     void EndIfAnswered()
@@ -284,6 +309,7 @@ class AnchoringPart : public SimulationPart
     Ptr<UniformRandomVariable> m_draw;               //!< for the arguments of operations
     std::map<std::string, Subscriber> m_subscribers; //!< those that anchor, by name
     uint64_t m_pending{0};                           //!< transactions that have not ended
+    ProgressWatchdog m_watchdog;                     //!< from the end of the traffic
     bool m_isOver{false};
 };
 

@@ -15,7 +15,6 @@
 #include "ns3/shared-network.h"
 #include "ns3/simulator.h"
 #include "ns3/trace-handlers.h"
-#include "ns3/traffic-part.h"
 #include "ns3/verification-records.h"
 
 #include <algorithm>
@@ -49,7 +48,8 @@ GatewayReadings::GatewayReadings(SharedNetwork& network,
       m_recorder(recorder),
       m_progress(std::move(progress)),
       m_rules(network.scenario.Get<PlatformSettings>().topics),
-      m_broker(network.description->Get("gateway1").broker.value_or(0))
+      m_broker(network.description->Get("gateway1").broker.value_or(0)),
+      m_hasKeys(network.scenario.Has("keyVerification"))
 {
     mqtt.GetTracker()->SetFollower(
         {[this](const auto& publish, auto broker) {
@@ -179,25 +179,6 @@ GatewayReadings::WatchDevices(const SecuredEndpoints& endpoints)
     }
 }
 
-void
-GatewayReadings::WatchPublishers(const TrafficPart& traffic)
-{
-    const auto miss = [this, &traffic](TelemetryId id) {
-        const auto& sender = traffic.GetRecorder().GetSenders()[id.publisher];
-        const uint32_t broker = m_network.description->Get(sender.name).broker.value_or(0);
-        if (const auto* rule = FindRule(sender.topic, broker))
-        {
-            Lose(BeginPlain({sender.name, sender.topic, broker, true}, *rule),
-                 CauseCode::PUBLISHER_DOWN);
-        }
-    };
-    const TraceHandlers handlers({{"Missed", MakeSink<TelemetryId>(miss)}});
-    for (const auto& publisher : traffic.GetPublishers())
-    {
-        handlers.Connect(publisher);
-    }
-}
-
 uint64_t
 GatewayReadings::HandleSubmitted(const std::string& gateway,
                                  const std::vector<PlatformGateway::Message>& messages)
@@ -233,17 +214,14 @@ void
 GatewayReadings::Finish(bool isOver)
 {
     m_isFinished = true;
-    for (const auto& [filter, route] : m_routes)
+    for (const auto& rule : m_rules)
     {
-        for (const auto& anchor : route.withheld)
+        if (!rule.call.isReadOnly && m_usedFilters.count(rule.topic) == 0)
         {
-            m_recorder.Add(anchor);
+            m_network.events.Add("run",
+                                 m_readings.empty() ? "no-readings" : "unused-rule",
+                                 "no reading matches platform.gateways.topics: " + rule.topic);
         }
-    }
-    const auto writes = [](const TopicRule& rule) { return !rule.call.isReadOnly; };
-    if (m_readings.empty() && std::any_of(m_rules.begin(), m_rules.end(), writes))
-    {
-        m_network.events.Add("run", "no-readings", "no reading matches platform.gateways.topics");
     }
     if (!isOver)
     {
@@ -273,24 +251,18 @@ const TopicRule*
 GatewayReadings::FindRule(const std::string& topic, uint32_t broker) const
 {
     const BridgedTopic bridged(m_mqtt.GetBridgeTopics(), topic, broker);
+    const bool isOfKeys = m_hasKeys && IsKeyTopic(topic); // no reading for a wildcard
     for (const auto matches : {&BridgedTopic::Reaches, &BridgedTopic::IsMeantFor})
     {
         for (const auto& rule : m_rules)
         {
-            if ((bridged.*matches)(rule.topic, m_broker))
+            if (rule.IsSecured() == isOfKeys && (bridged.*matches)(rule.topic, m_broker))
             {
                 return rule.call.isReadOnly ? nullptr : &rule;
             }
         }
     }
     return nullptr;
-}
-
-bool
-GatewayReadings::HasRoute(const Origin& origin, const TopicRule& rule) const
-{
-    return BridgedTopic(m_mqtt.GetBridgeTopics(), origin.topic, origin.broker)
-        .Reaches(rule.topic, m_broker);
 }
 
 bool
@@ -318,46 +290,18 @@ GatewayReadings::FindAnchor(const Operation& operation)
     return found == m_operations.end() ? nullptr : found->second.anchor;
 }
 
-Anchor
-GatewayReadings::MakeAnchor(const Origin& origin, const std::string& subscriber)
+Anchor*
+GatewayReadings::Begin(const Origin& origin, const TopicRule& rule, const std::string& subscriber)
 {
     const auto* node = origin.isSimulated ? m_network.description->Find(origin.node) : nullptr;
-    return {origin.node,
-            node ? node->set->role : "guest",
-            m_readings[origin.node]++,
-            origin.isSimulated ? origin.topic : GuardCell("topic", origin.topic),
-            subscriber,
-            Simulator::Now()};
-}
-
-Anchor*
-GatewayReadings::Await(Anchor anchor)
-{
-    Anchor& added = m_recorder.Add(std::move(anchor));
-    m_awaited[{added.publisher, added.reading}] = &added;
-    return &added;
-}
-
-Anchor*
-GatewayReadings::BeginPlain(const Origin& origin, const TopicRule& rule)
-{
-    const bool isShared = m_kept.size() > 1;
-    auto anchor =
-        MakeAnchor(origin,
-                   isShared ? GatewayLink::GetSharedFilter(rule.topic) : m_kept.begin()->first);
-    anchor.verified = anchor.published = anchor.sent;
-    auto& route = m_routes[rule.topic];
-    if (HasRoute(origin, rule))
-    {
-        route = {true, {}};
-        return Await(std::move(anchor));
-    }
-    if (!route.isUsed)
-    {
-        anchor.SetFate({MessageFate::LOST, CauseCode::NO_ROUTE});
-        route.withheld.push_back(std::move(anchor));
-    }
-    return nullptr;
+    const auto role = node ? node->set->role : "guest";
+    const auto topic = origin.isSimulated ? origin.topic : GuardCell("topic", origin.topic);
+    const uint64_t reading = m_readings[origin.node]++;
+    Anchor& anchor =
+        m_recorder.Add({origin.node, role, reading, topic, subscriber, Simulator::Now()});
+    m_usedFilters.insert(rule.topic);
+    m_awaited[{origin.node, reading}] = &anchor;
+    return &anchor;
 }
 
 void
@@ -365,13 +309,17 @@ GatewayReadings::BeginSecured(const SecuredEndpoints& endpoints,
                               Operation operation,
                               const KeyOwner& key)
 {
+    const auto route = endpoints.FindRoute(operation.first, key);
+    if (!route || FindAnchor(operation))
+    {
+        return;
+    }
     const auto& nodes = endpoints.GetNetwork().GetDeviceEnvironments();
     const auto& sender = nodes[operation.first - 1];
-    const auto route = endpoints.FindRoute(operation.first, key);
-    if (route && !FindAnchor(operation) && FindRule(route->topic, m_broker))
+    if (const auto* rule = FindRule(route->topic, m_broker))
     {
         const Origin origin{sender.name, route->topic, sender.broker, true};
-        m_operations[operation] = {Await(MakeAnchor(origin, nodes[route->member - 1].name)),
+        m_operations[operation] = {Begin(origin, *rule, nodes[route->member - 1].name),
                                    route->member};
     }
 }
@@ -404,25 +352,29 @@ void
 GatewayReadings::HandlePublished(uint64_t message, const MqttPublish& publish, const Origin& origin)
 {
     const auto& rule = *FindRule(publish.topic, origin.broker);
-    if (!rule.IsSecured())
+    Passage passage{nullptr, 0};
+    if (rule.IsSecured())
     {
-        if (Anchor* anchor = BeginPlain(origin, rule))
+        const auto heading = PeekMtp(publish.payload).value_or(MtpHeading());
+        const auto found = m_operations.find({heading.first, heading.second});
+        if (found == m_operations.end() || found->second.anchor->publisher != origin.node)
         {
-            m_messages[message] = {anchor, 0};
+            return; // it is a member's call, or an attacker's
         }
-        return;
+        passage = found->second;
     }
-    const auto heading = PeekMtp(publish.payload);
-    const auto found =
-        heading ? m_operations.find({heading->first, heading->second}) : m_operations.end();
-    if (found != m_operations.end() && found->second.anchor->publisher == origin.node) // no replay
+    else
     {
-        Reach(found->second.anchor->published);
-        m_messages[message] = found->second;
-        if (!HasRoute(origin, rule))
-        {
-            Lose(found->second.anchor, CauseCode::NO_ROUTE);
-        }
+        const auto share = GatewayLink::GetSharedFilter(rule.topic);
+        passage.anchor = Begin(origin, rule, m_kept.size() > 1 ? share : m_kept.begin()->first);
+    }
+    Reach(passage.anchor->verified);
+    Reach(passage.anchor->published);
+    m_messages[message] = passage;
+    const BridgedTopic bridged(m_mqtt.GetBridgeTopics(), origin.topic, origin.broker);
+    if (!bridged.Reaches(rule.topic, m_broker))
+    {
+        Lose(passage.anchor, CauseCode::NO_ROUTE);
     }
 }
 

@@ -15,6 +15,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -27,7 +28,6 @@ namespace iotledger
 
 class MqttPart;
 class SecuredEndpoints;
-class TrafficPart;
 struct KeyOwner;
 
 /**
@@ -52,7 +52,6 @@ class GatewayReadings
     /// @param client by which it gets plain messages; may be null
     void WatchGateway(const std::string& name, PlatformGateway& program, Ptr<MqttClient> client);
     void WatchDevices(const SecuredEndpoints& endpoints); //!< which send by MTP or SSCP
-    void WatchPublishers(const TrafficPart& traffic);     //!< for what they miss while down
 
     /// A gateway begins a transaction. @return its number in the AnchorRecorder
     uint64_t HandleSubmitted(const std::string& gateway,
@@ -77,23 +76,13 @@ class GatewayReadings
         uint32_t device; //!< the gateway's number in MTP or SSCP; 0: it is a plain message
     };
 
-    /// As in the balance, what bridges withhold from a filter is lost only if they pass it nothing.
-    struct Route
-    {
-        bool isUsed{false};
-        std::vector<Anchor> withheld;
-    };
-
     /// @return the rule for a topic that is published at @p broker; null if none writes it.
     const TopicRule* FindRule(const std::string& topic, uint32_t broker) const;
-    bool HasRoute(const Origin& origin, const TopicRule& rule) const;
     bool IsRecipient(const Passage& passage, std::string_view client) const;
     Passage* FindPassage(const MqttPublish& publish); //!< @return null: it is no reading
     Anchor* FindAnchor(const Operation& operation);   //!< likewise
 
-    Anchor MakeAnchor(const Origin& origin, const std::string& subscriber);
-    Anchor* Await(Anchor anchor);
-    Anchor* BeginPlain(const Origin& origin, const TopicRule& rule); //!< @return null: no route
+    Anchor* Begin(const Origin& origin, const TopicRule& rule, const std::string& subscriber);
     void BeginSecured(const SecuredEndpoints& endpoints, Operation operation, const KeyOwner& key);
     void StopAwaiting(const Anchor& anchor);
     void End(Anchor* anchor, std::string_view outcome, std::string_view cause); //!< if awaited
@@ -113,8 +102,9 @@ class GatewayReadings
     AnchorRecorder& m_recorder;
     std::function<void()> m_progress;
     const std::vector<TopicRule>& m_rules;
-    uint32_t m_broker;                                             //!< of the gateways
-    std::map<std::string, uint64_t> m_readings;                    //!< so far, by publisher
+    uint32_t m_broker;                          //!< of the gateways
+    bool m_hasKeys;                             //!< the scenario has keyVerification
+    std::map<std::string, uint64_t> m_readings; //!< so far, by publisher
     std::map<std::pair<std::string, uint64_t>, Anchor*> m_awaited; //!< by publisher and reading
     std::map<Operation, Passage> m_operations;
     std::map<uint64_t, Passage> m_messages; //!< by the tracker's number
@@ -122,7 +112,7 @@ class GatewayReadings
     /// The readings without a transaction that each gateway holds, by its name and its number.
     std::map<std::string, std::map<uint64_t, Anchor*>, std::less<>> m_kept;
     std::map<std::string, uint64_t> m_requests; //!< numbers of transactions, by UUID
-    std::map<std::string, Route> m_routes;      //!< by filter
+    std::set<std::string> m_usedFilters;        //!< of the rules that readings have matched
     bool m_isFinished{false};
 };
 

@@ -11,11 +11,14 @@
 #include "ns3/error-recovery.h"
 #include "ns3/fabric-section.h"
 #include "ns3/key-verification-section.h"
+#include "ns3/mqtt-string.h"
+#include "ns3/mqtt-topic-levels.h"
 #include "ns3/mtp-topic.h"
 #include "ns3/network-section.h"
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
+#include "ns3/secured-endpoints.h"
 #include "ns3/sscp-message.h"
 #include "ns3/traffic-section.h"
 
@@ -151,6 +154,17 @@ void
 CheckGatewayProtocol(ScenarioPoint& point)
 {
     const std::string key = "platform.gateways.protocol";
+    if (point.GetText(key) == "mqtt" || point.GetCount(GATEWAY_COUNT) == 0)
+    {
+        for (const auto& fault : point.Get<KeySettings>().faults)
+        {
+            if (fault.target > point.GetCount("keyVerification.devices"))
+            {
+                point.Refuse(key,
+                             "gateways with mtp or sscp, as a fault's target is a gateway's key");
+            }
+        }
+    }
     if (point.GetText(key) == "mqtt")
     {
         return;
@@ -196,9 +210,19 @@ CheckKeyTopics(const ScenarioPoint& point)
     }
     for (const auto& entry : point.GetEntries(TOPICS))
     {
+        const TopicRule rule{entry.GetText("topic"), "", ""};
+        const auto matches = [&rule](const std::string& topic) {
+            return IsMqttTopicFilter(rule.topic) && MqttTopicMatches(rule.topic, topic);
+        };
+        if (point.Has("keyVerification") && !rule.IsSecured() &&
+            (IsKeyTopic(rule.topic) || matches(mtptopic::DATA)))
+        {
+            entry.Warn("topic",
+                       "it submits the raw messages of key verification, which are no readings; "
+                       "the devices' readings need exactly mtp/data or sscp/data/TOPIC");
+        }
         point.Attempt({"platform.gateways.protocol", "keyVerification"}, [&] {
-            if (const auto& topic = entry.GetText("topic");
-                TopicRule{topic, "", ""}.IsSecured() && !IsAmong(topic, topics))
+            if (rule.IsSecured() && !IsAmong(rule.topic, topics))
             {
                 entry.Refuse("topic",
                              topics.empty() ? "platform.gateways.protocol mtp or sscp, and no "

@@ -293,10 +293,16 @@ PlatformGateways::Call(const PlatformMember& member,
 uint64_t
 PlatformGateways::CountPending() const
 {
-    uint64_t pending = m_forwarded.size() + m_forwarding.CountPending();
+    uint64_t pending = m_forwarded.size();
     for (const auto& gateway : m_gateways)
     {
-        pending += gateway.program->CountKept();
+        if (m_forwarding.IsGivenUp(gateway.name)) // with its own requests for messages of topics
+        {
+            pending -= std::distance(m_forwarded.lower_bound({gateway.name, 0}),
+                                     m_forwarded.upper_bound({gateway.name, UINT64_MAX}));
+            continue;
+        }
+        pending += gateway.program->CountKept() + m_forwarding.CountPending(gateway.name);
     }
     return pending;
 }

@@ -56,7 +56,7 @@ DescribePlatform()
             "Number of MQTT gateways. Devices and applications with useGateway: true send their "
             "calls through an MQTT broker to a gateway, which accesses the ledger for them. With 0 "
             "gateways, they access the ledger directly. The default is 1 in a scenario with "
-            "platform.gateways.topics and without providers.")
+            "platform.gateways.topics.")
             .FromZero().UpTo(1000).AsSetting("number of gateways"),
         Own("platform.gateways.protocol", Form::CHOICE, "mqtt",
             "Protocol between the MQTT gateways and their clients: plain MQTT messages (mqtt), or "

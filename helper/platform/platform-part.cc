@@ -16,7 +16,6 @@
 #include "ns3/simulator.h"
 #include "ns3/timeout-waits.h"
 #include "ns3/trace-handlers.h"
-#include "ns3/traffic-part.h"
 
 #include <algorithm>
 #include <utility>
@@ -39,10 +38,7 @@ const PartMaker PLATFORM_PART("platform", [](Simulation& simulation) {
     const auto* mqtt = simulation.Find<MqttPart>();
     auto* keys = simulation.Find<KeyVerificationPart>();
     auto* endpoints = keys ? &keys->GetEndpoints() : nullptr;
-    const TopicForwarding::Path path{mqtt,
-                                     simulation.Find<TrafficPart>(),
-                                     endpoints,
-                                     simulation.Find<AnchorRecorder>()};
+    const TopicForwarding::Path path{mqtt, endpoints, simulation.Find<AnchorRecorder>()};
     simulation.Add<PlatformPart>(*simulation.Find<LedgerPart>(),
                                  PlatformPart::Neighbours{mqtt ? mqtt->GetMqtt() : nullptr,
                                                           endpoints,

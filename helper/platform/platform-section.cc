@@ -242,7 +242,7 @@ void
 ChooseGatewayDefaults(ScenarioPoint& point, const PlatformSettings& platform)
 {
     const auto& rules = platform.topics;
-    if (platform.OnlyForwards())
+    if (!rules.empty())
     {
         point.SetDefault("platform.gateways.count", "1");
     }

@@ -104,10 +104,6 @@ TopicForwarding::Install()
     {
         readings.WatchDevices(*m_path.endpoints);
     }
-    if (m_path.traffic)
-    {
-        readings.WatchPublishers(*m_path.traffic);
-    }
 }
 
 std::function<void()>
@@ -115,7 +111,7 @@ TopicForwarding::AddGateway(const std::string& name,
                             PlatformGateway& program,
                             Ptr<MqttClient> client)
 {
-    m_gateways.push_back(name);
+    m_pending[name] = 0;
     if (m_readings)
     {
         m_readings->WatchGateway(name, program, client);
@@ -160,9 +156,15 @@ TopicForwarding::Open()
 }
 
 uint64_t
-TopicForwarding::CountPending() const
+TopicForwarding::CountPending(const std::string& gateway) const
 {
-    return m_pending;
+    return m_pending.at(gateway);
+}
+
+bool
+TopicForwarding::IsGivenUp(const std::string& gateway) const
+{
+    return m_hasGivenUp && m_network.faults.IsFrozen(gateway);
 }
 
 std::string
@@ -189,7 +191,7 @@ TopicForwarding::Finish(bool isOver)
 void
 TopicForwarding::FailPending()
 {
-    for (const auto& gateway : m_gateways)
+    for (const auto& [gateway, count] : m_pending)
     {
         m_nodes.GetClient(gateway)->FailPending(GrpcCode::DEADLINE_EXCEEDED,
                                                 AnchorRecorder::RUN_ENDED);
@@ -218,11 +220,11 @@ TopicForwarding::Call(const std::string& gateway,
         {
             m_path.recorder->HandleEnded(number, {gateway, PlatformClients::ROUND, index, result});
         }
-        --m_pending;
+        --m_pending[gateway];
         done();
         m_changed();
     };
-    ++m_pending;
+    ++m_pending[gateway];
     m_nodes.GetClient(gateway)->Invoke(request, ended);
 }
 
@@ -251,9 +253,8 @@ TopicForwarding::HandleSensorsEnded()
     {
         return;
     }
-    const auto* key = m_path.traffic ? "traffic.patience" : "platform.patience";
+    const auto* key = m_network.scenario.Has("traffic") ? "traffic.patience" : "platform.patience";
     m_watchdog.Start(m_network.scenario.GetTime(key), [this] {
-        m_watchdog.Stop();
         if (!GetAwaited().empty())
         {
             m_network.waits->ReportTimeout();

@@ -14,6 +14,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -40,7 +41,6 @@ class TopicForwarding
     struct Path
     {
         const MqttPart* mqtt{nullptr};
-        const TrafficPart* traffic{nullptr};
         const SecuredEndpoints* endpoints{nullptr};
         AnchorRecorder* recorder{nullptr};
     };
@@ -68,7 +68,11 @@ class TopicForwarding
     /// Lets the sensors begin once the gateways have subscribed, or after `platform.patience`.
     void Open();
 
-    uint64_t CountPending() const;  //!< @return calls of operations that have not ended
+    uint64_t CountPending(const std::string& gateway) const; //!< @return its calls of operations
+
+    /// @return whether a gateway's work is not awaited: it is frozen beyond the inactivity timeout.
+    bool IsGivenUp(const std::string& gateway) const;
+
     std::string GetAwaited() const; //!< @return in words, what may yet reach a gateway
 
     void Finish(bool isOver); //!< @param isOver false: the run was cut short
@@ -91,13 +95,12 @@ class TopicForwarding
     Ptr<UniformRandomVariable> m_draw;
     std::function<void()> m_changed;
     std::optional<GatewayReadings> m_readings; //!< nothing: there is no rule, or the broker is real
-    std::vector<std::string> m_gateways;
-    std::set<std::string> m_unsubscribed;          //!< gateways that the sensors wait for
-    std::vector<SendingPeriod*> m_sensors;         //!< of the sections that may send readings
+    std::set<std::string> m_unsubscribed;      //!< gateways that the sensors wait for
+    std::vector<SendingPeriod*> m_sensors;     //!< of the sections that may send readings
     std::vector<std::function<void()>> m_releases; //!< of their holds
     ProgressWatchdog m_watchdog;                   //!< of the last readings
     uint64_t m_calls{0};                           //!< of operations, so far
-    uint64_t m_pending{0};                         //!< of these
+    std::map<std::string, uint64_t> m_pending;     //!< of these, by gateway
     bool m_isOpen{false};
     bool m_hasGivenUp{false}; //!< the last readings
 };

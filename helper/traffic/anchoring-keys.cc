@@ -60,9 +60,11 @@ DescribeAnchors()
 {
     SectionDescription section{"anchors", {}};
     section.tables = {AnchorRow::Describe()};
-    section.events = {{"no-readings",
-                       "The gateways or the anchoring subscribers had no reading to record on the "
-                       "ledger. A condition on all traffic then fails."}};
+    section.events = {
+        {"no-readings",
+         "The gateways or the anchoring subscribers had no reading to record on the "
+         "ledger. A condition on all traffic then fails."},
+        {"unused-rule", "A rule of platform.gateways.topics matched none of the readings."}};
     section.isAskedFor = [](const ScenarioValue& scenario) {
         const auto* rules = scenario.FindPath("platform.gateways.topics");
         return FindAnchorEvery(scenario) || (rules && (rules->IsMap() || !rules->items.empty()));

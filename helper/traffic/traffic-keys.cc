@@ -41,7 +41,8 @@ DescribeTraffic()
         Structure("traffic.subscribers", Shape::GROUPS, "a group of nodes, or a list of them",
             "A group of subscribers, or a list of groups. The nodes are named subscriber1, "
             "subscriber2 … The key network.trunk configures the subscribers' links. Default: one "
-            "node that subscribes to all topics."),
+            "node that subscribes to all topics, or none if gateways without platform.providers "
+            "forward the messages."),
         Own("traffic.subscribers[].count", Form::COUNT, "1",
             "Number of nodes in the group.").UpTo(100'000).AsSetting("number of subscribers"),
         Structure("traffic.subscribers[].topics", Shape::TEXTS,

@@ -228,12 +228,6 @@ TrafficPart::SetConsumer(Consumer consumer)
     m_consumer = std::move(consumer);
 }
 
-const std::vector<Ptr<TelemetryPublisher>>&
-TrafficPart::GetPublishers() const
-{
-    return m_publishers;
-}
-
 const std::vector<MqttNetwork::Environment>&
 TrafficPart::GetSubscribers() const
 {
@@ -356,6 +350,17 @@ TrafficPart::InstallPublisher(const Environment& environment,
     if (auto* tracker = m_mqttPart.GetTracker())
     {
         tracker->SetTelemetry(*client, {});
+        // The recorder has only the subscribers of `traffic`, but others miss the reading, too.
+        const auto miss = [this, tracker, client = PeekPointer(client)](TelemetryId id) {
+            const auto& sender = m_recorder.GetSenders()[id.publisher];
+            tracker->AddUnsent(*client,
+                               {sender.topic, id.ToPayload(sender.payload)},
+                               CauseCode::PUBLISHER_DOWN);
+        };
+        if (m_outages)
+        {
+            publisher->TraceConnectWithoutContext("Missed", MakeSink<TelemetryId>(miss));
+        }
     }
     return schedule->AssignStreams(stream);
 }

@@ -62,7 +62,6 @@ class TrafficPart : public SimulationPart
     using Consumer = std::function<void(std::size_t receiver, const MqttPublish& publish)>;
 
     void SetConsumer(Consumer consumer);
-    const std::vector<Ptr<TelemetryPublisher>>& GetPublishers() const;   //!< after Install
     const std::vector<MqttNetwork::Environment>& GetSubscribers() const; //!< after AddNodes
     const TelemetryRecorder& GetRecorder() const;
 

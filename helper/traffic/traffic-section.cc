@@ -17,6 +17,7 @@
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/section.h"
+#include "ns3/secured-endpoints.h"
 #include "ns3/text-pattern.h"
 #include "ns3/traffic-review.h"
 #include "ns3/work-rhythm.h"
@@ -289,6 +290,22 @@ WarnOfLowerQos(const ScenarioPoint& point, const TrafficReach& reach)
     }
 }
 
+/// @return whether gateways that only forward take plain messages, in place of a subscriber.
+bool
+IsForGateways(const ScenarioValue& written)
+{
+    const auto* providers = written.FindPath("platform.providers");
+    const auto* rules = written.FindPath("platform.gateways.topics");
+    if (!rules || (providers && (providers->IsMap() || !providers->items.empty())))
+    {
+        return false;
+    }
+    const auto isPlain = [](const ScenarioValue& rule) {
+        return rule.Find("topic") && !IsKeyTopic(rule.Find("topic")->text);
+    };
+    return isPlain(*rules) || std::any_of(rules->items.begin(), rules->items.end(), isPlain);
+}
+
 class TrafficSection : public Section
 {
   public:
@@ -311,7 +328,7 @@ class TrafficSection : public Section
         const auto* groups = written.FindPath(SUBSCRIBERS);
         const bool isEmpty =
             !groups || (!groups->IsScalar() && groups->items.empty() && groups->entries.empty());
-        if (isEmpty && written.Find("traffic")->IsMap())
+        if (isEmpty && written.Find("traffic")->IsMap() && !IsForGateways(written))
         {
             auto one = ScenarioValue::MakeList({ScenarioValue()});
             one.location = FindLocation(written, SUBSCRIBERS);

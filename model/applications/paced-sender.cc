@@ -86,10 +86,17 @@ PacedSender::AssignPacingStreams(int64_t stream)
 void
 PacedSender::SetInterval(Time interval)
 {
-    m_isManual = interval.IsZero();
-    if (!m_isManual)
+    const bool wasManual = std::exchange(m_isManual, interval.IsZero());
+    if (m_isManual)
     {
-        m_schedule->SetAttribute("Interval", TimeValue(interval));
+        m_next.Cancel();
+        return;
+    }
+    m_schedule->SetAttribute("Interval", TimeValue(interval));
+    if (wasManual && m_isSending)
+    {
+        m_begin = Simulator::Now() - m_lastDue; // the schedule goes on from now
+        PlanNext();
     }
 }
 
@@ -143,6 +150,7 @@ PacedSender::StartSending(std::function<void(uint32_t number)> send)
         });
     }
     m_send = std::move(send);
+    m_isSending = true;
     m_begin = Simulator::Now();
     PlanNext();
 }
@@ -151,6 +159,7 @@ void
 PacedSender::StopSending()
 {
     m_mayStart = false;
+    m_isSending = false;
     m_next.Cancel();
 }
 
@@ -162,6 +171,7 @@ PacedSender::PlanNext()
     {
         return;
     }
+    m_lastDue = due;
     m_next.Set(std::max(m_begin + due - Simulator::Now(), Time()), [this] {
         const uint32_t number = m_count++;
         PlanNext();

@@ -66,7 +66,9 @@ class PacedSender
     Ptr<ArrivalSchedule> m_schedule{CreateObject<ArrivalSchedule>()};
     std::function<void(uint32_t number)> m_send;
     bool m_mayStart{true};
+    bool m_isSending{false}; //!< between StartSending and StopSending
     Time m_begin;
+    Time m_lastDue;      //!< the schedule's last time, from m_begin
     uint32_t m_count{0}; //!< of calls so far
     Alarm m_next;
 };

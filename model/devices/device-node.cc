@@ -319,6 +319,12 @@ DeviceNode::IsSessionPresent() const
     return m_client->GetConnack().sessionPresent && !m_requests.continuesNewSession;
 }
 
+bool
+DeviceNode::HasStarted() const
+{
+    return m_hasStarted;
+}
+
 void
 DeviceNode::SetWill(const std::optional<MqttWill>& will)
 {
@@ -625,6 +631,7 @@ DeviceNode::StartIfReady()
     if (m_isDue && (m_hasTried || m_defersConnecting) && !m_isDown && !m_isRunning)
     {
         m_isRunning = true;
+        m_hasStarted = true;
         m_program->Start();
         if (std::exchange(m_defersConnecting, false) && !m_hasDisconnected)
         {

@@ -182,6 +182,8 @@ class DeviceNode : public Object, public Crashable
     /// registers a will takes the place of the one before it, so a new session stays new.
     bool IsSessionPresent() const;
 
+    bool HasStarted() const; //!< whether its program has ever run
+
     /// Sets or clears the will, which lasts through crashes. A will is part of CONNECT, so a
     /// connected device disconnects and connects again if its will changes.
     void SetWill(const std::optional<MqttWill>& will);
@@ -306,8 +308,9 @@ class DeviceNode : public Object, public Crashable
     std::unique_ptr<DeviceProgram> m_program;
     std::function<void(bool isIdle)> m_changed;
 
-    bool m_isDue{false};            //!< Begin was called, and Stop was not
-    bool m_hasTried{false};         //!< to connect, since the last restart
+    bool m_isDue{false};    //!< Begin was called, and Stop was not
+    bool m_hasTried{false}; //!< to connect, since the last restart
+    bool m_hasStarted{false};
     bool m_defersConnecting{false}; //!< until the program has started
     bool m_isConnected{false};      //!< as the program was told
     bool m_isDown{false};

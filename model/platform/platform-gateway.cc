@@ -176,6 +176,7 @@ void
 PlatformGateway::Open()
 {
     m_isOpen = true;
+    m_opened = Simulator::Now();
     Proceed();
 }
 
@@ -293,12 +294,14 @@ PlatformGateway::Proceed()
         {
             causes->Resume({&m_tasks.front()},
                            CauseObserver::Kind::QUEUE,
-                           "wait for the gateway's earlier calls");
+                           m_tasks.front().queued < m_opened
+                               ? "wait for the gateway to be ready"
+                               : "wait for the gateway's earlier calls");
         }
         const auto task = std::move(m_tasks.front());
         m_tasks.pop_front();
         m_calls += task.calls;
-        const double wait = (Simulator::Now() - task.queued).GetDouble();
+        const double wait = (Simulator::Now() - std::max(task.queued, m_opened)).GetDouble();
         m_queueTotals += {task.size, static_cast<double>(task.size) * wait};
         task.start(m_life.Bind([this, calls = task.calls] {
             m_calls -= calls;

@@ -298,7 +298,11 @@ def test_only_the_site_that_is_cut_off_has_late_readings_and_shorter_battery_liv
     )
 
     printed = " ".join(printed.split())
-    assert code == 0 and "latency of anchors" in printed and "battery life" in printed, said
+    assert (
+        code == 0
+        and "latency of anchors" in " ".join(printed.split())
+        and "battery life" in printed
+    ), said
     result = il.Result(tmp_path / "results" / FLEET.stem)
     readings, lives = result.telemetry, result.battery.set_index("node")["life_d"]
     late, is_polish = readings[readings["latency_s"] > 500], lives.index.str.endswith(".pl")

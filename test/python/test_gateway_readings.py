@@ -40,7 +40,6 @@ SSCP = {
 SERVICE = {
     "platform__duration": "1s",
     "platform__providers": {"services": "archive"},
-    "platform__gateways__count": 1,
     "platform__gateways__topics__service": "archive",
 }
 BATCHES = {"platform__gateways__batchSize": 3, "platform__gateways__batchTimeout": "1min"}
@@ -193,6 +192,34 @@ UNVERIFIED = {"keyVerification__verification__type": "none"}
             READINGS,
         ),
         (PLAIN, {**LONG_BATCH, "timeLimit": "55s"}, ("in-flight", ""), READINGS),
+        (
+            SECURED,
+            {
+                "faults": [
+                    {
+                        "type": "tamper-key",
+                        "device": 1,
+                        "target": 4,
+                        "at": "0s",
+                        "replacement": "attacker",
+                    }
+                ]
+            },
+            ("unverified", "mismatch"),
+            READINGS,
+        ),
+        (
+            PLAIN,
+            {"mqtt__bridgedBrokers": 2, "mqtt__bridge__topics": ["# out 1"]},
+            ("ok", ""),
+            READINGS,
+        ),
+        (
+            PLAIN,
+            {**NO_ROUTE, "mqtt__bridge__topics": ["+/publisher1 out 1"]},
+            ("lost", "no route"),
+            12,
+        ),
         (PLAIN, NO_ROUTE, ("lost", "no route"), READINGS),
         (SECURED, {**UNVERIFIED, **NO_ROUTE}, ("lost", "no route"), READINGS),
         (PLAIN, outage("ca*", at="0s"), ("unsubmitted", ""), READINGS),
@@ -209,7 +236,12 @@ def test_every_reading_has_an_outcome_and_a_cause(base, settings, end, count):
 
 @pytest.mark.long
 def test_no_condition_passes_on_the_telemetry_alone_if_no_rule_matches():
-    result = run(PLAIN, platform__gateways__topics__topic="telemetri/#", require="loss = 0")
+    result = run(
+        PLAIN,
+        platform__gateways__topics__topic="telemetri/#",
+        traffic__subscribers={"count": 1},
+        require="loss = 0",
+    )
 
     assert result.answer.passed == {1: False}
     assert "no reading matches platform.gateways.topics" in result.answer.checks[1][0].error
@@ -222,12 +254,45 @@ def test_the_loss_of_the_gateways_has_the_readings_that_none_of_them_received():
     result = run(PLAIN, platform__gateways__count=2, require="anchor loss to gateway = 0", **down)
 
     assert result.answer.checks[1][0].value == pytest.approx(2 / READINGS)
+    assert result.balance.groupby("outcome")["count"].sum().to_dict() == {"ok": 16, "lost": 2}
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    "node, settings",
+    [
+        ("gateway1", {}),
+        ("gateway1", SERVICE),
+        ("subscriber1", {"traffic__subscribers": {"anchorEvery": 1}}),
+    ],
+)
+def test_a_node_that_is_frozen_for_good_does_not_keep_the_run_going(node, settings):
+    busy = {"fabric__BatchTimeout": "8s", "timeLimit": "1h", "require": "loss = 0"}
+
+    result = run(PLAIN, **settings, **busy, **outage(node, "freeze", at="25s"))
+
+    assert ("in-flight", "") in ends(result)
+    assert result.manifest["simulatedSeconds"] < 900
+    assert result.answer.passed == {1: False}
+
+
+@pytest.mark.long
+def test_a_wildcard_makes_no_readings_of_the_key_protocol():
+    with pytest.warns(il.ScenarioWarning, match="which are no readings"):
+        result = run(
+            SECURED, platform__gateways__topics=[{"topic": "+/data"}, {"topic": "mtp/data"}]
+        )
+
+    assert ends(result) == {("ok", ""): READINGS}
+    assert "No reading matches platform.gateways.topics: +/data." in result.answer.warnings
 
 
 @pytest.mark.long
 def test_readings_from_before_the_gateway_is_ready_wait_in_it():
-    readings = run(SECURED, keyVerification__startTime="2s").anchors
+    result = run(SECURED, keyVerification__startTime="2s")
 
+    readings = result.anchors
+    assert "calls" not in set(result.waits["kind"]), "no limit on calls holds them"
     assert 2 <= readings["sent_s"].min() < 7
     assert readings["submitted_s"].min() > 10, "the ledger's startup has two pauses of 5 s"
     assert list(readings["outcome"]) == ["ok"] * READINGS

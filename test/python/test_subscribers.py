@@ -140,7 +140,7 @@ def test_telemetry_that_nobody_subscribes_to_has_no_loss():
 @pytest.mark.parametrize("fidelity", ["message", "packet"])
 @pytest.mark.parametrize("source, sink", [("broker1", "broker"), ("broker", "broker1")])
 def test_a_bridge_that_is_not_connected_is_the_cause(fidelity, source, sink):
-    """The traffic stops waiting before the bridge has crossed its long link."""
+    """The traffic starts before the bridge has crossed its long link."""
     local = "publisher1" if source == "broker1" else "subscriber1"
     sites = [{"name": "edge", "nodes": ["broker1", local]}, {"name": "cloud", "nodes": "*"}]
     result = il.run(
@@ -148,7 +148,7 @@ def test_a_bridge_that_is_not_connected_is_the_cause(fidelity, source, sink):
             "network.fidelity": fidelity,
             "network.topology": {"type": "sites", "delays": "450ms", "sites": sites},
             "mqtt": {"bridgedBrokers": 1, "bridge": {"topics": ["# both 0"]}},
-            "traffic": {"duration": "5s", "startSpread": "0s", "patience": "700ms"},
+            "traffic": {"duration": "5s", "startSpread": "0s", "startTime": "700ms"},
             "traffic.publishers": {"interval": "100ms", "broker": source},
             "traffic.subscribers": {"broker": sink},
         }
@@ -305,3 +305,21 @@ def test_a_forged_key_is_named_whatever_the_answer_is_about(strategy):
     mismatches = (result.operations["outcome"] == "mismatch").sum()
     assert ("3 sends" if strategy == "none" else f"{mismatches} key verification") in note
     assert "device1" in note
+
+
+def test_the_broker_is_no_destination_if_the_subscribing_program_never_starts():
+    async def sensor(node):
+        await node.publish("a", qos=1)
+
+    async def store(node):
+        await node.subscribe("a")
+
+    devices = {"duration": "5s", "sensor": {"program": sensor}, "store": {"program": store}}
+    result = il.run(
+        {"devices": devices, "faults": [{"type": "crash", "node": "store1", "at": "0s"}]}
+    )
+
+    assert "No program of the group store has started" in str(result.answer)
+    assert not any(
+        check(result, condition).passed for condition in [*ON_NOTHING, "sensor loss = 0"]
+    )

@@ -36,7 +36,9 @@ def send(port, count):
 )
 def test_messages_are_lost_until_the_client_subscribes_again(tmp_path, name, subscribes, expected):
     with Served(tmp_path, CRASH, "--mqtt", "0") as served:
-        Client(served.port, "quitter").subscribe("plant/#").close()
+        quitter = Client(served.port, "quitter").subscribe("plant/#")
+        quitter.send(b"\xe0\x00")  # DISCONNECT
+        assert quitter.read() is None
         logger = Client(served.port, name).subscribe("plant/#")
         send(served.port, 2)
         assert len(list(iter(logger.read, None))) == 2  # until the crash
@@ -51,3 +53,16 @@ def test_messages_are_lost_until_the_client_subscribes_again(tmp_path, name, sub
     rows = il.Result(served.out).balance
     assert rows.groupby("outcome")["count"].sum().to_dict() == expected
     assert "subscriber not subscribed" in served.stdout
+
+
+def test_a_client_that_drops_its_own_connection_still_wants_its_messages(tmp_path):
+    """Paho closes its socket without DISCONNECT in `reconnect`, and when a ping times out."""
+    with Served(tmp_path, CRASH.partition("faults")[0], "--mqtt", "0") as served:
+        Client(served.port, "logger").subscribe("plant/#").close()
+        time.sleep(0.5)
+        logger = Client(served.port, "logger")
+        send(served.port, 3)
+        logger.close()
+        served.stop()
+
+    assert il.Result(served.out).balance.groupby("outcome")["count"].sum().to_dict() == {"lost": 3}

@@ -2605,6 +2605,12 @@ EVENTS: dict[str, dict[str, Any]] = {
             "seconds": "How long the connection had been idle.",
         },
     },
+    "never-started": {
+        "meaning": (
+            "No program of a group of devices has run, so its subscriptions are unknown. A condition on messages "
+            "without a subscriber then fails."),
+        "fields": {},
+    },
     "no-readings": {
         "meaning": (
             "The gateways or the anchoring subscribers had no reading to record on the ledger. A condition on all"
@@ -2924,6 +2930,10 @@ EVENTS: dict[str, dict[str, Any]] = {
         "meaning": (
             "The message queue's controller received a heartbeat from a queue broker that it had fenced (marked "
             "as failed)."),
+        "fields": {},
+    },
+    "unused-rule": {
+        "meaning": "A rule of platform.gateways.topics matched none of the readings.",
         "fields": {},
     },
 }

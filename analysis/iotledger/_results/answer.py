@@ -16,7 +16,7 @@ import pandas as pd
 from .._base.definitions import ATTACKS, BATTERY, CAUSE, LATENCY, LOSS, SUCCESS, THROUGHPUT
 from .._base.heading import Heading
 from .._base.text import listed
-from .._subjects import failures, offline, transactions
+from .._subjects import failures, idle, offline, transactions
 from .._subjects.anchors import Anchors
 from .._subjects.tables import Tables
 from . import (
@@ -160,6 +160,7 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
         *transactions.tell_of_default_chaincode(tables, scenario),
         *(line for subject in tables.subjects for line in subject.warnings(tables)),
         *offline.notes(tables),
+        *idle.notes(tables),
     ]
     asked = {
         *(figure.label for figure in figures),

@@ -12,7 +12,7 @@ from typing import Callable, NamedTuple, Self, Sequence
 from .._base.definitions import GENERAL, LATENCY, MEMORY, OF_FLOWS, OVERALL
 from .._base.extra_fields import ExtraFields
 from .._base.text import listed, noun, tell_interval
-from .._subjects import anchors
+from .._subjects import idle
 from .._subjects.publishes import ACKS
 from . import conditions
 from .conditions import Clause
@@ -139,21 +139,24 @@ def judge(
         for point, runs in evaluator.tables.runs.items():
             if error:
                 found[point].append(Check(clause, math.nan, runs[0], error))
-            elif idle := _check_anchors(evaluator, clause, point):
-                found[point].append(idle)
+            elif gap := _check_gap(evaluator, clause, of_clause, point):
+                found[point].append(gap)
             else:
                 found[point].append(check_point(clause, of_clause, limited, point, runs))
     return found
 
 
-def _check_anchors(evaluator: Evaluator, clause: Clause, point: int) -> Check | None:
-    """Return a failure if a clause covers all flows, and that to the ledger has no operations."""
-    if clause.subject or clause.quantity not in OF_FLOWS:
+def _check_gap(
+    evaluator: Evaluator, clause: Clause, metrics: Sequence[Metric], point: int
+) -> Check | None:
+    """Return a failure if a clause on flows would pass only because a part did nothing."""
+    groups = {metric.operations.removesuffix(ACKS) for metric in metrics}
+    covers_all = not clause.subject and clause.quantity in OF_FLOWS
+    gap = idle.find_gap(evaluator.tables, point, groups, covers_all)
+    if not gap:
         return None
-    for (idle_point, run), why in anchors.find_idle_runs(evaluator.tables).items():
-        if idle_point == point:
-            return Check(clause, math.nan, run, f"{clause.text}: {why}")
-    return None
+    run, reason = gap
+    return Check(clause, math.nan, run, f"{clause.text}: {reason}")
 
 
 def _check_point(

@@ -111,10 +111,6 @@ class Anchors(Activity):
         explain = partial(Transactions().explain, tables, point)
         return explain(OF_TRAFFIC, code) or explain(OF_PLATFORM, code)
 
-    def warnings(self, tables: Tables) -> Iterator[str]:
-        yield from super().warnings(tables)
-        yield from dict.fromkeys(find_idle_runs(tables).values())
-
     def stages(self, rows: pd.DataFrame) -> dict[str, pd.Series[float]]:
         ends = {
             STAGES[stage]: rows[STAGES[stage]].fillna(rows[end])  # earlier releases lack them
@@ -136,15 +132,6 @@ class Anchors(Activity):
         yield from slowest.show(tables, self, tables.anchors)
         yield from course.over_time(tables, self)
         yield from course.show_slowest(tables, self, ["publisher", "subscriber"])
-
-
-@once
-def find_idle_runs(tables: Tables) -> dict[tuple[int, int], str]:
-    """Return why nothing was to be anchored, by point and run."""
-    if Anchors.name not in tables:
-        return {}
-    events = tables.events[tables.events["event"] == "no-readings"]
-    return dict(zip(zip(events["point"], events["run"]), events["detail"]))
 
 
 @once

@@ -187,8 +187,11 @@ def _unwanted(tables: Tables) -> Iterator[str]:
     rows = rows[(rows["group"] == TELEMETRY) & (rows["subscriber"] == "")]
     if len(rows):
         count = int(rows.loc[rows["point"] == rows["point"].iloc[0], "count"].sum())
+        brokers = tables.nodes[tables.nodes["role"] == "broker"]
+        has_bridges = brokers["point"].duplicated().any()
+        where = " at any broker that they reach" if has_bridges else ""
         yield (
-            f"Nobody subscribes to {count:,} published {noun(count, 'messages')}"
+            f"Nobody subscribes to {count:,} published {noun(count, 'messages')}{where}"
             f"{tables.tell_place(rows)}. The figures for delivery, latency and loss exclude such "
             "messages."
         )

@@ -34,6 +34,17 @@ OF_HOST = ("idle", "busy", "sleep", "wake")  # uses of energy
 LINKS = ("link", "Wi-Fi")  # kinds of costs in profiles.csv
 OF_LEDGER = (LEDGER, "CouchDB", "chaincode")
 CLIENT, *SERVERS = Transactions.workers  # the roles of a ledger
+# All stages but these have costs of the ledger.
+WITHOUT_LEDGER = (
+    "cut",
+    "verification",
+    "encryption",
+    "to-broker",
+    "in-broker",
+    "to-subscriber",
+    "decryption",
+    "gateway",
+)
 LEDGER_TABLES = ("transactions", "anchors", "requests", "streams")
 PLATFORM_TABLES = ("requests", "streams")
 
@@ -247,8 +258,7 @@ class Shares:
             return max(map(self._cpu_time, self._roles_of(use)), default=0.0) / self._latency
         if use.kind == RATE_LIMIT or self._table == "operations":
             return 0.0
-        # All stages but these have costs of the ledger.
-        waits = sum(self._stages.get(name, 0.0) for name in ("cut", "to-broker"))
+        waits = sum(self._stages.get(name, 0.0) for name in WITHOUT_LEDGER)
         mean = float(self._rows["latency_s"].mean())
         return 1 - waits / mean if mean > 0 else 0.0
 

@@ -187,6 +187,38 @@ TEST_F(HelperResults, AMessageIsAwaitedOnlyWhereBridgesTakeIt)
         (BalanceCounts{{"subscriber0,ok,", 20}, {"subscriber1,ok,", 10}, {"subscriber2,ok,", 10}}));
 }
 
+TEST_F(HelperResults, ASubscriberThatNoRuleReachesLosesItsMessages)
+{
+    MqttBrokerHelper().Install(NodeContainer(lan.nodes.Get(0), lan.nodes.Get(1)));
+    MqttBridgeHelper(lan.addresses[1], "topic us out 0 t/ site/").Install(lan.nodes.Get(0));
+    Subscribe(0, 0, "#");
+    Subscribe(1, 1, "site/us/#");
+    Publish(3, 0, "t/us/child");
+
+    RunFor(Seconds(30));
+
+    EXPECT_EQ(ReadBalance(),
+              (BalanceCounts{{"subscriber0,ok,", 10}, {"subscriber1,lost,no route", 10}}));
+}
+
+TEST_F(HelperResults, AnIntervalOfZeroPausesAPublisher)
+{
+    MqttBrokerHelper().Install(lan.nodes.Get(0));
+    Subscribe(1, 0, "t");
+    const auto publisher = ApplicationContainer(Publish(2, 0, "t")).Get(0);
+    std::size_t before = 0;
+    Simulator::Schedule(Seconds(3.5), [&] {
+        publisher->SetAttribute("Interval", TimeValue(Time()));
+        before = results.GetLatencies("telemetry").size();
+    });
+    Simulator::Schedule(Seconds(20),
+                        [&] { publisher->SetAttribute("Interval", TimeValue(Seconds(2))); });
+
+    RunFor(Seconds(25));
+
+    EXPECT_EQ(results.GetLatencies("telemetry").size(), before + 2);
+}
+
 TEST_F(HelperResults, TheRecordingEndsWithTheLastApplication)
 {
     auto applications = MqttBrokerHelper().Install(lan.nodes.Get(0));

@@ -137,9 +137,7 @@ def find_pass_on_nothing(source: random.Random) -> Iterator[str]:
     plant = Plant(source)
     cuts: list[Settings] = [{"mqtt.bridge.topics": [source.choice(("plant out 1", "# in 1"))]}]
     for node in (plant.senders, "broker1", "broker", plant.reader):
-        # A program that never runs has subscribed to nothing.
-        may_crash = not plant.has_programs or node != plant.reader
-        kind = source.choice(("link-down", "partition", "crash" if may_crash else "link-down"))
+        kind = source.choice(("link-down", "partition", "crash"))
         cuts.append({"faults": [{"type": kind, "node": node, "at": "0s"}]})
     for cut in cuts:
         settings = {**plant.settings(0), **cut}

@@ -1,0 +1,48 @@
+# Copyright (c) 2026 The iot-ledger authors
+#
+# SPDX-License-Identifier: GPL-2.0-only
+"""Parts of a design that did nothing in a run, so that the tables have no rows that could fail."""
+
+from __future__ import annotations
+
+from typing import Collection, Iterator
+
+import pandas as pd
+
+from .subject import Tables, once
+
+NO_READINGS = "no-readings"
+NEVER_STARTED = "never-started"
+EVENTS = (NO_READINGS, NEVER_STARTED, "unused-rule")
+
+
+def notes(tables: Tables) -> Iterator[str]:
+    """Yield a sentence for each such part."""
+    for detail in _events(tables)["detail"].unique():
+        rows = _events(tables)[_events(tables)["detail"] == detail]
+        yield f"{detail[0].upper()}{detail[1:]}{tables.tell_place(rows)}."
+
+
+def find_gap(
+    tables: Tables, point: int, groups: Collection[str], covers_all: bool
+) -> tuple[int, str] | None:
+    """Return a run in which a clause on flows would pass on nothing, and the reason.
+
+    @param groups of the message balance, whose messages the clause covers
+    @param covers_all whether it names no flow, and so covers the anchors
+    """
+    for at, run, event, detail in _events(tables).itertuples(index=False):
+        if at == point and event == NO_READINGS and covers_all:
+            return run, detail
+        if at == point and event == NEVER_STARTED:
+            rows = tables.balance
+            rows = rows[(rows["point"] == at) & (rows["run"] == run) & rows["group"].isin(groups)]
+            if set(rows["group"]) - set(rows.loc[rows["subscriber"] != "", "group"]):
+                return run, detail
+    return None
+
+
+@once
+def _events(tables: Tables) -> pd.DataFrame:
+    events = tables.events
+    return events.loc[events["event"].isin(EVENTS), ["point", "run", "event", "detail"]]
