@@ -1,6 +1,7 @@
 # Sensors verify a topic's key, and send encrypted readings through MQTT to a gateway, which writes to the ledger.
 name: sensor-to-ledger
 question: How long does a reading take from its sensor to its commit on the ledger?
+answer: [mean anchor latency, p95 anchor latency, anchor throughput, anchor loss]
 network: { fidelity: message, links: [{ nodes: device*, rate: 1Mbps, delay: 20ms }] }
 hosts: { device: { profile: esp32 } }
 crypto: { execution: modelled }

@@ -40,12 +40,6 @@ GetDropCause(MtpSender::Drop why)
     }
 }
 
-bool
-IsKeyTopic(const std::string& topic)
-{
-    return topic.rfind("mtp/", 0) == 0 || topic.rfind("sscp/", 0) == 0;
-}
-
 SecuredEndpoints::SecuredEndpoints(KeyNetwork& devices, SscpNetwork& topics)
     : m_devices(devices),
       m_topics(topics)

@@ -27,9 +27,6 @@ namespace iotledger
 
 CauseCode GetDropCause(MtpSender::Drop why); //!< @ingroup iot-ledger
 
-/// @return whether an MQTT topic belongs to MTP or SSCP. @ingroup iot-ledger
-bool IsKeyTopic(const std::string& topic);
-
 /**
  * @ingroup iot-ledger
  * @brief Nodes of other parts that speak to each other by the protocol of `keyVerification:`.

@@ -7,6 +7,7 @@
 #include "gateway-readings.h"
 
 #include "ns3/bridged-topic.h"
+#include "ns3/key-topic.h"
 #include "ns3/mqtt-part.h"
 #include "ns3/network-description.h"
 #include "ns3/result-row.h"

@@ -10,6 +10,7 @@
 #include "ns3/argument-template.h"
 #include "ns3/error-recovery.h"
 #include "ns3/fabric-section.h"
+#include "ns3/key-topic.h"
 #include "ns3/key-verification-section.h"
 #include "ns3/mqtt-string.h"
 #include "ns3/mqtt-topic-levels.h"
@@ -18,7 +19,6 @@
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/scenario-schema.h"
-#include "ns3/secured-endpoints.h"
 #include "ns3/sscp-message.h"
 #include "ns3/traffic-section.h"
 
@@ -233,38 +233,33 @@ CheckKeyTopics(const ScenarioPoint& point)
     }
 }
 
-/// Gives the rules without a service the calls of their operations. @throws ScenarioError
+/// Gives a rule without a service the call of its operation. @throws ScenarioError
 void
-ResolveTopicRules(ScenarioPoint& point)
+ResolveTopicRule(const ScenarioPoint& point, const ScenarioFields& entry, TopicRule& rule)
 {
-    const auto defaults = ListAnchorOperations("${client}/${index}");
-    auto rule = point.GetSettings<PlatformSettings>().topics.begin();
-    for (const auto& entry : point.GetEntries(TOPICS))
+    const auto& operations = point.Get<LedgerSettings>().operations;
+    if (rule.operation.empty())
     {
-        auto& own = *rule++;
-        if (!own.service.empty())
-        {
-            continue;
-        }
-        const bool isDefault = own.operation.empty();
-        const auto& operations = isDefault ? defaults : point.Get<LedgerSettings>().operations;
-        const auto found =
-            operations.find(isDefault ? point.GetText("fabric.chaincode") : own.operation);
-        if (found == operations.end())
+        const auto defaults = ListAnchorOperations("${client}/${index}");
+        const auto found = defaults.find(point.GetText("fabric.chaincode"));
+        if (found == defaults.end())
         {
             entry.Refuse("",
                          "a service or an operation",
                          "",
                          "only asset-transfer-basic and key-value have a default operation");
         }
-        own.call = found->second;
-        if (!own.IsBatched() && point.GetCount("platform.gateways.batchSize") > 1)
-        {
-            entry.Warn(
-                "operation",
-                "platform.gateways.batchSize has no effect on it; an operation for a batch "
-                "uses ${argument:batch} or ${argument:digest}, and neither payload nor topic");
-        }
+        rule.call = found->second;
+    }
+    else if (operations.count(rule.operation) > 0) // else CheckServices has refused it
+    {
+        rule.call = operations.at(rule.operation);
+    }
+    if (!rule.IsBatched() && point.GetCount("platform.gateways.batchSize") > 1)
+    {
+        entry.Warn("operation",
+                   "platform.gateways.batchSize has no effect on it; an operation for a batch uses "
+                   "${argument:batch} or ${argument:digest}, and neither payload nor topic");
     }
 }
 
@@ -366,8 +361,16 @@ CheckPlatform(ScenarioPoint& point)
                    point.GetCount("platform.gateways.batchSize") > 1);
     point.Attempt({}, [&] { CheckGatewayProtocol(point); });
     CheckKeyTopics(point);
-    point.Attempt({TOPICS, "fabric.chaincode", "workload.operations"},
-                  [&] { ResolveTopicRules(point); });
+    const auto entries = point.GetEntries(TOPICS);
+    auto& rules = point.GetSettings<PlatformSettings>().topics;
+    for (std::size_t i = 0; i < rules.size(); ++i)
+    {
+        if (rules[i].service.empty())
+        {
+            point.Attempt({"fabric.chaincode"},
+                          [&] { ResolveTopicRule(point, entries.at(i), rules[i]); });
+        }
+    }
     point.Attempt({PROVIDERS}, [&] {
         if (platform.OnlyForwards() && point.GetCount(GATEWAY_COUNT) == 0)
         {

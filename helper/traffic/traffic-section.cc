@@ -8,6 +8,7 @@
 
 #include "ns3/bridged-topic.h"
 #include "ns3/broker-cost-description.h"
+#include "ns3/key-topic.h"
 #include "ns3/mqtt-string.h"
 #include "ns3/mqtt-topic-tree.h"
 #include "ns3/node-plan.h"
@@ -17,7 +18,6 @@
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-quantity.h"
 #include "ns3/section.h"
-#include "ns3/secured-endpoints.h"
 #include "ns3/text-pattern.h"
 #include "ns3/traffic-review.h"
 #include "ns3/work-rhythm.h"

@@ -201,7 +201,6 @@ RELATIONS = {
               - { topic: "#/a", service: a } #!
               - { topic: b } #!
               - { topic: c, operation: Absent } #!
-        mqtt: { bridgedBrokers: 1 } #!
         """,
     "queue": """
         platform: { providers: { services: a }, applications: { service: b } } #!

@@ -101,6 +101,7 @@ WRITTEN = {
     "bridge.topics": "['plant/# out 1']",
     "publishers[].broker": "broker",
     "subscribers[].broker": "broker",
+    "gateways.broker": "broker",
     "devices.*.broker": "broker",
     "wifi.*.sensitivity": "-97",
     "workload.rounds": (

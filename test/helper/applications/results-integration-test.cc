@@ -205,7 +205,8 @@ TEST_F(HelperResults, AnIntervalOfZeroPausesAPublisher)
 {
     MqttBrokerHelper().Install(lan.nodes.Get(0));
     Subscribe(1, 0, "t");
-    const auto publisher = ApplicationContainer(Publish(2, 0, "t")).Get(0);
+    const auto publisher =
+        MqttPublisherHelper(lan.addresses[0], "t").Install(lan.nodes.Get(2)).Get(0);
     std::size_t before = 0;
     Simulator::Schedule(Seconds(3.5), [&] {
         publisher->SetAttribute("Interval", TimeValue(Time()));
