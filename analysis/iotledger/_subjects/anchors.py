@@ -137,5 +137,5 @@ class Anchors(Activity):
 @once
 def _roles(tables: Tables, anchors: Anchors) -> tuple[str, ...]:
     """Return the roles of the sensors. Earlier releases had only publishers, and no such column."""
-    roles = filter(None, tables.rows(anchors)["role"].dropna().unique())
+    roles = [role for role in tables.rows(anchors)["role"].dropna().unique() if role]
     return tuple(sorted(roles)) or ("publisher",)
