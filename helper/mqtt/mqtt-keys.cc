@@ -5,6 +5,7 @@
  */
 
 #include "ns3/factor-rules.h"
+#include "ns3/mosquitto-keys.h"
 #include "ns3/mqtt-rows.h"
 #include "ns3/profile-file.h"
 #include "ns3/section-description.h"
@@ -40,11 +41,6 @@ DescribeMqtt()
     };
     // clang-format off
     section.keys = {
-        Own("mqtt.config", Form::TEXT, "",
-            "Path of a mosquitto.conf to read the broker's settings from, including its bridge, "
-            "its acl_file and the user names in its password_file. Keys in the scenario override "
-            "the values from that file. A warning lists the options that are ignored. none: no "
-            "file is read.").NotSwept(),
         Own("mqtt.profile", Form::TEXT, "mosquitto",
             "Broker profile, which gives the broker's CPU and memory costs: the shipped profile "
             "mosquitto, or a file from iot-ledger calibrate --broker mosquitto. The value none is "
@@ -284,6 +280,8 @@ DescribeMqtt()
             {"count", "Number of segments dropped."}}},
     };
     // clang-format on
+    const auto ofConfig = DescribeMosquittoKeys();
+    section.keys.insert(section.keys.begin(), ofConfig.begin(), ofConfig.end());
     section.related = {"mqtt.users", "mqtt.allowAnonymous", "mqtt.bridgedBrokers"};
     section.inputs = {{"mqtt.config", InputKey::Kind::CONTENTS}};
     section.tables = {BalanceRow::Describe(), DeliveryRow::Describe()};
