@@ -396,24 +396,6 @@ CheckProtocols(const ScenarioPoint& point, const Warn& warn)
             }
         }
     }
-    if (point.Has("mqtt") && point.GetCount("mqtt.bridgedBrokers") > 0 &&
-        quantity::ParseSize(point.FindText("mqtt.maxQueuedBytes")).value_or(0) > 0)
-    {
-        WarnAt(warn,
-               point,
-               "mqtt.maxQueuedBytes",
-               "a byte limit for a bridge's outgoing queue. Only mqtt.maxQueuedMessages limits it");
-    }
-    constexpr uint64_t BRIDGE_WINDOW = 20; // [messages] of its MqttClient
-    if (point.Has("mqtt") && point.GetCount("mqtt.bridgedBrokers") > 0 &&
-        point.FindWritten("mqtt.maxInflightMessages") &&
-        point.GetCount("mqtt.maxInflightMessages") != BRIDGE_WINDOW)
-    {
-        WarnAt(warn,
-               point,
-               "mqtt.maxInflightMessages",
-               "this limit for a bridge's outgoing messages. At most 20 of them are in flight");
-    }
     const bool hasMlDsa = point.GetText("network.transport") == "tls" &&
                           HasPrefix(point.FindText("network.tls.certificate"), "ml-dsa");
     const bool signs = point.Has("fabric") ||

@@ -632,21 +632,11 @@ DeliveryObserver::WatchBroker(Ptr<MqttBroker> broker)
 }
 
 void
-DeliveryObserver::WatchBridge(MqttBridge& application, const MqttRoutes::Bridge& bridge)
+DeliveryObserver::WatchBridge(const MqttRoutes::Bridge& bridge)
 {
     m_routes.AddBridge(bridge);
     WatchClient(*bridge.client);
-    Client& client = *m_clients.back();
-    client.bridged = PeekPointer(bridge.local);
-    const auto discard = [&client](const MqttPublish& publish, MqttReasonCode why) {
-        const auto copy = client.HandlePublished(publish, false);
-        if (why == MqttReasonCode::QUOTA_EXCEEDED)
-        {
-            MqttCopy::Report(copy, MqttCopy::Step::DROPPED);
-        }
-    };
-    application.TraceConnectWithoutContext("Discarded",
-                                           MakeSink<const MqttPublish&, MqttReasonCode>(discard));
+    m_clients.back()->bridged = PeekPointer(bridge.local);
 }
 
 void

@@ -26,8 +26,6 @@ namespace ns3
 namespace iotledger
 {
 
-class MqttBridge;
-
 /**
  * @ingroup iot-ledger
  * @brief Follows what the MQTT clients of helpers publish, whatever the topic and the payload.
@@ -66,7 +64,7 @@ class DeliveryObserver : public Object
 
     // Call these at the installation: a program may publish before it installs a results helper.
     void WatchClient(MqttClient& application);
-    void WatchBridge(MqttBridge& application, const MqttRoutes::Bridge& bridge);
+    void WatchBridge(const MqttRoutes::Bridge& bridge);
 
     /// Watches all brokers. Without this call, no message is followed during the run. It ends the
     /// program if a client has connected unobserved.

@@ -238,7 +238,6 @@ MqttBridgeHelper::DoInstall(const NodeContainer& nodes)
             results.Get<MqttResults>().AddClient(installation, bridge->GetClient(), "mqtt");
         };
         DeliveryObserver::Get()->WatchBridge(
-            *bridge,
             {broker->GetObject<MqttBroker>(), bridge->GetClient(), m_topics});
         bridge->AggregateObject(installation);
         (*node)->AddApplication(bridge);

@@ -8,7 +8,6 @@
 
 #include "ns3/mqtt-topic-levels.h"
 #include "ns3/name-list.h"
-#include "ns3/scenario-fields.h"
 
 #include <algorithm>
 
@@ -17,71 +16,123 @@ namespace ns3
 namespace iotledger
 {
 
-std::vector<MqttBridgeTopic>
-ReadBridgeTopics(const ScenarioFields& scenario)
+BridgedTopic::BridgedTopic(const BridgeLayout& layout, const std::string& topic, uint32_t origin)
+    : m_layout(layout),
+      m_stops{{origin, {topic}}}
 {
-    std::vector<MqttBridgeTopic> rules;
-    if (scenario.GetCount("mqtt.bridgedBrokers") == 0)
+    constexpr std::size_t MOST_STOPS = 256; // only bridges that rename in a loop make so many
+    for (std::size_t next = 0; layout.bridged > 0 && next < m_stops.size(); ++next)
     {
-        return rules;
-    }
-    auto texts = scenario.GetTexts("mqtt.bridge.topics");
-    if (texts.empty())
-    {
-        texts = {"# both 2"};
-    }
-    for (const auto& text : texts)
-    {
-        if (const auto rule = MqttBridgeTopic::Parse("topic " + text))
+        const Stop from = m_stops[next];
+        for (std::size_t bridge = 0; bridge < layout.bridges.size() && m_stops.size() < MOST_STOPS;
+             ++bridge)
         {
-            rules.push_back(*rule);
+            Cross(from, bridge);
         }
     }
-    return rules;
 }
 
-BridgedTopic::BridgedTopic(const std::vector<MqttBridgeTopic>& rules,
-                           const std::string& topic,
-                           uint32_t origin)
-    : m_rules(rules),
-      m_origin(origin),
-      m_published{topic}
+void
+BridgedTopic::Cross(const Stop& from, std::size_t bridge)
 {
     using Direction = MqttBridgeTopic::Direction;
-    m_atFirst = origin == 0 ? m_published : m_published.Cross(rules, Direction::OUT);
-    if (m_atFirst)
+    const auto& crossed = m_layout.bridges[bridge];
+    const auto& mount = m_layout.mountPoint;
+    Stop to{crossed.remote, {}, true, from.out, from.in, bridge, from.broker};
+    if (from.broker == OTHERS || m_layout.IsBridged(from.broker))
     {
-        m_atOthers = m_atFirst->Cross(rules, Direction::IN);
+        const MqttForwardedTopic local{(from.isVisible ? mount : "") + from.topic.name,
+                                       from.topic.qos};
+        const bool mayLeave = from.bridge != bridge && !from.out[bridge];
+        if (const auto topic =
+                mayLeave ? local.Cross(crossed.topics, Direction::OUT) : std::nullopt)
+        {
+            to.topic = *topic;
+            to.out.set(bridge);
+            Add(to);
+        }
+        return;
     }
+    const auto topic = from.topic.Cross(crossed.topics, Direction::IN);
+    if (from.broker != crossed.remote || from.in[bridge] || !topic)
+    {
+        return;
+    }
+    to.isVisible = topic->name.size() > mount.size() && topic->name.rfind(mount, 0) == 0;
+    to.topic = {topic->name.substr(to.isVisible ? mount.size() : 0), topic->qos};
+    to.in.set(bridge);
+    const uint32_t origin = m_stops.front().broker;
+    const uint32_t origins = m_layout.IsBridged(origin) ? 1 : 0;
+    for (const auto& [broker, count] :
+         {std::pair(OTHERS, m_layout.bridged - origins), {origin, origins}})
+    {
+        const bool isSender = from.bridge == bridge && from.from == broker && !crossed.echoes;
+        if (count > (isSender ? 1 : 0))
+        {
+            to.broker = broker;
+            Add(to);
+        }
+    }
+}
+
+void
+BridgedTopic::Add(const Stop& stop)
+{
+    const auto isSame = [&stop](const Stop& known) {
+        return known.broker == stop.broker && known.bridge == stop.bridge &&
+               known.topic.name == stop.topic.name;
+    };
+    if (std::none_of(m_stops.begin(), m_stops.end(), isSame))
+    {
+        m_stops.push_back(stop);
+    }
+}
+
+bool
+BridgedTopic::IsAt(const Stop& stop, uint32_t broker) const
+{
+    const bool isOther = m_layout.IsBridged(broker) && broker != m_stops.front().broker;
+    return stop.isVisible && stop.broker == (isOther ? OTHERS : broker);
 }
 
 std::vector<std::string>
-BridgedTopic::ListOtherNames(const std::vector<MqttBridgeTopic>& rules, const std::string& topic)
+BridgedTopic::ListOtherNames(const BridgeLayout& layout, const std::string& topic)
 {
-    const auto names = BridgedTopic(rules, topic, 1).ListAliases();
-    return {names.begin() + 1, names.end()};
+    if (layout.bridged == 0 && layout.mountPoint.empty())
+    {
+        return {};
+    }
+    const auto aliases = BridgedTopic(layout, topic, 1).ListAliases();
+    std::vector names(aliases.begin() + 1, aliases.end());
+    for (std::size_t i = 0; !layout.mountPoint.empty() && i < aliases.size(); ++i)
+    {
+        names.push_back(layout.mountPoint + aliases[i]);
+    }
+    return names;
 }
 
 const MqttForwardedTopic*
 BridgedTopic::Find(uint32_t broker) const
 {
-    if (broker == m_origin)
+    for (const auto& stop : m_stops)
     {
-        return &m_published;
+        if (IsAt(stop, broker))
+        {
+            return &stop.topic;
+        }
     }
-    const auto& forwarded = broker == 0 ? m_atFirst : m_atOthers;
-    return forwarded ? &*forwarded : nullptr;
+    return nullptr;
 }
 
 std::vector<std::string>
 BridgedTopic::ListNames() const
 {
-    std::vector names{m_published.name};
-    for (const auto* forwarded : {&m_atFirst, &m_atOthers})
+    std::vector<std::string> names;
+    for (const auto& stop : m_stops)
     {
-        if (*forwarded && !IsAmong((*forwarded)->name, names))
+        if (!IsAmong(stop.topic.name, names))
         {
-            names.push_back((*forwarded)->name);
+            names.push_back(stop.topic.name);
         }
     }
     return names;
@@ -90,42 +141,64 @@ BridgedTopic::ListNames() const
 std::vector<std::string>
 BridgedTopic::ListAliases() const
 {
-    std::vector names{m_published.name};
-    const auto cross = [&](auto rename) {
-        const std::size_t before = names.size();
-        for (std::size_t i = 0; i < before; ++i)
+    std::vector names{m_stops.front().topic.name};
+    const auto add = [&names](const std::optional<std::string>& name) {
+        if (name && !IsAmong(*name, names))
         {
-            for (const auto& rule : m_rules)
+            names.push_back(*name);
+        }
+    };
+    const auto cross = [&](auto rename) {
+        for (const auto& name : std::vector(names))
+        {
+            for (const auto& bridge : m_layout.bridges)
             {
-                if (const auto name = (rule.*rename)(names[i]); name && !IsAmong(*name, names))
+                for (const auto& rule : bridge.topics)
                 {
-                    names.push_back(*name);
+                    add((rule.*rename)(name));
                 }
             }
         }
     };
-    if (m_origin != 0)
+    if (m_layout.IsBridged(m_stops.front().broker))
     {
         cross(&MqttBridgeTopic::ToRemote);
     }
     cross(&MqttBridgeTopic::ToLocal);
+    for (const auto& stop : m_stops)
+    {
+        add(stop.topic.name);
+    }
     return names;
 }
 
 bool
 BridgedTopic::Reaches(std::string_view filter, uint32_t broker) const
 {
-    const auto* there = Find(broker);
-    return there && MqttTopicMatches(filter, there->name);
+    return std::any_of(m_stops.begin(), m_stops.end(), [&](const Stop& stop) {
+        return IsAt(stop, broker) && MqttTopicMatches(filter, stop.topic.name);
+    });
+}
+
+bool
+BridgedTopic::ReachesBy(std::string_view filter,
+                        uint32_t broker,
+                        std::size_t bridge,
+                        bool isOut) const
+{
+    return std::any_of(m_stops.begin(), m_stops.end(), [&](const Stop& stop) {
+        return (isOut ? stop.out : stop.in)[bridge] && IsAt(stop, broker) &&
+               MqttTopicMatches(filter, stop.topic.name);
+    });
 }
 
 bool
 BridgedTopic::IsMeantFor(std::string_view filter, uint32_t broker) const
 {
     const auto matches = [filter](const auto& name) { return MqttTopicMatches(filter, name); };
-    if (const auto* there = Find(broker))
+    if (Find(broker))
     {
-        return matches(there->name) || matches(m_published.name);
+        return Reaches(filter, broker) || matches(m_stops.front().topic.name);
     }
     const auto names = ListAliases();
     return std::any_of(names.begin(), names.end(), matches);

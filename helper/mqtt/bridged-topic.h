@@ -7,10 +7,10 @@
 #ifndef BRIDGED_TOPIC_H
 #define BRIDGED_TOPIC_H
 
-#include "ns3/mqtt-bridge-topic.h"
+#include "ns3/bridge-layout.h"
 
+#include <bitset>
 #include <cstdint>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -20,37 +20,29 @@ namespace ns3
 namespace iotledger
 {
 
-class ScenarioFields;
-
 /// What an error says that a rule of a bridge has to be. @ingroup iot-ledger
 inline constexpr const char* EXPECTED_BRIDGE_TOPIC =
     "a topic filter, and optionally in, out or both, a QoS and two prefixes, such as plant/# out 1";
 
-/// @return the valid entries of `mqtt.bridge.topics`, or else the default rule; none if the
-/// scenario has no bridged broker. @ingroup iot-ledger
-std::vector<MqttBridgeTopic> ReadBridgeTopics(const ScenarioFields& scenario);
-
 /**
  * @ingroup iot-ledger
- * @brief Where a published message gets to in an MqttNetwork, and under which topic.
+ * @brief Where a published message gets to in an MqttNetwork, and under which topics.
  *
- * All bridges have the same rules, and lead to the first broker. Brokers have the numbers of
- * NodeDescription::broker.
+ * Topics are those that clients use, without a mount point. A route takes each bridge at most once
+ * in each direction.
  */
 class BridgedTopic
 {
   public:
-    /// @param rules of the bridges; they outlive this
-    /// @param topic as published @param origin the publisher's broker
-    BridgedTopic(const std::vector<MqttBridgeTopic>& rules,
-                 const std::string& topic,
-                 uint32_t origin);
+    /// @param layout outlives this @param topic as published @param origin the publisher's broker
+    BridgedTopic(const BridgeLayout& layout, const std::string& topic, uint32_t origin);
 
-    /// @return the other names in ListAliases of @p topic, wherever it is published.
-    static std::vector<std::string> ListOtherNames(const std::vector<MqttBridgeTopic>& rules,
+    /// @return the other names that @p topic may have in a broker, wherever it is published.
+    static std::vector<std::string> ListOtherNames(const BridgeLayout& layout,
                                                    const std::string& topic);
 
-    const MqttForwardedTopic* Find(uint32_t broker) const; //!< @return null: it does not get there
+    /// @return its topic on the shortest route; null if it does not get there.
+    const MqttForwardedTopic* Find(uint32_t broker) const;
 
     std::vector<std::string> ListNames() const; //!< each once, the published one first
 
@@ -58,18 +50,35 @@ class BridgedTopic
     /// and directions let it pass.
     std::vector<std::string> ListAliases() const;
 
-    /// @return whether a subscription at @p broker gets the message.
+    /// @return whether a subscription at @p broker gets the message. A topic is a filter, too.
     bool Reaches(std::string_view filter, uint32_t broker) const;
 
-    /// @return whether it does, or would but for the rules: they withhold or rename the message.
+    /// @return whether it gets it by way of a bridge of this index, in this direction.
+    bool ReachesBy(std::string_view filter, uint32_t broker, std::size_t bridge, bool isOut) const;
+
+    /// @return whether it gets it, or would but for the rules: they withhold or rename the message.
     bool IsMeantFor(std::string_view filter, uint32_t broker) const;
 
   private:
-    const std::vector<MqttBridgeTopic>& m_rules;
-    uint32_t m_origin;
-    MqttForwardedTopic m_published;
-    std::optional<MqttForwardedTopic> m_atFirst;
-    std::optional<MqttForwardedTopic> m_atOthers;
+    static constexpr uint32_t OTHERS = UINT32_MAX; //!< all bridged brokers but the origin
+
+    struct Stop
+    {
+        uint32_t broker;
+        MqttForwardedTopic topic;
+        bool isVisible{true}; //!< to clients; else it lies outside of their mount point
+        std::bitset<BridgeLayout::MOST_BRIDGES> out{}; //!< bridges on its route
+        std::bitset<BridgeLayout::MOST_BRIDGES> in{};
+        std::size_t bridge{BridgeLayout::MOST_BRIDGES}; //!< the last of these
+        uint32_t from{0};                               //!< the broker before
+    };
+
+    void Cross(const Stop& from, std::size_t bridge);
+    void Add(const Stop& stop);
+    bool IsAt(const Stop& stop, uint32_t broker) const;
+
+    const BridgeLayout& m_layout;
+    std::vector<Stop> m_stops; //!< the origin first
 };
 
 } // namespace iotledger

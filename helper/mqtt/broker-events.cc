@@ -125,12 +125,16 @@ BrokerEvents::RecordRestricted(const std::string& clientId,
                                       C::PUBLISH_DELAYED,
                                       C::DELIVERY_DELAYED,
                                       C::BYTES_IN_DELAYED,
-                                      C::BYTES_OUT_DELAYED};
-    static_assert(std::size(CAUSES) == static_cast<std::size_t>(R::BYTES_OUT_DELAYED) + 1);
+                                      C::BYTES_OUT_DELAYED,
+                                      C::CLIENT_ID_PREFIX,
+                                      C::PAYLOAD_TOO_LARGE,
+                                      C::INBOUND_WINDOW_FULL};
+    static_assert(std::size(CAUSES) == static_cast<std::size_t>(R::INBOUND_WINDOW) + 1);
     const CauseCode cause = CAUSES[static_cast<std::size_t>(restriction)];
     const auto detail = BlameClient(clientId, DescribeCause(cause) + more);
     const EventFields fields = EventFields().Peer(clientId).Count(count).Cause(cause);
-    if (restriction == R::CONNECT_RATE || restriction >= R::PUBLISH_DROPPED)
+    if (restriction == R::CONNECT_RATE ||
+        (restriction >= R::PUBLISH_DROPPED && restriction <= R::BYTES_OUT_DELAYED))
     {
         m_events.Add(m_node, "rate-limited", detail, fields);
     }

@@ -7,8 +7,8 @@
 #include "broker-settings.h"
 
 #include "ns3/boolean.h"
-#include "ns3/mqtt-bridge.h"
 #include "ns3/mqtt-broker.h"
+#include "ns3/mqtt-client-session.h"
 #include "ns3/pointer.h"
 #include "ns3/scenario-point.h"
 #include "ns3/uinteger.h"
@@ -51,6 +51,13 @@ BrokerSettings::GetMaxQos(const std::string& broker) const
     return static_cast<uint8_t>(highest);
 }
 
+uint16_t
+BrokerSettings::GetReceiveMaximum(const ScenarioPoint& point)
+{
+    const uint64_t window = point.GetCount("mqtt.maxInflightMessages"); // src/send_connack.c
+    return window == 0 ? UINT16_MAX : std::min<uint64_t>(window, UINT16_MAX);
+}
+
 bool
 BrokerSettings::RefusesKeepAlive() const
 {
@@ -69,6 +76,10 @@ BrokerSettings::Configure(MqttBroker& broker, const std::string& name) const
     if (const auto limits = GetRateLimits(name))
     {
         broker.SetAttribute("RateLimits", PointerValue(limits));
+        if (!IsConfigured(name)) // it stands for a cloud service, not for a mosquitto
+        {
+            broker.SetAttribute("Deviations", BooleanValue(false));
+        }
     }
     if (!IsConfigured(name))
     {
@@ -79,6 +90,7 @@ BrokerSettings::Configure(MqttBroker& broker, const std::string& name) const
                                       "MaxQos",
                                       "MaxQueuedBytes",
                                       "MaxQueuedMessages",
+                                      "MaxTopicAlias",
                                       "Persistence",
                                       "RetainAvailable",
                                       "SysInterval"})
@@ -89,10 +101,18 @@ BrokerSettings::Configure(MqttBroker& broker, const std::string& name) const
         }
         return;
     }
+    const auto options = CreateObject<MqttBrokerOptions>();
+    m_point.Configure(*options, "mqtt");
+    if (m_point.GetNodeFaults().empty() && !m_point.Has("serve")) // no snapshot is ever loaded
+    {
+        options->autosaveChanges = 0;
+    }
+    broker.SetAttribute("Options", PointerValue(options));
+    broker.SetAttribute("ReceiveMaximum", UintegerValue(GetReceiveMaximum(m_point)));
+    broker.SetAttribute("AllowAnonymous", BooleanValue(accounts.AllowsAnonymous()));
     if (const auto access = accounts.GetAccessControl())
     {
         broker.SetAttribute("AccessControl", PointerValue(access));
-        broker.SetAttribute("AllowAnonymous", BooleanValue(accounts.AllowsAnonymous()));
         broker.SetAttribute("PasswordCost", TimeValue(m_point.GetTime("mqtt.passwordCost")));
     }
     if (m_point.Find("mqtt.maxKeepAlive"))
@@ -105,22 +125,6 @@ BrokerSettings::Configure(MqttBroker& broker, const std::string& name) const
     {
         const Time limit = std::min(m_point.GetTime("mqtt.sessionExpiry"), Seconds(UINT32_MAX));
         broker.SetAttribute("MaxSessionExpiry", UintegerValue(MqttClientSession::ToSeconds(limit)));
-    }
-}
-
-void
-BrokerSettings::Configure(MqttBridge& bridge) const
-{
-    m_point.Configure(bridge, "mqtt.bridge");
-    for (const auto& [key, attribute] :
-         {std::pair{"mqtt.bridge.keepAlive", "KeepAlive"},
-          {"mqtt.bridge.reconnectDelay", "ReconnectDelay"},
-          {"mqtt.bridge.maxReconnectDelay", "MaximumReconnectDelay"}})
-    {
-        if (m_point.Find(key))
-        {
-            bridge.GetClient()->SetAttribute(attribute, TimeValue(m_point.GetTime(key)));
-        }
     }
 }
 

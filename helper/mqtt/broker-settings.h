@@ -17,7 +17,6 @@ namespace ns3
 namespace iotledger
 {
 
-class MqttBridge;
 class MqttBroker;
 class ScenarioPoint;
 
@@ -45,7 +44,7 @@ class BrokerSettings
     /// @param broker has all attributes that keys of `mqtt` stand for @param name of its node
     void Configure(MqttBroker& broker, const std::string& name) const;
 
-    void Configure(MqttBridge& bridge) const; //!< by `mqtt.bridge`
+    static uint16_t GetReceiveMaximum(const ScenarioPoint& point); //!< of a configured broker
 
     const MqttAccounts accounts;
     const RateLimitSettings rateLimit;

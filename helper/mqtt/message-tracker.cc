@@ -8,8 +8,10 @@
 
 #include "ns3/bridged-topic.h"
 #include "ns3/direct-simulator.h"
+#include "ns3/inet-socket-address.h"
 #include "ns3/mqtt-rows.h"
 #include "ns3/mqtt-string.h"
+#include "ns3/pointer.h"
 #include "ns3/prefetch.h"
 #include "ns3/trace-handlers.h"
 
@@ -143,6 +145,7 @@ class MessageTracker::Client final : public MqttClientObserver
         Message& message = isBridge && publish.copy ? *Copy::Of(publish).message
                                                     : tracker.AddPublished(*this, publish);
         message.isSimulated |= !isBridge;
+        message.isRepeated |= isBridge; // it may come back, or be sent again as a retained one
         Copy& copy = tracker.AddCopy(message, *this, true, publish.qos);
         copy.wasAbsent = !isConnected;
         auto held = copy.Hold();
@@ -187,6 +190,8 @@ class MessageTracker::Client final : public MqttClientObserver
     uint32_t bridged{0}; //!< of a bridge: the broker that it is part of
     bool isSimulated{false};
     bool isBridge{false};
+    uint8_t index{0};        //!< of a bridge, in the BridgeLayout
+    bool isDisplaced{false}; //!< another client has taken over its session
     bool isTimed{false};
     bool isTelemetry{false};
     bool hasLeft{false};   //!< by DISCONNECT
@@ -195,7 +200,7 @@ class MessageTracker::Client final : public MqttClientObserver
     Line up;
     MessageTracker& tracker;
     uint64_t round{0}; //!< the last in which it was taken
-    std::string id;
+    std::string id;    //!< of a bridge: its node
 };
 
 class MessageTracker::Broker final : public MqttBrokerObserver
@@ -211,26 +216,21 @@ class MessageTracker::Broker final : public MqttBrokerObserver
     {
         using Id = const std::string&;
         broker.program->SetObserver(this);
+        PointerValue options;
+        broker.program->GetAttribute("Options", options);
+        m_mountPoint = options.GetObject() ? options.Get<MqttBrokerOptions>()->mountPoint : "";
         const TraceHandlers handlers(
-            {{"Connected", MakeSink<Id>([this](Id id) {
-                  Client& client = Get(id, "guest");
-                  m_cutOff.erase(client.number);
-                  client.hasLeft = false;
-                  client.refusal = CauseCode::NONE;
-                  client.up.Reset(true);
-                  client.down.Reset(true);
-              })},
-             {"Restricted",
+            {{"Restricted",
               MakeSink<Id, MqttRestriction, Id>([this](Id id, MqttRestriction how, Id /* topic */) {
                   if (IsOfConnect(how))
                   {
-                      Get(id, "guest").refusal = how == MqttRestriction::CONNECT_RATE
-                                                     ? CauseCode::RATE_LIMITED
-                                                     : CauseCode::CLIENT_REFUSED;
+                      FindSender(id).refusal = how == MqttRestriction::CONNECT_RATE
+                                                   ? CauseCode::RATE_LIMITED
+                                                   : CauseCode::CLIENT_REFUSED;
                   }
               })},
              {"Disconnected", MakeSink<Id, MqttSessionEnd>([this](Id id, MqttSessionEnd end) {
-                  Client& client = Get(id, "guest");
+                  Client& client = FindSender(id);
                   client.hasLeft = end == MqttSessionEnd::DISCONNECTED;
                   if (end == MqttSessionEnd::PROTOCOL_ERROR) // as by a packet that is too large
                   {
@@ -239,6 +239,54 @@ class MessageTracker::Broker final : public MqttBrokerObserver
                   client.up.Reset(false);
               })}});
         handlers.Connect(broker.program);
+    }
+
+    /// Adds the bridge of another broker. Several may have one client id. @param node its address
+    void AddBridge(Client& bridge, const MqttClient& client, const Address& node)
+    {
+        m_bridges[client.GetClientId()].push_back({&bridge, &client, node});
+    }
+
+    /// @return who has the session that @p client had last.
+    Client& GetHolder(const Client& client)
+    {
+        return *m_holders.at(m_sessionIds.at(client.number));
+    }
+
+    void HandleOpened(const MqttSession& session) override
+    {
+        const MqttConnection& connection = *session.connection;
+        if (const auto found = m_bridges.find(connection.clientId); found != m_bridges.end())
+        {
+            auto& bridges = found->second;
+            const auto isIt = [&connection](const Bridge& bridge) {
+                return !bridge.application->IsConnected() &&
+                       InetSocketAddress::ConvertFrom(bridge.node).GetIpv4() ==
+                           InetSocketAddress::ConvertFrom(connection.channel->GetPeer()).GetIpv4();
+            };
+            // The one that has connected last comes last.
+            const auto it = std::find_if(bridges.begin(), bridges.end() - 1, isIt);
+            std::rotate(it, it + 1, bridges.end());
+        }
+        Client& client = FindSender(connection.clientId);
+        if (client.isBridge || client.id != session.clientId)
+        {
+            Client*& holder = m_holders[session.clientId];
+            if (holder && holder != &client)
+            {
+                holder->isDisplaced = true;
+                m_tracker.m_wanted.End(holder->number, !holder->hasLeft);
+            }
+            holder = &client;
+            m_sessionIds[client.number] = session.clientId;
+            GetSlot(session).client = &client;
+        }
+        m_cutOff.erase(client.number);
+        client.isDisplaced = false;
+        client.hasLeft = false;
+        client.refusal = CauseCode::NONE;
+        client.up.Reset(true);
+        client.down.Reset(true);
     }
 
     /// @return the client of this id. @param group of a new one
@@ -270,7 +318,8 @@ class MessageTracker::Broker final : public MqttBrokerObserver
         // The topic differs if a guest uses the id of a simulated client.
         Client& client = *GetSlot(from).client;
         const Copy* next = client.up.first;
-        const bool isKnown = next && (client.isBridge || next->message->topic == publish.topic);
+        const bool isKnown =
+            next && (client.isBridge || next->message->topic == Unmount(publish.topic));
         return isKnown ? client.up.Pop() : HandleCreated(&from, publish);
     }
 
@@ -278,6 +327,7 @@ class MessageTracker::Broker final : public MqttBrokerObserver
     {
         const Client& client = from ? *GetSlot(*from).client : own;
         Message& message = m_tracker.AddPublished(client, publish);
+        message.topic = from ? Unmount(publish.topic) : publish.topic;
         auto held = m_tracker.AddCopy(message, client, true, publish.qos).Hold();
         m_tracker.AddUnrouted(message);
         return held;
@@ -304,14 +354,19 @@ class MessageTracker::Broker final : public MqttBrokerObserver
         copy.share = share.empty() ? 0 : m_tracker.GetShare(share, own.broker);
         const bool overlaps = std::exchange(slot.routing, m_routings) == m_routings;
         message.isRepeated |= overlaps || copy.share != 0; // another member may take it over
+        message.isRepeated |= slot.client->isBridge;
         return copy.Hold();
     }
 
     void HandleRouted(const MqttPublish& publish, const std::string& except) override
     {
-        if (!m_tracker.m_wanted.AreAllGranted())
+        if (!m_tracker.m_wanted.AreAllGranted() && IsMounted(publish.topic))
         {
-            m_tracker.AddMissed(publish, own.broker, m_older, except);
+            m_tracker.AddMissed(Copy::Of(publish),
+                                std::string(Unmount(publish.topic)),
+                                own.broker,
+                                m_older,
+                                except);
         }
     }
 
@@ -323,13 +378,15 @@ class MessageTracker::Broker final : public MqttBrokerObserver
         Message& message = m_tracker.AddMessage(*retained.publisher, publish);
         message.isSimulated = retained.isSimulated;
         message.origin = own.broker;
+        message.topic = Unmount(publish.topic);
         return m_tracker.AddCopy(message, *GetSlot(to).client, false, qos).Hold();
     }
 
     void HandleSubscription(const MqttSession& session,
-                            const std::string& filter,
+                            const std::string& mounted,
                             bool exists) override
     {
+        const std::string filter(Unmount(mounted));
         const Client& client = *GetSlot(session).client;
         auto& wanted = m_tracker.m_wanted;
         if (exists && !client.isSimulated && !wanted.Has(client.number, filter))
@@ -359,6 +416,13 @@ class MessageTracker::Broker final : public MqttBrokerObserver
     const Client& own; //!< publishes the messages of the broker and its plug-ins
 
   private:
+    struct Bridge
+    {
+        Client* client;
+        const MqttClient* application;
+        Address node;
+    };
+
     /// What saves looking up a session's client for each message.
     struct Slot
     {
@@ -389,6 +453,23 @@ class MessageTracker::Broker final : public MqttBrokerObserver
         }
     }
 
+    /// @return the client that has last sent this id in a CONNECT.
+    Client& FindSender(const std::string& id)
+    {
+        const auto bridges = m_bridges.find(id);
+        return bridges == m_bridges.end() ? Get(id, "guest") : *bridges->second.back().client;
+    }
+
+    bool IsMounted(const std::string& topic) const
+    {
+        return topic.size() > m_mountPoint.size() && topic.rfind(m_mountPoint, 0) == 0;
+    }
+
+    std::string_view Unmount(const std::string& topic) const //!< @return it as clients have it
+    {
+        return std::string_view(topic).substr(IsMounted(topic) ? m_mountPoint.size() : 0);
+    }
+
     Slot& GetSlot(const MqttSession& session)
     {
         if (session.id.slot >= m_slots.size())
@@ -398,7 +479,9 @@ class MessageTracker::Broker final : public MqttBrokerObserver
         Slot& slot = m_slots[session.id.slot];
         if (!slot.client)
         {
-            slot.client = &Get(session.clientId, "guest");
+            const auto holder = m_holders.find(session.clientId);
+            slot.client =
+                holder == m_holders.end() ? &Get(session.clientId, "guest") : holder->second;
         }
         return slot;
     }
@@ -407,6 +490,10 @@ class MessageTracker::Broker final : public MqttBrokerObserver
     std::vector<Bucket> m_byId = std::vector<Bucket>(8); //!< a power of two, at most half full
     std::size_t m_known{0};                              //!< clients in it
     std::vector<Slot> m_slots;
+    std::map<std::string, std::vector<Bridge>> m_bridges; //!< by client id
+    std::map<std::string, Client*> m_holders;     //!< of sessions that are not named like them
+    std::map<uint32_t, std::string> m_sessionIds; //!< by the numbers of such clients
+    std::string m_mountPoint;
     std::set<uint32_t> m_cutOff; //!< guests that have lost their sessions, and are not back
     uint64_t m_routings{0};
     const Copy* m_older{nullptr}; //!< the newest copy of the message from before its routing
@@ -415,7 +502,7 @@ class MessageTracker::Broker final : public MqttBrokerObserver
 MessageTracker::MessageTracker(uint64_t run, const MqttNetwork& mqtt, const NodeOutages& outages)
     : m_run(run),
       m_outages(outages),
-      m_bridgeTopics(mqtt.GetBridgeTopics()),
+      m_layout(mqtt.GetBridgeLayout()),
       m_deliveries(MakeCsvTable(DeliveryRow::Describe()))
 {
     AddClient("", "", 0);
@@ -424,15 +511,28 @@ MessageTracker::MessageTracker(uint64_t run, const MqttNetwork& mqtt, const Node
         const auto number = static_cast<uint32_t>(m_brokers.size());
         m_brokers.push_back(std::make_unique<Broker>(*this, number, broker.environment.name));
         m_brokers.back()->Watch(broker);
-        if (!broker.toFirst)
-        {
-            continue;
-        }
-        Watch(*broker.toFirst->GetClient(), broker.bridge);
-        Client& bridge = GetClient(*broker.toFirst->GetClient());
+    }
+    for (uint32_t number = 1; number <= m_layout.bridged; ++number)
+    {
+        WatchBridges(mqtt.GetBrokers()[number], number);
+    }
+}
+
+void
+MessageTracker::WatchBridges(const MqttNetwork::Broker& broker, uint32_t number)
+{
+    for (std::size_t index = 0; index < broker.bridges.size(); ++index)
+    {
+        const auto& plan = m_layout.bridges[index];
+        Client& bridge = AddClient(broker.environment.name, "broker", plan.remote);
+        bridge.isSimulated = true;
         bridge.isBridge = true;
         bridge.bridged = number;
-        for (const auto& topic : m_bridgeTopics)
+        bridge.index = static_cast<uint8_t>(index);
+        MqttClient& client = *broker.bridges[index]->GetClient();
+        client.SetObserver(&bridge);
+        m_brokers[plan.remote]->AddBridge(bridge, client, broker.remote);
+        for (const auto& topic : plan.topics)
         {
             if (topic.IsIn())
             {
@@ -441,14 +541,6 @@ MessageTracker::MessageTracker(uint64_t run, const MqttNetwork& mqtt, const Node
                              WantedSubscriptions::State::LAPSED);
             }
         }
-        const auto discard = [&bridge](const MqttPublish& publish, MqttReasonCode why) {
-            const bool isFull = why == MqttReasonCode::QUOTA_EXCEEDED;
-            const auto copy = bridge.HandlePublished(publish, isFull);
-            MqttCopy::Report(isFull ? copy : nullptr, MqttCopy::Step::DROPPED);
-        };
-        broker.toFirst->TraceConnectWithoutContext(
-            "Discarded",
-            MakeSink<const MqttPublish&, MqttReasonCode>(discard));
     }
 }
 
@@ -754,6 +846,14 @@ MessageTracker::Take(Copy& copy, MqttCopy::Step step)
     {
     case Step::SENT: {
         PrefetchNewer(copy);
+        if (const Client& meant = *m_clients[copy.client]; meant.isDisplaced && !copy.isToBroker)
+        {
+            const Client& holder = m_brokers[meant.broker]->GetHolder(meant);
+            copy.client = holder.number;
+            copy.isInTransit = holder.isBridge;
+            copy.subscriber = holder.isBridge ? 0 : holder.number;
+            copy.message->isRepeated = true;
+        }
         Client& client = *m_clients[copy.client];
         if (isOpen)
         {
@@ -850,13 +950,13 @@ MessageTracker::FindCause(const Copy& copy, CauseCode otherwise) const
 }
 
 void
-MessageTracker::AddMissed(const MqttPublish& publish,
+MessageTracker::AddMissed(const Copy& routed,
+                          const std::string& topic,
                           uint32_t broker,
                           const Copy* older,
                           const std::string& except)
 {
     using State = WantedSubscriptions::State;
-    const Copy& routed = Copy::Of(publish);
     Message& message = *routed.message;
     ++m_round;
     for (const Copy* made = message.newest; made != older; made = made->older)
@@ -864,7 +964,7 @@ MessageTracker::AddMissed(const MqttPublish& publish,
         m_clients[made->share != 0 ? made->share : made->client]->round = m_round;
     }
     const Copy* routedLast = message.newest;
-    for (const auto* subscription : m_wanted.Find(publish.topic))
+    for (const auto* subscription : m_wanted.Find(topic))
     {
         const Client& client = *m_clients[subscription->client];
         const bool isEcho = client.isBridge && client.number == routed.client;
@@ -899,11 +999,16 @@ MessageTracker::AddUnrouted(Message& message)
         return rule.IsIn() && rule.IsOut() && rule.GetLocalFilter() == "#" &&
                rule.GetRemoteFilter() == "#";
     };
-    if (m_isStopped || std::all_of(m_bridgeTopics.begin(), m_bridgeTopics.end(), passesAll))
+    const auto& rules = m_layout.bridges.front().topics;
+    const bool isOneDomain = m_layout.GetLastBroker() == m_layout.bridged &&
+                             m_layout.mountPoint.empty() &&
+                             std::all_of(rules.begin(), rules.end(), passesAll);
+    const bool isOfBroker = message.publisher->group == m_brokers.front()->own.group;
+    if (m_isStopped || isOneDomain || isOfBroker)
     {
         return;
     }
-    const BridgedTopic bridged(m_bridgeTopics, message.topic, message.origin);
+    const BridgedTopic bridged(m_layout, message.topic, message.origin);
     for (const auto& topic : bridged.ListAliases())
     {
         for (const auto* subscription : m_wanted.Find(topic))
@@ -950,19 +1055,22 @@ MessageTracker::AddStranded(Copy& stuck)
     }
     Message& message = *stuck.message;
     const Client& sender = *m_clients[stuck.client];
-    const BridgedTopic bridged(m_bridgeTopics, message.topic, message.origin);
+    const BridgedTopic bridged(m_layout, message.topic, message.origin);
     const auto isBehind = [&](const Client& client, const std::string& topic) {
-        const auto* there = bridged.Find(client.broker);
-        if (client.isBridge || !there || there->name != topic)
+        if (client.isBridge)
         {
             return false;
         }
-        if (!sender.isBridge)
+        if (!sender.isBridge || (&stuck == message.oldest && stuck.isToBroker))
         {
-            return true;
+            return bridged.Reaches(topic, client.broker);
         }
-        return (client.broker == sender.bridged) != stuck.isToBroker;
+        const bool isOtherBridged =
+            m_layout.IsBridged(client.broker) && client.broker != sender.bridged;
+        return (stuck.isToBroker || !isOtherBridged) &&
+               bridged.ReachesBy(topic, client.broker, sender.index, stuck.isToBroker);
     };
+    message.isRepeated |= sender.isBridge; // there may be another route
     ++m_round;
     for (const auto& topic : bridged.ListNames())
     {
@@ -1024,7 +1132,10 @@ MessageTracker::Settle(Message& message)
             message.isRepeated ? rivals.push_back(copy) : Count(message, *copy, copy->receipts);
         }
     }
-    if (!hasSubscriber && message.oldest->isToBroker)
+    // A broker's own messages, such as the state of a bridge, count only if somebody wants them.
+    const bool isState =
+        message.publisher->group == m_brokers.front()->own.group && m_layout.bridged > 0;
+    if (!hasSubscriber && message.oldest->isToBroker && !isState)
     {
         Count(message, *message.oldest, 0);
     }

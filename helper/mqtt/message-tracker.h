@@ -120,6 +120,7 @@ class MessageTracker : public SimpleRefCount<MessageTracker>
     };
 
     Client& AddClient(const std::string& id, std::string_view group, uint32_t broker);
+    void WatchBridges(const MqttNetwork::Broker& broker, uint32_t number);
     Client& GetClient(const MqttClient& client);
     uint32_t GetShare(std::string_view filter, uint32_t broker); //!< @return its stand-in client
 
@@ -135,7 +136,8 @@ class MessageTracker : public SimpleRefCount<MessageTracker>
 
     /// Adds lost copies for the subscribers at @p broker that it has made none for.
     /// @param older the newest copy from before the routing
-    void AddMissed(const MqttPublish& publish,
+    void AddMissed(const Copy& routed,
+                   const std::string& topic,
                    uint32_t broker,
                    const Copy* older,
                    const std::string& except);
@@ -178,7 +180,7 @@ class MessageTracker : public SimpleRefCount<MessageTracker>
     /// By publisher, subscriber and topic, the highest Message::number that has been received.
     std::map<std::tuple<uint32_t, uint32_t, std::string>, uint64_t> m_latest;
     uint64_t m_published{0}; //!< messages so far
-    std::vector<MqttBridgeTopic> m_bridgeTopics;
+    BridgeLayout m_layout;
 
     /// By client (0: the filter is shared), filter, and whether the messages are telemetry.
     std::map<std::tuple<uint32_t, std::string, bool>, Destination> m_destinations;

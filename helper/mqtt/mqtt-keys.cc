@@ -4,6 +4,7 @@
  * SPDX-License-Identifier: GPL-2.0-only
  */
 
+#include "ns3/bridge-keys.h"
 #include "ns3/factor-rules.h"
 #include "ns3/mosquitto-keys.h"
 #include "ns3/mqtt-rows.h"
@@ -25,7 +26,6 @@ DescribeMqtt()
                                             {"mqtt.profile", "none"}};
     const KeyCondition acknowledged{"mqtt.qos", "0", true};
     const KeyCondition tls{"network.transport", "tls"};
-    const KeyCondition bridged{"mqtt.bridgedBrokers", "0", true};
     const auto* const brokers = "names or globs of brokers, such as broker or broker1";
     const auto* const globs = "names or globs of nodes such as publisher*, device1 or broker2";
     const FactorRule withUsers = [](const FactorContext& context) {
@@ -51,23 +51,6 @@ DescribeMqtt()
             "broker, which is named broker. Clients whose group has no key broker are assigned "
             "round-robin to the additional brokers.").FromZero()
             .UpTo(1000).AsSetting("number of bridged brokers"),
-        Structure("mqtt.bridge.topics", Shape::TEXTS,
-            "a list of rules such as ['plant/# out 1']",
-            "What the bridges forward. Each rule is written like mosquitto's option topic: a "
-            "pattern, a direction (out, to the main broker; in; or both), the highest QoS, a local "
-            "prefix and a remote prefix. As in mosquitto, the direction defaults to out and the "
-            "QoS to 0. Default: '# both 2'.").Optional().OnlyWith({bridged}),
-        Attribute("mqtt.bridge.cleanSession", "MqttBridge", "CleanSession").Optional()
-            .OnlyWith({bridged}),
-        Own("mqtt.bridge.keepAlive", Form::TIME, "",
-            "Keep-alive interval of the bridges (mosquitto's keepalive_interval). Default: 60 s.")
-            .AtLeast(Seconds(1)).OnlyWith({bridged}),
-        Own("mqtt.bridge.reconnectDelay", Form::TIME, "",
-            "Time until a bridge first tries to reconnect (the base of mosquitto's "
-            "restart_timeout). Default: 5 s.").AtLeast(Seconds(1)).OnlyWith({bridged}),
-        Own("mqtt.bridge.maxReconnectDelay", Form::TIME, "",
-            "Longest time between a bridge's attempts to reconnect (the cap of mosquitto's "
-            "restart_timeout). Default: 30 s.").AtLeast(Seconds(1)).OnlyWith({bridged}),
         Structure("mqtt.configuredBrokers", Shape::NAMES, brokers,
             "The brokers to which the limits, persistence, users and access control list in this "
             "section apply. Other brokers have mosquitto's default limits, and admit every client. "
@@ -105,6 +88,7 @@ DescribeMqtt()
             "every 6 s.").WithChoices({"2.0.11", "2.0.12", "2.0.13",
             "2.0.14", "2.0.15", "2.0.16", "2.0.17", "2.0.18", "2.0.19", "2.0.20", "2.0.21",
             "2.0.22"}),
+        Attribute("mqtt.deviations", "MqttBroker", "Deviations").Optional(),
         Attribute("mqtt.redispatchShared", "MqttBroker", "RedispatchShared"),
         Attribute("mqtt.persistence", "MqttBroker", "Persistence"),
         Attribute("mqtt.autosaveInterval", "MqttBroker", "AutosaveInterval")
@@ -120,6 +104,27 @@ DescribeMqtt()
         Attribute("mqtt.maxQos", "MqttBroker", "MaxQos").Optional(),
         Attribute("mqtt.retainAvailable", "MqttBroker", "RetainAvailable").Optional(),
         Attribute("mqtt.sysInterval", "MqttBroker", "SysInterval").Optional(),
+        Attribute("mqtt.maxTopicAlias", "MqttBroker", "MaxTopicAlias").Optional(),
+        Attribute("mqtt.maxInflightBytes", "MqttBrokerOptions", "MaxInflightBytes")
+            .InBytes().Optional(),
+        Attribute("mqtt.messageSizeLimit", "MqttBrokerOptions", "MessageSizeLimit")
+            .InBytes().Optional(),
+        Attribute("mqtt.autosaveChanges", "MqttBrokerOptions", "AutosaveChanges")
+            .Optional().OnlyWith({{"mqtt.persistence", "true"}}),
+        Attribute("mqtt.queueQos0Messages", "MqttBrokerOptions", "QueueQos0Messages").Optional(),
+        Attribute("mqtt.upgradeOutgoingQos", "MqttBrokerOptions", "UpgradeOutgoingQos").Optional(),
+        Attribute("mqtt.allowDuplicateMessages", "MqttBrokerOptions", "AllowDuplicateMessages")
+            .Optional(),
+        Attribute("mqtt.allowZeroLengthClientId", "MqttBrokerOptions", "AllowZeroLengthClientId")
+            .Optional(),
+        Attribute("mqtt.useUsernameAsClientId", "MqttBrokerOptions", "UseUsernameAsClientId")
+            .Optional(),
+        Attribute("mqtt.checkRetainSource", "MqttBrokerOptions", "CheckRetainSource").Optional(),
+        Attribute("mqtt.perListenerSettings", "MqttBrokerOptions", "PerListenerSettings")
+            .Optional(),
+        Attribute("mqtt.clientIdPrefix", "MqttBrokerOptions", "ClientIdPrefix").Optional(),
+        Attribute("mqtt.autoIdPrefix", "MqttBrokerOptions", "AutoIdPrefix").Optional(),
+        Attribute("mqtt.mountPoint", "MqttBrokerOptions", "MountPoint").Optional(),
         Own("mqtt.sessionExpiry", Form::TIME, "",
             "The broker discards a persistent session, with its queued messages, when its client "
             "has been disconnected for this long (mosquitto's persistent_client_expiration). "
@@ -249,8 +254,9 @@ DescribeMqtt()
             {"peer", "The client. Empty if it has no client identifier yet."},
             {"cause", "The reason."}}},
         {"denied",
-            "A broker refused a client's credentials or keep-alive interval, or its access control "
-            "list denied a message. For each client and cause, the first occurrence has a row, and "
+            "A broker refused a client's credentials, identifier or keep-alive interval, or denied a "
+            "message by its access control list, size limit or in-flight limit. "
+            "For each client and cause, the first occurrence has a row, and "
             "one row at the end of the run counts all later ones.", {
             {"peer", "The client. Empty if the client has no client identifier."},
             {"count", "Number of CONNECT packets or messages."},
@@ -280,6 +286,8 @@ DescribeMqtt()
             {"count", "Number of segments dropped."}}},
     };
     // clang-format on
+    const auto ofBridges = DescribeBridgeKeys();
+    section.keys.insert(section.keys.end(), ofBridges.begin(), ofBridges.end());
     const auto ofConfig = DescribeMosquittoKeys();
     section.keys.insert(section.keys.begin(), ofConfig.begin(), ofConfig.end());
     section.related = {"mqtt.users", "mqtt.allowAnonymous", "mqtt.bridgedBrokers"};

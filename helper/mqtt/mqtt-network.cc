@@ -7,6 +7,7 @@
 #include "mqtt-network.h"
 
 #include "ns3/abort.h"
+#include "ns3/boolean.h"
 #include "ns3/mqtt-wiring.h"
 #include "ns3/names.h"
 #include "ns3/string.h"
@@ -22,6 +23,7 @@ namespace
 {
 
 const std::string BROKER = "broker";
+constexpr uint16_t FIRST_BRIDGE_PORT = 8884; // ours
 constexpr uint16_t SECURE_MQTT_PORT = 8883; // IANA: secure-mqtt
 
 Ptr<Node>
@@ -94,13 +96,31 @@ MqttNetwork::UseWebSocket()
 void
 MqttNetwork::SetBridgeTopics(std::vector<MqttBridgeTopic> topics)
 {
-    m_bridgeTopics = std::move(topics);
+    m_layout.bridges.front().topics = std::move(topics);
 }
 
 const std::vector<MqttBridgeTopic>&
 MqttNetwork::GetBridgeTopics() const
 {
-    return m_bridgeTopics;
+    return m_layout.bridges.front().topics;
+}
+
+void
+MqttNetwork::SetBridgeLayout(BridgeLayout layout)
+{
+    m_layout = std::move(layout);
+}
+
+const BridgeLayout&
+MqttNetwork::GetBridgeLayout() const
+{
+    return m_layout;
+}
+
+Ptr<TlsProvisioning>
+MqttNetwork::GetAnyTls() const
+{
+    return m_tls ? m_tls : m_bridgeTls;
 }
 
 void
@@ -169,7 +189,16 @@ MqttNetwork::Join(Ptr<Node> node,
 void
 MqttNetwork::PlaceBroker(HostHelper& hosts, Ptr<Transport> transport, uint32_t bridged)
 {
-    for (uint32_t number = 0; number <= bridged; ++number)
+    m_plain = transport;
+    m_layout.bridged = bridged;
+    for (const auto& bridge : m_layout.bridges)
+    {
+        if (!GetAnyTls() && !bridge.transport.empty() && bridge.transport != "tcp")
+        {
+            m_bridgeTls = CreateObject<TlsProvisioning>();
+        }
+    }
+    for (uint32_t number = 0; number <= m_layout.GetLastBroker(); ++number)
     {
         const auto name = number == 0 ? BROKER : BROKER + std::to_string(number);
         const auto node = MakeNode(name);
@@ -221,9 +250,17 @@ MqttNetwork::InstallBroker(Ptr<const NetworkTopology> topology)
         }
         WireBroker(*broker.program, environment);
         environment.node->AddApplication(broker.program);
-        if (broker.program != GetBroker())
+    }
+    for (std::size_t index = 0; index < m_layout.bridges.size(); ++index)
+    {
+        const auto listener = AddListener(index, *topology);
+        for (uint32_t number = 1; number <= m_layout.bridged; ++number)
         {
-            broker.toFirst = Bridge(broker);
+            if (auto& broker = m_brokers[number]; broker.program)
+            {
+                broker.bridges.push_back(Bridge(broker, m_layout.bridges[index], listener));
+                broker.toFirst = broker.bridges.front();
+            }
         }
     }
 }
@@ -288,7 +325,7 @@ MqttNetwork::ChooseBroker(const std::string& node) const
         return 0;
     }
     const auto chosen = m_chooseBroker ? m_chooseBroker(node) : std::nullopt;
-    return chosen.value_or(1 + m_clients % (m_brokers.size() - 1));
+    return chosen.value_or(1 + m_clients % m_layout.bridged);
 }
 
 /// @return @p environment with cryptography and, if the network has it, TLS over its transport.
@@ -327,23 +364,64 @@ MqttNetwork::SetUp(Ptr<MqttClient> client,
     }
 }
 
-/// Has @p broker share topics with the first.
-Ptr<MqttBridge>
-MqttNetwork::Bridge(const Broker& broker) const
+Ptr<Transport>
+MqttNetwork::MakeBridgeTransport(const std::string& kind,
+                                 const Environment& own,
+                                 const std::string& server)
 {
-    const auto& environment = broker.bridge;
+    if (kind == "tcp" || (kind.empty() && !m_tls))
+    {
+        return m_plain;
+    }
+    const auto tls = GetAnyTls()->Wrap(own.name, server, m_plain, own.crypto, own.strand);
+    if (!kind.empty())
+    {
+        tls->SetAttribute("ClientAuthentication", BooleanValue(kind == "mutual-tls"));
+    }
+    return tls;
+}
+
+std::optional<Address>
+MqttNetwork::AddListener(std::size_t index, const NetworkTopology& topology)
+{
+    const auto& plan = m_layout.bridges[index];
+    if (plan.transport.empty() || (plan.transport == "tcp" && !m_tls && m_webSocketPort == 0))
+    {
+        return std::nullopt;
+    }
+    const auto& remote = m_brokers[plan.remote];
+    const auto& own = remote.environment;
+    const auto port = static_cast<uint16_t>(FIRST_BRIDGE_PORT + index);
+    if (remote.program)
+    {
+        remote.program->AddListener(MakeBridgeTransport(plan.transport, own, own.name), port);
+    }
+    return topology.GetSocketAddress(own.node, port);
+}
+
+Ptr<MqttBridge>
+MqttNetwork::Bridge(const Broker& broker,
+                    const BridgeLayout::Bridge& plan,
+                    const std::optional<Address>& listener)
+{
+    const auto& remoteName = m_brokers[plan.remote].environment.name;
+    Environment environment = broker.bridge;
+    environment.broker = plan.remote;
+    if (listener || plan.remote != 0)
+    {
+        environment.transport = MakeBridgeTransport(plan.transport, environment, remoteName);
+    }
     auto bridge = CreateObject<MqttBridge>();
     bridge->SetBroker(broker.program);
-    for (const auto& topic : m_bridgeTopics)
+    for (const auto& topic : plan.topics)
     {
         bridge->AddTopic(topic);
     }
-    UintegerValue queued; // in mosquitto one limit holds for clients and bridges
-    broker.program->GetAttribute("MaxQueuedMessages", queued);
-    bridge->SetAttribute("MaximumQueued", queued);
     bridge->SetAttribute("LocalName", StringValue(environment.name));
-    bridge->SetAttribute("RemoteName", StringValue(BROKER));
-    SetUp(bridge->GetClient(), environment, environment.name);
+    bridge->SetAttribute("RemoteName", StringValue(remoteName));
+    const auto clientId = plan.GetClientId(environment.name);
+    listener ? WireClient(*bridge->GetClient(), environment, *listener, clientId)
+             : SetUp(bridge->GetClient(), environment, clientId);
     environment.node->AddApplication(bridge);
     return bridge;
 }

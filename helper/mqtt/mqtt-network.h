@@ -7,6 +7,7 @@
 #ifndef MQTT_NETWORK_H
 #define MQTT_NETWORK_H
 
+#include "ns3/bridge-layout.h"
 #include "ns3/crypto.h"
 #include "ns3/host-helper.h"
 #include "ns3/listen-backlog.h"
@@ -72,6 +73,8 @@ class MqttNetwork
         Address remote;          //!< for clients
 
         Ptr<ListenBacklog> backlog; //!< null: it takes every connection at once
+
+        std::vector<Ptr<MqttBridge>> bridges{}; //!< those of the BridgeLayout; toFirst is the first
     };
 
     MqttNetwork();
@@ -97,9 +100,16 @@ class MqttNetwork
     void SetBridgeTopics(std::vector<MqttBridgeTopic> topics);
     const std::vector<MqttBridgeTopic>& GetBridgeTopics() const;
 
+    /// Sets all bridges, before PlaceBroker. The two methods above are for the first of them.
+    void SetBridgeLayout(BridgeLayout layout);
+    const BridgeLayout& GetBridgeLayout() const;
+
+    /// @return GetTls, or else what InstallBroker has made for bridges that use TLS; or null.
+    Ptr<TlsProvisioning> GetAnyTls() const;
+
     using BrokerWatcher = std::function<void(MqttBroker& broker, const std::string& name)>;
 
-    /// Shows @p watcher each broker that InstallBroker makes, before its bridge takes its limits.
+    /// Shows @p watcher each broker that InstallBroker makes.
     void SetBrokerWatcher(BrokerWatcher watcher);
 
     /// Gives each broker that is placed from now on a ListenBacklog that @p factory makes.
@@ -165,7 +175,19 @@ class MqttNetwork
     void SetUp(Ptr<MqttClient> client,
                const Environment& environment,
                const std::string& clientId) const;
-    Ptr<MqttBridge> Bridge(const Broker& broker) const;
+
+    /// @param kind of BridgeLayout::Bridge::transport @param server see TlsProvisioning::Wrap
+    Ptr<Transport> MakeBridgeTransport(const std::string& kind,
+                                       const Environment& own,
+                                       const std::string& server);
+
+    /// Has the remote broker listen for a bridge, unless its clients' port will do.
+    /// @return the new port's address
+    std::optional<Address> AddListener(std::size_t index, const NetworkTopology& topology);
+
+    Ptr<MqttBridge> Bridge(const Broker& broker,
+                           const BridgeLayout::Bridge& plan,
+                           const std::optional<Address>& listener);
 
     ObjectFactory m_brokerFactory;
     ObjectFactory m_clientFactory;
@@ -181,7 +203,9 @@ class MqttNetwork
     std::function<uint64_t()> m_extensionMemory;
     ClientWatcher m_watcher; //!< may be null
     uint16_t m_webSocketPort{0}; //!< 0: no WebSocket
-    std::vector<MqttBridgeTopic> m_bridgeTopics{{"#", MqttBridgeTopic::Direction::BOTH, 2, "", ""}};
+    BridgeLayout m_layout;
+    Ptr<Transport> m_plain;            //!< of the brokers, below TLS
+    Ptr<TlsProvisioning> m_bridgeTls; //!< if only bridges use TLS
     BrokerWatcher m_brokerWatcher; //!< may be null
 };
 

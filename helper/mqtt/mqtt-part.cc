@@ -6,7 +6,7 @@
 
 #include "mqtt-part.h"
 
-#include "ns3/bridged-topic.h"
+#include "ns3/bridge-settings.h"
 #include "ns3/broker-cost-description.h"
 #include "ns3/broker-events.h"
 #include "ns3/broker-settings.h"
@@ -158,8 +158,9 @@ MqttPart::FindPeriod(const std::string& section) const
 void
 MqttPart::AddNodes()
 {
-    const auto bridged = static_cast<uint32_t>(m_network.scenario.GetCount("mqtt.bridgedBrokers"));
-    m_mqtt->PlaceBroker(m_network.hosts, m_network.transport, bridged);
+    const auto layout = BridgeSettings::ReadLayout(m_network.scenario);
+    m_mqtt->SetBridgeLayout(layout);
+    m_mqtt->PlaceBroker(m_network.hosts, m_network.transport, layout.bridged);
     for (const auto& broker : m_mqtt->GetBrokers())
     {
         const auto& environment = broker.environment;
@@ -173,7 +174,6 @@ MqttPart::Install(int64_t stream)
     m_mqtt->FixClientFactory();
     m_mqtt->SetJitterStreams(stream + BROKER_STREAMS);
     m_settings = std::make_shared<const BrokerSettings>(m_network.scenario);
-    m_mqtt->SetBridgeTopics(ReadBridgeTopics(m_network.scenario));
     m_mqtt->SetBrokerWatcher(
         [this](MqttBroker& broker, const auto& name) { m_settings->Configure(broker, name); });
     m_mqtt->InstallBroker(m_network.topology);
@@ -184,7 +184,7 @@ MqttPart::Install(int64_t stream)
     }
     const auto& outline = m_network.scenario.Get<ScenarioOutline>().mqtt;
     const bool hasWindows = !outline || outline->mayAcknowledge;
-    // No key sets the broker's Receive Maximum, but MQTT 3.1.1 has none.
+    // MQTT 3.1.1 has no Receive Maximum.
     const bool isBrokers = outline && outline->protocolVersion == 5 &&
                            outline->sendMaximum >= outline->receiveMaximum;
     const char* key = isBrokers ? "mqtt.protocolVersion" : "mqtt.sendMaximum";
@@ -213,16 +213,10 @@ MqttPart::Install(int64_t stream)
         }
         stream += broker.environment.crypto->AssignStreams(stream);
         stream += broker.bridge.crypto ? broker.bridge.crypto->AssignStreams(stream) : 0;
-        if (broker.toFirst)
-        {
-            m_settings->Configure(*broker.toFirst);
-            LogIn(*broker.toFirst->GetClient(),
-                  m_settings->accounts.GetCredentials(broker.environment.name));
-            AwaitBridge(number);
-        }
         Watch(number);
+        SetUpBridges(number);
     }
-    if (const auto tls = m_mqtt->GetTls())
+    if (const auto tls = m_mqtt->GetAnyTls())
     {
         stream += tls->AssignStreams(stream);
         tls->Certify();
@@ -231,7 +225,10 @@ MqttPart::Install(int64_t stream)
     stream += m_network.partition ? m_network.partition->GetOwn() * PARTITION_STREAMS : 0;
     for (const auto& broker : m_mqtt->GetBrokers())
     {
-        stream += broker.toFirst ? broker.toFirst->AssignStreams(stream) : 0;
+        for (const auto& bridge : broker.bridges)
+        {
+            stream += bridge->AssignStreams(stream);
+        }
         stream += broker.backlog ? broker.backlog->AssignStreams(stream) : 0;
     }
 }
@@ -308,7 +305,7 @@ MqttPart::Dispose()
             broker.backlog->Dispose();
         }
     }
-    if (const auto tls = m_mqtt->GetTls())
+    if (const auto tls = m_mqtt->GetAnyTls())
     {
         tls->Dispose();
     }
@@ -331,20 +328,48 @@ MqttPart::NeedsTracker() const
            !scenario.Get<BrokerRefusals>().key.empty() || CarrierNat::IsUsed();
 }
 
+void
+MqttPart::SetUpBridges(std::size_t number)
+{
+    const auto& broker = m_mqtt->GetBrokers()[number];
+    const auto& name = broker.environment.name;
+    const auto settings = BridgeSettings::List(m_network.scenario);
+    for (std::size_t index = 0; index < broker.bridges.size(); ++index)
+    {
+        const auto& bridge = broker.bridges[index];
+        settings[index].Configure(*bridge);
+        auto credentials = m_settings->accounts.GetCredentials(name);
+        if (credentials.user.empty())
+        {
+            credentials = {settings[index].FindText("user"), "password"};
+        }
+        LogIn(*bridge->GetClient(), credentials);
+        m_network.connections.Watch(bridge, name, bridge->remoteName);
+        m_events.back()->Watch(bridge, bridge->remoteName);
+        // With MQTT 5.0, the window is the remote broker's Receive Maximum.
+        const bool isOwnWindow = !settings[index].IsV5() || m_settings->IsConfigured(bridge->remoteName);
+        const char* key = isOwnWindow ? "mqtt.maxInflightMessages" : "mqtt.bridge.protocolVersion";
+        WatchWindow(m_network.load, bridge->GetClient(), name, "broker", key);
+        if (bridge->startType == "automatic")
+        {
+            AwaitBridge(*bridge);
+        }
+    }
+}
+
 /// Holds all traffic until the first connection attempt of a bridge has ended, either way. A
 /// crashed broker reports no end, so the attempt's timeout also ends the hold.
 void
-MqttPart::AwaitBridge(std::size_t number)
+MqttPart::AwaitBridge(MqttBridge& bridge)
 {
-    const auto& broker = m_mqtt->GetBrokers()[number];
-    const auto client = broker.toFirst->GetClient();
+    const auto client = bridge.GetClient();
     TimeValue timeout;
     client->GetAttribute("ConnectTimeout", timeout);
     for (const auto& [section, period] : m_periods)
     {
-        const auto hold = period->Hold("the bridge of " + broker.environment.name + " to connect");
+        const auto hold = period->Hold("the bridge of " + bridge.localName + " to connect");
         const auto release = [hold](const auto&... /* traced */) { hold(); };
-        broker.toFirst->TraceConnectWithoutContext("Established", MakeSink(release));
+        bridge.TraceConnectWithoutContext("Established", MakeSink(release));
         client->TraceConnectWithoutContext(
             "Lost",
             MakeSink<const std::string&, const std::string&>(release));
@@ -365,7 +390,7 @@ MqttPart::RecordHandshakes()
     {
         addresses[end.name] = m_network.topology->GetAddress(end.node);
     }
-    m_mqtt->GetTls()->Visit([&](const std::string& name, TlsTransport& transport) {
+    m_mqtt->GetAnyTls()->Visit([&](const std::string& name, TlsTransport& transport) {
         m_handshakes->Watch(transport, name, addresses[name]);
     });
 }
@@ -387,13 +412,6 @@ MqttPart::Watch(std::size_t number)
         m_events.back()->Watch(broker.backlog);
     }
     m_network.connections.Watch(broker.program, environment.name);
-    if (broker.toFirst)
-    {
-        const auto& first = m_mqtt->GetBrokerEnvironment().name;
-        m_network.connections.Watch(broker.toFirst, environment.name, first);
-        m_events.back()->Watch(broker.toFirst, first);
-        WatchWindow(m_network.load, broker.toFirst->GetClient(), environment.name, "broker", "");
-    }
     auto source = ResourceRecorder::Source::Of(environment.node,
                                                environment.name,
                                                "broker",

@@ -25,6 +25,7 @@ class BrokerSettings;
 class HandshakeRecorder;
 class MessageBalance;
 class MessageTracker;
+class MqttBridge;
 class MqttBrokerProfile;
 class MqttNetwork;
 class NodeOutages;
@@ -65,7 +66,8 @@ class MqttPart : public SimulationPart
 
   private:
     void Watch(std::size_t number); //!< of the broker, from 0
-    void AwaitBridge(std::size_t number); //!< of its broker
+    void SetUpBridges(std::size_t number); //!< of their broker, which is watched
+    void AwaitBridge(MqttBridge& bridge);
     void RecordHandshakes();
     bool NeedsTracker() const;
 

@@ -4,7 +4,7 @@
  * SPDX-License-Identifier: GPL-2.0-only
  */
 
-#include "ns3/bridged-topic.h"
+#include "ns3/bridge-settings.h"
 #include "ns3/broker-cost-description.h"
 #include "ns3/broker-settings.h"
 #include "ns3/mosquitto-settings.h"
@@ -12,6 +12,8 @@
 #include "ns3/mqtt-broker.h"
 #include "ns3/mqtt-client.h"
 #include "ns3/mqtt-review.h"
+#include "ns3/mqtt-string.h"
+#include "ns3/name-list.h"
 #include "ns3/node-plan.h"
 #include "ns3/partitioning.h"
 #include "ns3/profile-warnings.h"
@@ -21,7 +23,6 @@
 #include "ns3/scenario-point.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/section.h"
-#include "ns3/uinteger.h"
 
 #include <algorithm>
 #include <cstdint>
@@ -51,21 +52,20 @@ CheckKeepAliveLimit(const ScenarioPoint& point)
 }
 
 void
-CheckBridge(const ScenarioPoint& point)
+CheckMountPoint(const ScenarioPoint& point)
 {
-    std::vector<std::string> invalid;
-    for (const auto& rule : point.GetTexts("mqtt.bridge.topics"))
+    const std::string key = "mqtt.mountPoint";
+    if (point.FindText(key).empty())
     {
-        if (!MqttBridgeTopic::Parse("topic " + rule))
-        {
-            invalid.push_back(rule);
-        }
+        return;
     }
-    point.RefuseEach("mqtt.bridge.topics", EXPECTED_BRIDGE_TOPIC, invalid);
-    const std::string key = "mqtt.bridge.keepAlive";
-    if (point.Find(key) && point.GetTime(key) > Seconds(UINT16_MAX))
+    if (!IsMqttTopicName(point.GetText(key)))
     {
-        point.Refuse(key, "at most 65535s");
+        point.Refuse(key, "the beginning of a topic, without + and #");
+    }
+    if (point.Has("keyVerification"))
+    {
+        point.Refuse(key, "no mount point with keyVerification, whose topics are fixed");
     }
 }
 
@@ -77,7 +77,7 @@ CheckBrokerSelection(const ScenarioPoint& point, const std::string& key)
     {
         const NodeSelection selection({glob});
         bool isUsed = false;
-        for (uint32_t number = 0; number <= point.GetCount("mqtt.bridgedBrokers"); ++number)
+        for (uint32_t number = 0; number <= GetLastBroker(point); ++number)
         {
             isUsed = isUsed || selection.Matches(NameBroker(number));
         }
@@ -136,10 +136,10 @@ CheckRestrictions(const ScenarioPoint& point)
         warnIf(point.FindText("serve.realBroker") == "true", key, "on a real broker");
     }
     const auto& nodes = point.GetNodeNames();
-    const bool refusesUser =
-        hasUsers && std::any_of(nodes.begin(), nodes.end(), [&](const std::string& node) {
-            return node != "broker" && !settings.accounts.Admits(node);
-        });
+    const bool refusesUser = (hasUsers || !settings.accounts.AllowsAnonymous()) &&
+                             std::any_of(nodes.begin(), nodes.end(), [&](const std::string& node) {
+                                 return node != "broker" && !settings.accounts.Admits(node);
+                             });
     const std::pair<bool, const char*> refusals[]{
         {limits != nullptr, "mqtt.rateLimit"},
         {!point.GetEntries("mqtt.acl").empty(), "mqtt.acl"},
@@ -147,6 +147,9 @@ CheckRestrictions(const ScenarioPoint& point)
          point.Find("mqtt.maxKeepAlive") ? "mqtt.maxKeepAlive" : "mqtt.keepAlive"},
         {refusesUser, "mqtt.users"},
         {point.Find("mqtt.maxQos") && point.GetCount("mqtt.maxQos") < 2, "mqtt.maxQos"},
+        {!IsAmong(point.FindText("mqtt.messageSizeLimit"), {"", "0B"}), "mqtt.messageSizeLimit"},
+        {!point.FindText("mqtt.clientIdPrefix").empty(), "mqtt.clientIdPrefix"},
+        {point.FindText("mqtt.useUsernameAsClientId") == "true", "mqtt.useUsernameAsClientId"},
     };
     for (const auto& [refuses, key] : refusals)
     {
@@ -155,7 +158,7 @@ CheckRestrictions(const ScenarioPoint& point)
             return key;
         }
     }
-    return "";
+    return BridgeSettings::FindIrregularity(point);
 }
 
 MqttOutline
@@ -172,9 +175,7 @@ OutlineMqtt(const ScenarioPoint& point)
         mqtt.mayAcknowledge = mqtt.mayAcknowledge || group.GetCount("qos") > 0;
     }
     mqtt.sendMaximum = point.GetCount("mqtt.sendMaximum");
-    TypeId::AttributeInformation attribute; // no key sets it
-    MqttBroker::GetTypeId().LookupAttributeByName("ReceiveMaximum", &attribute);
-    mqtt.receiveMaximum = DynamicCast<const UintegerValue>(attribute.initialValue)->Get();
+    mqtt.receiveMaximum = BrokerSettings::GetReceiveMaximum(point);
     mqtt.bridgedBrokers = point.GetCount("mqtt.bridgedBrokers");
     if (point.GetFlag("mqtt.persistence"))
     {
@@ -204,7 +205,7 @@ class MqttSection : public Section
 
     std::vector<std::string> GetNodeKeys(const std::string& /* role */) const override
     {
-        return {"mqtt.bridgedBrokers", "mqtt.config"};
+        return {"mqtt.bridgedBrokers", "mqtt.bridges", "mqtt.config"};
     }
 
     std::vector<Diagnostic> Import(ScenarioValue& written) const override
@@ -219,6 +220,11 @@ class MqttSection : public Section
                           {"broker", "mqtt", NodeNames::From("broker"), NodeTier::HUB, true});
         NodePlan::Declare(point,
                           {"broker", key, {"broker", point.GetCount(key)}, NodeTier::HUB, true});
+        if (const uint64_t remotes = GetLastBroker(point) - point.GetCount(key); remotes > 0)
+        {
+            const NodeNames names{"broker", remotes, point.GetCount(key) + 1};
+            NodePlan::Declare(point, {"broker", "mqtt.bridges", names, NodeTier::HUB, true});
+        }
     }
 
     void Check(ScenarioPoint& point) const override
@@ -227,7 +233,8 @@ class MqttSection : public Section
             point.GetSettings<BrokerRefusals>().key = CheckRestrictions(point);
             point.GetSettings<ScenarioOutline>().mqtt = OutlineMqtt(point);
         });
-        point.Attempt({}, [&point] { CheckBridge(point); });
+        point.Attempt({}, [&point] { BridgeSettings::Check(point); });
+        point.Attempt({}, [&point] { CheckMountPoint(point); });
         for (const char* key : {"mqtt.configuredBrokers", "mqtt.rateLimit.brokers"})
         {
             point.Attempt({}, [&] { CheckBrokerSelection(point, key); });
@@ -256,7 +263,7 @@ class MqttSection : public Section
     {
         for (auto* brokers : plan.Edit("broker"))
         {
-            if (brokers->names.first > 0) // they are bridged to the first broker
+            if (brokers->names.first == 1) // they are bridged to the first broker
             {
                 brokers->findBroker = [](uint64_t /* index */) { return 0U; };
             }

@@ -72,7 +72,7 @@ ReadBrokerChoice(const ScenarioPoint& point, const ScenarioFields& group, const 
     {
         return std::nullopt;
     }
-    const auto bridged = static_cast<uint32_t>(point.GetCount("mqtt.bridgedBrokers"));
+    const uint32_t bridged = GetLastBroker(point);
     const auto [stem, suffix, number] = SplitNodeName(group.GetText(field));
     // A mosquitto.conf that could not be read may have a bridge.
     const bool isCountKnown =
@@ -88,6 +88,18 @@ ReadBrokerChoice(const ScenarioPoint& point, const ScenarioFields& group, const 
                      "mqtt.bridgedBrokers adds broker1, broker2 and so on");
     }
     return static_cast<uint32_t>(std::min<uint64_t>(number, bridged));
+}
+
+uint32_t
+GetLastBroker(const ScenarioFields& scenario)
+{
+    const uint64_t bridged = scenario.GetCount("mqtt.bridgedBrokers");
+    uint64_t remotes = 0;
+    for (const auto& bridge : scenario.GetEntries("mqtt.bridges"))
+    {
+        remotes = std::max(remotes, bridge.GetCount("remote"));
+    }
+    return bridged == 0 ? 0 : static_cast<uint32_t>(bridged + remotes);
 }
 
 std::string
@@ -182,7 +194,7 @@ NodePlan::AssignBrokers(NodeSet& nodes)
         return;
     }
     const auto& brokers = FindRole("broker"); // the first one, then those that are bridged to it
-    const uint64_t bridged = brokers.size() < 2 ? 0 : m_sets[brokers.back()].names.count;
+    const uint64_t bridged = brokers.size() < 2 ? 0 : m_sets[brokers[1]].names.count;
     nodes.findBroker = [bridged, before = m_mqttClients](uint64_t index) {
         return static_cast<uint32_t>(bridged == 0 ? 0 : 1 + (before + index) % bridged);
     };

@@ -181,6 +181,9 @@ class NodePlan
     std::vector<Cell> m_cells;
 };
 
+/// @return the highest number of a broker, bridged or remote. @ingroup iot-ledger
+uint32_t GetLastBroker(const ScenarioFields& scenario);
+
 } // namespace iotledger
 } // namespace ns3
 

@@ -251,7 +251,7 @@ GatewayReadings::Finish(bool isOver)
 const TopicRule*
 GatewayReadings::FindRule(const std::string& topic, uint32_t broker) const
 {
-    const BridgedTopic bridged(m_mqtt.GetBridgeTopics(), topic, broker);
+    const BridgedTopic bridged(m_mqtt.GetBridgeLayout(), topic, broker);
     const bool isOfKeys = m_hasKeys && IsKeyTopic(topic); // no reading for a wildcard
     for (const auto matches : {&BridgedTopic::Reaches, &BridgedTopic::IsMeantFor})
     {
@@ -372,7 +372,7 @@ GatewayReadings::HandlePublished(uint64_t message, const MqttPublish& publish, c
     Reach(passage.anchor->verified);
     Reach(passage.anchor->published);
     m_messages[message] = passage;
-    const BridgedTopic bridged(m_mqtt.GetBridgeTopics(), origin.topic, origin.broker);
+    const BridgedTopic bridged(m_mqtt.GetBridgeLayout(), origin.topic, origin.broker);
     if (!bridged.Reaches(rule.topic, m_broker))
     {
         Lose(passage.anchor, CauseCode::NO_ROUTE);

@@ -32,7 +32,7 @@ TelemetryRecorder::TelemetryRecorder(uint64_t run)
 void
 TelemetryRecorder::WatchBrokers(const MqttNetwork& mqtt)
 {
-    m_bridgeTopics = mqtt.GetBridgeTopics();
+    m_layout = mqtt.GetBridgeLayout();
     for (const auto& broker : mqtt.GetBrokers())
     {
         if (broker.program)
@@ -53,9 +53,14 @@ TelemetryRecorder::WatchBridges(const MqttNetwork& mqtt)
     {
         const auto number = static_cast<uint32_t>(m_brokers.size());
         m_brokers.push_back(broker.environment.name);
-        if (number > 0 && std::any_of(m_bridgeTopics.begin(), m_bridgeTopics.end(), isIn))
+        if (m_layout.bridges.size() > 1 || m_layout.GetLastBroker() > m_layout.bridged)
         {
-            m_unsubscribed.insert(number);
+            continue; // a MessageTracker finds the causes
+        }
+        const auto& bridge = m_layout.bridges.front();
+        if (number > 0 && std::any_of(bridge.topics.begin(), bridge.topics.end(), isIn))
+        {
+            m_unsubscribed[bridge.GetClientId(m_brokers.back())] = number;
         }
         const auto discarded = [this, number](Publish publish, MqttReasonCode why) {
             if (const auto id = Identify(publish); id && why == MqttReasonCode::SERVER_UNAVAILABLE)
@@ -75,13 +80,12 @@ TelemetryRecorder::WatchBridges(const MqttNetwork& mqtt)
         return;
     }
     const auto subscribed = [this](Text client, Text /* filter */) {
-        const auto found = std::find(m_brokers.begin(), m_brokers.end(), client);
-        m_unsubscribed.erase(static_cast<uint32_t>(found - m_brokers.begin()));
+        m_unsubscribed.erase(client);
     };
     const auto received = [this](Text client, Publish publish, uint32_t, const Time&) {
-        for (const uint32_t number : m_unsubscribed)
+        for (const auto& [clientId, number] : m_unsubscribed)
         {
-            if (const auto id = Identify(publish); id && client != m_brokers[number])
+            if (const auto id = Identify(publish); id && client != clientId)
             {
                 Add({Sighting::STRANDED, *id, number, DirectSimulator::GetSteps()});
             }
@@ -147,9 +151,9 @@ TelemetryRecorder::AddPublisher(const std::string& name,
                                 uint32_t broker)
 {
     Sender sender{name, publisher->GetTopic(), publisher->GetPayload(), publisher->GetQos()};
-    sender.renamed = BridgedTopic::ListOtherNames(m_bridgeTopics, sender.topic);
+    sender.renamed = BridgedTopic::ListOtherNames(m_layout, sender.topic);
     sender.broker = broker;
-    const BridgedTopic bridged(m_bridgeTopics, sender.topic, broker);
+    const BridgedTopic bridged(m_layout, sender.topic, broker);
     for (std::size_t number = 0; number < m_receivers.size(); ++number)
     {
         const auto& receiver = m_receivers[number];
@@ -181,7 +185,7 @@ TelemetryRecorder::AddPublisherElsewhere(const std::string& name,
 {
     m_senders.push_back({name, topic, 0, 0});
     m_senders.back().partition = partition;
-    m_senders.back().renamed = BridgedTopic::ListOtherNames(m_bridgeTopics, topic);
+    m_senders.back().renamed = BridgedTopic::ListOtherNames(m_layout, topic);
     m_senders.back().broker = broker;
 }
 
@@ -195,7 +199,7 @@ TelemetryRecorder::AddUnrouted()
     std::vector<BridgedTopic> topics; // by sender
     for (const auto& sender : m_senders)
     {
-        topics.emplace_back(m_bridgeTopics, sender.topic, sender.broker);
+        topics.emplace_back(m_layout, sender.topic, sender.broker);
     }
     for (std::size_t number = 0; number < m_receivers.size(); ++number)
     {

@@ -7,9 +7,9 @@
 #ifndef TELEMETRY_RECORDER_H
 #define TELEMETRY_RECORDER_H
 
+#include "ns3/bridge-layout.h"
 #include "ns3/csv-table.h"
 #include "ns3/message-balance.h"
-#include "ns3/mqtt-bridge-topic.h"
 #include "ns3/nstime.h"
 #include "ns3/telemetry-publisher.h"
 #include "ns3/trace-handlers.h"
@@ -224,9 +224,10 @@ class TelemetryRecorder
     std::vector<std::string> m_names{""};    //!< of the nodes that losses name
     std::unordered_map<std::string, uint32_t> m_nameIndices{{"", 0}};
     std::map<std::pair<uint32_t, std::size_t>, uint64_t> m_duplicates; //!< by publisher and row
-    std::vector<MqttBridgeTopic> m_bridgeTopics;
-    std::vector<std::string> m_brokers; //!< names, which their bridges have as client ids
-    std::set<uint32_t> m_unsubscribed;  //!< brokers whose bridges have yet to subscribe
+    BridgeLayout m_layout;
+    std::vector<std::string> m_brokers; //!< names
+    /// The brokers whose bridges have yet to subscribe, by the client ids of these.
+    std::map<std::string, uint32_t> m_unsubscribed;
     uint64_t m_awaited{0};
     Forwarder m_forward;
 };

@@ -137,7 +137,7 @@ class TrafficReview
                          const NodeDescription& nodes)
     {
         const auto topic = group.GetTopic(nodes.GetFirstName());
-        const BridgedTopic bridged(m_traffic.bridgeTopics, topic, *nodes.broker);
+        const BridgedTopic bridged(m_traffic.bridges, topic, *nodes.broker);
         const auto* there = bridged.Find(0);
         if (*nodes.broker == 0 || !there)
         {
@@ -162,7 +162,7 @@ class TrafficReview
     {
         const auto node = nodes.GetFirstName();
         const auto topic = group.GetTopic(node);
-        const BridgedTopic bridged(m_traffic.bridgeTopics, topic, *nodes.broker);
+        const BridgedTopic bridged(m_traffic.bridges, topic, *nodes.broker);
         const int qos = std::stoi(group.fields.at("qos"));
         bool isReceived = false;
         std::optional<uint32_t> missed; // a broker whose subscribers would want it

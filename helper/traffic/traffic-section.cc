@@ -6,6 +6,7 @@
 
 #include "traffic-section.h"
 
+#include "ns3/bridge-settings.h"
 #include "ns3/bridged-topic.h"
 #include "ns3/broker-cost-description.h"
 #include "ns3/key-topic.h"
@@ -340,7 +341,11 @@ class TrafficSection : public Section
     {
         auto& traffic = point.GetSettings<TrafficSettings>();
         traffic = ReadTraffic(point, point.GetText("mqtt.qos"), point.MayBeIncomplete());
-        traffic.bridgeTopics = ReadBridgeTopics(point);
+        traffic.bridges = BridgeSettings::ReadLayout(point);
+        if (traffic.bridges.bridged > 0)
+        {
+            traffic.bridgeTopics = traffic.bridges.bridges.front().topics;
+        }
         DeclareTrafficNodes(point);
         RunLength::Add(point,
                        DURATION,
@@ -520,7 +525,7 @@ FindReach(const TrafficSettings& traffic)
     };
     const auto findMatches = [&](const std::string& topic) { // under each name that bridges give it
         auto matches = tree.FindSubscriptions(topic, MqttTopicTree::NOBODY);
-        for (const auto& name : BridgedTopic::ListOtherNames(traffic.bridgeTopics, topic))
+        for (const auto& name : BridgedTopic::ListOtherNames(traffic.bridges, topic))
         {
             const auto more = tree.FindSubscriptions(name, MqttTopicTree::NOBODY);
             matches.insert(matches.end(), more.begin(), more.end());

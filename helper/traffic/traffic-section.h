@@ -7,7 +7,7 @@
 #ifndef TRAFFIC_SECTION_H
 #define TRAFFIC_SECTION_H
 
-#include "ns3/mqtt-bridge-topic.h"
+#include "ns3/bridge-layout.h"
 #include "ns3/node-group.h"
 
 #include <optional>
@@ -49,7 +49,8 @@ struct TrafficSettings
 {
     std::vector<PublisherGroup> publishers;
     std::vector<SubscriberGroup> subscribers;
-    std::vector<MqttBridgeTopic> bridgeTopics{}; //!< empty: there is no bridge
+    std::vector<MqttBridgeTopic> bridgeTopics{}; //!< of the first bridge; empty: there is none
+    BridgeLayout bridges{};
 
     bool HasQos() const; //!< @return whether any group publishes at QoS 1 or 2
 

@@ -10,6 +10,8 @@
 #include "ns3/mqtt-topic-levels.h"
 
 #include <algorithm>
+#include <cctype>
+#include <iomanip>
 #include <sstream>
 #include <utility>
 
@@ -21,15 +23,15 @@ namespace iotledger
 namespace
 {
 
-/// @return the words of @p line; "" stands for an empty word.
+/// @return the words of @p line; one in quotes may be empty, or have spaces.
 std::vector<std::string>
 SplitWords(std::string_view line)
 {
     std::istringstream stream{std::string(line)};
     std::vector<std::string> words;
-    for (std::string word; stream >> word;)
+    for (std::string word; stream >> std::quoted(word, '"', '\0');)
     {
-        words.push_back(word == "\"\"" ? "" : word);
+        words.push_back(word);
     }
     return words;
 }
@@ -51,6 +53,13 @@ IsPrefix(const std::string& text)
     return text.empty() || IsMqttTopicName(text);
 }
 
+bool
+IsForwardedBy(const MqttBridgeTopic& rule, bool isOut, const std::string& topic)
+{
+    return isOut ? rule.IsOut() && MqttTopicMatches(rule.GetLocalFilter(), topic)
+                 : rule.IsIn() && MqttTopicMatches(rule.GetRemoteFilter(), topic);
+}
+
 } // namespace
 
 std::optional<MqttBridgeTopic>
@@ -66,7 +75,11 @@ MqttBridgeTopic::Parse(std::string_view line)
     topic.pattern = words[1];
     if (count > 2)
     {
-        const std::string& word = words[2];
+        std::string word = words[2];
+        for (char& letter : word)
+        {
+            letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
+        }
         if (word != "out" && word != "in" && word != "both")
         {
             return std::nullopt;
@@ -132,32 +145,42 @@ MqttBridgeTopic::ToLocal(const std::string& remoteTopic) const
     return Rename(remoteTopic, remotePrefix, localPrefix);
 }
 
+std::optional<std::string>
+RemapMqttTopic(const std::vector<MqttBridgeTopic>& rules,
+               MqttBridgeTopic::Direction direction,
+               const std::string& topic)
+{
+    const bool isOut = direction == MqttBridgeTopic::Direction::OUT;
+    for (const auto& rule : rules)
+    {
+        const auto& from = isOut ? rule.localPrefix : rule.remotePrefix;
+        const auto& to = isOut ? rule.remotePrefix : rule.localPrefix;
+        if ((!from.empty() || !to.empty()) && IsForwardedBy(rule, isOut, topic))
+        {
+            return Rename(topic, topic.rfind(from, 0) == 0 ? from : "", to);
+        }
+    }
+    return topic;
+}
+
 std::optional<MqttForwardedTopic>
 MqttForwardedTopic::Cross(const std::vector<MqttBridgeTopic>& rules,
                           MqttBridgeTopic::Direction direction) const
 {
-    const bool isOut = direction == MqttBridgeTopic::Direction::OUT;
-    const MqttBridgeTopic* first = nullptr; // it gives the name
-    uint8_t highest = 0;
+    std::optional<uint8_t> highest;
     for (const auto& rule : rules)
     {
-        if (isOut ? rule.IsOut() && MqttTopicMatches(rule.GetLocalFilter(), name)
-                  : rule.IsIn() && MqttTopicMatches(rule.GetRemoteFilter(), name))
+        if (IsForwardedBy(rule, direction == MqttBridgeTopic::Direction::OUT, name))
         {
-            first = first ? first : &rule;
-            highest = std::max(highest, rule.qos);
+            highest = std::max(highest.value_or(0), rule.qos);
         }
     }
-    if (!first)
-    {
-        return std::nullopt;
-    }
-    const auto renamed = isOut ? first->ToRemote(name) : first->ToLocal(name);
+    const auto renamed = highest ? RemapMqttTopic(rules, direction, name) : std::nullopt;
     if (!renamed)
     {
         return std::nullopt;
     }
-    return MqttForwardedTopic{*renamed, std::min(qos, highest)};
+    return MqttForwardedTopic{*renamed, std::min(qos, *highest)};
 }
 
 } // namespace iotledger

@@ -64,6 +64,13 @@ struct MqttBridgeTopic
     std::optional<std::string> ToLocal(const std::string& remoteTopic) const;
 };
 
+/// @return the name of @p topic behind a bridge, by the first matching rule that has a prefix;
+/// nothing if that name is not valid. Source: mosquitto 2.0.11, src/bridge_topic.c and
+/// lib/send_publish.c. @param direction OUT or IN @ingroup iot-ledger
+std::optional<std::string> RemapMqttTopic(const std::vector<MqttBridgeTopic>& rules,
+                                          MqttBridgeTopic::Direction direction,
+                                          const std::string& topic);
+
 /// The topic of a message at some broker. @ingroup iot-ledger
 struct MqttForwardedTopic
 {

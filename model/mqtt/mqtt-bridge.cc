@@ -9,10 +9,11 @@
 #include "ns3/abort.h"
 #include "ns3/boolean.h"
 #include "ns3/class-log.h"
+#include "ns3/mqtt-bridge-connection.h"
+#include "ns3/name-list.h"
 #include "ns3/string.h"
 #include "ns3/uinteger.h"
 
-#include <algorithm>
 #include <utility>
 
 namespace ns3
@@ -26,44 +27,6 @@ NS_OBJECT_ENSURE_REGISTERED(MqttBridge);
 
 namespace
 {
-
-using Id = MqttPropertyId;
-
-constexpr std::string_view VIA = "via";
-
-/// @return whether @p properties name @p broker among those that the message has left.
-bool
-WentVia(const MqttProperties& properties, const std::string& broker)
-{
-    const auto& entries = properties.GetEntries();
-    return std::any_of(entries.begin(), entries.end(), [&](const MqttProperties::Entry& entry) {
-        const auto* pair = std::get_if<MqttProperties::Pair>(&entry.value);
-        return pair && pair->first == VIA && pair->second == broker;
-    });
-}
-
-/// @return what becomes of a message's @p properties when it leaves @p broker.
-MqttProperties
-PassOn(const MqttProperties& properties, const std::string& broker)
-{
-    MqttProperties passed = properties;
-    passed.Remove(Id::TOPIC_ALIAS);
-    passed.Remove(Id::SUBSCRIPTION_IDENTIFIER);
-    passed.Add(Id::USER_PROPERTY, MqttProperties::Pair(VIA, broker));
-    return passed;
-}
-
-/// @return the index of the first rule in @p tree that matches @p topic, or NOBODY.
-uint32_t
-FindFirst(const MqttTopicTree& tree, const std::string& topic)
-{
-    uint32_t first = MqttTopicTree::NOBODY;
-    for (const auto& match : tree.FindSubscribers(topic))
-    {
-        first = std::min(first, match.subscriber);
-    }
-    return first;
-}
 
 /// A bridge's client. It is an application of the node, but runs in the local broker's process.
 class BridgeClient : public MqttClient
@@ -110,32 +73,99 @@ MqttBridge::GetTypeId()
             .SetGroupName("IotLedger")
             .AddConstructor<MqttBridge>()
             .AddAttribute("MaximumQueued",
-                          "The most messages that wait for the remote broker; "
-                          "further ones are dropped. 0: no limit. The default is mosquitto "
-                          "2.0.11's max_queued_messages. Messages of QoS 0 do not wait for a "
-                          "connection (its queue_qos0_messages, false).",
-                          UintegerValue(1000),
-                          MakeUintegerAccessor(&MqttBridge::m_maximumQueued),
+                          "Replaces the local broker's MaxQueuedMessages for this bridge. 0: no "
+                          "limit. 4294967295: the broker's limit applies.",
+                          UintegerValue(UINT32_MAX),
+                          MakeUintegerAccessor(&MqttBridgeSettings::maximumQueued),
                           MakeUintegerChecker<uint32_t>())
             .AddAttribute("CleanSession",
                           "Whether both brokers discard the bridge's messages when its connection "
                           "ends, and queue none until it has reconnected (mosquitto's "
                           "cleansession).",
                           BooleanValue(false),
-                          MakeBooleanAccessor(&MqttBridge::m_cleanSession),
+                          MakeBooleanAccessor(&MqttBridgeSettings::cleanSession),
                           MakeBooleanChecker())
             .AddAttribute("LocalName",
                           "The name of the local broker in \"via\", the same at all bridges.",
                           StringValue(),
-                          MakeStringAccessor(&MqttBridge::m_localName),
+                          MakeStringAccessor(&MqttBridgeSettings::localName),
                           MakeStringChecker())
             .AddAttribute("RemoteName",
                           "The name of the remote broker in \"via\", the same at all bridges.",
                           StringValue(),
-                          MakeStringAccessor(&MqttBridge::m_remoteName),
+                          MakeStringAccessor(&MqttBridgeSettings::remoteName),
                           MakeStringChecker())
+            .AddAttribute("LocalSession",
+                          "clean or persistent: overrides CleanSession for outgoing messages "
+                          "(mosquitto's local_cleansession).",
+                          StringValue(),
+                          MakeStringAccessor(&MqttBridgeSettings::localSession),
+                          MakeStringChecker())
+            .AddAttribute("SpeaksVersion31",
+                          "Whether a client of ProtocolVersion 4 connects with MQTT 3.1.",
+                          BooleanValue(false),
+                          MakeBooleanAccessor(&MqttBridgeSettings::speaksVersion31),
+                          MakeBooleanChecker())
+            .AddAttribute("TryPrivate",
+                          "Whether an MQTT 3 bridge tells the remote broker that it is one. If "
+                          "not, its own messages come back, and incoming ones lose their retain "
+                          "flag (mosquitto's try_private).",
+                          BooleanValue(true),
+                          MakeBooleanAccessor(&MqttBridgeSettings::tryPrivate),
+                          MakeBooleanChecker())
+            .AddAttribute("OutgoingRetain",
+                          "Whether outgoing messages keep their retain flag (mosquitto's "
+                          "bridge_outgoing_retain).",
+                          BooleanValue(true),
+                          MakeBooleanAccessor(&MqttBridgeSettings::outgoingRetain),
+                          MakeBooleanChecker())
+            .AddAttribute("AttemptUnsubscribe",
+                          "Whether the bridge sends an UNSUBSCRIBE for each outgoing rule when it "
+                          "connects (mosquitto's bridge_attempt_unsubscribe).",
+                          BooleanValue(false),
+                          MakeBooleanAccessor(&MqttBridgeSettings::attemptUnsubscribe),
+                          MakeBooleanChecker())
+            .AddAttribute("MaxPacketSize",
+                          "The bridge discards larger outgoing packets [B] (mosquitto's "
+                          "bridge_max_packet_size). 0: no limit.",
+                          UintegerValue(0),
+                          MakeUintegerAccessor(&MqttBridgeSettings::maxPacketSize),
+                          MakeUintegerChecker<uint32_t>())
+            .AddAttribute("Notifications",
+                          "Where the bridge publishes its state, a retained 1 or 0: at none of "
+                          "the brokers, at the local one, or at both (mosquitto's notifications "
+                          "and notifications_local_only).",
+                          StringValue("none"),
+                          MakeStringAccessor(&MqttBridgeSettings::notifications),
+                          MakeStringChecker())
+            .AddAttribute("NotificationTopic",
+                          "Topic of the bridge's state. Default: $SYS/broker/connection/ID/state, "
+                          "with the bridge's client identifier.",
+                          StringValue(),
+                          MakeStringAccessor(&MqttBridgeSettings::notificationTopic),
+                          MakeStringChecker())
+            .AddAttribute("StartType",
+                          "When the bridge reconnects (mosquitto's start_type). automatic: after "
+                          "its reconnect delay. lazy: when its queue has reached the threshold. "
+                          "once: never.",
+                          StringValue("automatic"),
+                          MakeStringAccessor(&MqttBridgeSettings::startType),
+                          MakeStringChecker())
+            .AddAttribute("Threshold",
+                          "Number of queued messages at which a lazy bridge connects (mosquitto's "
+                          "threshold).",
+                          UintegerValue(10),
+                          MakeUintegerAccessor(&MqttBridgeSettings::threshold),
+                          MakeUintegerChecker<uint32_t>(1))
+            .AddAttribute("IdleTimeout",
+                          "A lazy bridge disconnects when it has received nothing for this long "
+                          "(mosquitto's idle_timeout). With mqtt.deviations, releases before "
+                          "2.0.22 never do.",
+                          TimeValue(Seconds(60)),
+                          MakeTimeAccessor(&MqttBridgeSettings::idleTimeout),
+                          MakeTimeChecker(Seconds(1)))
             .AddTraceSource("Exported",
-                            "A message is handed to the remote broker's client.",
+                            "A message is sent or queued for the remote broker.",
                             MakeTraceSourceAccessor(&MqttBridge::m_exportedTrace),
                             "ns3::iotledger::MqttBridge::ExportedTracedCallback")
             .AddTraceSource("Imported",
@@ -177,6 +207,8 @@ MqttBridge::MqttBridge()
     });
 }
 
+MqttBridge::~MqttBridge() = default;
+
 void
 MqttBridge::SetBroker(Ptr<MqttBroker> broker)
 {
@@ -191,7 +223,7 @@ MqttBridge::AddTopic(MqttBridgeTopic topic)
                     "MqttBridge: the topic '" << topic.pattern << "' with the prefixes '"
                                               << topic.localPrefix << "' and '"
                                               << topic.remotePrefix << "' is not valid");
-    m_topics.push_back(std::move(topic));
+    topics.push_back(std::move(topic));
 }
 
 Ptr<MqttClient>
@@ -203,7 +235,6 @@ MqttBridge::GetClient() const
 void
 MqttBridge::Crash()
 {
-    m_isSubscribed = false;
     m_client->Crash();
 }
 
@@ -216,7 +247,6 @@ MqttBridge::Restart()
 void
 MqttBridge::Shutdown(const std::function<void()>& exited)
 {
-    m_isSubscribed = false;
     m_client->Shutdown(exited);
 }
 
@@ -230,7 +260,7 @@ MqttBridge::AssignStreams(int64_t stream)
 void
 MqttBridge::DoDispose()
 {
-    m_isRunning = false;
+    m_connection = nullptr;
     m_broker = nullptr;
     m_client = nullptr;
     Application::DoDispose();
@@ -240,134 +270,56 @@ void
 MqttBridge::StartApplication()
 {
     NS_ABORT_MSG_IF(!m_broker, "MqttBridge: no broker is set");
-    NS_ABORT_MSG_IF(m_localName.empty() || m_remoteName.empty() || m_localName == m_remoteName,
-                    "MqttBridge: LocalName '" << m_localName << "' and RemoteName '" << m_remoteName
+    NS_ABORT_MSG_IF(localName.empty() || remoteName.empty() || localName == remoteName,
+                    "MqttBridge: LocalName '" << localName << "' and RemoteName '" << remoteName
                                               << "' must be two names");
-    m_isRunning = true;
-    for (std::size_t i = 0; i < m_topics.size(); ++i)
-    {
-        const MqttBridgeTopic& topic = m_topics[i];
-        const auto index = static_cast<uint32_t>(i);
-        if (topic.IsIn())
-        {
-            m_in.Subscribe(topic.GetRemoteFilter(), index, {topic.qos});
-        }
-        if (topic.IsOut())
-        {
-            m_out.Subscribe(topic.GetLocalFilter(), index, {topic.qos});
-            m_broker->SubscribeLocally(
-                topic.GetLocalFilter(),
-                [this, i](const std::string&, const MqttPublish& publish) { Export(i, publish); });
-        }
-    }
-    MqttClient::ClosedCallback closed;
-    if (m_cleanSession)
+    NS_ABORT_MSG_IF(!IsAmong(localSession, {"", "clean", "persistent"}),
+                    "MqttBridge: LocalSession must be clean, persistent or empty");
+    NS_ABORT_MSG_IF(!IsAmong(startType, {"automatic", "lazy", "once"}),
+                    "MqttBridge: StartType must be automatic, lazy or once");
+    NS_ABORT_MSG_IF(!IsAmong(notifications, {"none", "local", "both"}),
+                    "MqttBridge: Notifications must be none, local or both");
+    if (cleanSession)
     {
         m_client->SetAttribute("CleanStart", BooleanValue(true));
         m_client->SetAttribute("SessionExpiryInterval", TimeValue(Time(0)));
-        closed = [this](MessageChannel::CloseReason) { m_client->DiscardSession(); };
     }
-    else
-    {
-        m_broker->TraceConnectWithoutContext("Saved",
-                                             MakeCallback(&MqttClient::SaveSession, m_client));
-    }
-    m_client->SetCallbacks([this] { Subscribe(); },
-                           [this](const MqttPublish& publish, Time) { Import(publish); },
-                           closed);
+    m_connection = std::make_unique<MqttBridgeConnection>(*this);
     IOT_LOG_DEBUG(MqttBridge,
-                  m_localName << " bridges " << m_topics.size() << " topics to " << m_remoteName);
+                  localName << " bridges " << topics.size() << " topics to " << remoteName);
     GetNode()->AddApplication(m_client);
 }
 
 void
 MqttBridge::StopApplication()
 {
-    m_isRunning = false;
     StaticCast<BridgeClient>(m_client)->StopApplication();
+    if (m_connection)
+    {
+        m_connection->Stop();
+    }
 }
 
 void
-MqttBridge::Subscribe()
+MqttBridge::NoteExported(const std::string& localTopic, const MqttPublish& publish)
 {
-    m_isSubscribed = m_isSubscribed && m_client->GetConnack().sessionPresent;
-    MqttSubscribe subscribe;
-    for (const auto& topic : m_topics)
-    {
-        if (topic.IsIn())
-        {
-            subscribe.subscriptions.push_back({topic.GetRemoteFilter(), topic.qos, true, true});
-        }
-    }
-    if (m_isSubscribed || subscribe.subscriptions.empty()) // the remote broker may have kept them
-    {
-        m_establishedTrace();
-        return;
-    }
-    m_client->Subscribe(std::move(subscribe), [this](const MqttSuback&) {
-        m_isSubscribed = true;
-        m_establishedTrace();
-    });
+    IOT_LOG_INFO(MqttBridge, "forwarded " << localTopic << " to " << remoteName);
+    m_exportedTrace(localTopic, publish);
 }
 
 void
-MqttBridge::Export(std::size_t index, const MqttPublish& publish)
+MqttBridge::NoteImported(const MqttPublish& publish)
 {
-    if (!m_isRunning || FindFirst(m_out, publish.topic) != index)
-    {
-        return;
-    }
-    const MqttBridgeTopic& topic = m_topics[index];
-    auto remote = topic.ToRemote(publish.topic);
-    if (!remote || WentVia(publish.properties, m_remoteName))
-    {
-        return;
-    }
-    const auto highest = m_client->GetConnack().properties.GetNumber(Id::MAXIMUM_QOS, 2);
-    uint8_t ofRules = 0; // of overlapping rules, the highest QoS holds, as in mosquitto 2.0.11
-    for (const auto& match : m_out.FindSubscribers(publish.topic))
-    {
-        ofRules = std::max(ofRules, match.qos);
-    }
-    const uint8_t qos = std::min({publish.qos, ofRules, static_cast<uint8_t>(highest)});
-    const bool isFull = m_maximumQueued > 0 && m_client->GetWaiting() >= m_maximumQueued;
-    const bool isCutOff = (qos == 0 || m_cleanSession) && !m_client->IsConnected();
-    if (isFull || isCutOff)
-    {
-        IOT_LOG_INFO(MqttBridge, "dropped " << publish.topic);
-        m_droppedTrace(publish.topic);
-        m_discardedTrace(publish,
-                         isCutOff ? MqttReasonCode::SERVER_UNAVAILABLE
-                                  : MqttReasonCode::QUOTA_EXCEEDED);
-        return;
-    }
-    MqttPublish copy{std::move(*remote), publish.payload, qos, publish.retain};
-    copy.properties = PassOn(publish.properties, m_localName);
-    copy.copy = publish.copy;
-    IOT_LOG_INFO(MqttBridge, "forwarded " << publish.topic << " to " << m_remoteName);
-    m_exportedTrace(publish.topic, copy);
-    m_client->Publish(std::move(copy), nullptr);
+    IOT_LOG_INFO(MqttBridge, "took " << publish.topic << " from " << remoteName);
+    m_importedTrace(publish);
 }
 
 void
-MqttBridge::Import(const MqttPublish& publish)
+MqttBridge::NoteDropped(const MqttPublish& publish, MqttReasonCode why)
 {
-    const uint32_t index = m_isRunning ? FindFirst(m_in, publish.topic) : MqttTopicTree::NOBODY;
-    if (index == MqttTopicTree::NOBODY || WentVia(publish.properties, m_localName))
-    {
-        return;
-    }
-    auto local = m_topics[index].ToLocal(publish.topic);
-    if (!local)
-    {
-        return;
-    }
-    MqttPublish copy{std::move(*local), publish.payload, publish.qos, publish.retain};
-    copy.properties = PassOn(publish.properties, m_remoteName);
-    copy.copy = publish.copy;
-    IOT_LOG_INFO(MqttBridge, "took " << copy.topic << " from " << m_remoteName);
-    m_importedTrace(copy);
-    m_broker->PublishLocally(std::move(copy));
+    IOT_LOG_INFO(MqttBridge, "dropped " << publish.topic);
+    m_droppedTrace(publish.topic);
+    m_discardedTrace(publish, why);
 }
 
 } // namespace iotledger

@@ -11,6 +11,7 @@
 #include "ns3/boolean.h"
 #include "ns3/class-log.h"
 #include "ns3/direct-simulator.h"
+#include "ns3/mqtt-bridge-session.h"
 #include "ns3/mqtt-codec.h"
 #include "ns3/mqtt-connect-rules.h"
 #include "ns3/mqtt-framing.h"
@@ -39,30 +40,8 @@ namespace
 /// Tells a client of 5.0 that its packet identifier is unknown (3.6.2.1).
 constexpr MqttReasonCode UNKNOWN_PACKET_ID = MqttReasonCode::PACKET_IDENTIFIER_NOT_FOUND;
 
-// Releases 2.0.N of mosquitto that changed what a broker does.
-constexpr uint32_t OLDEST_RELEASE = 11;
-constexpr uint32_t REFUSES_KEEP_ALIVE = 12;   // src/handle_connect.c, connect__on_authorised
-constexpr uint32_t KEEPS_WINDOW = 13;         // src/database.c, db__message_delete_outgoing
-constexpr uint32_t ALLOWS_ANY_KEEP_ALIVE = 16; // src/conf.c: max_keepalive is 0, not 65535
-constexpr uint32_t ENDS_SILENCE_IN_TIME = 21; // src/keepalive.c, keepalive__check
-constexpr uint32_t NEWEST_RELEASE = 22;
-
 /// How often releases before ENDS_SILENCE_IN_TIME look for silent clients.
 constexpr int64_t LOOK_SECONDS = 6;
-
-/// @return N of @p version, 2.0.N; 0: it is none that this broker knows.
-uint32_t
-GetRelease(const std::string& version)
-{
-    for (uint32_t release = OLDEST_RELEASE; release <= NEWEST_RELEASE; ++release)
-    {
-        if (version == "2.0." + std::to_string(release))
-        {
-            return release;
-        }
-    }
-    return 0;
-}
 
 constexpr MqttFault WRONG_ACKNOWLEDGEMENT{
     MqttReasonCode::PROTOCOL_ERROR,
@@ -144,7 +123,8 @@ MqttBroker::GetTypeId()
             .AddAttribute("MaxInflightMessages",
                           "Maximum number of QoS 1 and 2 messages in flight to a client; "
                           "additional messages are queued. 0: no limit. If an MQTT 5 client sends "
-                          "a Receive Maximum, that value overrides this key. How strictly the "
+                          "a Receive Maximum, that value overrides this key. In a scenario, it is "
+                          "also the broker's own Receive Maximum. How strictly the "
                           "limit is enforced depends on the mosquitto release (mqtt.mosquitto). "
                           "Source: mosquitto 2.0, max_inflight_messages.",
                           UintegerValue(20),
@@ -176,6 +156,18 @@ MqttBroker::GetTypeId()
                           StringValue("2.0.11"),
                           MakeStringAccessor(&MqttBroker::m_mosquitto),
                           MakeStringChecker())
+            .AddAttribute("Deviations",
+                          "Whether the brokers and bridges follow their mosquitto release even "
+                          "where it deviates from the standard or from its own manual, and so "
+                          "loses, repeats or delays messages. mqtt.config sets it.",
+                          BooleanValue(false),
+                          MakeBooleanAccessor(&MqttBroker::m_deviates),
+                          MakeBooleanChecker())
+            .AddAttribute("Options",
+                          "Further options of a mosquitto.conf; null: their defaults.",
+                          PointerValue(),
+                          MakePointerAccessor(&MqttBroker::m_options),
+                          MakePointerChecker<MqttBrokerOptions>())
             .AddAttribute("RedispatchShared",
                           "Whether a message of a shared subscription is reassigned to another "
                           "subscriber of the group if its recipient disconnects. Reassignment "
@@ -200,7 +192,7 @@ MqttBroker::GetTypeId()
                 MakeUintegerAccessor(&MqttBroker::m_receiveMaximum),
                 MakeUintegerChecker<uint16_t>(1))
             .AddAttribute("MaxTopicAlias",
-                          "Topic aliases that a client may set up (MQTT 5.0, 3.2.2.3.8). Source: "
+                          "Number of topic aliases that a client may set (MQTT 5.0, 3.2.2.3.8). Source: "
                           "mosquitto 2.0, max_topic_alias.",
                           UintegerValue(10),
                           MakeUintegerAccessor(&MqttBroker::m_maxTopicAlias),
@@ -345,7 +337,13 @@ MqttBroker::MqttBroker()
                     m_droppedTrace,
                     &m_restrictedTrace,
                     this},
-                   [this](const Inbound& inbound) { Read(inbound); })
+                   [this](const Inbound& inbound) {
+                       Read(inbound);
+                       if (m_persistence && m_limits.options.autosaveChanges > 0)
+                       {
+                           SaveAfterChanges(inbound.from);
+                       }
+                   })
 {
 }
 
@@ -353,6 +351,12 @@ void
 MqttBroker::SetTransport(Ptr<Transport> transport)
 {
     m_transport = std::move(transport);
+}
+
+void
+MqttBroker::AddListener(Ptr<Transport> transport, uint16_t port)
+{
+    m_listeners[port] = std::move(transport);
 }
 
 void
@@ -418,10 +422,9 @@ MqttBroker::PublishLocally(MqttPublish publish,
     {
         return 0;
     }
-    const uint32_t count = m_dispatcher.Publish(MakeMessage(std::move(publish)),
-                                                MqttTopicTree::NOBODY,
-                                                except,
-                                                counted);
+    const auto message = std::make_shared<MqttMessage>(*MakeMessage(std::move(publish)));
+    message->isOfPlugIn = true;
+    const uint32_t count = m_dispatcher.Publish(message, MqttTopicTree::NOBODY, except, counted);
     m_dispatcher.Pump();
     return count;
 }
@@ -471,7 +474,7 @@ MqttBroker::Exit(bool isOrderly)
         {
             connection.channel->Abort();
         }
-        if (connection.session)
+        if (connection.session && !connection.bridge)
         {
             m_disconnectedTrace(connection.clientId, MqttSessionEnd::STOPPED);
         }
@@ -481,6 +484,7 @@ MqttBroker::Exit(bool isOrderly)
     m_connections.Clear();
     m_connectLimiter = {};
     m_connected = 0;
+    m_uncounted = 0;
     m_statistics = {};
     m_sysTopics = {};
 }
@@ -589,6 +593,7 @@ MqttBroker::DoDispose()
     m_connections.Clear();
     m_sessions.Clear();
     m_transport = nullptr;
+    m_listeners.clear();
     m_strand = nullptr;
     m_access = nullptr;
     m_rateLimits = nullptr;
@@ -601,27 +606,38 @@ void
 MqttBroker::StartApplication()
 {
     NS_ABORT_MSG_IF(!m_transport, "MqttBroker: no transport is set");
-    const uint32_t release = GetRelease(m_mosquitto);
-    NS_ABORT_MSG_IF(release == 0,
+    const auto release = MosquittoRelease::Parse(m_mosquitto, m_deviates);
+    NS_ABORT_MSG_IF(!release,
                     "MqttBroker: Mosquitto is " << m_mosquitto << " instead of one from 2.0."
-                                                << OLDEST_RELEASE << " to 2.0." << NEWEST_RELEASE);
-    const bool limitsKeepAlive =
-        m_requireKeepAlive || m_maxKeepAlive < UINT16_MAX || release < ALLOWS_ANY_KEEP_ALIVE;
-    m_limits = {m_maxQos,
-                m_retainAvailable,
-                m_maxPacketSize,
-                m_receiveMaximum,
-                m_maxTopicAlias,
-                limitsKeepAlive ? m_maxKeepAlive : uint16_t{0},
-                m_maxSessionExpiry,
-                m_allowAnonymous,
-                {m_maxInflight, m_maxQueued, m_maxQueuedBytes, release >= KEEPS_WINDOW},
-                release >= REFUSES_KEEP_ALIVE};
+                                                << +MosquittoRelease::OLDEST << " to 2.0."
+                                                << +MosquittoRelease::NEWEST);
+    const bool limitsKeepAlive = m_requireKeepAlive || m_maxKeepAlive < UINT16_MAX ||
+                                 !release->Has(MosquittoRelease::ALLOWS_ANY_KEEP_ALIVE);
+    MqttServerLimits limits{
+        m_maxQos,
+        m_retainAvailable,
+        m_maxPacketSize,
+        m_receiveMaximum,
+        m_maxTopicAlias,
+        limitsKeepAlive ? m_maxKeepAlive : uint16_t{0},
+        m_maxSessionExpiry,
+        m_allowAnonymous,
+        {m_maxInflight, m_maxQueued, m_maxQueuedBytes, release->Has(MosquittoRelease::KEEPS_WINDOW)},
+        release->Has(MosquittoRelease::REFUSES_KEEP_ALIVE)};
+    limits.release = *release;
+    if (m_options)
+    {
+        limits.options = *m_options;
+    }
+    limits.outbox.deviates = m_deviates;
+    limits.outbox.queuesQos0 = limits.options.queueQos0Messages;
+    limits.outbox.inFlightBytes = limits.options.maxInflightBytes;
     if (m_rateLimits)
     {
-        m_rateLimits->Restrict(m_limits);
+        m_rateLimits->Restrict(limits);
     }
-    m_looksEach = release < ENDS_SILENCE_IN_TIME ? Seconds(LOOK_SECONDS) : Time(0);
+    m_sessions.SetLimits(limits);
+    m_looksEach = release->Has(MosquittoRelease::ENDS_SILENCE_IN_TIME) ? Time(0) : Seconds(LOOK_SECONDS);
     m_costs.packet = m_packetCost;
     m_costs.delivery = m_deliveryCost;
     m_costs.connect = m_connectCost;
@@ -660,10 +676,13 @@ MqttBroker::Launch()
     m_started = GetNow();
     m_database.Load(m_sessions, m_dispatcher.GetRouter());
     PlanSave();
-    m_transport->Listen(GetNode(),
-                        m_port,
-                        std::make_shared<MqttFraming>(),
-                        [this](Ptr<MessageChannel> channel) { Accept(channel); });
+    const auto framing = std::make_shared<MqttFraming>();
+    const auto accept = [this](Ptr<MessageChannel> channel) { Accept(channel); };
+    m_transport->Listen(GetNode(), m_port, framing, accept);
+    for (const auto& [port, transport] : m_listeners)
+    {
+        transport->Listen(GetNode(), port, framing, accept);
+    }
 }
 
 void
@@ -671,6 +690,11 @@ MqttBroker::Halt()
 {
     IOT_LOG_INFO(MqttBroker, "stopped listening");
     m_transport->StopListening(GetNode(), m_port);
+    for (const auto& [port, transport] : m_listeners)
+    {
+        transport->StopListening(GetNode(), port);
+        transport->ForgetSessions();
+    }
     m_sysEvent.Cancel();
     m_saveEvent.Cancel();
     m_sessions.CancelEvents();
@@ -684,7 +708,8 @@ MqttBroker::Halt()
 void
 MqttBroker::PlanSave()
 {
-    if (m_persistence && m_autosaveInterval.IsStrictlyPositive())
+    if (m_persistence && m_autosaveInterval.IsStrictlyPositive() &&
+        m_limits.options.autosaveChanges == 0)
     {
         // Measured: mosquitto 2.0.11 with an autosave_interval of 3 saves every 4 s.
         m_saveEvent = Simulator::Schedule(m_autosaveInterval + Seconds(1), [this] {
@@ -703,22 +728,46 @@ MqttBroker::Save()
 }
 
 void
+MqttBroker::SaveAfterChanges(MqttSlotId from)
+{
+    const MqttConnection* connection = m_connections.Find(from);
+    if (!connection)
+    {
+        return;
+    }
+    m_dispatcher.AfterDeliveries(*connection, std::make_shared<MqttMessage>(), [this] {
+        if (m_sessions.TakeChanges(m_limits.options.autosaveChanges))
+        {
+            Save();
+        }
+    });
+}
+
+void
 MqttBroker::Accept(Ptr<MessageChannel> channel)
 {
     IOT_LOG_DEBUG(MqttBroker,
                   "accepted a connection; " << m_connections.GetCount() << " others are open");
-    if (m_maxConnections != 0 && m_connections.GetCount() >= m_maxConnections)
+    if (m_maxConnections != 0 && m_connections.GetCount() >= uint64_t{m_maxConnections} + m_uncounted)
     {
         ++m_statistics.refused;
         m_refusedTrace("", MqttReasonCode::QUOTA_EXCEEDED);
         channel->Close();
         return;
     }
+    AddConnection(channel, nullptr);
+}
+
+MqttConnection&
+MqttBroker::AddConnection(Ptr<MessageChannel> channel, MqttBridgeSession* bridge)
+{
     MqttConnection& connection = m_connections.Add();
+    connection.bridge = bridge;
+    m_uncounted += bridge ? 1 : 0;
     const MqttSlotId id = connection.id;
     connection.loop = m_accepted++ % m_dispatcher.GetLoops();
     connection.accepted = DirectSimulator::GetSteps();
-    if (m_rateLimits)
+    if (m_rateLimits && !bridge)
     {
         const auto throttle = CreateObject<MqttThrottle>(
             channel,
@@ -735,6 +784,7 @@ MqttBroker::Accept(Ptr<MessageChannel> channel)
     channel->SetReceivedCallback([this, id](const SharedBytes& bytes) { TakePacket(id, bytes); });
     channel->SetClosedCallback(
         [this, id](MessageChannel::CloseReason reason) { TakeClosed(id, reason); });
+    return connection;
 }
 
 void
@@ -750,7 +800,10 @@ MqttBroker::TakePacket(MqttSlotId from, const SharedBytes& bytes)
         IOT_LOG_DEBUG(MqttBroker,
                       "packet of type " << (bytes[0] >> 4) << " and " << bytes.GetSize()
                                         << " B from " << connection->clientId);
-        NoteReceived(bytes);
+        if (!connection->bridge)
+        {
+            NoteReceived(bytes);
+        }
         m_dispatcher.Receive(*connection, {from, bytes, GetNow(), std::nullopt});
     }
 }
@@ -800,42 +853,68 @@ MqttBroker::Read(const Inbound& inbound)
         return;
     }
     MqttFault fault;
-    auto packet = from->reader.Read(inbound.bytes, m_limits, fault);
+    const auto& limits = from->bridge ? from->bridge->GetLimits() : m_limits;
+    auto packet = from->reader.Read(inbound.bytes, limits, fault);
     if (!packet)
     {
         HandleFault(*from, fault);
         return;
     }
-    if (auto* publish = std::get_if<MqttPublish>(&*packet))
+    auto* publish = std::get_if<MqttPublish>(&*packet);
+    if (!publish || Admit(*from, *publish, inbound))
+    {
+        std::visit([this, from](auto& alternative) { Handle(*from, alternative); }, *packet);
+    }
+}
+
+bool
+MqttBroker::Admit(MqttConnection& from, MqttPublish& publish, const Inbound& inbound)
+{
+    ++m_statistics.publishReceived;
+    m_statistics.publishBytesReceived += publish.payload.GetSize();
+    if (!from.bridge)
     {
         if (auto* observer = m_dispatcher.GetRouter().GetObserver())
         {
-            publish->copy = observer->HandleRead(*from->session, *publish);
+            publish.copy = observer->HandleRead(*from.session, publish);
         }
-        ForgetReplaced(*from, *publish);
-        ++m_statistics.publishReceived;
-        m_statistics.publishBytesReceived += publish->payload.GetSize();
-        m_receivedTrace(from->clientId,
-                        *publish,
-                        static_cast<uint32_t>(inbound.bytes.GetSize()),
-                        inbound.arrived);
-        // A repeated message of QoS 2 has been accepted already.
-        if (from->throttle &&
-            (publish->qos < 2 || from->session->incoming.count(publish->packetId) == 0) &&
-            !from->throttle->AdmitPublish(inbound.arrived))
-        {
-            DropOverLimit(*from, *publish);
-            return;
-        }
+        const auto bytes = static_cast<uint32_t>(inbound.bytes.GetSize());
+        m_receivedTrace(from.clientId, publish, bytes, inbound.arrived);
     }
-    std::visit([this, from](auto& alternative) { Handle(*from, alternative); }, *packet);
+    else if (!from.bridge->Import(publish))
+    {
+        Refuse(from, publish, MqttReasonCode::SUCCESS);
+        return false;
+    }
+    ForgetReplaced(from, publish);
+    if (publish.qos == 2 && from.session->incoming.count(publish.packetId) > 0)
+    {
+        return true; // it has been accepted already
+    }
+    if (from.throttle && !from.throttle->AdmitPublish(inbound.arrived))
+    {
+        DropOverLimit(from, publish);
+        return false;
+    }
+    if (const auto restriction = FindMqttRestriction(publish, from, m_limits))
+    {
+        m_restrictedTrace(from.clientId, *restriction, publish.topic);
+        Refuse(from, publish, GetMqttReasonCode(*restriction));
+        return false;
+    }
+    if (!MayWrite(*from.session, publish.topic))
+    {
+        Refuse(from, publish, MqttReasonCode::NOT_AUTHORIZED);
+        return false;
+    }
+    return true;
 }
 
 void
 MqttBroker::Transmit(MqttConnection& to, const MqttPacket& packet)
 {
     const SharedBytes bytes = MqttCodec::Encode(packet, to.reader.GetVersion());
-    if (bytes.GetSize() <= to.maxPacketSize)
+    if (bytes.GetSize() <= to.maxPacketSize || to.bridge)
     {
         m_dispatcher.Send(to, bytes);
         return;
@@ -894,15 +973,59 @@ void
 MqttBroker::TakeOver(const MqttConnect& connect)
 {
     MqttSession* session = m_sessions.FindClient(connect.clientId);
+    if (session && session->expiry != 0 &&
+        m_limits.release.HasFaultBefore(MosquittoRelease::COUNTS_CONNECTIONS))
+    {
+        ++m_uncounted; // as in End
+    }
     if (session && session->connection)
     {
         session->isResumed = !connect.cleanStart;
-        End(*session->connection, MqttSessionEnd::TAKEN_OVER, MqttReasonCode::SESSION_TAKEN_OVER);
+        if (m_deviates && session->isResumed && session->expiry != 0)
+        {
+            session->will.reset(); // src/handle_connect.c, connect__on_authorised
+        }
+        End(*session->connection,
+            MqttSessionEnd::TAKEN_OVER,
+            m_limits.release.HasFaultBefore(MosquittoRelease::REPORTS_TAKEOVER)
+                ? MqttReasonCode::SUCCESS
+                : MqttReasonCode::SESSION_TAKEN_OVER);
     }
     else if (session) // its client is back in time, if with a clean start [MQTT-3.1.2-8]
     {
         session->willEvent.Cancel();
     }
+}
+
+void
+MqttBroker::Resume(MqttConnection& connection)
+{
+    if (m_limits.release.DropsAboveQuota()) // its quota is the session's
+    {
+        const std::size_t held = connection.session->incoming.size();
+        connection.unreleased = std::min<std::size_t>(held, m_limits.receiveMaximum);
+    }
+    for (const uint16_t packetId : m_dispatcher.Resume(connection))
+    {
+        Transmit(connection, MqttPubrel{packetId});
+    }
+    m_dispatcher.SendNext(connection);
+}
+
+bool
+MqttBroker::Subscribe(const MqttSession& session,
+                      const MqttSubscription& subscription,
+                      uint8_t qos,
+                      uint32_t identifier)
+{
+    if (MqttSysTopics::IsAbout(subscription.filter) && m_sysEvent.IsExpired() &&
+        !(m_deviates && m_sysInterval.IsZero()))
+    {
+        PublishSysTopics(); // they are not updated while nobody subscribes
+    }
+    // A mount point without a final slash spoils a filter that begins with a wildcard.
+    return IsMqttTopicFilter(subscription.filter) &&
+           m_dispatcher.GetRouter().Subscribe(session, subscription, qos, identifier);
 }
 
 void
@@ -932,7 +1055,18 @@ MqttBroker::End(MqttConnection& connection, MqttSessionEnd end, MqttReasonCode r
     }
     connection.keepAlive.Stop();
     CloseChannel(connection, end, reason);
-    if (MqttSession* session = std::exchange(connection.session, nullptr))
+    MqttSession* session = std::exchange(connection.session, nullptr);
+    if ((!session || session->expiry == 0) &&
+        m_limits.release.HasFaultBefore(MosquittoRelease::COUNTS_CONNECTIONS))
+    {
+        ++m_uncounted; // mosquitto subtracts a connection again when it frees its memory
+    }
+    if (connection.bridge)
+    {
+        --m_uncounted;
+        connection.bridge->HandleEnded(end);
+    }
+    else if (session)
     {
         session->connection = nullptr;
         --m_connected;
@@ -987,7 +1121,12 @@ MqttBroker::Handle(MqttConnection& from, MqttConnect& connect)
         ++m_statistics.refused;
         IOT_LOG_INFO(MqttBroker, "refused " << connect.clientId << ": " << Describe(reason));
         m_refusedTrace(connect.clientId, reason);
-        Transmit(from, MqttConnack{false, reason, {}});
+        const bool isForWill = reason == MqttReasonCode::QOS_NOT_SUPPORTED ||
+                               reason == MqttReasonCode::RETAIN_NOT_SUPPORTED;
+        if (!m_deviates || !isForWill || from.IsV5())
+        {
+            Transmit(from, MqttConnack{false, reason, {}});
+        }
         End(from, MqttSessionEnd::REFUSED);
         return;
     }
@@ -995,12 +1134,28 @@ MqttBroker::Handle(MqttConnection& from, MqttConnect& connect)
     using Id = MqttPropertyId;
     from.maxPacketSize = connect.properties.GetNumber(Id::MAXIMUM_PACKET_SIZE, UINT32_MAX);
     from.isBridge = connect.isBridge;
+    from.clientId = connect.clientId;
+    if (m_limits.options.useUsernameAsClientId)
+    {
+        connect.clientId = *connect.userName;
+    }
     TakeOver(connect);
     bool isPresent = false;
     MqttSession& session = m_sessions.Open(connect, m_limits, isPresent);
     session.connection = &from;
     from.session = &session;
-    from.clientId = session.clientId;
+    if (from.clientId.empty())
+    {
+        from.clientId = session.clientId;
+    }
+    if (!connect.cleanStart)
+    {
+        m_sessions.NoteChange();
+    }
+    if (auto* observer = m_dispatcher.GetRouter().GetObserver())
+    {
+        observer->HandleOpened(session);
+    }
     m_statistics.clientsMaximum = std::max(m_statistics.clientsMaximum, ++m_connected);
     StartKeepAlive(from, GetMqttKeepAlive(connect, m_limits));
     Transmit(from, AcceptMqttConnect(connect, m_limits, session.clientId, isPresent));
@@ -1009,12 +1164,8 @@ MqttBroker::Handle(MqttConnection& from, MqttConnect& connect)
         return;
     }
     IOT_LOG_INFO(MqttBroker, session.clientId << " connected");
-    m_connectedTrace(session.clientId);
-    for (const uint16_t packetId : m_dispatcher.Resume(from)) // 4.4
-    {
-        Transmit(from, MqttPubrel{packetId});
-    }
-    m_dispatcher.SendNext(from);
+    m_connectedTrace(from.clientId);
+    Resume(from);
     m_dispatcher.TakeKept(session);
 }
 
@@ -1046,6 +1197,7 @@ MqttBroker::Handle(MqttConnection& from, MqttPuback& puback)
         HandleFault(from, WRONG_ACKNOWLEDGEMENT);
         return;
     }
+    m_sessions.NoteChange();
     m_dispatcher.SendNext(from);
 }
 
@@ -1075,6 +1227,7 @@ MqttBroker::Handle(MqttConnection& from, MqttPubrel& pubrel)
     const auto held = incoming.find(pubrel.packetId);
     if (held == incoming.end()) // repeated; mosquitto 2.0.11 reports success, not 0x92
     {
+        from.unreleased -= m_deviates && from.unreleased > 0 ? 1 : 0; // lib/send_mosq.c
         Transmit(from, MqttPubcomp{pubrel.packetId});
         return;
     }
@@ -1092,6 +1245,7 @@ MqttBroker::Handle(MqttConnection& from, MqttPubcomp& pubcomp)
         HandleFault(from, WRONG_ACKNOWLEDGEMENT);
         return;
     }
+    m_sessions.NoteChange();
     m_dispatcher.SendNext(from);
 }
 
@@ -1109,15 +1263,11 @@ MqttBroker::Handle(MqttConnection& from, MqttSubscribe& subscribe)
             subscription.noLocal = !IsMarkedAsShared(subscription.filter); // [MQTT-3.8.3-4]
             subscription.retainAsPublished = true;
         }
-        if (MqttSysTopics::IsAbout(subscription.filter) && m_sysEvent.IsExpired())
-        {
-            PublishSysTopics(); // they are not updated while nobody subscribes
-        }
         const uint8_t qos = std::min(subscription.qos, m_limits.maxQos);
         suback.reasonCodes.push_back(static_cast<MqttReasonCode>(qos));
-        isNew.push_back(
-            m_dispatcher.GetRouter().Subscribe(*from.session, subscription, qos, identifier));
+        isNew.push_back(Subscribe(*from.session, subscription, qos, identifier));
     }
+    m_sessions.NoteChange();
     Transmit(from, suback);
     if (from.hasEnded)
     {
@@ -1154,6 +1304,7 @@ MqttBroker::Handle(MqttConnection& from, MqttUnsubscribe& unsubscribe)
         unsuback.reasonCodes.push_back(existed ? MqttReasonCode::SUCCESS
                                                : MqttReasonCode::NO_SUBSCRIPTION_EXISTED);
     }
+    m_sessions.NoteChange();
     Transmit(from, unsuback);
 }
 
@@ -1223,33 +1374,47 @@ MqttBroker::DropOverLimit(MqttConnection& from, const MqttPublish& publish)
 }
 
 void
+MqttBroker::Refuse(MqttConnection& from, const MqttPublish& publish, MqttReasonCode reason)
+{
+    MqttCopy::Report(publish.copy, MqttCopy::Step::REFUSED);
+    if (publish.qos == 1)
+    {
+        Transmit(from, MqttPuback{publish.packetId, reason, {}});
+    }
+    else if (publish.qos == 2)
+    {
+        Transmit(from, MqttPubrec{publish.packetId, reason, {}});
+    }
+    if (m_deviates && from.unreleased > 0 && (publish.qos == 1 || (publish.qos == 2 && from.IsV5())))
+    {
+        --from.unreleased; // lib/send_mosq.c gives back quota that it has not taken
+    }
+    if (m_maxQueued == 0 && m_limits.release.DropsAboveQuota() &&
+        !m_limits.release.Has(MosquittoRelease::ALLOWS_ENDLESS_QUEUE))
+    {
+        End(from, MqttSessionEnd::REFUSED);
+    }
+}
+
+void
 MqttBroker::TakeExactlyOnce(MqttConnection& from, MqttPublish& publish) // 4.3.3, method B
 {
     auto& incoming = from.session->incoming;
     const uint16_t packetId = publish.packetId;
-    auto reason = MqttReasonCode::SUCCESS;
     if (incoming.count(packetId) == 0) // else the client has sent it again
     {
         // The quota is the connection's (4.9): after a crash, older messages never get a PUBREL.
-        if (from.IsV5() && from.unreleased >= m_limits.receiveMaximum)
+        if (from.IsV5() && !from.bridge && from.unreleased >= m_limits.receiveMaximum)
         {
             HandleFault(from,
                         {MqttReasonCode::RECEIVE_MAXIMUM_EXCEEDED,
                          "more messages of QoS 2 than the Receive Maximum [MQTT-3.3.4-9]"});
             return;
         }
-        if (MayWrite(*from.session, publish.topic))
-        {
-            incoming.emplace(packetId, MakeMessage(std::move(publish)));
-            ++from.unreleased;
-        }
-        else
-        {
-            reason = MqttReasonCode::NOT_AUTHORIZED;
-            MqttCopy::Report(publish.copy, MqttCopy::Step::REFUSED);
-        }
+        incoming.emplace(packetId, MakeMessage(std::move(publish)));
+        ++from.unreleased;
     }
-    Transmit(from, MqttPubrec{packetId, reason, {}});
+    Transmit(from, MqttPubrec{packetId});
 }
 
 void
@@ -1257,17 +1422,11 @@ MqttBroker::TakePublish(MqttConnection& from,
                         const MqttMessagePtr& message,
                         std::optional<MqttPacket> answer)
 {
-    const MqttSession& session = *from.session;
-    uint32_t count = 0;
-    const bool isAllowed = MayWrite(session, message->publish.topic);
-    if (isAllowed)
+    if (from.bridge)
     {
-        count = m_dispatcher.PublishFor(session, message);
+        from.bridge->HandleImported(message->publish);
     }
-    else
-    {
-        MqttCopy::Report(message->publish.copy, MqttCopy::Step::REFUSED);
-    }
+    const uint32_t count = m_dispatcher.PublishFor(*from.session, message);
     if (!answer)
     {
         return;
@@ -1278,9 +1437,8 @@ MqttBroker::TakePublish(MqttConnection& from,
         const bool isForNobody =
             count == 0 &&
             !m_dispatcher.GetRouter().GetSubscriptions().IsWanted(message->publish.topic);
-        puback->reasonCode = !isAllowed    ? MqttReasonCode::NOT_AUTHORIZED
-                             : isForNobody ? MqttReasonCode::NO_MATCHING_SUBSCRIBERS
-                                           : MqttReasonCode::SUCCESS;
+        puback->reasonCode =
+            isForNobody ? MqttReasonCode::NO_MATCHING_SUBSCRIBERS : MqttReasonCode::SUCCESS;
     }
     // As in mosquitto, the publisher is answered once the message has been delivered.
     m_dispatcher.AfterDeliveries(from, message, [this, id = from.id, packet = std::move(*answer)] {
@@ -1297,7 +1455,7 @@ MqttBroker::MakeMessage(MqttPublish&& publish, const MqttSession* testator) cons
 {
     if (auto* observer = m_dispatcher.GetRouter().GetObserver(); observer && !publish.copy)
     {
-        publish.copy = observer->HandleCreated(testator, publish);
+        publish.copy = observer->HandleCreated(testator && testator->bridge ? nullptr : testator, publish);
     }
     publish.dup = false; // [MQTT-3.3.1-3]
     publish.packetId = 0;
@@ -1307,6 +1465,10 @@ MqttBroker::MakeMessage(MqttPublish&& publish, const MqttSession* testator) cons
 bool
 MqttBroker::MayWrite(const MqttSession& session, const std::string& topic) const
 {
+    if (session.bridge)
+    {
+        return true;
+    }
     // As in mosquitto, a bridge may say there whether it is connected.
     const bool isReserved = (std::string_view(topic).substr(0, 4) == "$SYS" &&
                              !MqttTopicMatches("$SYS/broker/connection/+/state", topic)) ||

@@ -12,6 +12,7 @@
 #include "ns3/cause-observer.h"
 #include "ns3/class-log.h"
 #include "ns3/direct-simulator.h"
+#include "ns3/mqtt-bridge-connection.h"
 #include "ns3/mqtt-codec.h"
 #include "ns3/mqtt-framing.h"
 #include "ns3/mqtt-string.h"
@@ -529,14 +530,16 @@ MqttClient::GetConnack() const
 std::size_t
 MqttClient::GetWaiting() const
 {
-    return m_session.GetWaiting();
+    const auto* outbox = GetBridge() ? GetBridge()->FindOutbox() : nullptr;
+    return m_session.GetWaiting() + (outbox ? outbox->GetQueued(GetNow()).messages : 0);
 }
 
 Time
 MqttClient::GetWindowWait() const
 {
     const Time now = GetNow();
-    return std::min(m_session.GetWindowWait(now), now - m_connectedAt);
+    const auto* outbox = GetBridge() && IsConnected() ? GetBridge()->FindOutbox() : nullptr;
+    return std::min(outbox ? outbox->GetWait(now) : m_session.GetWindowWait(now), now - m_connectedAt);
 }
 
 const QueueTotals&
@@ -548,7 +551,8 @@ MqttClient::GetWindowTotals() const
 std::size_t
 MqttClient::GetInFlight() const
 {
-    return m_session.GetInFlight();
+    const auto* outbox = GetBridge() ? GetBridge()->FindOutbox() : nullptr;
+    return m_session.GetInFlight() + (outbox ? outbox->GetInFlight() : 0);
 }
 
 void
@@ -593,7 +597,11 @@ MqttClient::Launch()
     m_session.SetUsesTopicAliases(m_usesTopicAliases);
     m_session.SetSendMaximum(m_sendMaximum);
     m_state = State::SUSPENDED;
-    if (!m_extras || m_extras->connectsAtStart)
+    if (auto* bridge = GetBridge())
+    {
+        bridge->Launch();
+    }
+    else if (!m_extras || m_extras->connectsAtStart)
     {
         Resume();
     }
@@ -829,6 +837,10 @@ MqttClient::Connect()
 {
     IOT_LOG_DEBUG(MqttClient, m_clientId << " connects");
     m_state = State::CONNECTING;
+    if (auto* bridge = GetBridge())
+    {
+        bridge->HandleAttempt();
+    }
     if (m_extras && m_extras->radio)
     {
         m_extras->radio->ExpectData(true);
@@ -839,7 +851,11 @@ MqttClient::Connect()
     channel->SetConnectedCallback([this] {
         m_isCutOff = false;
         m_reconnection.Cancel();
-        const MqttConnect connect = MakeConnect();
+        MqttConnect connect = MakeConnect();
+        if (auto* bridge = GetBridge())
+        {
+            bridge->Amend(connect);
+        }
         if (m_extras)
         {
             m_extras->hasNewWill = false;
@@ -900,6 +916,12 @@ MqttClient::GetExtras()
         m_extras = std::make_unique<Extras>();
     }
     return *m_extras;
+}
+
+MqttBridgeConnection*
+MqttClient::GetBridge() const
+{
+    return m_extras ? m_extras->bridge : nullptr;
 }
 
 UniformRandomVariable&
@@ -989,6 +1011,10 @@ MqttClient::HandlePacket(const SharedBytes& bytes, Time arrived)
     Prefetch(this);
     Prefetch(m_observer);
     NoteReceived(bytes);
+    if (auto* bridge = GetBridge(); bridge && bridge->Take(bytes))
+    {
+        return;
+    }
     MqttFault fault;
     auto packet = m_session.Read(bytes, fault);
     if (!packet)
@@ -1245,6 +1271,10 @@ MqttClient::Lose(MessageChannel::CloseReason reason,
                  const std::string& detail,
                  bool mayReturn)
 {
+    if (auto* bridge = GetBridge())
+    {
+        mayReturn = bridge->Reconnects();
+    }
     if (m_state == State::LEAVING)
     {
         mayReturn = false; // this client has ended it
@@ -1301,9 +1331,13 @@ MqttClient::End(MessageChannel::CloseReason reason, bool mayReturn)
     {
         m_state = State::CUT_OFF;
         m_isCutOff = true;
-        const Time jitter = m_reconnectJitter.IsZero()
-                                ? Time()
-                                : Seconds(GetJitter().GetValue(0, m_reconnectJitter.GetSeconds()));
+        Time jitter = m_reconnectJitter.IsZero()
+                          ? Time()
+                          : Seconds(GetJitter().GetValue(0, m_reconnectJitter.GetSeconds()));
+        if (auto* bridge = GetBridge())
+        {
+            jitter += bridge->GetLateness(m_nextDelay + jitter);
+        }
         if (auto* causes = CauseObserver::Get())
         {
             causes->NameDelay(CauseObserver::Kind::TIMER, "mqtt-reconnect");

@@ -8,6 +8,8 @@
 
 #include <algorithm>
 
+#include "ns3/mqtt-connection.h"
+
 namespace ns3
 {
 namespace iotledger
@@ -50,6 +52,11 @@ JudgeMqttConnect(const MqttConnect& connect,
     {
         return MqttReasonCode::CLIENT_IDENTIFIER_NOT_VALID; // 3.1.1: [MQTT-3.1.3-8]
     }
+    if (connect.clientId.empty() && !limits.options.allowZeroLengthClientId)
+    {
+        return IsV5(connect) ? MqttReasonCode::UNSPECIFIED_ERROR
+                             : MqttReasonCode::CLIENT_IDENTIFIER_NOT_VALID;
+    }
     if (connect.will && connect.will->qos > limits.maxQos)
     {
         return MqttReasonCode::QOS_NOT_SUPPORTED; // [MQTT-3.2.2-12]
@@ -57,6 +64,11 @@ JudgeMqttConnect(const MqttConnect& connect,
     if (connect.will && connect.will->retain && !limits.retainAvailable)
     {
         return MqttReasonCode::RETAIN_NOT_SUPPORTED; // [MQTT-3.2.2-13]
+    }
+    if (const uint32_t most = limits.options.messageSizeLimit;
+        connect.will && most != 0 && connect.will->message.GetSize() > most)
+    {
+        return IsV5(connect) ? MqttReasonCode::PACKET_TOO_LARGE : MqttReasonCode::NOT_AUTHORIZED;
     }
     const auto restriction = FindMqttRestriction(connect, limits, access);
     return restriction ? GetMqttReasonCode(*restriction) : MqttReasonCode::SUCCESS;
@@ -67,7 +79,13 @@ FindMqttRestriction(const MqttConnect& connect,
                     const MqttServerLimits& limits,
                     const MqttAccessControl* access)
 {
-    if (!connect.userName && !limits.allowAnonymous)
+    const auto& options = limits.options;
+    const auto& id = connect.clientId.empty() ? options.autoIdPrefix : connect.clientId;
+    if (id.rfind(options.clientIdPrefix, 0) != 0)
+    {
+        return MqttRestriction::CLIENT_ID;
+    }
+    if (!connect.userName && (!limits.allowAnonymous || options.useUsernameAsClientId))
     {
         return MqttRestriction::NO_USER_NAME;
     }
@@ -84,6 +102,33 @@ FindMqttRestriction(const MqttConnect& connect,
     return std::nullopt;
 }
 
+std::optional<MqttRestriction>
+FindMqttRestriction(const MqttPublish& publish,
+                    const MqttConnection& from,
+                    const MqttServerLimits& limits)
+{
+    const auto& options = limits.options;
+    if (options.messageSizeLimit != 0 && publish.payload.GetSize() > options.messageSizeLimit)
+    {
+        return MqttRestriction::PAYLOAD_SIZE;
+    }
+    if (publish.qos == 0 || !limits.release.DropsAboveQuota())
+    {
+        return std::nullopt;
+    }
+    bool isFull = from.unreleased >= limits.receiveMaximum;
+    if (options.maxInflightBytes != 0)
+    {
+        uint64_t bytes = 0;
+        for (const auto& [packetId, held] : from.session->incoming)
+        {
+            bytes += held->publish.payload.GetSize();
+        }
+        isFull = isFull || bytes >= options.maxInflightBytes;
+    }
+    return isFull ? std::optional(MqttRestriction::INBOUND_WINDOW) : std::nullopt;
+}
+
 MqttReasonCode
 GetMqttReasonCode(MqttRestriction restriction)
 {
@@ -93,6 +138,10 @@ GetMqttReasonCode(MqttRestriction restriction)
         return MqttReasonCode::CLIENT_IDENTIFIER_NOT_VALID;
     case MqttRestriction::CONNECT_RATE:
         return MqttReasonCode::CONNECTION_RATE_EXCEEDED;
+    case MqttRestriction::PAYLOAD_SIZE:
+        return MqttReasonCode::PACKET_TOO_LARGE;
+    case MqttRestriction::INBOUND_WINDOW:
+        return MqttReasonCode::QUOTA_EXCEEDED;
     default:
         return MqttReasonCode::NOT_AUTHORIZED;
     }

@@ -17,7 +17,7 @@
 /**
  * @file
  * @ingroup iot-ledger
- * Rules by which a server answers a CONNECT: functions without state.
+ * Rules by which a server answers a CONNECT, and refuses a PUBLISH: functions without state.
  *
  * Source: MQTT Version 5.0 and MQTT Version 3.1.1, sections 3.1 and 3.2.
  */
@@ -26,6 +26,8 @@ namespace ns3
 {
 namespace iotledger
 {
+
+struct MqttConnection;
 
 /// @param access who may connect; null: everybody
 /// @return SUCCESS, or why the server refuses @p connect
@@ -38,7 +40,13 @@ std::optional<MqttRestriction> FindMqttRestriction(const MqttConnect& connect,
                                                    const MqttServerLimits& limits,
                                                    const MqttAccessControl* access);
 
-/// @return the code of the CONNACK for a @p restriction that IsOfConnect
+/// @return why the server discards a new message @p from a client; nothing if it does not.
+/// Source: mosquitto 2.0.16, src/handle_publish.c
+std::optional<MqttRestriction> FindMqttRestriction(const MqttPublish& publish,
+                                                   const MqttConnection& from,
+                                                   const MqttServerLimits& limits);
+
+/// @return the reason code that tells the client of a refusal
 MqttReasonCode GetMqttReasonCode(MqttRestriction restriction);
 
 /// @return how long the session of @p connect outlives its connection [s] (3.1.2.11.2); in 3.1.1 it

@@ -80,6 +80,7 @@ struct MqttConnection
     uint16_t unreleased{0};
     MqttThrottle* throttle{nullptr}; //!< the channel, if the server has rate limits
     int64_t accepted{0};             //!< [steps of Time] when the server accepted it
+    MqttBridgeSession* bridge{nullptr}; //!< if the server's own bridge has opened it
 
     bool IsV5() const
     {

@@ -25,6 +25,7 @@ MqttDatabase::Save(const MqttSessions& sessions, const MqttRouter& router)
         }
     });
     m_retained = router.GetRetained().GetAll();
+    router.GetRetained().SortAsMosquitto(m_retained, "#");
 }
 
 void

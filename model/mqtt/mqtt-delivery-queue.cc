@@ -8,6 +8,7 @@
 
 #include "ns3/cause-observer.h"
 #include "ns3/direct-simulator.h"
+#include "ns3/mqtt-bridge-session.h"
 #include "ns3/mqtt-codec.h"
 #include "ns3/mqtt-connection.h"
 #include "ns3/mqtt-throttle.h"
@@ -118,6 +119,20 @@ MqttDeliveryQueue::Add(MqttSlotId session, MqttDelivery delivery)
 }
 
 void
+MqttDeliveryQueue::AddWaiting(const MqttConnection& to)
+{
+    while (auto next = to.session->outbox.Next())
+    {
+        if (next->qos > 0)
+        {
+            const int64_t since = std::max(next->offered, to.accepted);
+            GetWindowTotals(*to.session).Add(DirectSimulator::GetSteps() - since);
+        }
+        Add(to.session->id, std::move(*next));
+    }
+}
+
+void
 MqttDeliveryQueue::Clear()
 {
     m_current = nullptr;
@@ -203,82 +218,117 @@ MqttDeliveryQueue::Prepare(FanOut& fanOut, MqttRecipient& recipient)
 {
     MqttSession* session = m_sessions.Find(recipient.session);
     MqttConnection* connection = FindReceiver(recipient.session);
-    if (!connection && HandOver(fanOut, recipient))
+    if ((!connection && HandOver(fanOut, recipient)) || !session)
     {
         return false;
     }
-    if (!session)
-    {
-        return false;
-    }
-    if (recipient.packetId != 0)
+    if (!m_numbered.empty() || recipient.packetId != 0)
     {
         if (!connection || connection->id != recipient.connection) // the next connection repeats it
         {
             return false;
         }
     }
-    else
+    else if (!Offer(fanOut, recipient, *session))
     {
-        if (connection && connection->throttle && !connection->throttle->AdmitDelivery())
+        if (connection)
         {
-            MqttCopy::Report(recipient.copy, MqttCopy::Step::LIMITED);
-            return false;
-        }
-        for (const auto& expired : session->outbox.TakeExpired(GetNow()))
-        {
-            MqttCopy::Report(expired.copy, MqttCopy::Step::EXPIRED);
-            m_handlers.dropped(session->clientId, *expired.message);
-        }
-        MqttDelivery delivery{fanOut.message,
-                              recipient.qos,
-                              recipient.retain,
-                              false,
-                              0,
-                              recipient.identifiers,
-                              recipient.group,
-                              recipient.copy};
-        if (delivery.qos > 0)
-        {
-            m_sessions.NoteReceiver(*session);
-            delivery.offered = DirectSimulator::GetSteps();
-        }
-        const std::size_t unsent =
-            connection && delivery.qos == 0 ? connection->unsent.Count(*connection->channel) : 0;
-        const auto verdict = session->outbox.Offer(delivery, connection, unsent);
-        recipient.packetId = delivery.packetId;
-        if (verdict == MqttOutbox::Verdict::DROPPED)
-        {
-            MqttCopy::Report(recipient.copy, MqttCopy::Step::DROPPED);
-            m_handlers.dropped(session->clientId, *fanOut.message);
-        }
-        m_comparisons += session->isV5 ? 0 : fanOut.accepted;
-        if (verdict == MqttOutbox::Verdict::SEND || verdict == MqttOutbox::Verdict::QUEUED)
-        {
-            ++fanOut.accepted;
-        }
-        if (verdict != MqttOutbox::Verdict::SEND)
-        {
-            return false;
-        }
-        m_totals.outbox.arrivals += delivery.qos > 0 ? 1 : 0;
-    }
-    m_receiver = recipient.session;
-    m_connection = connection->id;
-    if (!Encode(fanOut, recipient, *connection))
-    {
-        const bool hasExpired = fanOut.message->GetRemaining(GetNow()) < 0;
-        MqttCopy::Report(recipient.copy,
-                         hasExpired ? MqttCopy::Step::EXPIRED : MqttCopy::Step::DROPPED);
-        m_handlers.dropped(session->clientId, *fanOut.message);
-        session->outbox.Discard(recipient.packetId);
-        if (auto next = session->outbox.Next())
-        {
-            Add(recipient.session, std::move(*next));
+            AddWaiting(*connection);
         }
         return false;
     }
-    return true;
+    m_receiver = recipient.session;
+    m_connection = connection->id;
+    if (Encode(fanOut, recipient, *connection))
+    {
+        return true;
+    }
+    using Step = MqttCopy::Step;
+    if (fanOut.message->GetRemaining(GetNow()) < 0)
+    {
+        MqttCopy::Report(recipient.copy, Step::EXPIRED);
+        session->outbox.Expire(recipient.packetId);
+    }
+    else
+    {
+        MqttCopy::Report(recipient.copy, session->bridge ? Step::REFUSED : Step::DROPPED);
+        session->outbox.Discard(recipient.packetId);
+    }
+    Drop(*session, *fanOut.message);
+    AddWaiting(*connection);
+    return false;
+}
+
+bool
+MqttDeliveryQueue::Offer(FanOut& fanOut, MqttRecipient& recipient, MqttSession& session)
+{
+    using Verdict = MqttOutbox::Verdict;
+    const auto& limits = m_sessions.GetLimits();
+    MqttConnection* connection = FindReceiver(recipient.session);
+    if (connection && connection->throttle && !connection->throttle->AdmitDelivery())
+    {
+        MqttCopy::Report(recipient.copy, MqttCopy::Step::LIMITED);
+        return false;
+    }
+    if (!limits.release.deviates) // mosquitto keeps them in the queue
+    {
+        for (const auto& expired : session.outbox.TakeExpired(GetNow()))
+        {
+            MqttCopy::Report(expired.copy, MqttCopy::Step::EXPIRED);
+            Drop(session, *expired.message);
+        }
+    }
+    MqttDelivery delivery{fanOut.message,
+                          recipient.qos,
+                          recipient.retain,
+                          false,
+                          0,
+                          recipient.identifiers,
+                          recipient.group,
+                          recipient.copy};
+    if (delivery.qos > 0 || !connection)
+    {
+        m_sessions.NoteReceiver(session);
+        delivery.offered = DirectSimulator::GetSteps();
+    }
+    const std::size_t unsent =
+        connection && delivery.qos == 0 ? connection->unsent.Count(*connection->channel) : 0;
+    const auto verdict = session.outbox.Offer(delivery, connection, unsent);
+    recipient.packetId = delivery.packetId;
+    m_comparisons += session.isV5 || limits.options.allowDuplicateMessages ? 0 : fanOut.accepted;
+    if (verdict == Verdict::DROPPED)
+    {
+        MqttCopy::Report(recipient.copy, MqttCopy::Step::DROPPED);
+        Drop(session, *fanOut.message);
+        return false;
+    }
+    if (session.bridge)
+    {
+        session.bridge->HandleOffered(delivery, verdict);
+    }
+    fanOut.accepted += verdict == Verdict::MISSED ? 0 : 1;
+    if (verdict == Verdict::QUEUED)
+    {
+        m_sessions.NoteChange();
+    }
+    else if (verdict == Verdict::SEND && delivery.qos > 0)
+    {
+        ++GetWindowTotals(session).arrivals;
+    }
+    return verdict == Verdict::SEND;
+}
+
+void
+MqttDeliveryQueue::Drop(const MqttSession& session, const MqttMessage& message) const
+{
+    session.bridge ? session.bridge->HandleDropped(message.publish)
+                   : m_handlers.dropped(session.clientId, message);
+}
+
+QueueTotals&
+MqttDeliveryQueue::GetWindowTotals(const MqttSession& session)
+{
+    return session.bridge ? session.bridge->GetWindowTotals() : m_totals.outbox;
 }
 
 /// Has another member get a message of a shared subscription that was not sent. @return whether one
@@ -314,7 +364,27 @@ MqttDeliveryQueue::Encode(FanOut& fanOut,
     const bool expires = remaining != UINT32_MAX;
     const bool isShared = publish.qos == 0 && recipient.identifiers.empty() && !expires;
     SharedBytes& shared = fanOut.shared[(connection.IsV5() ? 2 : 0) + (publish.retain ? 1 : 0)];
-    if (isShared && !shared.IsEmpty())
+    const auto& limits = m_sessions.GetLimits();
+    if (connection.bridge)
+    {
+        const auto exported = connection.bridge->Export(publish);
+        if (!exported)
+        {
+            return false;
+        }
+        m_bytes = MqttCodec::Encode(*exported, version);
+    }
+    else if (!limits.options.mountPoint.empty() &&
+             !limits.release.HasFaultBefore(MosquittoRelease::STRIPS_MOUNT_POINT))
+    {
+        MqttPublish unmounted = publish;
+        if (unmounted.topic.erase(0, limits.options.mountPoint.size()).empty())
+        {
+            return false;
+        }
+        m_bytes = MqttCodec::Encode(unmounted, version);
+    }
+    else if (isShared && !shared.IsEmpty())
     {
         m_bytes = shared;
     }
@@ -326,7 +396,8 @@ MqttDeliveryQueue::Encode(FanOut& fanOut,
             shared = m_bytes;
         }
     }
-    return m_bytes.GetSize() <= connection.maxPacketSize; // [MQTT-3.1.2-24, -25]
+    const uint64_t uncounted = limits.release.deviates ? 1 : 0; // lib/packet_mosq.c: the first byte
+    return m_bytes.GetSize() - uncounted <= connection.maxPacketSize; // [MQTT-3.1.2-24, -25]
 }
 
 MqttConnection*

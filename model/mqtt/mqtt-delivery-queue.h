@@ -80,6 +80,8 @@ class MqttDeliveryQueue
     /// newer [MQTT-4.6.0-6].
     void Add(MqttSlotId session, MqttDelivery delivery);
 
+    void AddWaiting(const MqttConnection& to); //!< adds the messages of its session that may go now
+
     void Clear();
 
     /// Goes on to the next delivery. @return whether there is one.
@@ -119,6 +121,10 @@ class MqttDeliveryQueue
     void PrefetchNext(const FanOut& fanOut) const; //!< what the next deliveries will read
     MqttConnection* FindReceiver(MqttSlotId session) const;
     bool Prepare(FanOut& fanOut, MqttRecipient& recipient);
+    /// Offers a new message to its session. @return whether it is sent now
+    bool Offer(FanOut& fanOut, MqttRecipient& recipient, MqttSession& session);
+    void Drop(const MqttSession& session, const MqttMessage& message) const;
+    QueueTotals& GetWindowTotals(const MqttSession& session);
     bool HandOver(const FanOut& fanOut, const MqttRecipient& recipient) const;
     bool Encode(FanOut& fanOut, const MqttRecipient& recipient, const MqttConnection& connection);
 

@@ -8,6 +8,7 @@
 
 #include "ns3/direct-simulator.h"
 #include "ns3/message-traces.h"
+#include "ns3/mqtt-bridge-session.h"
 #include "ns3/simulator.h"
 
 #include <utility>
@@ -121,6 +122,10 @@ MqttDispatcher::Publish(const MqttMessagePtr& message,
     if (message->publish.retain && m_broker.retains)
     {
         m_router.Retain(message);
+        if (!MqttSysTopics::IsAbout(message->publish.topic))
+        {
+            m_broker.sessions.NoteChange();
+        }
     }
     return m_router.Route(message, publisher, except, counted);
 }
@@ -128,6 +133,10 @@ MqttDispatcher::Publish(const MqttMessagePtr& message,
 uint32_t
 MqttDispatcher::PublishFor(const MqttSession& session, const MqttMessagePtr& message)
 {
+    if (session.bridge)
+    {
+        return session.bridge->Publish(message);
+    }
     const uint32_t plugIns = m_router.SendToPlugIns(session.clientId, message->publish);
     return plugIns + Publish(message, session.id.slot);
 }
@@ -161,13 +170,7 @@ MqttDispatcher::Resume(const MqttConnection& to)
 void
 MqttDispatcher::SendNext(const MqttConnection& to)
 {
-    while (auto next = to.session->outbox.Next())
-    {
-        auto& deliveries = m_loops[to.loop]->GetDeliveries();
-        const int64_t since = std::max(next->offered, to.accepted);
-        deliveries.GetTotals().outbox.Add(DirectSimulator::GetSteps() - since);
-        deliveries.Add(to.session->id, std::move(*next));
-    }
+    m_loops[to.loop]->GetDeliveries().AddWaiting(to);
 }
 
 void
@@ -201,7 +204,7 @@ MqttDispatcher::Send(MqttConnection& to, const SharedBytes& bytes)
 {
     ++m_broker.statistics.packetsSent;
     m_broker.statistics.bytesSent += bytes.GetSize();
-    if (m_broker.traces)
+    if (m_broker.traces && !to.bridge) // a bridge has its own
     {
         m_broker.traces->NoteSent(bytes);
     }
@@ -243,7 +246,8 @@ MqttDispatcher::AddLoop()
 bool
 MqttDispatcher::MayRead(const MqttSession& session, const std::string& topic) const
 {
-    if (!m_broker.access || m_broker.access->MayRead(session.clientId, session.userName, topic))
+    if (!m_broker.access || session.bridge ||
+        m_broker.access->MayRead(session.clientId, session.userName, topic))
     {
         return true;
     }
@@ -261,7 +265,10 @@ MqttDispatcher::Deliver(MqttConnection& to, const MqttPublish& publish, const Sh
     m_broker.statistics.publishBytesSent += publish.payload.GetSize();
     MqttCopy::Report(publish.copy, MqttCopy::Step::SENT);
     Send(to, bytes);
-    m_broker.delivered(to.clientId, publish, static_cast<uint32_t>(bytes.GetSize()));
+    if (!to.bridge)
+    {
+        m_broker.delivered(to.clientId, publish, static_cast<uint32_t>(bytes.GetSize()));
+    }
 }
 
 void

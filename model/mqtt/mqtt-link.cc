@@ -140,7 +140,8 @@ MqttLink::Receive(Inbound inbound)
     Prefetch(this);
     Prefetch(PeekPointer(m_strand));
     Time cost;
-    if (m_readCost && !inbound.closed)
+    const bool costs = m_readCost && !m_isReadingFree;
+    if (costs && !inbound.closed)
     {
         cost = m_readCost(inbound.packet.GetSize());
         if (m_writeCost && WantsAnswer(inbound.packet[0]))
@@ -149,7 +150,7 @@ MqttLink::Receive(Inbound inbound)
         }
     }
     m_inbox.push_back(std::move(inbound));
-    if (m_strand && m_readCost)
+    if (m_strand && costs)
     {
         m_strand->Submit(cost, [this, connection = m_connection] {
             if (connection == m_connection)
@@ -251,6 +252,18 @@ Time
 MqttLink::GetLastReceived() const
 {
     return m_channel ? m_channel->GetLastReceived() : Time();
+}
+
+void
+MqttLink::WaiveReadCost()
+{
+    m_isReadingFree = true;
+}
+
+const MessageChannel&
+MqttLink::GetChannel() const
+{
+    return *m_channel;
 }
 
 } // namespace iotledger

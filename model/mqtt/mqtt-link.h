@@ -42,6 +42,7 @@ class MqttLink
     void SetTraces(const MessageTraces* traces); //!< which get the packets that are sent
     void SetStrand(Ptr<Strand> strand);
     void SetCosts(CostFunction read, CostFunction write);
+    void WaiveReadCost(); //!< for a link whose packets a broker reads
 
     /// Takes over @p channel; an earlier one must have ended. No callback comes after @p closed, or
     /// after a call of Close, Abort or Release.
@@ -61,6 +62,8 @@ class MqttLink
     void Shutdown();        //!< closes this direction; the end is reported when the peer follows
     void Abort();           //!< breaks the connection
     void Release();         //!< drops strand and channel without telling the peer
+
+    const MessageChannel& GetChannel() const; //!< of the last Open
 
     Time GetLastSent() const;     //!< when a packet was last handed to the channel
     Time GetLastReceived() const; //!< when bytes last came, even of a part of a packet
@@ -93,6 +96,7 @@ class MqttLink
     ReceivedCallback m_received;
     ClosedCallback m_closed;
     bool m_isOpen{false};
+    bool m_isReadingFree{false};
     uint32_t m_connection{0}; //!< its number; tasks for an earlier one do nothing
     std::list<Inbound> m_inbox;
     std::list<Outbound> m_outbox;

@@ -28,6 +28,7 @@ struct MqttMessage
 {
     MqttPublish publish; //!< with its topic, without topic alias and packet id
     Time received;
+    bool isOfPlugIn{false}; //!< so it stays at this broker
 
     /// @return when its Message Expiry Interval has passed (3.3.2.3.3); Time::Max(): it does not
     /// expire.

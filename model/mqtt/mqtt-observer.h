@@ -133,6 +133,12 @@ class MqttBrokerObserver
 
     virtual void HandleEnded(const MqttSession& session) = 0; //!< with all its subscriptions
 
+    /// A client has opened or resumed @p session. Its connection has the identifier that the client
+    /// sent, which the session lacks with UseUsernameAsClientId.
+    virtual void HandleOpened(const MqttSession& /* session */)
+    {
+    }
+
   protected:
     ~MqttBrokerObserver() = default;
 };

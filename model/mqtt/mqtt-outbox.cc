@@ -25,6 +25,12 @@ GetExpiry(const MqttDelivery& delivery)
     return delivery.dup ? Time::Max() : delivery.message->GetExpiry();
 }
 
+uint64_t
+GetPayloadSize(const MqttDelivery& delivery)
+{
+    return delivery.message->publish.payload.GetSize();
+}
+
 } // namespace
 
 void
@@ -52,57 +58,157 @@ MqttOutbox::TakeExpired(Time now)
     return expired;
 }
 
+void
+MqttOutbox::Reconnect()
+{
+    if (!m_limits.deviates || !m_kept.IsEdited())
+    {
+        return;
+    }
+    Kept& kept = m_kept.Edit();
+    kept.usedQuota = std::min<std::size_t>(kept.flying.messages, GetWindow());
+    for (auto& message : kept.admitted)
+    {
+        message.isStuck = false;
+    }
+    // db__message_reconnect_reset_outgoing marks each message that may fly, but admits the first
+    // one instead. If that one has no mark, it is not sent.
+    std::set<int64_t> marked;
+    uint64_t passedBytes = 0;
+    for (auto next = kept.queue.begin(); next != kept.queue.end();)
+    {
+        const auto& [place, delivery] = *next++;
+        passedBytes += GetPayloadSize(delivery);
+        if (MayFly(delivery.qos, 0, passedBytes))
+        {
+            marked.insert(place);
+            const bool isMarked = marked.erase(kept.queue.begin()->first) > 0;
+            AdmitFirst();
+            kept.admitted.back().isStuck = !isMarked;
+            passedBytes -= GetPayloadSize(kept.admitted.back().delivery);
+        }
+    }
+}
+
+void
+MqttOutbox::RenewQuota()
+{
+    m_kept.Edit().usedQuota = 0;
+}
+
+void
+MqttOutbox::Clear()
+{
+    Kept empty;
+    empty.usedQuota = m_kept->usedQuota;
+    m_kept.Edit() = std::move(empty);
+}
+
+uint16_t
+MqttOutbox::SkipId()
+{
+    const uint16_t packetId = m_kept.Edit().ids.Allocate();
+    m_kept.Edit().ids.Release(packetId);
+    return packetId;
+}
+
+void
+MqttOutbox::SetConnecting(bool isConnecting)
+{
+    m_isConnecting = isConnecting;
+}
+
+bool
+MqttOutbox::MissesOffline(uint8_t qos) const
+{
+    return !m_isConnecting && (!m_limits.queuesOffline || (qos == 0 && !m_limits.queuesQos0));
+}
+
 MqttOutbox::Verdict
 MqttOutbox::Offer(MqttDelivery& delivery, bool isConnected, std::size_t unsent)
 {
-    if (delivery.qos == 0)
+    const uint8_t qos = delivery.qos;
+    if (!isConnected && MissesOffline(qos))
     {
-        const bool isFull = m_limits.queued != 0 && unsent >= m_limits.queued;
-        return !isConnected ? Verdict::MISSED : isFull ? Verdict::DROPPED : Verdict::SEND;
+        return Verdict::MISSED;
     }
-    if (isConnected && m_kept->queue.empty() && HasWindow())
-    {
-        PutInFlight(delivery);
-        return Verdict::SEND;
-    }
-    if (!HasRoom(delivery.message->publish.payload.GetSize(), isConnected))
+    const bool hasSocket = isConnected || m_isConnecting;
+    const bool isNext = qos == 0 || m_limits.deviates || m_kept->queue.empty();
+    const uint64_t queuedBytes = qos == 0 ? m_kept->queuedBytes : GetQueuedAboveQos0().bytes;
+    const bool flies = hasSocket && isNext && MayFly(qos, unsent, queuedBytes);
+    if (!flies && ((qos == 0 && hasSocket) || !HasRoom(GetPayloadSize(delivery), hasSocket)))
     {
         return Verdict::DROPPED;
     }
-    MqttDelivery waiting = delivery;
-    waiting.packetId = m_kept.Edit().ids.Allocate(); // as mosquitto; 0 if none is free yet
-    PutInQueue(m_kept->queue.empty() ? 0 : m_kept->queue.rbegin()->first + 1, std::move(waiting));
-    return Verdict::QUEUED;
+    if (isConnected && qos == 0 && !m_kept.IsEdited())
+    {
+        return Verdict::SEND;
+    }
+    Kept& kept = m_kept.Edit();
+    if (qos > 0 && (flies || !m_limits.keepsWindow))
+    {
+        UseQuota();
+    }
+    auto verdict = Verdict::QUEUED;
+    InFlight message{delivery, false};
+    if (!flies)
+    {
+        // As mosquitto, it numbers a message at once. Half of the ids stay for those in flight.
+        const bool getsId = qos > 0 && kept.ids.GetInUse() < UINT16_MAX / 2;
+        message.delivery.packetId = getsId ? kept.ids.Allocate() : 0;
+        PutInQueue(kept.queue.empty() ? 0 : kept.queue.rbegin()->first + 1,
+                   std::move(message.delivery));
+    }
+    else if (isConnected && kept.admitted.empty() && PutInFlight(message))
+    {
+        Enter(delivery);
+        delivery.packetId = message.delivery.packetId;
+        verdict = Verdict::SEND;
+    }
+    else
+    {
+        Enter(delivery);
+        kept.admitted.push_back(std::move(message));
+    }
+    if (isConnected)
+    {
+        kept.due = kept.admitted.size();
+        AdmitByQuota(); // these go with the next message or acknowledgement
+    }
+    return verdict;
 }
 
 std::optional<MqttDelivery>
 MqttOutbox::Next()
 {
-    const uint32_t released = std::exchange(m_released, 0);
-    if (m_kept->queue.empty() || (released == 0 && !HasWindow()))
+    if (!m_limits.deviates && m_kept->admitted.empty() && !m_kept->queue.empty() &&
+        MayFly(m_kept->queue.begin()->second.qos, 0, 0))
     {
-        return std::nullopt;
+        AdmitFirst();
+        m_kept.Edit().due = 1;
     }
-    m_released = released > 0 ? released - 1 : 0;
-    MqttDelivery delivery = TakeFromQueue(m_kept.Edit().queue.begin());
-    PutInFlight(delivery);
-    return delivery;
+    while (m_kept->due > 0 && PutInFlight(m_kept.Edit().admitted.front()))
+    {
+        InFlight message = std::move(m_kept.Edit().admitted.front());
+        m_kept.Edit().admitted.pop_front();
+        --m_kept.Edit().due;
+        if (!message.isStuck)
+        {
+            return std::move(message.delivery);
+        }
+    }
+    return std::nullopt;
 }
 
 bool
 MqttOutbox::HandlePuback(uint16_t packetId)
 {
     const auto message = Find(packetId);
-    if (message == m_kept->inFlight.end())
-    {
-        return true;
-    }
-    if (message->delivery.qos != 1)
+    if (message != m_kept->inFlight.end() && message->delivery.qos != 1)
     {
         return false;
     }
     Release(message);
-    Complete(message);
     return true;
 }
 
@@ -122,7 +228,6 @@ MqttOutbox::HandlePubrec(uint16_t packetId, bool isRefusal)
     if (isRefusal) // 4.3.3: nothing follows
     {
         Release(message);
-        Complete(message);
     }
     return true;
 }
@@ -131,16 +236,11 @@ bool
 MqttOutbox::HandlePubcomp(uint16_t packetId)
 {
     const auto message = Find(packetId);
-    if (message == m_kept->inFlight.end())
-    {
-        return true;
-    }
-    if (message->delivery.qos != 2 || !message->isReleased)
+    if (message != m_kept->inFlight.end() && !message->isReleased)
     {
         return false;
     }
     Release(message);
-    Complete(message);
     return true;
 }
 
@@ -163,6 +263,16 @@ MqttOutbox::Discard(uint16_t packetId)
 }
 
 void
+MqttOutbox::Expire(uint16_t packetId)
+{
+    Discard(packetId);
+    Kept& kept = m_kept.Edit();
+    kept.usedQuota -= packetId != 0 && kept.usedQuota > 0 ? 1 : 0;
+    AdmitByQuota();
+    kept.due = kept.admitted.size();
+}
+
+void
 MqttOutbox::HandOver(const std::function<bool(const MqttDelivery&)>& take)
 {
     if (!m_kept.IsEdited())
@@ -178,6 +288,7 @@ MqttOutbox::HandOver(const std::function<bool(const MqttDelivery&)>& take)
         if (isTaken(message.delivery, true))
         {
             m_kept.Edit().ids.Release(message.delivery.packetId);
+            Leave(message.delivery);
             continue;
         }
         kept.push_back(std::move(message));
@@ -201,6 +312,8 @@ MqttOutbox::TakeRetries()
         return {};
     }
     PutBack();
+    AdmitByQuota();
+    m_kept.Edit().due = m_kept->admitted.size();
     std::vector<Retry> retries;
     for (const auto& message : m_kept->inFlight)
     {
@@ -221,12 +334,14 @@ MqttOutbox::PutBack()
     std::size_t sent = 0;
     for (auto& message : m_kept.Edit().inFlight)
     {
-        message.delivery.dup = true; // [MQTT-3.3.1-1]
-        if (message.isReleased || !m_receiveMaximum || sent++ < *m_receiveMaximum)
+        message.delivery.dup = !std::exchange(message.isStuck, false); // [MQTT-3.3.1-1]
+        if (message.isReleased || m_limits.deviates || !m_receiveMaximum ||
+            sent++ < *m_receiveMaximum)
         {
             kept.push_back(std::move(message));
             continue;
         }
+        Leave(message.delivery);
         waiting.push_back(std::move(message.delivery));
     }
     m_kept.Edit().inFlight = std::move(kept);
@@ -265,6 +380,11 @@ MqttOutbox::GetHeld(Time now) const
         return {};
     }
     MqttHeld held = GetQueued(now);
+    for (const auto& message : m_kept->admitted)
+    {
+        ++held.messages;
+        held.bytes += GetPayloadSize(message.delivery);
+    }
     for (const auto& message : m_kept->inFlight)
     {
         held.messages += message.isReleased ? 0 : 1;
@@ -282,26 +402,76 @@ MqttOutbox::GetWindow() const
 }
 
 bool
-MqttOutbox::HasWindow() const
+MqttOutbox::HasWindowLimit() const
 {
-    return m_kept->inFlight.size() < GetWindow();
+    return m_receiveMaximum || m_limits.inFlight != 0;
+}
+
+bool
+MqttOutbox::HasQuota() const
+{
+    return m_limits.deviates ? !HasWindowLimit() || m_kept->usedQuota < GetWindow()
+                             : m_kept->flying.messages < GetWindow();
+}
+
+MqttHeld
+MqttOutbox::GetQueuedAboveQos0() const
+{
+    return {m_kept->queue.size() - m_kept->queuedQos0.messages,
+            m_kept->queuedBytes - m_kept->queuedQos0.bytes};
+}
+
+bool
+MqttOutbox::MayFly(uint8_t qos, std::size_t unsent, uint64_t queuedBytes) const
+{
+    const bool countsQueue = m_limits.deviates && !m_limits.keepsWindow;
+    const uint64_t bytes = m_kept->flying.bytes + (countsQueue ? queuedBytes : 0);
+    if (qos > 0)
+    {
+        return HasQuota() && (m_limits.inFlightBytes == 0 || bytes < m_limits.inFlightBytes);
+    }
+    const bool fitsCount = m_limits.queued == 0 || unsent < m_limits.queued;
+    if (!m_limits.deviates)
+    {
+        return fitsCount;
+    }
+    if (m_limits.inFlightBytes == 0 && (!HasWindowLimit() || m_limits.queued == 0))
+    {
+        return true;
+    }
+    const bool limitsBytes = m_limits.queued == 0 || m_limits.queuedBytes != 0;
+    return fitsCount && (!limitsBytes || bytes < m_limits.inFlightBytes + m_limits.queuedBytes);
 }
 
 bool
 MqttOutbox::HasRoom(uint64_t bytes, bool isConnected) const
 {
     // While the client is connected, mosquitto adds the window to what may wait.
-    const std::size_t held =
-        m_kept->queue.size() + (m_limits.keepsWindow ? 0 : m_kept->inFlight.size());
-    const std::size_t most = m_limits.queued + (isConnected ? GetWindow() : 0);
-    return (m_limits.queued == 0 || held < most) &&
-           (m_limits.queuedBytes == 0 || m_kept->queuedBytes + bytes <= m_limits.queuedBytes);
+    const MqttHeld flying = m_limits.keepsWindow ? MqttHeld() : m_kept->flying;
+    uint64_t messages = m_kept->queue.size();
+    uint64_t window = isConnected ? GetWindow() : 0;
+    bool fitsBytes = m_kept->queuedBytes + bytes <= m_limits.queuedBytes;
+    if (m_limits.deviates)
+    {
+        const MqttHeld queued = GetQueuedAboveQos0();
+        messages = queued.messages;
+        window = HasWindowLimit() ? window : 0;
+        fitsBytes = queued.bytes + flying.bytes <
+                    m_limits.queuedBytes + (isConnected ? m_limits.inFlightBytes : 0);
+    }
+    return (m_limits.queued == 0 || messages + flying.messages < m_limits.queued + window) &&
+           (m_limits.queuedBytes == 0 || fitsBytes);
 }
 
 void
 MqttOutbox::PutInQueue(int64_t place, MqttDelivery delivery)
 {
-    m_kept.Edit().queuedBytes += delivery.message->publish.payload.GetSize();
+    m_kept.Edit().queuedBytes += GetPayloadSize(delivery);
+    if (delivery.qos == 0)
+    {
+        ++m_kept.Edit().queuedQos0.messages;
+        m_kept.Edit().queuedQos0.bytes += GetPayloadSize(delivery);
+    }
     if (const Time expiry = GetExpiry(delivery); expiry != Time::Max())
     {
         m_kept.Edit().expiries.emplace(expiry, place);
@@ -313,20 +483,77 @@ MqttDelivery
 MqttOutbox::TakeFromQueue(Queue::iterator waiting)
 {
     MqttDelivery delivery = std::move(waiting->second);
-    m_kept.Edit().queuedBytes -= delivery.message->publish.payload.GetSize();
+    m_kept.Edit().queuedBytes -= GetPayloadSize(delivery);
+    if (delivery.qos == 0)
+    {
+        --m_kept.Edit().queuedQos0.messages;
+        m_kept.Edit().queuedQos0.bytes -= GetPayloadSize(delivery);
+    }
     m_kept.Edit().expiries.erase({GetExpiry(delivery), waiting->first});
     m_kept.Edit().queue.erase(waiting);
     return delivery;
 }
 
 void
-MqttOutbox::PutInFlight(MqttDelivery& delivery)
+MqttOutbox::UseQuota()
 {
+    m_kept.Edit().usedQuota = std::min(m_kept->usedQuota + 1, GetWindow());
+}
+
+void
+MqttOutbox::Enter(const MqttDelivery& delivery)
+{
+    if (delivery.qos > 0)
+    {
+        ++m_kept.Edit().flying.messages;
+        m_kept.Edit().flying.bytes += GetPayloadSize(delivery);
+    }
+}
+
+void
+MqttOutbox::Leave(const MqttDelivery& delivery)
+{
+    --m_kept.Edit().flying.messages;
+    m_kept.Edit().flying.bytes -= GetPayloadSize(delivery);
+}
+
+void
+MqttOutbox::AdmitFirst()
+{
+    Kept& kept = m_kept.Edit();
+    kept.admitted.push_back({TakeFromQueue(kept.queue.begin()), false});
+    Enter(kept.admitted.back().delivery);
+    UseQuota();
+}
+
+void
+MqttOutbox::AdmitByQuota()
+{
+    while (m_limits.deviates && !m_kept->queue.empty() && HasQuota())
+    {
+        AdmitFirst();
+    }
+}
+
+bool
+MqttOutbox::PutInFlight(InFlight& message)
+{
+    MqttDelivery& delivery = message.delivery;
+    if (delivery.qos == 0)
+    {
+        return true;
+    }
+    Kept& kept = m_kept.Edit();
     if (delivery.packetId == 0)
     {
-        delivery.packetId = m_kept.Edit().ids.Allocate();
+        if (kept.ids.GetInUse() + 1 >= UINT16_MAX) // the last one is for SkipId
+        {
+            return false;
+        }
+        delivery.packetId = kept.ids.Allocate();
     }
-    m_kept.Edit().inFlight.push_back({delivery, false});
+    kept.inFlight.push_back(message);
+    return true;
 }
 
 std::list<MqttOutbox::InFlight>::iterator
@@ -341,17 +568,41 @@ MqttOutbox::Find(uint16_t packetId)
 void
 MqttOutbox::Release(std::list<InFlight>::iterator acknowledged)
 {
-    if (!m_limits.keepsWindow && !m_receiveMaximum) // a client's own window always holds (4.9)
+    Kept& kept = m_kept.Edit();
+    std::size_t before = std::distance(kept.inFlight.begin(), acknowledged);
+    if (acknowledged != kept.inFlight.end())
     {
-        const std::size_t before = std::distance(m_kept.Edit().inFlight.begin(), acknowledged);
-        m_released = static_cast<uint32_t>(GetWindow() - std::min(before, GetWindow()));
+        Complete(acknowledged);
     }
+    else if (!m_limits.deviates)
+    {
+        return;
+    }
+    kept.usedQuota -= kept.usedQuota > 0 ? 1 : 0;
+    // By the standard, a client's own window always holds (4.9).
+    const bool isStrict = !m_limits.deviates && (m_receiveMaximum || m_limits.inFlightBytes != 0);
+    if (!m_limits.keepsWindow && !isStrict)
+    {
+        while (!kept.queue.empty() && before++ < GetWindow())
+        {
+            AdmitFirst();
+        }
+    }
+    else if (m_limits.deviates)
+    {
+        while (!kept.queue.empty() && MayFly(kept.queue.begin()->second.qos, 0, 0))
+        {
+            AdmitFirst();
+        }
+    }
+    kept.due = kept.admitted.size();
 }
 
 void
 MqttOutbox::Complete(std::list<InFlight>::iterator message)
 {
     m_kept.Edit().ids.Release(message->delivery.packetId);
+    Leave(message->delivery);
     m_kept.Edit().inFlight.erase(message);
 }
 

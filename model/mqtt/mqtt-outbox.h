@@ -35,6 +35,10 @@ namespace iotledger
  * complete (4.3.2, 4.3.3). While too many are in flight or the client is away, further ones wait in
  * a queue of limited length. TakeExpired makes room in it.
  *
+ * With Limits::deviates, the window is mosquitto's send quota, which is not always given back: a
+ * queued message of QoS 0 and one that is too large for the client keep theirs until the next
+ * connection. The limits of the queue then count only QoS 1 and 2, without the new message.
+ *
  * Source: MQTT Version 5.0, 3.3.2.3.3 (expiry), 4.3 (handshakes), 4.4 (delivery retry), 4.6
  * (order), 4.9 (flow control); mosquitto 2.0.11 and 2.0.13, src/database.c, db__ready_for_flight,
  * db__ready_for_queue, db__message_delete_outgoing (what is sent, waits or is lost).
@@ -51,6 +55,10 @@ class MqttOutbox
         /// as many messages go as if nothing sent after the acknowledged one were in flight, and
         /// those in flight count as queued, too.
         bool keepsWindow{true};
+        bool deviates{false};      //!< see MosquittoRelease
+        bool queuesQos0{false};    //!< while the client is away
+        bool queuesOffline{true};  //!< false: all messages are lost while it is away
+        uint64_t inFlightBytes{0}; //!< [B] of payload; 0: no limit
     };
 
     enum class Verdict
@@ -58,7 +66,7 @@ class MqttOutbox
         SEND,    //!< now; its packet id is set
         QUEUED,  //!< later
         DROPPED, //!< the queue, or at QoS 0 that of the client's socket, is full
-        MISSED,  //!< QoS 0, and the client is away
+        MISSED,  //!< the client is away, and such messages are not queued
     };
 
     void SetLimits(const Limits& limits);
@@ -66,6 +74,16 @@ class MqttOutbox
     /// Sets how many messages of QoS 1 and 2 the client takes at a time (3.1.2.11.3), which then
     /// holds instead of Limits::inFlight. Nothing: it has not said so.
     void SetReceiveMaximum(std::optional<uint16_t> maximum);
+
+    void Reconnect();   //!< begins the window of a new connection, before TakeRetries
+    void RenewQuota();  //!< has nothing that is in flight count against mosquitto's quota
+    void Clear();       //!< discards all messages
+    uint16_t SkipId();  //!< @return an unused packet id, for a packet that is not kept
+
+    /// Says whether a bridge awaits its CONNACK. It counts as connected, but nothing is sent.
+    void SetConnecting(bool isConnecting);
+
+    bool MissesOffline(uint8_t qos) const; //!< @return whether Offer would say MISSED
 
     /// Removes the waiting messages that have expired by @p now [MQTT-3.3.2-5]. @return these
     std::vector<MqttDelivery> TakeExpired(Time now);
@@ -87,6 +105,7 @@ class MqttOutbox
 
     bool IsInFlight(uint16_t packetId) const;
     void Discard(uint16_t packetId); //!< forgets a message that cannot be sent
+    void Expire(uint16_t packetId);  //!< does the same for an expired one
 
     /// A packet that is sent again when the client has come back (4.4).
     struct Retry
@@ -111,11 +130,12 @@ class MqttOutbox
     {
         MqttDelivery delivery;
         bool isReleased; //!< PUBREC has come: PUBREL was sent
+        bool isStuck{false}; //!< it is not sent on this connection: see Reconnect
     };
 
     using Queue = std::map<int64_t, MqttDelivery>;
 
-    /// The messages of QoS 1 and 2.
+    /// The messages.
     struct Kept
     {
         MqttPacketIds ids;
@@ -124,22 +144,37 @@ class MqttOutbox
         std::set<std::pair<Time, int64_t>>
             expiries;            //!< of those in the queue that expire, by place
         uint64_t queuedBytes{0}; //!< [B] of payloads in the queue
+        MqttHeld queuedQos0;
+        std::list<InFlight> admitted; //!< to the window, but not sent yet
+        std::size_t due{0};           //!< of these, how many Next returns
+        MqttHeld flying;              //!< of QoS 1 and 2: in flight or admitted
+        std::size_t usedQuota{0};     //!< of the window
     };
 
     std::size_t GetWindow() const; //!< how many messages may be in flight
-    bool HasWindow() const;
+    bool HasWindowLimit() const;
+    bool HasQuota() const;
+    MqttHeld GetQueuedAboveQos0() const;
+    /// @param queuedBytes [B] in the queue that count as in flight without Limits::keepsWindow
+    bool MayFly(uint8_t qos, std::size_t unsent, uint64_t queuedBytes) const;
     bool HasRoom(uint64_t bytes, bool isConnected) const;
     void PutInQueue(int64_t place, MqttDelivery delivery);
     MqttDelivery TakeFromQueue(Queue::iterator waiting);
-    void PutInFlight(MqttDelivery& delivery);
+    void UseQuota();
+    void Enter(const MqttDelivery& delivery); //!< counts it as flying
+    void Leave(const MqttDelivery& delivery); //!< does the opposite
+    void AdmitFirst();                        //!< of the queue
+    void AdmitByQuota();
+    bool PutInFlight(InFlight& message); //!< @return false if no packet id is free
     void PutBack(); //!< returns messages above the Receive Maximum to the queue (3.3.4, 4.9)
     std::list<InFlight>::iterator Find(uint16_t packetId);
-    void Release(std::list<InFlight>::iterator acknowledged); //!< lets waiting messages go
+    /// Completes a message, and lets waiting ones go. @param acknowledged the end: an unknown one
+    void Release(std::list<InFlight>::iterator acknowledged);
     void Complete(std::list<InFlight>::iterator message);
 
     Limits m_limits;
     std::optional<uint16_t> m_receiveMaximum;
-    uint32_t m_released{0}; //!< waiting messages that the last acknowledgement lets go
+    bool m_isConnecting{false};
     Seldom<Kept> m_kept;
 };
 

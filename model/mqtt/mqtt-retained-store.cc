@@ -8,6 +8,7 @@
 
 #include "ns3/mqtt-topic-levels.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace ns3
@@ -83,6 +84,46 @@ MqttRetainedStore::GetHeld(Time now) const
         held.bytes -= m_topics.find(expiry->second)->second->publish.payload.GetSize();
     }
     return held;
+}
+
+void
+MqttRetainedStore::NoteLevels(const std::string& topic)
+{
+    std::vector<uint32_t> ranks;
+    for (std::size_t end = 0; end <= topic.size(); ++end)
+    {
+        if (end == topic.size() || topic[end] == '/')
+        {
+            ranks.push_back(static_cast<uint32_t>(m_ranks.size()));
+            ranks = m_ranks.try_emplace(topic.substr(0, end), ranks).first->second;
+        }
+    }
+}
+
+void
+MqttRetainedStore::SortAsMosquitto(std::vector<MqttMessagePtr>& messages,
+                                   std::string_view filter) const
+{
+    if (m_ranks.empty())
+    {
+        return;
+    }
+    const std::size_t separators = std::count(filter.begin(), filter.end(), '/');
+    std::multimap<std::vector<uint32_t>, MqttMessagePtr> sorted;
+    for (const auto& message : std::exchange(messages, {}))
+    {
+        const auto noted = m_ranks.find(message->publish.topic);
+        auto ranks = noted == m_ranks.end() ? std::vector<uint32_t>() : noted->second;
+        if (ranks.size() == separators)
+        {
+            ranks.push_back(UINT32_MAX);
+        }
+        sorted.emplace(std::move(ranks), message);
+    }
+    for (const auto& [ranks, message] : sorted)
+    {
+        messages.push_back(message);
+    }
 }
 
 void

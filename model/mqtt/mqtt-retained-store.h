@@ -44,6 +44,13 @@ class MqttRetainedStore
     std::vector<MqttMessagePtr> GetAll() const; //!< in order of their topics
     MqttHeld GetHeld(Time now) const; //!< messages that have not expired by @p now
 
+    /// Remembers when each level of @p topic first came, for SortAsMosquitto.
+    void NoteLevels(const std::string& topic);
+
+    /// Sorts @p messages as mosquitto's tree has them (src/retain.c, retain__search): older levels
+    /// first, but "a" last if the @p filter is "a/#". Without NoteLevels it does nothing.
+    void SortAsMosquitto(std::vector<MqttMessagePtr>& messages, std::string_view filter) const;
+
   private:
     using Topics = std::map<std::string, MqttMessagePtr, std::less<>>;
 
@@ -51,6 +58,8 @@ class MqttRetainedStore
     void RemoveExpired(Time now);
 
     Topics m_topics;
+    /// By the beginning of a topic, the ages of its levels: 0 is the oldest of all.
+    std::map<std::string, std::vector<uint32_t>, std::less<>> m_ranks;
     std::set<std::pair<Time, std::string_view>> m_expiries; //!< of messages that expire, by topic
     uint64_t m_bytes{0};                                    //!< [B] of payloads in m_topics
 };

@@ -6,11 +6,13 @@
 
 #include "mqtt-router.h"
 
+#include "ns3/mqtt-bridge-session.h"
 #include "ns3/mqtt-connection.h"
 #include "ns3/mqtt-string.h"
 #include "ns3/simulator.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 namespace ns3
@@ -28,7 +30,7 @@ MakeRecipient(const MqttPublish& publish,
               const Ptr<MqttCopy>& copy)
 {
     return {session.id,
-            std::min(publish.qos, match.qos),
+            match.qos,
             match.retainAsPublished && publish.retain,
             false,
             0,
@@ -71,6 +73,10 @@ MqttRouter::Observe(const MqttPublish& publish,
                     const MqttSession& session,
                     const MqttTopicTree::Match& match)
 {
+    if (session.bridge)
+    {
+        return session.bridge->Observe(publish, match.qos);
+    }
     if (!m_observer)
     {
         return nullptr;
@@ -80,7 +86,7 @@ MqttRouter::Observe(const MqttPublish& publish,
     {
         share = m_subscriptions.GetShared().GetFilter(match.group);
     }
-    return m_observer->HandleMatched(publish, session, std::min(publish.qos, match.qos), share);
+    return m_observer->HandleMatched(publish, session, match.qos, share);
 }
 
 void
@@ -118,7 +124,7 @@ MqttRouter::Subscribe(const MqttSession& session,
                       uint8_t qos,
                       uint32_t identifier)
 {
-    if (m_observer)
+    if (m_observer && !session.bridge)
     {
         m_observer->HandleSubscription(session, subscription.filter, true);
     }
@@ -131,31 +137,38 @@ MqttRouter::SendRetained(const MqttSession& session,
                          uint8_t qos,
                          uint32_t identifier)
 {
-    if (SplitSharedFilter(filter))
+    const auto shared = SplitSharedFilter(filter);
+    if (shared &&
+        !m_sessions.GetLimits().release.HasFaultBefore(MosquittoRelease::SHARES_NO_RETAINED))
     {
         return; // 4.8.2: none for shared subscriptions
     }
-    for (const auto& message : m_retained.Find(filter, Simulator::Now()))
+    const std::string_view topics = shared ? shared->filter : std::string_view(filter);
+    auto messages = m_retained.Find(topics, Simulator::Now());
+    m_retained.SortAsMosquitto(messages, topics);
+    for (const auto& message : messages)
     {
-        if (!m_handlers.mayRead(session, message->publish.topic))
+        const uint8_t ofDelivery = GetQos(message->publish, session, qos);
+        if ((session.bridge && !session.bridge->Forwards(*message)) ||
+            (!session.connection && session.outbox.MissesOffline(ofDelivery)) ||
+            !m_handlers.mayRead(session, message->publish.topic))
         {
             continue;
         }
-        MqttRecipient recipient{session.id,
-                                std::min(message->publish.qos, qos),
-                                true,
-                                false,
-                                0,
-                                {}};
+        MqttRecipient recipient{session.id, ofDelivery, true, false, 0, {}};
         if (identifier != 0)
         {
             recipient.identifiers.push_back(identifier);
         }
-        if (m_observer)
+        if (session.bridge)
+        {
+            recipient.copy = session.bridge->Observe(message->publish, recipient.qos);
+        }
+        else if (m_observer)
         {
             recipient.copy = m_observer->HandleRetained(message->publish, session, recipient.qos);
         }
-        m_handlers.deliver(session.connection->loop, message, {std::move(recipient)});
+        m_handlers.deliver(GetLoop(session), message, {std::move(recipient)});
     }
 }
 
@@ -172,7 +185,7 @@ MqttRouter::Unsubscribe(const MqttSession& session, const std::string& filter)
 void
 MqttRouter::UnsubscribeAll(const MqttSession& session)
 {
-    if (m_observer)
+    if (m_observer && !session.bridge)
     {
         m_observer->HandleEnded(session);
     }
@@ -189,7 +202,57 @@ MqttRouter::Clear()
 void
 MqttRouter::Retain(const MqttMessagePtr& message)
 {
+    if (m_sessions.GetLimits().release.deviates)
+    {
+        m_retained.NoteLevels(message->publish.topic);
+    }
     m_retained.Put(message);
+}
+
+uint8_t
+MqttRouter::GetQos(const MqttPublish& publish, const MqttSession& session, uint8_t granted) const
+{
+    const uint8_t qos = session.bridge ? std::min(granted, session.bridge->GetMaxQos()) : granted;
+    return m_sessions.GetLimits().options.upgradeOutgoingQos ? qos : std::min(publish.qos, qos);
+}
+
+std::vector<MqttTopicTree::Match>
+MqttRouter::FindMatches(const MqttMessage& message, uint32_t publisher)
+{
+    const auto isConnected = [this](uint32_t slot) { // mosquitto does not prefer such members
+        return m_sessions.GetAt(slot)->connection || m_sessions.GetLimits().release.deviates;
+    };
+    // As in mosquitto, a client of 5.0 gets a copy for each of its subscriptions, and others one.
+    // By the standard that has the highest QoS, but mosquitto takes the first subscription.
+    std::set<uint32_t> takingFirst;
+    const auto wantsOne = [this, &takingFirst](uint32_t slot) {
+        const auto& limits = m_sessions.GetLimits();
+        const bool getsOne = !m_sessions.GetAt(slot)->isV5 && !limits.options.allowDuplicateMessages;
+        if (getsOne && limits.release.deviates)
+        {
+            takingFirst.insert(slot);
+        }
+        return getsOne && !limits.release.deviates;
+    };
+    auto matches = m_subscriptions.Find(message.publish.topic, publisher, isConnected, wantsOne);
+    if (takingFirst.empty())
+    {
+        return matches;
+    }
+    std::set<uint32_t> served;
+    for (auto& match : std::exchange(matches, {}))
+    {
+        const MqttSession& session = *m_sessions.GetAt(match.subscriber);
+        const uint8_t qos = GetQos(message.publish, session, match.qos);
+        const bool isMissed = !session.connection && session.outbox.MissesOffline(qos);
+        const bool isRetained = match.retainAsPublished && message.publish.retain;
+        if (takingFirst.count(match.subscriber) == 0 || isMissed || isRetained ||
+            served.insert(match.subscriber).second)
+        {
+            matches.push_back(std::move(match));
+        }
+    }
+    return matches;
 }
 
 uint32_t
@@ -199,12 +262,7 @@ MqttRouter::Route(const MqttMessagePtr& message,
                   const std::string& counted)
 {
     const MqttPublish& publish = message->publish;
-    // As mosquitto: a client of 5.0 gets a copy for each of its subscriptions, others one.
-    auto matches = m_subscriptions.Find(
-        publish.topic,
-        publisher,
-        [this](uint32_t slot) { return m_sessions.GetAt(slot)->connection; },
-        [this](uint32_t slot) { return !m_sessions.GetAt(slot)->isV5; });
+    auto matches = FindMatches(*message, publisher);
     auto& recipients = m_recipients;
     recipients.front().reserve(matches.size());
     if (m_observer)
@@ -215,12 +273,14 @@ MqttRouter::Route(const MqttMessagePtr& message,
     for (auto& match : matches)
     {
         const MqttSession& session = *m_sessions.GetAt(match.subscriber);
-        if (session.clientId == except)
+        if (session.bridge ? !session.bridge->Forwards(*message) : session.clientId == except)
         {
             continue;
         }
+        match.qos = GetQos(publish, session, match.qos);
         const auto copy = Observe(publish, session, match);
-        if (publish.qos == 0 && !session.connection) // nobody keeps it
+        if (publish.qos == 0 && !session.connection && !session.bridge &&
+            session.outbox.MissesOffline(match.qos))
         {
             continue;
         }
@@ -261,6 +321,7 @@ MqttRouter::HandOver(const MqttMessagePtr& message,
     {
         return false;
     }
+    match->qos = GetQos(message->publish, *session, match->qos);
     const auto copy = Observe(message->publish, *session, *match);
     m_handlers.deliver(GetLoop(*session),
                        message,

@@ -74,7 +74,7 @@ class MqttRouter
                    uint8_t qos,
                    uint32_t identifier);
 
-    /// Delivers the retained messages that match @p filter to a connected session. The other
+    /// Delivers the retained messages that match @p filter to a session. The other
     /// parameters are those of Subscribe.
     void SendRetained(const MqttSession& session,
                       const std::string& filter,
@@ -118,6 +118,11 @@ class MqttRouter
     Ptr<MqttCopy> Observe(const MqttPublish& publish,
                           const MqttSession& session,
                           const MqttTopicTree::Match& match);
+
+    uint8_t GetQos(const MqttPublish& publish, const MqttSession& session, uint8_t granted) const;
+
+    /// @return one match for each copy of @p message.
+    std::vector<MqttTopicTree::Match> FindMatches(const MqttMessage& message, uint32_t publisher);
 
     const MqttSessions& m_sessions;
     Handlers m_handlers;

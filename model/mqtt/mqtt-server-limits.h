@@ -7,6 +7,8 @@
 #ifndef MQTT_SERVER_LIMITS_H
 #define MQTT_SERVER_LIMITS_H
 
+#include "ns3/mosquitto-release.h"
+#include "ns3/mqtt-broker-options.h"
 #include "ns3/mqtt-outbox.h"
 
 #include <cstdint>
@@ -40,6 +42,9 @@ struct MqttServerLimits
     // The server brings the keep-alive of a client of any version into this range.
     uint16_t shortestKeepAlive{0}; //!< [s]
     uint16_t longestKeepAlive{0};  //!< [s] it also replaces no keep-alive; 0: no limit
+
+    MosquittoRelease release{};
+    MqttOptionValues options{};
 };
 
 /// What a server's access control, keep-alive limit or rate limits have done to a client.
@@ -62,13 +67,16 @@ enum class MqttRestriction : uint8_t
     DELIVERY_DELAYED,
     BYTES_IN_DELAYED,
     BYTES_OUT_DELAYED,
+    CLIENT_ID,      //!< its CONNECT is refused, as the identifier lacks the required prefix
+    PAYLOAD_SIZE,   //!< a message is above the MessageSizeLimit
+    INBOUND_WINDOW, //!< a message is discarded, as too many of QoS 2 wait for their PUBREL
 };
 
 /// @return whether @p restriction is the refusal of a CONNECT. @ingroup iot-ledger
 constexpr bool
 IsOfConnect(MqttRestriction restriction)
 {
-    return restriction <= MqttRestriction::CONNECT_RATE;
+    return restriction <= MqttRestriction::CONNECT_RATE || restriction == MqttRestriction::CLIENT_ID;
 }
 
 } // namespace iotledger

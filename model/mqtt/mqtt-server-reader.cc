@@ -35,13 +35,49 @@ WithoutDup(const SharedBytes& packet)
                   : packet;
 }
 
+/// @return the size of a packet as mosquitto counts it (lib/packet_mosq.c, packet__read): without
+/// the bytes of its Remaining Length.
+uint64_t
+GetSizeWithoutLength(const SharedBytes& packet)
+{
+    uint64_t lengthBytes = 1;
+    while (lengthBytes + 1 < packet.GetSize() && (packet[lengthBytes] & 0x80) != 0)
+    {
+        ++lengthBytes;
+    }
+    return packet.GetSize() - lengthBytes;
+}
+
+/// Puts @p mountPoint before the topics and filters of @p packet. mosquitto 2.0 leaves out those
+/// of UNSUBSCRIBE (src/handle_unsubscribe.c).
+void
+Mount(MqttPacket& packet, const std::string& mountPoint)
+{
+    if (auto* publish = std::get_if<MqttPublish>(&packet))
+    {
+        publish->topic.insert(0, mountPoint);
+    }
+    else if (auto* connect = std::get_if<MqttConnect>(&packet); connect && connect->will)
+    {
+        connect->will->topic.insert(0, mountPoint);
+    }
+    else if (auto* subscribe = std::get_if<MqttSubscribe>(&packet))
+    {
+        for (auto& subscription : subscribe->subscriptions)
+        {
+            subscription.filter.insert(0, mountPoint);
+        }
+    }
+}
+
 } // namespace
 
 std::optional<MqttPacket>
 MqttServerReader::Read(const SharedBytes& bytes, const MqttServerLimits& limits, MqttFault& fault)
 {
     fault = {};
-    if (limits.maxPacketSize != 0 && bytes.GetSize() > limits.maxPacketSize)
+    if (limits.maxPacketSize != 0 && bytes.GetSize() > limits.maxPacketSize &&
+        (!limits.release.deviates || GetSizeWithoutLength(bytes) > limits.maxPacketSize))
     {
         fault = {MqttReasonCode::PACKET_TOO_LARGE,
                  "a packet larger than the server takes (3.2.2.3.6)"};
@@ -68,6 +104,10 @@ MqttServerReader::Decode(const SharedBytes& bytes, const MqttServerLimits& limit
     if (!fault.rule.empty())
     {
         packet.reset();
+    }
+    else if (packet && !limits.options.mountPoint.empty())
+    {
+        Mount(*packet, limits.options.mountPoint);
     }
     return packet;
 }

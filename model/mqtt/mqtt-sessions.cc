@@ -36,6 +36,20 @@ MqttSessions::MqttSessions(Handlers handlers)
 {
 }
 
+void
+MqttSessions::SetLimits(const MqttServerLimits& limits)
+{
+    m_limits = limits;
+}
+
+bool
+MqttSessions::TakeChanges(uint32_t least)
+{
+    const bool areEnough = m_changes >= least;
+    m_changes = areEnough ? 0 : m_changes;
+    return areEnough;
+}
+
 MqttSession&
 MqttSessions::Open(const MqttConnect& connect, const MqttServerLimits& limits, bool& isPresent)
 {
@@ -63,6 +77,7 @@ MqttSessions::Open(const MqttConnect& connect, const MqttServerLimits& limits, b
     constexpr auto RECEIVE_MAXIMUM = MqttPropertyId::RECEIVE_MAXIMUM;
     const auto maximum = static_cast<uint16_t>(connect.properties.GetNumber(RECEIVE_MAXIMUM, 0));
     session->outbox.SetReceiveMaximum(maximum > 0 ? std::optional(maximum) : std::nullopt);
+    session->outbox.Reconnect();
     return *session;
 }
 
@@ -104,13 +119,17 @@ MqttSessions::Restore(const MqttSession& saved)
 {
     MqttSession& session = Add(saved.clientId);
     session.userName = saved.userName;
-    session.isV5 = saved.isV5;
+    session.isV5 = saved.isV5 && !m_limits.release.deviates; // mosquitto does not save it
     session.isCleanStart = saved.isCleanStart;
     session.expiry = saved.expiry;
     session.outbox = saved.outbox;
     NoteReceiver(session);
     session.incoming = saved.incoming;
-    Leave(session);
+    session.bridge = saved.bridge;
+    if (!m_limits.release.HasFaultBefore(MosquittoRelease::EXPIRES_RESTORED))
+    {
+        Leave(session);
+    }
     return session;
 }
 
@@ -158,6 +177,7 @@ MqttSessions::Clear()
     m_clients.clear();
     m_sessions.Clear();
     m_receivers.clear();
+    m_changes = 0;
 }
 
 uint32_t
@@ -188,7 +208,8 @@ MqttSessions::GetLongestWait() const
     for (const MqttSlotId id : GetReceivers())
     {
         const MqttSession& session = *Find(id);
-        longest = std::max(longest, session.connection ? session.outbox.GetWait(now) : Time());
+        const bool isClient = session.connection && !session.bridge;
+        longest = std::max(longest, isClient ? session.outbox.GetWait(now) : Time());
     }
     return longest;
 }
@@ -220,7 +241,7 @@ MqttSessions::Add(const std::string& clientId)
     return session;
 }
 
-/// @return a client id that no session has, of the length and form of mosquitto's: "auto-" and a
+/// @return a client id that no session has, of the length and form of mosquitto's: a prefix and a
 /// UUID.
 std::string
 MqttSessions::MakeUpClientId()
@@ -229,8 +250,8 @@ MqttSessions::MakeUpClientId()
     do
     {
         id.str("");
-        id << "auto-00000000-0000-0000-0000-" << std::setfill('0') << std::setw(12)
-           << ++m_idsMadeUp;
+        id << m_limits.options.autoIdPrefix << "00000000-0000-0000-0000-" << std::setfill('0')
+           << std::setw(12) << ++m_idsMadeUp;
     } while (FindClient(id.str()));
     return id.str();
 }

@@ -27,6 +27,7 @@ namespace ns3
 namespace iotledger
 {
 
+class MqttBridgeSession;
 struct MqttConnection;
 
 /// Why a client's connection to a server ended. @ingroup iot-ledger
@@ -56,13 +57,14 @@ struct MqttSession
     bool isCleanStart{true};             //!< its client's last CONNECT asked for a new session
     uint32_t expiry{0};                  //!< how long it outlives its connection [s]
     MqttOutbox outbox;
-    /// Messages of QoS 2 that wait for PUBREL, by packet id (4.3.3, method B). Never iterated.
+    /// Messages of QoS 2 that wait for PUBREL, by packet id (4.3.3, method B). In no order.
     std::unordered_map<uint16_t, MqttMessagePtr> incoming;
     std::optional<MqttWill> will;
     bool isResumed{false};  //!< its client has connected again and resumes it
     EventId willEvent;      //!< publishes the will when its delay is over
     EventId expiryEvent;    //!< ends the session
     bool isReceiver{false}; //!< see MqttSessions::NoteReceiver
+    MqttBridgeSession* bridge{nullptr}; //!< of the server's own bridge; null: it is a client's
 };
 
 /**
@@ -90,6 +92,20 @@ class MqttSessions
     };
 
     explicit MqttSessions(Handlers handlers);
+
+    void SetLimits(const MqttServerLimits& limits); //!< of the server, for all who serve sessions
+    const MqttServerLimits& GetLimits() const
+    {
+        return m_limits;
+    }
+
+    /// Counts a change of what the server would save, as mosquitto's persistence_changes.
+    void NoteChange() const
+    {
+        ++m_changes;
+    }
+
+    bool TakeChanges(uint32_t least); //!< @return whether there are so many; then none are left
 
     /// Opens the session that @p connect asks for. Its client must not be connected.
     /// @param limits of the server @param isPresent set to whether the session was there before
@@ -136,6 +152,8 @@ class MqttSessions
     /// By the clientId that the session holds. Never iterated.
     std::unordered_map<std::string_view, MqttSession*> m_clients;
     uint64_t m_idsMadeUp{0};
+    MqttServerLimits m_limits;
+    mutable uint64_t m_changes{0};
     mutable std::vector<MqttSlotId> m_receivers; //!< some may have ended
 };
 

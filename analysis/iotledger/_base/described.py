@@ -175,7 +175,9 @@ CAUSES: dict[str, dict[str, Any]] = {
         "kind": "refusal",
         "text": "refused by the broker",
         "key": "",
-        "meaning": "The message was too large, or its publisher may not write to the topic.",
+        "meaning": (
+            "The message was too large or above the broker's in-flight limit, or its publisher may not write to "
+            "the topic."),
     },
     "message-denied": {
         "kind": "refusal",
@@ -494,6 +496,26 @@ CAUSES: dict[str, dict[str, Any]] = {
         "text": "no route",
         "key": "mqtt.bridge.topics",
         "meaning": "The message matches a filter to which the rules of the bridges forward nothing.",
+    },
+    "client-id-prefix": {
+        "kind": "refusal",
+        "text": "client identifier without the prefix",
+        "key": "mqtt.clientIdPrefix",
+        "meaning": "The client's identifier does not begin with the text that the broker requires.",
+    },
+    "payload-too-large": {
+        "kind": "refusal",
+        "text": "payload above mqtt.messageSizeLimit",
+        "key": "mqtt.messageSizeLimit",
+        "meaning": "The broker acknowledged the message, and discarded it for its size.",
+    },
+    "inbound-window-full": {
+        "kind": "refusal",
+        "text": "too many QoS 2 messages in flight",
+        "key": "mqtt.maxInflightMessages",
+        "meaning": (
+            "The broker acknowledged the message and discarded it, because its publisher had reached the limit of"
+            " unreleased QoS 2 messages."),
     },
 }
 
@@ -2385,9 +2407,9 @@ EVENTS: dict[str, dict[str, Any]] = {
     },
     "denied": {
         "meaning": (
-            "A broker refused a client's credentials or keep-alive interval, or its access control list denied a "
-            "message. For each client and cause, the first occurrence has a row, and one row at the end of the "
-            "run counts all later ones."),
+            "A broker refused a client's credentials, identifier or keep-alive interval, or denied a message by "
+            "its access control list, size limit or in-flight limit. For each client and cause, the first "
+            "occurrence has a row, and one row at the end of the run counts all later ones."),
         "fields": {
             "peer": "The client. Empty if the client has no client identifier.",
             "count": "Number of CONNECT packets or messages.",
@@ -3010,3 +3032,6 @@ class Cause:
     UNLINKED_BLOCK = "unlinked-block"
     INVALID_CONFIGURATION = "invalid-configuration"
     NO_ROUTE = "no-route"
+    CLIENT_ID_PREFIX = "client-id-prefix"
+    PAYLOAD_TOO_LARGE = "payload-too-large"
+    INBOUND_WINDOW_FULL = "inbound-window-full"

@@ -66,7 +66,8 @@ GetCauseTypes()
         {C::NOT_RECEIVED, "not-received", K::OTHER, "not received by the broker",
             "The message reached no broker, for an unknown reason."},
         {C::MESSAGE_REFUSED, "message-refused", K::REFUSAL, "refused by the broker",
-            "The message was too large, or its publisher may not write to the topic."},
+            "The message was too large or above the broker's in-flight limit, or its publisher "
+            "may not write to the topic."},
         {C::MESSAGE_DENIED, "message-denied", K::REFUSAL, "denied by access control",
             "The subscriber may not read the message's topic."},
         {C::MESSAGE_DROPPED, "message-dropped", K::OVERLOAD, "dropped by the broker",
@@ -200,6 +201,17 @@ GetCauseTypes()
         {C::NO_ROUTE, "no-route", K::OTHER, "no route",
             "The message matches a filter to which the rules of the bridges forward nothing.",
             "mqtt.bridge.topics"},
+        {C::CLIENT_ID_PREFIX, "client-id-prefix", K::REFUSAL, "client identifier without the prefix",
+            "The client's identifier does not begin with the text that the broker requires.",
+            "mqtt.clientIdPrefix"},
+        {C::PAYLOAD_TOO_LARGE, "payload-too-large", K::REFUSAL,
+            "payload above mqtt.messageSizeLimit",
+            "The broker acknowledged the message, and discarded it for its size.",
+            "mqtt.messageSizeLimit"},
+        {C::INBOUND_WINDOW_FULL, "inbound-window-full", K::REFUSAL,
+            "too many QoS 2 messages in flight",
+            "The broker acknowledged the message and discarded it, because its publisher had "
+            "reached the limit of unreleased QoS 2 messages.", "mqtt.maxInflightMessages"},
     };
     // clang-format on
     return types;

@@ -104,6 +104,9 @@ enum class CauseCode : uint8_t
 
     // Of MQTT messages that no bridge forwards.
     NO_ROUTE,
+    CLIENT_ID_PREFIX,
+    PAYLOAD_TOO_LARGE,
+    INBOUND_WINDOW_FULL,
 };
 
 /// What the manual and Python know of a CauseCode. @ingroup iot-ledger

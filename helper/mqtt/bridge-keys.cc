@@ -1,0 +1,107 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "bridge-keys.h"
+
+#include "ns3/bridge-layout.h"
+
+namespace ns3
+{
+namespace iotledger
+{
+
+namespace
+{
+
+/// @param at the name of the map, with its dot
+std::vector<ScenarioKey>
+DescribeBridgeFields(const std::string& at)
+{
+    using namespace keytable;
+    // clang-format off
+    return {
+        Structure(at + "topics", Shape::TEXTS, "a list of rules such as ['plant/# out 1']",
+            "What the bridges forward. Each rule is written like mosquitto's option topic: a "
+            "pattern, a direction (out, to the remote broker; in; or both), the highest QoS, a "
+            "local prefix and a remote prefix. As in mosquitto, the direction defaults to out and "
+            "the QoS to 0. Default: '# both 2'."),
+        Attribute(at + "cleanSession", "MqttBridge", "CleanSession"),
+        Own(at + "localCleanSession", Form::FLAG, "",
+            "Overrides cleanSession for outgoing messages (mosquitto's local_cleansession)."),
+        Own(at + "keepAlive", Form::TIME, "",
+            "Keep-alive interval of the bridges (mosquitto's keepalive_interval). Default: 60 s.")
+            .AtLeast(Seconds(1)),
+        Own(at + "reconnectDelay", Form::TIME, "",
+            "Time until a bridge first tries to reconnect (the base of mosquitto's "
+            "restart_timeout). Default: 5 s.").AtLeast(Seconds(1)),
+        Own(at + "maxReconnectDelay", Form::TIME, "",
+            "Longest time between a bridge's attempts to reconnect (the cap of mosquitto's "
+            "restart_timeout). Default: 30 s.").AtLeast(Seconds(1)),
+        Own(at + "protocolVersion", Form::CHOICE, "",
+            "3 is MQTT 3.1, 4 is MQTT 3.1.1, and 5 is MQTT 5.0 (mosquitto's "
+            "bridge_protocol_version). Default: 4 in a mosquitto.conf, and otherwise 5.")
+            .WithChoices({"3", "4", "5"}),
+        Own(at + "sessionExpiry", Form::TIME, "",
+            "How long the remote broker keeps the session of a disconnected MQTT 5 bridge. "
+            "Default: 0 s in a mosquitto.conf, and otherwise for ever."),
+        Own(at + "receiveMaximum", Form::COUNT, "",
+            "Receive Maximum of an MQTT 5 bridge. Default: mqtt.maxInflightMessages with "
+            "mqtt.deviations, and otherwise none.").UpTo(UINT16_MAX),
+        Own(at + "clientId", Form::TEXT, "",
+            "Client identifier at the remote broker, in which {node} stands for the bridged broker "
+            "(mosquitto's remote_clientid). Default: {node}, with a number after the first bridge."),
+        Own(at + "user", Form::TEXT, "",
+            "User name at the remote broker, with the right password (mosquitto's "
+            "remote_username). Credentials of the bridged broker's node override it."),
+        Own(at + "transport", Form::CHOICE, "",
+            "How the bridge connects. Default: like the clients, by network.transport and "
+            "mqtt.webSocket.").WithChoices({"tcp", "tls", "mutual-tls"}),
+        Attribute(at + "tryPrivate", "MqttBridge", "TryPrivate"),
+        Attribute(at + "outgoingRetain", "MqttBridge", "OutgoingRetain"),
+        Attribute(at + "attemptUnsubscribe", "MqttBridge", "AttemptUnsubscribe"),
+        Attribute(at + "maxPacketSize", "MqttBridge", "MaxPacketSize").InBytes(),
+        Attribute(at + "notifications", "MqttBridge", "Notifications")
+            .WithChoices({"none", "local", "both"}),
+        Attribute(at + "notificationTopic", "MqttBridge", "NotificationTopic"),
+        Attribute(at + "startType", "MqttBridge", "StartType")
+            .WithChoices({"automatic", "lazy", "once"}),
+        Attribute(at + "threshold", "MqttBridge", "Threshold"),
+        Attribute(at + "idleTimeout", "MqttBridge", "IdleTimeout"),
+    };
+    // clang-format on
+}
+
+} // namespace
+
+std::vector<ScenarioKey>
+DescribeBridgeKeys()
+{
+    using namespace keytable;
+    const KeyCondition bridged{"mqtt.bridgedBrokers", "0", true};
+    std::vector<ScenarioKey> keys;
+    for (const auto& key : DescribeBridgeFields("mqtt.bridge."))
+    {
+        keys.push_back(key.Optional().OnlyWith({bridged}));
+    }
+    // clang-format off
+    keys.push_back(Structure("mqtt.bridges", Shape::LIST,
+        "a list of bridges such as [{ topics: ['a/# out 1'] }, { topics: ['b/# in 1'] }]",
+        "Gives each bridged broker several bridges, at most 64. A key in mqtt.bridge overrides the "
+        "same field of every entry.").Optional().OnlyWith({bridged}));
+    keys.push_back(Own("mqtt.bridges[].remote", Form::COUNT, "0",
+        "The remote broker. 0 is the main broker. 1, 2 … are further ones, which are numbered "
+        "after the bridged brokers: with one of those, 1 is broker2.")
+        .FromZero().UpTo(BridgeLayout::MOST_BRIDGES));
+    // clang-format on
+    for (const auto& key : DescribeBridgeFields("mqtt.bridges[]."))
+    {
+        keys.push_back(key.Optional());
+    }
+    return keys;
+}
+
+} // namespace iotledger
+} // namespace ns3

@@ -1,0 +1,279 @@
+/*
+ * Copyright (c) 2026 The iot-ledger authors
+ *
+ * SPDX-License-Identifier: GPL-2.0-only
+ */
+
+#include "bridge-settings.h"
+
+#include "ns3/boolean.h"
+#include "ns3/bridged-topic.h"
+#include "ns3/mqtt-bridge.h"
+#include "ns3/mqtt-string.h"
+#include "ns3/name-list.h"
+#include "ns3/node-plan.h"
+#include "ns3/scenario-schema.h"
+#include "ns3/string.h"
+#include "ns3/uinteger.h"
+
+#include <set>
+
+namespace ns3
+{
+namespace iotledger
+{
+
+namespace
+{
+
+const std::string OF_ALL_BRIDGES = "mqtt.bridge.";
+
+/// @return the index of a bridge that shares its client identifier at its remote broker.
+std::optional<std::size_t>
+FindSharedId(const BridgeLayout& layout)
+{
+    std::set<std::pair<uint32_t, std::string>> ids;
+    for (uint32_t broker = 1; broker <= std::min(layout.bridged, 2U); ++broker)
+    {
+        for (std::size_t index = 0; index < layout.bridges.size(); ++index)
+        {
+            const auto& bridge = layout.bridges[index];
+            if (!ids.emplace(bridge.remote, bridge.GetClientId(NameBroker(broker))).second)
+            {
+                return index;
+            }
+        }
+    }
+    return std::nullopt;
+}
+
+} // namespace
+
+BridgeSettings::BridgeSettings(const ScenarioFields& scenario, std::optional<ScenarioFields> entry)
+    : m_scenario(scenario),
+      m_entry(std::move(entry))
+{
+}
+
+std::vector<BridgeSettings>
+BridgeSettings::List(const ScenarioFields& scenario)
+{
+    std::vector<BridgeSettings> bridges;
+    for (const auto& entry : scenario.GetEntries("mqtt.bridges"))
+    {
+        if (bridges.size() == BridgeLayout::MOST_BRIDGES)
+        {
+            scenario.Refuse("mqtt.bridges",
+                            "at most " + std::to_string(bridges.size()) + " bridges",
+                            "more");
+        }
+        bridges.push_back({scenario, entry});
+    }
+    if (bridges.empty())
+    {
+        bridges.push_back({scenario, std::nullopt});
+    }
+    return bridges;
+}
+
+BridgeLayout
+BridgeSettings::ReadLayout(const ScenarioFields& scenario)
+{
+    BridgeLayout layout;
+    layout.bridged = static_cast<uint32_t>(scenario.GetCount("mqtt.bridgedBrokers"));
+    const auto configured = scenario.GetTexts("mqtt.configuredBrokers");
+    if (configured.empty() || NodeSelection(configured).Matches(NameBroker(layout.bridged)))
+    {
+        layout.mountPoint = scenario.FindText("mqtt.mountPoint");
+    }
+    if (layout.bridged == 0)
+    {
+        return layout;
+    }
+    layout.bridges.clear();
+    for (const auto& settings : List(scenario))
+    {
+        auto& bridge = layout.bridges.emplace_back();
+        const auto [fields, topics] = settings.Locate("topics");
+        if (!fields.GetTexts(topics).empty())
+        {
+            bridge.topics.clear();
+        }
+        for (const auto& text : fields.GetTexts(topics))
+        {
+            if (const auto rule = MqttBridgeTopic::Parse("topic " + text))
+            {
+                bridge.topics.push_back(*rule);
+            }
+        }
+        const uint64_t remote = settings.m_entry ? settings.m_entry->GetCount("remote") : 0;
+        bridge.remote = remote == 0 ? 0 : layout.bridged + remote;
+        if (const auto id = settings.FindText("clientId"); !id.empty())
+        {
+            bridge.clientId = id;
+        }
+        else if (layout.bridges.size() > 1)
+        {
+            bridge.clientId += "." + std::to_string(layout.bridges.size());
+        }
+        bridge.transport = settings.FindText("transport");
+        bridge.echoes = !settings.IsV5() && settings.FindText("tryPrivate") == "false";
+    }
+    return layout;
+}
+
+void
+BridgeSettings::Check(const ScenarioFields& scenario)
+{
+    const auto bridges = List(scenario);
+    for (const auto& bridge : bridges)
+    {
+        bridge.CheckValues();
+    }
+    if (const auto shared = FindSharedId(ReadLayout(scenario)))
+    {
+        const auto [fields, name] = bridges[*shared].Locate("clientId");
+        fields.Warn(DiagnosticCode::ALWAYS_FAILS,
+                    name,
+                    "several bridges have this client identifier, so they disconnect each other",
+                    "give each its own; in a scenario, {node} stands for the bridged broker");
+    }
+}
+
+std::string
+BridgeSettings::FindIrregularity(const ScenarioFields& scenario)
+{
+    const auto layout = ReadLayout(scenario);
+    if (layout.bridges.size() > 1 || layout.bridges.front().remote != 0)
+    {
+        return "mqtt.bridges";
+    }
+    if (FindSharedId(layout))
+    {
+        return "mqtt.bridge.clientId";
+    }
+    const bool limitsSize = !IsAmong(List(scenario).front().FindText("maxPacketSize"), {"", "0B"});
+    return limitsSize ? "mqtt.bridge.maxPacketSize" : "";
+}
+
+std::pair<const ScenarioFields&, std::string>
+BridgeSettings::Locate(const std::string& field) const
+{
+    if (m_entry && !m_scenario.Find(OF_ALL_BRIDGES + field))
+    {
+        return {*m_entry, field};
+    }
+    return {m_scenario, OF_ALL_BRIDGES + field};
+}
+
+std::string
+BridgeSettings::FindText(const std::string& field) const
+{
+    const auto [fields, name] = Locate(field);
+    return fields.FindText(name);
+}
+
+bool
+BridgeSettings::IsV5() const
+{
+    return IsAmong(FindText("protocolVersion"), {"", "5"});
+}
+
+void
+BridgeSettings::CheckValues() const
+{
+    const auto [owner, topics] = Locate("topics");
+    std::vector<std::string> invalid;
+    for (const auto& rule : owner.GetTexts(topics))
+    {
+        if (!MqttBridgeTopic::Parse("topic " + rule))
+        {
+            invalid.push_back(rule);
+        }
+    }
+    owner.RefuseEach(topics, EXPECTED_BRIDGE_TOPIC, invalid);
+    if (const auto [fields, name] = Locate("keepAlive");
+        fields.Find(name) && fields.GetTime(name) > Seconds(UINT16_MAX))
+    {
+        fields.Refuse(name, "at most 65535s");
+    }
+    for (const char* field : {"clientId", "user", "notificationTopic"})
+    {
+        constexpr std::size_t LONGEST = 4096; // [B] so a topic with it stays below MQTT's 65,535
+        if (const auto [fields, name] = Locate(field);
+            !IsMqttString(FindText(field)) || FindText(field).size() > LONGEST)
+        {
+            fields.Refuse(name, "at most 4096 bytes without control characters");
+        }
+    }
+    if (m_scenario.FindText("mqtt.deviations") != "true")
+    {
+        return;
+    }
+    if (const auto [fields, name] = Locate("startType");
+        FindText("startType") == "once" && m_scenario.GetText("mqtt.mosquitto") == "2.0.11")
+    {
+        fields.Warn(DiagnosticCode::ALWAYS_FAILS,
+                    name,
+                    "Debian's mosquitto 2.0.11 never connects such a bridge",
+                    "for another build, set mqtt.mosquitto");
+    }
+    if (IsV5() && m_scenario.GetCount("mqtt.maxInflightMessages") == 0 &&
+        FindText("receiveMaximum").empty())
+    {
+        m_scenario.Warn(
+            DiagnosticCode::ALWAYS_FAILS,
+            "mqtt.maxInflightMessages",
+            "an MQTT 5 bridge of mosquitto 2.0 sends this 0 as its Receive Maximum, and is refused",
+            "set a limit such as 65535");
+    }
+}
+
+void
+BridgeSettings::Configure(MqttBridge& bridge) const
+{
+    for (const auto& key : ScenarioSchema::GetKeys())
+    {
+        if (key.GetName().rfind(OF_ALL_BRIDGES, 0) != 0 || key.GetAttribute().empty())
+        {
+            continue;
+        }
+        if (const auto text = FindText(key.GetName().substr(OF_ALL_BRIDGES.size())); !text.empty())
+        {
+            bridge.SetAttribute(key.GetAttribute(), *key.MakeValue(text));
+        }
+    }
+    if (const auto isClean = FindText("localCleanSession"); !isClean.empty())
+    {
+        bridge.SetAttribute("LocalSession",
+                            StringValue(isClean == "true" ? "clean" : "persistent"));
+    }
+    bridge.SetAttribute("SpeaksVersion31", BooleanValue(FindText("protocolVersion") == "3"));
+    MqttClient& client = *bridge.GetClient();
+    client.SetAttribute("ProtocolVersion", UintegerValue(IsV5() ? 5 : 4));
+    if (const auto [fields, name] = Locate("receiveMaximum"); fields.Find(name))
+    {
+        MqttProperties properties;
+        properties.Add(MqttPropertyId::RECEIVE_MAXIMUM,
+                       static_cast<uint32_t>(fields.GetCount(name)));
+        client.SetConnectProperties(properties);
+    }
+    const auto setTime = [&](const char* field, const char* attribute) {
+        if (const auto [fields, name] = Locate(field); fields.Find(name))
+        {
+            client.SetAttribute(attribute, TimeValue(fields.GetTime(name)));
+        }
+    };
+    setTime("keepAlive", "KeepAlive");
+    setTime("reconnectDelay", "ReconnectDelay");
+    setTime("maxReconnectDelay", "MaximumReconnectDelay");
+    setTime("sessionExpiry", "SessionExpiryInterval");
+    if (m_scenario.FindText("mqtt.deviations") == "true")
+    {
+        setTime("keepAlive", "ConnectTimeout");              // lib/util_mosq.c
+        client.SetAttribute("NoDelay", BooleanValue(false)); // src/net.c sets it only at accept
+    }
+}
+
+} // namespace iotledger
+} // namespace ns3
