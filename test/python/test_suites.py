@@ -104,7 +104,7 @@ def test_each_slow_suite_is_in_one_group():
     script = 'root=$1; source "$root/tools/test.sh"; echo "${groups[@]}"'
     suites = subprocess.check_output(["bash", "-c", script, "-", ROOT], text=True).split()
 
-    assert sorted(suites) == "contrib docs fuzz libcxx long newest sanitize serve".split()
+    assert sorted(suites) == "contrib docs fuzz libcxx long mosquitto newest sanitize serve".split()
 
 
 @pytest.mark.parametrize("arguments", [[], ["0"], ["4"], ["one"], ["1", "2"]], ids=str)

@@ -38,9 +38,11 @@ SCRIPT_COMMANDS = {
     "test": (
         "[SUITE | all | group N] [--seconds N] [--ns3 DIR] [SCENARIO.yaml]...",
         "Run the suites unit, integration and python, or one SUITE: one of these, long, newest, "
-        "serve, lint, libcxx, contrib, docs, sanitize, fuzz, random, conda or fresh. 'group N' "
-        "runs one of CI's three groups of slow suites. fuzz and random take --seconds, contrib "
-        "takes an ns-3 source tree, and random takes scenarios to check. See doc/testing.rst.",
+        "serve, lint, libcxx, contrib, docs, sanitize, fuzz, random, mosquitto, conda or fresh. "
+        "'group N' runs one of CI's three groups of slow suites. fuzz, random and mosquitto take "
+        "--seconds, contrib takes an ns-3 source tree, and random takes scenarios to check. "
+        "mosquitto compares the simulator with a real broker, and also takes --cases N, --seed S, "
+        "--record FILE and --replay FILE. See doc/testing.rst.",
     ),
 }
 
