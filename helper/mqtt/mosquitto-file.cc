@@ -6,13 +6,15 @@
 
 #include "mosquitto-file.h"
 
+#include "ns3/diagnostic-code.h"
+#include "ns3/mqtt-string.h"
 #include "ns3/scenario-file.h"
-#include "ns3/utf8.h"
+#include "ns3/text-pattern.h"
 #include "ns3/written-text.h"
 
 #include <algorithm>
 #include <cctype>
-#include <charconv>
+#include <cstdlib>
 #include <filesystem>
 #include <set>
 #include <sstream>
@@ -27,7 +29,7 @@ namespace
 
 namespace fs = std::filesystem;
 
-constexpr const char* BLANKS = " \t\r";
+constexpr const char* BLANKS = " \t\r\v\f";
 
 std::string
 TrimBlanks(const std::string& text)
@@ -40,40 +42,11 @@ TrimBlanks(const std::string& text)
     return text.substr(first, text.find_last_not_of(BLANKS) - first + 1);
 }
 
-std::string
-LowerLetters(std::string text)
+bool
+IsPasswordHash(const std::string& text)
 {
-    for (char& letter : text)
-    {
-        letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
-    }
-    return text;
-}
-
-/// @return the lines of a file that are neither empty nor comments, with their locations.
-std::vector<std::pair<std::string, ScenarioLocation>>
-ReadMosquittoLines(const std::string& path,
-                   const ScenarioLocation& location,
-                   const std::string& key)
-{
-    std::istringstream stream(ToUtf8(ReadNamedFile(path, location, key)));
-    std::vector<std::pair<std::string, ScenarioLocation>> lines;
-    ScenarioLocation place{path, 0};
-    for (std::string line; std::getline(stream, line);)
-    {
-        ++place.line;
-        line = TrimBlanks(line);
-        if (line.empty() || line.front() == '#')
-        {
-            continue;
-        }
-        if (GetTextPrefix(line) < line.size())
-        {
-            throw ScenarioError(place, key, "a line of text in UTF-8", "other bytes");
-        }
-        lines.emplace_back(line, place);
-    }
-    return lines;
+    return text.rfind("$6$", 0) == 0 || text.rfind("$7$", 0) == 0 ||
+           text.rfind("$argon2id$", 0) == 0;
 }
 
 } // namespace
@@ -91,44 +64,47 @@ MosquittoOption::GetWords(std::size_t kept) const
 }
 
 std::string
+MosquittoOption::GetWord() const
+{
+    return value.substr(0, value.find_first_of(BLANKS));
+}
+
+std::string
 MosquittoOption::GetText() const
 {
-    auto text = TrimBlanks(value.substr(0, std::min(value.find(" #"), value.find("\t#"))));
-    if (text.empty() || text.front() == '#')
-    {
-        Refuse("a value");
-    }
-    return text;
+    return TrimBlanks(value.substr(0, std::min(value.find(" #"), value.find("\t#"))));
 }
 
 bool
 MosquittoOption::GetFlag() const
 {
-    const auto text = LowerLetters(GetText());
-    if (text != "true" && text != "false" && text != "1" && text != "0")
-    {
-        Refuse("true or false");
-    }
-    return text == "true" || text == "1";
+    const auto word = LowerMosquittoWord(GetWord());
+    return word == "true" || word == "1";
 }
 
 int64_t
 MosquittoOption::GetNumber() const
 {
-    const auto text = GetText();
-    int64_t number = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-    if (error != std::errc() || end != text.data() + text.size())
-    {
-        Refuse("a whole number without a unit or separators");
-    }
-    return number;
+    return ReadMosquittoNumber(value);
 }
 
 void
 MosquittoOption::Refuse(const std::string& expected) const
 {
-    throw ScenarioError(location, name, expected, value);
+    static const TextPattern harmless("(-?[0-9]{1,10}[a-z]?)?");
+    if (const auto text = GetText(); harmless.Matches(text.substr(0, 16)))
+    {
+        throw ScenarioError(location, name, expected, text);
+    }
+    RefuseLine(name, expected);
+}
+
+void
+MosquittoOption::RefuseLine(const std::string& key, const std::string& expected) const
+{
+    Diagnostic error{DiagnosticCode::INVALID_VALUE, location, key, expected};
+    error.isSecret = true;
+    throw ScenarioError(error);
 }
 
 std::optional<std::string>
@@ -178,28 +154,89 @@ MosquittoOption::FindFile(const std::string& folder) const
     return std::nullopt;
 }
 
-std::vector<MosquittoOption>
-ReadMosquittoOptions(const std::string& path,
-                     const ScenarioLocation& location,
-                     const std::string& key)
+MosquittoFile
+MosquittoFile::Read(const std::string& path,
+                    const ScenarioLocation& location,
+                    const std::string& key)
 {
-    std::vector<MosquittoOption> options;
-    for (const auto& [line, place] : ReadMosquittoLines(path, location, key))
+    const auto bytes = ReadNamedFile(path, location, key);
+    const auto text = ToUtf8(bytes);
+    MosquittoFile file;
+    if (text != bytes)
     {
-        // What follows any other character may be a password, in a file of another kind.
-        const auto name = LowerLetters(line);
-        const auto end = std::min(name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_.-"),
-                                  line.size());
-        if (end < line.size() && line[end] != ' ' && line[end] != '\t')
-        {
-            throw ScenarioError(place,
-                                key,
-                                "an option, a space and a value, such as 'persistence true'",
-                                line.substr(0, end + GetUtf8CharacterSize(line.substr(end))));
-        }
-        options.push_back({name.substr(0, end), TrimBlanks(line.substr(end)), place});
+        file.misspelled = {path, 1};
     }
-    return options;
+    std::istringstream stream(text);
+    ScenarioLocation place{path, 0};
+    for (std::string written; std::getline(stream, written);)
+    {
+        ++place.line;
+        const auto line = TrimBlanks(written);
+        if (line.empty() || written.front() == '#')
+        {
+            continue;
+        }
+        const auto name = LowerMosquittoWord(line.substr(0, line.find_first_of(BLANKS)));
+        const auto begin = written.find_first_not_of(' ');
+        const auto token = written.substr(begin, written.find_first_of(" \r", begin) - begin);
+        const bool isComment = name.front() == '#';
+        const bool isOfPlugIn = token.find("_opt_") != std::string::npos;
+        if (!file.misspelled && (isComment || (token != name && !isOfPlugIn)))
+        {
+            file.misspelled = place;
+        }
+        if (!isComment)
+        {
+            file.options.push_back({name, TrimBlanks(line.substr(name.size())), place});
+        }
+    }
+    return file;
+}
+
+MosquittoUsers
+MosquittoUsers::Read(const std::string& path, const MosquittoOption& option)
+{
+    std::istringstream stream(ToUtf8(ReadNamedFile(path, option.location, option.name)));
+    MosquittoUsers users;
+    std::set<std::string> known;
+    ScenarioLocation place{path, 0};
+    for (std::string line; std::getline(stream, line);)
+    {
+        ++place.line;
+        line = TrimBlanks(line);
+        if (line.empty() || line.front() == '#')
+        {
+            continue;
+        }
+        const auto colon = line.find(':');
+        const auto name = TrimBlanks(line.substr(0, colon));
+        if (colon == std::string::npos || name.empty() || !IsMqttString(name) ||
+            !IsPasswordHash(TrimBlanks(line.substr(colon + 1))))
+        {
+            users.skipped.push_back(place);
+        }
+        else if (known.insert(name).second)
+        {
+            users.names.push_back(name);
+        }
+    }
+    return users;
+}
+
+int64_t
+ReadMosquittoNumber(const std::string& text)
+{
+    return static_cast<int32_t>(std::strtoll(text.c_str(), nullptr, 10));
+}
+
+std::string
+LowerMosquittoWord(std::string word)
+{
+    for (char& letter : word)
+    {
+        letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
+    }
+    return word;
 }
 
 std::vector<std::string>
@@ -214,27 +251,14 @@ ListMosquittoIncludes(const std::string& folder)
             paths.push_back(entry.path().string());
         }
     }
-    std::sort(paths.begin(), paths.end(), [](const std::string& a, const std::string& b) {
-        return std::pair(LowerLetters(a), a) < std::pair(LowerLetters(b), b);
+    // src/conf_includedir.c compares letter by letter: A, a, B, b.
+    const auto isBefore = [](unsigned char a, unsigned char b) {
+        return std::pair(std::toupper(a), a) < std::pair(std::toupper(b), b);
+    };
+    std::sort(paths.begin(), paths.end(), [&](const std::string& a, const std::string& b) {
+        return std::lexicographical_compare(a.begin(), a.end(), b.begin(), b.end(), isBefore);
     });
     return paths;
-}
-
-std::vector<std::string>
-ReadMosquittoUsers(const std::string& path, const MosquittoOption& option)
-{
-    std::vector<std::string> users;
-    std::set<std::string> known;
-    for (const auto& [line, place] : ReadMosquittoLines(path, option.location, option.name))
-    {
-        const auto colon = line.find(':');
-        const auto user = TrimBlanks(line.substr(0, colon));
-        if (colon != std::string::npos && !user.empty() && known.insert(user).second)
-        {
-            users.push_back(user);
-        }
-    }
-    return users;
 }
 
 } // namespace iotledger

@@ -8,6 +8,7 @@
 
 #include "ns3/mqtt-string.h"
 #include "ns3/scenario-point.h"
+#include "ns3/text-pattern.h"
 
 #include <cstdint>
 #include <map>
@@ -57,13 +58,17 @@ MqttAccounts::MqttAccounts(const ScenarioPoint& point)
     const bool hasUsers = !point.GetEntries("mqtt.users").empty();
     m_allowsAnonymous =
         point.Find("mqtt.allowAnonymous") ? point.GetFlag("mqtt.allowAnonymous") : !hasUsers;
-    if (!m_allowsAnonymous && !hasUsers)
+    point.Take("mqtt.useIdentityAsUsername", &ScenarioFields::GetFlag, m_usesIdentity);
+    std::optional<bool> allowsUnknown;
+    point.Take("mqtt.allowUnknownUsers", &ScenarioFields::GetFlag, allowsUnknown);
+    if (!m_allowsAnonymous && !hasUsers && !allowsUnknown.has_value() && !m_usesIdentity)
     {
         point.Refuse("mqtt.allowAnonymous", "true without mqtt.users, or no client can connect");
     }
-    if (hasUsers || !point.GetEntries("mqtt.acl").empty())
+    if (hasUsers || allowsUnknown.has_value() || !point.GetEntries("mqtt.acl").empty())
     {
         m_access = CreateObject<MqttAccessControl>();
+        m_access->SetAllowUnknownUsers(allowsUnknown.value_or(!hasUsers));
     }
     const auto users = ReadUsers(point);
     point.AttemptEach("mqtt.credentials", [&](const ScenarioFields& entry) {
@@ -98,6 +103,11 @@ MqttAccounts::GetCredentials(const std::string& node) const
         const auto& [user, password] = m_logins[number];
         own.user = user.empty() ? own.user : FillInNode(user, node);
         own.password = password.empty() ? own.password : FillInNode(password, node);
+    }
+    static const TextPattern broker("broker[0-9]*"); // a bridge has a user name of its own
+    if (m_usesIdentity && own.user.empty() && !broker.Matches(node))
+    {
+        own.user = node;
     }
     if (m_withoutPassword.count(own.user) > 0)
     {
@@ -214,9 +224,12 @@ MqttAccounts::ReadRule(const ScenarioFields& rule, const std::vector<std::string
             isUsed = true;
         }
     }
-    if (!isUsed)
+    if (!isUsed && !m_access->Authenticate(user, {}))
     {
-        rule.Warn("user", "there is no " + user + " in mqtt.users, no effect");
+        const bool mayHavePassword = user.find_first_of(" :") != std::string::npos;
+        rule.Warn("user",
+                  "there is no " + (mayHavePassword ? "such user" : user) +
+                      " in mqtt.users, no effect");
     }
 }
 

@@ -55,6 +55,7 @@ class MqttAccounts
     NodeIndex m_nodes;                       //!< of m_logins
     std::vector<Credentials> m_logins;       //!< as written; later texts override earlier ones
     std::set<std::string> m_withoutPassword; //!< users whose password the scenario does not give
+    bool m_usesIdentity{false};              //!< a node's name is its default user name
 };
 
 } // namespace iotledger

@@ -99,7 +99,7 @@ struct MqttReview
                 break;
             }
         }
-        if (hasClient && !admitsAny)
+        if (hasClient && !admitsAny && !point.GetEntries("mqtt.users").empty())
         {
             Warn(DiagnosticCode::ALWAYS_FAILS,
                  "mqtt.users",

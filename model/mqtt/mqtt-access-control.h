@@ -53,7 +53,10 @@ class MqttAccessControl : public Object
     /// Adds a rule for all clients. @param pattern a topic filter with %c or %u
     void AddPattern(Access access, const std::string& pattern);
 
-    /// @return whether this name and password may connect. If no user was added, all may.
+    /// Sets whether a name that was not added may connect. By default, it may if none was added.
+    void SetAllowUnknownUsers(bool allow);
+
+    /// @return whether this name and password may connect.
     bool Authenticate(const std::string& userName, const SharedBytes& password) const;
 
     bool MayWrite(const std::string& clientId,
@@ -82,6 +85,7 @@ class MqttAccessControl : public Object
     std::map<std::string, SharedBytes> m_passwords;
     std::map<std::string, std::vector<Rule>> m_rules; //!< by user name
     std::vector<Rule> m_patterns;
+    std::optional<bool> m_allowUnknownUsers;
 };
 
 } // namespace iotledger

@@ -3,14 +3,19 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """mqtt.config: what a mosquitto.conf means as keys, by mosquitto.conf(5)."""
 
+import json
+
 import pytest
 import yaml
 
 import iotledger as il
+from in_process import call
 
 pytestmark = pytest.mark.filterwarnings("ignore")
 
 TRAFFIC = "traffic: { duration: 3s, patience: 5s, publishers: { interval: 1s, topic: line/a } }\n"
+OPEN = "listener 1883\nallow_anonymous true\n"
+TLS = "listener 8883\ncertfile a.crt\nkeyfile a.key\n"
 LIMITS = """# Limits
 listener 1883
 allow_anonymous true
@@ -26,8 +31,8 @@ address cloud.example.com:1883
 topic line/# out 1 "" plant7/   # readings
 topic # in # "" ignored/
 cleansession false
-keepalive_interval 2
-restart_timeout 10
+keepalive_interval 5
+restart_timeout 10 10
 remote_password hunter2
 """
 SECURED = """listener 1883
@@ -35,7 +40,7 @@ password_file /mosquitto/config/passwd
 acl_file /mosquitto/config/acl
 """
 ACCOUNTS = {
-    "passwd": "machine:$7$101$c2FsdA==$aGFzaA==\n# a comment\nscada:$6$x$y\nmachine:again\n",
+    "passwd": "machine:$7$101$c2FsdA==$aGFzaA==\n# a comment\nscada:$6$x$y\nmachine:$6$a$b\n",
     "acl": "topic read status\n\nuser machine\ntopic write line/#\nuser scada\ntopic #\n"
     "pattern read %u/inbox\n",
 }
@@ -58,6 +63,15 @@ def keys(scenario):
     return yaml.safe_load(scenario.to_yaml())["mqtt"]
 
 
+def said(scenario):
+    """Return the warnings, without the one about the TCP model under Nagle's algorithm."""
+    return "\n".join(line for line in scenario.warnings if "mqtt.noDelay" not in line)
+
+
+def count_delivered(scenario):
+    return (il.run(scenario).telemetry["outcome"] == "ok").sum()
+
+
 def test_limits_become_keys_and_the_scenario_overrides_them(load):
     scenario = load(LIMITS, "maxInflightMessages: 9")
     expected = {
@@ -70,7 +84,7 @@ def test_limits_become_keys_and_the_scenario_overrides_them(load):
         "config": "none",
     }
     assert expected.items() <= keys(scenario).items()
-    assert not scenario.warnings
+    assert not said(scenario)
 
 
 @pytest.mark.parametrize(
@@ -95,12 +109,11 @@ def test_file_as_people_save_it_means_the_same(load, save):
     "line, message",
     [
         ("max_queued_message 5", "did you mean 'max_queued_messages'"),
-        ("max_queued_messages 10,000", "a whole number"),
-        ("max_queued_messages 10 000", "a whole number"),
+        ("include_dir plant.yaml", "a folder"),
         ("max_queued_messages", "a value"),
         ("max_queued_messages=5", "an option, a space and a value"),
         ("persistence = true", "true or false"),
-        ("max_qos 3", "mqtt.maxQos"),
+        ("max_qos 3", "at most 2"),
         ("persistent_client_expiration 5", "h, d, w, m or y"),
         ("topic a out", "connection NAME"),
         ("connection c", "at least one line 'topic'"),
@@ -113,23 +126,109 @@ def test_wrong_line_is_refused_with_its_place(load, line, message):
     assert "hunter2" not in str(error.value)
 
 
-def test_ignored_options_are_listed(load):
-    more = "log_dest stdout\nmessage_size_limit 100\nlistener 9001\nprotocol websockets\n"
-    matters, harmless = load(LIMITS + more).warnings
-    assert matters.endswith("not simulated: message_size_limit, listener 9001")
-    assert harmless.endswith("log_dest")
+def test_omitted_options_have_mosquittos_defaults(load):
+    read = keys(load(OPEN + "connection c\naddress a\ntopic #\n"))
+    expected = {"noDelay": False, "listenBacklog": 100, "sysInterval": "10s", "deviations": True}
+    assert expected.items() <= read.items()
+    bridge = {"protocolVersion": 4, "notifications": "both", "clientId": "{node}.c"}
+    assert bridge.items() <= read["bridge"].items()
+
+
+@pytest.mark.parametrize(
+    "lines, key, value, warning",
+    [
+        ("max_queued_messages 10,000", "maxQueuedMessages", 10, "reads the number as 10;"),
+        ("max_queued_messages 10 000", "maxQueuedMessages", 10, "reads the number as 10;"),
+        ("max_queued_messages many", "maxQueuedMessages", 0, "reads the number as 0;"),
+        ("max_queued_messages 4294967301", "maxQueuedMessages", 5, "reads the number as 5;"),
+        ("max_queued_messages\t5", "maxQueuedMessages", 5, "would not start"),
+        (BRIDGE + "max_inflight_messages 65535", "maxInflightMessages", 0, ""),
+        ("queue_qos0_messages true please", "queueQos0Messages", True, ""),
+        ("persistent_client_expiration 90s", "sessionExpiry", "90s", ""),
+        ("persistent_client_expiration 2y", "sessionExpiry", None, ""),
+        ("persistent_client_expiration 30m", "sessionExpiry", None, "months"),
+        ("persistence 1\nautosave_on_changes 1\nautosave_interval 7", "autosaveChanges", 7, ""),
+        ("max_connections 9\nglobal_max_connections 5", "maxConnections", 5, ""),
+        ("auto_id_prefix a # b", "autoIdPrefix", "a # b", "remark"),
+        ("log_dest stdout\nmemory_limit 0\nlistener 9001\nmax_qos 0", "maxQos", None, ""),
+    ],
+)
+def test_line_means_what_it_means_to_mosquitto(load, lines, key, value, warning):
+    scenario = load(OPEN + lines)
+    assert keys(scenario).get(key) == value
+    assert warning in said(scenario) and bool(warning) == bool(said(scenario))
+
+
+@pytest.mark.parametrize("file", ["mosquitto.conf", "conf.d/a.conf", "acl", "passwd"])
+def test_no_message_quotes_a_password(load, file):
+    lines = (
+        "hunter2|hunter2 x|hunter2!|ann:hunter2|ann hunter2|remote_password\nhunter2"
+        "|remote_passwordhunter|remote_pasword hunter2|remote_password=hunter2|password hunter2"
+        "|user ann hunter2|topic a password hunter2|cleansession hunter2|max_qos 9 hunter2"
+        "|address ann:hunter2@host|password_file hunter2|auth_opt_hunter2|connection c hunter2"
+    )
+    for line in lines.split("|"):
+        files = {"mosquitto.conf": SECURED + "include_dir conf.d\n" + BRIDGE, **ACCOUNTS}
+        files[file] = files.get(file, "") + line
+        try:
+            scenario = load("", files=files)
+            output = said(scenario) + scenario.to_yaml()
+        except il.ScenarioError as error:
+            output = f"{error} {[diagnostic.value for diagnostic in error.diagnostics]}"
+        assert "hunter" not in output, line
+
+
+@pytest.mark.parametrize(
+    "config, files, delivered, warning",
+    [
+        ("listener 1883", {}, 0, "conf:1: listener: the broker will refuse every client"),
+        ("listener 1883\nacl_file acl", {}, 0, "no password_file"),
+        (SECURED, {"passwd": ""}, 0, "conf:2: password_file: the broker will refuse"),
+        (SECURED, {"passwd": "scada:plain"}, 0, "passwd:1: password_file: mosquitto skips"),
+        (SECURED, {"acl": "user scada # hall\ntopic #"}, 0, "acl:1: user: the rules"),
+        (SECURED, {"acl": "user *\ntopic #"}, 0, "apply to nobody"),
+        (OPEN + "password_file passwd", {"passwd": ""}, 0, "only anonymous clients"),
+        (TLS + "use_identity_as_username true", {}, 0, "require_certificate"),
+        ("listener 1883\nplugin auth.so", {}, 3, "not simulated"),
+        ("persistence true", {}, 3, "without a listener"),
+        ("listener 1883 ::1\nallow_anonymous true", {}, 3, "own host"),
+    ],
+)
+def test_admission_has_mosquittos_outcome(load, config, files, delivered, warning):
+    scenario = load(config, "credentials: [{ nodes: '*', user: scada }]", ACCOUNTS | files)
+    assert warning in said(scenario)
+    assert count_delivered(il.Scenario.parse(scenario.to_yaml())) == delivered
+
+
+def test_certificate_names_the_node_and_replaces_the_password(load):
+    config = TLS + "require_certificate true\nuse_identity_as_username true\n"
+    files = {"passwd": "", "acl": "user publisher1\ntopic write #\nuser subscriber1\ntopic read #"}
+    assert count_delivered(load(config + "password_file passwd\nacl_file acl", files=files)) == 3
+
+
+def test_key_chooses_the_listener(load):
+    config = OPEN + "listener 9001 127.0.0.1\nprotocol websockets\n"
+    scenario = load(config, "listener: 9001")
+    assert keys(scenario)["webSocket"] and not said(scenario)
+    with pytest.raises(il.ScenarioError, match=r"mqtt.listener: .*\(1883, 9001\)"):
+        load(config, "listener: 80")
+
+
+def test_included_file_does_not_continue_a_listener(load):
+    scenario = load(OPEN + "include_dir d", files={"d/a.conf": "max_qos 0"})
+    assert "maxQos" not in keys(scenario) and "default listener" in said(scenario)
 
 
 def test_clients_use_the_first_listener_that_they_can_reach(load):
     config = (
         "per_listener_settings true\nlistener 1883 localhost\nallow_anonymous true\nmax_qos 0\n"
-        "listener 8883\ncertfile a.crt\nrequire_certificate true\nmax_connections 50\n"
+        "listener 8883\ncertfile a\nkeyfile b\nrequire_certificate true\nmax_connections 50\n"
         "password_file passwd\n"
     )
     resolved = yaml.safe_load(load(config, files=ACCOUNTS).to_yaml())
     assert (resolved["network"]["transport"], resolved["network"]["tls"]["mutual"]) == ("tls", True)
     assert resolved["mqtt"]["maxConnections"] == 50
-    assert not {"maxQos", "allowAnonymous"} & set(resolved["mqtt"])
+    assert "maxQos" not in resolved["mqtt"] and not resolved["mqtt"]["allowAnonymous"]
 
 
 def test_included_files_are_read_in_order(load):
@@ -152,7 +251,7 @@ def test_users_and_acl_decide_what_arrives(load):
         return (il.run(scenario).telemetry["outcome"] == "ok").sum()
 
     assert (delivered("machine"), delivered("stranger")) == (3, 0)
-    assert "will refuse every client" in load(SECURED, files=ACCOUNTS).warnings[-1]
+    assert "will refuse every client" in said(load(SECURED, files=ACCOUNTS))
     rules = keys(load(SECURED))["acl"]
     assert [tuple(map(rule.get, ("topic", "access", "user", "anonymous"))) for rule in rules] == [
         ("status", "read", None, True),
@@ -163,21 +262,22 @@ def test_users_and_acl_decide_what_arrives(load):
 
 
 def test_missing_files_are_warned_of(load):
-    acl, users = load(SECURED).warnings
-    assert "mosquitto.conf:3: acl_file: '/mosquitto/config/acl' was not found" in acl
+    users, acl = said(load(SECURED)).splitlines()
+    assert "mosquitto.conf:3: acl_file: not simulated: '/mosquitto/config/acl' was not found" in acl
     assert "mosquitto.conf:2: password_file:" in users
 
 
 def test_file_with_a_bridge_describes_the_edge_broker(load):
     logins = "credentials: [{ nodes: publisher*, user: machine }]"
     scenario = load(SECURED + BRIDGE, logins, ACCOUNTS)
-    assert keys(scenario)["bridge"] == {
+    expected = {
         "topics": ['line/# out 1 "" plant7/', "# in"],
         "cleanSession": False,
         "keepAlive": "5s",
         "reconnectDelay": "10s",
         "maxReconnectDelay": "10s",
     }
+    assert expected.items() <= keys(scenario)["bridge"].items()
     scenario.set("traffic.subscribers", {"broker": "broker", "topics": ["plant7/line/a"]})
     assert "hunter2" not in scenario.to_yaml() + "".join(scenario.warnings)
     assert list(il.run(scenario).telemetry["outcome"]) == ["ok"] * 3
@@ -199,16 +299,72 @@ def test_sweep_overrides_the_file(load):
 
 
 @pytest.mark.parametrize(
-    "config, warning",
+    "lines, field, value",
     [
-        ("listener 1883\n", "mosquitto 2.0 refuses anonymous clients"),
-        (BRIDGE + "try_private false\n", "not simulated: try_private"),
-        (BRIDGE + "bridge_protocol_version mqttv311\n", "not simulated: bridge_protocol_version"),
-        ("max_inflight_messages 200\n" + BRIDGE, "At most 20 of them are in flight"),
+        ('topic "my room/#" OUT 1x a/ b/ c', "topics", ["a", '"my room/#" out 1 a/ b/']),
+        ("restart_timeout 10 60 30", "maxReconnectDelay", "60s"),
+        ("keepalive_interval 2", "keepAlive", "5s"),
+        ("bridge_protocol_version mqttv50", "sessionExpiry", "0s"),
+        ("bridge_capath a\nbridge_certfile b", "transport", "mutual-tls"),
+        ("bridge_certfile b", "transport", "tcp"),
+        ("notifications_local_only true", "notifications", "local"),
+        ("start_type lazy\nthreshold 0", "threshold", 1),
+        ("clientid gateway", "clientId", "gateway"),
     ],
 )
-def test_what_a_real_broker_does_differently_is_warned_of(load, config, warning):
-    assert warning in " ".join(load(config).warnings)
+def test_option_of_a_bridge_becomes_its_field(load, lines, field, value):
+    read = keys(load(f"{OPEN}connection c\naddress a\ntopic a\n{lines}"))
+    assert read["bridge"][field] == value and "notSimulated" not in read
+
+
+def test_constant_restart_timeout_needs_release_2_0_15(load):
+    config = OPEN + BRIDGE.replace("10 10", "2")
+    assert "reconnectDelay" not in keys(load(config))["bridge"]
+    assert keys(load(config, "mosquitto: 2.0.15"))["bridge"]["maxReconnectDelay"] == "2s"
+
+
+def test_each_address_is_a_remote_broker_with_default_settings(load):
+    config = SECURED
+    for name, address in enumerate(["a", "b:1883", "A:1883"]):
+        config += f"connection {name}\naddress {address}\ntopic line/# out 1\n"
+    scenario = load(config, "credentials: [{ nodes: publisher*, user: machine }]", ACCOUNTS)
+    assert [bridge.get("remote", 0) for bridge in keys(scenario)["bridges"]] == [0, 1, 0]
+    assert count_delivered(scenario.set("traffic.subscribers", {"broker": "broker2"})) == 3
+
+
+def test_failover_matters_only_with_faults(load):
+    scenario = load(OPEN + BRIDGE.replace("address", "addresses other"))
+    assert not said(scenario)
+    scenario.set("faults", [{"type": "link-down", "node": "broker", "at": "1s", "until": "2s"}])
+    assert keys(scenario)["notSimulated"] == ["failover addresses"]
+
+
+def test_verdict_names_what_is_not_simulated(load, tmp_path):
+    load(OPEN + "memory_limit 1000\nplugin auth.so")
+    note = "(not simulated: plugin and memory_limit)"
+    arguments = ("run", "plant.yaml", "--out", "out", "--require", "loss = 0")
+    printed, _, code = call(*arguments, cwd=tmp_path)
+    assert code == 0 and f"passed {note}" in printed
+    assert note in (tmp_path / "out" / "report.html").read_text()
+
+    (tmp_path / "mosquitto.conf").unlink()
+    stored = json.loads(call("run", "out/scenario.yaml", "--json", cwd=tmp_path)[0])
+    assert stored["not_simulated"] == ["plugin", "memory_limit"] and note in stored["answer"][0]
+    assert note in il.Result(tmp_path / "out").answer.sentences[0]
+
+
+def test_scenario_can_accept_what_is_not_simulated(load):
+    assert not il.run(load(OPEN + "memory_limit 1000", "notSimulated: []")).answer.not_simulated
+
+
+@pytest.mark.long
+def test_limit_names_what_is_not_simulated(load, tmp_path):
+    load(OPEN + "memory_limit 1000\nmax_connections 3")
+    search = ("find", "plant.yaml", "traffic.publishers.count", "--while", "loss = 0")
+    found = json.loads(call(*search, "--out", "out", "--json", cwd=tmp_path)[0])
+    assert found["not_simulated"] == ["memory_limit"]
+    for text in (found["answer"][0], (tmp_path / "out" / "report.html").read_text()):
+        assert "(not simulated: memory_limit)" in text
 
 
 def test_an_error_in_the_file_is_not_blamed_on_the_broker_that_it_would_add(tmp_path):

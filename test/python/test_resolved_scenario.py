@@ -30,7 +30,7 @@ def in_own_folder(tmp_path, monkeypatch):
 def write_fleet(users):
     Path("fleet.yaml").write_text(FLEET)
     Path("mosquitto.conf").write_text(CONFIG)
-    Path("passwd").write_text("".join(f"{user}:example\n" for user in users))
+    Path("passwd").write_text("".join(f"{user}:$6$salt$hash\n" for user in users))
     rules = "".join(f"user {user}\ntopic write m/{user}/#\n" for user in users)
     Path("acl").write_text(f"topic #\n{rules}")
 

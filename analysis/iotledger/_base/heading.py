@@ -30,6 +30,7 @@ class Heading(NamedTuple):
     swept: tuple[str, ...]  # the keys of `sweep`, in their order
     precision: float = 0.0  # the relative half-width that is asked for; 0: none
     budget: float = 0.0  # [s] of estimated CPU time that it may cost for each point; 0: the default
+    not_simulated: tuple[str, ...] = ()  # options of a mosquitto.conf that may change the results
 
     @classmethod
     def of(cls, scenario: Mapping[str, Any]) -> Heading:
@@ -46,6 +47,7 @@ class Heading(NamedTuple):
             tuple(map(str, scenario.get("sweep") or ())),
             _to_number(scenario.get("precision")),
             _to_number(scenario.get("budget")),
+            tuple(map(_one_line, (scenario.get("mqtt") or {}).get("notSimulated") or ())),
         )
 
 

@@ -160,6 +160,7 @@ def execute(options: argparse.Namespace, fields: dict[str, Any]) -> int:
         trust=limit.trust.to_dict(),
         worst=limit.worst,
         range=list(limit.range),
+        not_simulated=list(limit.not_simulated),
     )
     if limit.is_undecided:
         return UNDECIDED

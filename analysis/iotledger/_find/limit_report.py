@@ -15,6 +15,7 @@ from .._figures import panels, report_page
 from .._figures.report_figures import AXIS, Figure, layout, literal, title
 from .._figures.report_page import Fact, Opening, Section, Table, Verdict, sentence
 from .._results.conditions import Clause
+from .._results.verdict import qualify
 from .._subjects import network
 from .._trust import trust
 from .limit_key import Key
@@ -40,6 +41,7 @@ class Finding(NamedTuple):
     caveats: Sequence[str]
     worst: Trial | None  # if the key is the start of a fault, which has no limit
     span: str = ""  # the range of the long-run limit, in words
+    not_simulated: Sequence[str] = ()  # options of a mosquitto.conf
 
 
 def write(
@@ -100,7 +102,7 @@ def write(
     )
     box = trust.of(shown.outcome.tables).table
     extreme = "minimum" if finding.is_least else "maximum"
-    answer = [_tell(key, finding)]
+    answer = qualify([_tell(key, finding)], finding.not_simulated)
     if finding.cause:
         answer.append(f"The cause is {finding.cause}.")
     if overloaded := [trial for trial in tried if trial.fails_only_by_overload]:
@@ -169,7 +171,7 @@ def _verdict(finding: Finding) -> Verdict:
         return Verdict("no failure found")
     if not finding.is_confirmed:
         return Verdict("not confirmed", False)
-    return Verdict("confirmed", None if finding.caveats else True)
+    return Verdict("confirmed", None if finding.caveats or finding.not_simulated else True)
 
 
 def _tell(key: Key, finding: Finding) -> str:

@@ -27,6 +27,7 @@ from .._results import answer_marks, conditions, merge, trust_focus
 from .._results.answer_marks import TRY_BUDGET, TRY_PRECISION
 from .._results.bottleneck import Bottleneck
 from .._results.result import Result
+from .._results.verdict import tell_not_simulated
 from .._runs import sweeps
 from .._runs.fork_server import SERVERS
 from .._runs.scenario import Scenario, ScenarioLike
@@ -103,6 +104,8 @@ class Limit:
     first that failed beyond doubt. Either is None if no tried value did."""
     is_undecided: bool = False
     """With `precision`: whether no value met the condition, but one was undecided."""
+    not_simulated: Sequence[str] = field(default=(), repr=False)
+    """The options of `mqtt.config` that may change the limit, but were not simulated."""
 
     def _repr_html_(self) -> str:
         return notebook.of_limit(self)
@@ -549,6 +552,7 @@ class Search:
             caveats += [] if self._precision else self._tell_exceptions(best, over)
             if cause.remedy.startswith(f"twice {RATE_LIMIT}"):
                 caveats += _tell_of_burst(best)
+        heading = read_heading(self._trials[0].variant.scenario.to_yaml())
         outlook = self._foretell(best) if best and not over and not worst else []
         ends = (None, None) if worst else self._find_range(best, over)
         span = self._tell_range(*ends) if is_limit else ""
@@ -577,9 +581,13 @@ class Search:
                 caveats,
                 worst,
                 span,
+                heading.not_simulated,
             ),
             [(verdict.trial, verdict.is_as_written) for verdict in self._verdicts.values()],
         )
+        if heading.not_simulated:
+            first, newline, rest = limit.partition("\n")
+            limit = f"{first} ({tell_not_simulated(heading.not_simulated)}){newline}{rest}"
         lines = [
             limit,
             *filter(None, [check, span and f"range: {span}"]),
@@ -608,6 +616,7 @@ class Search:
             self.key.amount(worst.value) if worst else None,
             (passing, failing),
             not best and any(trial.is_undecided for trial in self._trials),
+            heading.not_simulated,
         )
 
     def _find_range(

@@ -196,10 +196,11 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
     failing = [point for point in passed if not passed[point]]
     overloaded = [point for point, words in marks.items() if OVERLOADED in words]
     limit = bottleneck.tell(tables, places, failing or overloaded, slow)
+    sentences = sentences or ["No latency, loss or utilization was measured."]
     return Answer(
         question,
         figures,
-        sentences or ["No latency, loss or utilization was measured."],
+        verdict.qualify(sentences, heading.not_simulated),
         answer_table.with_marks(answer_table.of_figures(entries, tables, sentences), marks),
         limit.text,
         answer_failures.write(tables, places, limit.text),
@@ -221,6 +222,7 @@ def _make(tables: Tables, scenario: Mapping[str, Any]) -> Answer:
         stage=answer_marks.tell_runs(tables, 1) if tables.is_staged and not tables.keys else "",
         main=main,
         marks=marks,
+        not_simulated=heading.not_simulated,
     )
 
 

@@ -22,7 +22,7 @@ from .answer_table import notes_on
 from .standings import BEST
 from .terminal import RULE, draw, table_lines, trust_lines, wrap
 from .value import Value
-from .verdict import find_unreliable
+from .verdict import find_unreliable, tell_not_simulated
 
 LINES = 22  # without the three of results, report and time
 FEWEST_ROWS = 6  # that a table keeps, however much else there is to say
@@ -97,6 +97,8 @@ class Answer:
     """The figure by which the points of a sweep compete."""
     marks: Mapping[int, Sequence[str]] = field(default_factory=dict, repr=False)
     """The words of the table's column `result` for each point of a sweep, such as `overloaded`."""
+    not_simulated: Sequence[str] = field(default=(), repr=False)
+    """The options of `mqtt.config` that may change the answer, but were not simulated."""
 
     @property
     def best(self) -> list[int]:
@@ -178,6 +180,7 @@ class Answer:
             ],
             "trust": self.trust.to_dict(),
             "precision": self.precision or None,
+            "not_simulated": list(self.not_simulated),
         }
 
     def _repr_html_(self) -> str:
@@ -287,6 +290,8 @@ def _requirement(answer: Answer) -> list[str]:
     if answer.marks:
         return []
     verdict = answer.verdict.replace("failed", "FAILED")
+    if answer.not_simulated:
+        verdict += f" ({tell_not_simulated(answer.not_simulated)})"
     if not answer.verdicts:
         return wrap(verdict, "check:") if answer.violations else []
     if any(map(find_unreliable, answer.checks.values())) and not any(answer.violations.values()):

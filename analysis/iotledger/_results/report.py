@@ -105,6 +105,8 @@ def _split_verdict(answer: answers.Answer) -> tuple[Verdict | None, Sequence[str
     if not answer.passed:
         return None, answer.sentences
     is_good = None if any(map(find_unreliable, answer.checks.values())) else answer.is_met
+    if answer.not_simulated:
+        is_good = None
     if answer.unfinished:  # no sentence has the verdict
         said = answer.verdict
         return Verdict(f"{said[0].upper()}{said[1:]}: {answer.requirement or 'the check'}", is_good), answer.sentences

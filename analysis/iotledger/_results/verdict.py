@@ -9,7 +9,7 @@ import math
 from typing import Sequence
 
 from .._base.definitions import LATENCY
-from .._base.text import shortened, tell_interval
+from .._base.text import listed, shortened, tell_interval
 from .._subjects.tables import Tables
 from .answer_marks import TRY_BUDGET, TRY_PRECISION, tell_runs
 from .gate import Check
@@ -52,6 +52,19 @@ def write(checks: Sequence[Check], violation: str | None, tables: Tables, point:
         subject = "" if is_only_label else f"for the {unsure.label}, "
         sentence += f" This verdict is unreliable: {subject}{unsure.caveat}; {TRY_PRECISION}."
     return sentence
+
+
+def tell_not_simulated(options: Sequence[str]) -> str:
+    """Return the qualification of a verdict for which options of a mosquitto.conf were left out."""
+    return f"not simulated: {listed(options)}"
+
+
+def qualify(sentences: Sequence[str], options: Sequence[str]) -> list[str]:
+    """Return an answer's sentences, of which the first names the options that were left out."""
+    if not options:
+        return list(sentences)
+    first, *rest = sentences
+    return [f"{first.removesuffix('.')} ({tell_not_simulated(options)}).", *rest]
 
 
 def tell_violation(violation: str) -> str:

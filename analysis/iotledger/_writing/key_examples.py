@@ -96,6 +96,8 @@ WRITTEN = {
     "costFactors.disk": "2",
     "mqtt.profile": "broker.yaml",
     "mqtt.config": "mosquitto.conf",
+    "mqtt.listener": "8883",
+    "mqtt.notSimulated": "[memory_limit]",
     "mqtt.configuredBrokers": "[broker]",
     "rateLimit.brokers": "[broker]",
     "bridge.topics": "['plant/# out 1']",
