@@ -152,9 +152,10 @@ class Settings:
             return
         for family in random.sample(list(DIRECTIONS), random.randint(1, 3)):
             self._add_rules(first, family)
-        # Two bridges would race for the last place in a queue or at a listener.
+        # Two bridges would race for the last place in a queue, at a listener or in an autosave.
         is_limited = self.has(*QUEUE_LIMITS, "max_connections", "autosave_on_changes")
-        if random.random() < 0.3 and not (is_limited and self.shared):
+        counts_changes = self.options.get("autosave_on_changes") == "true"
+        if random.random() < 0.3 and not counts_changes and not (is_limited and self.shared):
             family = "up" if is_limited else random.choice(["up", "down"])
             second = self._add_bridge("second")
             rules = [rule for rule in first.rules if rule.startswith(family)]

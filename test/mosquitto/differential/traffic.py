@@ -141,6 +141,8 @@ class Traffic:
     def _draw_burst(self) -> int:
         if self._settings.bridge_has("start_type", "lazy"):
             return 1  # the rest of a burst would race with the connection that it triggers
+        if self._settings.options.get("autosave_on_changes") == "true":
+            return 1  # a race would decide how much of a burst is saved
         if self._settings.has(*WINDOW_LIMITS):
             return self._random.randint(3, 9)
         return self._random.choice([3, 5, 8, 12, 30])
