@@ -118,6 +118,7 @@ BridgeSettings::ReadLayout(const ScenarioFields& scenario)
         }
         bridge.transport = settings.FindText("transport");
         bridge.echoes = !settings.IsV5() && settings.FindText("tryPrivate") == "false";
+        bridge.endsLoops = settings.IsV5() && scenario.FindText("mqtt.deviations") != "true";
     }
     return layout;
 }

@@ -43,9 +43,12 @@ BridgedTopic::Cross(const Stop& from, std::size_t bridge)
     {
         const MqttForwardedTopic local{(from.isVisible ? mount : "") + from.topic.name,
                                        from.topic.qos};
-        const bool mayLeave = from.bridge != bridge && !from.out[bridge];
-        if (const auto topic =
-                mayLeave ? local.Cross(crossed.topics, Direction::OUT) : std::nullopt)
+        const auto topic = from.bridge != bridge ? local.Cross(crossed.topics, Direction::OUT) : std::nullopt;
+        if (topic && from.out[bridge])
+        {
+            m_isInLoop = m_isInLoop || (!crossed.endsLoops && Reaches(topic->name, crossed.remote));
+        }
+        else if (topic)
         {
             to.topic = *topic;
             to.out.set(bridge);
@@ -202,6 +205,12 @@ BridgedTopic::IsMeantFor(std::string_view filter, uint32_t broker) const
     }
     const auto names = ListAliases();
     return std::any_of(names.begin(), names.end(), matches);
+}
+
+bool
+BridgedTopic::IsInLoop() const
+{
+    return m_isInLoop;
 }
 
 } // namespace iotledger

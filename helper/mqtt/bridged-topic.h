@@ -59,6 +59,8 @@ class BridgedTopic
     /// @return whether it gets it, or would but for the rules: they withhold or rename the message.
     bool IsMeantFor(std::string_view filter, uint32_t broker) const;
 
+    bool IsInLoop() const; //!< whether a bridge forwards it again when it has come back
+
   private:
     static constexpr uint32_t OTHERS = UINT32_MAX; //!< all bridged brokers but the origin
 
@@ -79,6 +81,7 @@ class BridgedTopic
 
     const BridgeLayout& m_layout;
     std::vector<Stop> m_stops; //!< the origin first
+    bool m_isInLoop{false};
 };
 
 } // namespace iotledger

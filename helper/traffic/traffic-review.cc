@@ -164,6 +164,14 @@ class TrafficReview
         const auto topic = group.GetTopic(node);
         const BridgedTopic bridged(m_traffic.bridges, topic, *nodes.broker);
         const int qos = std::stoi(group.fields.at("qos"));
+        if (bridged.IsInLoop())
+        {
+            Warn(DiagnosticCode::ALWAYS_FAILS,
+                 m_point,
+                 "mqtt.bridges",
+                 "the messages of " + topic + " go round between two bridges without end",
+                 "let only one bridge to each remote broker carry this topic");
+        }
         bool isReceived = false;
         std::optional<uint32_t> missed; // a broker whose subscribers would want it
         for (const auto& [broker, filters] : m_filters)

@@ -107,6 +107,8 @@ def test_a_loss_between_brokers_counts_for_those_who_subscribed_at_that_time(
     )
     result = il.run(scenario, devices={"sensor": sensor, "reader": reader})
 
+    if retain and begin > 0:  # the bridges have forwarded it again when they reconnected
+        expected = {**expected, "ok": 1}
     assert counts(result, "outcome") == expected
 
 

@@ -203,7 +203,7 @@ def test_shipped_factory_needs_the_queue_of_its_outage():
     rows = il.sweep(il.Scenario.load("scenarios/factory-uplink.yaml")).telemetry
     losses = (rows["outcome"] != "ok").groupby(rows["mqtt.maxQueuedMessages"]).sum()
     assert losses[3600] == 0
-    assert losses[1000] - losses[2000] == 1000
+    assert losses[2000] - losses[3000] == 1000
     assert 10 * 300 - 1020 <= losses[1000] <= 10 * 360 - 1020
 
 

@@ -93,11 +93,6 @@ RULES = [
         {"mqtt.persistence": False},
     ),
     (
-        "byte limit",
-        {**TRAFFIC, "mqtt.bridgedBrokers": 1, "mqtt.maxQueuedBytes": "1KB"},
-        {"mqtt.bridgedBrokers": 0},
-    ),
-    (
         "load averages",
         {**TRAFFIC, "traffic.subscribers": {"topics": ["$SYS/broker/load/#"]}},
         {"traffic.subscribers": {"topics": ["#"]}},

@@ -9,6 +9,7 @@ import random
 from pathlib import Path
 from typing import Any
 
+from . import values
 from .draw import Draw
 
 MOST_MESSAGES = 30  # that each sensor sends
@@ -23,6 +24,8 @@ BESIDE: tuple[dict[str, Any], ...] = (
      "platform.applications": [{"service": "lock", "interval": "2s"}]},
 )
 RULES = ("# both 2", "plant/# out 1", "alarm in 2", "plant/# both", '# out 1 "" plant/', "# both 1 plant/ site/")
+OPTIONS = ("mqtt.deviations", "mqtt.queueQos0Messages", "mqtt.upgradeOutgoingQos", "mqtt.maxInflightBytes",
+           "mqtt.messageSizeLimit", "mqtt.allowDuplicateMessages", "mqtt.autosaveChanges", "mqtt.mountPoint")
 
 
 def bridge(draw: Draw) -> list[str]:
@@ -35,6 +38,12 @@ def bridge(draw: Draw) -> list[str]:
                        ("mqtt.config", str(Path(__file__).with_name("mosquitto.conf")))):
         if draw.chance(0.35):
             draw.set(key, value)
+    if draw.chance(0.5):  # each to its own broker, as two to the same one may form a loop
+        remotes = range(draw.source.randint(1, 2))
+        draw.set("mqtt.bridges", [draw.fields("mqtt.bridges[].", 0.2, remote=remote) for remote in remotes])
+    for key in OPTIONS:
+        if draw.chance(0.15):
+            draw.set(key, values.draw(draw.rows[key], draw.source))
     return brokers
 
 
