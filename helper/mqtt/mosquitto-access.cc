@@ -83,6 +83,7 @@ class MosquittoAccessReader
         anonymous = anonymous ? anonymous : m_config.security.Find("allow_anonymous");
         const bool allowsAnonymous = AllowsAnonymous(anonymous);
         const auto* line = anonymous ? anonymous : m_config.listener.Find("listener");
+        line = line ? line : m_config.listener.Find("port");
         const auto& source = line ? *line : m_import.GetOrigin();
         m_import.Put("mqtt.allowAnonymous", allowsAnonymous ? "true" : "false", source);
         if (m_import.IsWritten("mqtt.users"))

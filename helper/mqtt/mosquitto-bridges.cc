@@ -58,7 +58,11 @@ class MosquittoBridgeReader
         }
         Put("clientId", "{node}." + m_connection.GetWord());
         Map({"remote_clientid", "clientId"});
-        Map({"remote_username", "user"});
+        if (const auto* user = m_bridge.Find("remote_username"))
+        {
+            // A remark changes the name. Its text is not stored, since it may have the password.
+            Put("user", user->GetText() + (user->GetText() == user->value ? "" : " #"), user);
+        }
         Map({"cleansession", "cleanSession"});
         Map({"local_cleansession", "localCleanSession"});
         Map({"try_private", "tryPrivate"});

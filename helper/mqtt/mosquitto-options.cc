@@ -234,7 +234,7 @@ MosquittoSyntax::Check(const MosquittoOption& option, MosquittoImport& import) c
     {
         option.Refuse("text in UTF-8 without control characters");
     }
-    else if (form == Form::NAME && option.GetText() != option.value)
+    else if ((form == Form::NAME || form == Form::TEXT) && option.GetText() != option.value)
     {
         import.Warn(option,
                     "mosquitto takes the remark for a part of the value",

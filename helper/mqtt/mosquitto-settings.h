@@ -21,8 +21,8 @@ namespace iotledger
  * Replaces `mqtt.config` by what that mosquitto.conf says, with its include_dir, acl_file and
  * password_file. The scenario's own keys override it. Each new value has the location of its line.
  *
- * An omitted option has mosquitto's default. A file with a
- * `connection` describes the bridged brokers, and the main broker is its remote one.
+ * An omitted option has mosquitto's default. A file with a `connection` describes the bridged
+ * brokers, and the main broker is its remote one.
  *
  * @param scenario as written @return warnings about its lines @throws ScenarioError
  */

@@ -136,6 +136,19 @@ struct MqttReview
              "set it to at most " + longest);
     }
 
+    /// @return the longest keep-alive in `mqtt.bridges` that is within @p limit; 0 if none is.
+    Time FindLongestBridgeKeepAlive(const Time& limit) const
+    {
+        Time longest;
+        for (const auto& bridge : point.GetEntries("mqtt.bridges"))
+        {
+            const Time keepAlive =
+                bridge.Find("keepAlive") ? bridge.GetTime("keepAlive") : Seconds(60);
+            longest = keepAlive <= limit ? std::max(longest, keepAlive) : longest;
+        }
+        return longest;
+    }
+
     void CheckIdleMargin(const NodeDescription& group) const
     {
         // Paho for Python looks at its keep-alive once a second (client.py, loop), and was 0.25 s
@@ -144,6 +157,11 @@ struct MqttReview
         const auto& rhythm = group.set->rhythm;
         std::string key = IsClient(group) ? "mqtt.keepAlive" : "mqtt.bridge.keepAlive";
         Time silence = point.Find(key) ? point.GetTime(key) : Seconds(60); // as MqttBridge has it
+        if (!IsClient(group) && !point.Find(key) && !point.GetEntries("mqtt.bridges").empty())
+        {
+            key = "mqtt.bridges";
+            silence = FindLongestBridgeKeepAlive(group.nat->timeout);
+        }
         std::string what = "a keep-alive";
         if (rhythm.section == "traffic" && rhythm.arrivals == "periodic" &&
             (silence.IsZero() || rhythm.interval < silence))

@@ -150,6 +150,7 @@ def test_omitted_options_have_mosquittos_defaults(load):
         ("persistence 1\nautosave_on_changes 1\nautosave_interval 7", "autosaveChanges", 7, ""),
         ("max_connections 9\nglobal_max_connections 5", "maxConnections", 5, ""),
         ("auto_id_prefix a # b", "autoIdPrefix", "a # b", "remark"),
+        (BRIDGE + "bridge_cafile ca.pem # ours", "bridgedBrokers", 1, "remark"),
         ("log_dest stdout\nmemory_limit 0\nlistener 9001\nmax_qos 0", "maxQos", None, ""),
     ],
 )
@@ -166,6 +167,7 @@ def test_no_message_quotes_a_password(load, file):
         "|remote_passwordhunter|remote_pasword hunter2|remote_password=hunter2|password hunter2"
         "|user ann hunter2|topic a password hunter2|cleansession hunter2|max_qos 9 hunter2"
         "|address ann:hunter2@host|password_file hunter2|auth_opt_hunter2|connection c hunter2"
+        "|remote_username ann # hunter2|bridge_psk hunter2 # key"
     )
     for line in lines.split("|"):
         files = {"mosquitto.conf": SECURED + "include_dir conf.d\n" + BRIDGE, **ACCOUNTS}
@@ -337,6 +339,13 @@ def test_failover_matters_only_with_faults(load):
     assert not said(scenario)
     scenario.set("faults", [{"type": "link-down", "node": "broker", "at": "1s", "until": "2s"}])
     assert keys(scenario)["notSimulated"] == ["failover addresses"]
+
+
+@pytest.mark.long
+def test_exploration_names_what_its_faults_make_matter(load):
+    scenario = load(OPEN + BRIDGE.replace("address", "addresses other"))
+    found = il.explore(scenario.set("require", "loss <= 100%"), schedules=2)
+    assert "not simulated: failover addresses" in found.notes[0]
 
 
 def test_verdict_names_what_is_not_simulated(load, tmp_path):

@@ -93,7 +93,7 @@ def test_a_mistake_has_a_short_traceback(function):
 @pytest.mark.parametrize("function", [il.run, pytest.param(il.sweep, marks=pytest.mark.long)])
 def test_python_issues_the_warnings_of_the_command_once(function, tmp_path, quick):
     (tmp_path / "mosquitto.conf").write_text(
-        "listener 1883 127.0.0.1\nallow_anonymous true\nmemory_limit 10240\n"
+        "listener 1883\nallow_anonymous true\nset_tcp_nodelay true\nmemory_limit 10240\n"
     )
     (tmp_path / "a.yaml").write_text(
         "network: { fidelity: message }\nmqtt: { config: mosquitto.conf, qos: 1 }\n"

@@ -25,6 +25,7 @@ from .._base.formats import JSON_FORMAT
 from .._base.heading import read_heading
 from .._base.progress import Steps
 from .._results import conditions
+from .._results.verdict import tell_not_simulated
 from .._runs import executors, sweeps
 from .._runs.scenario import Scenario, ScenarioLike
 from .._store import profile_facts
@@ -165,6 +166,9 @@ class Search:
         except KeyboardInterrupt:
             is_interrupted = True
         worst = findings.pop(0) if leads and leads[0].worst else None
+        notes = list(self._list_notes(space, base, [*findings, *filter(None, [worst])]))
+        if options := self._list_not_simulated(saver):
+            notes.insert(0, f"The verdict may depend on what is {tell_not_simulated(options)}.")
         return Exploration(
             findings,
             worst=worst,
@@ -172,9 +176,17 @@ class Search:
             coverage=self._cover(space, base, effects) if self._tried else None,
             seed=self._seed,
             is_interrupted=is_interrupted,
-            notes=list(self._list_notes(space, base, [*findings, *filter(None, [worst])])),
+            notes=notes,
             schedules=[schedule for schedule, _ in self._tried],
         )
+
+    def _list_not_simulated(self, saver: Saver) -> Sequence[str]:
+        """Return the options of a mosquitto.conf that are left out, given that there are faults."""
+        schedule = next(
+            (schedule for schedule, outcome in self._tried if not outcome.refusal), None
+        )
+        scenario = saver.add_faults(schedule) if schedule else self._scenario
+        return read_heading(scenario.to_yaml()).not_simulated
 
     def _try_schedules(self, space: Space) -> None:
         """Try schedules until the budget is used. Each depends only on the seed and its number."""
