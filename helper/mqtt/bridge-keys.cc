@@ -59,6 +59,9 @@ DescribeBridgeFields(const std::string& at)
         Own(at + "transport", Form::CHOICE, "",
             "How the bridge connects. Default: like the clients, by network.transport and "
             "mqtt.webSocket.").WithChoices({"tcp", "tls", "mutual-tls"}),
+        Own(at + "noDelay", Form::FLAG, "",
+            "Whether the bridge's socket has TCP_NODELAY. Default: false with mqtt.deviations, "
+            "because mosquitto 2.0 applies set_tcp_nodelay only to its listeners; otherwise true."),
         Attribute(at + "tryPrivate", "MqttBridge", "TryPrivate"),
         Attribute(at + "outgoingRetain", "MqttBridge", "OutgoingRetain"),
         Attribute(at + "attemptUnsubscribe", "MqttBridge", "AttemptUnsubscribe"),

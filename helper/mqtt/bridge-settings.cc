@@ -274,6 +274,10 @@ BridgeSettings::Configure(MqttBridge& bridge) const
         setTime("keepAlive", "ConnectTimeout");              // lib/util_mosq.c
         client.SetAttribute("NoDelay", BooleanValue(false)); // src/net.c sets it only at accept
     }
+    if (const auto noDelay = FindText("noDelay"); !noDelay.empty())
+    {
+        client.SetAttribute("NoDelay", StringValue(noDelay));
+    }
 }
 
 } // namespace iotledger

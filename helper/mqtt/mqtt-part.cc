@@ -338,12 +338,8 @@ MqttPart::SetUpBridges(std::size_t number)
     {
         const auto& bridge = broker.bridges[index];
         settings[index].Configure(*bridge);
-        auto credentials = m_settings->accounts.GetCredentials(name);
-        if (credentials.user.empty())
-        {
-            credentials = {settings[index].FindText("user"), "password"};
-        }
-        LogIn(*bridge->GetClient(), credentials);
+        const auto user = settings[index].FindText("user");
+        LogIn(*bridge->GetClient(), m_settings->accounts.GetCredentials(name, user));
         m_network.connections.Watch(bridge, name, bridge->remoteName);
         m_events.back()->Watch(bridge, bridge->remoteName);
         // With MQTT 5.0, the window is the remote broker's Receive Maximum.

@@ -145,15 +145,17 @@ MqttBridgeConnection::HandleAttempt()
 {
     Prepare();
     m_isPrepared = false;
+    m_hasSentConnect = false;
     if (MqttSession* session = m_session.Find())
     {
-        session->outbox.SetConnecting(GetRelease().deviates);
+        session->outbox.SetHolding(GetRelease().deviates);
     }
 }
 
 void
-MqttBridgeConnection::Amend(MqttConnect& connect) const
+MqttBridgeConnection::Amend(MqttConnect& connect)
 {
+    m_hasSentConnect = true;
     constexpr auto RECEIVE_MAXIMUM = MqttPropertyId::RECEIVE_MAXIMUM;
     if (connect.protocolLevel != static_cast<uint8_t>(MqttVersion::V5_0))
     {
@@ -387,8 +389,11 @@ MqttBridgeConnection::HandleClosed(MessageChannel::CloseReason reason)
     m_wakeUp.Cancel();
     m_session.TakeLimits(m_client->GetConnack());
     const bool hasCrashed = m_client->m_state == MqttClient::State::CRASHED;
-    const bool isUnnoticed = reason == MessageChannel::CloseReason::TIMED_OUT &&
-                             GetRelease().HasFaultBefore(MosquittoRelease::NOTIFIES_OF_TIMEOUT);
+    // mosquitto closes the socket without publishing the state.
+    const bool isUnnoticed =
+        reason == MessageChannel::CloseReason::TIMED_OUT
+            ? GetRelease().HasFaultBefore(MosquittoRelease::NOTIFIES_OF_TIMEOUT)
+            : GetRelease().IsDebians() && !m_hasSentConnect;
     if (MqttSession* session = m_session.Find(); session && (hasCrashed || isUnnoticed))
     {
         session->will.reset();

@@ -39,7 +39,7 @@ class MqttBridgeConnection
     // For the client.
     void Launch(); //!< the client has started or restarted, and is suspended
     void HandleAttempt();
-    void Amend(MqttConnect& connect) const;
+    void Amend(MqttConnect& connect);
     bool Take(const SharedBytes& packet); //!< @return false if it is for the client itself
     bool Reconnects() const;              //!< after a delay, whatever has ended the connection
     Time GetLateness(Time delay) const;   //!< of mosquitto's timer, which counts whole seconds
@@ -64,7 +64,8 @@ class MqttBridgeConnection
     Ptr<LocalChannel> m_channel; //!< null: there is no connection
     uint32_t m_unanswered{0};    //!< SUBSCRIBE and UNSUBSCRIBE packets
     bool m_isPrepared{false};
-    Alarm m_wakeUp; //!< of a lazy bridge
+    bool m_hasSentConnect{false}; //!< in this attempt
+    Alarm m_wakeUp;               //!< of a lazy bridge
     SilenceTimer m_idleTimer;
 };
 

@@ -126,7 +126,7 @@ MqttBridgeSession::Prepare(const MqttConnect& connect)
     bool isPresent = false;
     MqttSession& session = m_broker.m_sessions.Open(local, m_limits, isPresent);
     session.bridge = this;
-    session.outbox.SetConnecting(false);
+    session.outbox.SetHolding(false);
     const bool isV5 = connect.protocolLevel == static_cast<uint8_t>(MqttVersion::V5_0);
     session.isV5 = isV5 && release.deviates; // then overlapping rules repeat a message
     m_usesVia = isV5 && !release.deviates;
@@ -151,6 +151,7 @@ MqttBridgeSession::Prepare(const MqttConnect& connect)
     if (release.IsDebians())
     {
         SendRetained();
+        m_broker.m_dispatcher.Pump();
     }
 }
 
@@ -206,9 +207,6 @@ MqttBridgeSession::Open(const Ptr<MessageChannel>& channel,
     {
         session.incoming.clear(); // no PUBREL will come
     }
-    session.outbox.SetConnecting(true);
-    SendRetained();
-    session.outbox.SetConnecting(false);
 
     MqttConnection& connection = m_broker.AddConnection(channel, this);
     connection.reader.Open(version);
@@ -221,7 +219,8 @@ MqttBridgeSession::Open(const Ptr<MessageChannel>& channel,
     }
     connection.session = &session;
     session.connection = &connection;
-    m_broker.Resume(connection);
+    SendRetained();
+    m_broker.m_dispatcher.Hold(connection, [this](MqttConnection& to) { m_broker.Resume(to); });
     m_broker.m_dispatcher.Pump();
 }
 
@@ -378,7 +377,7 @@ MqttBridgeSession::HandleEnded(MqttSessionEnd end)
         return;
     }
     session->connection = nullptr;
-    session->outbox.SetConnecting(false);
+    session->outbox.SetHolding(false);
     if (Find())
     {
         m_broker.m_sessions.Leave(*session);
@@ -399,7 +398,6 @@ MqttBridgeSession::SendRetained()
                                                            0);
         }
     }
-    m_broker.m_dispatcher.Pump();
 }
 
 } // namespace iotledger

@@ -973,10 +973,10 @@ void
 MqttBroker::TakeOver(const MqttConnect& connect)
 {
     MqttSession* session = m_sessions.FindClient(connect.clientId);
-    if (session && session->expiry != 0 &&
+    if (session && session->expiry != 0 && session->hasListener &&
         m_limits.release.HasFaultBefore(MosquittoRelease::COUNTS_CONNECTIONS))
     {
-        ++m_uncounted; // as in End
+        m_uncounted += session->connection ? 1 : 2; // as in End; it also closes the old socket
     }
     if (session && session->connection)
     {
@@ -1069,6 +1069,7 @@ MqttBroker::End(MqttConnection& connection, MqttSessionEnd end, MqttReasonCode r
     else if (session)
     {
         session->connection = nullptr;
+        session->outbox.SetHolding(false);
         --m_connected;
         if (end == MqttSessionEnd::STOPPED)
         {
@@ -1285,6 +1286,10 @@ MqttBroker::Handle(MqttConnection& from, MqttSubscribe& subscribe)
                                                   static_cast<uint8_t>(suback.reasonCodes[i]),
                                                   identifier);
         }
+    }
+    if (m_deviates) // the retained messages count against the limits all at once
+    {
+        m_dispatcher.Hold(from, [this](MqttConnection& to) { m_dispatcher.SendNext(to); });
     }
     m_dispatcher.TakeKept(*from.session);
     for (const auto& subscription : subscribe.subscriptions)

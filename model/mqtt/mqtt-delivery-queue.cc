@@ -293,9 +293,15 @@ MqttDeliveryQueue::Offer(FanOut& fanOut, MqttRecipient& recipient, MqttSession& 
     }
     const std::size_t unsent =
         connection && delivery.qos == 0 ? connection->unsent.Count(*connection->channel) : 0;
+    const std::size_t queued = session.outbox.GetQueueLength();
     const auto verdict = session.outbox.Offer(delivery, connection, unsent);
     recipient.packetId = delivery.packetId;
     m_comparisons += session.isV5 || limits.options.allowDuplicateMessages ? 0 : fanOut.accepted;
+    if (verdict == Verdict::DROPPED && recipient.fallbackQos)
+    {
+        recipient.qos = *std::exchange(recipient.fallbackQos, std::nullopt);
+        return Offer(fanOut, recipient, session);
+    }
     if (verdict == Verdict::DROPPED)
     {
         MqttCopy::Report(recipient.copy, MqttCopy::Step::DROPPED);
@@ -307,7 +313,7 @@ MqttDeliveryQueue::Offer(FanOut& fanOut, MqttRecipient& recipient, MqttSession& 
         session.bridge->HandleOffered(delivery, verdict);
     }
     fanOut.accepted += verdict == Verdict::MISSED ? 0 : 1;
-    if (verdict == Verdict::QUEUED)
+    if (session.outbox.GetQueueLength() > queued)
     {
         m_sessions.NoteChange();
     }

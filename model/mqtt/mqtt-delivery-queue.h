@@ -35,6 +35,8 @@ struct MqttRecipient
     MqttSlotId connection{};        //!< for which packetId was allocated
     MqttSlotId group{NO_MQTT_SLOT}; //!< whose message it is, if of a shared subscription
     Ptr<MqttCopy> copy{};           //!< an observer's
+    /// Of another subscription of the session, which is tried if there is no room at `qos`.
+    std::optional<uint8_t> fallbackQos{};
 };
 
 /// The queues of a broker, or of one of its event loops. @ingroup iot-ledger

@@ -149,6 +149,21 @@ MqttDispatcher::AfterDeliveries(const MqttConnection& from,
     m_loops[from.loop]->GetDeliveries().Add(message, {}, std::move(done));
 }
 
+void
+MqttDispatcher::Hold(const MqttConnection& to, std::function<void(MqttConnection&)> then)
+{
+    to.session->outbox.SetHolding(true);
+    const auto release = [this, id = to.session->id, connection = to.id, then = std::move(then)] {
+        MqttSession* session = m_broker.sessions.Find(id);
+        if (session && session->connection && session->connection->id == connection)
+        {
+            session->outbox.Flush();
+            then(*session->connection);
+        }
+    };
+    AfterDeliveries(to, std::make_shared<MqttMessage>(), release);
+}
+
 std::vector<uint16_t>
 MqttDispatcher::Resume(const MqttConnection& to)
 {

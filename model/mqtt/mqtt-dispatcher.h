@@ -100,6 +100,10 @@ class MqttDispatcher
                          const MqttMessagePtr& message,
                          MqttDeliveryQueue::DoneCallback done);
 
+    /// Has the session of @p to send nothing until the pending deliveries have been offered to it.
+    /// @param then is called at that time, unless the connection has ended
+    void Hold(const MqttConnection& to, std::function<void(MqttConnection&)> then);
+
     /// Sends again what @p to has not acknowledged (4.4). @return the packet ids that need a PUBREL
     std::vector<uint16_t> Resume(const MqttConnection& to);
     void SendNext(const MqttConnection& to); //!< sends waiting messages that may go now

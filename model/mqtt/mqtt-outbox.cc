@@ -113,15 +113,26 @@ MqttOutbox::SkipId()
 }
 
 void
-MqttOutbox::SetConnecting(bool isConnecting)
+MqttOutbox::SetHolding(bool isHolding)
 {
-    m_isConnecting = isConnecting;
+    m_isHolding = isHolding;
+}
+
+void
+MqttOutbox::Flush()
+{
+    m_isHolding = false;
+    if (m_kept.IsEdited())
+    {
+        AdmitByQuota();
+        m_kept.Edit().due = m_kept->admitted.size();
+    }
 }
 
 bool
 MqttOutbox::MissesOffline(uint8_t qos) const
 {
-    return !m_isConnecting && (!m_limits.queuesOffline || (qos == 0 && !m_limits.queuesQos0));
+    return !m_isHolding && (!m_limits.queuesOffline || (qos == 0 && !m_limits.queuesQos0));
 }
 
 MqttOutbox::Verdict
@@ -132,7 +143,8 @@ MqttOutbox::Offer(MqttDelivery& delivery, bool isConnected, std::size_t unsent)
     {
         return Verdict::MISSED;
     }
-    const bool hasSocket = isConnected || m_isConnecting;
+    const bool hasSocket = isConnected || m_isHolding;
+    const bool sends = isConnected && !m_isHolding;
     const bool isNext = qos == 0 || m_limits.deviates || m_kept->queue.empty();
     const uint64_t queuedBytes = qos == 0 ? m_kept->queuedBytes : GetQueuedAboveQos0().bytes;
     const bool flies = hasSocket && isNext && MayFly(qos, unsent, queuedBytes);
@@ -140,7 +152,7 @@ MqttOutbox::Offer(MqttDelivery& delivery, bool isConnected, std::size_t unsent)
     {
         return Verdict::DROPPED;
     }
-    if (isConnected && qos == 0 && !m_kept.IsEdited())
+    if (sends && qos == 0 && !m_kept.IsEdited())
     {
         return Verdict::SEND;
     }
@@ -159,7 +171,7 @@ MqttOutbox::Offer(MqttDelivery& delivery, bool isConnected, std::size_t unsent)
         PutInQueue(kept.queue.empty() ? 0 : kept.queue.rbegin()->first + 1,
                    std::move(message.delivery));
     }
-    else if (isConnected && kept.admitted.empty() && PutInFlight(message))
+    else if (sends && kept.admitted.empty() && PutInFlight(message))
     {
         Enter(delivery);
         delivery.packetId = message.delivery.packetId;
@@ -168,9 +180,10 @@ MqttOutbox::Offer(MqttDelivery& delivery, bool isConnected, std::size_t unsent)
     else
     {
         Enter(delivery);
+        kept.admittedQos0Bytes += qos == 0 ? GetPayloadSize(delivery) : 0;
         kept.admitted.push_back(std::move(message));
     }
-    if (isConnected)
+    if (sends)
     {
         kept.due = kept.admitted.size();
         AdmitByQuota(); // these go with the next message or acknowledgement
@@ -181,6 +194,10 @@ MqttOutbox::Offer(MqttDelivery& delivery, bool isConnected, std::size_t unsent)
 std::optional<MqttDelivery>
 MqttOutbox::Next()
 {
+    if (m_isHolding)
+    {
+        return std::nullopt;
+    }
     if (!m_limits.deviates && m_kept->admitted.empty() && !m_kept->queue.empty() &&
         MayFly(m_kept->queue.begin()->second.qos, 0, 0))
     {
@@ -192,6 +209,10 @@ MqttOutbox::Next()
         InFlight message = std::move(m_kept.Edit().admitted.front());
         m_kept.Edit().admitted.pop_front();
         --m_kept.Edit().due;
+        if (message.delivery.qos == 0)
+        {
+            m_kept.Edit().admittedQos0Bytes -= GetPayloadSize(message.delivery);
+        }
         if (!message.isStuck)
         {
             return std::move(message.delivery);
@@ -268,8 +289,7 @@ MqttOutbox::Expire(uint16_t packetId)
     Discard(packetId);
     Kept& kept = m_kept.Edit();
     kept.usedQuota -= packetId != 0 && kept.usedQuota > 0 ? 1 : 0;
-    AdmitByQuota();
-    kept.due = kept.admitted.size();
+    Flush();
 }
 
 void
@@ -312,8 +332,7 @@ MqttOutbox::TakeRetries()
         return {};
     }
     PutBack();
-    AdmitByQuota();
-    m_kept.Edit().due = m_kept->admitted.size();
+    Flush();
     std::vector<Retry> retries;
     for (const auto& message : m_kept->inFlight)
     {
@@ -356,6 +375,12 @@ std::size_t
 MqttOutbox::GetInFlight() const
 {
     return m_kept->inFlight.size();
+}
+
+std::size_t
+MqttOutbox::GetQueueLength() const
+{
+    return m_kept->queue.size();
 }
 
 MqttHeld
@@ -440,7 +465,8 @@ MqttOutbox::MayFly(uint8_t qos, std::size_t unsent, uint64_t queuedBytes) const
         return true;
     }
     const bool limitsBytes = m_limits.queued == 0 || m_limits.queuedBytes != 0;
-    return fitsCount && (!limitsBytes || bytes < m_limits.inFlightBytes + m_limits.queuedBytes);
+    const uint64_t mostBytes = m_limits.inFlightBytes + m_limits.queuedBytes;
+    return fitsCount && (!limitsBytes || bytes + m_kept->admittedQos0Bytes < mostBytes);
 }
 
 bool
@@ -522,7 +548,9 @@ MqttOutbox::AdmitFirst()
 {
     Kept& kept = m_kept.Edit();
     kept.admitted.push_back({TakeFromQueue(kept.queue.begin()), false});
-    Enter(kept.admitted.back().delivery);
+    const MqttDelivery& delivery = kept.admitted.back().delivery;
+    kept.admittedQos0Bytes += delivery.qos == 0 ? GetPayloadSize(delivery) : 0;
+    Enter(delivery);
     UseQuota();
 }
 

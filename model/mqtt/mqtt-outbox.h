@@ -80,8 +80,11 @@ class MqttOutbox
     void Clear();       //!< discards all messages
     uint16_t SkipId();  //!< @return an unused packet id, for a packet that is not kept
 
-    /// Says whether a bridge awaits its CONNACK. It counts as connected, but nothing is sent.
-    void SetConnecting(bool isConnecting);
+    /// While it holds, the client counts as connected, but nothing is sent: a bridge awaits its
+    /// CONNACK, or retained messages are being added.
+    void SetHolding(bool isHolding);
+
+    void Flush(); //!< ends a hold, and lets Next return all that the window has room for
 
     bool MissesOffline(uint8_t qos) const; //!< @return whether Offer would say MISSED
 
@@ -121,6 +124,7 @@ class MqttOutbox
     std::vector<Retry> TakeRetries(); //!< in order; at most Receive Maximum messages, others wait
 
     std::size_t GetInFlight() const;
+    std::size_t GetQueueLength() const;
     Time GetWait(Time now) const;       //!< @return the age of the first message that waits
     MqttHeld GetQueued(Time now) const; //!< those that wait and have not expired by @p now
     MqttHeld GetHeld(Time now) const;   //!< these, and those whose PUBACK or PUBREC is awaited
@@ -145,6 +149,7 @@ class MqttOutbox
             expiries;            //!< of those in the queue that expire, by place
         uint64_t queuedBytes{0}; //!< [B] of payloads in the queue
         MqttHeld queuedQos0;
+        uint64_t admittedQos0Bytes{0}; //!< [B]
         std::list<InFlight> admitted; //!< to the window, but not sent yet
         std::size_t due{0};           //!< of these, how many Next returns
         MqttHeld flying;              //!< of QoS 1 and 2: in flight or admitted
@@ -174,7 +179,7 @@ class MqttOutbox
 
     Limits m_limits;
     std::optional<uint16_t> m_receiveMaximum;
-    bool m_isConnecting{false};
+    bool m_isHolding{false};
     Seldom<Kept> m_kept;
 };
 

@@ -217,7 +217,9 @@ MqttRouter::GetQos(const MqttPublish& publish, const MqttSession& session, uint8
 }
 
 std::vector<MqttTopicTree::Match>
-MqttRouter::FindMatches(const MqttMessage& message, uint32_t publisher)
+MqttRouter::FindMatches(const MqttMessage& message,
+                        uint32_t publisher,
+                        std::map<uint32_t, uint8_t>& fallbacks)
 {
     const auto isConnected = [this](uint32_t slot) { // mosquitto does not prefer such members
         return m_sessions.GetAt(slot)->connection || m_sessions.GetLimits().release.deviates;
@@ -239,7 +241,7 @@ MqttRouter::FindMatches(const MqttMessage& message, uint32_t publisher)
     {
         return matches;
     }
-    std::set<uint32_t> served;
+    std::map<uint32_t, uint8_t> served; // the QoS, by slot
     for (auto& match : std::exchange(matches, {}))
     {
         const MqttSession& session = *m_sessions.GetAt(match.subscriber);
@@ -247,9 +249,13 @@ MqttRouter::FindMatches(const MqttMessage& message, uint32_t publisher)
         const bool isMissed = !session.connection && session.outbox.MissesOffline(qos);
         const bool isRetained = match.retainAsPublished && message.publish.retain;
         if (takingFirst.count(match.subscriber) == 0 || isMissed || isRetained ||
-            served.insert(match.subscriber).second)
+            served.emplace(match.subscriber, qos).second)
         {
             matches.push_back(std::move(match));
+        }
+        else if ((served[match.subscriber] == 0) != (qos == 0))
+        {
+            fallbacks.emplace(match.subscriber, qos);
         }
     }
     return matches;
@@ -262,7 +268,8 @@ MqttRouter::Route(const MqttMessagePtr& message,
                   const std::string& counted)
 {
     const MqttPublish& publish = message->publish;
-    auto matches = FindMatches(*message, publisher);
+    std::map<uint32_t, uint8_t> fallbacks;
+    auto matches = FindMatches(*message, publisher, fallbacks);
     auto& recipients = m_recipients;
     recipients.front().reserve(matches.size());
     if (m_observer)
@@ -294,6 +301,10 @@ MqttRouter::Route(const MqttMessagePtr& message,
         const uint32_t loop = GetLoop(session);
         recipients.resize(std::max<std::size_t>(recipients.size(), loop + 1));
         recipients[loop].push_back(MakeRecipient(publish, session, match, copy));
+        if (const auto fallback = fallbacks.find(match.subscriber); fallback != fallbacks.end())
+        {
+            recipients[loop].back().fallbackQos = fallback->second;
+        }
     }
     if (m_observer)
     {

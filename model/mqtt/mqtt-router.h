@@ -16,6 +16,7 @@
 #include <cstdint>
 #include <deque>
 #include <functional>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -122,7 +123,10 @@ class MqttRouter
     uint8_t GetQos(const MqttPublish& publish, const MqttSession& session, uint8_t granted) const;
 
     /// @return one match for each copy of @p message.
-    std::vector<MqttTopicTree::Match> FindMatches(const MqttMessage& message, uint32_t publisher);
+    /// @param fallbacks gets the MqttRecipient::fallbackQos of the sessions that have one, by slot
+    std::vector<MqttTopicTree::Match> FindMatches(const MqttMessage& message,
+                                                  uint32_t publisher,
+                                                  std::map<uint32_t, uint8_t>& fallbacks);
 
     const MqttSessions& m_sessions;
     Handlers m_handlers;

@@ -118,7 +118,13 @@ def _network(case: Case) -> dict[str, Any]:
 
 
 def _mqtt(case: Case) -> dict[str, Any]:
-    mqtt = {"config": "mosquitto.conf", "protocolVersion": case.version, "reconnectDelay": "0s"}
+    mqtt: dict[str, Any] = {
+        "config": "mosquitto.conf",
+        "protocolVersion": case.version,
+        "reconnectDelay": "0s",
+    }
+    if case.bridges:  # the proxy's kernel acknowledges at once, which hides Nagle's algorithm
+        mqtt["bridge"] = {"noDelay": True}
     if case.shared:
         mqtt["configuredBrokers"] = "*"
     credentials = [
