@@ -266,13 +266,14 @@ CheckTransport(const ScenarioPoint& point, const Links& links, const Warn& warn)
                         "than on Linux after this radio has woken up");
         }
     }
-    if (point.Has("mqtt") && !point.GetFlag("mqtt.noDelay"))
+    if (point.Has("mqtt") && !point.GetFlag("mqtt.noDelay") &&
+        point.FindText("network.tcp.quickAck") != "true")
     {
         WarnAt(warn,
                point,
                "mqtt.noDelay",
-               "Linux's quick acknowledgements. Small messages after a pause take up to 40 ms too "
-               "long");
+               "Linux's quick acknowledgements, without network.tcp.quickAck. Small messages take "
+               "up to 40 ms too long");
     }
 }
 

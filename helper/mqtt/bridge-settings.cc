@@ -207,7 +207,8 @@ BridgeSettings::CheckValues() const
             fields.Refuse(name, "at most 4096 bytes without control characters");
         }
     }
-    if (m_scenario.FindText("mqtt.deviations") != "true")
+    if (m_scenario.FindText("mqtt.deviations") != "true" ||
+        m_scenario.GetCount("mqtt.bridgedBrokers") == 0)
     {
         return;
     }
@@ -226,7 +227,7 @@ BridgeSettings::CheckValues() const
             DiagnosticCode::ALWAYS_FAILS,
             "mqtt.maxInflightMessages",
             "an MQTT 5 bridge of mosquitto 2.0 sends this 0 as its Receive Maximum, and is refused",
-            "set a limit such as 65535");
+            "set a limit such as 1000");
     }
 }
 

@@ -238,6 +238,7 @@ ImportMosquittoConfig(ScenarioValue& scenario)
     MosquittoImport import(scenario, *file);
     const auto config = MosquittoConfig::Read(import);
     import.Put("mqtt.deviations", "true", import.GetOrigin());
+    import.Put("network.tcp.quickAck", "true", import.GetOrigin());
     ImportLimits(config.broker, import);
     ImportPersistence(config.broker, import);
     if (const auto* expiry = config.broker.Find("persistent_client_expiration"))

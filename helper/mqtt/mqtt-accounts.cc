@@ -94,7 +94,7 @@ MqttAccounts::AllowsAnonymous() const
 }
 
 MqttAccounts::Credentials
-MqttAccounts::GetCredentials(const std::string& node) const
+MqttAccounts::GetCredentials(const std::string& node, const std::string& fallback) const
 {
     Credentials own;
     for (const std::size_t number :
@@ -108,6 +108,12 @@ MqttAccounts::GetCredentials(const std::string& node) const
     if (m_usesIdentity && own.user.empty() && !broker.Matches(node))
     {
         own.user = node;
+    }
+    if (own.user.empty() && !fallback.empty())
+    {
+        const auto known = m_passwords.find(fallback);
+        const auto& right = known == m_passwords.end() ? STAND_IN_PASSWORD : known->second;
+        own = {fallback, own.password.empty() ? right : own.password};
     }
     if (m_withoutPassword.count(own.user) > 0)
     {
@@ -141,8 +147,9 @@ MqttAccounts::ReadUsers(const ScenarioPoint& point)
             {
                 m_withoutPassword.insert(users.back());
             }
-            m_access->AddUser(users.back(),
-                              password.empty() ? STAND_IN_PASSWORD : FillInNode(password, node));
+            auto& stored = m_passwords[users.back()];
+            stored = password.empty() ? STAND_IN_PASSWORD : FillInNode(password, node);
+            m_access->AddUser(users.back(), stored);
         };
         if (entry.Find("nodes"))
         {

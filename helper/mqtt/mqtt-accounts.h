@@ -10,6 +10,7 @@
 #include "ns3/mqtt-access-control.h"
 #include "ns3/node-selection.h"
 
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -41,7 +42,8 @@ class MqttAccounts
 
     Ptr<MqttAccessControl> GetAccessControl() const; //!< null: there are no users and no rules
     bool AllowsAnonymous() const;
-    Credentials GetCredentials(const std::string& node) const;
+    /// @param fallback the user of a node that has none, with the right password
+    Credentials GetCredentials(const std::string& node, const std::string& fallback = "") const;
     bool Admits(const std::string& node) const; //!< whether a broker accepts its credentials
 
   private:
@@ -55,7 +57,8 @@ class MqttAccounts
     NodeIndex m_nodes;                       //!< of m_logins
     std::vector<Credentials> m_logins;       //!< as written; later texts override earlier ones
     std::set<std::string> m_withoutPassword; //!< users whose password the scenario does not give
-    bool m_usesIdentity{false};              //!< a node's name is its default user name
+    std::map<std::string, std::string> m_passwords; //!< by user
+    bool m_usesIdentity{false};                     //!< a node's name is its default user name
 };
 
 } // namespace iotledger

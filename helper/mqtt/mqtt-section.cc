@@ -136,10 +136,11 @@ CheckRestrictions(const ScenarioPoint& point)
         warnIf(point.FindText("serve.realBroker") == "true", key, "on a real broker");
     }
     const auto& nodes = point.GetNodeNames();
-    const bool refusesUser = (hasUsers || !settings.accounts.AllowsAnonymous()) &&
-                             std::any_of(nodes.begin(), nodes.end(), [&](const std::string& node) {
-                                 return node != "broker" && !settings.accounts.Admits(node);
-                             });
+    const bool refusesUser =
+        (settings.accounts.GetAccessControl() || !settings.accounts.AllowsAnonymous()) &&
+        std::any_of(nodes.begin(), nodes.end(), [&](const std::string& node) {
+            return node != "broker" && !settings.accounts.Admits(node);
+        });
     const std::pair<bool, const char*> refusals[]{
         {limits != nullptr, "mqtt.rateLimit"},
         {!point.GetEntries("mqtt.acl").empty(), "mqtt.acl"},

@@ -146,6 +146,7 @@ DescribeNetwork()
         Attribute("network.tcp.receiveBuffer", "TcpTransport", "ReceiveBuffer").InBytes(),
         Attribute("network.tcp.minRto", "TcpTransport", "MinRto"),
         Attribute("network.tcp.delAckTimeout", "TcpTransport", "DelAckTimeout"),
+        Attribute("network.tcp.quickAck", "TcpTransport", "QuickAck").Optional(),
         Attribute("network.tcp.initialCwnd", "TcpTransport", "InitialCwnd"),
         Attribute("network.tcp.synRetries", "TcpTransport", "SynRetries"),
         Attribute("network.tcp.dataRetries", "TcpTransport", "DataRetries"),

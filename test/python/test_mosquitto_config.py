@@ -64,8 +64,7 @@ def keys(scenario):
 
 
 def said(scenario):
-    """Return the warnings, without the one about the TCP model under Nagle's algorithm."""
-    return "\n".join(line for line in scenario.warnings if "mqtt.noDelay" not in line)
+    return "\n".join(scenario.warnings)
 
 
 def count_delivered(scenario):
@@ -384,3 +383,14 @@ def test_an_error_in_the_file_is_not_blamed_on_the_broker_that_it_would_add(tmp_
     with pytest.raises(il.ScenarioError) as raised:
         il.Scenario.load(tmp_path / "s.yaml")
     assert [error.value for error in raised.value.diagnostics] == ["max_queued_mesages"]
+
+
+@pytest.mark.parametrize("fidelity", ["message", "packet"])
+def test_stream_without_answers_does_not_wait_for_delayed_acknowledgments(load, fidelity):
+    # Linux leaves its pingpong mode at the first delayed acknowledgment (net/ipv4/tcp_timer.c).
+    scenario = load("listener 1883\nallow_anonymous true\n").set("network.fidelity", fidelity)
+    scenario = scenario.set("mqtt.qos", 0).set("traffic.publishers.interval", "10ms")
+    scenario = scenario.set("network.link.delay", "25us")
+    quick = il.run(scenario).telemetry["latency_s"].median()
+    delayed = il.run(scenario.set("network.tcp.quickAck", False)).telemetry["latency_s"].median()
+    assert quick < 0.005 < 0.02 < delayed

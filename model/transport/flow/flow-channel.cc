@@ -793,10 +793,18 @@ FlowChannel::AwaitAcknowledgements(std::size_t next)
         const uint32_t waiting = flight.segments + (before ? 1 : 0);
         const uint32_t answers = (waiting + 1) / 2 - (before ? 1 : 0);
         const auto change = static_cast<int64_t>(answers) - flight.answers;
-        const Steps wait = waiting == 1 ? m_settings->delAckTimeout.GetTimeStep() : 0;
+        const Steps timeout = m_settings->delAckTimeout.GetTimeStep();
+        const bool isInteractive = flight.first < m_interactiveUntil;
+        const bool isQuick =
+            m_settings->quickAck && !isInteractive && flight.bytes % m_settings->segmentSize > 0;
+        const Steps wait = waiting == 1 && !isQuick ? timeout : 0;
         network.Count(m_route.to, m_route.from, change * HEADERS, TimeStep(wait));
         flight.answers = answers;
-        flight.isOdd = waiting % 2 == 1;
+        flight.isOdd = waiting % 2 == 1 && !isQuick;
+        if (isInteractive)
+        {
+            m_interactiveUntil = flight.isOdd && flight.last < NEVER ? flight.last + timeout : NEVER;
+        }
         Steps back = m_lead + m_latency / 2;
         if (network.HasChanged()) // a limit of the rate may have ended by then
         {
@@ -819,6 +827,15 @@ FlowChannel::TakeAnswer(Steps sent, Steps arrival)
     for (; next < m_flights.size() && m_flights[next].last <= sent; ++next)
     {
         m_flights[next].acked = std::min(m_flights[next].acked, arrival);
+    }
+    if (m_settings->quickAck && m_other)
+    {
+        const Steps received =
+            next > m_firstFlight ? m_flights[next - 1].last : m_other->m_lastReceived;
+        if (sent < received + m_settings->delAckTimeout.GetTimeStep())
+        {
+            m_interactiveUntil = NEVER;
+        }
     }
     if (next > m_firstFlight && m_flights[next - 1].isOdd)
     {

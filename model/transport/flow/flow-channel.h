@@ -39,6 +39,7 @@ struct FlowSettings
     uint32_t synRetries;
     uint32_t dataRetries;
     bool noDelay; //!< unless a channel's owner says otherwise
+    bool quickAck{false};
 };
 
 /**
@@ -253,6 +254,7 @@ class FlowChannel : public MessageChannel
     Steps m_lead{0};                      //!< by which a peer in another partition gets all early
     Steps m_roundTrip{0};                 //!< until a segment is acknowledged, smoothed
     Steps m_lastSent{0};
+    Steps m_interactiveUntil{0}; //!< of the peer: see LinuxTcpSocket::SetQuickAck
     Steps m_lastArrival{0}; //!< of what has been sent, at the peer
     Alarm m_push;
 

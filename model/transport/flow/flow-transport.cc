@@ -67,6 +67,7 @@ FlowTransport::SetNetwork(Ptr<FlowNetwork> network, const TcpTransport& tcp, uin
     settings->receiveBuffer = tcp.GetReceiveBuffer();
     settings->minRto = GetSetting<TimeValue>(tcp, "MinRto");
     settings->delAckTimeout = GetSetting<TimeValue>(tcp, "DelAckTimeout");
+    settings->quickAck = GetSetting<BooleanValue>(tcp, "QuickAck");
     settings->initialCwnd = count("InitialCwnd");
     settings->synRetries = count("SynRetries");
     settings->dataRetries = count("DataRetries");

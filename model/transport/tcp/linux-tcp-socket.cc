@@ -71,7 +71,8 @@ LinuxTcpSocket::GetTypeId()
 LinuxTcpSocket::LinuxTcpSocket(const LinuxTcpSocket& socket)
     : TcpSocketBase(socket),
       m_hasNagle(socket.m_hasNagle),
-      m_tunesSendBuffer(socket.m_tunesSendBuffer)
+      m_tunesSendBuffer(socket.m_tunesSendBuffer),
+      m_hasQuickAck(socket.m_hasQuickAck)
 {
     constexpr uint32_t ANSWERS = 6; // Linux, tcp_synack_retries and the first one
     m_synRetries = std::min(m_synRetries, ANSWERS);
@@ -95,6 +96,35 @@ LinuxTcpSocket::TuneSendBuffer()
 {
     m_tunesSendBuffer = true;
     m_txBuffer->SetMaxBufferSize(GetTunedSendBuffer(GetInitialCwnd(), GetSegSize()));
+}
+
+void
+LinuxTcpSocket::SetQuickAck(bool isSet)
+{
+    m_hasQuickAck = isSet;
+}
+
+void
+LinuxTcpSocket::ReceivedData(Ptr<Packet> packet, const TcpHeader& header)
+{
+    const bool isQuick =
+        m_hasQuickAck && !m_isInteractive && packet->GetSize() < m_tcb->m_segmentSize;
+    if (m_hasQuickAck)
+    {
+        m_answerBefore = GetNow() + m_delAckTimeout;
+    }
+    if (isQuick)
+    {
+        m_delAckCount = m_delAckMaxCount;
+    }
+    TcpSocketBase::ReceivedData(packet, header);
+}
+
+void
+LinuxTcpSocket::DelAckTimeout()
+{
+    m_isInteractive = false;
+    TcpSocketBase::DelAckTimeout();
 }
 
 void
@@ -166,6 +196,7 @@ LinuxTcpSocket::SendDataPacket(SequenceNumber32 seq, uint32_t maxSize, bool with
         m_highTxAck = std::max(m_highTxAck, m_tcb->m_rxBuffer->NextRxSequence());
     }
     m_lastSent = GetNow();
+    m_isInteractive = m_isInteractive || m_lastSent < m_answerBefore;
     if (!isNew || !m_flights.empty())
     {
         const auto isSame = [&](const SentSegment& flight) { return flight.begin == seq; };

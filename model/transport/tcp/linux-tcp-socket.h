@@ -32,7 +32,7 @@ namespace iotledger
  *
  * Values such as the shortest retransmission time-out are attributes of TcpTransport.
  *
- * Left out: F-RTO (RFC 5682) and quick acknowledgements.
+ * Left out: F-RTO (RFC 5682) and quick acknowledgements of full segments.
  * doc/tcp.rst compares the socket with real machines.
  */
 class LinuxTcpSocket : public TcpSocketBase
@@ -59,6 +59,10 @@ class LinuxTcpSocket : public TcpSocketBase
     static uint32_t GetTunedSendBuffer(uint32_t window, uint32_t segmentSize);
 
     void TuneSendBuffer(); //!< has the send buffer grow with the congestion window
+
+    /// Has it acknowledge a small segment at once outside of Linux's pingpong mode
+    /// (tcp_event_data_sent, tcp_delack_timer_handler, tcp_cleanup_rbuf).
+    void SetQuickAck(bool isSet);
 
     /// Tells the peer that the receive window has doubled, if it has (Linux, tcp_cleanup_rbuf).
     /// The socket of ns-3.37 never does.
@@ -115,6 +119,8 @@ class LinuxTcpSocket : public TcpSocketBase
     using TcpSocketBase::ProcessAck;
 
     void ReceivedAck(Ptr<Packet> packet, const TcpHeader& header) override;
+    void ReceivedData(Ptr<Packet> packet, const TcpHeader& header) override;
+    void DelAckTimeout() override;
     void ReTxTimeout() override;
 
     void RestartTimer(); //!< restarts the retransmission timer
@@ -188,6 +194,9 @@ class LinuxTcpSocket : public TcpSocketBase
     SequenceNumber32 m_smallEnd; //!< of the last segment that was not full
     bool m_hasNagle{false};      //!< TCP_NODELAY is not set
     bool m_tunesSendBuffer{false};
+    bool m_hasQuickAck{false};
+    bool m_isInteractive{false}; //!< Linux's pingpong mode
+    Time m_answerBefore;         //!< data that is sent earlier makes it interactive
 };
 
 inline uint32_t

@@ -139,6 +139,14 @@ TcpTransport::GetTypeId()
                 TimeValue(MilliSeconds(200)),
                 MakeTimeAccessor(&TcpTransport::m_minRto),
                 MakeTimeChecker(MilliSeconds(1), Seconds(60)))
+            .AddAttribute("QuickAck",
+                          "Whether a small segment is acknowledged at once unless the connection "
+                          "is interactive, as on Linux. A connection becomes interactive when the "
+                          "receiver answers within the delayed ACK timeout, and stays so until that "
+                          "timeout expires. This matters with Nagle's algorithm; mqtt.config sets it.",
+                          BooleanValue(false),
+                          MakeBooleanAccessor(&TcpTransport::m_quickAck),
+                          MakeBooleanChecker())
             .AddAttribute("DelAckTimeout",
                           "Delayed ACK timeout: how long an acknowledgement may wait to be sent "
                           "together with data (Linux: TCP_DELACK_MIN).",
@@ -292,6 +300,7 @@ TcpTransport::CreateSocket(Ptr<Node> node, bool ipv6) const
     // Linux adds at least the shortest time-out to the round trip (tcp_rtt_estimator).
     socket->OverrideDefault("ClockGranularity", TimeValue(m_minRto));
     socket->OverrideDefault("DelAckTimeout", TimeValue(m_delAckTimeout));
+    socket->SetQuickAck(m_quickAck);
     socket->OverrideDefault("InitialCwnd", UintegerValue(m_initialCwnd));
     socket->OverrideDefault("ConnTimeout", TimeValue(Seconds(1))); // RFC 6298, section 2.1
     socket->OverrideDefault("ConnCount",

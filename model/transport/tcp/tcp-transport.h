@@ -77,6 +77,7 @@ class TcpTransport : public Transport
     bool m_noDelay;
     Time m_minRto;
     Time m_delAckTimeout;
+    bool m_quickAck;
     uint32_t m_initialCwnd; //!< [segments]
     uint32_t m_synRetries;
     uint32_t m_dataRetries;

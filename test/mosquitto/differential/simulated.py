@@ -123,7 +123,9 @@ def _mqtt(case: Case) -> dict[str, Any]:
         "protocolVersion": case.version,
         "reconnectDelay": "0s",
     }
-    if case.bridges:  # the proxy's kernel acknowledges at once, which hides Nagle's algorithm
+    # The real clients and the proxy acknowledge at once, which hides Nagle's algorithm.
+    mqtt["noDelay"] = True
+    if case.bridges:
         mqtt["bridge"] = {"noDelay": True}
     if case.shared:
         mqtt["configuredBrokers"] = "*"
