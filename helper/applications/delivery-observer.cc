@@ -255,6 +255,14 @@ class DeliveryObserver::Copy final : public MqttCopy
             return Lose(CauseCode::MESSAGE_EXPIRED);
         case Step::LIMITED:
             return Lose(CauseCode::RATE_LIMITED);
+        case Step::OVER_SIZE_LIMIT:
+            return Lose(CauseCode::PAYLOAD_TOO_LARGE);
+        case Step::OVER_WINDOW:
+            return Lose(CauseCode::INBOUND_WINDOW_FULL);
+        case Step::NOT_EXPORTED:
+            return Lose(CauseCode::BRIDGE_LIMIT);
+        case Step::OVER_BYTES:
+            return Lose(CauseCode::QUEUE_BYTES);
         case Step::FORGOTTEN:
         case Step::SAVED:
             return; // it may still be sent again

@@ -53,6 +53,7 @@ DescribeBridgeFields(const std::string& at)
         Own(at + "clientId", Form::TEXT, "",
             "Client identifier at the remote broker, in which {node} stands for the bridged broker "
             "(mosquitto's remote_clientid). Default: {node}, with a number after the first bridge."),
+        Attribute(at + "localClientId", "MqttBridge", "LocalClientId"),
         Own(at + "user", Form::TEXT, "",
             "User name at the remote broker, with the right password (mosquitto's "
             "remote_username). Credentials of the bridged broker's node override it."),
@@ -70,7 +71,7 @@ DescribeBridgeFields(const std::string& at)
             .WithChoices({"none", "local", "both"}),
         Attribute(at + "notificationTopic", "MqttBridge", "NotificationTopic"),
         Attribute(at + "startType", "MqttBridge", "StartType")
-            .WithChoices({"automatic", "lazy", "once"}),
+            .WithChoices({"automatic", "lazy", "once", "never"}),
         Attribute(at + "threshold", "MqttBridge", "Threshold"),
         Attribute(at + "idleTimeout", "MqttBridge", "IdleTimeout"),
     };

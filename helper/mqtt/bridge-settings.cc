@@ -12,11 +12,13 @@
 #include "ns3/mqtt-string.h"
 #include "ns3/name-list.h"
 #include "ns3/node-plan.h"
+#include "ns3/scenario-point.h"
 #include "ns3/scenario-schema.h"
 #include "ns3/string.h"
 #include "ns3/uinteger.h"
 
 #include <set>
+#include <utility>
 
 namespace ns3
 {
@@ -45,6 +47,33 @@ FindSharedId(const BridgeLayout& layout)
         }
     }
     return std::nullopt;
+}
+
+/// Takes the direction IN from each rule whose filter a later outgoing rule unsubscribes from.
+/// @return whether there is such a rule
+bool
+CancelUnsubscribed(std::vector<MqttBridgeTopic>& rules)
+{
+    bool hasCancelled = false;
+    std::set<std::string> unsubscribed;
+    for (std::size_t index = rules.size(); index-- > 0;)
+    {
+        auto& rule = rules[index];
+        if (!rule.IsIn())
+        {
+            unsubscribed.insert(rule.GetRemoteFilter());
+        }
+        else if (unsubscribed.count(rule.GetRemoteFilter()) > 0)
+        {
+            hasCancelled = true;
+            if (std::exchange(rule.direction, MqttBridgeTopic::Direction::OUT) ==
+                MqttBridgeTopic::Direction::IN)
+            {
+                rules.erase(rules.begin() + index);
+            }
+        }
+    }
+    return hasCancelled;
 }
 
 } // namespace
@@ -94,17 +123,10 @@ BridgeSettings::ReadLayout(const ScenarioFields& scenario)
     for (const auto& settings : List(scenario))
     {
         auto& bridge = layout.bridges.emplace_back();
-        const auto [fields, topics] = settings.Locate("topics");
-        if (!fields.GetTexts(topics).empty())
+        bridge.topics = settings.ReadRules();
+        if (settings.FindText("attemptUnsubscribe") == "true")
         {
-            bridge.topics.clear();
-        }
-        for (const auto& text : fields.GetTexts(topics))
-        {
-            if (const auto rule = MqttBridgeTopic::Parse("topic " + text))
-            {
-                bridge.topics.push_back(*rule);
-            }
+            CancelUnsubscribed(bridge.topics);
         }
         const uint64_t remote = settings.m_entry ? settings.m_entry->GetCount("remote") : 0;
         bridge.remote = remote == 0 ? 0 : layout.bridged + remote;
@@ -124,12 +146,21 @@ BridgeSettings::ReadLayout(const ScenarioFields& scenario)
 }
 
 void
-BridgeSettings::Check(const ScenarioFields& scenario)
+BridgeSettings::Check(const ScenarioPoint& scenario)
 {
     const auto bridges = List(scenario);
     for (const auto& bridge : bridges)
     {
         bridge.CheckValues();
+        if (const auto id = bridge.FindText("localClientId");
+            !id.empty() && id.rfind("broker", 0) != 0 && IsAmong(id, scenario.GetNodeNames()))
+        {
+            const auto [fields, name] = bridge.Locate("localClientId");
+            fields.Warn(
+                DiagnosticCode::NOT_SIMULATED,
+                name,
+                "not simulated: the client with this identifier takes over the bridge's session");
+        }
     }
     if (const auto shared = FindSharedId(ReadLayout(scenario)))
     {
@@ -174,6 +205,21 @@ BridgeSettings::FindText(const std::string& field) const
     return fields.FindText(name);
 }
 
+std::vector<MqttBridgeTopic>
+BridgeSettings::ReadRules() const
+{
+    const auto [fields, name] = Locate("topics");
+    std::vector<MqttBridgeTopic> rules;
+    for (const auto& text : fields.GetTexts(name))
+    {
+        if (const auto rule = MqttBridgeTopic::Parse("topic " + text))
+        {
+            rules.push_back(*rule);
+        }
+    }
+    return rules.empty() ? BridgeLayout::Bridge().topics : rules;
+}
+
 bool
 BridgeSettings::IsV5() const
 {
@@ -193,6 +239,14 @@ BridgeSettings::CheckValues() const
         }
     }
     owner.RefuseEach(topics, EXPECTED_BRIDGE_TOPIC, invalid);
+    if (auto rules = ReadRules();
+        FindText("attemptUnsubscribe") == "true" && CancelUnsubscribed(rules))
+    {
+        owner.Warn(DiagnosticCode::NOT_BRIDGED,
+                   topics,
+                   "a rule 'out' unsubscribes from the filter of an earlier incoming rule",
+                   "use the direction 'both'");
+    }
     if (const auto [fields, name] = Locate("keepAlive");
         fields.Find(name) && fields.GetTime(name) > Seconds(UINT16_MAX))
     {
@@ -234,6 +288,7 @@ BridgeSettings::CheckValues() const
 void
 BridgeSettings::Configure(MqttBridge& bridge) const
 {
+    bridge.topics = ReadRules(); // with those that the layout lacks, as they are unsubscribed
     for (const auto& key : ScenarioSchema::GetKeys())
     {
         if (key.GetName().rfind(OF_ALL_BRIDGES, 0) != 0 || key.GetAttribute().empty())

@@ -20,6 +20,7 @@ namespace iotledger
 {
 
 class MqttBridge;
+class ScenarioPoint;
 
 /**
  * @ingroup iot-ledger
@@ -31,17 +32,17 @@ class BridgeSettings
     /// @return the bridges of each bridged broker; at least one. @param scenario outlives them
     static std::vector<BridgeSettings> List(const ScenarioFields& scenario);
 
-    static BridgeLayout ReadLayout(const ScenarioFields& scenario); //!< without invalid rules
+    static BridgeLayout ReadLayout(const ScenarioFields& scenario); //!< with the rules that forward
 
     /// Refuses wrong values, and warns of bridges that cannot work. @throws ScenarioError
-    static void Check(const ScenarioFields& scenario);
+    static void Check(const ScenarioPoint& scenario);
 
     /// @return a key because of which bridges refuse, misdirect or repeat messages; or empty.
     static std::string FindIrregularity(const ScenarioFields& scenario);
 
     std::string FindText(const std::string& field) const; //!< @return empty if it has no value
     bool IsV5() const;
-    void Configure(MqttBridge& bridge) const; //!< with all but its BridgeLayout and its user
+    void Configure(MqttBridge& bridge) const; //!< with all but its connection and user
 
   private:
     BridgeSettings(const ScenarioFields& scenario, std::optional<ScenarioFields> entry);
@@ -49,6 +50,7 @@ class BridgeSettings
     /// @return the map that decides on @p field, and the field's name in it.
     std::pair<const ScenarioFields&, std::string> Locate(const std::string& field) const;
 
+    std::vector<MqttBridgeTopic> ReadRules() const; //!< the valid ones
     void CheckValues() const;
 
     const ScenarioFields& m_scenario;

@@ -103,7 +103,11 @@ BrokerSettings::Configure(MqttBroker& broker, const std::string& name) const
     }
     const auto options = CreateObject<MqttBrokerOptions>();
     m_point.Configure(*options, "mqtt");
-    if (m_point.GetNodeFaults().empty() && !m_point.Has("serve")) // no snapshot is ever loaded
+    const auto& faults = m_point.GetNodeFaults();
+    const auto restartsIt = [&name](const NodeFault& fault) {
+        return fault.EndsPrograms() && NodeSelection({fault.node}).Matches(name);
+    };
+    if (std::none_of(faults.begin(), faults.end(), restartsIt)) // no snapshot is ever loaded
     {
         options->autosaveChanges = 0;
     }

@@ -882,6 +882,14 @@ MessageTracker::Take(Copy& copy, MqttCopy::Step step)
         return end({MessageFate::LOST, CauseCode::MESSAGE_EXPIRED});
     case Step::LIMITED:
         return end({MessageFate::LOST, CauseCode::RATE_LIMITED});
+    case Step::OVER_SIZE_LIMIT:
+        return end({MessageFate::LOST, CauseCode::PAYLOAD_TOO_LARGE});
+    case Step::OVER_WINDOW:
+        return end({MessageFate::LOST, CauseCode::INBOUND_WINDOW_FULL});
+    case Step::NOT_EXPORTED:
+        return end({MessageFate::LOST, CauseCode::BRIDGE_LIMIT});
+    case Step::OVER_BYTES:
+        return end({MessageFate::LOST, CauseCode::QUEUE_BYTES});
     case Step::FORGOTTEN:
     case Step::SAVED:
         copy.isForgotten = step == Step::FORGOTTEN;

@@ -58,6 +58,11 @@ class MosquittoBridgeReader
         }
         Put("clientId", "{node}." + m_connection.GetWord());
         Map({"remote_clientid", "clientId"});
+        if (const auto* local = m_bridge.Find("local_clientid");
+            local && IsMqttString(local->GetWord()))
+        {
+            Put("localClientId", local->GetWord(), local);
+        }
         if (const auto* user = m_bridge.Find("remote_username"))
         {
             // A remark changes the name. Its text is not stored, since it may have the password.
@@ -83,6 +88,17 @@ class MosquittoBridgeReader
         ReadNotifications();
         ReadRestart();
         ReadTransport();
+        if (const auto* password = m_bridge.Find("remote_password");
+            password && !m_bridge.Find("remote_username") &&
+            m_bridge.FindWord("bridge_protocol_version") != "mqttv50")
+        {
+            // lib/send_connect.c refuses to write such a CONNECT.
+            m_import.Warn(*password,
+                          "without remote_username, an MQTT 3 bridge never connects",
+                          "",
+                          DiagnosticCode::ALWAYS_FAILS);
+            Put("startType", "never", password);
+        }
         return std::move(m_fields);
     }
 

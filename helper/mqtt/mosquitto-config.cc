@@ -101,7 +101,8 @@ class MosquittoSorter
         m_config.isLocalOnly =
             std::none_of(m_listeners.begin(), m_listeners.end(), FindListenerLine);
         m_config.listener = ChooseListener();
-        if (m_config.isLocalOnly && !FindImplicitOpening(m_config.listener))
+        if (m_config.isLocalOnly &&
+            (!FindImplicitOpening(m_config.listener) || !m_import.IsBefore("2.0.12")))
         {
             m_config.listener = {}; // mosquitto makes a new one
             WarnOfLoopback(m_import.GetOrigin(), "without a listener, mosquitto 2.0");

@@ -200,6 +200,18 @@ MosquittoImport::ReadFile(const std::string& path, const MosquittoOption& source
         WarnOfStart({source.name, "", *file.misspelled},
                     "of a tab, a capital letter, an indented comment or the file's encoding");
     }
+    for (auto& option : file.options)
+    {
+        // If a line break is missing, a password is part of a value that results may store.
+        for (const std::string joined : {"remote_password ", "local_password ", " password "})
+        {
+            const auto place = option.value.find(joined);
+            if (source.name != "acl_file" && place != std::string::npos)
+            {
+                option.value.replace(place + joined.size(), std::string::npos, "(hidden)");
+            }
+        }
+    }
     return std::move(file.options);
 }
 

@@ -323,6 +323,11 @@ MqttPart::NeedsTracker() const
     const auto isOther = [&scenario](const auto* section) {
         return !section->canBeCut && scenario.FindWritten(section->name);
     };
+    // How far a message came does not tell which of mosquitto's deviations has lost it.
+    if (scenario.FindText("mqtt.deviations") == "true" && !m_network.partition)
+    {
+        return true;
+    }
     return !scenario.Has("traffic") || std::any_of(sections.begin(), sections.end(), isOther) ||
            !m_network.faults.IsEmpty() || HasFidelity(scenario, "packet") ||
            !scenario.Get<BrokerRefusals>().key.empty() || CarrierNat::IsUsed();

@@ -141,6 +141,20 @@ CheckRestrictions(const ScenarioPoint& point)
         std::any_of(nodes.begin(), nodes.end(), [&](const std::string& node) {
             return node != "broker" && !settings.accounts.Admits(node);
         });
+    bool hasQos2 = point.FindText("mqtt.upgradeOutgoingQos") == "true";
+    for (const auto& group : point.GetEntries("traffic.publishers"))
+    {
+        hasQos2 = hasQos2 || group.GetCount("qos") == 2;
+    }
+    const bool deviates = point.FindText("mqtt.deviations") == "true";
+    if (deviates && point.FindText("mqtt.perListenerSettings") == "true" &&
+        point.GetText("mqtt.mosquitto") != "2.0.11")
+    {
+        point.Warn(DiagnosticCode::SURPRISING_VALUE,
+                   "mqtt.perListenerSettings",
+                   "with this option, mosquitto 2.0.12 to 2.0.22 queue nothing for disconnected "
+                   "clients");
+    }
     const std::pair<bool, const char*> refusals[]{
         {limits != nullptr, "mqtt.rateLimit"},
         {!point.GetEntries("mqtt.acl").empty(), "mqtt.acl"},
@@ -148,6 +162,7 @@ CheckRestrictions(const ScenarioPoint& point)
          point.Find("mqtt.maxKeepAlive") ? "mqtt.maxKeepAlive" : "mqtt.keepAlive"},
         {refusesUser, "mqtt.users"},
         {point.Find("mqtt.maxQos") && point.GetCount("mqtt.maxQos") < 2, "mqtt.maxQos"},
+        {deviates && hasQos2, "mqtt.deviations"},
         {!IsAmong(point.FindText("mqtt.messageSizeLimit"), {"", "0B"}), "mqtt.messageSizeLimit"},
         {!point.FindText("mqtt.clientIdPrefix").empty(), "mqtt.clientIdPrefix"},
         {point.FindText("mqtt.useUsernameAsClientId") == "true", "mqtt.useUsernameAsClientId"},

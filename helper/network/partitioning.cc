@@ -70,8 +70,9 @@ CheckSeparable(const ScenarioPoint& scenario)
     {
         RefuseKey(scenario,
                   key,
-                  "a broker that refuses no client or message",
-                  "the effects of refusals are counted over all nodes in one process",
+                  key == "mqtt.bridges" ? "one bridge for each broker"
+                                        : "a broker that refuses no client or message",
+                  "the effects are counted over all nodes in one process",
                   key);
     }
     if (const auto key = LinkNats(scenario).FindKey(); !key.empty())

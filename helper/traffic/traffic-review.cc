@@ -59,16 +59,17 @@ class TrafficReview
             if (!m_traffic.bridgeTopics.empty())
             {
                 CheckMainBroker(publishers[place], m_traffic.publishers[place], nodes);
-            }
-            if (!m_point.GetTexts(BRIDGE_TOPICS).empty())
-            {
                 CheckBridge(m_traffic.publishers[place], nodes);
             }
         });
     }
 
   private:
-    static constexpr const char* BRIDGE_TOPICS = "mqtt.bridge.topics";
+    const char* GetRulesKey() const
+    {
+        const char* common = "mqtt.bridge.topics";
+        return m_point.Find(common) || !m_point.Find("mqtt.bridges") ? common : "mqtt.bridges";
+    }
 
     /// Calls @p visit with each group of alike nodes of a list, and its entry's place in the list.
     template <typename Visit>
@@ -150,7 +151,7 @@ class TrafficReview
         {
             Warn(DiagnosticCode::LOWER_QOS,
                  m_point,
-                 BRIDGE_TOPICS,
+                 GetRulesKey(),
                  NameBroker(0) + " does not accept QoS " + std::to_string(qos) +
                      ", so it refuses the messages of " + topic +
                      " that the bridge queues before it has connected",
@@ -191,7 +192,7 @@ class TrafficReview
             {
                 Warn(DiagnosticCode::LOWER_QOS,
                      m_point,
-                     BRIDGE_TOPICS,
+                     GetRulesKey(),
                      "the bridge forwards " + topic +
                          " at QoS 0, so it loses messages while it is disconnected",
                      "give its rule the QoS 1");
@@ -202,13 +203,15 @@ class TrafficReview
             return;
         }
         const auto* renamed = bridged.Find(*missed);
+        const auto& layout = m_traffic.bridges;
+        const auto mounted = (layout.IsBridged(*nodes.broker) ? layout.mountPoint : "") + topic;
         const auto why = renamed
                              ? topic + " arrives at " + NameBroker(*missed) + " as " + renamed->name
-                             : "no rule forwards " + topic + " from " + NameBroker(*nodes.broker) +
-                                   " to " + NameBroker(*missed);
+                             : "no rule forwards " + mounted + " from " +
+                                   NameBroker(*nodes.broker) + " to " + NameBroker(*missed);
         Warn(DiagnosticCode::NOT_BRIDGED,
              m_point,
-             BRIDGE_TOPICS,
+             GetRulesKey(),
              "the messages of " + node + " reach no subscriber, because " + why,
              renamed ? "change the subscribers' topics"
                      : "change the publishers' topic, or add a rule");
@@ -228,7 +231,7 @@ void
 ReviewTraffic(const ScenarioPoint& point, std::vector<Diagnostic>& warnings)
 {
     if (point.Find("mqtt.rateLimit") || point.Find("mqtt.maxQos") ||
-        point.Find("mqtt.bridge.topics"))
+        point.Find("mqtt.bridge.topics") || point.Find("mqtt.bridges"))
     {
         const BrokerSettings settings(point);
         TrafficReview(point, settings, warnings).Check();

@@ -30,6 +30,7 @@ struct MosquittoRelease
         OLDEST = 11,
         REFUSES_KEEP_ALIVE = 12,    //!< src/handle_connect.c, connect__on_authorised
         COUNTS_CONNECTIONS = 12,    //!< lib/net_mosq.c: a closed one is subtracted only once
+        FORGETS_LISTENER = 12,      //!< lib/net_mosq.c: a session without a connection has none
         STRIPS_MOUNT_POINT = 12,    //!< lib/send_publish.c
         KEEPS_WINDOW = 13,          //!< src/database.c, db__message_delete_outgoing
         SHARES_NO_RETAINED = 13,    //!< src/retain.c, retain__queue

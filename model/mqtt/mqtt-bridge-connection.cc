@@ -134,7 +134,7 @@ MqttBridgeConnection::Launch()
         m_session.PublishState(MakeState(false));
     }
     // Debian's build connects only once it has looked up the address, in the code that reconnects.
-    if (Reconnects() || !GetRelease().IsDebians())
+    if (Reconnects() || (!GetRelease().IsDebians() && m_bridge.startType != "never"))
     {
         m_client->Resume();
     }
@@ -315,6 +315,17 @@ MqttBridgeConnection::HandleConnected()
     }
     const MqttConnack& connack = m_client->GetConnack();
     m_session.TakeLimits(connack);
+    if (m_bridge.maxPacketSize != 0 && m_bridge.notifications == "both" && MakeWill())
+    {
+        MqttPublish state = MakeState(true);
+        state.packetId = state.qos;
+        if (m_client->Encode(state).GetSize() - 1 >
+            m_bridge.maxPacketSize) // bridge__on_connect fails
+        {
+            Break(true);
+            return;
+        }
+    }
     m_channel = CreateObject<LocalChannel>(this);
     Greet(m_session.Find()->outbox);
     m_session.Open(m_channel, m_client->m_session.GetVersion(), connack);
@@ -400,6 +411,11 @@ MqttBridgeConnection::HandleClosed(MessageChannel::CloseReason reason)
     }
     if (const auto channel = std::exchange(m_channel, nullptr))
     {
+        if (auto* session = m_session.Find();
+            session && reason == MessageChannel::CloseReason::TIMED_OUT)
+        {
+            session->outbox.AdmitOffline();
+        }
         channel->End();
     }
     else if (const auto* session = m_session.Find(); !session || !session->connection)

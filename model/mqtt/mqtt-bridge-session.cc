@@ -210,7 +210,7 @@ MqttBridgeSession::Open(const Ptr<MessageChannel>& channel,
 
     MqttConnection& connection = m_broker.AddConnection(channel, this);
     connection.reader.Open(version);
-    connection.clientId = m_bridge.remoteName;
+    connection.clientId = "local." + m_bridge.m_client->GetClientId();
     connection.maxPacketSize =
         connack.properties.GetNumber(MqttPropertyId::MAXIMUM_PACKET_SIZE, UINT32_MAX);
     if (m_bridge.maxPacketSize != 0)
@@ -320,7 +320,9 @@ MqttBridgeSession::Publish(const MqttMessagePtr& message)
     // src/retain.c, retain__process checks the source as a client without a listener.
     const auto& topic = message->publish.topic;
     const auto& access = m_broker.m_access;
-    const auto localId = "local." + m_bridge.m_client->GetClientId();
+    const auto localId = m_bridge.localClientId.empty()
+                             ? "local." + m_bridge.m_client->GetClientId()
+                             : m_bridge.localClientId;
     if (m_limits.options.perListenerSettings ||
         (access && !access->MayWrite(localId, session.userName, topic)))
     {

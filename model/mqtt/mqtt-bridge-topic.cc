@@ -56,8 +56,10 @@ IsPrefix(const std::string& text)
 bool
 IsForwardedBy(const MqttBridgeTopic& rule, bool isOut, const std::string& topic)
 {
-    return isOut ? rule.IsOut() && MqttTopicMatches(rule.GetLocalFilter(), topic)
-                 : rule.IsIn() && MqttTopicMatches(rule.GetRemoteFilter(), topic);
+    const auto filter = isOut ? rule.GetLocalFilter() : rule.GetRemoteFilter();
+    const auto shared = SplitSharedFilter(filter);
+    return (isOut ? rule.IsOut() : rule.IsIn()) &&
+           MqttTopicMatches(shared ? shared->filter : std::string_view(filter), topic);
 }
 
 } // namespace
@@ -155,7 +157,8 @@ RemapMqttTopic(const std::vector<MqttBridgeTopic>& rules,
     {
         const auto& from = isOut ? rule.localPrefix : rule.remotePrefix;
         const auto& to = isOut ? rule.remotePrefix : rule.localPrefix;
-        if ((!from.empty() || !to.empty()) && IsForwardedBy(rule, isOut, topic))
+        if ((!from.empty() || !to.empty()) && !IsMarkedAsShared(from + rule.pattern) &&
+            IsForwardedBy(rule, isOut, topic))
         {
             return Rename(topic, topic.rfind(from, 0) == 0 ? from : "", to);
         }

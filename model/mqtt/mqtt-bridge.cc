@@ -101,6 +101,12 @@ MqttBridge::GetTypeId()
                           StringValue(),
                           MakeStringAccessor(&MqttBridgeSettings::localSession),
                           MakeStringChecker())
+            .AddAttribute("LocalClientId",
+                          "Identifier of the bridge in its own broker's access control list "
+                          "(mosquitto's local_clientid). Default: 'local.' and the remote one.",
+                          StringValue(),
+                          MakeStringAccessor(&MqttBridgeSettings::localClientId),
+                          MakeStringChecker())
             .AddAttribute("SpeaksVersion31",
                           "Whether a client of ProtocolVersion 4 connects with MQTT 3.1.",
                           BooleanValue(false),
@@ -145,9 +151,9 @@ MqttBridge::GetTypeId()
                           MakeStringAccessor(&MqttBridgeSettings::notificationTopic),
                           MakeStringChecker())
             .AddAttribute("StartType",
-                          "When the bridge reconnects (mosquitto's start_type). automatic: after "
-                          "its reconnect delay. lazy: when its queue has reached the threshold. "
-                          "once: never.",
+                          "When the bridge connects (mosquitto's start_type). automatic: again "
+                          "after each reconnect delay. lazy: again when its queue has reached the "
+                          "threshold. once: only at the start. never: not at all.",
                           StringValue("automatic"),
                           MakeStringAccessor(&MqttBridgeSettings::startType),
                           MakeStringChecker())
@@ -275,8 +281,8 @@ MqttBridge::StartApplication()
                                               << "' must be two names");
     NS_ABORT_MSG_IF(!IsAmong(localSession, {"", "clean", "persistent"}),
                     "MqttBridge: LocalSession must be clean, persistent or empty");
-    NS_ABORT_MSG_IF(!IsAmong(startType, {"automatic", "lazy", "once"}),
-                    "MqttBridge: StartType must be automatic, lazy or once");
+    NS_ABORT_MSG_IF(!IsAmong(startType, {"automatic", "lazy", "once", "never"}),
+                    "MqttBridge: StartType must be automatic, lazy, once or never");
     NS_ABORT_MSG_IF(!IsAmong(notifications, {"none", "local", "both"}),
                     "MqttBridge: Notifications must be none, local or both");
     if (cleanSession)

@@ -85,9 +85,10 @@ MqttBrokerOptions::GetTypeId()
                           MakeBooleanAccessor(&MqttOptionValues::checkRetainSource),
                           MakeBooleanChecker())
             .AddAttribute("PerListenerSettings",
-                          "With mqtt.deviations and mqtt.checkRetainSource: whether no message "
-                          "from the broker's own bridge is retained, as with mosquitto's "
-                          "per_listener_settings.",
+                          "With mqtt.deviations: whether the broker has the side effects of "
+                          "mosquitto's per_listener_settings. From 2.0.12, nothing is queued for "
+                          "a disconnected client. With mqtt.checkRetainSource, no message from the "
+                          "broker's own bridge is retained.",
                           BooleanValue(false),
                           MakeBooleanAccessor(&MqttOptionValues::perListenerSettings),
                           MakeBooleanChecker())

@@ -15,6 +15,7 @@
 #include "ns3/mqtt-codec.h"
 #include "ns3/mqtt-connect-rules.h"
 #include "ns3/mqtt-framing.h"
+#include "ns3/mqtt-intake.h"
 #include "ns3/mqtt-string.h"
 #include "ns3/mqtt-throttle.h"
 #include "ns3/mqtt-topic-levels.h"
@@ -860,54 +861,15 @@ MqttBroker::Read(const Inbound& inbound)
         HandleFault(*from, fault);
         return;
     }
-    auto* publish = std::get_if<MqttPublish>(&*packet);
-    if (!publish || Admit(*from, *publish, inbound))
+    if (auto* publish = std::get_if<MqttPublish>(&*packet))
     {
-        std::visit([this, from](auto& alternative) { Handle(*from, alternative); }, *packet);
+        IOT_LOG_INFO(MqttBroker,
+                     from->clientId << " published " << publish->payload.GetSize() << " B to "
+                                    << publish->topic);
+        MqttIntake(*this).Take(*from, *publish, inbound);
+        return;
     }
-}
-
-bool
-MqttBroker::Admit(MqttConnection& from, MqttPublish& publish, const Inbound& inbound)
-{
-    ++m_statistics.publishReceived;
-    m_statistics.publishBytesReceived += publish.payload.GetSize();
-    if (!from.bridge)
-    {
-        if (auto* observer = m_dispatcher.GetRouter().GetObserver())
-        {
-            publish.copy = observer->HandleRead(*from.session, publish);
-        }
-        const auto bytes = static_cast<uint32_t>(inbound.bytes.GetSize());
-        m_receivedTrace(from.clientId, publish, bytes, inbound.arrived);
-    }
-    else if (!from.bridge->Import(publish))
-    {
-        Refuse(from, publish, MqttReasonCode::SUCCESS);
-        return false;
-    }
-    ForgetReplaced(from, publish);
-    if (publish.qos == 2 && from.session->incoming.count(publish.packetId) > 0)
-    {
-        return true; // it has been accepted already
-    }
-    if (from.throttle && !from.throttle->AdmitPublish(inbound.arrived))
-    {
-        DropOverLimit(from, publish);
-        return false;
-    }
-    if (const auto restriction = FindMqttRestriction(publish, from, m_limits))
-    {
-        m_restrictedTrace(from.clientId, *restriction, publish.topic);
-        Refuse(from, publish, GetMqttReasonCode(*restriction));
-        return false;
-    }
-    if (!MayWrite(*from.session, publish.topic))
-    {
-        Refuse(from, publish, MqttReasonCode::NOT_AUTHORIZED);
-        return false;
-    }
-    return true;
+    std::visit([this, from](auto& alternative) { Handle(*from, alternative); }, *packet);
 }
 
 void
@@ -1081,6 +1043,7 @@ MqttBroker::End(MqttConnection& connection, MqttSessionEnd end, MqttReasonCode r
         {
             m_dispatcher.Leave(*session);
         }
+        session->hasListener = !m_limits.release.Has(MosquittoRelease::FORGETS_LISTENER);
         m_sessions.Leave(*session);
     }
     if (!connection.hasPeer)
@@ -1171,26 +1134,6 @@ MqttBroker::Handle(MqttConnection& from, MqttConnect& connect)
 }
 
 void
-MqttBroker::Handle(MqttConnection& from, MqttPublish& publish)
-{
-    IOT_LOG_INFO(MqttBroker,
-                 from.clientId << " published " << publish.payload.GetSize() << " B to "
-                               << publish.topic);
-    const uint16_t packetId = publish.packetId;
-    if (publish.qos == 2)
-    {
-        TakeExactlyOnce(from, publish);
-        return;
-    }
-    std::optional<MqttPacket> answer;
-    if (publish.qos == 1)
-    {
-        answer = MqttPuback{packetId};
-    }
-    TakePublish(from, MakeMessage(std::move(publish)), std::move(answer));
-}
-
-void
 MqttBroker::Handle(MqttConnection& from, MqttPuback& puback)
 {
     if (!from.session->outbox.HandlePuback(puback.packetId))
@@ -1224,18 +1167,7 @@ MqttBroker::Handle(MqttConnection& from, MqttPubrec& pubrec)
 void
 MqttBroker::Handle(MqttConnection& from, MqttPubrel& pubrel)
 {
-    auto& incoming = from.session->incoming;
-    const auto held = incoming.find(pubrel.packetId);
-    if (held == incoming.end()) // repeated; mosquitto 2.0.11 reports success, not 0x92
-    {
-        from.unreleased -= m_deviates && from.unreleased > 0 ? 1 : 0; // lib/send_mosq.c
-        Transmit(from, MqttPubcomp{pubrel.packetId});
-        return;
-    }
-    const MqttMessagePtr message = std::move(held->second);
-    incoming.erase(held);
-    from.unreleased -= from.unreleased > 0 ? 1 : 0;
-    TakePublish(from, message, MqttPubcomp{pubrel.packetId});
+    MqttIntake(*this).Release(from, pubrel);
 }
 
 void
@@ -1333,126 +1265,12 @@ MqttBroker::Handle(MqttConnection& from, MqttDisconnect& disconnect)
         return;
     }
     session.expiry = std::min(expiry, m_limits.maxSessionExpiry);
-    if (disconnect.reasonCode == MqttReasonCode::NORMAL_DISCONNECTION)
+    if (disconnect.reasonCode == MqttReasonCode::NORMAL_DISCONNECTION ||
+        (m_deviates && IsFailure(disconnect.reasonCode))) // src/handle_disconnect.c
     {
         session.will.reset(); // [MQTT-3.1.2-10]
     }
     End(from, MqttSessionEnd::DISCONNECTED);
-}
-
-void
-MqttBroker::ForgetReplaced(MqttConnection& from, const MqttPublish& publish)
-{
-    // A restarted client reuses the ids of messages that it never released. Source: mosquitto
-    // 2.0.11, src/handle_publish.c ("Reused message ID").
-    auto& incoming = from.session->incoming;
-    const auto held = publish.qos == 0 ? incoming.end() : incoming.find(publish.packetId);
-    if (held == incoming.end())
-    {
-        return;
-    }
-    const MqttPublish& old = held->second->publish;
-    const bool isRepeated = publish.dup && old.qos == publish.qos && old.topic == publish.topic &&
-                            old.payload == publish.payload;
-    if (!isRepeated)
-    {
-        incoming.erase(held);
-        from.unreleased -= from.unreleased > 0 ? 1 : 0;
-    }
-}
-
-void
-MqttBroker::DropOverLimit(MqttConnection& from, const MqttPublish& publish)
-{
-    // Before 5.0 an acknowledgement cannot refuse, so AWS IoT Core sends none
-    // (github.com/aws/aws-iot-device-sdk-python-v2, issue 257).
-    constexpr auto REASON = MqttReasonCode::QUOTA_EXCEEDED; // 3.4.2.1, 3.5.2.1
-    MqttCopy::Report(publish.copy, MqttCopy::Step::LIMITED);
-    if (from.IsV5() && publish.qos == 1)
-    {
-        Transmit(from, MqttPuback{publish.packetId, REASON, {}});
-    }
-    else if (from.IsV5() && publish.qos == 2)
-    {
-        Transmit(from, MqttPubrec{publish.packetId, REASON, {}});
-    }
-}
-
-void
-MqttBroker::Refuse(MqttConnection& from, const MqttPublish& publish, MqttReasonCode reason)
-{
-    MqttCopy::Report(publish.copy, MqttCopy::Step::REFUSED);
-    if (publish.qos == 1)
-    {
-        Transmit(from, MqttPuback{publish.packetId, reason, {}});
-    }
-    else if (publish.qos == 2)
-    {
-        Transmit(from, MqttPubrec{publish.packetId, reason, {}});
-    }
-    if (m_deviates && from.unreleased > 0 && (publish.qos == 1 || (publish.qos == 2 && from.IsV5())))
-    {
-        --from.unreleased; // lib/send_mosq.c gives back quota that it has not taken
-    }
-    if (m_maxQueued == 0 && m_limits.release.DropsAboveQuota() &&
-        !m_limits.release.Has(MosquittoRelease::ALLOWS_ENDLESS_QUEUE))
-    {
-        End(from, MqttSessionEnd::REFUSED);
-    }
-}
-
-void
-MqttBroker::TakeExactlyOnce(MqttConnection& from, MqttPublish& publish) // 4.3.3, method B
-{
-    auto& incoming = from.session->incoming;
-    const uint16_t packetId = publish.packetId;
-    if (incoming.count(packetId) == 0) // else the client has sent it again
-    {
-        // The quota is the connection's (4.9): after a crash, older messages never get a PUBREL.
-        if (from.IsV5() && !from.bridge && from.unreleased >= m_limits.receiveMaximum)
-        {
-            HandleFault(from,
-                        {MqttReasonCode::RECEIVE_MAXIMUM_EXCEEDED,
-                         "more messages of QoS 2 than the Receive Maximum [MQTT-3.3.4-9]"});
-            return;
-        }
-        incoming.emplace(packetId, MakeMessage(std::move(publish)));
-        ++from.unreleased;
-    }
-    Transmit(from, MqttPubrec{packetId});
-}
-
-void
-MqttBroker::TakePublish(MqttConnection& from,
-                        const MqttMessagePtr& message,
-                        std::optional<MqttPacket> answer)
-{
-    if (from.bridge)
-    {
-        from.bridge->HandleImported(message->publish);
-    }
-    const uint32_t count = m_dispatcher.PublishFor(*from.session, message);
-    if (!answer)
-    {
-        return;
-    }
-    if (auto* puback = std::get_if<MqttPuback>(&*answer))
-    {
-        // 3.4.2.1: a publisher that wants no copy (No Local) subscribes all the same.
-        const bool isForNobody =
-            count == 0 &&
-            !m_dispatcher.GetRouter().GetSubscriptions().IsWanted(message->publish.topic);
-        puback->reasonCode =
-            isForNobody ? MqttReasonCode::NO_MATCHING_SUBSCRIBERS : MqttReasonCode::SUCCESS;
-    }
-    // As in mosquitto, the publisher is answered once the message has been delivered.
-    m_dispatcher.AfterDeliveries(from, message, [this, id = from.id, packet = std::move(*answer)] {
-        MqttConnection* publisher = m_connections.Find(id);
-        if (publisher && !publisher->hasEnded)
-        {
-            Transmit(*publisher, packet);
-        }
-    });
 }
 
 MqttMessagePtr
@@ -1500,13 +1318,14 @@ MqttBroker::PublishSysTopics()
                                             retained.bytes};
     for (auto& change : m_sysTopics.TakeChanges(m_statistics.Describe(state)))
     {
+        change.qos = m_deviates ? 2 : 0; // src/sys_tree.c, whose timer also takes 1 s more
         m_dispatcher.Publish(MakeMessage(std::move(change)), MqttTopicTree::NOBODY);
     }
     if (m_sysInterval.IsZero())
     {
         return;
     }
-    m_sysEvent = Simulator::Schedule(m_sysInterval, [this] {
+    m_sysEvent = Simulator::Schedule(m_sysInterval + Seconds(m_deviates ? 1 : 0), [this] {
         if (HasSysSubscribers())
         {
             PublishSysTopics();

@@ -138,8 +138,8 @@ GetMqttReasonCode(MqttRestriction restriction)
         return MqttReasonCode::CLIENT_IDENTIFIER_NOT_VALID;
     case MqttRestriction::CONNECT_RATE:
         return MqttReasonCode::CONNECTION_RATE_EXCEEDED;
-    case MqttRestriction::PAYLOAD_SIZE:
-        return MqttReasonCode::PACKET_TOO_LARGE;
+    case MqttRestriction::PAYLOAD_SIZE: // mosquitto's 0x95 is not allowed there [MQTT-3.4.2-1]
+        return MqttReasonCode::IMPLEMENTATION_SPECIFIC_ERROR;
     case MqttRestriction::INBOUND_WINDOW:
         return MqttReasonCode::QUOTA_EXCEEDED;
     default:

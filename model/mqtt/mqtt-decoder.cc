@@ -30,9 +30,7 @@ MqttReasonCode
 DecodeReasonCode(MqttBodyReader& body, uint8_t type)
 {
     const auto code = static_cast<MqttReasonCode>(body.U8());
-    // mosquitto has this code in PUBACK and PUBREC, too, for its message_size_limit.
-    const bool isMosquittos = (type == 4 || type == 5) && code == MqttReasonCode::PACKET_TOO_LARGE;
-    body.RequireIfRead(IsReasonCodeOf(type, code) || isMosquittos,
+    body.RequireIfRead(IsReasonCodeOf(type, code),
                        "a reason code that this packet cannot have (2.4)",
                        MqttReasonCode::PROTOCOL_ERROR);
     return code;

@@ -251,7 +251,7 @@ MqttDeliveryQueue::Prepare(FanOut& fanOut, MqttRecipient& recipient)
     }
     else
     {
-        MqttCopy::Report(recipient.copy, session->bridge ? Step::REFUSED : Step::DROPPED);
+        MqttCopy::Report(recipient.copy, session->bridge ? Step::NOT_EXPORTED : Step::DROPPED);
         session->outbox.Discard(recipient.packetId);
     }
     Drop(*session, *fanOut.message);
@@ -304,7 +304,9 @@ MqttDeliveryQueue::Offer(FanOut& fanOut, MqttRecipient& recipient, MqttSession& 
     }
     if (verdict == Verdict::DROPPED)
     {
-        MqttCopy::Report(recipient.copy, MqttCopy::Step::DROPPED);
+        const bool isForBytes = limits.release.deviates && session.outbox.IsOverBytes(connection);
+        MqttCopy::Report(recipient.copy,
+                         isForBytes ? MqttCopy::Step::OVER_BYTES : MqttCopy::Step::DROPPED);
         Drop(session, *fanOut.message);
         return false;
     }

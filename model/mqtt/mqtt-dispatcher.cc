@@ -261,8 +261,13 @@ MqttDispatcher::AddLoop()
 bool
 MqttDispatcher::MayRead(const MqttSession& session, const std::string& topic) const
 {
-    if (!m_broker.access || session.bridge ||
-        m_broker.access->MayRead(session.clientId, session.userName, topic))
+    // src/security.c, mosquitto_acl_check: without a listener, it finds no rules to allow anything.
+    const auto& limits = m_broker.sessions.GetLimits();
+    const bool hasRules =
+        !limits.options.perListenerSettings || !limits.release.deviates || session.hasListener;
+    const auto& access = m_broker.access;
+    if (session.bridge ||
+        (hasRules && (!access || access->MayRead(session.clientId, session.userName, topic))))
     {
         return true;
     }

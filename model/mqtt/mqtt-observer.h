@@ -36,16 +36,20 @@ class MqttCopy
     /// What has happened to a copy.
     enum class Step : uint8_t
     {
-        SENT,      //!< its PUBLISH was written to the connection, perhaps again
-        RECEIVED,  //!< the client has handed it to its application
-        REFUSED,   //!< the broker does not take it from the publisher
-        DENIED,    //!< access control keeps it from the subscriber
-        DROPPED,   //!< the subscriber's queue is full, or the packet is too large for it
-        EXPIRED,   //!< its Message Expiry Interval has passed
-        RELEASED,  //!< its last handle is gone
-        LIMITED,   //!< the broker has dropped it, as it is above a rate limit
-        FORGOTTEN, //!< of QoS 2: the client has lost its state, so no PUBREL can release it
-        SAVED,     //!< the client has that state on its disk after all
+        SENT,            //!< its PUBLISH was written to the connection, perhaps again
+        RECEIVED,        //!< the client has handed it to its application
+        REFUSED,         //!< the broker does not take it from the publisher
+        DENIED,          //!< access control keeps it from the subscriber
+        DROPPED,         //!< the subscriber's queue is full, or the packet is too large for it
+        EXPIRED,         //!< its Message Expiry Interval has passed
+        RELEASED,        //!< its last handle is gone
+        LIMITED,         //!< the broker has dropped it, as it is above a rate limit
+        FORGOTTEN,       //!< of QoS 2: the client has lost its state, so no PUBREL can release it
+        SAVED,           //!< the client has that state on its disk after all
+        OVER_SIZE_LIMIT, //!< refused for the broker's MessageSizeLimit
+        OVER_WINDOW,     //!< refused, as too many messages of QoS 2 wait for their PUBREL
+        NOT_EXPORTED,    //!< a bridge cannot send it, for its size or its QoS
+        OVER_BYTES,      //!< dropped for mosquitto's max_queued_bytes
     };
 
     /// Reports a step to the observer of @p copy, if there is one.

@@ -7,6 +7,7 @@
 #include "mqtt-outbox.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 namespace ns3
@@ -61,6 +62,7 @@ MqttOutbox::TakeExpired(Time now)
 void
 MqttOutbox::Reconnect()
 {
+    m_admitsOffline = false;
     if (!m_limits.deviates || !m_kept.IsEdited())
     {
         return;
@@ -74,20 +76,27 @@ MqttOutbox::Reconnect()
     // db__message_reconnect_reset_outgoing marks each message that may fly, but admits the first
     // one instead. If that one has no mark, it is not sent.
     std::set<int64_t> marked;
-    uint64_t passedBytes = 0;
+    std::array<uint64_t, 2> passedBytes{}; // of those still in the queue: at QoS 0, and above
     for (auto next = kept.queue.begin(); next != kept.queue.end();)
     {
         const auto& [place, delivery] = *next++;
-        passedBytes += GetPayloadSize(delivery);
-        if (MayFly(delivery.qos, 0, passedBytes))
+        passedBytes[delivery.qos > 0] += GetPayloadSize(delivery);
+        if (MayFly(delivery.qos, 0, passedBytes[1] + (delivery.qos == 0 ? passedBytes[0] : 0)))
         {
             marked.insert(place);
             const bool isMarked = marked.erase(kept.queue.begin()->first) > 0;
             AdmitFirst();
             kept.admitted.back().isStuck = !isMarked;
-            passedBytes -= GetPayloadSize(kept.admitted.back().delivery);
+            const MqttDelivery& first = kept.admitted.back().delivery;
+            passedBytes[first.qos > 0] -= GetPayloadSize(first);
         }
     }
+}
+
+void
+MqttOutbox::AdmitOffline()
+{
+    m_admitsOffline = true;
 }
 
 void
@@ -187,6 +196,10 @@ MqttOutbox::Offer(MqttDelivery& delivery, bool isConnected, std::size_t unsent)
     {
         kept.due = kept.admitted.size();
         AdmitByQuota(); // these go with the next message or acknowledgement
+    }
+    else if (m_admitsOffline)
+    {
+        AdmitByQuota();
     }
     return verdict;
 }
@@ -470,6 +483,14 @@ MqttOutbox::MayFly(uint8_t qos, std::size_t unsent, uint64_t queuedBytes) const
 }
 
 bool
+MqttOutbox::IsOverBytes(bool isConnected) const
+{
+    const uint64_t flying = m_limits.keepsWindow ? 0 : m_kept->flying.bytes;
+    const uint64_t most = m_limits.queuedBytes + (isConnected ? m_limits.inFlightBytes : 0);
+    return m_limits.queuedBytes != 0 && GetQueuedAboveQos0().bytes + flying >= most;
+}
+
+bool
 MqttOutbox::HasRoom(uint64_t bytes, bool isConnected) const
 {
     // While the client is connected, mosquitto adds the window to what may wait.
@@ -479,11 +500,9 @@ MqttOutbox::HasRoom(uint64_t bytes, bool isConnected) const
     bool fitsBytes = m_kept->queuedBytes + bytes <= m_limits.queuedBytes;
     if (m_limits.deviates)
     {
-        const MqttHeld queued = GetQueuedAboveQos0();
-        messages = queued.messages;
+        messages = GetQueuedAboveQos0().messages;
         window = HasWindowLimit() ? window : 0;
-        fitsBytes = queued.bytes + flying.bytes <
-                    m_limits.queuedBytes + (isConnected ? m_limits.inFlightBytes : 0);
+        fitsBytes = !IsOverBytes(isConnected);
     }
     return (m_limits.queued == 0 || messages + flying.messages < m_limits.queued + window) &&
            (m_limits.queuedBytes == 0 || fitsBytes);
@@ -557,7 +576,8 @@ MqttOutbox::AdmitFirst()
 void
 MqttOutbox::AdmitByQuota()
 {
-    while (m_limits.deviates && !m_kept->queue.empty() && HasQuota())
+    while (m_limits.deviates && !m_kept->queue.empty() &&
+           (m_limits.keepsWindow ? MayFly(m_kept->queue.begin()->second.qos, 0, 0) : HasQuota()))
     {
         AdmitFirst();
     }
@@ -616,12 +636,9 @@ MqttOutbox::Release(std::list<InFlight>::iterator acknowledged)
             AdmitFirst();
         }
     }
-    else if (m_limits.deviates)
+    else
     {
-        while (!kept.queue.empty() && MayFly(kept.queue.begin()->second.qos, 0, 0))
-        {
-            AdmitFirst();
-        }
+        AdmitByQuota();
     }
     kept.due = kept.admitted.size();
 }

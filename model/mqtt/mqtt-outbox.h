@@ -80,12 +80,17 @@ class MqttOutbox
     void Clear();       //!< discards all messages
     uint16_t SkipId();  //!< @return an unused packet id, for a packet that is not kept
 
+    /// Has the window take queued messages until Reconnect. mosquitto's does so after a bridge's
+    /// timeout, which closes only the socket (lib/util_mosq.c).
+    void AdmitOffline();
+
     /// While it holds, the client counts as connected, but nothing is sent: a bridge awaits its
     /// CONNACK, or retained messages are being added.
     void SetHolding(bool isHolding);
 
     void Flush(); //!< ends a hold, and lets Next return all that the window has room for
 
+    bool IsOverBytes(bool isConnected) const; //!< of Limits::queuedBytes, as mosquitto counts
     bool MissesOffline(uint8_t qos) const; //!< @return whether Offer would say MISSED
 
     /// Removes the waiting messages that have expired by @p now [MQTT-3.3.2-5]. @return these
@@ -180,6 +185,7 @@ class MqttOutbox
     Limits m_limits;
     std::optional<uint16_t> m_receiveMaximum;
     bool m_isHolding{false};
+    bool m_admitsOffline{false};
     Seldom<Kept> m_kept;
 };
 

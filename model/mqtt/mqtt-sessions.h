@@ -65,7 +65,7 @@ struct MqttSession
     EventId expiryEvent;    //!< ends the session
     bool isReceiver{false}; //!< see MqttSessions::NoteReceiver
     MqttBridgeSession* bridge{nullptr}; //!< of the server's own bridge; null: it is a client's
-    bool hasListener{true}; //!< false: it is from disk, where mosquitto may not keep that
+    bool hasListener{true}; //!< whether mosquitto would still know its listener
 };
 
 /**

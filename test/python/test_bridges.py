@@ -166,9 +166,76 @@ def test_refusal_is_recorded_with_its_cause(mqtt, cause):
 def test_clients_keep_their_names_if_sessions_are_named_by_user():
     mqtt = {"useUsernameAsClientId": True, "users": [{"name": "u-{node}", "nodes": "*"}]}
     balance = il.run(make(mqtt, faults=OUTAGE)).balance
-    assert balance[["subscriber", "outcome", "count"]].values.tolist() == [["subscriber1", "ok", 300]]
+    assert balance[["subscriber", "outcome", "count"]].values.tolist() == [
+        ["subscriber1", "ok", 300]
+    ]
 
 
 def test_state_of_a_bridge_is_no_message_of_the_scenario():
     balance = il.run(make({"bridge": {"notifications": "both"}}, faults=OUTAGE)).balance
     assert list(balance["count"]) == [300]
+
+
+def test_rule_with_a_shared_subscription_is_a_route():
+    scenario = make({"bridge": {"topics": ["$share/g/t/# in 1"]}}, "broker", ["broker1"])
+    assert not scenario.warnings
+    assert fates(scenario) == {"ok": 300}
+
+
+def test_outgoing_rule_unsubscribes_an_earlier_incoming_one():
+    bridge = {"topics": ["t/# in 1", "t/# out 1"], "attemptUnsubscribe": True}
+    scenario = make({"bridge": bridge}, "broker", ["broker1"])
+    assert "use the direction 'both'" in " ".join(scenario.warnings)
+    assert fates(scenario) == {"no route": 300}
+
+
+@pytest.fixture
+def configured(tmp_path):
+    def configured(lines, **more):
+        start = "listener 1883;allow_anonymous true;connection c;address 127.0.0.1:1884;"
+        file = tmp_path / "mosquitto.conf"
+        file.write_text(
+            f"{start}keepalive_interval 5;restart_timeout 2 2;{lines};".replace(";", "\n")
+        )
+        return make({"config": str(file)}, **more)
+
+    return configured
+
+
+def test_mosquitto_fills_a_slow_link_beyond_its_window(configured):
+    scenario = configured("topic t/# out 1", delay="300ms")
+    assert fates(scenario.set("traffic.publishers.count", 10)) == {"ok": 3000}
+
+
+def test_remote_session_of_mosquittos_mqtt_5_bridge_ends_with_its_connection(configured):
+    def delivered(version):
+        lines = f"topic t/# in 1;bridge_protocol_version {version}"
+        return fates(configured(lines, source="broker", sinks=["broker1"], faults=OUTAGE))["ok"]
+
+    assert delivered("mqttv311") == 300
+    assert delivered("mqttv50") <= 300 - 220
+
+
+@pytest.mark.parametrize(
+    "lines, qos, named",
+    [
+        ("topic t/# out 2", 2, "max_inflight_messages"),
+        ("topic t/# out 1;max_queued_bytes 1000", 1, "see mqtt.maxQueuedBytes"),
+        ("topic t/# out 0;bridge_max_packet_size 90", 1, "maximum packet size"),
+    ],
+)
+def test_answer_names_the_limit_that_loses_messages(configured, lines, qos, named):
+    answer = il.run(configured(lines, faults=OUTAGE).set("mqtt.qos", qos)).answer
+    assert named in " ".join(str(answer).split())
+
+
+def test_bridge_with_a_password_but_no_user_never_connects(configured):
+    scenario = configured("topic t/# out 1;remote_password example")
+    assert "never connects" in scenario.warnings[0]
+    assert "ok" not in fates(scenario)
+
+
+@pytest.mark.parametrize("option", ["remote_username", "remote_clientid", "notification_topic"])
+def test_password_on_a_joined_line_is_not_stored(configured, option):
+    scenario = configured(f"topic t/# out 1;{option} name remote_password hunter2")
+    assert "hunter2" not in scenario.to_yaml() + "".join(scenario.warnings)

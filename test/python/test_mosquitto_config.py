@@ -394,3 +394,31 @@ def test_stream_without_answers_does_not_wait_for_delayed_acknowledgments(load, 
     quick = il.run(scenario).telemetry["latency_s"].median()
     delayed = il.run(scenario.set("network.tcp.quickAck", False)).telemetry["latency_s"].median()
     assert quick < 0.005 < 0.02 < delayed
+
+
+@pytest.mark.parametrize("fidelity", ["message", "packet"])
+def test_plain_file_delays_a_reply_as_nagles_algorithm_does_in_mosquitto(tmp_path, fidelity):
+    round_trips = []
+
+    async def lamp(node):
+        node.subscribe("set")
+        while message := await node.receive():
+            node.publish("state", message.payload)
+
+    async def panel(node):
+        node.subscribe("state")
+        await node.sleep(2)
+        for _ in range(9):
+            start = node.now
+            node.publish("set", "x")
+            await node.receive()
+            round_trips.append(node.now - start)
+
+    (tmp_path / "m.conf").write_text("listener 1883\nallow_anonymous true\n")
+    scenario = {
+        "network": {"fidelity": fidelity, "link": {"delay": "25us"}},
+        "mqtt": {"config": str(tmp_path / "m.conf"), "qos": 1},
+        "devices": {"duration": "5s"},
+    }
+    il.run(scenario, devices={"lamp": lamp, "panel": panel})
+    assert 0.044 <= sorted(round_trips)[4] <= 0.090  # measured with mosquitto 2.0.11 and Paho

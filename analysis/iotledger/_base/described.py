@@ -175,9 +175,7 @@ CAUSES: dict[str, dict[str, Any]] = {
         "kind": "refusal",
         "text": "refused by the broker",
         "key": "",
-        "meaning": (
-            "The message was too large or above the broker's in-flight limit, or its publisher may not write to "
-            "the topic."),
+        "meaning": "The message was too large, or its publisher may not write to the topic.",
     },
     "message-denied": {
         "kind": "refusal",
@@ -511,11 +509,23 @@ CAUSES: dict[str, dict[str, Any]] = {
     },
     "inbound-window-full": {
         "kind": "refusal",
-        "text": "too many QoS 2 messages in flight",
+        "text": "QoS 2 above the receiving broker's max_inflight_messages",
         "key": "mqtt.maxInflightMessages",
         "meaning": (
             "The broker acknowledged the message and discarded it, because its publisher had reached the limit of"
-            " unreleased QoS 2 messages."),
+            " unreleased QoS 2 messages (see mqtt.deviations)."),
+    },
+    "queue-bytes": {
+        "kind": "overload",
+        "text": "dropped by the broker for max_queued_bytes",
+        "key": "mqtt.maxQueuedBytes",
+        "meaning": "With mqtt.deviations: the receiver's queue had reached its limit of bytes.",
+    },
+    "bridge-limit": {
+        "kind": "refusal",
+        "text": "above the bridge's maximum packet size or QoS",
+        "key": "mqtt.bridge.maxPacketSize",
+        "meaning": "The bridge discarded the message, by its own limit or that of its remote broker.",
     },
 }
 
@@ -3035,3 +3045,5 @@ class Cause:
     CLIENT_ID_PREFIX = "client-id-prefix"
     PAYLOAD_TOO_LARGE = "payload-too-large"
     INBOUND_WINDOW_FULL = "inbound-window-full"
+    QUEUE_BYTES = "queue-bytes"
+    BRIDGE_LIMIT = "bridge-limit"

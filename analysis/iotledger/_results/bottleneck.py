@@ -210,14 +210,14 @@ def _of_buffer(subject: str, predicate: str, key: str) -> Bottleneck:
 
 def _count_drops(outcome: Outcome) -> Iterator[tuple[float, Bottleneck]]:
     """Yield each queue and limit that has dropped work, after the number of its drops."""
-    rows = outcome.of_point(outcome.tables.balance)
-    rows = rows[rows["cause"].isin(causes.texts_of(Cause.MESSAGE_DROPPED))]
-    rows = rows[rows["group"] != "attacker"]
-    if count := int(rows["count"].sum()):
-        node = rows.groupby("node")["count"].sum().idxmax() or "a subscriber"
-        predicate = f"overflows and drops {count:,} {noun(count, 'messages')}"
-        key = CAUSES[Cause.MESSAGE_DROPPED]["key"]
-        yield count, _of_buffer(f"a broker's queue for {node}", predicate, key)
+    balance = outcome.of_point(outcome.tables.balance)
+    balance = balance[balance["group"] != "attacker"]
+    for cause in (Cause.MESSAGE_DROPPED, Cause.QUEUE_BYTES):
+        rows = balance[balance["cause"].isin(causes.texts_of(cause))]
+        if count := int(rows["count"].sum()):
+            node = rows.groupby("node")["count"].sum().idxmax() or "a subscriber"
+            predicate = f"overflows and drops {count:,} {noun(count, 'messages')}"
+            yield count, _of_buffer(f"a broker's queue for {node}", predicate, CAUSES[cause]["key"])
     rows = outcome.of_point(outcome.tables.operations)
     if len(sources := rows.loc[rows["outcome"] == DROPPED, "source"]):
         subject = NAMES["verification"].format(sources.mode()[0])

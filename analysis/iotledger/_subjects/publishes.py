@@ -23,7 +23,9 @@ UNFINISHED = "unfinished"  # the outcome of a message that was still under way a
 # Replaces UNFINISHED if a rate limit has dropped the message, so that no answer will come.
 STUCK = "unacknowledged"
 STUCK_AFTER = 1.0  # [s] without an answer
-DISCARDED = causes.texts_of(Cause.MESSAGE_REFUSED, Cause.RATE_LIMITED)  # in the message balance
+DISCARDED = causes.texts_of(  # in the message balance
+    Cause.MESSAGE_REFUSED, Cause.RATE_LIMITED, Cause.PAYLOAD_TOO_LARGE, Cause.INBOUND_WINDOW_FULL
+)
 ACKS = ".publish"  # after the name of a group whose deliveries are a flow too
 
 

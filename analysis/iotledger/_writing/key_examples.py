@@ -104,6 +104,7 @@ WRITTEN = {
     "mqtt.autoIdPrefix": "guest-",
     "mqtt.mountPoint": "plant/",
     "clientId": "'{node}.cloud'",
+    "localClientId": "local.cloud",
     "notificationTopic": "plant/bridge",
     "bridge.user": "plant",
     "bridges[].user": "plant",

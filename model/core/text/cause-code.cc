@@ -66,8 +66,7 @@ GetCauseTypes()
         {C::NOT_RECEIVED, "not-received", K::OTHER, "not received by the broker",
             "The message reached no broker, for an unknown reason."},
         {C::MESSAGE_REFUSED, "message-refused", K::REFUSAL, "refused by the broker",
-            "The message was too large or above the broker's in-flight limit, or its publisher "
-            "may not write to the topic."},
+            "The message was too large, or its publisher may not write to the topic."},
         {C::MESSAGE_DENIED, "message-denied", K::REFUSAL, "denied by access control",
             "The subscriber may not read the message's topic."},
         {C::MESSAGE_DROPPED, "message-dropped", K::OVERLOAD, "dropped by the broker",
@@ -209,9 +208,16 @@ GetCauseTypes()
             "The broker acknowledged the message, and discarded it for its size.",
             "mqtt.messageSizeLimit"},
         {C::INBOUND_WINDOW_FULL, "inbound-window-full", K::REFUSAL,
-            "too many QoS 2 messages in flight",
+            "QoS 2 above the receiving broker's max_inflight_messages",
             "The broker acknowledged the message and discarded it, because its publisher had "
-            "reached the limit of unreleased QoS 2 messages.", "mqtt.maxInflightMessages"},
+            "reached the limit of unreleased QoS 2 messages (see mqtt.deviations).",
+            "mqtt.maxInflightMessages"},
+        {C::QUEUE_BYTES, "queue-bytes", K::OVERLOAD, "dropped by the broker for max_queued_bytes",
+            "With mqtt.deviations: the receiver's queue had reached its limit of bytes.",
+            "mqtt.maxQueuedBytes"},
+        {C::BRIDGE_LIMIT, "bridge-limit", K::REFUSAL, "above the bridge's maximum packet size or QoS",
+            "The bridge discarded the message, by its own limit or that of its remote broker.",
+            "mqtt.bridge.maxPacketSize"},
     };
     // clang-format on
     return types;

@@ -107,6 +107,8 @@ enum class CauseCode : uint8_t
     CLIENT_ID_PREFIX,
     PAYLOAD_TOO_LARGE,
     INBOUND_WINDOW_FULL,
+    QUEUE_BYTES,
+    BRIDGE_LIMIT,
 };
 
 /// What the manual and Python know of a CauseCode. @ingroup iot-ledger

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-2.0-only
 """Compare the simulator with a real mosquitto, on generated configurations and clients.
 
-Exit codes: 0 no unexplained difference; 1 a difference, or no case was compared; 2 bad usage.
+Exit codes: 0 no unexplained difference; 1 a difference, or too few cases compared; 2 bad usage.
 """
 
 from __future__ import annotations
@@ -38,6 +38,7 @@ JOBS = 64  # real runs at a time; they mostly sleep
 REDUCED = 3  # cases of one invocation
 REDUCTION_TIME = 150  # [s]
 SHOWN = 2  # differences of a case
+MOST_KNOWN = 0.02  # share of the cases that may differ for a known reason
 SKIPPED = (Verdict.UNSTABLE, Verdict.LATE)
 OUT = Path(__file__).resolve().parents[3] / "build" / "mosquitto-differences"
 
@@ -67,7 +68,11 @@ def main(arguments: Sequence[str] | None = None) -> int:
     if options.report:
         _write_report(trials, options.report)
     _print_summary(trials)
-    return int(not compared or any(trial.verdict is Verdict.DIFFERS for trial in trials))
+    counts = Counter(trial.verdict for trial in compared)
+    if 2 * len(compared) <= len(trials) or counts[Verdict.KNOWN] > MOST_KNOWN * len(compared):
+        print("too few cases were compared, or too many have a known difference")
+        return 1
+    return int(counts[Verdict.DIFFERS] > 0)
 
 
 def _make_parser() -> Parser:
@@ -128,7 +133,7 @@ async def _run_live(cases: Iterator[Case], options: argparse.Namespace) -> list[
     _, most_files = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (most_files, most_files))
     gc.freeze()  # a full collection of the imported modules would delay all cases
-    sides = Sides(RealSide(options.jobs), SimulatedSide())
+    sides = Sides(RealSide(options.jobs), SimulatedSide(package_version().split()[0]))
     deadline = time.monotonic() + (options.seconds or math.inf)
     trials = []
 

@@ -27,11 +27,12 @@ from .case import EDGE, PASSWORD, Case, Client, Step
 from .outcome import FAILURE, Event, Outcome, summarize
 
 PROGRAM = Path(__file__).with_name("scripted_device.py")
+RECORDED_RELEASE = "2.0.11"
 CPU_LIMIT = 20  # [s] for one case
 NICENESS = 5  # of the worker, so that the real runs come first
 
 
-def write_scenario(case: Case, folder: Path) -> Path:
+def write_scenario(case: Case, folder: Path, release: str = RECORDED_RELEASE) -> Path:
     """Write a scenario with all files that it needs, and return its path."""
     config_files.write_simulated(case, folder)
     shutil.copy(PROGRAM, folder)
@@ -43,6 +44,7 @@ def write_scenario(case: Case, folder: Path) -> Path:
     for client in case.clients:
         devices[client.name.removesuffix("1")] = _device_group(case, client)
     scenario: dict[str, Any] = {"network": _network(case), "mqtt": _mqtt(case), "devices": devices}
+    scenario["mqtt"]["mosquitto"] = release
     if faults := _faults(case):
         scenario["faults"] = faults
     path = folder / "scenario.yaml"
@@ -51,7 +53,7 @@ def write_scenario(case: Case, folder: Path) -> Path:
     return path
 
 
-def simulate(case: Case) -> Outcome:
+def simulate(case: Case, release: str = RECORDED_RELEASE) -> Outcome:
     """Return the outcome of a simulation in this process."""
     events = []
 
@@ -66,7 +68,7 @@ def simulate(case: Case) -> Outcome:
     with tempfile.TemporaryDirectory() as folder, warnings.catch_warnings():
         warnings.simplefilter("ignore", il.ScenarioWarning)
         try:
-            with il.Simulation(write_scenario(case, Path(folder))) as simulation:
+            with il.Simulation(write_scenario(case, Path(folder), release)) as simulation:
                 simulation.on("EventLog.Added", note_log)
                 simulation.on("MqttClient.Lost", note_loss)
                 simulation.run_until(case.duration)
@@ -78,7 +80,8 @@ def simulate(case: Case) -> Outcome:
 class SimulatedSide:
     """Simulates in a worker process, which neither delays real runs nor ends them by a crash."""
 
-    def __init__(self) -> None:
+    def __init__(self, release: str = RECORDED_RELEASE):
+        self._release = release
         self._worker: ProcessPoolExecutor | None = None
         self._turn = asyncio.Lock()
 
@@ -89,15 +92,17 @@ class SimulatedSide:
                 context = multiprocessing.get_context("spawn")
                 self._worker = ProcessPoolExecutor(1, context, os.nice, (NICENESS,))
             try:
-                return await asyncio.wrap_future(self._worker.submit(_simulate_with_limit, case))
+                return await asyncio.wrap_future(
+                    self._worker.submit(_simulate_with_limit, case, self._release)
+                )
             except BrokenProcessPool:
                 self._worker = None
                 return {FAILURE: f"the simulator crashed, or ran for over {CPU_LIMIT} s"}
 
 
-def _simulate_with_limit(case: Case) -> Outcome:
+def _simulate_with_limit(case: Case, release: str) -> Outcome:
     signal.setitimer(signal.ITIMER_PROF, CPU_LIMIT)
-    return simulate(case)
+    return simulate(case, release)
 
 
 def _describe_loss(reason: str) -> str:
