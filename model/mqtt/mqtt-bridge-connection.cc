@@ -127,6 +127,7 @@ MqttBridgeConnection::Stop()
 void
 MqttBridgeConnection::Launch()
 {
+    m_session.ForgetLimits();
     m_isPrepared = false;
     Prepare();
     if (MakeWill())
@@ -202,8 +203,8 @@ MqttBridgeConnection::Take(const SharedBytes& packet)
     {
         m_session.ExpectPublish();
     }
-    else if (type != PUBREL && m_client->m_session.GetInFlight() > 0 && packet.GetSize() >= 4 &&
-             !FindOutbox()->IsInFlight(packet[2] << 8 | packet[3]))
+    else if (type != PUBREL && m_client->m_session.GetInFlight() > 0 && FindOutbox() &&
+             packet.GetSize() >= 4 && !FindOutbox()->IsInFlight(packet[2] << 8 | packet[3]))
     {
         return false; // a program has published with the bridge's client
     }

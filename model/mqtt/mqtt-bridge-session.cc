@@ -172,6 +172,14 @@ MqttBridgeSession::TakeLimits(const MqttConnack& connack)
 }
 
 void
+MqttBridgeSession::ForgetLimits()
+{
+    m_limits.maxQos = 2;
+    m_mayRetain = true;
+    m_receiveMaximum.reset();
+}
+
+void
 MqttBridgeSession::PublishState(MqttPublish state)
 {
     if (Find())

@@ -54,6 +54,7 @@ class MqttBridgeSession
     void Prepare(const MqttConnect& connect);
 
     void TakeLimits(const MqttConnack& connack); //!< also of one that refuses
+    void ForgetLimits();                         //!< as at a restart
     void PublishState(MqttPublish state);        //!< at the local broker
 
     /// Has the broker send the session's messages to @p channel, and read those that come.

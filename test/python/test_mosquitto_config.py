@@ -33,6 +33,7 @@ topic # in # "" ignored/
 cleansession false
 keepalive_interval 5
 restart_timeout 10 10
+remote_username plant7
 remote_password hunter2
 """
 SECURED = """listener 1883
