@@ -69,7 +69,7 @@ CancelUnsubscribed(std::vector<MqttBridgeTopic>& rules)
             if (std::exchange(rule.direction, MqttBridgeTopic::Direction::OUT) ==
                 MqttBridgeTopic::Direction::IN)
             {
-                rules.erase(rules.begin() + index);
+                rules.erase(rules.begin() + static_cast<std::ptrdiff_t>(index));
             }
         }
     }
