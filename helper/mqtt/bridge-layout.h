@@ -38,7 +38,7 @@ struct BridgeLayout
         std::string clientId{"{node}"}; //!< {node} stands for the name of the bridged broker
         std::string transport;          //!< tcp, tls or mutual-tls; empty: that of the clients
         bool echoes{false};             //!< the remote broker sends it its own messages, too
-        bool endsLoops{true}; //!< by the property "via" of MqttBridge
+        bool endsLoops{true};           //!< by the property "via" of MqttBridge
 
         std::string GetClientId(const std::string& node) const
         {

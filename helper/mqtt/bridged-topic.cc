@@ -43,7 +43,8 @@ BridgedTopic::Cross(const Stop& from, std::size_t bridge)
     {
         const MqttForwardedTopic local{(from.isVisible ? mount : "") + from.topic.name,
                                        from.topic.qos};
-        const auto topic = from.bridge != bridge ? local.Cross(crossed.topics, Direction::OUT) : std::nullopt;
+        const auto topic =
+            from.bridge != bridge ? local.Cross(crossed.topics, Direction::OUT) : std::nullopt;
         if (topic && from.out[bridge])
         {
             m_isInLoop = m_isInLoop || (!crossed.endsLoops && Reaches(topic->name, crossed.remote));

@@ -274,7 +274,6 @@ def sender(interval, qos=0, payload="100B", **more):
                 **{
                     "mqtt.bridgedBrokers": 2,
                     "mqtt.sendMaximum": 1000,
-                    "mqtt.maxInflightMessages": 1000,
                     "network.links": [{"nodes": ["broker2"], "delay": "50ms"}],
                 },
             ),
