@@ -14,6 +14,8 @@
 #include "ns3/simulator.h"
 #include "ns3/uinteger.h"
 
+#include <algorithm>
+
 namespace ns3
 {
 namespace iotledger
@@ -26,6 +28,20 @@ namespace
 
 /// [bit/s] of the wire behind a station's access point: so fast that only the cell limits it.
 constexpr uint64_t STATION_WIRE = 10'000'000'000;
+
+template <typename Value>
+void
+SetMember(std::set<Value>& set, const typename std::set<Value>::value_type& value, bool isMember)
+{
+    if (isMember)
+    {
+        set.insert(value);
+    }
+    else
+    {
+        set.erase(value);
+    }
+}
 
 } // namespace
 
@@ -122,6 +138,7 @@ NetworkTopology::Build(const NodeContainer& servers, const NodeContainer& device
 void
 NetworkTopology::SetLinkUp(Ptr<Node> endNode, bool isUp)
 {
+    SetMember(m_down, endNode->GetId(), !isUp);
     if (const auto station = endNode->GetObject<CellStation>())
     {
         station->SetLinkUp(isUp);
@@ -134,6 +151,16 @@ NetworkTopology::SetLinkUp(Ptr<Node> endNode, bool isUp)
     {
         static_cast<PacketNetworkBuilder&>(*m_builder).SetLinkUp(endNode, isUp);
     }
+}
+
+bool
+NetworkTopology::Connects(uint32_t a, uint32_t b) const
+{
+    const auto isCutOff = [this](uint32_t node) {
+        return m_down.count(node) > 0 || m_losing.count(node) > 0;
+    };
+    return !isCutOff(a) && !isCutOff(b) &&
+           (m_cutTrunks.empty() || m_cutTrunks.count(std::minmax(m_homes[a], m_homes[b])) == 0);
 }
 
 Address
@@ -181,6 +208,15 @@ NetworkTopology::Degrade(std::size_t link,
     if (degradation.delay.IsStrictlyPositive() || degradation.maxRate)
     {
         NetworkCuts::NoteDelayStep();
+    }
+    const auto& [from, to, isTrunk] = m_links.at(link);
+    if (isTrunk)
+    {
+        SetMember(m_cutTrunks, {std::min(from, to), std::max(from, to)}, degradation.loss >= 1);
+    }
+    else
+    {
+        SetMember(m_losing, from, degradation.loss >= 1);
     }
     m_builder->Degrade(link, timeline, random);
 }
@@ -248,6 +284,8 @@ NetworkTopology::Attach(Ptr<Node> endNode, Switch at, LinkSpec link, uint32_t po
     }
     m_builder->Attach(endNode, at, link, portQueue);
     m_links.push_back({endNode->GetId(), at, false});
+    m_homes.resize(std::max<std::size_t>(m_homes.size(), endNode->GetId() + 1));
+    m_homes[endNode->GetId()] = at;
 }
 
 NetworkTopology::LinkSpec

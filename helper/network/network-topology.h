@@ -17,6 +17,9 @@
 
 #include <functional>
 #include <memory>
+#include <set>
+#include <utility>
+#include <vector>
 
 namespace ns3
 {
@@ -69,6 +72,10 @@ class NetworkTopology : public Object
     /// direction, and no node is told: TCP retransmits and gives up, and keep-alives expire. Call
     /// it after Build.
     void SetLinkUp(Ptr<Node> endNode, bool isUp);
+
+    /// @return whether the links between two end nodes carry anything: none is down, and none is
+    /// degraded so that it loses every packet. @param a, b the nodes' ids
+    bool Connects(uint32_t a, uint32_t b) const;
 
     /// @return the network-layer address of an end node. Before Build, its IP stack is asked.
     Address GetAddress(Ptr<Node> endNode) const;
@@ -136,6 +143,10 @@ class NetworkTopology : public Object
     uint16_t m_mtu;        //!< [B]
     LinkAdjuster m_adjust;
     std::vector<Link> m_links;
+    std::vector<Switch> m_homes;                     //!< of the end nodes, by id
+    std::set<uint32_t> m_down;                       //!< end nodes whose link is down
+    std::set<uint32_t> m_losing;                     //!< those whose link loses every packet
+    std::set<std::pair<Switch, Switch>> m_cutTrunks; //!< likewise; the lower switch first
     Ptr<FlowNetwork> m_flows;                  //!< null: packets travel
     NodeFilter m_hasPackets;                   //!< beside the flows; null: no node
     std::unique_ptr<NetworkBuilder> m_builder; //!< null before Build

@@ -44,6 +44,11 @@ struct WorkRow
     uint64_t receptions{0};
     uint64_t sleepingReceptions{0};
     uint64_t isOpenEnded{0}; //!< 1 or 0
+    uint64_t ledgerSeconds{0}; //!< [s]
+    uint64_t blocks{0};
+    uint64_t gossipConnections{0};
+    uint64_t gossipMessages{0};
+    uint64_t gossipTasks{0};
 };
 
 /// @return the size of the work of a scenario without a sweep. This takes time in proportion to

@@ -64,6 +64,11 @@ ScenarioWork::operator+=(const ScenarioWork& more)
     receptions += more.receptions;
     sleepingReceptions += more.sleepingReceptions;
     isOpenEnded = isOpenEnded || more.isOpenEnded;
+    roundSeconds += more.roundSeconds;
+    blocks += more.blocks;
+    gossipConnections += more.gossipConnections;
+    gossipMessages += more.gossipMessages;
+    gossipTasks += more.gossipTasks;
     return *this;
 }
 

@@ -48,6 +48,11 @@ struct ScenarioWork
     double receptions{0};
     double sleepingReceptions{0};
     bool isOpenEnded{false};
+    double roundSeconds{0};      //!< [s] that the rounds of a ledger's workload take at least
+    double blocks{0};            //!< that these rounds fill
+    double gossipConnections{0}; //!< between peers that exchange alive and state messages
+    double gossipMessages{0};    //!< [1/s] alive and state messages that all peers receive
+    double gossipTasks{0};       //!< [1/s] of all peers that stand for these, if they are a load
 
     ScenarioWork& operator+=(const ScenarioWork& more);
 };

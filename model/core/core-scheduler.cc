@@ -39,9 +39,9 @@ CoreScheduler::Add(Ptr<RunQueue> queue)
 }
 
 void
-CoreScheduler::Submit(const Ptr<RunQueue>& queue, Time duration, Executor::Task done)
+CoreScheduler::Submit(const Ptr<RunQueue>& queue, Time duration, Executor::Task done, double tasks)
 {
-    Add(queue, queue->waiting, duration, std::move(done));
+    Add(queue, queue->waiting, duration, std::move(done), tasks);
 }
 
 void
@@ -57,7 +57,8 @@ void
 CoreScheduler::Add(const Ptr<RunQueue>& queue,
                    std::deque<RunQueue::Work>& line,
                    Time duration,
-                   Executor::Task done)
+                   Executor::Task done,
+                   double tasks)
 {
     if (!std::exchange(m_isBound, true))
     {
@@ -67,7 +68,7 @@ CoreScheduler::Add(const Ptr<RunQueue>& queue,
     work.queued = DirectSimulator::GetSteps();
     if (queue->IsIdle())
     {
-        work.left += queue->GetWakeUpCost(GetNow(), m_busy < m_settings.cores);
+        work.left += queue->GetWakeUpCost(GetNow(), m_busy < m_settings.cores, tasks);
         queue->virtualTime =
             std::max(queue->virtualTime, GetLeastVirtualTime() - m_settings.sleeperCredit);
     }

@@ -59,7 +59,8 @@ class CoreScheduler : public SimpleRefCount<CoreScheduler>
     void Add(Ptr<RunQueue> queue);
 
     /// Queues a task of @p duration [core-time] for the process whose @p queue was added.
-    void Submit(const Ptr<RunQueue>& queue, Time duration, Executor::Task done);
+    /// @param tasks how many it stands for; see Process::SubmitMerged
+    void Submit(const Ptr<RunQueue>& queue, Time duration, Executor::Task done, double tasks = 1);
 
     /// Queues the task of a thread that comes back from a blocking call (see Process).
     void Return(const Ptr<RunQueue>& queue, Time duration, Executor::Task done);
@@ -74,7 +75,8 @@ class CoreScheduler : public SimpleRefCount<CoreScheduler>
     void Add(const Ptr<RunQueue>& queue,
              std::deque<RunQueue::Work>& line,
              Time duration,
-             Executor::Task done);
+             Executor::Task done,
+             double tasks = 1);
 
     void Dispatch();                //!< gives free cores work
     void Activate(RunQueue& queue); //!< has Choose consider a process that got work

@@ -154,10 +154,10 @@ Host::GetCoreTime(Time duration) const
 }
 
 void
-Host::SubmitTo(const Ptr<RunQueue>& queue, Time duration, Task done)
+Host::SubmitTo(const Ptr<RunQueue>& queue, Time duration, Task done, double tasks)
 {
     NS_ASSERT_MSG(!duration.IsStrictlyNegative(), "a task cannot take " << duration);
-    m_scheduler->Submit(queue, GetCoreTime(duration), std::move(done));
+    m_scheduler->Submit(queue, GetCoreTime(duration), std::move(done), tasks);
 }
 
 void

@@ -148,6 +148,13 @@ Process::SubmitAfterBlocking(Time duration, Task done)
 }
 
 void
+Process::SubmitMerged(Time duration, double tasks, Task done)
+{
+    const Time others = ScaleTime(duration, m_costFactor * (tasks - 1)); // variations average out
+    m_host->SubmitTo(m_queue, GetCost(duration) + others, std::move(done), tasks);
+}
+
+void
 Process::Kill()
 {
     m_queue->Kill();

@@ -77,6 +77,14 @@ class Process : public Executor
     /// Queues the task of a thread that comes back from a blocking call, such as a disk's sync.
     void SubmitAfterBlocking(Time duration, Task done);
 
+    /**
+     * Queues one task in place of several, for work that arrives too often to be simulated task by
+     * task. The caller submits that many times less often. The process uses the same CPU time on
+     * average, with that of waking up, but other work waits longer behind the merged task.
+     * @param duration of one of the tasks @param tasks how many it stands for, at least 1
+     */
+    void SubmitMerged(Time duration, double tasks, Task done);
+
     /// Ends the process as SIGKILL does: no submitted task calls back. A running task still holds
     /// its core until it ends or, with fair scheduling, its slice does. The process takes new tasks
     /// at once, but not through the Strands that it had.

@@ -7,6 +7,8 @@
 #ifndef RESULT_CACHE_H
 #define RESULT_CACHE_H
 
+#include "ns3/shared-bytes.h"
+
 #include <algorithm>
 #include <cstddef>
 #include <string>
@@ -36,22 +38,35 @@ class ResultCache
     }
 
     /// @return null if there is no result for @p bytes; valid until the next Keep().
-    const Result* Find(const std::string& bytes) const
+    const Result* Find(std::string_view bytes) const
     {
         const auto found = m_results.find(bytes);
-        return found == m_results.end() ? nullptr : &found->second;
+        return found == m_results.end() ? nullptr : &found->second.result;
+    }
+
+    const Result* Find(const SharedBytes& bytes) const
+    {
+        return bytes.GetZeroTail() > 0 ? Find(bytes.ToString()) : Find(View(bytes));
     }
 
     /// @return the kept @p result, valid until the next call.
-    const Result& Keep(const std::string& bytes, Result result)
+    const Result& Keep(std::string_view bytes, Result result)
     {
-        if (m_size + bytes.size() > m_limit)
+        return Keep(SharedBytes(bytes), std::move(result));
+    }
+
+    /// The same, but it keeps the storage of @p bytes instead of a copy.
+    const Result& Keep(const SharedBytes& bytes, Result result)
+    {
+        if (m_size + bytes.GetSize() > m_limit)
         {
             m_results.clear();
             m_size = 0;
         }
-        m_size += bytes.size();
-        return m_results[bytes] = std::move(result);
+        m_size += bytes.GetSize();
+        const auto stored = bytes.GetZeroTail() > 0 ? bytes.Detach() : bytes;
+        m_results.erase(View(stored));
+        return m_results.emplace(View(stored), Entry{stored, std::move(result)}).first->second.result;
     }
 
   private:
@@ -66,9 +81,29 @@ class ResultCache
         }
     };
 
+    /// Copies of a SharedBytes lie at one address, and need not be read.
+    struct Equal
+    {
+        bool operator()(std::string_view a, std::string_view b) const
+        {
+            return a.size() == b.size() && (a.data() == b.data() || a == b);
+        }
+    };
+
+    struct Entry
+    {
+        SharedBytes bytes; //!< which its key points into
+        Result result;
+    };
+
+    static std::string_view View(const SharedBytes& stored)
+    {
+        return {reinterpret_cast<const char*>(stored.GetHead()), stored.GetHeadSize()};
+    }
+
     std::size_t m_limit;
     std::size_t m_size{0}; //!< [B] of the arguments
-    std::unordered_map<std::string, Result, Hash> m_results;
+    std::unordered_map<std::string_view, Entry, Hash, Equal> m_results;
 };
 
 } // namespace iotledger

@@ -9,6 +9,7 @@
 
 #include "ns3/executor.h"
 #include "ns3/nstime.h"
+#include "ns3/scale-time.h"
 #include "ns3/simple-ref-count.h"
 
 #include <cmath>
@@ -110,12 +111,15 @@ class RunQueue : public SimpleRefCount<RunQueue>
     }
 
     /// @return [core-time] by how much a task takes longer because it wakes the process.
-    Time GetWakeUpCost(Time now, bool hasIdleCore) const
+    /// @param tasks how many it stands for. They come that many times as often, so their sleeps are
+    /// that many times shorter, and each of them also puts the process to sleep.
+    Time GetWakeUpCost(Time now, bool hasIdleCore, double tasks = 1) const
     {
         const Time cost = hasIdleCore
                               ? wakeUpCost
                               : TimeStep(std::llround(busyWakeUpShare * wakeUpCost.GetTimeStep()));
-        return now - m_stopped > coldAfter ? cost + coldCost : cost;
+        const bool isCold = now - m_stopped > ScaleTime(coldAfter, tasks);
+        return ScaleTime(isCold ? cost + coldCost : cost, tasks) + ScaleTime(sleepCost, tasks - 1);
     }
 
     /// Has @p work, which is about to start, assist the collection under way or count towards the

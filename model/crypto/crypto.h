@@ -123,6 +123,10 @@ class Crypto : public Object
     /// @return the quantile of the operation's cost, in [0, 1)
     double DrawQuantile();
 
+    /// Draws the cost of an ECDSA operation whose result the caller knows already.
+    /// @return that cost, with that of hashing @p size bytes for it
+    Time DrawSignatureCost(CryptoOperation operation, uint64_t size);
+
   private:
     /// Draws what a UniformRandomVariable of the same stream draws. Each node has two streams, so
     /// this one is no Object, and is seeded only when its first number is needed.
@@ -149,8 +153,6 @@ class Crypto : public Object
     std::string GetExecution() const;
     /// Draws one number from the cost stream. @return the cost of @p operation at that quantile.
     Time DrawCost(CryptoOperation operation, uint64_t size = 0);
-    /// @return the cost of an ECDSA operation and of hashing @p size bytes for it.
-    Time DrawSignatureCost(CryptoOperation operation, uint64_t size);
     /// @return @p value and the cost of the RSA operation; neither if the profile lacks @p bits.
     Costed<std::optional<SharedBytes>> WithRsaCost(CryptoOperation operation,
                                                    uint32_t bits,

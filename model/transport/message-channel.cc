@@ -179,6 +179,14 @@ Transport::SetThreads(const std::vector<Ptr<Strand>>& /* threads */)
 {
 }
 
+Ptr<MessageChannel>
+Transport::ConnectAtOnce(Ptr<Node> node,
+                         const Address& remote,
+                         std::shared_ptr<const MessageFraming> framing)
+{
+    return Connect(node, remote, std::move(framing));
+}
+
 bool
 Transport::IsSecure() const
 {

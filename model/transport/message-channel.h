@@ -188,6 +188,12 @@ class Transport : public Object
     virtual void SetThreads(const std::vector<Ptr<Strand>>& threads);
 
     virtual bool IsSecure() const; //!< @return whether its channels use TLS
+
+    /// Opens a channel that stands for a connection which has long been open: it needs no
+    /// handshake. A transport that cannot leave the handshake out does what Connect does.
+    virtual Ptr<MessageChannel> ConnectAtOnce(Ptr<Node> node,
+                                              const Address& remote,
+                                              std::shared_ptr<const MessageFraming> framing);
 };
 
 } // namespace iotledger

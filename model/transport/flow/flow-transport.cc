@@ -80,11 +80,25 @@ FlowTransport::Connect(Ptr<Node> node,
                        const Address& remote,
                        std::shared_ptr<const MessageFraming> framing)
 {
-    const auto address = InetSocketAddress::ConvertFrom(remote);
-    const uint32_t peer = FlowNetwork::FindNode(address.GetIpv4());
-    auto client = CreateObject<FlowChannel>();
-    client->Open(m_settings, std::move(framing), node->GetId(), peer, address.GetPort());
-    Ask(client, address.GetPort(), 0);
+    const auto client = OpenClient(node, remote, std::move(framing));
+    Ask(client, client->m_peerPort, 0);
+    return client;
+}
+
+Ptr<MessageChannel>
+FlowTransport::ConnectAtOnce(Ptr<Node> node,
+                             const Address& remote,
+                             std::shared_ptr<const MessageFraming> framing)
+{
+    const auto client = OpenClient(node, remote, std::move(framing));
+    const auto listener = m_listeners.find({client->m_route.to, client->m_peerPort});
+    if (listener == m_listeners.end() || !client->IsPassable())
+    {
+        Ask(client, client->m_peerPort, 0); // to fail as a handshake does
+        return client;
+    }
+    Accept(OpenServer(*client, *listener->second), listener->second, Time());
+    Simulator::ScheduleNow(&FlowChannel::HandleConnected, client);
     return client;
 }
 
@@ -118,6 +132,45 @@ FlowTransport::DoDispose()
 {
     m_listeners.clear();
     Transport::DoDispose();
+}
+
+Ptr<FlowChannel>
+FlowTransport::OpenClient(Ptr<Node> node,
+                          const Address& remote,
+                          std::shared_ptr<const MessageFraming> framing) const
+{
+    const auto address = InetSocketAddress::ConvertFrom(remote);
+    const uint32_t peer = FlowNetwork::FindNode(address.GetIpv4());
+    auto client = CreateObject<FlowChannel>();
+    client->Open(m_settings, std::move(framing), node->GetId(), peer, address.GetPort());
+    return client;
+}
+
+Ptr<FlowChannel>
+FlowTransport::OpenServer(FlowChannel& client, const Listener& listener)
+{
+    auto server = CreateObject<FlowChannel>();
+    server->Open(m_settings, listener.framing, client.m_route.to, client.m_route.from, m_nextPort);
+    m_nextPort = m_nextPort == UINT16_MAX ? 49152 : m_nextPort + 1;
+    server->Join(client);
+    server->m_state = FlowChannel::State::CONNECTED;
+    return server;
+}
+
+void
+FlowTransport::Accept(Ptr<FlowChannel> server, std::weak_ptr<const Listener> listener, Time delay)
+{
+    Simulator::Schedule(delay, [server, listener] {
+        const auto alive = listener.lock();
+        if (alive && server->m_other)
+        {
+            alive->accepted(server);
+        }
+        else
+        {
+            server->Close();
+        }
+    });
 }
 
 void
@@ -210,35 +263,20 @@ FlowTransport::Answer(Ptr<FlowChannel> client, uint16_t port, uint32_t attempt, 
     }
     const auto back = network.Send(to, from, {1, HANDSHAKE, HANDSHAKE, HANDSHAKE});
     network.Count(from, to, ACKNOWLEDGEMENT);
-    const auto own = std::weak_ptr<const Listener>(found->second);
     const Time there = network.GetLatency(from, to, ACKNOWLEDGEMENT);
     const Time answered = back.last - Simulator::Now();
     if (client->m_state == FlowChannel::State::ENDED)
     {
         return;
     }
-    auto server = CreateObject<FlowChannel>();
-    server->Open(m_settings, found->second->framing, to, from, m_nextPort);
-    m_nextPort = m_nextPort == UINT16_MAX ? 49152 : m_nextPort + 1;
-    server->Join(*client);
-    server->m_state = FlowChannel::State::CONNECTED;
+    const auto server = OpenServer(*client, *found->second);
     client->m_lastArrival = (Simulator::Now() + answered + there).GetTimeStep();
     if (auto* causes = CauseObserver::Get())
     {
         causes->NameDelay(CauseObserver::Kind::PROPAGATION, "TCP handshake");
     }
     // The server's program hears of the connection with the third segment of the handshake.
-    Simulator::Schedule(answered + there, [server, own] {
-        const auto alive = own.lock();
-        if (alive && server->m_other)
-        {
-            alive->accepted(server);
-        }
-        else
-        {
-            server->Close();
-        }
-    });
+    Accept(server, found->second, answered + there);
     if (auto* causes = CauseObserver::Get())
     {
         causes->NameDelay(CauseObserver::Kind::PROPAGATION, "TCP handshake");

@@ -41,6 +41,9 @@ class FlowTransport : public Transport
     Ptr<MessageChannel> Connect(Ptr<Node> node,
                                 const Address& remote,
                                 std::shared_ptr<const MessageFraming> framing) override;
+    Ptr<MessageChannel> ConnectAtOnce(Ptr<Node> node,
+                                      const Address& remote,
+                                      std::shared_ptr<const MessageFraming> framing) override;
     void Listen(Ptr<Node> node,
                 uint16_t port,
                 std::shared_ptr<const MessageFraming> framing,
@@ -62,6 +65,14 @@ class FlowTransport : public Transport
     };
 
     using ListenerKey = std::pair<uint32_t, uint16_t>; //!< node id, port
+
+    Ptr<FlowChannel> OpenClient(Ptr<Node> node,
+                                const Address& remote,
+                                std::shared_ptr<const MessageFraming> framing) const;
+    Ptr<FlowChannel> OpenServer(FlowChannel& client, const Listener& listener);
+
+    /// Hands @p server to the program that listens, after @p delay, unless either has gone by then.
+    static void Accept(Ptr<FlowChannel> server, std::weak_ptr<const Listener> listener, Time delay);
 
     /// Asks for a connection for the first time, or again. @param attempt from 0
     void Ask(Ptr<FlowChannel> client, uint16_t port, uint32_t attempt);

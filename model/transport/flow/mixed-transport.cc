@@ -63,16 +63,30 @@ MixedTransport::UsesPackets(const Ptr<Node>& node, const Ptr<Node>& peer) const
             (m_isChosen(node) && m_isChosen(peer)));
 }
 
-Ptr<MessageChannel>
-MixedTransport::Connect(Ptr<Node> node,
-                        const Address& remote,
-                        std::shared_ptr<const MessageFraming> framing)
+Transport&
+MixedTransport::Choose(const Ptr<Node>& node, const Address& remote) const
 {
     const auto address = InetSocketAddress::ConvertFrom(remote).GetIpv4();
     const uint32_t peer = FlowNetwork::FindNode(address);
     const bool isKnown = peer < NodeList::GetNNodes();
     const bool both = isKnown && UsesPackets(node, NodeList::GetNode(peer));
-    return (both ? m_packets : m_messages)->Connect(node, remote, std::move(framing));
+    return *PeekPointer(both ? m_packets : m_messages);
+}
+
+Ptr<MessageChannel>
+MixedTransport::Connect(Ptr<Node> node,
+                        const Address& remote,
+                        std::shared_ptr<const MessageFraming> framing)
+{
+    return Choose(node, remote).Connect(node, remote, std::move(framing));
+}
+
+Ptr<MessageChannel>
+MixedTransport::ConnectAtOnce(Ptr<Node> node,
+                              const Address& remote,
+                              std::shared_ptr<const MessageFraming> framing)
+{
+    return Choose(node, remote).ConnectAtOnce(node, remote, std::move(framing));
 }
 
 void

@@ -37,6 +37,9 @@ class MixedTransport : public Transport
     Ptr<MessageChannel> Connect(Ptr<Node> node,
                                 const Address& remote,
                                 std::shared_ptr<const MessageFraming> framing) override;
+    Ptr<MessageChannel> ConnectAtOnce(Ptr<Node> node,
+                                      const Address& remote,
+                                      std::shared_ptr<const MessageFraming> framing) override;
     void Listen(Ptr<Node> node,
                 uint16_t port,
                 std::shared_ptr<const MessageFraming> framing,
@@ -48,6 +51,7 @@ class MixedTransport : public Transport
     void DoDispose() override;
 
   private:
+    Transport& Choose(const Ptr<Node>& node, const Address& remote) const;
     bool UsesPackets(const Ptr<Node>& node, const Ptr<Node>& peer) const;
 
     Ptr<Transport> m_packets;

@@ -189,9 +189,22 @@ FreezableTransport::Connect(Ptr<Node> node,
                             std::shared_ptr<const MessageFraming> framing)
 {
     const Freezer::Scope ofKernel(node->GetId());
-    const auto end = CreateObject<End>(m_below->Connect(node, remote, std::move(framing)),
-                                       node->GetId(),
-                                       GetEnds(node->GetId()));
+    return MakeEnd(m_below->Connect(node, remote, std::move(framing)), node->GetId());
+}
+
+Ptr<MessageChannel>
+FreezableTransport::ConnectAtOnce(Ptr<Node> node,
+                                  const Address& remote,
+                                  std::shared_ptr<const MessageFraming> framing)
+{
+    const Freezer::Scope ofKernel(node->GetId());
+    return MakeEnd(m_below->ConnectAtOnce(node, remote, std::move(framing)), node->GetId());
+}
+
+Ptr<MessageChannel>
+FreezableTransport::MakeEnd(Ptr<MessageChannel> below, uint32_t node)
+{
+    const auto end = CreateObject<End>(below, node, GetEnds(node));
     end->Pause();
     return end;
 }

@@ -48,6 +48,9 @@ class FreezableTransport : public Transport
     Ptr<MessageChannel> Connect(Ptr<Node> node,
                                 const Address& remote,
                                 std::shared_ptr<const MessageFraming> framing) override;
+    Ptr<MessageChannel> ConnectAtOnce(Ptr<Node> node,
+                                      const Address& remote,
+                                      std::shared_ptr<const MessageFraming> framing) override;
     void Listen(Ptr<Node> node,
                 uint16_t port,
                 std::shared_ptr<const MessageFraming> framing,
@@ -69,6 +72,7 @@ class FreezableTransport : public Transport
     };
 
     std::shared_ptr<Ends> GetEnds(uint32_t node);
+    Ptr<MessageChannel> MakeEnd(Ptr<MessageChannel> below, uint32_t node); //!< of a client
 
     Ptr<Transport> m_below;
     std::map<uint32_t, std::shared_ptr<Ends>> m_ends;                               //!< by node
